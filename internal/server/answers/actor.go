@@ -6,36 +6,56 @@ package answers
 import (
 	"strings"
 
+	"k8s.io/apimachinery/pkg/types"
+
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/server/signedlink"
 )
 
 // actor is who uses the form: the recipient of a link, or a signed-in user.
 type actor struct {
-	// Grant is the link's grant. For a user, it has only the item and the user's name, to which it binds the form's seal.
+	// Grant names the item on which the actor may act. A link carries it in its token. For a user, it holds only the item
+	// and the user's name, so that a form is valid for no other item or user.
 	signedlink.Grant
+	// keys sign the seal of the form; see sealState.
 	keys signedlink.Keys
 	// user is nil for a link.
 	user *User
 }
 
-// by returns the value of the by fields.
-func (who actor) by() string {
-	if who.user != nil {
+func (who actor) isUser() bool { return who.user != nil }
+
+func (who actor) isLink() bool { return who.user == nil }
+
+// recordedName returns the name under which an item records the actor, for example in spec.completion.by. A link does
+// not identify a person, so it is named after the provider that sent it, as in "link:slack".
+func (who actor) recordedName() string {
+	if who.isUser() {
 		return who.user.Name
 	}
 	return apiutil.LinkActorPrefix + who.Provider
 }
 
-// canUndo reports whether the actor may undo an action of another. A link undoes only what a link did.
-func (who actor) canUndo(by string) bool {
-	return who.user != nil || strings.HasPrefix(by, apiutil.LinkActorPrefix)
+// hasGrantFor reports whether item is the object that the actor's grant names, or was restored from it. It is false if
+// the item is nil, is being deleted, or is a new object with the same name.
+func (who actor) hasGrantFor(item *v1alpha1.WorkItem) bool {
+	if item == nil || item.DeletionTimestamp != nil {
+		return false
+	}
+	return intent.HasUID(item, types.UID(who.UID))
 }
 
-// describeForeignForm explains an invalid seal.
-func (who actor) describeForeignForm() string {
-	if who.user != nil {
+// canUndoActionBy reports whether the actor may undo an action that an item records under the name author. A signed-in
+// user may undo any action. A link may undo only what was done with a link.
+func (who actor) canUndoActionBy(author string) bool {
+	return who.isUser() || strings.HasPrefix(author, apiutil.LinkActorPrefix)
+}
+
+// describeInvalidSeal explains why a form was rejected whose seal was not issued to this actor.
+func (who actor) describeInvalidSeal() string {
+	if who.isUser() {
 		return "The form was opened by another user or for another item."
 	}
 	return "The form does not belong to this link."
@@ -43,13 +63,14 @@ func (who actor) describeForeignForm() string {
 
 // describeRestart tells the actor how to get a new form.
 func (who actor) describeRestart() string {
-	if who.user != nil {
+	if who.isUser() {
 		return "Open the item on the board and try again."
 	}
 	return "Open the link in your notification and try again."
 }
 
-// canView reports whether the actor sees an item even if it is finished. item may be nil.
-func (who actor) canView(item *v1alpha1.WorkItem) bool {
-	return who.user != nil && isLinkedItem(item, who)
+// canViewFinished reports whether the actor gets the full page even if the item is completed or cancelled. A signed-in
+// user does, whereas a link gets only a notice. item may be nil.
+func (who actor) canViewFinished(item *v1alpha1.WorkItem) bool {
+	return who.isUser() && who.hasGrantFor(item)
 }

@@ -4,7 +4,7 @@
 package answers
 
 import (
-	"fmt"
+	"cmp"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
@@ -12,41 +12,43 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 )
 
-// describeSuccess returns the confirmation for an action that was written. If the form was resubmitted and the action
-// no longer has an effect, it describes the current state.
+// describeSuccess returns the message for an action that was written. A resubmitted form can arrive after the item has
+// changed again, so the message depends on the item's current state as well.
 func (a action) describeSuccess(item *v1alpha1.WorkItem) ui.Sentence {
 	isActive := lifecycle.IsActive(item)
-	switch a.kind {
-	case actionComplete:
-		if !isActive {
-			return ui.Sentence{Before: "Marked as done. Reminders and escalation have stopped."}
-		}
-		if a.actor.user != nil || isLinkedRenewal(item, a.actor) {
-			return ui.Sentence{Before: "Marked as done. The item is next due on", At: item.CurrentDueTime().Time, After: "."}
-		}
-	case actionAssign:
-		if a.assignee == "" {
-			return ui.Sentence{Before: "Saved. The item has no assignee."}
-		}
+	due := item.CurrentDueTime()
+	switch {
+	case a.kind == actionAssign && a.assignee == "":
+		return ui.Sentence{Before: "Saved. The item has no assignee."}
+	case a.kind == actionAssign:
 		return ui.Sentence{Before: "Saved. The assignee is now " + a.assignee + "."}
-	case actionUndo:
-		due := item.CurrentDueTime()
-		if due == nil {
-			return ui.Sentence{Before: "Undone."}
-		}
-		if isActive {
-			return ui.Sentence{Before: "Undone. Notifications resume for the due time", At: due.Time, After: "."}
-		}
-	}
-	if _, isSnooze := a.findSnoozeOption(); isSnooze && isActive {
+
+	case a.kind == actionComplete && !isActive:
+		return ui.Sentence{Before: "Marked as done. Reminders and escalation have stopped."}
+	case a.kind == actionComplete && (a.actor.isUser() || isLinkedRenewal(item, a.actor)): // It was renewed.
+		return ui.Sentence{Before: "Marked as done. The item is next due on", At: due.Time, After: "."}
+
+	case a.kind == actionUndo && due == nil:
+		return ui.Sentence{Before: "Undone."}
+	case a.kind == actionUndo && isActive:
+		return ui.Sentence{Before: "Undone. Notifications resume for the due time", At: due.Time, After: "."}
+
+	case a.isSnooze() && isActive:
 		return ui.Sentence{Before: "Snoozed until", At: item.Spec.SnoozedUntil.Time, After: ". " + adviceNotifiedWhenDue}
-	}
-	if findScope(item, a.actor, a.receivedAt) != scopeAll { // For example, the item was completed before the resubmission.
+
+	case findScope(item, a.actor, a.receivedAt) != scopeAll:
+		// The action no longer matters. For example, the item was acknowledged, and then completed before the resubmission.
 		return explainObsoleteLink(item, a.actor, a.receivedAt).Message
-	}
-	if a.kind == actionRelease {
+
+	case a.kind == actionRelease:
 		return ui.Sentence{Before: "Acknowledgement released. Notifications resume."}
+	default:
+		return a.describeAcknowledgement(item)
 	}
+}
+
+// describeAcknowledgement confirms an acknowledgement, and tells the user what happens next.
+func (a action) describeAcknowledgement(item *v1alpha1.WorkItem) ui.Sentence {
 	if !observeState(item, a.receivedAt).isAcknowledged {
 		return ui.Sentence{Before: "Your acknowledgement was saved, but it has since ended."}
 	}
@@ -65,6 +67,7 @@ func (a action) describeSuccess(item *v1alpha1.WorkItem) ui.Sentence {
 func (a action) describeConflict(item *v1alpha1.WorkItem) ui.Sentence {
 	const notSaved = "Your action was not saved: "
 	if until, isSnooze := a.findSnoozeEnd(item); isSnooze && !lifecycle.CanSnooze(item, until, a.receivedAt) {
+		// The snooze is too short to silence anything, such as one hour for an item that is due next week.
 		if due := apiutil.TimeOf(item.CurrentDueTime()); due.After(a.receivedAt) {
 			return ui.Sentence{Before: notSaved + "the item is not due until", At: due, After: ". Choose a longer snooze."}
 		}
@@ -78,32 +81,7 @@ func (a action) describeConflict(item *v1alpha1.WorkItem) ui.Sentence {
 	return ui.Sentence{Before: notSaved + "the item has changed since you opened the page. Review it and try again."}
 }
 
-// buildConfirmation asks whether to silence a due time with a snooze or a completion.
-func (a action) buildConfirmation(item *v1alpha1.WorkItem) ui.Confirmation {
-	due := item.CurrentDueTime().Local()
-	c := ui.Confirmation{
-		Title: item.Spec.Title, Action: a.kind, Label: "mark as done", Zone: a.zone.String(),
-		Problem:     ui.Sentence{Before: "This work item is not due until", At: due, After: "."},
-		Consequence: ui.Sentence{Before: "If you mark it as done now, no more reminders or notifications are sent for this due time."},
-	}
-	switch until, isSnooze := a.findSnoozeEnd(item); {
-	case isSnooze:
-		c.Label = "snooze"
-		c.Problem.Before = "This snooze passes the due time,"
-		c.Consequence = ui.Sentence{Before: "No notification is sent until", At: until.Local(), After: ". These are postponed:"}
-		c.Postponed = listSteps(item, a.receivedAt)
-	case a.hasNextDate():
-		next, _ := a.findNextDueTime(item) // checkPreconditions has checked it.
-		c.Label = "renew"
-		c.NextDate = *a.nextDate
-		c.Problem = ui.Sentence{Before: fmt.Sprintf("The next due date is more than %d years away.", maxUnconfirmedYears)}
-		if lifecycle.WasJustRenewed(item, a.receivedAt) {
-			c.Problem = ui.Sentence{Before: "This work item was already renewed, and is not due until", At: due, After: "."}
-		}
-		c.Consequence = ui.Sentence{Before: "If you renew the item, it is next due on", At: next.Local(), After: "."}
-	case item.Spec.Renewal != nil:
-		c.Problem = ui.Sentence{Before: "This work item is renewed regularly, but you entered no next due date."}
-		c.Consequence.Before = "If you mark it as done without one, no more reminders or notifications are ever sent for it."
-	}
-	return c
+// describeActor returns the text to show for a name that an item records, such as spec.completion.by.
+func describeActor(by string) string {
+	return cmp.Or(apiutil.DescribeActor(by), "an unknown user")
 }

@@ -5,6 +5,7 @@ package answers
 
 import (
 	"crypto/hmac"
+	"fmt"
 	"net/http"
 	"net/url"
 	"strconv"
@@ -19,13 +20,13 @@ import (
 // maxFormBytes limits the request body. It allows for a name and a note of maximum length in any script.
 const maxFormBytes = 64 << 10
 
-// isCrossSite reports whether a form was submitted from another site. The page sets the referrer policy no-referrer,
-// under which browsers send "null" as the origin. Requests that do not identify their site are accepted here; they
-// still need a valid seal.
+// isCrossSite reports whether a form was submitted from another site. A request that does not identify its site passes
+// this check, but still needs a valid seal.
 func isCrossSite(req *http.Request) bool {
 	if site := req.Header.Get("Sec-Fetch-Site"); site != "" {
-		return site != "same-origin" && site != "none"
+		return site != "same-origin" && site != "none" // "none" means that the user started the request, not a page.
 	}
+	// Older browsers send only Origin. They send "null" for the page's own form, because its referrer policy is no-referrer.
 	origin := req.Header.Get("Origin")
 	if origin == "" || origin == "null" {
 		return false
@@ -34,21 +35,17 @@ func isCrossSite(req *http.Request) bool {
 	return err != nil || u.Host != req.Host
 }
 
-// sealState returns the signed value of the form field "seal", which records the state that the page showed and when.
-func sealState(state itemState, now time.Time, who actor) string {
-	payload := strconv.FormatInt(state.generation, 10) + "." + string(state.phase) + "." + strconv.FormatInt(now.Unix(), 10)
+// sealState returns the value of the hidden form field "seal": GENERATION.PHASE.SECONDS.SIGNATURE. It records which state
+// the page showed and when. The signature ties it to the actor, and keeps the client from changing it.
+func sealState(state itemState, openedAt time.Time, who actor) string {
+	payload := fmt.Sprintf("%d.%s.%d", state.generation, state.phase, openedAt.Unix())
 	return payload + "." + who.Seal(payload, who.keys)
 }
 
-// unsealState verifies and parses a seal. ok is false if the seal was not issued to this actor.
-func unsealState(text string, who actor) (state itemState, openedAt time.Time, ok bool) {
-	dot := strings.LastIndexByte(text, '.')
-	if dot < 0 {
-		return itemState{}, time.Time{}, false
-	}
-	payload, signature := text[:dot], text[dot+1:]
-	expected := who.Seal(payload, who.keys)
-	if !hmac.Equal([]byte(signature), []byte(expected)) {
+// unsealState returns what sealState has recorded. ok is false if the seal is malformed or was not issued to this actor.
+func unsealState(seal string, who actor) (state itemState, openedAt time.Time, ok bool) {
+	payload, ok := verifySeal(seal, who)
+	if !ok {
 		return itemState{}, time.Time{}, false
 	}
 	parts := strings.Split(payload, ".") // GENERATION.PHASE.SECONDS
@@ -67,6 +64,20 @@ func unsealState(text string, who actor) (state itemState, openedAt time.Time, o
 	return state, time.Unix(seconds, 0), true
 }
 
+// verifySeal returns a seal without its signature. ok is false if the signature is not the one for this actor.
+func verifySeal(seal string, who actor) (payload string, ok bool) {
+	lastDot := strings.LastIndexByte(seal, '.')
+	if lastDot < 0 {
+		return "", false
+	}
+	payload, signature := seal[:lastDot], seal[lastDot+1:]
+	expected := who.Seal(payload, who.keys)
+	if !hmac.Equal([]byte(signature), []byte(expected)) {
+		return "", false
+	}
+	return payload, true
+}
+
 // parseTimeZone returns the time zone that the browser sent, or the local time zone if the name is missing or invalid.
 func parseTimeZone(name string) *time.Location {
 	const maxLength = 64
@@ -80,22 +91,25 @@ func parseTimeZone(name string) *time.Location {
 	return zone
 }
 
-// buildForm returns the form for an item, with the actions that the link currently permits.
+// buildForm returns the form for an item, with the actions that the actor's scope currently permits.
 func (h *handler) buildForm(item *v1alpha1.WorkItem, now time.Time, who actor) *ui.Form {
 	state := observeState(item, now)
-	f := &ui.Form{
+	form := &ui.Form{
 		Seal:          sealState(state, now, who),
 		NextDate:      buildNextDateField(item, now),
 		CanUndoSnooze: canUndoSnooze(item, who, now),
 	}
-	if findScope(item, who, now) != scopeAll {
-		return f
+	if findScope(item, who, now) == scopeAll { // No other scope permits acknowledging, releasing or snoozing.
+		form.AcknowledgeFor = describeAcknowledgementPeriod(h.acknowledgeFor)
+		form.CanRelease = canRelease(item, who, now)
+		form.Snoozes, form.LateSnoozes = listSnoozes(item, now)
 	}
-	f.CanRelease = canRelease(item, who, now)
-	f.AcknowledgeFor = datetime.DescribePeriod(h.acknowledgeFor)
-	if h.acknowledgeFor == 24*time.Hour {
-		f.AcknowledgeFor = "24 hours" // "1 day" could mean until midnight.
+	return form
+}
+
+func describeAcknowledgementPeriod(period time.Duration) string {
+	if period == 24*time.Hour {
+		return "24 hours" // "1 day" could mean until midnight.
 	}
-	f.Snoozes, f.LateSnoozes = listSnoozes(item, now)
-	return f
+	return datetime.DescribePeriod(period)
 }

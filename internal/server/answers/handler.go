@@ -6,6 +6,8 @@ package answers
 import (
 	"context"
 	"net/http"
+	"net/url"
+	"slices"
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -47,6 +49,11 @@ func noticeResponse(status int, title, sentence, advice string) response {
 	return response{status, ui.Notice{Title: title, Message: ui.Sentence{Before: sentence}, Advice: advice}}
 }
 
+// notSavedResponse returns a page that explains why an action was not saved.
+func notSavedResponse(status int, sentence, advice string) response {
+	return noticeResponse(status, titleNotSaved, sentence, advice)
+}
+
 // expiredResponse returns the page for an expired link, which reveals nothing about the item.
 func expiredResponse() response {
 	return noticeResponse(http.StatusGone, "Link expired", "Links expire "+datetime.DescribePeriod(signedlink.Lifetime)+
@@ -56,10 +63,10 @@ func expiredResponse() response {
 // ServeHTTP implements http.Handler.
 func (h *handler) ServeHTTP(w http.ResponseWriter, req *http.Request) {
 	start := h.clock.Now()
-	r := h.handleRequest(w, req)
-	outcome := classifyRequest(req.Method, r.status)
+	resp := h.handleRequest(w, req)
+	outcome := classifyRequest(req.Method, resp.status)
 	metrics.AnswerRequestObserver(outcome).Observe(h.clock.Since(start).Seconds())
-	if err := ui.Respond(w, r.status, ui.Policy, r.page); err != nil {
+	if err := ui.Respond(w, resp.status, ui.Policy, resp.page); err != nil {
 		h.log.Error(err, "Failed to render the answer page")
 	}
 }
@@ -76,29 +83,29 @@ const (
 	outcomeUnavailable = "unavailable"
 )
 
+// classifyRequest returns the outcome label for a request with this method and this response status.
 func classifyRequest(method string, status int) string {
-	if status >= http.StatusInternalServerError {
+	isPost := method == http.MethodPost
+	switch {
+	case status >= http.StatusInternalServerError:
 		return outcomeUnavailable
-	}
-	if status == http.StatusPreconditionRequired { // The confirmation prompt.
+	case status == http.StatusOK && isPost:
+		return outcomeAnswered
+	case status == http.StatusOK:
 		return outcomeShown
-	}
-	if method == http.MethodPost {
-		if status == http.StatusOK {
-			return outcomeAnswered
-		}
+	case status == http.StatusPreconditionRequired: // The page asks for confirmation.
+		return outcomeShown
+	case status == http.StatusGone && !isPost: // The page explains an old link, and no action was submitted.
+		return outcomeShown
+	default:
 		return outcomeRefused
 	}
-	if status == http.StatusOK || status == http.StatusGone {
-		return outcomeShown
-	}
-	return outcomeRefused
 }
 
+// handleRequest verifies the token in the URL. Only a request with a valid token goes on to handleActor, and so to the
+// API server.
 func (h *handler) handleRequest(w http.ResponseWriter, req *http.Request) response {
-	switch req.Method {
-	case http.MethodGet, http.MethodHead, http.MethodPost:
-	default:
+	if !slices.Contains([]string{http.MethodGet, http.MethodHead, http.MethodPost}, req.Method) {
 		w.Header().Set("Allow", "GET, HEAD, POST")
 		return noticeResponse(http.StatusMethodNotAllowed, "Method not allowed", "This page supports only GET, HEAD and POST requests.", "")
 	}
@@ -107,8 +114,9 @@ func (h *handler) handleRequest(w http.ResponseWriter, req *http.Request) respon
 		return noticeResponse(http.StatusNotFound, "Page not found", "This address is not the link to a work item.",
 			"Open the link in your notification.")
 	}
+
 	keys, err := h.keys()
-	if err != nil {
+	if err != nil { // The valid keys are returned with the error, and their links still work.
 		h.log.Error(err, "Failed to load one or more link signing keys")
 	}
 	if len(keys) == 0 {
@@ -123,7 +131,8 @@ func (h *handler) handleRequest(w http.ResponseWriter, req *http.Request) respon
 	return h.handleActor(w, req, actor{Grant: grant, keys: keys}, token)
 }
 
-// handleActor shows the page to an actor, or writes the submitted action. limiterKey identifies the actor.
+// handleActor shows the page to an authenticated actor, or writes the action that the actor submitted. Requests with the
+// same limiterKey, which is the link's token or the user's name, share a rate limit.
 func (h *handler) handleActor(w http.ResponseWriter, req *http.Request, who actor, limiterKey string) response {
 	var parseErr error
 	if req.Method == http.MethodPost { // Read the body first, so that a slow client does not hold a limiter slot.
@@ -149,57 +158,64 @@ func (h *handler) handleGet(ctx context.Context, who actor) response {
 		return noticeResponse(http.StatusServiceUnavailable, titleUnavailable, "The cluster is not responding.", adviceRetry)
 	}
 	now := h.clock.Now()
-	switch findScope(item, who, now) {
-	case scopeExpired:
+	actorScope := findScope(item, who, now)
+	if actorScope == scopeExpired {
 		return expiredResponse()
-	case scopeObsolete:
-		if !who.canView(item) {
-			return response{http.StatusGone, buildObsoletePage(item, who, now)}
-		}
-	case scopeComplete, scopeAll:
+	}
+	if actorScope == scopeObsolete && !who.canViewFinished(item) {
+		return response{http.StatusGone, buildObsoletePage(item, who, now)}
 	}
 	return response{http.StatusOK, h.buildActionPage(item, who, now)}
 }
 
 // buildActionPage returns the page for an item, including the form.
 func (h *handler) buildActionPage(item *v1alpha1.WorkItem, who actor, now time.Time) ui.Item {
-	p := buildItemPage(item, h.clusterName, now)
-	p.Form = h.buildForm(item, now, who)
-	if who.user == nil {
-		p.Handover = describeHandover(item, who, now)
-		p.BoardURL = h.boardURL
+	page := buildItemPage(item, h.clusterName, now)
+	page.Form = h.buildForm(item, now, who)
+	if who.isLink() {
+		page.Handover = describeReassignment(item, who, now)
+		page.BoardURL = h.boardURL
 	} else {
-		addUserControls(&p, item, who, now)
+		addUserControls(&page, item, who.user, now)
 	}
-	return p
+	return page
 }
 
-// buildObsoletePage returns the page for a link that permits no action, except perhaps an undo.
-func buildObsoletePage(item *v1alpha1.WorkItem, who actor, now time.Time) ui.Notice {
-	notice := explainObsoleteLink(item, who, now)
-	if canUndoCompletion(item, who, now) {
-		notice.UndoCommand = "" // The button replaces the command.
-		notice.UndoSeal = sealState(observeState(item, now), now, who)
-	}
-	return notice
-}
-
-// handlePost validates a submitted form and writes its action. parseErr is the error from parsing the form, if any.
+// handlePost validates a submitted form and writes its action. parseErr is the error from req.ParseForm, if any.
 func (h *handler) handlePost(req *http.Request, parseErr error, who actor) response {
 	if isCrossSite(req) {
-		return noticeResponse(http.StatusForbidden, titleNotSaved, "The form was submitted from another site.", who.describeRestart())
+		return notSavedResponse(http.StatusForbidden, "The form was submitted from another site.", who.describeRestart())
 	}
 	if parseErr != nil {
-		return noticeResponse(http.StatusBadRequest, titleNotSaved, "The request was too large or incomplete.",
+		return notSavedResponse(http.StatusBadRequest, "The request was too large or incomplete.",
 			"Go back and try again with a shorter note.")
 	}
-	form := req.PostForm
+	pageState, openedAt, ok := unsealState(req.PostForm.Get("seal"), who)
+	if !ok {
+		return notSavedResponse(http.StatusForbidden, who.describeInvalidSeal(), who.describeRestart())
+	}
+
+	a := h.readAction(req.PostForm, who, pageState, openedAt)
+	if rejection, isRejected := a.validate(); isRejected {
+		return rejection
+	}
+	item, res := h.writeAction(req.Context(), a)
+	return h.buildResultResponse(a, item, res)
+}
+
+// readAction converts the fields of a form to an action. pageState and openedAt come from the form's verified seal.
+func (h *handler) readAction(form url.Values, who actor, pageState itemState, openedAt time.Time) action {
 	a := action{
 		actor:          who,
 		kind:           form.Get("answer"),
 		name:           sanitizeName(form.Get("name")),
+		note:           buildNote(form.Get("name"), form.Get("note")),
+		rawName:        form.Get("name"),
+		rawNote:        form.Get("note"),
 		assignee:       sanitizeName(form.Get("assignee")),
 		zone:           parseTimeZone(form.Get("zone")),
+		pageState:      pageState,
+		openedAt:       openedAt,
 		receivedAt:     h.clock.Now(),
 		acknowledgeFor: h.acknowledgeFor,
 		shouldConfirm:  form.Has("ask"),
@@ -207,94 +223,23 @@ func (h *handler) handlePost(req *http.Request, parseErr error, who actor) respo
 	if form.Has("next") {
 		a.nextDate = new(form.Get("next"))
 	}
-	var ok bool
-	a.pageState, a.openedAt, ok = unsealState(form.Get("seal"), who)
-	if !ok {
-		return noticeResponse(http.StatusForbidden, titleNotSaved, who.describeForeignForm(), who.describeRestart())
+	return a
+}
+
+// validate runs the checks that do not need the item. If one fails, it returns the response that explains why.
+func (a action) validate() (rejection response, isRejected bool) {
+	if isTooLong(a.name, maxNameLength) || isTooLong(sanitizeNote(a.rawNote), maxNoteLength) {
+		return notSavedResponse(http.StatusBadRequest, "The name or the note is too long.", "Go back and shorten it."), true
 	}
-	a.note, ok = buildNote(form.Get("name"), form.Get("note"))
-	if !ok {
-		return noticeResponse(http.StatusBadRequest, titleNotSaved, "The name or the note is too long.", "Go back and shorten it.")
-	}
-	if len([]rune(a.assignee)) > maxAssigneeLength {
-		return noticeResponse(http.StatusBadRequest, titleNotSaved, "The assignee is too long.", "Go back and shorten it.")
+	if isTooLong(a.assignee, maxAssigneeLength) {
+		return notSavedResponse(http.StatusBadRequest, "The assignee is too long.", "Go back and shorten it."), true
 	}
 	if !a.isSupported() {
-		return noticeResponse(http.StatusBadRequest, titleNotSaved, "The requested action is not supported.", who.describeRestart())
+		return notSavedResponse(http.StatusBadRequest, "The requested action is not supported.", a.actor.describeRestart()), true
 	}
-	if who.user != nil && !who.user.isAllowed(a.kind) {
-		return noticeResponse(http.StatusForbidden, titleNotSaved, "Your roles do not permit this action.",
-			"Acting on an item requires the workitem-responder role, and reassigning it the workitem-editor role.")
+	if a.actor.isUser() && !a.actor.user.isAllowed(a.kind) {
+		return notSavedResponse(http.StatusForbidden, "Your roles do not permit this action.",
+			"Acting on an item requires the workitem-responder role, and reassigning it the workitem-editor role."), true
 	}
-	item, res := h.writeAction(req.Context(), a)
-	return h.buildResultResponse(a, item, res, form.Get("name"), form.Get("note"))
-}
-
-// buildResultResponse returns the page that reports the result of an action. name and note are the texts that the user
-// entered, which the next form shows again.
-func (h *handler) buildResultResponse(a action, item *v1alpha1.WorkItem, res result, name, note string) response {
-	switch res {
-	case resultWritten:
-		if findScope(item, a.actor, a.receivedAt) == scopeObsolete && !a.actor.canView(item) {
-			notice := buildObsoletePage(item, a.actor, a.receivedAt)
-			notice.Message = a.describeSuccess(item)
-			notice.Detail = nil
-			notice.Advice = ""
-			notice.IsSuccess = true
-			notice.Name = name
-			if a.kind == actionUndo {
-				notice.Advice = "The item is overdue, so it sends a new notification. " + adviceUseLatestLink
-			}
-			return response{http.StatusOK, notice}
-		}
-		p := h.buildActionPage(item, a.actor, a.receivedAt)
-		p.Result = &ui.ActionResult{IsSuccess: true, Message: a.describeSuccess(item)}
-		return response{http.StatusOK, p}
-	case resultLinkExpired:
-		return expiredResponse()
-	case resultLinkObsolete:
-		if a.actor.canView(item) { // A signed-in user has no link, and sees the finished item instead.
-			return h.buildResultResponse(a, item, resultItemChanged, name, note)
-		}
-		notice := buildObsoletePage(item, a.actor, a.receivedAt)
-		notice.Advice = "Your action was not saved. " + notice.Advice
-		notice.IsNeutral = false
-		return response{http.StatusConflict, notice}
-	case resultUnconfirmed:
-		c := a.buildConfirmation(item)
-		c.Seal = sealState(a.pageState, a.openedAt, a.actor)
-		c.Name = name
-		c.Note = note
-		return response{http.StatusPreconditionRequired, c}
-	case resultInvalidDate:
-		_, err := a.findNextDueTime(item)
-		message := ui.Sentence{Before: "Nothing was saved. Check the next due date: " + err.Error() + "."}
-		return response{http.StatusUnprocessableEntity, h.buildRetryPage(a, item, message, name, note)}
-	case resultItemChanged:
-		return response{http.StatusConflict, h.buildRetryPage(a, item, a.describeConflict(item), name, note)}
-	case resultRejected:
-		return noticeResponse(http.StatusForbidden, titleNotSaved, "The cluster rejected the change.",
-			"Nothing was changed. Ask your cluster administrator to check the logs of this server.")
-	case resultOutdatedCRD:
-		return noticeResponse(http.StatusServiceUnavailable, titleNotSaved, "The CRD workitems.workitem.dev is outdated.",
-			"Nothing was changed. Ask your cluster administrator to upgrade the CRDs of the WorkItem operator.")
-	case resultReadFailed:
-		return noticeResponse(http.StatusServiceUnavailable, titleNotSaved, "The cluster is not responding.",
-			"Go back and try again in a minute.")
-	case resultUnknown, resultNeedsWrite:
-	}
-	return noticeResponse(http.StatusServiceUnavailable, "Action may not have been saved", "The cluster stopped responding.",
-		"Reload this page in a minute and let the browser resubmit the form. The action is applied only once.")
-}
-
-// buildRetryPage returns the page for an item with an error message and the values that the user entered.
-func (h *handler) buildRetryPage(a action, item *v1alpha1.WorkItem, message ui.Sentence, name, note string) ui.Item {
-	p := h.buildActionPage(item, a.actor, a.receivedAt)
-	p.Result = &ui.ActionResult{Message: message}
-	p.Form.Name = name
-	p.Form.Note = note
-	if p.Form.NextDate != nil && a.nextDate != nil {
-		p.Form.NextDate = &ui.NextDate{Value: *a.nextDate}
-	}
-	return p
+	return response{}, false
 }

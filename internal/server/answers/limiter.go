@@ -39,10 +39,10 @@ func newLimiter(clk clock.PassiveClock) *limiter {
 	return l
 }
 
-// tryAcquire admits a request with a valid token. ok is false if a limit is exceeded; otherwise the caller must call
-// release when the request is done.
-func (l *limiter) tryAcquire(token string) (release func(), ok bool) {
-	bucket := l.buckets[maphash.String(l.seed, token)%bucketCount]
+// tryAcquire admits a request unless the rate limit for key or the limit of concurrent requests is exceeded. key is a
+// link's token or a user's name. If ok is true, the caller must call release when the request is done.
+func (l *limiter) tryAcquire(key string) (release func(), ok bool) {
+	bucket := l.buckets[maphash.String(l.seed, key)%bucketCount]
 	if !bucket.AllowN(l.clock.Now(), 1) {
 		return nil, false
 	}

@@ -12,40 +12,51 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 )
 
-// findRecipient returns to whom a link was sent, or "" if the history does not show that. The token cannot contain it, because
+// findRecipient returns to whom a link was sent, or "" if the item's history does not show that. It takes the first
+// successful delivery of the link's provider since the link was issued. The token cannot name the recipient, because
 // the recipient is selected after the message is rendered.
-func findRecipient(item *v1alpha1.WorkItem, who actor) v1alpha1.Recipient {
-	h := item.Status.History
-	if h == nil {
+func findRecipient(item *v1alpha1.WorkItem, link actor) v1alpha1.Recipient {
+	if item.Status.History == nil {
 		return ""
 	}
-	for i, d := range h.Deliveries {
-		if apiutil.TimeOf(d.Time).Before(who.Since) {
-			continue // The delivery is older than the link.
+	for i, delivery := range item.Status.History.Deliveries { // Oldest first.
+		if apiutil.TimeOf(delivery.Time).Before(link.Since) {
+			continue
 		}
-		if i == 0 && h.DroppedDeliveries > 0 {
-			return "" // The delivery of the link may be among those that were dropped.
+		if i == 0 && item.Status.History.DroppedDeliveries > 0 {
+			return "" // The history does not reach back to before the link, so the link's own delivery may have been dropped.
 		}
-		if d.ProviderName == who.Provider && d.Result == v1alpha1.NotificationSent {
-			return d.Recipient
+		if delivery.ProviderName == link.Provider && delivery.Result == v1alpha1.NotificationSent {
+			return delivery.Recipient
 		}
 	}
 	return ""
 }
 
-// describeHandover returns a notice if an item has another assignee than when a link was sent, and nil otherwise.
-func describeHandover(item *v1alpha1.WorkItem, who actor, now time.Time) *ui.Sentence {
-	for _, a := range history.Of(item, now).Actions {
-		if a.Type != v1alpha1.ActionAssigned || !a.RecordedTime.After(who.Since) {
+// describeReassignment warns the recipient of a link that the item's assignee has changed since the link was sent. It
+// returns nil if the assignee is the same.
+func describeReassignment(item *v1alpha1.WorkItem, link actor, now time.Time) *ui.Sentence {
+	if !wasReassignedSince(item, link.Since, now) {
+		return nil
+	}
+	if item.Spec.Assignee == "" {
+		return &ui.Sentence{Before: "This item was unassigned after your notification."}
+	}
+	return &ui.Sentence{Before: "This item has a new owner since your notification: " + item.Spec.Assignee + "."}
+}
+
+// wasReassignedSince reports whether the item's assignee differs from the one that it had at the time since. An item
+// that went from Ada to Bob and back to Ada does not count.
+func wasReassignedSince(item *v1alpha1.WorkItem, since, now time.Time) bool {
+	for _, record := range history.Of(item, now).Actions { // Oldest first.
+		if record.Type != v1alpha1.ActionAssigned || !record.RecordedTime.After(since) {
 			continue
 		}
-		if a.PreviousAssignee != nil && apiutil.IsSameAssignee(*a.PreviousAssignee, item.Spec.Assignee) {
-			break // The item is back with the assignee that it had when the link was sent.
+		// This is the first reassignment after that time, so it replaced the assignee in question.
+		if record.PreviousAssignee == nil {
+			return true // That assignee is unknown.
 		}
-		if item.Spec.Assignee == "" {
-			return &ui.Sentence{Before: "This item was unassigned after your notification."}
-		}
-		return &ui.Sentence{Before: "This item has a new owner since your notification: " + item.Spec.Assignee + "."}
+		return !apiutil.IsSameAssignee(*record.PreviousAssignee, item.Spec.Assignee)
 	}
-	return nil
+	return false
 }

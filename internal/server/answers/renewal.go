@@ -21,63 +21,84 @@ import (
 // maxUnconfirmedYears is how far ahead a next due date can be without a confirmation. A mistyped year would silence the item.
 const maxUnconfirmedYears = 10
 
-// buildNextDateField returns the field for the next due date, or nil if the item cannot be renewed.
+// buildNextDateField returns the field for the next due date, or nil if the item cannot be renewed. If spec.renewal
+// gives a date after the current due time, the field is filled in with it.
 func buildNextDateField(item *v1alpha1.WorkItem, now time.Time) *ui.NextDate {
-	if !lifecycle.CanReschedule(item) || item.CurrentDueTime() == nil {
+	due := item.CurrentDueTime()
+	if due == nil || !lifecycle.CanReschedule(item) {
 		return nil
 	}
-	due := item.CurrentDueTime()
-	field := &ui.NextDate{}
-	if next := lifecycle.DefaultNextDueTime(item, now.Local()); due.Before(next) {
-		field.Value = next.Local().Format(time.DateOnly)
-		// The page's script recomputes Value from these two, because the day may be another one in the browser's time zone.
-		field.Due = apiutil.FormatTimestamp(due)
-		field.Default = apiutil.FormatTimestamp(next)
+	nextDue := findDefaultNextDueTime(item, now.Local())
+	if nextDue == nil {
+		return &ui.NextDate{}
 	}
-	return field
+	return &ui.NextDate{
+		Value: nextDue.Local().Format(time.DateOnly),
+		// The page's script recomputes Value from these two, because the day may differ in the browser's time zone.
+		Due:     apiutil.FormatTimestamp(due),
+		Default: apiutil.FormatTimestamp(nextDue),
+	}
 }
 
+// findDefaultNextDueTime returns the next due time that spec.renewal gives, or nil if it gives none that is later than
+// the current one. That can happen if the interval counts from the completion, and the item is completed very early.
+func findDefaultNextDueTime(item *v1alpha1.WorkItem, now time.Time) *metav1.Time {
+	nextDue := lifecycle.DefaultNextDueTime(item, now)
+	if nextDue == nil || !item.CurrentDueTime().Before(nextDue) {
+		return nil
+	}
+	return nextDue
+}
+
+// hasNextDate reports whether the user entered a next due date.
 func (a action) hasNextDate() bool { return a.nextDate != nil && strings.TrimSpace(*a.nextDate) != "" }
 
-// findNextDueTime returns the due time that follows a completion, or nil if there is none. A date keeps the item's time of day.
+// findNextDueTime returns the due time that follows this completion, or nil if the item is not renewed. An error is
+// worded for the user.
 func (a action) findNextDueTime(item *v1alpha1.WorkItem) (*metav1.Time, error) {
-	due := item.CurrentDueTime()
-	if a.nextDate == nil { // A script, or a page of an older version.
-		if next := lifecycle.DefaultNextDueTime(item, a.receivedAt.In(a.zone)); due.Before(next) {
-			return next, nil
-		}
+	if a.nextDate == nil { // The form has no such field, for example because a script posted it.
+		return findDefaultNextDueTime(item, a.receivedAt.In(a.zone)), nil
 	}
-	if !a.hasNextDate() {
+	if !a.hasNextDate() { // The user left the field empty.
 		return nil, nil
 	}
+	due := item.CurrentDueTime()
 	if due == nil {
 		return nil, errors.New("this item has no due time to renew")
 	}
 	if !lifecycle.CanReschedule(item) {
 		return nil, errors.New("this item gets its dates from a schedule or a source")
 	}
-	next, isDay, err := datetime.Parse(*a.nextDate, a.zone)
+	return a.parseNextDate(due.In(a.zone))
+}
+
+// parseNextDate converts the date that the user entered to a due time, which must be in the future and after
+// currentDue. A date without a time gets the time of day of currentDue.
+func (a action) parseNextDate(currentDue time.Time) (*metav1.Time, error) {
+	nextDue, isDateOnly, err := datetime.Parse(*a.nextDate, a.zone)
 	if errors.Is(err, datetime.ErrFormat) {
 		return nil, errors.New("write the date with the year first, such as 2027-03-01")
 	}
 	if err != nil {
 		return nil, err
 	}
-	if isDay {
-		next = datetime.AtTimeOfDay(next, due.In(a.zone))
+	if isDateOnly {
+		nextDue = datetime.AtTimeOfDay(nextDue, currentDue)
 	}
+
 	const layout = "2 January 2006"
-	day := next.In(a.zone).Format(layout)
-	if !next.After(a.receivedAt) {
-		return nil, fmt.Errorf("%s is in the past", day)
+	nextDay := nextDue.In(a.zone).Format(layout)
+	if !nextDue.After(a.receivedAt) {
+		return nil, fmt.Errorf("%s is in the past", nextDay)
 	}
-	if !next.After(due.Time) {
-		return nil, fmt.Errorf("%s is not after the current due date, %s", day, due.In(a.zone).Format(layout))
+	if !nextDue.After(currentDue) {
+		return nil, fmt.Errorf("%s is not after the current due date, %s", nextDay, currentDue.Format(layout))
 	}
-	return apiutil.Timestamp(next), nil
+	return apiutil.Timestamp(nextDue), nil
 }
 
-// matchesNextDate reports whether an item that a link has completed has the next date that the user entered, if any.
+// matchesNextDate reports whether a completed item is next due on the day that the user entered. It tells a resubmitted
+// form from one with a corrected date. It is true if the user entered no date.
 func (a action) matchesNextDate(item *v1alpha1.WorkItem) bool {
 	if !a.hasNextDate() {
 		return true

@@ -57,14 +57,14 @@ func (s *Server) NeedLeaderElection() bool { return false }
 // Handler returns the HTTP handler for the page, for use without Start.
 func (s *Server) Handler() http.Handler { return newHandler(s.Options) }
 
-func newHandler(s Options) *handler {
+func newHandler(options Options) *handler {
 	return &handler{
-		itemWriter:     itemWriter{reader: s.Reader, writer: s.Writer, clock: s.Clock, log: s.Log},
-		keys:           s.Keys,
-		limiter:        newLimiter(s.Clock),
-		clusterName:    s.ClusterName,
-		boardURL:       s.BoardURL,
-		acknowledgeFor: cmp.Or(s.AcknowledgeFor, defaultAcknowledgeFor),
+		itemWriter:     itemWriter{reader: options.Reader, writer: options.Writer, clock: options.Clock, log: options.Log},
+		keys:           options.Keys,
+		limiter:        newLimiter(options.Clock),
+		clusterName:    options.ClusterName,
+		boardURL:       options.BoardURL,
+		acknowledgeFor: cmp.Or(options.AcknowledgeFor, defaultAcknowledgeFor),
 	}
 }
 
@@ -84,7 +84,8 @@ func (s *Server) Start(ctx context.Context) error {
 	return Serve(ctx, listener, s.Handler())
 }
 
-// Serve serves a handler that writes actions until ctx is done, and then lets those in flight finish.
+// Serve serves HTTP until ctx is done. It then waits up to writeTimeout for running requests, so that an action that is
+// being written can finish.
 func Serve(ctx context.Context, listener net.Listener, handler http.Handler) error {
 	server := &http.Server{
 		Handler:           handler,
@@ -105,6 +106,6 @@ func Serve(ctx context.Context, listener net.Listener, handler http.Handler) err
 	if err := server.Serve(listener); !errors.Is(err, http.ErrServerClosed) {
 		return fmt.Errorf("serving on %s: %w", listener.Addr(), err)
 	}
-	<-stopped
+	<-stopped // server.Serve returns as soon as the shutdown begins.
 	return nil
 }

@@ -33,7 +33,7 @@ var snoozeOptions = []snoozeOption{
 	{snoozeUntilDue, "Until it is due", false, nil},
 }
 
-// endTime returns the end of a snooze that starts at now.
+// endTime returns the end of a snooze that starts at now. zone decides when "Tomorrow, 09:00" is.
 func (s snoozeOption) endTime(item *v1alpha1.WorkItem, now time.Time, zone *time.Location) time.Time {
 	if s.value == snoozeUntilDue {
 		return apiutil.TimeOf(item.CurrentDueTime())
@@ -41,25 +41,28 @@ func (s snoozeOption) endTime(item *v1alpha1.WorkItem, now time.Time, zone *time
 	return s.until(now.In(zone)).UTC().Truncate(time.Minute)
 }
 
-// listSnoozes returns the options that have an effect. Those that pass the due time come separately.
-func listSnoozes(item *v1alpha1.WorkItem, now time.Time) (ordinary, late []ui.Snooze) {
-	for _, s := range snoozeOptions {
-		until := s.endTime(item, now, time.Local)
+// listSnoozes returns the buttons for the snooze options that would have an effect. pastDue has those that would postpone
+// an upcoming due time, which the page shows under their own heading, and ordinary has the others.
+func listSnoozes(item *v1alpha1.WorkItem, now time.Time) (ordinary, pastDue []ui.Snooze) {
+	for _, option := range snoozeOptions {
+		until := option.endTime(item, now, time.Local)
 		if !lifecycle.CanSnooze(item, until, now) {
 			continue
 		}
-		if s.value == snoozeUntilDue && len(late) == 0 {
-			continue // This option comes last, and is offered only as the alternative to one that passes the due time.
+		// "Until it is due" is offered only as an alternative to snoozing past the due time. It is the last option, so
+		// pastDue is complete by then.
+		if option.value == snoozeUntilDue && len(pastDue) == 0 {
+			continue
 		}
-		button := ui.Snooze{Value: s.value, Label: s.label}
-		if s.hasTimeOfDay {
+		button := ui.Snooze{Value: option.value, Label: option.label}
+		if option.hasTimeOfDay {
 			button.Zone, _ = until.Local().Zone()
 		}
 		if lifecycle.PostponesDueTime(item, until, now) {
-			late = append(late, button)
+			pastDue = append(pastDue, button)
 		} else {
 			ordinary = append(ordinary, button)
 		}
 	}
-	return ordinary, late
+	return ordinary, pastDue
 }

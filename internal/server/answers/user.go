@@ -22,6 +22,7 @@ type User struct {
 	Decorate func(*v1alpha1.WorkItem, *ui.Item)
 }
 
+// isAllowed reports whether the user's permissions cover this kind of action.
 func (u *User) isAllowed(kind string) bool {
 	if kind == actionAssign {
 		return u.CanAct && u.CanAssign
@@ -35,35 +36,45 @@ type UserPages struct {
 	keys    signedlink.Keys
 }
 
-// NewUserPages returns the pages. key seals their forms, so o.Keys is not used.
-func NewUserPages(o Options, key []byte) *UserPages {
-	return &UserPages{handler: newHandler(o), keys: signedlink.Keys{{Secret: key}}}
+// NewUserPages returns the pages for the board. They sign their forms with key, and ignore options.Keys.
+func NewUserPages(options Options, key []byte) *UserPages {
+	return &UserPages{handler: newHandler(options), keys: signedlink.Keys{{Secret: key}}}
 }
 
-// Handle returns the page of an item that a user may read, after it has written the action of a POST request.
+// Handle returns the page of an item. For a POST request, it first writes the submitted action. The caller must have
+// checked that the user may read the item.
 func (p *UserPages) Handle(w http.ResponseWriter, req *http.Request, item *v1alpha1.WorkItem, user *User) (status int, page ui.Page) {
+	// The user's name takes the place of the provider, so that the form is not valid for another user.
 	grant := signedlink.Grant{Namespace: item.Namespace, Name: item.Name, UID: string(item.UID), Provider: user.Name}
-	r := p.handler.handleActor(w, req, actor{Grant: grant, keys: p.keys, user: user}, user.Name)
-	if notice, ok := r.page.(ui.Notice); ok {
-		notice.Link = &ui.Link{Title: "Back to the item", URL: "?"}
-		return r.status, notice
+	who := actor{Grant: grant, keys: p.keys, user: user}
+	resp := p.handler.handleActor(w, req, who, user.Name)
+	if notice, isNotice := resp.page.(ui.Notice); isNotice {
+		notice.Link = &ui.Link{Title: "Back to the item", URL: "?"} // The current path, without a query.
+		return resp.status, notice
 	}
-	return r.status, r.page
+	return resp.status, resp.page
 }
 
-// addUserControls adapts the page of an item to a signed-in user.
-func addUserControls(p *ui.Item, item *v1alpha1.WorkItem, who actor, now time.Time) {
-	p.User = who.user.Name
-	p.Form.IsFinished = !lifecycle.IsActive(item)
-	p.Form.CanUndoRenewal = lifecycle.CanUndoRenewal(item, now)
-	if who.user.CanAssign && !p.Form.IsFinished {
-		p.Form.Assignment = &ui.Assignment{Assignee: item.Spec.Assignee}
-		if p.Acknowledgement != nil {
-			p.Form.Assignment.Warning = "a change can end the acknowledgement"
+// addUserControls adapts the page of an item to a signed-in user. A user who may only read the item gets no form.
+func addUserControls(page *ui.Item, item *v1alpha1.WorkItem, user *User, now time.Time) {
+	page.User = user.Name
+	if user.CanAct {
+		page.Form.IsFinished = !lifecycle.IsActive(item)
+		page.Form.CanUndoRenewal = lifecycle.CanUndoRenewal(item, now)
+		if user.CanAssign && !page.Form.IsFinished {
+			page.Form.Assignment = buildAssignmentField(item, page.Acknowledgement != nil)
 		}
+	} else {
+		page.Form = nil
 	}
-	if !who.user.CanAct {
-		p.Form = nil
+	user.Decorate(item, page)
+}
+
+// buildAssignmentField returns the field that reassigns an item.
+func buildAssignmentField(item *v1alpha1.WorkItem, isAcknowledged bool) *ui.Assignment {
+	field := &ui.Assignment{Assignee: item.Spec.Assignee}
+	if isAcknowledged {
+		field.Warning = "a change can end the acknowledgement"
 	}
-	who.user.Decorate(item, p)
+	return field
 }

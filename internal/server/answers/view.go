@@ -24,109 +24,144 @@ const maxHistory = 20
 func buildItemPage(item *v1alpha1.WorkItem, cluster string, now time.Time) ui.Item {
 	spec := &item.Spec
 	state := observeState(item, now)
-	p := ui.Item{
+	page := ui.Item{
 		Title:       spec.Title,
-		State:       "Not due yet",
+		State:       describeState(item, state.phase, now),
+		IsOverdue:   state.phase == v1alpha1.PhaseOverdue,
+		Due:         apiutil.TimeOf(item.CurrentDueTime()).Local(),
 		Description: strings.TrimSpace(normalizeNewlines(spec.Description)),
 		Name:        item.Namespace + "/" + item.Name,
+		Facts:       listFacts(item, cluster),
 		Upcoming:    listUpcoming(item, now),
 		History:     listHistory(item),
 	}
-	if item.DueAt() == nil {
-		p.State = "No due time"
-	}
-	if state.phase == v1alpha1.PhaseOverdue {
-		p.State = "Overdue"
-		p.IsOverdue = true
-	}
-	if wanted := item.Wanted(); wanted != v1alpha1.StateActive {
-		p.State = string(wanted)
-	}
-	p.Due = apiutil.TimeOf(item.CurrentDueTime()).Local()
 	if apiutil.IsSnoozedAt(item, now) {
-		p.State = "Snoozed"
-		p.SnoozedUntil = spec.SnoozedUntil.Local()
+		page.SnoozedUntil = spec.SnoozedUntil.Local()
 	}
-	p.Facts = slices.DeleteFunc([]ui.Fact{
-		{Name: "Entry", Value: item.Labels[v1alpha1.LabelEntry]},
-		{Name: "Assignee", Value: spec.Assignee},
-		{Name: "Priority", Value: string(spec.Priority)},
-		{Name: "Cluster", Value: cluster},
-	}, func(fact ui.Fact) bool { return fact.Value == "" })
-	for _, l := range spec.Links {
-		p.Links = append(p.Links, ui.Link{Title: cmp.Or(strings.TrimSpace(l.Title), l.URL), URL: l.URL})
+	for _, link := range spec.Links {
+		title := cmp.Or(strings.TrimSpace(link.Title), link.URL)
+		page.Links = append(page.Links, ui.Link{Title: title, URL: link.URL})
 	}
 	if state.isAcknowledged {
 		ack := spec.Acknowledgement
-		p.Acknowledgement = &ui.Acknowledgement{
+		page.Acknowledgement = &ui.Acknowledgement{
 			By:    describeActor(ack.By),
 			Since: apiutil.TimeOf(ack.Time).Local(),
 			Until: apiutil.TimeOf(ack.Until).Local(),
 			Note:  ack.Note,
 		}
 	}
-	return p
+	return page
+}
+
+// describeState returns the label for the state of an item, such as "Overdue".
+func describeState(item *v1alpha1.WorkItem, phase v1alpha1.WorkItemPhase, now time.Time) string {
+	switch {
+	case apiutil.IsSnoozedAt(item, now):
+		return "Snoozed"
+	case !lifecycle.IsActive(item):
+		return string(item.Wanted()) // "Completed" or "Cancelled".
+	case phase == v1alpha1.PhaseOverdue:
+		return "Overdue"
+	case item.DueAt() == nil:
+		return "No due time"
+	default:
+		return "Not due yet"
+	}
+}
+
+// listFacts returns the optional details of an item that have a value.
+func listFacts(item *v1alpha1.WorkItem, cluster string) []ui.Fact {
+	facts := []ui.Fact{
+		{Name: "Entry", Value: item.Labels[v1alpha1.LabelEntry]},
+		{Name: "Assignee", Value: item.Spec.Assignee},
+		{Name: "Priority", Value: string(item.Spec.Priority)},
+		{Name: "Cluster", Value: cluster},
+	}
+	return slices.DeleteFunc(facts, func(fact ui.Fact) bool { return fact.Value == "" })
 }
 
 // transitionLabels describes the transitions that the page lists.
 var transitionLabels = map[v1alpha1.Transition]string{
-	v1alpha1.TransitionReminder: "Reminder", v1alpha1.TransitionOverdue: "Overdue notification",
-	v1alpha1.TransitionEscalated: "Escalation", v1alpha1.TransitionRepeated: "Repeat notification",
+	v1alpha1.TransitionReminder:  "Reminder",
+	v1alpha1.TransitionOverdue:   "Overdue notification",
+	v1alpha1.TransitionEscalated: "Escalation",
+	v1alpha1.TransitionRepeated:  "Repeat notification",
 }
 
-// listHistory returns the item's notifications, newest first. It omits superseded ones.
+// deliveryProblems describes the phases of a notification that has not been sent.
+var deliveryProblems = map[v1alpha1.NotificationPhase]string{
+	v1alpha1.NotificationRecorded:     "pending",
+	v1alpha1.NotificationPending:      "pending",
+	v1alpha1.NotificationHeld:         "delivery unconfirmed",
+	v1alpha1.NotificationDeadLettered: "delivery failed",
+}
+
+// listHistory returns the item's latest notifications, newest first. It omits follow-ups and superseded notifications.
 func listHistory(item *v1alpha1.WorkItem) []ui.Event {
-	problems := map[v1alpha1.NotificationPhase]string{
-		v1alpha1.NotificationRecorded: "pending", v1alpha1.NotificationPending: "pending",
-		v1alpha1.NotificationHeld: "delivery unconfirmed", v1alpha1.NotificationDeadLettered: "delivery failed",
-	}
-	var out []ui.Event
-	for _, in := range slices.Backward(item.Status.Notifications) {
-		label, ok := transitionLabels[in.Transition]
-		if !ok || in.Phase == v1alpha1.NotificationSuperseded || in.TransitionTime == nil {
+	var events []ui.Event
+	// Go backward, so that the stable sort puts the later entry first if two have the same time.
+	for _, notification := range slices.Backward(item.Status.Notifications) {
+		label, isListed := transitionLabels[notification.Transition]
+		if !isListed || notification.Phase == v1alpha1.NotificationSuperseded {
 			continue
 		}
-		out = append(out, ui.Event{
-			At: in.TransitionTime.Local(), Recipient: in.ProviderName, Description: label, Problem: problems[in.Phase],
+		if notification.TransitionTime == nil {
+			continue // It has no time to show or to sort by.
+		}
+		events = append(events, ui.Event{
+			At:          notification.TransitionTime.Local(),
+			Recipient:   notification.ProviderName,
+			Description: label,
+			Problem:     deliveryProblems[notification.Phase],
 		})
 	}
-	slices.SortStableFunc(out, func(a, b ui.Event) int { return b.At.Compare(a.At) })
-	return out[:min(len(out), maxHistory)]
+	slices.SortStableFunc(events, func(a, b ui.Event) int { return b.At.Compare(a.At) })
+	return events[:min(len(events), maxHistory)]
 }
 
-// listUpcoming lists the notifications that follow if no user acts. Among reminders and repeats, it includes only the
-// next one.
+// listUpcoming lists what follows if no user acts: the next notification of any kind, and after it only the overdue
+// notification and the escalations. If the item repeats its notifications, a last entry gives the interval.
 func listUpcoming(item *v1alpha1.WorkItem, now time.Time) []ui.Event {
-	var out []ui.Event
-	for next := range lifecycle.Forecast(item, nil, now) {
-		if len(out) == 0 || intent.IsStep(next.Transition) {
-			out = append(out, describeUpcoming(next.At, next.Transition, next.Notify))
+	var events []ui.Event
+	for upcoming := range lifecycle.Forecast(item, nil, now) {
+		isNext := len(events) == 0
+		if isNext || intent.IsStep(upcoming.Transition) {
+			events = append(events, describeUpcoming(upcoming))
 		}
 	}
-	if every, err := datetime.ParsePeriod(item.Spec.RepeatEvery); err == nil && len(out) > 0 {
-		interval := strings.TrimPrefix(datetime.DescribePeriod(every), "1 ") // "every day", not "every 1 day".
-		out = append(out, ui.Event{Description: "The latest notification repeats every " + interval + "."})
+	if len(events) == 0 {
+		return nil
 	}
-	return out
+	repeatEvery, err := datetime.ParsePeriod(item.Spec.RepeatEvery)
+	if err != nil {
+		return events // The field is empty if the item does not repeat.
+	}
+	interval := strings.TrimPrefix(datetime.DescribePeriod(repeatEvery), "1 ") // "every day", not "every 1 day".
+	return append(events, ui.Event{Description: "The latest notification repeats every " + interval + "."})
 }
 
 // listSteps lists the overdue notification and the escalations that follow if no user acts.
-func listSteps(item *v1alpha1.WorkItem, now time.Time) (out []ui.Event) {
-	for next := range lifecycle.Forecast(item, nil, now) {
-		if intent.IsStep(next.Transition) {
-			out = append(out, describeUpcoming(next.At, next.Transition, next.Notify))
+func listSteps(item *v1alpha1.WorkItem, now time.Time) []ui.Event {
+	var events []ui.Event
+	for upcoming := range lifecycle.Forecast(item, nil, now) {
+		if intent.IsStep(upcoming.Transition) {
+			events = append(events, describeUpcoming(upcoming))
 		}
 	}
-	return out
+	return events
 }
 
-func describeUpcoming(at time.Time, transition v1alpha1.Transition, targets []v1alpha1.NotifyTarget) ui.Event {
-	if len(targets) == 0 {
-		return ui.Event{At: at.Local(), Description: transitionLabels[transition] + " (no recipients configured)"}
+// describeUpcoming returns the entry for a future notification, which names its providers as the recipients.
+func describeUpcoming(upcoming lifecycle.Upcoming) ui.Event {
+	at := upcoming.At.Local()
+	label := transitionLabels[upcoming.Transition]
+	if len(upcoming.Notify) == 0 {
+		return ui.Event{At: at, Description: label + " (no recipients configured)"}
 	}
-	var names []string
-	for _, target := range targets {
-		names = append(names, target.ProviderName)
+	var providers []string
+	for _, target := range upcoming.Notify {
+		providers = append(providers, target.ProviderName)
 	}
-	return ui.Event{At: at.Local(), Recipient: strings.Join(names, ", "), Description: transitionLabels[transition]}
+	return ui.Event{At: at, Recipient: strings.Join(providers, ", "), Description: label}
 }

@@ -67,7 +67,7 @@ type itemWriter struct {
 	log    logr.Logger
 }
 
-// getItem returns the item that a grant refers to, or nil if it does not exist.
+// getItem reads the item with the name in the actor's grant. It returns nil and no error if the item does not exist.
 func (w itemWriter) getItem(ctx context.Context, who actor) (*v1alpha1.WorkItem, error) {
 	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
 	defer cancel()
@@ -79,37 +79,51 @@ func (w itemWriter) getItem(ctx context.Context, who actor) (*v1alpha1.WorkItem,
 	return item, nil
 }
 
-// writeAction writes an action at most once. Each attempt first reads the item, because an earlier patch may have
-// succeeded although its response was lost. It returns the item as last read or written, or nil if there is none.
+// writeAction writes an action at most once, and retries temporary failures until writeTimeout. It returns the item as
+// last read or written. That is nil if the item does not exist or the time ran out.
 func (w itemWriter) writeAction(ctx context.Context, a action) (*v1alpha1.WorkItem, result) {
 	ctx, cancel := context.WithTimeout(ctx, writeTimeout)
 	defer cancel()
-	timeoutResult := resultReadFailed
+	resultOnTimeout := resultReadFailed
 	for {
-		item, err := w.getItem(ctx, a.actor)
+		item, res, err := w.attemptWrite(ctx, a)
 		if err == nil {
-			if res := a.checkPreconditions(item); res != resultNeedsWrite {
-				return item, res
-			}
-			item, err = w.patchItem(ctx, item, a)
+			return item, res
 		}
-		switch {
-		case err == nil:
-			w.log.Info("Applied action to WorkItem", "workItem", klog.KObj(item), "answer", a.kind, "by", a.actor.by())
-			return item, resultWritten
-		case apierrors.IsConflict(err), apierrors.IsNotFound(err):
+		if apierrors.IsConflict(err) || apierrors.IsNotFound(err) {
 			continue // The item was changed or deleted after it was read, so check the action again.
-		case kube.IsPermanentRejection(err):
+		}
+		if kube.IsPermanentRejection(err) {
 			w.log.Error(err, "API server rejected the action", "namespace", a.actor.Namespace, "name", a.actor.Name, "answer", a.kind)
 			return item, classifyRejection(err)
-		case item != nil: // The read succeeded and the patch failed, perhaps after the API server had applied it.
-			timeoutResult = resultUnknown
+		}
+		if res == resultUnknown {
+			resultOnTimeout = resultUnknown // The patch may have been applied, even if all later attempts fail to read the item.
 		}
 		w.log.V(1).Info("Failed to apply the action, retrying", "cause", err.Error())
 		if !kube.Sleep(w.clock, retryInterval, ctx.Done()) || ctx.Err() != nil {
-			return nil, timeoutResult
+			return nil, resultOnTimeout
 		}
 	}
+}
+
+// attemptWrite reads the item, checks the action and sends the patch. Every attempt checks again, because an earlier
+// patch may have succeeded although its response was lost. With an error, the result shows which request failed:
+// resultReadFailed for the read, and resultUnknown for the patch.
+func (w itemWriter) attemptWrite(ctx context.Context, a action) (*v1alpha1.WorkItem, result, error) {
+	item, err := w.getItem(ctx, a.actor)
+	if err != nil {
+		return nil, resultReadFailed, err
+	}
+	if res := a.checkPreconditions(item); res != resultNeedsWrite {
+		return item, res, nil
+	}
+	updated, err := w.patchItem(ctx, item, a)
+	if err != nil {
+		return updated, resultUnknown, err
+	}
+	w.log.Info("Applied action to WorkItem", "workItem", klog.KObj(updated), "answer", a.kind, "by", a.actor.recordedName())
+	return updated, resultWritten, nil
 }
 
 func classifyRejection(err error) result {
@@ -119,8 +133,8 @@ func classifyRejection(err error) result {
 	return resultRejected
 }
 
-// patchItem applies an action to the item that was read and returns the updated copy, even if the request fails. It
-// uses a merge patch to preserve fields that only a newer API version defines.
+// patchItem applies an action to a copy of the item, sends the difference and returns the copy. The request fails with a
+// conflict if the item has changed since it was read. A merge patch preserves fields that this version does not know.
 func (w itemWriter) patchItem(ctx context.Context, item *v1alpha1.WorkItem, a action) (*v1alpha1.WorkItem, error) {
 	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
 	defer cancel()

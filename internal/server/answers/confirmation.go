@@ -1,0 +1,65 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package answers
+
+import (
+	"fmt"
+	"time"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/server/ui"
+)
+
+// buildConfirmation returns the page for resultUnconfirmed. It explains what the snooze or the completion would silence,
+// and has a form that submits the same action again. The caller adds the seal.
+func (a action) buildConfirmation(item *v1alpha1.WorkItem) ui.Confirmation {
+	page := ui.Confirmation{
+		Title:  item.Spec.Title,
+		Action: a.kind,
+		Name:   a.rawName,
+		Note:   a.rawNote,
+		Zone:   a.zone.String(),
+	}
+	due := item.CurrentDueTime().Local()
+	snoozeEnd, isSnooze := a.findSnoozeEnd(item)
+	switch {
+	case isSnooze:
+		page.Label = "snooze"
+		page.Problem = ui.Sentence{Before: "This snooze passes the due time,", At: due, After: "."}
+		page.Consequence = ui.Sentence{Before: "No notification is sent until", At: snoozeEnd.Local(), After: ". These are postponed:"}
+		page.Postponed = listSteps(item, a.receivedAt)
+
+	case a.hasNextDate():
+		nextDue, _ := a.findNextDueTime(item) // checkCompletion has ruled out an error.
+		page.Label = "renew"
+		page.Problem = describeRenewalProblem(item, a.receivedAt)
+		page.Consequence = ui.Sentence{Before: "If you renew the item, it is next due on", At: nextDue.Local(), After: "."}
+		page.NextDate = *a.nextDate
+
+	case item.Spec.Renewal != nil:
+		page.Label = "mark as done"
+		page.Problem = ui.Sentence{Before: "This work item is renewed regularly, but you entered no next due date."}
+		page.Consequence = ui.Sentence{
+			Before: "If you mark it as done without one, no more reminders or notifications are ever sent for it.",
+		}
+
+	default:
+		page.Label = "mark as done"
+		page.Problem = ui.Sentence{Before: "This work item is not due until", At: due, After: "."}
+		page.Consequence = ui.Sentence{
+			Before: "If you mark it as done now, no more reminders or notifications are sent for this due time.",
+		}
+	}
+	return page
+}
+
+// describeRenewalProblem explains for which of its two reasons isLikelyMistake has questioned a renewal.
+func describeRenewalProblem(item *v1alpha1.WorkItem, now time.Time) ui.Sentence {
+	if lifecycle.WasJustRenewed(item, now) {
+		due := item.CurrentDueTime().Local()
+		return ui.Sentence{Before: "This work item was already renewed, and is not due until", At: due, After: "."}
+	}
+	return ui.Sentence{Before: fmt.Sprintf("The next due date is more than %d years away.", maxUnconfirmedYears)}
+}

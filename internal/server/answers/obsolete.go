@@ -1,0 +1,77 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package answers
+
+import (
+	"strings"
+	"time"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/server/ui"
+)
+
+// buildObsoletePage returns the page for a link that permits no action, except perhaps an undo.
+func buildObsoletePage(item *v1alpha1.WorkItem, who actor, now time.Time) ui.Notice {
+	notice := explainObsoleteLink(item, who, now)
+	if canUndoCompletion(item, who, now) {
+		notice.UndoCommand = "" // The button replaces the command.
+		notice.UndoSeal = sealState(observeState(item, now), now, who)
+	}
+	return notice
+}
+
+// explainObsoleteLink returns a notice that explains why the link no longer permits an action. item is nil if it does
+// not exist.
+func explainObsoleteLink(item *v1alpha1.WorkItem, who actor, now time.Time) ui.Notice {
+	if !who.hasGrantFor(item) {
+		return ui.Notice{Title: "Work item not found", Message: ui.Sentence{Before: "This work item was deleted."}, IsNeutral: true}
+	}
+	const adviceNoAction = "No further action is needed."
+	notice := ui.Notice{Title: item.Spec.Title, IsNeutral: true}
+	overdueAt := item.DueAt()
+	isPostponedBySnooze := item.CurrentDueTime().Before(item.Spec.SnoozedUntil)
+	switch {
+	case item.Wanted() == v1alpha1.StateCompleted:
+		notice.IsSuccess = true
+		notice.Message = describeCompletion(item.Spec.Completion)
+		notice.Advice = adviceNoAction
+		notice.UndoCommand = "kubectl workitem reopen " + item.Name + " -n " + item.Namespace
+	case isLinkedRenewal(item, who):
+		notice.IsSuccess = true
+		notice.Message = describeCompletion(item.Spec.Completion)
+		notice.Detail = &ui.Sentence{Before: "The item is next due on", At: item.CurrentDueTime().Time, After: "."}
+	case item.Wanted() == v1alpha1.StateCancelled:
+		notice.Message = ui.Sentence{Before: "This work item was cancelled."}
+		notice.Advice = adviceNoAction
+	case overdueAt == nil:
+		notice.Message = ui.Sentence{Before: "This work item no longer has a due time."}
+		notice.Advice = adviceNoAction
+	case observeState(item, now).phase == v1alpha1.PhaseOverdue:
+		notice.Message = ui.Sentence{Before: "This link is from an earlier notification and no longer applies. The item is overdue."}
+		notice.Advice = adviceUseLatestLink
+	case isPostponedBySnooze:
+		notice.Message = ui.Sentence{Before: "This work item is snoozed until", At: overdueAt.Time, After: "."}
+		notice.Advice = adviceNotifiedWhenDue
+	default:
+		notice.Message = ui.Sentence{Before: "This work item was rescheduled to", At: overdueAt.Time, After: "."}
+		notice.Advice = "Notifications continue for that due time."
+	}
+	return notice
+}
+
+// describeCompletion returns "Completed by NAME on TIME. Note: NOTE", without the parts that the item does not record.
+func describeCompletion(completion *v1alpha1.Completion) ui.Sentence {
+	if completion == nil {
+		return ui.Sentence{Before: "Completed."}
+	}
+	sentence := ui.Sentence{Before: "Completed by " + describeActor(completion.By), After: "."}
+	if completion.Time != nil {
+		sentence.Before += " on"
+		sentence.At = completion.Time.Time
+	}
+	if note := strings.Join(strings.Fields(completion.Note), " "); note != "" {
+		sentence.After = ". Note: " + note
+	}
+	return sentence
+}

@@ -1,0 +1,117 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package answers
+
+import (
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+)
+
+// checkPreconditions decides whether the action has to be written to the item, which is nil if it does not exist. It
+// returns resultNeedsWrite if so, and otherwise the reason why not.
+func (a action) checkPreconditions(item *v1alpha1.WorkItem) result {
+	actorScope := findScope(item, a.actor, a.receivedAt)
+	if actorScope == scopeExpired {
+		return resultLinkExpired
+	}
+
+	// These two cases come before the check of the scope, which would reject them for a completed item.
+	if a.actor.hasGrantFor(item) && a.isApplied(item) {
+		return resultWritten // The form was resubmitted, or the response to an earlier patch was lost.
+	}
+	if a.isUndoOfCompletion(item) {
+		return resultNeedsWrite
+	}
+
+	if !actorScope.canSubmit(a.kind) {
+		return resultLinkObsolete
+	}
+	if item.Generation != a.pageState.generation {
+		return resultItemChanged
+	}
+	return a.checkKind(item)
+}
+
+// checkKind runs the checks that depend on the kind of the action. The spec is still the one that the page showed, but
+// time has passed: the item may have become overdue, or its acknowledgement or snooze may have ended.
+func (a action) checkKind(item *v1alpha1.WorkItem) result {
+	if until, isSnooze := a.findSnoozeEnd(item); isSnooze {
+		return a.checkSnooze(item, until)
+	}
+	switch a.kind {
+	case actionComplete:
+		return a.checkCompletion(item)
+	case actionAcknowledge:
+		if observeState(item, a.receivedAt).phase != a.pageState.phase {
+			return resultItemChanged
+		}
+	case actionRelease:
+		if !canRelease(item, a.actor, a.receivedAt) {
+			return resultItemChanged
+		}
+	case actionUndo: // checkPreconditions has handled the undo of a completion.
+		if !canUndoSnooze(item, a.actor, a.receivedAt) {
+			return resultItemChanged
+		}
+	}
+	return resultNeedsWrite
+}
+
+// isUndoOfCompletion reports whether the action is a valid request to reopen the item. The form sends actionUndo both
+// for that and for ending a snooze, so the state that the page showed decides which of them the user meant.
+func (a action) isUndoOfCompletion(item *v1alpha1.WorkItem) bool {
+	if a.kind != actionUndo || !canUndoCompletion(item, a.actor, a.receivedAt) {
+		return false
+	}
+	if item.Generation != a.pageState.generation {
+		return false // The page may have shown another completion.
+	}
+	// If the page showed a snooze, the user meant that snooze, even if it has ended by now.
+	return !apiutil.IsSnoozedAt(item, a.openedAt)
+}
+
+// checkSnooze rejects a snooze that would have no effect. It asks for confirmation if the item is not due yet and the
+// snooze ends after the due time, because that delays the overdue notification.
+func (a action) checkSnooze(item *v1alpha1.WorkItem, until time.Time) result {
+	if !lifecycle.CanSnooze(item, until, a.receivedAt) {
+		return resultItemChanged
+	}
+	if a.shouldConfirm && lifecycle.PostponesDueTime(item, until, a.receivedAt) {
+		return resultUnconfirmed
+	}
+	return resultNeedsWrite
+}
+
+// checkCompletion rejects an invalid next due date, and asks for confirmation if the completion looks like a mistake.
+func (a action) checkCompletion(item *v1alpha1.WorkItem) result {
+	nextDue, err := a.findNextDueTime(item)
+	if err != nil {
+		return resultInvalidDate
+	}
+	if a.shouldConfirm && a.isLikelyMistake(item, nextDue) {
+		return resultUnconfirmed
+	}
+	return resultNeedsWrite
+}
+
+// isLikelyMistake reports whether a completion would silence notifications that the user probably still wants. nextDue
+// is the due time that follows the completion, or nil if there is none.
+func (a action) isLikelyMistake(item *v1alpha1.WorkItem, nextDue *metav1.Time) bool {
+	if nextDue == nil {
+		// The item will never notify again. That is unexpected if it is not due yet, or is renewed regularly.
+		isEarly := apiutil.TimeOf(item.CurrentDueTime()).After(a.receivedAt)
+		return isEarly || lifecycle.HasRenewalInterval(item)
+	}
+	if !a.hasNextDate() {
+		return false // nextDue comes from spec.renewal, not from the user.
+	}
+	// The user may have mistyped the year, or may be repeating a renewal that another user has just recorded.
+	isFarAhead := nextDue.After(a.receivedAt.AddDate(maxUnconfirmedYears, 0, 0))
+	return isFarAhead || lifecycle.WasJustRenewed(item, a.receivedAt)
+}

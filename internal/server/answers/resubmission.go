@@ -1,0 +1,113 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package answers
+
+import (
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+)
+
+// isApplied reports whether the item already shows the effect of this action, as it does after a double click. An action
+// has no ID, so the item is compared with what the action would have written.
+func (a action) isApplied(item *v1alpha1.WorkItem) bool {
+	if item.Generation == a.pageState.generation {
+		return false // The spec has not changed since the page was opened.
+	}
+	switch a.kind {
+	case actionComplete:
+		return a.isCompletionApplied(item)
+	case actionUndo:
+		return a.isUndoApplied(item)
+	case actionAssign:
+		return item.Spec.Assignee == a.assignee
+	case actionRelease:
+		return a.isReleaseApplied(item)
+	}
+	if option, isSnooze := a.findSnoozeOption(); isSnooze {
+		return a.isSnoozeApplied(item, option)
+	}
+	return a.isAcknowledgementApplied(item)
+}
+
+// isSincePageOpened reports whether a timestamp of the item is set, and is not older than the page. It compares whole
+// seconds, because the API stores no fractions.
+func (a action) isSincePageOpened(timestamp *metav1.Time) bool {
+	if timestamp == nil {
+		return false
+	}
+	return !timestamp.Time.Before(a.openedAt.Truncate(time.Second))
+}
+
+// isCompletionApplied reports whether this actor has completed the item since the page was opened, with the same note
+// and the same next due date.
+func (a action) isCompletionApplied(item *v1alpha1.WorkItem) bool {
+	completion := item.Spec.Completion
+	if item.Spec.State != v1alpha1.StateCompleted || completion == nil {
+		return false
+	}
+	if completion.By != a.actor.recordedName() || completion.Note != a.note {
+		return false
+	}
+	return a.isSincePageOpened(completion.Time) && a.matchesNextDate(item)
+}
+
+// isUndoApplied reports whether this actor has undone something since the page was opened, and the item was not
+// completed again afterward.
+func (a action) isUndoApplied(item *v1alpha1.WorkItem) bool {
+	last := item.Spec.LastAction
+	if last == nil || last.Type != v1alpha1.ActionReopened {
+		return false
+	}
+	if last.By != a.actor.recordedName() || !a.isSincePageOpened(last.Time) {
+		return false
+	}
+	completion := item.Spec.Completion
+	wasCompletedAgain := completion != nil && a.isSincePageOpened(completion.Time)
+	return !wasCompletedAgain
+}
+
+// isReleaseApplied reports whether the acknowledgement is as release leaves it: removed by a user, or ended by a link.
+func (a action) isReleaseApplied(item *v1alpha1.WorkItem) bool {
+	ack := item.Spec.Acknowledgement
+	if ack == nil {
+		return a.actor.isUser() // A link cannot have removed it.
+	}
+	hasEnded := ack.Until != nil && !ack.Until.After(a.receivedAt)
+	return hasEnded && a.actor.canUndoActionBy(ack.By)
+}
+
+// isSnoozeApplied reports whether the item's snooze has the note of this action, and an end that option could have set.
+func (a action) isSnoozeApplied(item *v1alpha1.WorkItem, option snoozeOption) bool {
+	until := item.Spec.SnoozedUntil
+	if until == nil {
+		return false
+	}
+	if a.note != "" { // A snooze stores its note in the acknowledgement.
+		ack := item.Spec.Acknowledgement
+		if ack == nil || ack.By != a.actor.recordedName() || ack.Note != a.note {
+			return false
+		}
+	}
+	// The snooze counts from the first submission, whose time is unknown. If the page was opened at 10:00 and the form is
+	// resubmitted at 10:05, a snooze of one hour ends between 11:00 and 11:05.
+	earliest := option.endTime(item, a.openedAt, a.zone)
+	latest := option.endTime(item, a.receivedAt, a.zone)
+	return !until.Time.Before(earliest) && !until.After(latest)
+}
+
+// isAcknowledgementApplied reports whether this actor has acknowledged the item since the page was opened, with the same
+// note and in the phase that the page showed.
+func (a action) isAcknowledgementApplied(item *v1alpha1.WorkItem) bool {
+	ack := item.Spec.Acknowledgement
+	if ack == nil || ack.By != a.actor.recordedName() || ack.Note != a.note {
+		return false
+	}
+	if a.actor.isLink() && ack.Occurrence != a.actor.Occurrence {
+		return false // Another link of the same provider wrote it. The links of all occurrences share one recorded name.
+	}
+	return ack.Phase == a.pageState.phase && a.isSincePageOpened(ack.Time)
+}

@@ -1,0 +1,98 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package answers
+
+import (
+	"net/http"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/server/ui"
+)
+
+// buildResultResponse returns the page that reports the result of writeAction.
+func (h *handler) buildResultResponse(a action, item *v1alpha1.WorkItem, res result) response {
+	switch res {
+	case resultWritten:
+		return response{http.StatusOK, h.buildSuccessPage(a, item)}
+	case resultLinkExpired:
+		return expiredResponse()
+	case resultLinkObsolete:
+		return response{http.StatusConflict, h.buildTooLatePage(a, item)}
+	case resultItemChanged:
+		return response{http.StatusConflict, h.buildRetryPage(a, item, a.describeConflict(item))}
+	case resultUnconfirmed:
+		page := a.buildConfirmation(item)
+		page.Seal = sealState(a.pageState, a.openedAt, a.actor) // The action still applies to what the first page showed.
+		return response{http.StatusPreconditionRequired, page}
+	case resultInvalidDate:
+		_, err := a.findNextDueTime(item) // The result does not carry the error, so repeat the check to get it.
+		message := ui.Sentence{Before: "Nothing was saved. Check the next due date: " + err.Error() + "."}
+		return response{http.StatusUnprocessableEntity, h.buildRetryPage(a, item, message)}
+	case resultRejected:
+		return notSavedResponse(http.StatusForbidden, "The cluster rejected the change.",
+			"Nothing was changed. Ask your cluster administrator to check the logs of this server.")
+	case resultOutdatedCRD:
+		return notSavedResponse(http.StatusServiceUnavailable, "The CRD workitems.workitem.dev is outdated.",
+			"Nothing was changed. Ask your cluster administrator to upgrade the CRDs of the WorkItem operator.")
+	case resultReadFailed:
+		return notSavedResponse(http.StatusServiceUnavailable, "The cluster is not responding.", "Go back and try again in a minute.")
+	case resultUnknown, resultNeedsWrite: // See below. writeAction never returns resultNeedsWrite.
+	}
+	return noticeResponse(http.StatusServiceUnavailable, "Action may not have been saved", "The cluster stopped responding.",
+		"Reload this page in a minute and let the browser resubmit the form. The action is applied only once.")
+}
+
+// buildSuccessPage confirms a written action. It shows the item with a new form, unless the action has made the link
+// obsolete, as a completion does.
+func (h *handler) buildSuccessPage(a action, item *v1alpha1.WorkItem) ui.Page {
+	if findScope(item, a.actor, a.receivedAt) == scopeObsolete && !a.actor.canViewFinished(item) {
+		return a.buildSuccessNotice(item)
+	}
+	page := h.buildActionPage(item, a.actor, a.receivedAt)
+	page.Result = &ui.ActionResult{IsSuccess: true, Message: a.describeSuccess(item)}
+	return page
+}
+
+// buildSuccessNotice confirms an action after which the link is obsolete. It has the same title and offers the same undo
+// as the page that the link opens from now on.
+func (a action) buildSuccessNotice(item *v1alpha1.WorkItem) ui.Notice {
+	obsoletePage := buildObsoletePage(item, a.actor, a.receivedAt)
+	notice := ui.Notice{
+		Title:       obsoletePage.Title,
+		UndoCommand: obsoletePage.UndoCommand,
+		UndoSeal:    obsoletePage.UndoSeal,
+		IsNeutral:   obsoletePage.IsNeutral,
+		IsSuccess:   true,
+		Message:     a.describeSuccess(item),
+		Name:        a.rawName,
+	}
+	if a.kind == actionUndo { // The undo has started a new occurrence, to which this link does not apply.
+		notice.Advice = "The item is overdue, so it sends a new notification. " + adviceUseLatestLink
+	}
+	return notice
+}
+
+// buildTooLatePage reports an action that the actor's scope no longer permits, for example because another user has
+// completed the item. A signed-in user sees the item, and the user of a link sees why the link is obsolete.
+func (h *handler) buildTooLatePage(a action, item *v1alpha1.WorkItem) ui.Page {
+	if a.actor.canViewFinished(item) {
+		return h.buildRetryPage(a, item, a.describeConflict(item))
+	}
+	notice := buildObsoletePage(item, a.actor, a.receivedAt)
+	notice.Advice = "Your action was not saved. " + notice.Advice
+	notice.IsNeutral = false
+	return notice
+}
+
+// buildRetryPage returns the page for an item with an error message and the values that the user entered.
+func (h *handler) buildRetryPage(a action, item *v1alpha1.WorkItem, message ui.Sentence) ui.Item {
+	page := h.buildActionPage(item, a.actor, a.receivedAt)
+	page.Result = &ui.ActionResult{Message: message}
+	page.Form.Name = a.rawName
+	page.Form.Note = a.rawNote
+	if page.Form.NextDate != nil && a.nextDate != nil {
+		page.Form.NextDate = &ui.NextDate{Value: *a.nextDate}
+	}
+	return page
+}

@@ -32,15 +32,15 @@ type Key struct {
 // Keys is a list of signing keys, oldest first.
 type Keys []Key
 
-// secretAt returns the secret for transitions committed at t. Adding a key with a future date therefore changes no
-// existing signature.
-func (k Keys) secretAt(t time.Time) []byte {
-	for _, key := range slices.Backward(k) {
-		if !t.Before(key.From) {
+// secretAt returns the secret that signs a link issued at issuedAt: that of the newest key in effect at that time.
+// Adding a key with a future date therefore changes no existing signature.
+func (k Keys) secretAt(issuedAt time.Time) []byte {
+	for _, key := range slices.Backward(k) { // Newest first.
+		if !issuedAt.Before(key.From) {
 			return key.Secret
 		}
 	}
-	return k[0].Secret
+	return k[0].Secret // No key was in effect yet, so the oldest one applies.
 }
 
 // ReadKeys reads the keys from a directory such as a mounted Secret. The initial key is named "key", and each later one
@@ -58,18 +58,9 @@ func ReadKeys(dir fs.FS) (Keys, error) {
 		if strings.HasPrefix(name, ".") {
 			continue // The kubelet keeps Secret revisions in dot-prefixed entries.
 		}
-		key := Key{}
-		if name != initialKeyName {
-			key.From, err = time.Parse(time.DateOnly, name)
-			if err != nil {
-				errs = append(errs, fmt.Errorf("link signing key %q must be named %q or after its start date, such as 2027-03-01",
-					name, initialKeyName))
-				continue
-			}
-		}
-		key.Secret, err = readKey(dir, name)
+		key, err := readKey(dir, name)
 		if errors.Is(err, fs.ErrNotExist) {
-			continue // The key is being removed.
+			continue // The key was removed after the directory was listed.
 		}
 		if err != nil {
 			errs = append(errs, err)
@@ -85,15 +76,33 @@ func ReadKeys(dir fs.FS) (Keys, error) {
 	return keys, errors.Join(errs...)
 }
 
-func readKey(dir fs.FS, name string) ([]byte, error) {
-	content, err := fs.ReadFile(dir, name)
+// readKey reads one key. The name of the file gives its start date, and the content its secret.
+func readKey(dir fs.FS, fileName string) (Key, error) {
+	from, err := parseStartDate(fileName)
 	if err != nil {
-		return nil, fmt.Errorf("reading a link signing key: %w", err)
+		return Key{}, err
 	}
-	content = bytes.TrimSpace(content) // Key files often end with a newline.
-	if len(content) < minKeyBytes || len(content) > maxKeyBytes {
-		return nil, fmt.Errorf("link signing key %q has %d characters, but needs %d to %d; generate one with: openssl rand -hex 32",
-			name, len(content), minKeyBytes, maxKeyBytes)
+	content, err := fs.ReadFile(dir, fileName)
+	if err != nil {
+		return Key{}, fmt.Errorf("reading a link signing key: %w", err)
 	}
-	return content, nil
+	secret := bytes.TrimSpace(content) // Key files often end with a newline.
+	if len(secret) < minKeyBytes || len(secret) > maxKeyBytes {
+		return Key{}, fmt.Errorf("link signing key %q has %d characters, but needs %d to %d; generate one with: openssl rand -hex 32",
+			fileName, len(secret), minKeyBytes, maxKeyBytes)
+	}
+	return Key{From: from, Secret: secret}, nil
+}
+
+// parseStartDate returns the date in the name of a key file, or zero for the initial key.
+func parseStartDate(fileName string) (time.Time, error) {
+	if fileName == initialKeyName {
+		return time.Time{}, nil
+	}
+	from, err := time.Parse(time.DateOnly, fileName)
+	if err != nil {
+		return time.Time{}, fmt.Errorf("link signing key %q must be named %q or after its start date, such as 2027-03-01",
+			fileName, initialKeyName)
+	}
+	return from, nil
 }

@@ -46,14 +46,18 @@ type Grant struct {
 	Occurrence int32
 	// Provider is the notified provider, as the item refers to it.
 	Provider string
-	// Since is when the transition was committed, in whole seconds.
+	// Since is when the link was issued: the time of the notification's transition, in whole seconds.
 	Since time.Time
 }
 
-// IsExpired reports whether the link has reached its Lifetime. due is the due time that the link is about, or zero if
-// that is unknown.
+// IsExpired reports whether Lifetime has passed both since the link was issued and since the due time that it was sent
+// for. The link of an early reminder thus still works when the item is due. If due is unknown, pass the zero time.
 func (g Grant) IsExpired(due, now time.Time) bool {
-	return !now.Before(g.Since.Add(Lifetime)) && !now.Before(due.Add(Lifetime))
+	start := g.Since
+	if due.After(start) {
+		start = due
+	}
+	return !now.Before(start.Add(Lifetime))
 }
 
 // encode returns the grant part of a token. The provider comes last because its name may contain a slash.
@@ -64,12 +68,13 @@ func (g Grant) encode() string {
 	return base64.RawURLEncoding.EncodeToString([]byte(fields))
 }
 
+// decodeGrant reverses Grant.encode. It does not verify a signature.
 func decodeGrant(text string) (Grant, error) {
 	fields, err := base64.RawURLEncoding.Strict().DecodeString(text)
 	if err != nil {
 		return Grant{}, ErrInvalid
 	}
-	parts := strings.SplitN(string(fields), "/", 6)
+	parts := strings.SplitN(string(fields), "/", 6) // NAMESPACE/NAME/UID/OCCURRENCE/SINCE/PROVIDER
 	if len(parts) != 6 {
 		return Grant{}, ErrInvalid
 	}
@@ -83,21 +88,21 @@ func decodeGrant(text string) (Grant, error) {
 	}
 	return Grant{
 		Namespace: parts[0], Name: parts[1], UID: parts[2],
-		Occurrence: int32(occurrence), Provider: parts[5], Since: time.Unix(since, 0).UTC(),
+		Occurrence: int32(occurrence), Since: time.Unix(since, 0).UTC(), Provider: parts[5],
 	}, nil
 }
 
-// UnsignedURL returns the unsigned link under the base URL address, as stored in the frozen message body. It is unusable
-// until it is signed.
-func (g Grant) UnsignedURL(address string) string {
-	return strings.TrimSuffix(address, "/") + pathPrefix + g.encode() + signaturePlaceholder
+// UnsignedURL returns the link with a placeholder for its signature, as an outbox stores it. It does not work until Sign
+// has replaced the placeholder.
+func (g Grant) UnsignedURL(baseURL string) string {
+	return strings.TrimSuffix(baseURL, "/") + pathPrefix + g.encode() + signaturePlaceholder
 }
 
 // Token returns the signed token for the grant.
 func (g Grant) Token(keys Keys) string { return g.encode() + keys.tokenSignature(g) }
 
-// Sign replaces each unsigned link for the grant in a frozen message body with the signed link. A body without such a
-// link is returned unchanged.
+// Sign replaces the placeholder in each of the grant's links with the signature. It returns the message body unchanged if
+// the body has no such link, or if there are no keys.
 func (g Grant) Sign(body []byte, keys Keys) []byte {
 	unsigned := []byte(g.encode() + signaturePlaceholder)
 	if len(keys) == 0 || !bytes.Contains(body, unsigned) {
@@ -106,16 +111,16 @@ func (g Grant) Sign(body []byte, keys Keys) []byte {
 	return bytes.ReplaceAll(body, unsigned, []byte(g.Token(keys)))
 }
 
-// Redact redacts the grant's token from text that may echo a message, even if the signature is truncated.
+// Redact hides each of the grant's tokens in text, such as a receiver's response that echoes the message. It searches
+// for the encoded grant, so it also finds a token whose signature was cut short.
 func (g Grant) Redact(text string) string {
-	const hidden = "[REDACTED]"
-	before, rest, found := strings.Cut(text, g.encode())
+	before, after, found := strings.Cut(text, g.encode())
 	if !found {
 		return text
 	}
-	const base64URLAlphabet = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_"
-	rest = strings.TrimLeft(rest, base64URLAlphabet) // Drop the signature.
-	return before + hidden + g.Redact(rest)
+	const signatureAlphabet = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_"
+	afterSignature := strings.TrimLeft(after, signatureAlphabet)
+	return before + "[REDACTED]" + g.Redact(afterSignature)
 }
 
 // tokenPattern matches the token of any link. Its UID and its signature alone take more than 60 characters.
@@ -126,66 +131,73 @@ func RedactAll(text string) string {
 	return tokenPattern.ReplaceAllString(text, pathPrefix+"[REDACTED]")
 }
 
-// Verify verifies a token and returns its grant. The only possible error is ErrInvalid.
+// Verify checks the signature of a token and returns its grant. It does not check whether the link has expired. The only
+// possible error is ErrInvalid.
 func Verify(token string, keys Keys) (Grant, error) {
 	if len(token) <= signatureLength || len(keys) == 0 {
 		return Grant{}, ErrInvalid
 	}
-	split := len(token) - signatureLength
-	text, signature := token[:split], token[split:]
-	g, err := decodeGrant(text)
+	signatureStart := len(token) - signatureLength
+	encodedGrant, signature := token[:signatureStart], token[signatureStart:]
+	grant, err := decodeGrant(encodedGrant)
 	if err != nil {
 		return Grant{}, err
 	}
-	if g.encode() != text {
-		return Grant{}, ErrInvalid // Another spelling of the grant, such as 01 for the occurrence 1, has the same signature.
-	}
-	if !hmac.Equal([]byte(signature), []byte(keys.tokenSignature(g))) {
+	// The signature is computed from the decoded grant, so it would also match another spelling, such as 01 for the
+	// occurrence 1. Accept only the spelling that was issued.
+	if grant.encode() != encodedGrant {
 		return Grant{}, ErrInvalid
 	}
-	return g, nil
+	expected := keys.tokenSignature(grant)
+	if !hmac.Equal([]byte(signature), []byte(expected)) {
+		return Grant{}, ErrInvalid
+	}
+	return grant, nil
 }
 
 // TokenFromPath returns the token in a URL path, or "" if there is none.
 func TokenFromPath(urlPath string) string {
-	at := strings.LastIndex(urlPath, pathPrefix)
-	if at < 0 {
+	prefixStart := strings.LastIndex(urlPath, pathPrefix)
+	if prefixStart < 0 {
 		return ""
 	}
-	return urlPath[at+len(pathPrefix):]
+	return urlPath[prefixStart+len(pathPrefix):]
 }
 
-// Seal signs data that is tied to the grant, such as the state of a form on its page.
+// Seal returns a signature for data that is valid only with this grant, such as the state of a form on the link's page.
+// Its input has another prefix than that of a token, so a seal cannot serve as a token's signature.
 func (g Grant) Seal(data string, keys Keys) string {
 	return keys.sign(g.Since, "seal/"+g.encode()+"/"+data)
 }
 
 func (k Keys) tokenSignature(g Grant) string { return k.sign(g.Since, "token/"+g.encode()) }
 
-func (k Keys) sign(since time.Time, text string) string {
-	mac := hmac.New(sha256.New, k.secretAt(since))
+// sign returns the shortened HMAC of text, with the key that was in effect at issuedAt.
+func (k Keys) sign(issuedAt time.Time, text string) string {
+	mac := hmac.New(sha256.New, k.secretAt(issuedAt))
 	mac.Write([]byte(text))
 	return base64.RawURLEncoding.EncodeToString(mac.Sum(nil)[:signatureBytes])
 }
 
 // GrantForIntent returns the grant for an item's intent. ok is false if the intent has no transition time.
-func GrantForIntent(item *v1alpha1.WorkItem, in *v1alpha1.Intent) (g Grant, ok bool) {
-	if in.TransitionTime == nil {
+func GrantForIntent(item *v1alpha1.WorkItem, intent *v1alpha1.Intent) (g Grant, ok bool) {
+	if intent.TransitionTime == nil {
 		return Grant{}, false
 	}
 	return Grant{
 		Namespace: item.Namespace, Name: item.Name, UID: string(item.UID),
-		Occurrence: in.Occurrence, Provider: in.ProviderName, Since: in.TransitionTime.UTC(),
+		Occurrence: intent.Occurrence, Provider: intent.ProviderName, Since: intent.TransitionTime.UTC(),
 	}, true
 }
 
-// GrantForOutbox returns the grant for an outbox. It equals the grant that GrantForIntent returns for the outbox's intent.
-func GrantForOutbox(ob *v1alpha1.NotificationOutbox) (g Grant, ok bool) {
-	if ob.Spec.TransitionTime == nil {
+// GrantForOutbox returns the same grant as GrantForIntent does for the outbox's intent, so that Sign finds the link in
+// the rendered message. ok is false if the outbox has no transition time.
+func GrantForOutbox(outbox *v1alpha1.NotificationOutbox) (g Grant, ok bool) {
+	if outbox.Spec.TransitionTime == nil {
 		return Grant{}, false
 	}
 	return Grant{
-		Namespace: ob.Namespace, Name: ob.Spec.WorkItemRef.Name, UID: string(ob.Spec.WorkItemRef.UID),
-		Occurrence: ob.Spec.Occurrence, Provider: ob.Spec.ProviderName, Since: ob.Spec.TransitionTime.UTC(),
+		Namespace: outbox.Namespace, Name: outbox.Spec.WorkItemRef.Name, UID: string(outbox.Spec.WorkItemRef.UID),
+		Occurrence: outbox.Spec.Occurrence, Provider: outbox.Spec.ProviderName, Since: outbox.Spec.TransitionTime.UTC(),
 	}, true
 }

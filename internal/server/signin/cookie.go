@@ -17,19 +17,22 @@ import (
 const (
 	sessionCookie = "workitem-session"
 	loginCookie   = "workitem-login"
+	// A long value is split into several cookies, called parts.
 	// Browsers drop a cookie over 4 KiB, and proxies such as nginx reject a header over 8 KiB.
 	maxPartLength = 3600
 	maxParts      = 2
 )
 
-// writeCookie stores a value as an encrypted JWT. Its audience keeps one kind of cookie from passing for another.
+// writeCookie stores value in a cookie, as an encrypted JWT. The cookie's name is the audience of the JWT, so that a login
+// cookie is not accepted as a session cookie.
 func (s *Server) writeCookie(w http.ResponseWriter, name string, value any, lifetime time.Duration) error {
 	recipient := jose.Recipient{Algorithm: jose.DIRECT, Key: s.key[:]}
 	encrypter, err := jose.NewEncrypter(jose.A256GCM, recipient, &jose.EncrypterOptions{Compression: jose.DEFLATE})
 	if err != nil {
 		return err
 	}
-	claims := jwt.Claims{Issuer: s.Issuer, Audience: jwt.Audience{name}, Expiry: jwt.NewNumericDate(s.Clock.Now().Add(lifetime))}
+	expiry := s.Clock.Now().Add(lifetime)
+	claims := jwt.Claims{Issuer: s.Issuer, Audience: jwt.Audience{name}, Expiry: jwt.NewNumericDate(expiry)}
 	token, err := jwt.Encrypted(encrypter).Claims(value).Claims(claims).Serialize()
 	if err != nil {
 		return err
@@ -41,17 +44,23 @@ func (s *Server) writeCookie(w http.ResponseWriter, name string, value any, life
 	return nil
 }
 
-// setCookie splits a text into cookies, and deletes the parts that it does not need.
+// setCookie splits text into maxParts cookies. It deletes the parts that stay empty, because readCookie would otherwise
+// append what is left of an earlier, longer text.
 func (s *Server) setCookie(w http.ResponseWriter, name, text string, lifetime time.Duration) {
+	const deleteNow = -1
+	remaining := text
 	for part := range maxParts {
-		size := min(len(text), maxPartLength)
-		cookie := &http.Cookie{ //nolint:gosec // Only a site on the loopback interface can use plain HTTP.
-			Name: s.nameCookie(name, part), Value: text[:size], Path: "/", MaxAge: int(lifetime.Seconds()),
-			HttpOnly: true, Secure: s.isHTTPS(), SameSite: http.SameSiteLaxMode,
+		size := min(len(remaining), maxPartLength)
+		value := remaining[:size]
+		remaining = remaining[size:]
+
+		maxAge := int(lifetime.Seconds())
+		if value == "" {
+			maxAge = deleteNow
 		}
-		text = text[size:]
-		if size == 0 {
-			cookie.MaxAge = -1
+		cookie := &http.Cookie{ //nolint:gosec // Only a site on the loopback interface can use plain HTTP.
+			Name: s.formatCookieName(name, part), Value: value, Path: "/", MaxAge: maxAge,
+			HttpOnly: true, Secure: s.isHTTPS(), SameSite: http.SameSiteLaxMode,
 		}
 		http.SetCookie(w, cookie)
 	}
@@ -59,11 +68,12 @@ func (s *Server) setCookie(w http.ResponseWriter, name, text string, lifetime ti
 
 func (s *Server) deleteCookie(w http.ResponseWriter, name string) { s.setCookie(w, name, "", 0) }
 
-// readCookie decodes what writeCookie has stored, unless it has expired.
+// readCookie joins the parts of a cookie that writeCookie has stored, and decodes them into value. It fails if the cookie
+// is missing, was changed or has expired.
 func (s *Server) readCookie(req *http.Request, name string, value any) error {
 	var text strings.Builder
 	for part := range maxParts {
-		if cookie, err := req.Cookie(s.nameCookie(name, part)); err == nil {
+		if cookie, err := req.Cookie(s.formatCookieName(name, part)); err == nil {
 			text.WriteString(cookie.Value)
 		}
 	}
@@ -75,11 +85,14 @@ func (s *Server) readCookie(req *http.Request, name string, value any) error {
 	if err := token.Claims(s.key[:], &claims, value); err != nil {
 		return err
 	}
-	return claims.ValidateWithLeeway(jwt.Expected{Issuer: s.Issuer, AnyAudience: jwt.Audience{name}, Time: s.Clock.Now()}, 0)
+	expected := jwt.Expected{Issuer: s.Issuer, AnyAudience: jwt.Audience{name}, Time: s.Clock.Now()}
+	const noLeeway = 0
+	return claims.ValidateWithLeeway(expected, noLeeway)
 }
 
-// nameCookie adds the prefix that keeps other hosts of the domain from setting the cookie.
-func (s *Server) nameCookie(name string, part int) string {
+// formatCookieName returns the name of one part of a cookie, such as "__Host-workitem-session-0". The prefix keeps other
+// hosts of the domain from setting the cookie, but browsers accept it only over HTTPS.
+func (s *Server) formatCookieName(name string, part int) string {
 	if s.isHTTPS() {
 		name = "__Host-" + name
 	}

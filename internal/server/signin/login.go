@@ -26,8 +26,9 @@ const (
 	loginLifetime = 15 * time.Minute
 )
 
-// login is the state of a sign-in that has not finished.
+// login is a sign-in that has not finished. The browser keeps it in a cookie while the user is at the identity provider.
 type login struct {
+	// These random values tie the callback (State), the ID token (Nonce) and the code exchange (Verifier) to this sign-in.
 	State, Nonce, Verifier string
 	// Next is the path to return to.
 	Next string
@@ -40,9 +41,10 @@ type loginError struct {
 	cause   error
 }
 
-func (s *Server) failLogin(w http.ResponseWriter, e *loginError, next string) {
-	s.Log.Info("Failed to sign in a user", "reason", e.message, "cause", e.cause)
-	offerLogin(w, e.status, ui.Notice{Title: "Sign-in failed", Message: ui.Sentence{Before: e.message}}, next)
+// failLogin logs a failed sign-in, and shows its message with a link to try again.
+func (s *Server) failLogin(w http.ResponseWriter, failure *loginError, returnPath string) {
+	s.Log.Info("Failed to sign in a user", "reason", failure.message, "cause", failure.cause)
+	offerLogin(w, failure.status, ui.Notice{Title: "Sign-in failed", Message: ui.Sentence{Before: failure.message}}, returnPath)
 }
 
 func newUnavailableError(cause error) *loginError {
@@ -55,6 +57,8 @@ func newInvalidTokenError(cause error) *loginError {
 		"check the board's log.", cause}
 }
 
+// discover returns the identity provider and the OAuth 2.0 configuration for it. It requests the provider's metadata
+// until that has succeeded once.
 func (s *Server) discover(ctx context.Context) (*oidc.Provider, *oauth2.Config, error) {
 	provider := s.provider.Load()
 	if provider == nil {
@@ -66,63 +70,84 @@ func (s *Server) discover(ctx context.Context) (*oidc.Provider, *oauth2.Config, 
 		s.provider.Store(provider)
 	}
 	config := &oauth2.Config{
-		ClientID: s.ClientID, ClientSecret: s.ClientSecret, Endpoint: provider.Endpoint(), RedirectURL: s.URL + callbackPath,
-		Scopes: []string{oidc.ScopeOpenID, "email", "profile"},
-	}
-	// Some providers send groups only with this scope, and others reject it.
-	var metadata struct {
-		Scopes []string `json:"scopes_supported"`
-	}
-	if err := provider.Claims(&metadata); err == nil && slices.Contains(metadata.Scopes, "groups") {
-		config.Scopes = append(config.Scopes, "groups")
+		ClientID:     s.ClientID,
+		ClientSecret: s.ClientSecret,
+		Endpoint:     provider.Endpoint(),
+		RedirectURL:  s.URL + callbackPath,
+		Scopes:       selectScopes(provider),
 	}
 	return provider, config, nil
 }
 
-func (s *Server) startLogin(w http.ResponseWriter, req *http.Request) {
-	const maxPathLength = 2000
-	l := login{State: rand.Text(), Nonce: rand.Text(), Verifier: oauth2.GenerateVerifier(), Next: req.URL.Query().Get("next")}
-	// After the site's URL, a path that starts with a slash cannot name another host.
-	if !strings.HasPrefix(l.Next, "/") || len(l.Next) > maxPathLength {
-		l.Next = "/"
+// selectScopes returns the scopes to request. It adds "groups" only if the identity provider advertises that scope,
+// because some providers send no groups without it, and others reject it.
+func selectScopes(provider *oidc.Provider) []string {
+	scopes := []string{oidc.ScopeOpenID, "email", "profile"}
+	var metadata struct {
+		Scopes []string `json:"scopes_supported"`
 	}
+	if err := provider.Claims(&metadata); err == nil && slices.Contains(metadata.Scopes, "groups") {
+		scopes = append(scopes, "groups")
+	}
+	return scopes
+}
+
+// startLogin stores a new sign-in in a cookie, and redirects the browser to the identity provider.
+func (s *Server) startLogin(w http.ResponseWriter, req *http.Request) {
+	pending := login{State: rand.Text(), Nonce: rand.Text(), Verifier: oauth2.GenerateVerifier(), Next: readReturnPath(req)}
 	_, config, err := s.discover(req.Context())
 	if err != nil {
-		s.failLogin(w, newUnavailableError(err), l.Next)
+		s.failLogin(w, newUnavailableError(err), pending.Next)
 		return
 	}
-	if err := s.writeCookie(w, loginCookie, l, loginLifetime); err != nil {
-		s.failLogin(w, newUnavailableError(err), l.Next)
+	if err := s.writeCookie(w, loginCookie, pending, loginLifetime); err != nil {
+		s.failLogin(w, newUnavailableError(err), pending.Next)
 		return
 	}
-	providerURL := config.AuthCodeURL(l.State, oidc.Nonce(l.Nonce), oauth2.S256ChallengeOption(l.Verifier))
+	providerURL := config.AuthCodeURL(pending.State, oidc.Nonce(pending.Nonce), oauth2.S256ChallengeOption(pending.Verifier))
 	http.Redirect(w, req, providerURL, http.StatusFound)
 }
 
+// readReturnPath returns the path to open after the sign-in, or "/" if the request has no acceptable one. The path is
+// appended to the site's URL, so it must start with a slash: ".example.org" would redirect the user to another host.
+func readReturnPath(req *http.Request) string {
+	const maxLength = 2000
+	path := req.URL.Query().Get("next")
+	if !strings.HasPrefix(path, "/") || len(path) > maxLength {
+		return "/"
+	}
+	return path
+}
+
+// finishLogin handles the identity provider's redirect back to the site. If it belongs to the sign-in that this browser
+// started, the user gets a session and returns to the page that they asked for.
 func (s *Server) finishLogin(w http.ResponseWriter, req *http.Request) {
-	var l login
-	if err := s.readCookie(req, loginCookie, &l); err != nil || l.State != req.URL.Query().Get("state") {
+	var pending login
+	err := s.readCookie(req, loginCookie, &pending)
+	if err != nil || pending.State != req.URL.Query().Get("state") {
 		const message = "The sign-in has expired, or was started in another tab or at another address."
 		s.failLogin(w, &loginError{http.StatusBadRequest, message, err}, "/")
 		return
 	}
 	s.deleteCookie(w, loginCookie)
-	user, failure := s.authenticate(req, l)
+
+	user, failure := s.authenticate(req, pending)
 	if failure != nil {
-		s.failLogin(w, failure, l.Next)
+		s.failLogin(w, failure, pending.Next)
 		return
 	}
 	if err := s.StartSession(w, user); err != nil {
+		// The session does not fit into the cookies, and the list of groups is the part that can grow.
 		const message = "Your account has too many groups. Ask your administrator to limit the groups " +
 			"that the identity provider sends to the board."
-		s.failLogin(w, &loginError{http.StatusForbidden, message, err}, l.Next)
+		s.failLogin(w, &loginError{http.StatusForbidden, message, err}, pending.Next)
 		return
 	}
-	http.Redirect(w, req, s.URL+l.Next, http.StatusSeeOther)
+	http.Redirect(w, req, s.URL+pending.Next, http.StatusSeeOther)
 }
 
-// authenticate exchanges the code in a callback for an ID token, and returns its user.
-func (s *Server) authenticate(req *http.Request, l login) (*User, *loginError) {
+// authenticate exchanges the code in the callback request for an ID token, and returns the user whom the token names.
+func (s *Server) authenticate(req *http.Request, pending login) (*User, *loginError) {
 	ctx := oidc.ClientContext(req.Context(), s.client)
 	query := req.URL.Query()
 	if query.Has("error") {
@@ -132,25 +157,42 @@ func (s *Server) authenticate(req *http.Request, l login) (*User, *loginError) {
 	if err != nil {
 		return nil, newUnavailableError(err)
 	}
-	token, err := config.Exchange(ctx, query.Get("code"), oauth2.VerifierOption(l.Verifier))
-	if rejection, ok := errors.AsType[*oauth2.RetrieveError](err); ok { // Its text can include the response, which may echo the secret.
-		err = fmt.Errorf("the token request failed with %s", cmp.Or(rejection.ErrorCode, rejection.Response.Status))
-	}
+	token, err := config.Exchange(ctx, query.Get("code"), oauth2.VerifierOption(pending.Verifier))
 	if err != nil {
-		return nil, newUnavailableError(err)
+		return nil, newUnavailableError(redactExchangeError(err))
 	}
-	raw, _ := token.Extra("id_token").(string)
-	verifier := provider.Verifier(&oidc.Config{ClientID: s.ClientID, Now: s.Clock.Now})
-	id, err := verifier.Verify(ctx, raw)
+	claims, err := s.verifyIDToken(ctx, provider, token, pending.Nonce)
 	if err != nil {
-		return nil, newInvalidTokenError(err)
-	}
-	if id.Nonce != l.Nonce {
-		return nil, newInvalidTokenError(errors.New("the ID token has another nonce"))
-	}
-	var claims map[string]any
-	if err := id.Claims(&claims); err != nil {
 		return nil, newInvalidTokenError(err)
 	}
 	return s.readUser(claims)
+}
+
+// redactExchangeError makes the error of a token request safe to log. The error for a rejected request can include the
+// response body, which may echo the client secret, so only its error code or HTTP status is kept.
+func redactExchangeError(err error) error {
+	rejection, isRejection := errors.AsType[*oauth2.RetrieveError](err)
+	if !isRejection {
+		return err
+	}
+	return fmt.Errorf("the token request failed with %s", cmp.Or(rejection.ErrorCode, rejection.Response.Status))
+}
+
+// verifyIDToken returns the claims of the ID token in a token response. It fails unless the ID token is valid for this
+// client and has the nonce of this sign-in.
+func (s *Server) verifyIDToken(ctx context.Context, provider *oidc.Provider, token *oauth2.Token, nonce string) (map[string]any, error) {
+	rawIDToken, _ := token.Extra("id_token").(string) // Verify rejects an empty one.
+	verifier := provider.Verifier(&oidc.Config{ClientID: s.ClientID, Now: s.Clock.Now})
+	idToken, err := verifier.Verify(ctx, rawIDToken)
+	if err != nil {
+		return nil, err
+	}
+	if idToken.Nonce != nonce {
+		return nil, errors.New("the ID token has another nonce")
+	}
+	var claims map[string]any
+	if err := idToken.Claims(&claims); err != nil {
+		return nil, err
+	}
+	return claims, nil
 }

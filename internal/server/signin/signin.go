@@ -58,36 +58,58 @@ type Server struct {
 }
 
 // New validates the options and returns a Server.
-func New(o Options) (*Server, error) {
-	o.URL = strings.TrimSuffix(o.URL, "/")
+func New(options Options) (*Server, error) {
+	options.URL = strings.TrimSuffix(options.URL, "/")
+	if err := options.validate(); err != nil {
+		return nil, err
+	}
+	client, err := newProviderClient(options.CA)
+	if err != nil {
+		return nil, err
+	}
+	// The cookies are encrypted with AES-256, so the hash turns a session key of any length into 32 bytes.
+	return &Server{Options: options, client: client, key: sha256.Sum256(options.SessionKey)}, nil
+}
+
+// validate rejects options that are incomplete or unsafe.
+func (o *Options) validate() error {
 	if site := parseSecureURL(o.URL); site == nil || site.Path != "" {
-		return nil, fmt.Errorf("invalid board URL %q: use an https URL without a path, such as https://board.example.com", o.URL)
+		return fmt.Errorf("invalid board URL %q: use an https URL without a path, such as https://board.example.com", o.URL)
 	}
 	if parseSecureURL(o.Issuer) == nil {
-		return nil, fmt.Errorf("invalid issuer %q: use an https URL", o.Issuer)
+		return fmt.Errorf("invalid issuer %q: use an https URL", o.Issuer)
 	}
 	if o.ClientID == "" || o.ClientSecret == "" || o.UsernameClaim == "" {
-		return nil, errors.New("the client ID, the client secret and the username claim must not be empty")
+		return errors.New("the client ID, the client secret and the username claim must not be empty")
 	}
-	if overlaps(o.Prefix, systemPrefix) || overlaps(o.Prefix, apiutil.LinkActorPrefix) { // An empty prefix overlaps with both.
-		return nil, fmt.Errorf("invalid prefix %q: it must not be empty, or overlap with %q or %q",
+	// A prefixed name must not pass for a Kubernetes system account or an answer link. With the prefix "sys", for example,
+	// the group "tem:masters" would become "system:masters". An empty prefix overlaps with both.
+	if overlaps(o.Prefix, systemPrefix) || overlaps(o.Prefix, apiutil.LinkActorPrefix) {
+		return fmt.Errorf("invalid prefix %q: it must not be empty, or overlap with %q or %q",
 			o.Prefix, systemPrefix, apiutil.LinkActorPrefix)
 	}
 	if len(o.SessionKey) < minKeyLength {
-		return nil, errors.New(`the session key is shorter than 32 bytes; generate one with "openssl rand -hex 32"`)
+		return errors.New(`the session key is shorter than 32 bytes; generate one with "openssl rand -hex 32"`)
 	}
-	transport := &http.Transport{Proxy: http.ProxyFromEnvironment, IdleConnTimeout: time.Minute}
-	if len(o.CA) > 0 {
-		transport.TLSClientConfig = &tls.Config{RootCAs: x509.NewCertPool(), MinVersion: tls.VersionTLS12}
-		if !transport.TLSClientConfig.RootCAs.AppendCertsFromPEM(o.CA) {
-			return nil, errors.New("the identity provider's CA has no PEM certificate")
-		}
-	}
-	client := &http.Client{Transport: transport, Timeout: providerTimeout}
-	return &Server{Options: o, client: client, key: sha256.Sum256(o.SessionKey)}, nil
+	return nil
 }
 
-// parseSecureURL returns nil unless text is an https URL, or an http URL on the loopback interface.
+// newProviderClient returns the HTTP client for the identity provider. It trusts only the certificates in caPEM, or the
+// public CAs if caPEM is empty.
+func newProviderClient(caPEM []byte) (*http.Client, error) {
+	transport := &http.Transport{Proxy: http.ProxyFromEnvironment, IdleConnTimeout: time.Minute}
+	if len(caPEM) > 0 {
+		roots := x509.NewCertPool()
+		if ok := roots.AppendCertsFromPEM(caPEM); !ok {
+			return nil, errors.New("the identity provider's CA has no PEM certificate")
+		}
+		transport.TLSClientConfig = &tls.Config{RootCAs: roots, MinVersion: tls.VersionTLS12}
+	}
+	return &http.Client{Transport: transport, Timeout: providerTimeout}, nil
+}
+
+// parseSecureURL parses a base URL, which has no credentials, query or fragment. It must use https, or http on the
+// loopback interface. For any other text, the result is nil.
 func parseSecureURL(text string) *url.URL {
 	u, err := url.Parse(text)
 	if err != nil || u.Hostname() == "" {
@@ -103,42 +125,55 @@ func parseSecureURL(text string) *url.URL {
 	return nil
 }
 
+// overlaps reports whether one of the strings starts with the other.
 func overlaps(a, b string) bool { return strings.HasPrefix(a, b) || strings.HasPrefix(b, a) }
 
-// Protect serves /login, /callback and /logout, and passes the other requests of signed-in users to next. It rejects forms from other
-// sites.
+// Protect returns a handler that calls next only for signed-in users, and asks the others to sign in. It serves /login,
+// /callback and /logout itself, and rejects forms from other sites.
 func (s *Server) Protect(next func(http.ResponseWriter, *http.Request, *User)) http.Handler {
 	mux := http.NewServeMux()
 	mux.HandleFunc("GET /login", s.startLogin)
 	mux.HandleFunc("GET "+callbackPath, s.finishLogin)
-	mux.HandleFunc("POST /logout", func(w http.ResponseWriter, req *http.Request) {
-		s.deleteCookie(w, sessionCookie)
-		http.Redirect(w, req, "/", http.StatusSeeOther)
-	})
+	mux.HandleFunc("POST /logout", s.logout)
 	mux.HandleFunc("/", func(w http.ResponseWriter, req *http.Request) {
 		user := &User{}
-		if err := s.readCookie(req, sessionCookie, user); err == nil {
-			next(w, req, user)
+		if err := s.readCookie(req, sessionCookie, user); err != nil {
+			askToSignIn(w, req)
 			return
 		}
-		// A redirect to the identity provider would fail silently for a form, because of the Content-Security-Policy.
-		notice := ui.Notice{Title: "Work items", Message: ui.Sentence{Before: "Sign in to see your team's work items."}, IsNeutral: true}
-		if req.Method == http.MethodPost {
-			notice = ui.Notice{Title: "Action not saved", Message: ui.Sentence{Before: "Your session has ended. Sign in and try again."}}
-		}
-		offerLogin(w, http.StatusUnauthorized, notice, req.URL.RequestURI())
+		next(w, req, user)
 	})
 	protection := http.NewCrossOriginProtection()
-	protection.SetDenyHandler(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
-		_ = ui.Respond(w, http.StatusForbidden, ui.Policy, ui.Notice{
-			Title: "Action not saved", Message: ui.Sentence{Before: "The form was submitted from another site."}, BoardURL: "/",
-		})
-	}))
+	protection.SetDenyHandler(http.HandlerFunc(rejectCrossSiteForm))
 	return protection.Handler(mux)
 }
 
-// offerLogin sends a notice with a link that signs the user in and returns to the path next.
-func offerLogin(w http.ResponseWriter, status int, notice ui.Notice, next string) {
-	notice.Link = &ui.Link{Title: "Sign in", URL: "/login?" + url.Values{"next": {next}}.Encode()}
+func (s *Server) logout(w http.ResponseWriter, req *http.Request) {
+	s.deleteCookie(w, sessionCookie)
+	http.Redirect(w, req, "/", http.StatusSeeOther)
+}
+
+// askToSignIn responds to a request that has no valid session. It shows a link instead of redirecting to the identity
+// provider, because the Content-Security-Policy would silently block that redirect after a form was submitted.
+func askToSignIn(w http.ResponseWriter, req *http.Request) {
+	var notice ui.Notice
+	if req.Method == http.MethodPost {
+		notice = ui.Notice{Title: "Action not saved", Message: ui.Sentence{Before: "Your session has ended. Sign in and try again."}}
+	} else {
+		notice = ui.Notice{Title: "Work items", Message: ui.Sentence{Before: "Sign in to see your team's work items."}, IsNeutral: true}
+	}
+	offerLogin(w, http.StatusUnauthorized, notice, req.URL.RequestURI())
+}
+
+func rejectCrossSiteForm(w http.ResponseWriter, _ *http.Request) {
+	_ = ui.Respond(w, http.StatusForbidden, ui.Policy, ui.Notice{
+		Title: "Action not saved", Message: ui.Sentence{Before: "The form was submitted from another site."}, BoardURL: "/",
+	})
+}
+
+// offerLogin responds with a notice and a "Sign in" link. After signing in, the user is sent to returnPath.
+func offerLogin(w http.ResponseWriter, status int, notice ui.Notice, returnPath string) {
+	query := url.Values{"next": {returnPath}}
+	notice.Link = &ui.Link{Title: "Sign in", URL: "/login?" + query.Encode()}
 	_ = ui.Respond(w, status, ui.Policy, notice) // A notice always renders.
 }

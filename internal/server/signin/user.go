@@ -31,7 +31,8 @@ func (s *Server) StartSession(w http.ResponseWriter, user *User) error {
 	return s.writeCookie(w, sessionCookie, user, sessionLifetime)
 }
 
-// readUser returns the user whom the claims of an ID token describe.
+// readUser returns the user whom the claims of an ID token describe. It rejects a user who has no usable name, or whose
+// email address is marked as unverified.
 func (s *Server) readUser(claims map[string]any) (*User, *loginError) {
 	name, _ := claims[s.UsernameClaim].(string)
 	if !isUsableName(name) {
@@ -40,28 +41,50 @@ func (s *Server) readUser(claims map[string]any) (*User, *loginError) {
 			message: "The identity provider sent no usable name in the claim " + s.UsernameClaim + ".",
 		}
 	}
-	// Some providers omit the claim, and some send it as a string.
-	if verified := claims["email_verified"]; verified != nil && fmt.Sprint(verified) != "true" {
+	if isEmailUnverified(claims) {
 		return nil, &loginError{status: http.StatusForbidden, message: "Your email address is not verified at the identity provider."}
 	}
-	user := &User{Name: s.Prefix + name}
-	groups, isList := claims[s.GroupsClaim].([]any)
-	if !isList {
-		groups = []any{claims[s.GroupsClaim]}
-	}
-	for _, group := range groups {
-		if text, _ := group.(string); isUsableName(text) {
-			user.Groups = append(user.Groups, s.Prefix+text)
-		}
-	}
-	for _, claim := range []string{s.UsernameClaim, "email", "preferred_username", "name"} {
-		if alias, _ := claims[claim].(string); isUsableName(alias) && !slices.Contains(user.Aliases, alias) {
-			user.Aliases = append(user.Aliases, alias)
-		}
-	}
-	return user, nil
+	return &User{Name: s.Prefix + name, Groups: s.readGroups(claims), Aliases: s.readAliases(claims)}, nil
 }
 
+// isEmailUnverified reports whether the identity provider marks the user's email address as unverified.
+func isEmailUnverified(claims map[string]any) bool {
+	verified := claims["email_verified"]
+	if verified == nil {
+		return false // Some identity providers omit the claim.
+	}
+	return fmt.Sprint(verified) != "true" // Some send a string instead of a boolean.
+}
+
+// readGroups returns the user's groups, each with the prefix. The claim can be a list or a single name.
+func (s *Server) readGroups(claims map[string]any) []string {
+	values, isList := claims[s.GroupsClaim].([]any)
+	if !isList {
+		values = []any{claims[s.GroupsClaim]}
+	}
+	var groups []string
+	for _, value := range values {
+		group, _ := value.(string)
+		if isUsableName(group) {
+			groups = append(groups, s.Prefix+group)
+		}
+	}
+	return groups
+}
+
+// readAliases returns the distinct names under which items may be assigned to the user, such as the email address.
+func (s *Server) readAliases(claims map[string]any) []string {
+	var aliases []string
+	for _, claim := range []string{s.UsernameClaim, "email", "preferred_username", "name"} {
+		alias, _ := claims[claim].(string)
+		if isUsableName(alias) && !slices.Contains(aliases, alias) {
+			aliases = append(aliases, alias)
+		}
+	}
+	return aliases
+}
+
+// isUsableName reports whether a user or group name is neither blank nor reserved by Kubernetes.
 func isUsableName(name string) bool {
 	return strings.TrimSpace(name) != "" && !strings.HasPrefix(name, systemPrefix)
 }

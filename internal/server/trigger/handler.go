@@ -14,6 +14,7 @@ import (
 	"github.com/go-logr/logr"
 	authenticationv1 "k8s.io/api/authentication/v1"
 	authorizationv1 "k8s.io/api/authorization/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/clock"
 
 	"github.com/workitem-operator/workitem-operator/internal/kube/auth"
@@ -76,21 +77,28 @@ func (h *handler) ServeHTTP(w http.ResponseWriter, req *http.Request) {
 	case OpenAPIPath:
 		serveOpenAPISpec(w, req)
 	case Path:
-		// Processing time is unbounded, so the write deadline starts only when the response is ready. Otherwise HTTP/2
-		// would reset the stream at the deadline. Setting it fails without a connection, as in tests, where it is not
-		// needed.
-		rc := http.NewResponseController(w)
-		_ = rc.SetWriteDeadline(time.Time{})
-		result, prob := h.process(w, req)
-		_ = rc.SetWriteDeadline(h.clock.Now().Add(ioTimeout))
-		if prob != nil {
-			prob.write(w)
-			return
-		}
-		writeJSON(w, http.StatusOK, "application/json", result)
+		h.serveTrigger(w, req)
 	default:
 		newProblem(http.StatusNotFound, "unknown path: use POST "+Path+" or GET "+OpenAPIPath).write(w)
 	}
+}
+
+// serveTrigger processes a request to Path and writes the response.
+//
+// Processing can outlast the server's write timeout, at which HTTP/2 would reset the stream. The write deadline is
+// therefore lifted until the response is ready. Setting it fails only without a connection, as in tests.
+func (h *handler) serveTrigger(w http.ResponseWriter, req *http.Request) {
+	var noDeadline time.Time
+	controller := http.NewResponseController(w)
+	_ = controller.SetWriteDeadline(noDeadline)
+	result, prob := h.process(w, req)
+	_ = controller.SetWriteDeadline(h.clock.Now().Add(ioTimeout))
+
+	if prob != nil {
+		prob.write(w)
+		return
+	}
+	writeJSON(w, http.StatusOK, "application/json", result)
 }
 
 func serveOpenAPISpec(w http.ResponseWriter, req *http.Request) {
@@ -103,7 +111,8 @@ func serveOpenAPISpec(w http.ResponseWriter, req *http.Request) {
 	_, _ = w.Write(OpenAPISpec)
 }
 
-// process validates a request, cheapest checks first, and processes the due items.
+// process checks a request and, if it passes, processes the due items. The rate limit applies before authentication,
+// because that needs the API server. Authorization comes last, because it needs the namespace parameter.
 func (h *handler) process(w http.ResponseWriter, req *http.Request) (*Result, *problem) {
 	if req.Method != http.MethodPost {
 		w.Header().Set("Allow", http.MethodPost)
@@ -125,17 +134,22 @@ func (h *handler) process(w http.ResponseWriter, req *http.Request) (*Result, *p
 	if prob := h.authorize(req.Context(), user, params.namespace); prob != nil {
 		return nil, prob
 	}
-	ctx, done := tracing.StartRequest(req.Context(), req, Path)
+	return h.runProcessor(req, user, params)
+}
+
+// runProcessor processes the due items for an authorized request, and records the outcome in a trace span and the log.
+func (h *handler) runProcessor(req *http.Request, user authenticationv1.UserInfo, params requestParams) (*Result, *problem) {
+	ctx, endSpan := tracing.StartRequest(req.Context(), req, Path)
 	result, err := h.processor.ProcessDue(ctx, params.namespace, params.wait)
 	if err != nil {
-		done(http.StatusServiceUnavailable)
+		endSpan(http.StatusServiceUnavailable)
 		h.log.Info("Trigger request did not complete", "user", user.Username, "namespace", params.namespace, "cause", err.Error())
 		return nil, newProblem(http.StatusServiceUnavailable,
 			"processing did not complete, but no work is lost: retry the request, or let the controller process the remaining items")
 	}
-	done(http.StatusOK)
+	endSpan(http.StatusOK)
 	if result.FailedNotificationWorkItemIDs == nil {
-		result.FailedNotificationWorkItemIDs = []string{}
+		result.FailedNotificationWorkItemIDs = []string{} // The API specifies [], not null.
 	}
 	h.log.Info("Processed due WorkItems", "user", user.Username, "namespace", params.namespace, "processed", result.ProcessedCount,
 		"notifications", result.NotificationCount, "failed", len(result.FailedNotificationWorkItemIDs))
@@ -152,33 +166,45 @@ func (h *handler) authenticationProblem(w http.ResponseWriter, err error) *probl
 	return h.reviewProblem(err)
 }
 
+// reviewProblem logs that the API server could not authenticate or authorize a caller, and returns the response for that.
 func (h *handler) reviewProblem(err error) *problem {
 	h.log.Info("Failed to authenticate or authorize a trigger request", "cause", err.Error())
 	return newProblem(http.StatusServiceUnavailable, "the API server is unavailable to authenticate or authorize the request: retry later")
 }
 
-// authorize checks the caller's permission in namespace. If namespace is empty, it checks every watched namespace, or
-// cluster scope if the operator watches all of them.
-func (h *handler) authorize(ctx context.Context, user authenticationv1.UserInfo, namespace string) *problem {
-	namespaces := []string{namespace}
-	if namespace == "" && len(h.watched) > 0 {
-		namespaces = h.watched
+// authorize checks that the user may process items in the requested namespace. A request without a namespace needs that
+// permission in every watched namespace, or cluster-wide if the operator watches all namespaces.
+func (h *handler) authorize(ctx context.Context, user authenticationv1.UserInfo, requested string) *problem {
+	if requested != "" {
+		return h.authorizeNamespace(ctx, user, requested)
 	}
-	for _, ns := range namespaces {
-		err := h.reviewer.Authorize(ctx, user, auth.Attributes{Resource: &authorizationv1.ResourceAttributes{
-			Namespace: ns, Verb: Verb, Group: "workitem.dev", Version: "v1alpha1", Resource: "workitems",
-		}})
-		switch {
-		case errors.Is(err, auth.ErrForbidden) && ns == "":
-			return newProblem(http.StatusForbidden,
-				`you need permission to "process" workitems.workitem.dev in all namespaces; to process one namespace, add ?namespace=NAME`)
-		case errors.Is(err, auth.ErrForbidden):
-			return newProblem(http.StatusForbidden, `you need permission to "process" workitems.workitem.dev in namespace `+ns)
-		case err != nil:
-			return h.reviewProblem(err)
+	if len(h.watched) == 0 {
+		return h.authorizeNamespace(ctx, user, metav1.NamespaceAll)
+	}
+	for _, namespace := range h.watched {
+		if prob := h.authorizeNamespace(ctx, user, namespace); prob != nil {
+			return prob
 		}
 	}
 	return nil
+}
+
+// authorizeNamespace checks that the user may process items in one namespace, or cluster-wide for metav1.NamespaceAll.
+func (h *handler) authorizeNamespace(ctx context.Context, user authenticationv1.UserInfo, namespace string) *problem {
+	err := h.reviewer.Authorize(ctx, user, auth.Attributes{Resource: &authorizationv1.ResourceAttributes{
+		Namespace: namespace, Verb: Verb, Group: "workitem.dev", Version: "v1alpha1", Resource: "workitems",
+	}})
+	if err == nil {
+		return nil
+	}
+	if !errors.Is(err, auth.ErrForbidden) {
+		return h.reviewProblem(err)
+	}
+	if namespace == metav1.NamespaceAll {
+		return newProblem(http.StatusForbidden,
+			`you need permission to "process" workitems.workitem.dev in all namespaces; to process one namespace, add ?namespace=NAME`)
+	}
+	return newProblem(http.StatusForbidden, `you need permission to "process" workitems.workitem.dev in namespace `+namespace)
 }
 
 // problem is an RFC 9457 error response. Its type is about:blank, so its title is the HTTP status text.

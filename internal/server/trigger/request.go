@@ -42,22 +42,23 @@ func parseRequest(w http.ResponseWriter, req *http.Request, watched []string) (r
 		if len(values) != 1 {
 			return requestParams{}, newProblem(http.StatusBadRequest, fmt.Sprintf("parameter %q must be specified only once", name))
 		}
-		var p *problem
+		var prob *problem
 		switch name {
 		case "namespace":
-			params.namespace, p = parseNamespace(values[0], watched)
+			params.namespace, prob = parseNamespace(values[0], watched)
 		case "wait":
-			params.wait, p = parseWait(values[0])
+			params.wait, prob = parseWait(values[0])
 		default:
-			p = newProblem(http.StatusBadRequest, fmt.Sprintf("unknown parameter %q: use namespace or wait", name))
+			prob = newProblem(http.StatusBadRequest, fmt.Sprintf("unknown parameter %q: use namespace or wait", name))
 		}
-		if p != nil {
-			return requestParams{}, p
+		if prob != nil {
+			return requestParams{}, prob
 		}
 	}
 	return params, checkEmptyBody(w, req)
 }
 
+// parseNamespace accepts a valid namespace name that the operator watches. If watched is empty, it watches all.
 func parseNamespace(value string, watched []string) (string, *problem) {
 	if problems := validation.IsDNS1123Label(value); len(problems) > 0 {
 		return "", newProblem(http.StatusBadRequest, fmt.Sprintf("invalid namespace %q: %s", value, strings.Join(problems, ", ")))
@@ -70,18 +71,19 @@ func parseNamespace(value string, watched []string) (string, *problem) {
 }
 
 func parseWait(value string) (time.Duration, *problem) {
-	d, err := time.ParseDuration(value)
-	if err != nil || d < 0 || d > MaxWait {
+	wait, err := time.ParseDuration(value)
+	if err != nil || wait < 0 || wait > MaxWait {
 		return 0, newProblem(http.StatusBadRequest,
 			fmt.Sprintf("invalid wait %q: must be a duration from 0s to %s, such as 30s", value, MaxWait))
 	}
-	return d, nil
+	return wait, nil
 }
 
-// checkEmptyBody checks that the request body is absent, blank or "{}".
+// checkEmptyBody checks that the request body is absent, blank or "{}". Parameters in a body would be ignored, so a caller
+// who sent a namespace there would process all namespaces.
 func checkEmptyBody(w http.ResponseWriter, req *http.Request) *problem {
 	body, err := io.ReadAll(http.MaxBytesReader(w, req.Body, maxBodyBytes))
-	if _, large := errors.AsType[*http.MaxBytesError](err); large {
+	if _, isTooLarge := errors.AsType[*http.MaxBytesError](err); isTooLarge {
 		return newProblem(http.StatusRequestEntityTooLarge, fmt.Sprintf("request body exceeds %d bytes: omit the body", maxBodyBytes))
 	}
 	if err != nil {

@@ -56,8 +56,8 @@ type Server struct {
 	listening atomic.Bool
 }
 
-// CheckReady is a readiness check that fails until the server accepts connections. Generating
-// a certificate takes long enough for a Service to route requests to a closed port otherwise.
+// CheckReady is a readiness check that fails until the server accepts connections. Without it, a Service would route
+// requests to a closed port while the server is still generating its certificate.
 func (s *Server) CheckReady(*http.Request) error {
 	if !s.listening.Load() {
 		return errors.New("the trigger API is not listening yet")
@@ -78,7 +78,7 @@ type listenFunc func(ctx context.Context, network, address string) (net.Listener
 
 // serve is Start with a configurable listener and drain timeout.
 func (s *Server) serve(ctx context.Context, listen listenFunc, drain time.Duration) error {
-	config, err := s.loadTLSConfig(ctx)
+	tlsConfig, err := s.loadTLSConfig(ctx)
 	if err != nil {
 		return err
 	}
@@ -87,55 +87,61 @@ func (s *Server) serve(ctx context.Context, listen listenFunc, drain time.Durati
 		return fmt.Errorf("listening on the trigger API address: %w", err)
 	}
 	s.listening.Store(true)
-	requests, cancelRequests := context.WithCancel(context.WithoutCancel(ctx))
+
+	// Requests do not end with ctx, so that they can still finish during the shutdown.
+	requestCtx, cancelRequests := context.WithCancel(context.WithoutCancel(ctx))
 	defer cancelRequests()
 	server := &http.Server{
 		Handler: &handler{
 			processor: s.Processor, reviewer: s.Reviewer, limiter: newLimiter(s.Clock), watched: s.Namespaces, log: s.Log, clock: s.Clock,
 		},
-		BaseContext:       func(net.Listener) context.Context { return requests },
+		BaseContext:       func(net.Listener) context.Context { return requestCtx },
 		ReadHeaderTimeout: ioTimeout,
 		ReadTimeout:       ioTimeout,
 		WriteTimeout:      ioTimeout,
 		IdleTimeout:       idleTimeout,
 		MaxHeaderBytes:    maxHeaderBytes,
-		TLSConfig:         config,
+		TLSConfig:         tlsConfig,
 	}
 	stopped := make(chan struct{})
 	go func() {
 		defer close(stopped)
 		<-ctx.Done()
-		drainTimer := time.AfterFunc(drain, cancelRequests)
-		defer drainTimer.Stop()
-		shutdownCtx, stop := context.WithTimeout(context.WithoutCancel(ctx), drain+stopTimeout)
-		defer stop()
-		_ = server.Shutdown(shutdownCtx)
+		shutDown(ctx, server, drain, cancelRequests)
 	}()
 	s.Log.Info("Serving the trigger API", "address", listener.Addr().String())
 	if err := server.ServeTLS(listener, "", ""); !errors.Is(err, http.ErrServerClosed) {
 		return fmt.Errorf("serving the trigger API: %w", err)
 	}
-	<-stopped
+	<-stopped // ServeTLS returns as soon as the shutdown begins.
 	return nil
 }
 
-// loadTLSConfig returns a TLS configuration with the certificate from CertDir or a self-signed one.
+// shutDown stops the server in two steps. It first lets running requests continue for gracePeriod. It then cancels those
+// that remain, and waits up to stopTimeout for their responses.
+func shutDown(ctx context.Context, server *http.Server, gracePeriod time.Duration, cancelRequests context.CancelFunc) {
+	drainTimer := time.AfterFunc(gracePeriod, cancelRequests)
+	defer drainTimer.Stop()
+	shutdownCtx, cancel := context.WithTimeout(context.WithoutCancel(ctx), gracePeriod+stopTimeout)
+	defer cancel()
+	_ = server.Shutdown(shutdownCtx)
+}
+
+// loadTLSConfig returns a TLS configuration with the certificate from CertDir, which it reloads on every change until ctx
+// ends. Without CertDir, it generates a self-signed certificate.
 func (s *Server) loadTLSConfig(ctx context.Context) (*tls.Config, error) {
 	// Prefer HTTP/1.1. net/http appends HTTP/2 for clients that support nothing else.
 	config := &tls.Config{MinVersion: tls.VersionTLS12, NextProtos: []string{"http/1.1"}}
 	if s.CertDir == "" {
 		s.Log.Info("Trigger API uses a self-signed certificate that clients cannot verify. Set --trigger-cert-dir to provide a certificate")
-		cert, key, err := certutil.GenerateSelfSignedCertKey("localhost", []net.IP{net.IPv4(127, 0, 0, 1)}, nil)
+		certificate, err := generateSelfSignedCertificate()
 		if err != nil {
 			return nil, fmt.Errorf("generating the trigger API certificate: %w", err)
 		}
-		pair, err := tls.X509KeyPair(cert, key)
-		if err != nil {
-			return nil, fmt.Errorf("generating the trigger API certificate: %w", err)
-		}
-		config.Certificates = []tls.Certificate{pair}
+		config.Certificates = []tls.Certificate{certificate}
 		return config, nil
 	}
+
 	watcher, err := certwatcher.New(filepath.Join(s.CertDir, "tls.crt"), filepath.Join(s.CertDir, "tls.key"))
 	if err != nil {
 		return nil, fmt.Errorf("loading the trigger API certificate: %w", err)
@@ -147,4 +153,12 @@ func (s *Server) loadTLSConfig(ctx context.Context) (*tls.Config, error) {
 	}()
 	config.GetCertificate = watcher.GetCertificate
 	return config, nil
+}
+
+func generateSelfSignedCertificate() (tls.Certificate, error) {
+	certPEM, keyPEM, err := certutil.GenerateSelfSignedCertKey("localhost", []net.IP{net.IPv4(127, 0, 0, 1)}, nil)
+	if err != nil {
+		return tls.Certificate{}, err
+	}
+	return tls.X509KeyPair(certPEM, keyPEM)
 }

@@ -28,7 +28,7 @@ const (
 	schedulesResource = "workitemschedules"
 	// accessTTL is how long a user can still read after losing a role. Permissions to write are never cached.
 	accessTTL = 30 * time.Second
-	// maxConcurrentReviews is the limit for one page.
+	// maxConcurrentReviews limits the access reviews that one request runs at the same time.
 	maxConcurrentReviews = 16
 )
 
@@ -39,14 +39,18 @@ type authorizer struct {
 	cache *cache.Expiring
 }
 
+// listKey identifies a cached decision on whether a user may list a resource in a namespace.
 type listKey struct {
 	// user is a hash of the name and the groups.
 	user                [sha256.Size]byte
 	resource, namespace string
 }
 
-// isAllowed reviews one request. An empty namespace in key means all namespaces.
-func (a *authorizer) isAllowed(ctx context.Context, user *signin.User, verb, resource string, key client.ObjectKey) (bool, error) {
+// isAllowed asks the API server whether a user may apply a verb to an object. If the key has no name, the question is about the
+// whole namespace. If it has no namespace either, the question is about all namespaces.
+func (a *authorizer) isAllowed(
+	ctx context.Context, user *signin.User, verb, resource string, key client.ObjectKey,
+) (bool, error) {
 	subject := authenticationv1.UserInfo{Username: user.Name, Groups: user.Groups}
 	request := &authorizationv1.ResourceAttributes{
 		Group: v1alpha1.GroupVersion.Group, Resource: resource, Verb: verb, Namespace: key.Namespace, Name: key.Name,
@@ -58,24 +62,26 @@ func (a *authorizer) isAllowed(ctx context.Context, user *signin.User, verb, res
 	return err == nil, err
 }
 
-// filterNamespaces returns the set of the given namespaces in which a user may list a resource.
+// canList reports whether a user may list a resource in a namespace. It caches the decision for accessTTL.
+func (a *authorizer) canList(ctx context.Context, user *signin.User, key listKey) (bool, error) {
+	if cached, ok := a.cache.Get(key); ok {
+		return cached == true, nil
+	}
+	isAllowed, err := a.isAllowed(ctx, user, "list", key.resource, client.ObjectKey{Namespace: key.namespace})
+	if err != nil {
+		return false, err
+	}
+	a.cache.Set(key, isAllowed, accessTTL)
+	return isAllowed, nil
+}
+
+// filterNamespaces returns those of the given namespaces in which a user may list a resource. A user with a cluster-wide
+// permission needs one access review. Any other user needs another one for each namespace.
 func (a *authorizer) filterNamespaces(
 	ctx context.Context, user *signin.User, resource string, namespaces map[string]bool,
 ) (map[string]bool, error) {
-	identity := sha256.Sum256(fmt.Appendf(nil, "%q%q", user.Name, user.Groups))
-	canList := func(ctx context.Context, namespace string) (bool, error) {
-		key := listKey{user: identity, resource: resource, namespace: namespace}
-		if cached, ok := a.cache.Get(key); ok {
-			return cached == true, nil
-		}
-		isAllowed, err := a.isAllowed(ctx, user, "list", resource, client.ObjectKey{Namespace: namespace})
-		if err == nil {
-			a.cache.Set(key, isAllowed, accessTTL)
-		}
-		return isAllowed, err
-	}
-
-	canListAll, err := canList(ctx, metav1.NamespaceAll)
+	userHash := sha256.Sum256(fmt.Appendf(nil, "%q%q", user.Name, user.Groups))
+	canListAll, err := a.canList(ctx, user, listKey{user: userHash, resource: resource, namespace: metav1.NamespaceAll})
 	if err != nil {
 		return nil, err
 	}
@@ -83,13 +89,13 @@ func (a *authorizer) filterNamespaces(
 		return namespaces, nil
 	}
 
-	var mu sync.Mutex
+	var mu sync.Mutex // Guards allowed.
 	allowed := map[string]bool{}
 	group, ctx := errgroup.WithContext(ctx)
 	group.SetLimit(maxConcurrentReviews)
 	for namespace := range namespaces {
 		group.Go(func() error {
-			isAllowed, err := canList(ctx, namespace)
+			isAllowed, err := a.canList(ctx, user, listKey{user: userHash, resource: resource, namespace: namespace})
 			if isAllowed {
 				mu.Lock()
 				defer mu.Unlock()

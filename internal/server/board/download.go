@@ -24,13 +24,13 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/view/report"
 )
 
-// download is an export of the items that a filter selects.
+// download is a file format in which the team board exports the items that match the filters.
 type download struct {
 	path, label, contentType string
 	write                    func(*report.Report, io.Writer) error
 }
 
-// exportTimeout leaves time to send a page about the failure.
+// exportTimeout is shorter than the server's write timeout, so that there is time to send an error page.
 const exportTimeout = 20 * time.Second
 
 // maxListsByNamespace is the most namespaces that an export lists one by one. For more, it lists the whole cluster.
@@ -53,24 +53,24 @@ func findDownload(path string) (download, bool) {
 	return download{}, false
 }
 
-// sendDownload lists the items again, because the cache omits their histories. It sends nothing if it fails.
+// sendDownload responds with an exported file. If the export fails, it sends nothing, so that the caller can send an error page.
 func (t *teamBoard) sendDownload(
-	ctx context.Context, w http.ResponseWriter, d download, inv *inventory, v *viewer, view *view,
+	ctx context.Context, w http.ResponseWriter, file download, inv *inventory, viewer *viewer, v *view,
 ) error {
-	content, err := t.export(ctx, d, inv, v, view)
+	content, err := t.export(ctx, file, inv, viewer, v)
 	if err != nil {
 		return err
 	}
-	w.Header().Set("Content-Type", d.contentType+"; charset=utf-8")
-	w.Header().Set("Content-Disposition", `attachment; filename="`+d.path+`"`)
+	w.Header().Set("Content-Type", file.contentType+"; charset=utf-8")
+	w.Header().Set("Content-Disposition", `attachment; filename="`+file.path+`"`)
 	w.Header().Set("Cache-Control", "no-store")
 	w.Header().Set("X-Content-Type-Options", "nosniff")
 	_, _ = content.WriteTo(w) // An error means that the client has disconnected.
 	return nil
 }
 
-// export returns the content of a download. It waits until no other export is running.
-func (t *teamBoard) export(ctx context.Context, d download, inv *inventory, v *viewer, view *view) (*bytes.Buffer, error) {
+// export returns the content of a download. It first waits until no other export is running, which limits the memory in use.
+func (t *teamBoard) export(ctx context.Context, file download, inv *inventory, viewer *viewer, v *view) (*bytes.Buffer, error) {
 	ctx, stop := context.WithTimeout(ctx, exportTimeout)
 	defer stop()
 	select {
@@ -79,52 +79,61 @@ func (t *teamBoard) export(ctx context.Context, d download, inv *inventory, v *v
 	case <-ctx.Done():
 		return nil, ctx.Err()
 	}
-	r := report.New(report.Options{
+
+	out := report.New(report.Options{
 		Now:      inv.now,
 		TimeZone: report.FindZoneName(inv.now),
 		Selector: labels.Everything(),
-		Scope:    describeSelection(v, view),
+		Scope:    describeSelection(viewer, v),
 		Filter: func(item *v1alpha1.WorkItem) bool {
 			entry := itemquery.NewEntry(item, inv.now)
-			return v.isListed(entry) && view.query.IsMatch(entry)
+			return viewer.isListed(entry) && v.query.IsMatch(entry)
 		},
 	})
-	namespaces := v.items
+
+	// The items come from the API server, because the mirror omits their histories.
+	namespaces := viewer.itemNamespaces
 	if len(namespaces) > maxListsByNamespace {
-		namespaces = map[string]bool{metav1.NamespaceAll: true} // The filter drops what the user may not see.
+		namespaces = map[string]bool{metav1.NamespaceAll: true} // The Filter above drops what the user may not see.
 	}
 	for namespace := range namespaces {
-		if err := lister.ForEach(ctx, t.Client, &v1alpha1.WorkItemList{}, r.AddItem, client.InNamespace(namespace)); err != nil {
+		if err := lister.ForEach(ctx, t.Client, &v1alpha1.WorkItemList{}, out.AddItem, client.InNamespace(namespace)); err != nil {
 			return nil, err
 		}
 	}
+
 	if _, cause := t.schedules.StaleSince(); cause != nil {
-		r.MarkUpcomingIncomplete()
+		out.MarkUpcomingIncomplete()
 	}
 	for _, f := range inv.schedules {
-		r.CheckRetention(f.schedule)
-		if d.path != calendarPath {
-			continue
+		out.CheckRetention(f.schedule)
+		if file.path != calendarPath {
+			continue // Only the calendar includes scheduled work.
 		}
-		if err := r.AddSchedule(f.schedule); err != nil {
-			r.MarkUpcomingIncomplete()
+		if err := out.AddSchedule(f.schedule); err != nil {
+			out.MarkUpcomingIncomplete()
 		}
 	}
+
 	var content bytes.Buffer
-	err := d.write(r, &content)
+	err := file.write(out, &content)
 	return &content, err
 }
 
-// describeSelection names the filters of a download, so that its reader knows what it omits.
-func describeSelection(v *viewer, view *view) string {
-	status := cmp.Or(view.params.Get(itemquery.ParamPhase), "unfinished")
-	parts := []string{"items visible to " + v.Name, "status " + status}
-	if v.isMineOnly {
+// describeSelection names the filters of a download, so that its reader knows what it omits. An example is "items visible to
+// ada, status unfinished, priority High".
+func describeSelection(viewer *viewer, v *view) string {
+	status := cmp.Or(v.params.Get(itemquery.ParamPhase), "unfinished")
+	parts := []string{"items visible to " + viewer.Name, "status " + status}
+	if viewer.isMineOnly {
 		parts = append(parts, "assigned to that user")
 	}
-	for _, name := range slices.Sorted(maps.Keys(view.params)) {
-		if name != itemquery.ParamPhase && slices.Contains(itemquery.FilterParams, name) {
-			parts = append(parts, name+" "+view.params.Get(name))
+	for _, param := range slices.Sorted(maps.Keys(v.params)) {
+		if param == itemquery.ParamPhase {
+			continue // It is already named, as the status.
+		}
+		if slices.Contains(itemquery.FilterParams, param) {
+			parts = append(parts, param+" "+v.params.Get(param))
 		}
 	}
 	return strings.Join(parts, ", ")

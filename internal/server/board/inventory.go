@@ -14,12 +14,15 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 )
 
-// inventory is all work at one point in time. Requests share it and must not modify it.
+// inventory is all work at one point in time: the existing items, and the scheduled work, which is the items that schedules have
+// yet to create. Requests share it and must not modify it.
 type inventory struct {
 	now time.Time
-	// entries are the items and the next work of each schedule, by urgency. later is the rest of the scheduled work.
-	entries, later []itemquery.Entry
-	// schedules are sorted by name.
+	// entries are the items and the next work of each schedule, sorted by urgency.
+	entries []itemquery.Entry
+	// later is the rest of the scheduled work.
+	later []itemquery.Entry
+	// schedules are sorted by namespace and name.
 	schedules []*forecast
 }
 
@@ -34,29 +37,36 @@ func (b *server) loadInventory() *inventory {
 	objects := b.items.Objects()
 	inv := &inventory{now: now, entries: make([]itemquery.Entry, 0, len(objects))}
 	for _, obj := range objects {
-		if item, ok := obj.(*v1alpha1.WorkItem); ok && !apiutil.IsDigest(item) {
-			inv.entries = append(inv.entries, itemquery.NewEntry(item, now))
+		item, ok := obj.(*v1alpha1.WorkItem)
+		if !ok {
+			continue
 		}
+		if apiutil.IsDigest(item) {
+			continue // A digest summarizes other items and is not a task.
+		}
+		inv.entries = append(inv.entries, itemquery.NewEntry(item, now))
 	}
 	b.addScheduledWork(inv)
-	byUrgency := &itemquery.Query{} // The default order of a query.
+	byUrgency := &itemquery.Query{} // A query without a sort key sorts by urgency.
 	slices.SortFunc(inv.entries, byUrgency.Compare)
 	b.inventory = inv
 	return inv
 }
 
-// filter returns the part of the inventory that a viewer gets. isListed selects the entries, and isScheduleListed the schedules.
-func (inv *inventory) filter(isListed func(itemquery.Entry) bool, isScheduleListed func(*forecast) bool) *inventory {
+// filterFor returns a copy of the inventory with only the entries and schedules that a viewer's overview includes.
+func (inv *inventory) filterFor(viewer *viewer) *inventory {
+	isScheduleListed := func(f *forecast) bool { return viewer.scheduleNamespaces[f.schedule.Namespace] }
 	return &inventory{
 		now:       inv.now,
-		entries:   keep(inv.entries, isListed),
-		later:     keep(inv.later, isListed),
-		schedules: keep(inv.schedules, isScheduleListed),
+		entries:   filter(inv.entries, viewer.isListed),
+		later:     filter(inv.later, viewer.isListed),
+		schedules: filter(inv.schedules, isScheduleListed),
 	}
 }
 
-func keep[T any](all []T, isKept func(T) bool) []T {
-	return slices.DeleteFunc(slices.Clone(all), func(value T) bool { return !isKept(value) })
+// filter returns a new slice of the values for which isKept is true.
+func filter[T any](values []T, isKept func(T) bool) []T {
+	return slices.DeleteFunc(slices.Clone(values), func(value T) bool { return !isKept(value) })
 }
 
 // listIdleSchedules returns the schedules that have no entries because they are not creating items.
@@ -72,7 +82,7 @@ func (inv *inventory) listIdleSchedules() (idle []ui.IdleSchedule) {
 // listAll returns the items and all scheduled work.
 func (inv *inventory) listAll() []itemquery.Entry { return slices.Concat(inv.entries, inv.later) }
 
-// count returns the number of entries for which isCounted is true.
+// count returns the number of entries for which isCounted is true. It ignores inv.later.
 func (inv *inventory) count(isCounted func(itemquery.Entry) bool) (n int) {
 	for _, entry := range inv.entries {
 		if isCounted(entry) {

@@ -43,7 +43,7 @@ type itemPage struct {
 }
 
 const (
-	// minRefreshInterval is the minimum time for which a page is cached.
+	// minRefreshInterval is the minimum time for which an item's page or the inventory is cached.
 	minRefreshInterval = time.Second
 	// pendingRefreshInterval is how often an unchanged item is re-read while it has a pending notification or the read fails.
 	pendingRefreshInterval = 3 * time.Second
@@ -71,21 +71,11 @@ func (b *server) serveItem(ctx context.Context, key client.ObjectKey) (int, ui.P
 	return b.cachedResponse(entry, key)
 }
 
-// ensureItemPage returns the cache entry of an item, which may be new. It also evicts the entries that were not refreshed in the
-// last minute.
+// ensureItemPage returns the cache entry of an item, and creates it if there is none.
 func (b *server) ensureItemPage(key client.ObjectKey) *itemPage {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	now := b.Clock.Now()
-	for other, entry := range b.itemPages {
-		if !entry.mu.TryLock() {
-			continue // Another request is using the entry.
-		}
-		if now.Sub(entry.attemptTime) > time.Minute {
-			delete(b.itemPages, other)
-		}
-		entry.mu.Unlock()
-	}
+	b.evictItemPages()
 	entry := b.itemPages[key]
 	if entry == nil {
 		entry = &itemPage{}
@@ -94,7 +84,23 @@ func (b *server) ensureItemPage(key client.ObjectKey) *itemPage {
 	return entry
 }
 
-// cachedResponse returns the last page that was read for an item, or an error page.
+// evictItemPages removes the pages that have not been refreshed for a minute, which means that no user is viewing them. The
+// caller holds b.mu.
+func (b *server) evictItemPages() {
+	now := b.Clock.Now()
+	for key, entry := range b.itemPages {
+		if !entry.mu.TryLock() {
+			continue // Another request is using the entry.
+		}
+		if now.Sub(entry.attemptTime) > time.Minute {
+			delete(b.itemPages, key)
+		}
+		entry.mu.Unlock()
+	}
+}
+
+// cachedResponse returns the cached page of an item. If the last read failed, it adds a warning to that page. It returns an error
+// page instead if the item does not exist or has never been read.
 func (b *server) cachedResponse(entry *itemPage, key client.ObjectKey) (int, ui.Page) {
 	switch {
 	case entry.err == nil:
@@ -118,7 +124,7 @@ func (b *server) cachedResponse(entry *itemPage, key client.ObjectKey) (int, ui.
 	return http.StatusOK, stale
 }
 
-// isStale reports whether an item must be read again.
+// isStale reports whether the cached page of an item must be refreshed. A new entry is always stale.
 func (b *server) isStale(entry *itemPage, key client.ObjectKey) bool {
 	if entry.err != nil {
 		return b.Clock.Since(entry.attemptTime) >= pendingRefreshInterval
@@ -134,7 +140,7 @@ func (b *server) isStale(entry *itemPage, key client.ObjectKey) bool {
 	return age >= idleRefreshInterval
 }
 
-// refreshItem reads an item and rebuilds its page.
+// refreshItem reads an item and its related objects, and stores the new page in entry. If it fails, entry keeps its old page.
 func (b *server) refreshItem(ctx context.Context, entry *itemPage, key client.ObjectKey) error {
 	item := &v1alpha1.WorkItem{}
 	if err := b.Client.Get(ctx, key, item); err != nil {
@@ -149,9 +155,15 @@ func (b *server) refreshItem(ctx context.Context, entry *itemPage, key client.Ob
 	entry.hasPending = slices.ContainsFunc(item.Status.Notifications, func(in v1alpha1.Intent) bool {
 		return intent.IsPending(in.Phase)
 	})
+	entry.page = b.buildItemPage(ctx, key, loader)
+	return nil
+}
 
+// buildItemPage returns the page of the item that loader has read.
+func (b *server) buildItemPage(ctx context.Context, key client.ObjectKey, loader *inspect.SnapshotLoader) ui.Delivery {
+	item := loader.Snapshot.Item
 	explanation := loader.Explain(ctx)
-	p := ui.Delivery{
+	page := ui.Delivery{
 		BoardURL:    overviewLink,
 		State:       cmp.Or(describeState(item, item.Status.Phase, b.Clock.Now()), "Not reconciled yet"),
 		IsOverdue:   item.Status.Phase == v1alpha1.PhaseOverdue,
@@ -163,23 +175,22 @@ func (b *server) refreshItem(ctx context.Context, entry *itemPage, key client.Ob
 		History:     buildHistory(item, b.Clock.Now()),
 	}
 	for _, link := range item.Spec.Links {
-		p.Links = append(p.Links, ui.Link{Title: cmp.Or(strings.TrimSpace(link.Title), link.URL), URL: link.URL})
+		page.Links = append(page.Links, ui.Link{Title: cmp.Or(strings.TrimSpace(link.Title), link.URL), URL: link.URL})
 	}
-	if at := item.DueAt(); !at.IsZero() {
-		p.Due = at.Local()
-		p.RelativeDue = display.RelativeTime(at, b.Clock.Now())
+	if due := item.DueAt(); !due.IsZero() {
+		page.Due = due.Local()
+		page.RelativeDue = display.RelativeTime(due, b.Clock.Now())
 	}
 	for _, unread := range loader.Snapshot.Unread {
-		p.ReadErrors = append(p.ReadErrors, "Could not read "+unread.Kind+" objects. "+apiutil.Capitalize(unread.Cause)+".")
+		page.ReadErrors = append(page.ReadErrors, "Could not read "+unread.Kind+" objects. "+apiutil.Capitalize(unread.Cause)+".")
 	}
 	var omitted int
-	p.Steps, p.Processes, omitted = diagram.Build(loader.Snapshot, &explanation)
+	page.Steps, page.Processes, omitted = diagram.Build(loader.Snapshot, &explanation)
 	if omitted > 0 {
-		p.Omitted = apiutil.Pluralize(omitted, "earlier transition is", "earlier transitions are") +
+		page.Omitted = apiutil.Pluralize(omitted, "earlier transition is", "earlier transitions are") +
 			` not shown. Run "kubectl workitem timeline" to see the full history.`
 	}
-	entry.page = p
-	return nil
+	return page
 }
 
 // buildFacts returns the summary fields of an item page, omitting empty ones.
@@ -198,30 +209,32 @@ func (b *server) buildFacts(item *v1alpha1.WorkItem) []ui.Fact {
 
 // buildHistory returns the user actions and finished notifications of an item, newest first.
 func buildHistory(item *v1alpha1.WorkItem, now time.Time) ui.History {
-	h := history.Of(item, now)
+	recorded := history.Of(item, now)
 	out := ui.History{Limits: report.Notice}
-	if dropped := int(h.DroppedActions) + int(h.DroppedDeliveries); dropped > 0 {
+	if dropped := int(recorded.DroppedActions) + int(recorded.DroppedDeliveries); dropped > 0 {
 		out.Limits += " " + apiutil.Pluralize(dropped, "older record was", "older records were") + " dropped."
 	}
-	for i := range h.Deliveries {
-		d := &h.Deliveries[i]
+	for i := range recorded.Deliveries {
+		delivery := &recorded.Deliveries[i]
 		out.Records = append(out.Records, ui.Record{
-			At:      apiutil.TimeOf(d.Time).Local(),
-			Summary: report.NewNotification(d).Summarize(),
-			Due:     apiutil.TimeOf(d.DueTime).Local(),
+			At:      apiutil.TimeOf(delivery.Time).Local(),
+			Summary: report.NewNotification(delivery).Summarize(),
+			Due:     apiutil.TimeOf(delivery.DueTime).Local(),
 		})
 	}
-	for i := range h.Actions {
-		a := &h.Actions[i]
-		action := report.NewAction(a)
-		summary := action.Summarize(func(at time.Time) string { return at.Format(time.RFC3339) })
+	formatTime := func(at time.Time) string { return at.Format(time.RFC3339) }
+	for i := range recorded.Actions {
+		action := &recorded.Actions[i]
+		reported := report.NewAction(action)
 		out.Records = append(out.Records, ui.Record{
-			At:      apiutil.TimeOf(history.TimeOf(a)).Local(),
-			Summary: summary,
-			Note:    action.Note,
-			Due:     apiutil.TimeOf(a.DueTime).Local(),
+			At:      apiutil.TimeOf(history.TimeOf(action)).Local(),
+			Summary: reported.Summarize(formatTime),
+			Note:    reported.Note,
+			Due:     apiutil.TimeOf(action.DueTime).Local(),
 		})
 	}
+	// Unlike a descending sort, this also reverses the records with the same time. Of two actions in one second,
+	// the later one comes first.
 	slices.SortStableFunc(out.Records, func(a, b ui.Record) int { return a.At.Compare(b.At) })
 	slices.Reverse(out.Records)
 	return out

@@ -31,9 +31,10 @@ const providerReadTimeout = 2 * time.Second
 
 // buildList returns the requested page of the matching entries.
 func (b *server) buildList(ctx context.Context, inv *inventory, v *view) *ui.List {
+	// A daily schedule would bury all other work. So only the next work of each schedule is listed, unless the user filters by
+	// due time.
 	entries := inv.entries
 	if v.query.HasDueRange() {
-		// Without a range, only the next work of each schedule is listed, or a daily schedule would bury all other work.
 		entries = inv.listAll()
 	}
 	entries = v.query.Select(entries)
@@ -44,59 +45,75 @@ func (b *server) buildList(ctx context.Context, inv *inventory, v *view) *ui.Lis
 		return &ui.List{Caption: "No overdue items and no upcoming work."}
 	}
 
-	out := &ui.List{Columns: listColumns(v), Pages: (len(entries) + pageSize - 1) / pageSize}
-	out.Page = min(v.page, out.Pages) // The list may have become shorter while the last page was open.
-	first := (out.Page - 1) * pageSize
+	pageCount := (len(entries) + pageSize - 1) / pageSize
+	page := min(v.page, pageCount) // The list may have become shorter while the last page was open.
+	first := (page - 1) * pageSize
 	end := min(first+pageSize, len(entries))
-	out.Caption = apiutil.Pluralize(len(entries), "item", "items")
-	if out.Pages > 1 {
-		out.Caption = fmt.Sprintf("%d to %d of %s", first+1, end, out.Caption)
+	caption := apiutil.Pluralize(len(entries), "item", "items")
+	if pageCount > 1 {
+		caption = fmt.Sprintf("%d to %d of %s", first+1, end, caption)
 	}
-	linkPage := func(n int) string { return v.buildURL(listPath, map[string]string{paramPage: strconv.Itoa(n)}) }
-	if out.Page > 1 {
-		out.FirstURL = linkPage(1)
-		out.PreviousURL = linkPage(out.Page - 1)
+	list := &ui.List{
+		Caption: caption,
+		Columns: listColumns(v),
+		Rows:    b.buildRows(ctx, entries[first:end], inv.now),
+		Page:    page,
+		Pages:   pageCount,
 	}
-	if out.Page < out.Pages {
-		out.NextURL = linkPage(out.Page + 1)
-		out.LastURL = linkPage(out.Pages)
-	}
+	addPageLinks(list, v)
+	return list
+}
 
-	b.mu.Lock() // For the forecaster.
+// addPageLinks adds the links to the pages before and after the current one, where there are any.
+func addPageLinks(list *ui.List, v *view) {
+	pageURL := func(page int) string { return v.buildURL(listPath, map[string]string{paramPage: strconv.Itoa(page)}) }
+	if list.Page > 1 {
+		list.FirstURL = pageURL(1)
+		list.PreviousURL = pageURL(list.Page - 1)
+	}
+	if list.Page < list.Pages {
+		list.NextURL = pageURL(list.Page + 1)
+		list.LastURL = pageURL(list.Pages)
+	}
+}
+
+// buildRows returns a row for each entry. The rows share one timeout for reading providers.
+func (b *server) buildRows(ctx context.Context, entries []itemquery.Entry, now time.Time) (rows []ui.Row) {
+	b.mu.Lock() // Guards b.forecaster.
 	defer b.mu.Unlock()
 	ctx, stop := context.WithTimeout(ctx, providerReadTimeout)
 	defer stop()
-	for _, entry := range entries[first:end] {
-		out.Rows = append(out.Rows, b.buildRow(ctx, entry, inv.now))
+	for _, entry := range entries {
+		rows = append(rows, b.buildRow(ctx, entry, now))
 	}
-	return out
+	return rows
 }
 
-// listColumns returns the column headings. The link of the sorted column reverses the order.
+// listColumns returns the column headings.
 func listColumns(v *view) []ui.Column {
-	sortedBy := cmp.Or(v.query.SortBy, itemquery.SortByUrgency)
-	buildColumn := func(label string, key itemquery.SortKey) ui.Column {
-		column := ui.Column{Label: label}
-		linkedOrder := string(key)
-		if key == sortedBy {
-			if v.query.IsDescending {
-				column.Order = "descending"
-			} else {
-				column.Order = "ascending"
-				linkedOrder = "-" + linkedOrder
-			}
-		}
-		column.URL = v.buildURL(listPath, map[string]string{itemquery.ParamSortBy: linkedOrder})
-		return column
-	}
 	return []ui.Column{
-		buildColumn("Item", itemquery.SortByTitle),
-		buildColumn("Status", itemquery.SortByUrgency),
-		buildColumn("Priority", itemquery.SortByPriority),
-		buildColumn("Due", itemquery.SortByDue),
-		buildColumn("Assignee", itemquery.SortByAssignee),
+		buildColumn(v, "Item", itemquery.SortByTitle),
+		buildColumn(v, "Status", itemquery.SortByUrgency),
+		buildColumn(v, "Priority", itemquery.SortByPriority),
+		buildColumn(v, "Due", itemquery.SortByDue),
+		buildColumn(v, "Assignee", itemquery.SortByAssignee),
 		{Label: "Notifications"},
 	}
+}
+
+// buildColumn returns a heading with a link that sorts the list by key in ascending order. If the list is already in that order,
+// the link reverses it.
+func buildColumn(v *view, label string, key itemquery.SortKey) ui.Column {
+	ascendingURL := v.buildURL(listPath, map[string]string{itemquery.ParamSortBy: string(key)})
+	sortedBy := cmp.Or(v.query.SortBy, itemquery.SortByUrgency)
+	if key != sortedBy {
+		return ui.Column{Label: label, URL: ascendingURL}
+	}
+	if v.query.IsDescending {
+		return ui.Column{Label: label, URL: ascendingURL, Order: "descending"}
+	}
+	descendingURL := v.buildURL(listPath, map[string]string{itemquery.ParamSortBy: "-" + string(key)})
+	return ui.Column{Label: label, URL: descendingURL, Order: "ascending"}
 }
 
 // buildRow returns the row of an item or of scheduled work. The caller holds b.mu.
@@ -113,8 +130,8 @@ func (b *server) buildRow(ctx context.Context, entry itemquery.Entry, now time.T
 	}
 	if isScheduled(entry) {
 		out.Name = "From schedule " + b.formatName(item.Namespace, item.Labels[v1alpha1.LabelSchedule])
-		if each := item.Labels[v1alpha1.LabelEntry]; each != "" {
-			out.Name += ", for " + each
+		if eachEntry := item.Labels[v1alpha1.LabelEntry]; eachEntry != "" {
+			out.Name += ", for " + eachEntry // The schedule creates an item for every entry of its spec.each.
 		}
 		out.Due = display.RelativeTime(&metav1.Time{Time: entry.Due}, now)
 		out.DeliveryStatus = "Item not created yet"
@@ -131,7 +148,13 @@ func (b *server) buildRow(ctx context.Context, entry itemquery.Entry, now time.T
 	if entry.IsAcknowledged {
 		out.AcknowledgedBy = display.AcknowledgedBy(item, now)
 	}
+	b.addNotifications(ctx, &out, item, now)
+	return out
+}
 
+// addNotifications adds an item's next notification and its delivery status to a row. The team board reads neither outboxes nor
+// providers, so it derives both from the item alone. The caller holds b.mu.
+func (b *server) addNotifications(ctx context.Context, row *ui.Row, item *v1alpha1.WorkItem, now time.Time) {
 	findOutbox := func(string) *v1alpha1.NotificationOutbox { return nil }
 	if b.hasOutboxes() {
 		findOutbox = func(name string) *v1alpha1.NotificationOutbox {
@@ -140,14 +163,15 @@ func (b *server) buildRow(ctx context.Context, entry itemquery.Entry, now time.T
 		err := b.forecaster.Load(ctx, b.Client, item, findOutbox, now)
 		b.Warn("the next reminder may ignore quiet hours", err)
 	}
+
 	next := b.forecaster.Next(item, now)
 	if label := display.TransitionLabels[next.Transition]; label != "" {
-		out.Next = "Next " + label + " " + display.RelativeTime(&metav1.Time{Time: next.At}, now)
+		row.Next = "Next " + label + " " + display.RelativeTime(&metav1.Time{Time: next.At}, now)
 	}
+
 	notice := b.forecaster.Notified(item, findOutbox, b.Clock.Now())
-	out.DeliveryStatus = b.describeDelivery(item, notice)
-	out.HasProblem = slices.Contains(problemNotices, notice)
-	return out
+	row.DeliveryStatus = b.describeDelivery(item, notice)
+	row.HasProblem = slices.Contains(problemNotices, notice)
 }
 
 // problemNotices are the delivery states that are highlighted as problems.
@@ -159,20 +183,20 @@ var problemNotices = []diagnosis.Notice{
 	diagnosis.NoticeRetrying,
 }
 
-// describeDelivery summarizes the notifications of an item. It returns "" if none is due yet.
+// describeDelivery returns the text for an item's delivery state. It returns "" if no notification is due yet.
 func (b *server) describeDelivery(item *v1alpha1.WorkItem, notice diagnosis.Notice) string {
 	if notice == diagnosis.NoticeNotDue {
 		return ""
 	}
 	if notice == diagnosis.NoticeNobody && lifecycle.IsActive(item) {
-		return "No providers to notify"
+		return "No providers to notify" // The general text also mentions items that have ended.
 	}
 	if notice == diagnosis.NoticePending && !b.hasOutboxes() {
-		return "Not delivered yet" // It may be blocked, which only its outbox shows.
+		return "Not delivered yet" // "In progress" could be wrong: only the outbox shows whether delivery is blocked.
 	}
-	for _, n := range diagnosis.Notices {
-		if n.Notice == notice {
-			return apiutil.Capitalize(n.Means)
+	for _, general := range diagnosis.Notices {
+		if general.Notice == notice {
+			return apiutil.Capitalize(general.Means)
 		}
 	}
 	return ""

@@ -69,7 +69,8 @@ func ServeLocal(ctx context.Context, o LocalOptions) error {
 	return ctx.Err()
 }
 
-// startOutboxMirror starts caching the unfinished outboxes.
+// startOutboxMirror starts caching the unfinished outboxes. If it cannot list them, it only warns: the board still works, with a
+// less exact delivery status.
 func (b *server) startOutboxMirror(ctx context.Context, namespace string) {
 	outboxes := &lister.ListWatcher{
 		Client:  lister.SelectorFallbackClient{WithWatch: b.Client},
@@ -85,9 +86,10 @@ func (b *server) startOutboxMirror(ctx context.Context, namespace string) {
 // ServeHTTP implements http.Handler.
 func (b *server) ServeHTTP(w http.ResponseWriter, req *http.Request) {
 	status, content := b.route(req)
-	_ = ui.Respond(w, status, ui.LivePolicy, content) // The response reports the error.
+	_ = ui.Respond(w, status, ui.LivePolicy, content) // Respond has reported any error to the client, and there is no log.
 }
 
+// route returns the status and the page for a request to the local board. Every path must start with the board's token.
 func (b *server) route(req *http.Request) (int, ui.Page) {
 	if !isLoopbackHost(req.Host) {
 		return http.StatusMisdirectedRequest, ui.Notice{

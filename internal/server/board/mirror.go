@@ -23,12 +23,16 @@ import (
 // mirror is an informer cache that tracks whether it is stale. One watch serves any number of readers, which must not
 // modify the objects.
 type mirror struct {
+	// ListWatch is embedded because the mirror itself is the informer's data source. The informer looks for the method
+	// IsWatchListSemanticsUnSupported on that source.
 	*cache.ListWatch
 
+	source   *lister.ListWatcher
 	informer cache.SharedIndexInformer
 	clock    clock.PassiveClock
 	// firstList receives the result of the first list, after its last page or an error.
-	firstList chan error
+	firstList     chan error
+	firstListOnce sync.Once
 
 	mu sync.Mutex
 	// since is the time of the first failed request, or zero if the last request succeeded. cause is the last error.
@@ -36,35 +40,16 @@ type mirror struct {
 	cause error
 }
 
-// newMirror returns a mirror of the objects that c selects. Managed fields are not cached, and trim removes other
-// unneeded fields.
-func newMirror[T client.Object](c *lister.ListWatcher, example T, clk clock.PassiveClock, trim func(T)) *mirror {
-	m := &mirror{clock: clk, firstList: make(chan error, 1)}
-	var once sync.Once
-	m.ListWatch = &cache.ListWatch{
-		ListWithContextFunc: func(ctx context.Context, raw metav1.ListOptions) (runtime.Object, error) {
-			page := c.List.DeepCopyObject().(client.ObjectList)
-			options := *c.Options
-			options.Raw = &raw
-			options.Limit = raw.Limit
-			options.Continue = raw.Continue
-			err := c.Client.List(ctx, page, &options)
-			m.recordResult(err)
-			if err != nil || page.GetContinue() == "" {
-				once.Do(func() { m.firstList <- err })
-			}
-			return page, err
-		},
-		WatchFuncWithContext: func(ctx context.Context, raw metav1.ListOptions) (watch.Interface, error) {
-			w, err := c.WatchWithContext(ctx, raw)
-			m.recordResult(err)
-			return w, err
-		},
-	}
+// newMirror returns a mirror of the objects that source selects, which have the type of example. To save memory, it drops their
+// managed fields and then calls trim, which can drop other fields.
+func newMirror[T client.Object](source *lister.ListWatcher, example T, clk clock.PassiveClock, trim func(T)) *mirror {
+	m := &mirror{source: source, clock: clk, firstList: make(chan error, 1)}
+	m.ListWatch = &cache.ListWatch{ListWithContextFunc: m.listPage, WatchFuncWithContext: m.startWatch}
 	m.informer = cache.NewSharedIndexInformer(m, example, 0, cache.Indexers{})
-	// The default handler logs the error. The pages show it instead.
-	// Both setters fail only after the informer has started.
-	_ = m.informer.SetWatchErrorHandlerWithContext(func(context.Context, *cache.Reflector, error) {})
+
+	// The two setters below fail only after the informer has started.
+	ignoreError := func(context.Context, *cache.Reflector, error) {} // The default handler logs errors that the pages show.
+	_ = m.informer.SetWatchErrorHandlerWithContext(ignoreError)
 	_ = m.informer.SetTransform(func(obj any) (any, error) {
 		if typed, ok := obj.(T); ok {
 			typed.SetManagedFields(nil)
@@ -75,25 +60,52 @@ func newMirror[T client.Object](c *lister.ListWatcher, example T, clk clock.Pass
 	return m
 }
 
-// Start runs the mirror until ctx ends. It returns once the mirror is filled or the first list has
-// failed, in which case the mirror keeps retrying.
+// listPage reads one page of objects for the informer, and records whether that succeeded.
+func (m *mirror) listPage(ctx context.Context, raw metav1.ListOptions) (runtime.Object, error) {
+	options := *m.source.Options
+	options.Raw = &raw
+	// The client overwrites these two fields of Raw with its own.
+	options.Limit = raw.Limit
+	options.Continue = raw.Continue
+
+	page := m.source.List.DeepCopyObject().(client.ObjectList)
+	err := m.source.Client.List(ctx, page, &options)
+	m.recordResult(err)
+	hasListEnded := err != nil || page.GetContinue() == ""
+	if hasListEnded {
+		m.firstListOnce.Do(func() { m.firstList <- err })
+	}
+	return page, err
+}
+
+// startWatch starts a watch for the informer, and records whether that succeeded.
+func (m *mirror) startWatch(ctx context.Context, raw metav1.ListOptions) (watch.Interface, error) {
+	w, err := m.source.WatchWithContext(ctx, raw)
+	m.recordResult(err)
+	return w, err
+}
+
+// Start runs the mirror in the background until ctx ends, and waits until it is filled. If the first list fails, Start returns
+// that error, but the mirror keeps retrying.
 func (m *mirror) Start(ctx context.Context) error {
 	go m.informer.RunWithContext(klog.NewContext(ctx, logr.Discard()))
 	select {
+	case <-ctx.Done():
+		return ctx.Err()
 	case err := <-m.firstList:
 		if err != nil {
 			return err
 		}
-		cache.WaitForCacheSync(ctx.Done(), m.informer.HasSynced)
-	case <-ctx.Done():
 	}
+	cache.WaitForCacheSync(ctx.Done(), m.informer.HasSynced) // The informer has yet to store the listed objects.
 	return ctx.Err()
 }
 
 // IsWatchListSemanticsUnSupported disables streaming lists: the informer does a paginated list and then watches.
 func (*mirror) IsWatchListSemanticsUnSupported() bool { return true }
 
-// recordResult records whether a request to the API server succeeded.
+// recordResult records whether a request to the API server succeeded. The mirror is stale from the first failure until the next
+// success.
 func (m *mirror) recordResult(err error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()

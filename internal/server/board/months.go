@@ -17,13 +17,14 @@ const (
 	monthLayout = "January 2006"
 )
 
-// endOfLastMonth returns the last second of the last month on the board, in the time zone of now.
-func endOfLastMonth(now time.Time) time.Time {
+// endOfFinalMonth returns the last second of the final month that the board shows, in the time zone of now.
+func endOfFinalMonth(now time.Time) time.Time {
 	startOfNext := time.Date(now.Year(), now.Month()+monthCount, 1, 0, 0, 0, 0, now.Location())
 	return startOfNext.Add(-time.Second)
 }
 
-// buildMonths counts the matching work: first the overdue items, then each month, then all later work.
+// buildMonths returns the table that counts the matching work by due time. It has a row for the overdue items, one for each
+// month, and one for all later work.
 func buildMonths(inv *inventory, v *view) *ui.Months {
 	overdue := ui.Period{
 		Label:     "Overdue",
@@ -37,11 +38,7 @@ func buildMonths(inv *inventory, v *view) *ui.Months {
 		}
 		period := &overdue
 		if !isOverdue(entry) {
-			due := entry.Due.In(inv.now.Location())
-			offset := (due.Year()-inv.now.Year())*12 + int(due.Month()-inv.now.Month())
-			offset = max(offset, 0)          // Past work that a schedule has failed to create counts in the current month.
-			offset = min(offset, monthCount) // The last period is "Later".
-			period = &upcoming[offset]
+			period = &upcoming[findPeriodIndex(entry.Due, inv.now)]
 		}
 		period.Total++
 		if isImportant(entry) {
@@ -61,23 +58,36 @@ func buildMonths(inv *inventory, v *view) *ui.Months {
 	return out
 }
 
-// listPeriods returns the months and the time after them, without counts. The first period has no start, because it
-// includes past work that a schedule has failed to create.
+// findPeriodIndex returns the index of the row of listPeriods that contains a due time.
+func findPeriodIndex(due, now time.Time) int {
+	due = due.In(now.Location())
+	monthsAhead := (due.Year()-now.Year())*12 + int(due.Month()-now.Month())
+	if monthsAhead < 0 {
+		return 0 // Past work that a schedule has failed to create counts in the current month.
+	}
+	return min(monthsAhead, monthCount) // The last row is "Later".
+}
+
+// listPeriods returns a row for each month and a last row, "Later", without their counts. Each row links to the list of the work
+// that is due in it.
 func listPeriods(now time.Time, v *view) []ui.Period {
 	periods := make([]ui.Period, monthCount+1)
 	for i := range periods {
-		filters := map[string]string{itemquery.ParamPhase: string(v1alpha1.PhaseOpen + "," + itemquery.PhaseScheduled)}
+		isCurrentMonth := i == 0
+		isLater := i == monthCount
 		// Unlike midnight, noon exists on every day in every time zone.
 		firstDay := time.Date(now.Year(), now.Month()+time.Month(i), 1, 12, 0, 0, 0, now.Location())
-		if i > 0 {
+
+		filters := map[string]string{itemquery.ParamPhase: string(v1alpha1.PhaseOpen + "," + itemquery.PhaseScheduled)}
+		if !isCurrentMonth { // The current month also has the past work that a schedule has failed to create.
 			filters[itemquery.ParamDueFrom] = firstDay.Format(time.DateOnly)
 		}
-		if i < monthCount {
+		if isLater {
+			periods[i].Label = "Later"
+		} else {
+			periods[i].Label = firstDay.Format(monthLayout)
 			lastDay := firstDay.AddDate(0, 1, -1)
 			filters[itemquery.ParamDueTo] = lastDay.Format(time.DateOnly)
-			periods[i].Label = firstDay.Format(monthLayout)
-		} else {
-			periods[i].Label = "Later"
 		}
 		periods[i].URL = v.buildURL(listPath, filters)
 	}

@@ -18,26 +18,22 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 )
 
-// serveOverview returns the list or the months.
+// serveOverview returns the overview page, with the list or the months as path selects. If the URL is invalid, the page has the
+// form and an alert, but no results.
 func (b *server) serveOverview(ctx context.Context, inv *inventory, path, rawQuery string) (int, ui.Board) {
 	v, err := parseView(path, rawQuery, inv.now)
 	out := ui.Board{
 		Scope:   b.scope,
 		Summary: inv.summarize(),
-		Warning: b.describeMirrors(),
+		Warning: b.describeStaleMirrors(),
 		Form:    v.buildForm(err),
 		Views: []ui.Choice{
 			{Label: "Items", Value: v.buildURL(listPath, nil), IsSelected: path == listPath},
 			{Label: "Months", Value: v.buildURL(monthsPath, nil), IsSelected: path == monthsPath},
 		},
 		IsReloading: v.params.Has(paramReload),
+		ReloadURL:   v.buildReloadToggleURL(),
 	}
-	// The link turns reloading on or off, and stays on the same page of the list.
-	toggle := map[string]string{paramPage: v.params.Get(paramPage), paramReload: "true"}
-	if out.IsReloading {
-		toggle[paramReload] = ""
-	}
-	out.ReloadURL = v.buildURL(path, toggle)
 	if err != nil {
 		out.Alerts = []ui.Note{{ID: "invalid", Text: apiutil.Capitalize(err.Error()) + ".", LinkText: "Show all items", URL: "./"}}
 		return http.StatusBadRequest, out
@@ -55,8 +51,8 @@ func (b *server) serveOverview(ctx context.Context, inv *inventory, path, rawQue
 	return http.StatusOK, out
 }
 
-// describeMirrors reports that the items or the outboxes are out of date. It returns "" if they are current.
-func (b *server) describeMirrors() string {
+// describeStaleMirrors returns a warning if the cached items or outboxes are out of date, and "" if they are current.
+func (b *server) describeStaleMirrors() string {
 	if since, cause := b.items.StaleSince(); !since.IsZero() {
 		return b.describeStaleness(since, cause)
 	}
@@ -70,25 +66,29 @@ func (b *server) describeMirrors() string {
 	return ""
 }
 
-// listAlerts reports the problems that the results do not show.
+// listAlerts returns an alert for each problem that the user could miss in the results: overdue items that the filters hide, an
+// assignee that may be misspelled, and schedules that fail to create their items.
 func listAlerts(inv *inventory, v *view) (alerts []ui.Note) {
-	if n := inv.count(func(e itemquery.Entry) bool { return isOverdue(e) && !v.query.IsMatch(e) }); n > 0 {
+	hidden := inv.count(func(e itemquery.Entry) bool { return isOverdue(e) && !v.query.IsMatch(e) })
+	if hidden > 0 {
 		alerts = append(alerts, ui.Note{
 			ID:       "hidden",
-			Text:     "The filters hide " + apiutil.Pluralize(n, "overdue item", "overdue items") + ".",
+			Text:     "The filters hide " + apiutil.Pluralize(hidden, "overdue item", "overdue items") + ".",
 			LinkText: "Show all overdue items",
 			URL:      "./?" + itemquery.ParamPhase + "=" + string(v1alpha1.PhaseOverdue),
 		})
 	}
-	name := v.query.Assignee
-	isNameGiven := name != nil && *name != "" // An empty name selects the unassigned items.
+
+	assignee := v.query.Assignee
+	isNameGiven := assignee != nil && *assignee != "" // An empty name selects the unassigned items.
 	if isNameGiven && inv.count(v.query.HasAssignee) == 0 {
 		alerts = append(alerts, ui.Note{
 			ID:   "assignee",
-			Text: "No item is assigned to “" + *name + "”. Check the spelling, or search for part of a name.",
+			Text: "No item is assigned to “" + *assignee + "”. Check the spelling, or search for part of a name.",
 		})
 	}
-	stalled := slices.DeleteFunc(inv.listIdleSchedules(), func(s ui.IdleSchedule) bool { return !s.HasProblem })
+
+	stalled := filter(inv.listIdleSchedules(), func(s ui.IdleSchedule) bool { return s.HasProblem })
 	if len(stalled) > 0 {
 		alerts = append(alerts, ui.Note{
 			ID: "stalled",
@@ -101,7 +101,7 @@ func listAlerts(inv *inventory, v *view) (alerts []ui.Note) {
 	return alerts
 }
 
-// noteUndatedItems reports the matching items that belong to no month.
+// noteUndatedItems returns a note if matching open items have no due time, because the months do not count them.
 func noteUndatedItems(inv *inventory, v *view) []ui.Note {
 	open := v.query
 	open.Phases = []v1alpha1.WorkItemPhase{v1alpha1.PhaseOpen}
@@ -117,7 +117,7 @@ func noteUndatedItems(inv *inventory, v *view) []ui.Note {
 	}}
 }
 
-// noteFinishedItems reports the matching items that the list leaves out by default.
+// noteFinishedItems returns a note if completed or cancelled items match the filters, because the list omits them by default.
 func noteFinishedItems(inv *inventory, v *view) []ui.Note {
 	if v.params.Has(itemquery.ParamPhase) {
 		return nil // The user has chosen the phases.
@@ -136,17 +136,17 @@ func noteFinishedItems(inv *inventory, v *view) []ui.Note {
 	}}
 }
 
-// listScheduleNotes reports which scheduled work the view lacks.
+// listScheduleNotes returns notes on the scheduled work that the page omits, so that the user does not take it to be complete.
 func (b *server) listScheduleNotes(inv *inventory, v *view) (notes []ui.Note) {
 	if !slices.Contains(v.query.Phases, itemquery.PhaseScheduled) {
-		return nil
+		return nil // The user has filtered out scheduled work.
 	}
 	if _, cause := b.schedules.StaleSince(); cause != nil {
 		message, _ := apierror.Describe(cause, b.APIServer)
 		notes = append(notes, ui.Note{ID: "unread", Text: "The upcoming work of schedules may be missing: " + message + "."})
 	}
 	if inv.count(isScheduled) == 0 {
-		return notes
+		return notes // There is no scheduled work to omit.
 	}
 	if v.path == listPath && !v.query.HasDueRange() {
 		return append(notes, ui.Note{
@@ -154,14 +154,14 @@ func (b *server) listScheduleNotes(inv *inventory, v *view) (notes []ui.Note) {
 			Text: "Only the next due time of each schedule is listed. Filter by due time to see more.",
 		})
 	}
-	lastMonth := endOfLastMonth(inv.now).Format(monthLayout)
+	finalMonth := endOfFinalMonth(inv.now).Format(monthLayout)
 	notes = append(notes, ui.Note{
 		ID:   "later",
-		Text: "Scheduled work after " + lastMonth + " is omitted, unless it is the next of its schedule.",
+		Text: "Scheduled work after " + finalMonth + " is omitted, unless it is the next of its schedule.",
 	})
 	for i, f := range inv.schedules {
 		if f.OmittedFrom.IsZero() {
-			continue
+			continue // The schedule's work is within maxScheduledItems.
 		}
 		name := b.formatName(f.schedule.Namespace, f.schedule.Name)
 		from := f.OmittedFrom.UTC().Format(time.RFC3339)

@@ -34,6 +34,7 @@ type forecast struct {
 	expires  time.Time
 	// Forecast is empty if idle is set.
 	recurrence.Forecast
+	// idle explains why the schedule is not creating items. It is nil if the schedule is creating them.
 	idle *ui.IdleSchedule
 }
 
@@ -43,7 +44,8 @@ func (f *forecast) isCurrent(s *v1alpha1.WorkItemSchedule, now time.Time) bool {
 	return isUnchanged && now.Before(f.expires)
 }
 
-// addScheduledWork adds the forecasts of all schedules to inv. The caller holds b.mu.
+// addScheduledWork adds all schedules and their work to the inventory. It reuses the forecasts that are still current. The caller
+// holds b.mu.
 func (b *server) addScheduledWork(inv *inventory) {
 	forecasts := map[client.ObjectKey]*forecast{}
 	for _, obj := range b.schedules.Objects() {
@@ -59,27 +61,28 @@ func (b *server) addScheduledWork(inv *inventory) {
 		forecasts[key] = f
 		b.addForecast(inv, f)
 	}
-	b.forecasts = forecasts
+	b.forecasts = forecasts // This drops the forecasts of deleted schedules.
 	inv.schedules = slices.SortedFunc(maps.Values(forecasts), func(x, y *forecast) int {
 		return cmp.Or(cmp.Compare(x.schedule.Namespace, y.schedule.Namespace), cmp.Compare(x.schedule.Name, y.schedule.Name))
 	})
 }
 
-// addForecast adds the work of a schedule that has no item yet to inv.
+// addForecast adds one schedule's work to the inventory. The next work goes to inv.entries, and the rest to inv.later. A schedule
+// with spec.each has next work for each entry of that list.
 func (b *server) addForecast(inv *inventory, f *forecast) {
-	// scheduleOf returns the schedule that created the item with a name, or "" if there is none.
-	scheduleOf := func(name string) string {
-		item := lookup[*v1alpha1.WorkItem](b.items, client.ObjectKey{Namespace: f.schedule.Namespace, Name: name})
+	// scheduleOf returns the schedule that created an item. It returns "" if no schedule did, or if the item does not exist.
+	scheduleOf := func(itemName string) string {
+		item := lookup[*v1alpha1.WorkItem](b.items, client.ObjectKey{Namespace: f.schedule.Namespace, Name: itemName})
 		if item == nil {
 			return ""
 		}
 		return item.Labels[v1alpha1.LabelSchedule]
 	}
-	// All due times for one entry of spec.each share a template. The first of them is that entry's next work.
+	// f.Work is sorted by due time, and all work for one entry of spec.each has the same Template pointer.
 	hasNext := map[*v1alpha1.WorkItem]bool{}
 	for _, work := range f.Work {
-		name := work.Names.Choose(scheduleOf)
-		if scheduleOf(name) != "" {
+		itemName := work.Names.Choose(scheduleOf)
+		if scheduleOf(itemName) != "" {
 			continue // The planner has created the item, but has not recorded that in the schedule's status yet.
 		}
 		entry := itemquery.Entry{Item: work.Template, Phase: itemquery.PhaseScheduled, Due: work.Due}
@@ -92,14 +95,14 @@ func (b *server) addForecast(inv *inventory, f *forecast) {
 	}
 }
 
-// buildForecast returns a schedule's work up to the end of the last month on the board. It includes the next due time even if that
-// is later.
+// buildForecast returns a schedule's work up to the end of the final month that the board shows. It includes the next due time
+// even if that is later.
 func (b *server) buildForecast(s *v1alpha1.WorkItemSchedule, now time.Time) *forecast {
 	f := &forecast{schedule: s, expires: now.Add(forecastTTL)}
 	if !recurrence.HasSelectedWork(s, b.selector) {
-		return f
+		return f // The board would show none of its items, so it does not report the schedule as idle either.
 	}
-	window := recurrence.Window{Selector: b.selector, To: endOfLastMonth(now), HasNext: true, Limit: maxScheduledItems}
+	window := recurrence.Window{Selector: b.selector, To: endOfFinalMonth(now), HasNext: true, Limit: maxScheduledItems}
 	work, err := recurrence.ForecastWork(s, window, now)
 	f.idle = describeIdleSchedule(s, err)
 	if f.idle != nil {
@@ -112,14 +115,15 @@ func (b *server) buildForecast(s *v1alpha1.WorkItemSchedule, now time.Time) *for
 	return f
 }
 
-// describeIdleSchedule returns why a schedule cannot be expected to create items, or nil if it can.
-func describeIdleSchedule(s *v1alpha1.WorkItemSchedule, invalid error) *ui.IdleSchedule {
+// describeIdleSchedule returns why a schedule cannot be expected to create items, or nil if it can. specErr is the error
+// from forecasting its work, which means that its spec is invalid.
+func describeIdleSchedule(s *v1alpha1.WorkItemSchedule, specErr error) *ui.IdleSchedule {
 	ready := meta.FindStatusCondition(s.Status.Conditions, v1alpha1.ConditionReady)
 	switch {
 	case s.Spec.Suspend:
 		return &ui.IdleSchedule{State: "Suspended", Message: "no items are created until the schedule is resumed"}
-	case invalid != nil:
-		return &ui.IdleSchedule{State: "Stalled", Message: invalid.Error(), HasProblem: true}
+	case specErr != nil:
+		return &ui.IdleSchedule{State: "Stalled", Message: specErr.Error(), HasProblem: true}
 	case ready == nil:
 		return &ui.IdleSchedule{
 			State:      "Not reconciled yet",

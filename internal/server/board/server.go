@@ -52,18 +52,22 @@ type server struct {
 	forecaster inspect.Forecaster
 }
 
-// startMirrors starts caching the items and the schedules. Only failing to list the items is an error.
+// startMirrors starts caching the items and the schedules, and waits for their first lists. It fails if it cannot list the items.
+// The board is still useful without the schedules.
 func (b *server) startMirrors(ctx context.Context, options *client.ListOptions) error {
+	b.selector = options.LabelSelector
+
 	items := &lister.ListWatcher{Client: b.Client, List: &v1alpha1.WorkItemList{}, Options: options}
 	b.items = newMirror(items, &v1alpha1.WorkItem{}, b.Clock, func(item *v1alpha1.WorkItem) {
-		item.Status.History = nil // An item's page reads the whole item.
+		item.Status.History = nil // Only item pages and downloads show it, and they read it from the API server.
 	})
-	// The selector applies to the items that a schedule creates, not to its own labels, so all schedules are cached.
-	b.selector = options.LabelSelector
+
+	// Schedules are listed without the selector. It applies to the labels of their items, not to their own.
 	schedules := &lister.ListWatcher{
 		Client: b.Client, List: &v1alpha1.WorkItemScheduleList{}, Options: &client.ListOptions{Namespace: options.Namespace},
 	}
 	b.schedules = newMirror(schedules, &v1alpha1.WorkItemSchedule{}, b.Clock, func(*v1alpha1.WorkItemSchedule) {})
+
 	if err := b.items.Start(ctx); err != nil {
 		return err
 	}

@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"net"
 	"net/http"
-	"slices"
 	"strings"
 	"time"
 
@@ -21,8 +20,6 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/kube/auth"
-	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
-	"github.com/workitem-operator/workitem-operator/internal/rules/itemquery"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/server/answers"
 	"github.com/workitem-operator/workitem-operator/internal/server/signin"
@@ -75,42 +72,21 @@ func ServeTeam(ctx context.Context, o TeamOptions) error {
 	return answers.Serve(ctx, listener, mux)
 }
 
-// teamBoard is the board for signed-in users. It reads and writes with its own permissions, and checks the user's first.
+// teamBoard is the board for signed-in users. It reads and writes as its own service account, after it has checked that the
+// user has the permission.
 type teamBoard struct {
 	*server
 
 	access *authorizer
 	pages  *answers.UserPages
 	log    logr.Logger
-	// exporting lets one download at a time hold the histories of all items.
+	// exporting is a semaphore that allows one export at a time, because each holds the histories of its items in memory.
 	exporting chan struct{}
 	// limiters maps the name of each active user to a rate limiter.
 	limiters *cache.Expiring
 }
 
-// viewer is a user with the namespaces in which that user may list items and schedules.
-type viewer struct {
-	*signin.User
-	items, schedules map[string]bool
-	// isMineOnly selects the user's own items.
-	isMineOnly bool
-}
-
-// isListed reports whether the viewer's overview includes an entry.
-func (v *viewer) isListed(e itemquery.Entry) bool {
-	if !v.items[e.Item.Namespace] {
-		return false
-	}
-	if isScheduled(e) && !v.schedules[e.Item.Namespace] {
-		return false // Scheduled work would reveal a schedule that the user may not list.
-	}
-	if !v.isMineOnly {
-		return true
-	}
-	isAssignee := func(name string) bool { return apiutil.IsSameAssignee(name, e.Item.Spec.Assignee) }
-	return isAssignee(v.Name) || slices.ContainsFunc(v.Aliases, isAssignee)
-}
-
+// serveUser responds to the request of a signed-in user.
 func (t *teamBoard) serveUser(w http.ResponseWriter, req *http.Request, user *signin.User) {
 	status, page, err := t.routeUser(w, req, user)
 	if err != nil {
@@ -131,7 +107,8 @@ func (t *teamBoard) serveUser(w http.ResponseWriter, req *http.Request, user *si
 	}
 }
 
-// isWithinRateLimit keeps a user, who needs no role to sign in, from flooding the API server with access reviews.
+// isWithinRateLimit counts a request against the user's rate limit, and reports whether it is allowed. Signing in needs no role,
+// so without a limit any user could flood the API server with access reviews.
 func (t *teamBoard) isWithinRateLimit(user *signin.User) bool {
 	const (
 		perSecond = 5
@@ -142,7 +119,7 @@ func (t *teamBoard) isWithinRateLimit(user *signin.User) bool {
 	if !ok {
 		limiter = rate.NewLimiter(perSecond, burst)
 	}
-	t.limiters.Set(user.Name, limiter, time.Minute)
+	t.limiters.Set(user.Name, limiter, time.Minute) // Each request renews the entry, so only those of idle users expire.
 	return limiter.AllowN(t.Clock.Now(), 1)
 }
 
@@ -170,87 +147,27 @@ func (t *teamBoard) routeUser(w http.ResponseWriter, req *http.Request, user *si
 	}
 
 	inv := t.loadInventory()
-	v, err := t.authorize(req.Context(), user, inv)
+	viewer, err := t.authorize(req.Context(), user, inv)
 	if err != nil {
 		return 0, nil, err
 	}
-	v.isMineOnly = req.URL.Query().Get(paramMine) == "true"
-	inv = inv.filter(v.isListed, func(f *forecast) bool { return v.schedules[f.schedule.Namespace] })
+	viewer.isMineOnly = req.URL.Query().Get(paramMine) == "true"
+	inv = inv.filterFor(viewer)
 
 	if isDownload {
-		if view, err := parseView(listPath, req.URL.RawQuery, inv.now); err == nil {
-			return 0, nil, t.sendDownload(req.Context(), w, file, inv, v, view)
-		}
-		path = listPath // The filters are invalid, which the list explains.
+		path = listPath // A download has the filters of the list. If they are invalid, the list is shown with the error.
+	}
+	v, parseErr := parseView(path, req.URL.RawQuery, inv.now)
+	if isDownload && parseErr == nil {
+		return 0, nil, t.sendDownload(req.Context(), w, file, inv, viewer, v)
 	}
 	status, page := t.serveOverview(req.Context(), inv, path, req.URL.RawQuery)
-	view, _ := parseView(path, req.URL.RawQuery, inv.now) // The page already reports an error.
-	addUserLinks(&page, v, view)
+	viewer.personalize(&page, v)
 	return status, page, nil
 }
 
-// authorize finds the namespaces of the inventory that a user may see.
-func (t *teamBoard) authorize(ctx context.Context, user *signin.User, inv *inventory) (*viewer, error) {
-	withItems := map[string]bool{}
-	for _, entry := range inv.entries {
-		withItems[entry.Item.Namespace] = true
-	}
-	withSchedules := map[string]bool{}
-	for _, f := range inv.schedules {
-		withSchedules[f.schedule.Namespace] = true
-	}
-	items, err := t.access.filterNamespaces(ctx, user, itemsResource, withItems)
-	if err != nil {
-		return nil, err
-	}
-	schedules, err := t.access.filterNamespaces(ctx, user, schedulesResource, withSchedules)
-	if err != nil {
-		return nil, err
-	}
-	return &viewer{User: user, items: items, schedules: schedules}, nil
-}
-
-// addUserLinks adds what only the team board has to an overview: the user's name, "My items", the downloads and their notes.
-func addUserLinks(page *ui.Board, v *viewer, view *view) {
-	page.User = v.Name
-	mine := map[string]string{paramMine: "true"}
-	team := map[string]string{paramMine: ""}
-	page.Views = []ui.Choice{
-		{Label: "My items", Value: view.buildURL(listPath, mine), IsSelected: view.path == listPath && v.isMineOnly},
-		{Label: "Team's items", Value: view.buildURL(listPath, team), IsSelected: view.path == listPath && !v.isMineOnly},
-		{Label: "Months", Value: view.buildURL(monthsPath, team), IsSelected: view.path == monthsPath && !v.isMineOnly},
-	}
-	if page.List != nil && len(page.List.Rows) > 0 {
-		for _, d := range downloads {
-			page.Downloads = append(page.Downloads, ui.Link{Title: d.label, URL: view.buildURL(d.path, nil)})
-		}
-		if len(v.schedules) > 0 {
-			page.Notes = append(page.Notes, ui.Note{
-				ID:   "downloads",
-				Text: "Of the downloads, only the calendar includes scheduled work.",
-			})
-		}
-	}
-	if len(v.items) == 0 {
-		page.Notes = append(page.Notes, ui.Note{
-			ID: "access",
-			Text: "If you expect items here, ask your cluster administrator to grant " + v.Name +
-				" the role workitem-viewer or workitem-responder in your team's namespace.",
-		})
-		return
-	}
-	if v.isMineOnly {
-		page.Scope += ", assigned to you"
-		// The inventory has only the user's items, so "No item is assigned to bob" could be wrong.
-		page.Alerts = slices.DeleteFunc(page.Alerts, func(alert ui.Note) bool { return alert.ID == "assignee" })
-		page.Notes = append(page.Notes, ui.Note{
-			ID:   "mine",
-			Text: "Your items are those assigned to " + strings.Join(v.Aliases, " or ") + ".",
-		})
-	}
-}
-
-// serveUserItem returns the page of an item, and writes the action of a POST request.
+// serveUserItem returns the page of an item, with the actions that the user's roles allow. For a POST request, it first applies
+// the submitted action.
 func (t *teamBoard) serveUserItem(
 	w http.ResponseWriter, req *http.Request, user *signin.User, key client.ObjectKey,
 ) (int, ui.Page, error) {
@@ -261,6 +178,7 @@ func (t *teamBoard) serveUserItem(
 	}
 	item := lookup[*v1alpha1.WorkItem](t.items, key)
 	if item == nil || !readable[key.Namespace] {
+		// Both cases get the same response, so that it does not reveal which items exist.
 		return http.StatusNotFound, ui.Notice{
 			Title:    "Work item not found",
 			Message:  ui.Sentence{Before: "This work item does not exist, or your roles do not let you see it."},
@@ -268,6 +186,8 @@ func (t *teamBoard) serveUserItem(
 			BoardURL: "/",
 		}, nil
 	}
+
+	// The role workitem-responder allows patch, but not update. So update identifies the users who may also assign items.
 	canAct, err := t.access.isAllowed(ctx, user, "patch", itemsResource, key)
 	if err != nil {
 		return 0, nil, err
@@ -290,7 +210,10 @@ func (t *teamBoard) decorateItem(item *v1alpha1.WorkItem, page *ui.Item) {
 	write, _ := snapshot.LastWrite(item, "spec", "assignee")
 	if snapshot.IsManifestManager(write.Manager) {
 		page.Form.Assignment.Warning = "set by a manifest, whose next sync reverts a change here"
-	} else if !lifecycle.CanReschedule(item) {
+		return
+	}
+	isFromScheduleOrSource := !lifecycle.CanReschedule(item)
+	if isFromScheduleOrSource {
 		page.Form.Assignment.Warning = "for this item only, not for later ones of its schedule or source"
 	}
 }

@@ -17,7 +17,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 )
 
-// The paths of the two views, and the URL parameters that are not part of the query.
+// The paths of the two views, and the URL parameters that are not part of an itemquery.Query.
 const (
 	listPath   = ""
 	monthsPath = "months"
@@ -36,20 +36,23 @@ var (
 	listOnlyParams = []string{itemquery.ParamPhase, itemquery.ParamDueFrom, itemquery.ParamDueTo, itemquery.ParamSortBy}
 )
 
-// view is the state of the overview. All of it is in the URL.
+// view is what the user has chosen on the overview: the list or the months, the filters, the order and the page. All of it is in
+// the URL.
 type view struct {
-	path   string
+	path string
+	// params has one value for each URL parameter that applies to the view and is not blank.
 	params url.Values
 	query  itemquery.Query
 	page   int
 }
 
-// parseView reads the URL of a request. The view can build links and the form even if there is an error.
+// parseView reads the URL of a request. It returns a view even with an error, because the error page has the links and the
+// form too.
 func parseView(path, rawQuery string, now time.Time) (*view, error) {
-	params, err := url.ParseQuery(rawQuery)
 	v := &view{path: path, params: url.Values{}, page: 1}
+	params, err := url.ParseQuery(rawQuery) // After an error, params still has the well-formed parameters.
 	for name, values := range params {
-		text := strings.TrimSpace(strings.Join(values, ","))
+		text := strings.TrimSpace(strings.Join(values, ",")) // phase=Open&phase=Overdue means phase=Open,Overdue.
 		if text != "" && v.isApplicable(name) {
 			v.params.Set(name, text)
 		}
@@ -75,8 +78,8 @@ func (v *view) isApplicable(param string) bool {
 	return v.path == listPath || !slices.Contains(listOnlyParams, param)
 }
 
-// buildURL returns a link to the first page of the view at path, with the same parameters except for changes. An empty
-// value removes a parameter.
+// buildURL returns a link to path that keeps the view's parameters, except for the page number. changes overrides parameters,
+// and an empty value removes one.
 func (v *view) buildURL(path string, changes map[string]string) string {
 	params := maps.Clone(v.params)
 	params.Del(paramPage)
@@ -87,7 +90,10 @@ func (v *view) buildURL(path string, changes map[string]string) string {
 			params.Set(name, value)
 		}
 	}
-	return strings.TrimSuffix("./"+path+"?"+params.Encode(), "?")
+	if len(params) == 0 {
+		return "./" + path
+	}
+	return "./" + path + "?" + params.Encode()
 }
 
 // buildResetURL returns a link to the view without filters.
@@ -99,10 +105,22 @@ func (v *view) buildResetURL() string {
 	return v.buildURL(v.path, changes)
 }
 
+// buildReloadToggleURL returns a link that turns automatic reloading on or off, and stays on the same page of the list.
+func (v *view) buildReloadToggleURL() string {
+	changes := map[string]string{paramPage: v.params.Get(paramPage)}
+	if v.params.Has(paramReload) {
+		changes[paramReload] = ""
+	} else {
+		changes[paramReload] = "true"
+	}
+	return v.buildURL(v.path, changes)
+}
+
 func (v *view) hasFilters() bool { return slices.ContainsFunc(itemquery.FilterParams, v.params.Has) }
 
-// buildForm returns the form with the current values. It marks the field that err is about.
-func (v *view) buildForm(err error) ui.FilterForm {
+// buildForm returns the filter form with the values from the URL. If parseErr is about one of them, it marks that field as
+// invalid.
+func (v *view) buildForm(parseErr error) ui.FilterForm {
 	phases := append(slices.Clone(allPhases), itemquery.AllPhases)
 	fields := []ui.Field{
 		{Name: itemquery.ParamSearch, Label: "Search", Type: "search"},
@@ -115,7 +133,7 @@ func (v *view) buildForm(err error) ui.FilterForm {
 		{Name: itemquery.ParamDueFrom, Label: "Due from", Type: "date"},
 		{Name: itemquery.ParamDueTo, Label: "Due to", Type: "date"},
 	}
-	invalid, _ := errors.AsType[*itemquery.ValueError](err)
+	invalid, _ := errors.AsType[*itemquery.ValueError](parseErr)
 	var form ui.FilterForm
 	for _, field := range fields {
 		if v.isApplicable(field.Name) {
@@ -123,8 +141,12 @@ func (v *view) buildForm(err error) ui.FilterForm {
 			form.Fields = append(form.Fields, fillField(field, v.params.Get(field.Name)))
 		}
 	}
-	// Hidden fields keep a valid order and "My items" when the user submits the form.
-	if order := v.params.Get(itemquery.ParamSortBy); order != "" && v.query.SortBy != "" {
+
+	// Submitting the form replaces all URL parameters. Hidden fields keep the sort order and "My items". An invalid order is
+	// dropped, because the user could not correct it in a hidden field.
+	order := v.params.Get(itemquery.ParamSortBy)
+	isOrderValid := v.query.SortBy != ""
+	if order != "" && isOrderValid {
 		form.Fields = append(form.Fields, ui.Field{Name: itemquery.ParamSortBy, Type: "hidden", Value: order})
 	}
 	if v.params.Get(paramMine) == "true" {
@@ -136,6 +158,7 @@ func (v *view) buildForm(err error) ui.FilterForm {
 	return form
 }
 
+// listChoices returns the options of a select element. The first one, unsetLabel, turns the filter off.
 func listChoices[T ~string](unsetLabel string, values []T) []ui.Choice {
 	choices := []ui.Choice{{Label: unsetLabel}}
 	for _, value := range values {
@@ -144,13 +167,13 @@ func listChoices[T ~string](unsetLabel string, values []T) []ui.Choice {
 	return choices
 }
 
-// fillField sets the value of a field. A URL can have values that the control does not offer, such as two phases or the
-// date 30d. The control is adapted, so that it neither hides nor drops such a filter.
+// fillField returns the field with a value from the URL. If the control cannot show that value, fillField adapts the control.
+// Otherwise the user would not see the filter, and submitting the form would drop it.
 func fillField(field ui.Field, value string) ui.Field {
 	field.Value = value
 	if field.Type == "date" && value != "" {
 		if _, err := time.Parse(time.DateOnly, value); err != nil {
-			field.Type = "text"
+			field.Type = "text" // A date picker cannot show a value such as 30d.
 		}
 	}
 	if field.Choices == nil {
@@ -162,6 +185,7 @@ func fillField(field ui.Field, value string) ui.Field {
 			return field
 		}
 	}
+	// No option has the value, as with the two phases in Completed,Cancelled. Add one.
 	label := strings.ReplaceAll(value, ",", ", ")
 	field.Choices = append(field.Choices, ui.Choice{Label: label, Value: value, IsSelected: true})
 	return field

@@ -29,7 +29,7 @@ var (
 {{define "live"}}<p class="news bad" id="ended" role="alert" hidden>` +
 		`The board is not responding, so this page may be out of date. If you started it with kubectl, run that command again.</p>
 <script>` + boardScript + `</script>{{end}}`
-	// alwaysReloadBlock is for the pages without a form.
+	// alwaysReloadBlock turns that reloading on. It is for the pages without a form, which have no typed text to lose.
 	alwaysReloadBlock = `{{define "head"}}{{template "reload"}}{{template "style"}}{{end}}`
 
 	boardTemplate      = NewTemplate(liveRefreshBlocks + boardPage)
@@ -49,7 +49,7 @@ type Board struct {
 	User string
 	// Downloads link to exports of the results.
 	Downloads []Link
-	// Scope describes the scope of the list.
+	// Scope describes which items the board shows, such as "Namespace ops".
 	Scope string
 	// Summary is a short status summary, which the filters do not affect.
 	Summary string
@@ -65,15 +65,15 @@ type Board struct {
 	Months *Months
 	// IdleSchedules are the schedules whose upcoming work is not shown.
 	IdleSchedules []IdleSchedule
-	// IsReloading makes the page reload itself without JavaScript. This is optional, because it discards typed text.
-	// ReloadURL toggles it.
+	// IsReloading makes the page reload itself in a browser without JavaScript. A reload discards typed text, so the user turns
+	// it on and off with ReloadURL.
 	IsReloading bool
 	ReloadURL   string
 }
 
 // Choice is a link or an option of a select element.
 type Choice struct {
-	// Value is the URL of a link.
+	// Value is the URL of the link, or the value of the option.
 	Label, Value string
 	IsSelected   bool
 }

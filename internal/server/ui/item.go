@@ -36,8 +36,9 @@ type Item struct {
 	Name string
 	// BoardURL is the external URL of the board, if there is one.
 	BoardURL string
-	// User is the name of the signed-in user. It is empty on the page of a link. Records replaces History for such a user.
-	User    string
+	// User is the name of the signed-in user. It is empty if the page was opened with an answer link.
+	User string
+	// Records replaces History for a signed-in user.
 	Records *History
 }
 
@@ -65,7 +66,7 @@ type Acknowledgement struct {
 
 // Form is the form for acknowledging, completing or snoozing an item.
 type Form struct {
-	// Seal is an opaque value that the form submits unchanged.
+	// Seal is a signed record of the state that the page showed, and when. The form submits it unchanged.
 	Seal string
 	// Name and Note are the previously entered values.
 	Name, Note string
@@ -83,13 +84,13 @@ type Form struct {
 	Assignment *Assignment
 	// NextDate is nil if the item cannot be renewed.
 	NextDate *NextDate
-	// Snoozes are the snooze options, except for LateSnoozes, which pass an upcoming due time.
+	// LateSnoozes are the snooze options that end after an upcoming due time. Snoozes are the other options.
 	Snoozes, LateSnoozes []Snooze
 }
 
 // Assignment is the field that reassigns an item.
 type Assignment struct {
-	// Assignee is the current one. Warning is optional.
+	// Assignee is the current assignee. Warning, if set, names a limit or a side effect of changing it.
 	Assignee, Warning string
 }
 

@@ -44,15 +44,19 @@ var (
 var Policy = "default-src 'none'; img-src data:; style-src " + cspHash(style) + "; script-src " + cspHash(script) +
 	"; form-action 'self'; base-uri 'none'; frame-ancestors 'none'"
 
+// cspHash returns the expression by which a Content-Security-Policy allows an inline style or script.
 func cspHash(text string) string {
 	sum := sha256.Sum256([]byte(text))
 	return "'sha256-" + base64.StdEncoding.EncodeToString(sum[:]) + "'"
 }
 
-// NewTemplate combines the layout with page, which must define the templates "title" and "main". Templates cannot call
-// methods. They can use the templates "sentence", "facts", "events" and "description", and these functions:
+// NewTemplate returns the template of a page within the shared layout. page must define the templates "title" and "main", and
+// must not call methods. It can use the templates "sentence", "facts", "events" and "description", and these functions:
 //
-//   - time, when, day and clock format a time in full, in short, with its weekday and year, and with seconds.
+//   - time formats a time in full: Monday, 2 January 2006, 15:04 MST.
+//   - day abbreviates that: Mon 2 Jan 2006, 15:04 MST.
+//   - when omits the weekday and the year: 2 Jan, 15:04 MST.
+//   - clock shows only the time of day: 15:04:05 MST.
 //   - dated formats the timestamps within a sentence.
 //   - known reports whether a time is non-zero.
 //   - lines splits text into lines.
@@ -74,15 +78,16 @@ func NewTemplate(page string) *template.Template {
 // FormatTime formats t as pages show it without JavaScript.
 func FormatTime(t time.Time) string { return t.Format("Monday, 2 January 2006, 15:04 MST") }
 
-// timeElement returns a <time> element. The script converts it to the user's time zone, in the format that class
-// selects.
+// timeElement returns a <time> element that shows text. In a browser with JavaScript, zone.js replaces the text with the time in
+// the user's time zone, in the format that class names.
 func timeElement(t time.Time, class, text string) template.HTML {
+	classAttribute := ""
 	if class != "" {
-		class = ` class="` + class + `"`
+		classAttribute = ` class="` + class + `"`
 	}
 	timestamp := t.UTC().Format(time.RFC3339)
 	//nolint:gosec // The text is escaped, and the class is a constant.
-	return template.HTML(`<time datetime="` + timestamp + `"` + class + `>` + template.HTMLEscapeString(text) + `</time>`)
+	return template.HTML(`<time datetime="` + timestamp + `"` + classAttribute + `>` + template.HTMLEscapeString(text) + `</time>`)
 }
 
 // timestampPattern matches the UTC timestamps in messages that are shared with terminal output.
@@ -91,7 +96,7 @@ var timestampPattern = regexp.MustCompile(`\b\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ`)
 // renderTimestamps escapes a sentence and turns its timestamps into <time> elements.
 func renderTimestamps(sentence string) template.HTML {
 	var b strings.Builder
-	written := 0
+	written := 0 // The length of the part of the sentence that is already in b.
 	for _, match := range timestampPattern.FindAllStringIndex(sentence, -1) {
 		start, end := match[0], match[1]
 		t, err := time.Parse(time.RFC3339, sentence[start:end])
@@ -126,7 +131,7 @@ type Notice struct {
 	Advice string
 	// UndoCommand is an optional command that reopens the item.
 	UndoCommand string
-	// UndoSeal is set if the page can reopen the item. See Form.Seal.
+	// UndoSeal is set if the page has a form that reopens the item. It has the same purpose as Form.Seal.
 	UndoSeal string
 	// Name is the name that the user has entered, if any.
 	Name string

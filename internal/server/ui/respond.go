@@ -25,6 +25,8 @@ func Respond(w http.ResponseWriter, status int, policy string, page Page) error 
 	header.Set("X-Robots-Tag", "noindex, nofollow")
 	header.Set("X-Content-Type-Options", "nosniff")
 	header.Set("X-Frame-Options", "DENY")
+
+	// The page is rendered into a buffer, so that a failure can still change the status.
 	var body bytes.Buffer
 	if err := page.Write(&body); err != nil {
 		http.Error(w, "The page could not be rendered.", http.StatusInternalServerError)

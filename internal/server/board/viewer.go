@@ -1,0 +1,112 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package board
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/itemquery"
+	"github.com/workitem-operator/workitem-operator/internal/server/signin"
+	"github.com/workitem-operator/workitem-operator/internal/server/ui"
+)
+
+// viewer is a signed-in user of the team board's overview.
+type viewer struct {
+	*signin.User
+	// itemNamespaces and scheduleNamespaces are the namespaces that have such objects and in which the user may list them.
+	itemNamespaces, scheduleNamespaces map[string]bool
+	// isMineOnly is true if the user has chosen "My items".
+	isMineOnly bool
+}
+
+// authorize checks in which of the inventory's namespaces a user may list items and schedules.
+func (t *teamBoard) authorize(ctx context.Context, user *signin.User, inv *inventory) (*viewer, error) {
+	withItems := map[string]bool{}
+	for _, entry := range inv.entries {
+		withItems[entry.Item.Namespace] = true
+	}
+	itemNamespaces, err := t.access.filterNamespaces(ctx, user, itemsResource, withItems)
+	if err != nil {
+		return nil, err
+	}
+
+	withSchedules := map[string]bool{}
+	for _, f := range inv.schedules {
+		withSchedules[f.schedule.Namespace] = true
+	}
+	scheduleNamespaces, err := t.access.filterNamespaces(ctx, user, schedulesResource, withSchedules)
+	if err != nil {
+		return nil, err
+	}
+	return &viewer{User: user, itemNamespaces: itemNamespaces, scheduleNamespaces: scheduleNamespaces}, nil
+}
+
+// isListed reports whether the user may see an entry. Under "My items", the entry must also be assigned to the user.
+func (user *viewer) isListed(e itemquery.Entry) bool {
+	if !user.itemNamespaces[e.Item.Namespace] {
+		return false
+	}
+	if isScheduled(e) && !user.scheduleNamespaces[e.Item.Namespace] {
+		return false // Scheduled work would reveal a schedule that the user may not list.
+	}
+	if !user.isMineOnly {
+		return true
+	}
+	isAssignee := func(name string) bool { return apiutil.IsSameAssignee(name, e.Item.Spec.Assignee) }
+	return isAssignee(user.Name) || slices.ContainsFunc(user.Aliases, isAssignee)
+}
+
+// personalize adds what only the team board has to an overview: the user's name, "My items", the downloads and their notes.
+func (user *viewer) personalize(page *ui.Board, v *view) {
+	page.User = user.Name
+	page.Views = user.listViews(v)
+	if page.List != nil && len(page.List.Rows) > 0 {
+		user.addDownloads(page, v)
+	}
+	if len(user.itemNamespaces) == 0 {
+		// Either there are no items, or the user lacks a role.
+		page.Notes = append(page.Notes, ui.Note{
+			ID: "access",
+			Text: "If you expect items here, ask your cluster administrator to grant " + user.Name +
+				" the role workitem-viewer or workitem-responder in your team's namespace.",
+		})
+		return
+	}
+	if user.isMineOnly {
+		page.Scope += ", assigned to you"
+		// The page was built from the user's items only, so the alert "No item is assigned to bob" could be wrong.
+		page.Alerts = slices.DeleteFunc(page.Alerts, func(alert ui.Note) bool { return alert.ID == "assignee" })
+		page.Notes = append(page.Notes, ui.Note{
+			ID:   "mine",
+			Text: "Your items are those assigned to " + strings.Join(user.Aliases, " or ") + ".",
+		})
+	}
+}
+
+// listViews returns the links to the three views of the team board, and marks the current one.
+func (user *viewer) listViews(v *view) []ui.Choice {
+	mine := map[string]string{paramMine: "true"}
+	team := map[string]string{paramMine: ""} // An empty value removes the parameter.
+	return []ui.Choice{
+		{Label: "My items", Value: v.buildURL(listPath, mine), IsSelected: v.path == listPath && user.isMineOnly},
+		{Label: "Team's items", Value: v.buildURL(listPath, team), IsSelected: v.path == listPath && !user.isMineOnly},
+		{Label: "Months", Value: v.buildURL(monthsPath, team), IsSelected: v.path == monthsPath && !user.isMineOnly},
+	}
+}
+
+// addDownloads adds the links that export the list with its current filters.
+func (user *viewer) addDownloads(page *ui.Board, v *view) {
+	for _, file := range downloads {
+		page.Downloads = append(page.Downloads, ui.Link{Title: file.label, URL: v.buildURL(file.path, nil)})
+	}
+	if len(user.scheduleNamespaces) > 0 {
+		page.Notes = append(page.Notes, ui.Note{
+			ID:   "downloads",
+			Text: "Of the downloads, only the calendar includes scheduled work.",
+		})
+	}
+}

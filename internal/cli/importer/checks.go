@@ -15,36 +15,37 @@ import (
 
 var dueHeaderPattern = regexp.MustCompile(`due|deadline|expir|enddate|valid(until|to)`)
 
-// checkColumns reports the columns that were recognized by their header, but may not be the ones that the user means.
-func (p *parser) checkColumns(table *spreadsheet.Table) error {
-	c := p.columns
+// warnOfHiddenColumns warns if a column that decides about notifications is hidden, unless the user has chosen it.
+func (p *parser) warnOfHiddenColumns(table *spreadsheet.Table) {
 	for _, field := range []Field{FieldDue, FieldStatus, FieldCompletedAt} {
-		isHidden := c.has(field) && table.IsHidden[c.index[field]]
-		if isHidden && p.Mapping[field] == "" {
+		column, isUsed := p.columns.index[field]
+		isChosen := p.Mapping[field] != ""
+		if isUsed && table.IsHidden[column] && !isChosen {
 			p.Warnings = append(p.Warnings, fmt.Sprintf("the %s column %s is hidden; confirm it or choose another with "+
-				"--column %[1]s=HEADER", field, c.describe(c.index[field])))
+				"--column %[1]s=HEADER", field, p.columns.describe(column)))
 		}
 	}
-	if _, isChosen := p.Mapping[FieldDue]; isChosen {
+}
+
+// checkOtherDateColumns reports the ignored, visible columns that may have the due dates that the user means. If the due column
+// is hidden, any such column with dates is an error. Otherwise, one with a header such as "Expiry" gives a warning.
+func (p *parser) checkOtherDateColumns(table *spreadsheet.Table) error {
+	if p.Mapping.isSpecified(FieldDue) {
 		return nil
 	}
-	due := c.index[FieldDue]
-	isDueHidden := table.IsHidden[due]
-	for i, cell := range table.Header.Cells {
-		if c.isUsed(i) || table.IsHidden[i] {
+	due := p.columns.index[FieldDue]
+	for column, header := range table.Header.Cells {
+		if p.columns.isUsed(column) || table.IsHidden[column] {
 			continue
 		}
-		// Any column with dates competes with a hidden due column, but only one such as "Expiry" with a visible one.
-		isCompeting := isDueHidden || dueHeaderPattern.MatchString(normalizeHeader(cell.Text))
-		if !isCompeting || !hasDates(table.Rows, i) {
-			continue
-		}
-		if isDueHidden {
+		if table.IsHidden[due] && hasDates(table.Rows, column) {
 			return fmt.Errorf("row %d: the due column %s is hidden, and %s also has dates; choose one with --column due=HEADER",
-				table.Header.Number, c.describe(due), c.describe(i))
+				table.Header.Number, p.columns.describe(due), p.columns.describe(column))
 		}
-		p.Warnings = append(p.Warnings, fmt.Sprintf("the dates in %s are not tracked, only those in %s; choose with "+
-			"--column due=HEADER", c.describe(i), c.describe(due)))
+		if dueHeaderPattern.MatchString(normalizeHeader(header.Text)) && hasDates(table.Rows, column) {
+			p.Warnings = append(p.Warnings, fmt.Sprintf("the dates in %s are not tracked, only those in %s; choose with "+
+				"--column due=HEADER", p.columns.describe(column), p.columns.describe(due)))
+		}
 	}
 	return nil
 }
@@ -58,7 +59,7 @@ func hasDates(rows []spreadsheet.Row, column int) bool {
 }
 
 // checkQuotes warns about cells that contain rows of the table. Two stray quotes are valid CSV, and make one cell of the lines
-// between them.
+// between them. Such a line counts as a row if it has a date in the position of the due column.
 func (p *parser) checkQuotes(table *spreadsheet.Table) {
 	if !p.columns.has(FieldDue) {
 		return
@@ -76,35 +77,48 @@ func (p *parser) checkQuotes(table *spreadsheet.Table) {
 	}
 }
 
-// checkConvertedDates warns about a column that a spreadsheet program has read in the wrong order. It then converts the dates with a
-// day up to 12, which swaps day and month, and leaves the others as text. Correct dates prove nothing, because the
-// wrong ones may have been pasted below them.
+// checkConvertedDates warns if a spreadsheet program seems to have swapped day and month. A program that expects the month first
+// converts 03/04/2027 to 2027-03-04, but leaves 13/04/2027 as text. So a column with both kinds of cells is suspect. Correct dates
+// in the column do not disprove that, because the wrong ones may have been pasted below them.
 func (p *parser) checkConvertedDates() {
 	var converted []*Entry
 	hasUnconverted := false
 	for i := range p.Entries {
-		e := &p.Entries[i]
-		at, _ := time.Parse(time.DateTime, e.localDue)
-		isNumericText := e.date.isOrderDependent() && !e.date.hasMonthName()
-		if isNumericText && at.Day() > monthsPerYear {
+		entry := &p.Entries[i]
+		if entry.isLeftAsText() {
 			hasUnconverted = true
 		}
-		isDateCell := !e.date.isOrderDependent() && isYearFirst(e.date.text)
-		if isDateCell && swapDayAndMonth(e.localDue) != "" {
-			converted = append(converted, e)
+		if entry.canBeSwapped() {
+			converted = append(converted, entry)
 		}
 	}
 	if !hasUnconverted || len(converted) == 0 {
 		return
 	}
 	var rows []int
-	for _, e := range converted {
-		rows = append(rows, e.Row)
+	for _, entry := range converted {
+		rows = append(rows, entry.Row)
 	}
 	example := converted[0].localDue
 	p.Warnings = append(p.Warnings, fmt.Sprintf("%s: day and month may be swapped, such as %s for %s, because a spreadsheet "+
 		"program seems to have converted only the dates with a day up to 12; check these cells, and then write all dates like "+
 		"2027-03-01", spreadsheet.FormatRows(rows), example[:len(time.DateOnly)], swapDayAndMonth(example)))
+}
+
+// isLeftAsText reports whether a row's due cell is like 13/04/2027: it has only numbers, and its day cannot be a month.
+func (e *Entry) isLeftAsText() bool {
+	if !e.dueCell.isOrderDependent() || e.dueCell.hasMonthName() {
+		return false
+	}
+	due, _ := time.Parse(time.DateTime, e.localDue)
+	return due.Day() > monthsPerYear
+}
+
+// canBeSwapped reports whether a row's due cell is like 2027-03-04: it has the form of a converted date, and its day could be the
+// month.
+func (e *Entry) canBeSwapped() bool {
+	isConverted := !e.dueCell.isOrderDependent() && isYearFirst(e.dueCell.text)
+	return isConverted && swapDayAndMonth(e.localDue) != ""
 }
 
 func isYearFirst(text string) bool { return strings.Index(text, "-") == len("2006") }

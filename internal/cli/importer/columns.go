@@ -16,51 +16,55 @@ import (
 type columns struct {
 	header spreadsheet.Row
 	index  map[Field]int
-	// parts has the columns of a field that the user chose as A+B. index has the first.
+	// parts has all columns of a field for which the user chose several, as in --column id=App+Key. index has the first.
 	parts map[Field][]int
 	// isOptional marks the fields whose unusable cells are ignored.
 	isOptional map[Field]bool
 }
 
-// mapColumns assigns the columns of a header to fields.
+// mapColumns assigns the columns of a table to fields. It fails if a choice is ambiguous, or the title or the due date is missing.
 func (m Mapping) mapColumns(table *spreadsheet.Table) (columns, error) {
 	header := table.Header
-	c := columns{header: header, index: map[Field]int{}, parts: map[Field][]int{}, isOptional: map[Field]bool{}}
+	mapped := columns{header: header, index: map[Field]int{}, parts: map[Field][]int{}, isOptional: map[Field]bool{}}
 	candidates := m.findCandidates(header)
+	// For these two fields, the user can choose several columns, as in --column id=App+Key.
 	for _, field := range []Field{FieldID, FieldDue} {
 		if candidates[field] != nil {
-			continue // A column whose header is "A+B" takes precedence over the columns A and B.
+			continue // A column whose header is "App+Key" takes precedence over the columns App and Key.
 		}
 		if parts := findParts(m[field], header); parts != nil {
-			c.parts[field] = parts
+			mapped.parts[field] = parts
 			candidates[field] = parts[:1]
 		}
 	}
 	for _, field := range Fields {
 		found := preferVisible(table, candidates[field])
-		if err := c.assign(field, found, m); err != nil {
-			return c, err
+		if err := mapped.assign(field, found, m); err != nil {
+			return mapped, err
 		}
 	}
-	if !c.has(FieldTitle) && c.has(FieldName) {
-		c.index[FieldTitle] = c.index[FieldName]
+
+	if !mapped.has(FieldTitle) {
+		if mapped.has(FieldName) {
+			mapped.index[FieldTitle] = mapped.index[FieldName]
+		} else if !m.isSpecified(FieldTitle) {
+			mapped.useDomainAsTitle()
+		}
 	}
-	if _, isTitleChosen := m[FieldTitle]; !isTitleChosen && !c.has(FieldTitle) {
-		c.useDomainAsTitle()
-	}
-	if !c.has(FieldTitle) {
-		return c, c.newMissingError(FieldTitle)
+	if !mapped.has(FieldTitle) {
+		return mapped, mapped.newMissingError(FieldTitle)
 	}
 	// Without due dates, an import would succeed and never notify, so that needs an explicit --column due=.
-	if _, isDueChosen := m[FieldDue]; !isDueChosen && !c.has(FieldDue) {
-		return c, c.newMissingError(FieldDue)
+	if !mapped.has(FieldDue) && !m.isSpecified(FieldDue) {
+		return mapped, mapped.newMissingError(FieldDue)
 	}
-	return c, nil
+	return mapped, nil
 }
 
-// useDomainAsTitle takes the title from a column "Domain", which the exports of registrars have. It is not among the known
-// headers, which also decide which row is the header and which sheet is read: "Domain" is a common value in rows of data, and a
-// sheet of domains would compete with the sheet that an existing import reads.
+// useDomainAsTitle takes the title from a column "Domain", as in the export of a registrar.
+//
+// "Domain" cannot be one of the knownHeaders, because those also decide which row is the header and which sheet is read. The word is
+// common in rows of data, and a sheet of domains would compete with the sheet that an existing import reads.
 func (c columns) useDomainAsTitle() {
 	column := slices.IndexFunc(c.header.Cells, func(cell spreadsheet.Cell) bool {
 		name := extractHeaderName(cell.Text)
@@ -71,44 +75,51 @@ func (c columns) useDomainAsTitle() {
 	}
 }
 
-// preferVisible returns the visible candidates from left to right, or all of them if all are hidden.
+// preferVisible returns the candidate columns that are visible, from left to right. If all are hidden, it returns them all.
 func preferVisible(table *spreadsheet.Table, candidates []int) []int {
-	all := slices.Sorted(slices.Values(candidates))
-	visible := slices.DeleteFunc(slices.Clone(all), func(column int) bool { return table.IsHidden[column] })
+	sorted := slices.Sorted(slices.Values(candidates))
+	visible := slices.DeleteFunc(slices.Clone(sorted), func(column int) bool { return table.IsHidden[column] })
 	if len(visible) == 0 {
-		return all
+		return sorted
 	}
 	return visible
 }
 
-// assign gives a field its column among those that were found for it.
-func (c columns) assign(field Field, found []int, m Mapping) error {
-	row := c.header.Number
-	if len(found) == 0 && m[field] != "" {
-		return fmt.Errorf("row %d has no column %s for --column %s; it has %s", row, spreadsheet.Quote(m[field]), field, c.describeAll())
-	}
+// assign gives a field its column. found has the columns whose header matches the field. More than one is an error, unless the
+// column is optional.
+func (c columns) assign(field Field, found []int, mapping Mapping) error {
 	if len(found) == 0 {
+		if chosen := mapping[field]; chosen != "" {
+			return fmt.Errorf("row %d has no column %s for --column %s; it has %s",
+				c.header.Number, spreadsheet.Quote(chosen), field, c.describeAll())
+		}
 		return nil
 	}
-	isOptional := m.isOptional(field, c.header.Cell(found[0]).Text)
-	// Ignoring a repeated ID column would separate the rows from the items that it has named.
-	if len(found) == 1 || (isOptional && field == FieldID) {
-		c.index[field] = found[0]
-		c.isOptional[field] = isOptional
-		return nil
+	isOptional := mapping.isOptional(field, c.header.Cell(found[0]).Text)
+	if len(found) > 1 {
+		if !isOptional {
+			return c.newConflictError(field, found[0], found[1])
+		}
+		// Competing optional columns are all ignored. Only the first ID column is used, because existing items may have its IDs.
+		if field != FieldID {
+			return nil
+		}
 	}
-	if isOptional {
-		return nil // The preview lists both columns as ignored.
-	}
-	if field == FieldDue {
-		return fmt.Errorf("row %d: both %s and %s can be the due column; choose with --column due=HEADER, or use due=HEADER+HEADER if "+
-			"each row has only one of them", row, c.describe(found[0]), c.describe(found[1]))
-	}
-	return fmt.Errorf("row %d: both %s and %s can be the %s column; rename one, or choose with --column %s=HEADER",
-		row, c.describe(found[0]), c.describe(found[1]), field, field)
+	c.index[field] = found[0]
+	c.isOptional[field] = isOptional
+	return nil
 }
 
-// findParts returns the columns of headers that are joined by +, or nil unless each names exactly one column.
+func (c columns) newConflictError(field Field, first, second int) error {
+	if field == FieldDue {
+		return fmt.Errorf("row %d: both %s and %s can be the due column; choose with --column due=HEADER, or use due=HEADER+HEADER if "+
+			"each row has only one of them", c.header.Number, c.describe(first), c.describe(second))
+	}
+	return fmt.Errorf("row %d: both %s and %s can be the %s column; rename one, or choose with --column %s=HEADER",
+		c.header.Number, c.describe(first), c.describe(second), field, field)
+}
+
+// findParts returns the columns that a choice such as "App+Key" names. It returns nil unless each part names exactly one column.
 func findParts(chosen string, header spreadsheet.Row) (parts []int) {
 	for name := range strings.SplitSeq(chosen, "+") {
 		// A part is matched like any header that the user chooses. The field makes no difference.
@@ -131,19 +142,21 @@ func (c columns) has(field Field) bool {
 	return ok
 }
 
-// canSet reports whether the table has a column that determines a field.
+// canSet reports whether the table has a column that determines a field. A date of completion determines the status too.
 func (c columns) canSet(field Field) bool {
 	return c.has(field) || (field == FieldStatus && c.has(FieldCompletedAt))
 }
 
-// readCell returns the cell of a field, which is empty if the table lacks the field.
+// readCell returns a row's cell for a field. It is empty if the table lacks the field.
+//
+// If the user chose several columns for the field, it combines their cells. The parts of an ID or a header are joined with spaces.
+// A due date may be in only one of the columns, so a second one gives the cell a Problem.
 func (c columns) readCell(row spreadsheet.Row, field Field) spreadsheet.Cell {
 	if !c.has(field) {
 		return spreadsheet.Cell{}
 	}
 	first := c.findColumn(row, field)
 	cell := row.Cell(first)
-	// Of columns that were chosen as A+B, the IDs and the headers are joined. A row may have a due date in only one of them.
 	shouldJoin := field == FieldID || row.Number == c.header.Number
 	for _, column := range c.parts[field] {
 		other := row.Cell(column)
@@ -169,7 +182,7 @@ func (c columns) isBlank(row spreadsheet.Row) bool {
 	return true
 }
 
-// findColumn returns the column of a field. Of several, it returns the first in which the row has a value.
+// findColumn returns the column of a field. If the user chose several, it returns the first in which the row has a value.
 func (c columns) findColumn(row spreadsheet.Row, field Field) int {
 	for _, column := range c.parts[field] {
 		if !row.Cell(column).IsEmpty() {
@@ -221,32 +234,34 @@ func (c columns) describe(column int) string {
 	return "column " + spreadsheet.ColumnName(column)
 }
 
+// describeAll lists the headers of the table, for an error that asks the user to choose one.
 func (c columns) describeAll() string {
-	var all []string
+	var headers []string
 	for _, cell := range c.header.Cells {
 		if !cell.IsEmpty() {
-			all = append(all, spreadsheet.Quote(cell.Text))
+			headers = append(headers, spreadsheet.Quote(cell.Text))
 		}
 	}
-	return strings.Join(all, ", ")
+	return strings.Join(headers, ", ")
 }
 
-// summarize describes the columns that are read, and those that have a header or values but are not read.
+// summarize describes the columns that are read, and those that are ignored. It omits an ignored column that is entirely empty.
 func (c columns) summarize(rows []spreadsheet.Row) (used, ignored []string) {
-	var hasContent [spreadsheet.MaxColumns]bool
-	for _, row := range append([]spreadsheet.Row{c.header}, rows...) {
-		for i, cell := range row.Cells {
-			if !cell.IsEmpty() {
-				hasContent[i] = true
-			}
-		}
-	}
 	for _, field := range c.listUsedFields() {
 		used = append(used, string(field)+"="+spreadsheet.Quote(c.readHeader(field)))
 	}
-	for i := range hasContent {
-		if hasContent[i] && !c.isUsed(i) {
-			ignored = append(ignored, c.describe(i))
+
+	var hasContent [spreadsheet.MaxColumns]bool
+	for _, row := range append([]spreadsheet.Row{c.header}, rows...) {
+		for column, cell := range row.Cells {
+			if !cell.IsEmpty() {
+				hasContent[column] = true
+			}
+		}
+	}
+	for column := range hasContent {
+		if hasContent[column] && !c.isUsed(column) {
+			ignored = append(ignored, c.describe(column))
 		}
 	}
 	return used, ignored

@@ -15,8 +15,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/spreadsheet"
 )
 
-// maxDaysEarly is how long before a due date the work is believed to be done. An earlier date is more likely that of last year's
-// fire drill than of this year's.
+// maxDaysEarly is how many days before the due date a date of completion may be. An earlier date probably belongs to the previous
+// deadline, such as last year's fire drill.
 const maxDaysEarly = 180
 
 const (
@@ -30,66 +30,70 @@ const (
 // expires 2027-03-01", the completion starts that period, and the deadline is still open.
 var expiryHeaderPattern = regexp.MustCompile(`expir|valid|notafter|renew|rotation|secretend|certificateend|^eol$|endoflife`)
 
-// judgeCompletion returns the state of a row that has a date of completion and no status. The result does not depend on the
-// current time, so that an unchanged row keeps its state.
-func (p *parser) judgeCompletion(e *Entry) v1alpha1.WorkItemState {
+// classifyCompletionDate returns the state of a row that has a date of completion and no status. The result does not depend on
+// the current time, so that an unchanged row keeps its state.
+func (p *parser) classifyCompletionDate(entry *Entry) v1alpha1.WorkItemState {
 	if p.Mapping[FieldCompletedAt] != "" {
 		return v1alpha1.StateCompleted // With --column, the user has confirmed that the column ends the task.
 	}
 	if p.hasExpiryHeader() {
-		e.isUncertain = true
-		p.warn(e.Row, startOfValidity)
+		p.markUncertain(entry, startOfValidity)
 		return notFinished
 	}
-	dates := p.listDoneDates(e, FieldCompletedAt)
-	if len(dates) == 0 && looksLikeDate(p.columns.readCell(e.cells, FieldCompletedAt)) {
-		e.isUncertain = true
-		p.warn(e.Row, invalidCompletion)
+	// A cell without dates is either a mark such as "x", which completes the row, or an invalid date such as 0000-00-00.
+	dates := p.listDoneDates(entry, FieldCompletedAt)
+	if len(dates) == 0 && looksLikeDate(p.columns.readCell(entry.cells, FieldCompletedAt)) {
+		p.markUncertain(entry, invalidCompletion)
 		return notFinished
 	}
-	if !isAnyLongBefore(dates, e.Item.Spec.DueTime) {
+	if !isAnyLongBefore(dates, entry.Item.Spec.DueTime) {
 		return v1alpha1.StateCompleted
 	}
-	e.isUncertain = true
 	if len(dates) > 1 {
-		p.warn(e.Row, "day and month of the date of completion are ambiguous, so the row counts as not finished; use --date-format")
+		p.markUncertain(entry, "day and month of the date of completion are ambiguous, so the row counts as not finished; "+
+			"use --date-format")
 		return notFinished
 	}
-	e.earlierDone = &dates[0]
-	p.warn(e.Row, "the date of completion is more than %d days before the due date, so the row counts as not finished"+
+	entry.tooEarlyDone = &dates[0]
+	p.markUncertain(entry, "the date of completion is more than %d days before the due date, so the row counts as not finished"+
 		chooseCompletion, maxDaysEarly)
 	return notFinished
 }
 
-// judgeStatus returns the state of a row whose status is done. Below a header such as "Completed", that status can be a date.
-func (p *parser) judgeStatus(e *Entry) v1alpha1.WorkItemState {
-	if startsWithInvalidDate(p.columns.readCell(e.cells, FieldStatus)) {
-		e.isUncertain = true
-		p.warn(e.Row, invalidCompletion)
+// classifyDoneStatus returns the state of a row whose status means done. Below a header such as "Completed", the status can be a
+// date. The row is not finished if that date is invalid, or seems to start a validity period.
+func (p *parser) classifyDoneStatus(entry *Entry) v1alpha1.WorkItemState {
+	if startsWithInvalidDate(p.columns.readCell(entry.cells, FieldStatus)) {
+		p.markUncertain(entry, invalidCompletion)
 		return notFinished
 	}
-	dates := p.listDoneDates(e, FieldStatus)
 	if p.Mapping[FieldStatus] != "" {
 		return v1alpha1.StateCompleted // With --column, the user has confirmed that the column ends the task.
 	}
-	if !isAnyLongBefore(dates, e.Item.Spec.DueTime) {
+	dates := p.listDoneDates(entry, FieldStatus)
+	if !isAnyLongBefore(dates, entry.Item.Spec.DueTime) {
 		return v1alpha1.StateCompleted
 	}
-	// Beside a header such as Due, the work may have been done that early, so the status decides.
+	// The date is long before the due date. Beside a header such as "Due", the work may really have been done that early.
 	if !p.hasExpiryHeader() {
-		e.isStatusDoubtful = true
+		entry.isStatusDoubtful = true
 		return v1alpha1.StateCompleted
 	}
-	e.isUncertain = true
 	if len(dates) == 1 {
-		e.earlierDone = &dates[0]
+		entry.tooEarlyDone = &dates[0]
 	}
-	p.warn(e.Row, startOfValidity)
+	p.markUncertain(entry, startOfValidity)
 	return notFinished
 }
 
-// startsWithInvalidDate reports whether a cell is like 0000-00-00, with which some exports mean that there is no date. A remark after a
-// date, as in "2026-11-19 by Ada", does not make it invalid.
+// markUncertain notes that a row's date of completion does not finish it, and warns the user with the reason.
+func (p *parser) markUncertain(entry *Entry, format string, examples ...any) {
+	entry.isCompletionUncertain = true
+	p.warn(entry.Row, format, examples...)
+}
+
+// startsWithInvalidDate reports whether a cell starts with a date that does not exist. Some exports write 0000-00-00 for "no date".
+// A valid date with a remark, as in "2026-11-19 by Ada", is not invalid.
 func startsWithInvalidDate(cell spreadsheet.Cell) bool {
 	if !dateLikePattern.MatchString(cell.Text) || isDate(cell) {
 		return false
@@ -98,27 +102,31 @@ func startsWithInvalidDate(cell spreadsheet.Cell) bool {
 	return !isDate(spreadsheet.Cell{Text: strings.TrimRight(firstWord, ",;:")})
 }
 
+// hasExpiryHeader reports whether the due column has a header such as "Expires" or "Valid until".
 func (p *parser) hasExpiryHeader() bool {
 	header := normalizeHeader(p.columns.readHeader(FieldDue))
 	return expiryHeaderPattern.MatchString(header)
 }
 
-// findPlannedDates returns the readings of a row's date of completion that were in the future when it was first imported. That such
-// a day has passed does not show that the work was done.
-func (p *parser) findPlannedDates(e *Entry) []string {
+// findPlannedDates returns a row's date of completion as a local time if it was entered in advance. A date such as 03/04/2027 can
+// give several. The item's record keeps them, because a planned day that has passed does not show that the work was done.
+func (p *parser) findPlannedDates(entry *Entry) []string {
 	var planned []string
-	for _, date := range p.listDoneDates(e, FieldCompletedAt) {
-		if date.earliest().After(p.Now) || slices.Contains(e.last.PlannedDone, date.local) {
+	for _, date := range p.listDoneDates(entry, FieldCompletedAt) {
+		isInFuture := date.earliest().After(p.Now)
+		wasInFuture := slices.Contains(entry.lastImport.PlannedDone, date.local)
+		if isInFuture || wasInFuture {
 			planned = append(planned, date.local)
 		}
 	}
 	return planned
 }
 
-// listDoneDates returns what a cell can mean: one date, several if the order of day and month is unknown, or none.
-func (p *parser) listDoneDates(e *Entry, field Field) []parsedDate {
-	column := p.doneDates[field]
-	cell := newDateCell(p.columns.readCell(e.cells, field))
+// listDoneDates returns the dates that a row's status or date of completion can mean. That is usually one. There are several if
+// the order of day and month is unknown, and none if the cell is not a valid date.
+func (p *parser) listDoneDates(entry *Entry, field Field) []parsedDate {
+	column := p.doneColumns[field]
+	cell := newDateCell(p.columns.readCell(entry.cells, field))
 	if cell.text == "" {
 		return nil
 	}
@@ -126,21 +134,22 @@ func (p *parser) listDoneDates(e *Entry, field Field) []parsedDate {
 	if err == nil {
 		return []parsedDate{date}
 	}
+	// The cell is ambiguous or does not fit the column, so try each order that is still possible.
 	var dates []parsedDate
 	for _, order := range column.listPossibleOrders(cell.style) {
 		date, err := p.parseDate(column, cell, order)
 		if err != nil {
 			continue
 		}
-		if date.local == e.last.LocalDone {
-			return []parsedDate{date} // An earlier run knew the order, from a flag or from a row that is gone.
+		if date.local == entry.lastImport.LocalDone {
+			return []parsedDate{date} // An earlier run knew the order, for example from --date-format.
 		}
 		dates = append(dates, date)
 	}
 	return dates
 }
 
-// earliest returns the first instant that a cell can mean.
+// earliest returns the time of a date, or the start of its day if the cell has no time of day.
 func (d parsedDate) earliest() time.Time {
 	if d.isDay {
 		return d.day
@@ -148,13 +157,13 @@ func (d parsedDate) earliest() time.Time {
 	return d.at.Time
 }
 
-// isLongBefore reports whether a date is more than maxDaysEarly calendar days before a due time, which may be nil.
+// isLongBefore reports whether a date is more than maxDaysEarly calendar days before a due time. It is false if due is nil.
 func (d parsedDate) isLongBefore(due *metav1.Time) bool {
 	if due == nil {
 		return false
 	}
-	firstDayBeyond := d.day.AddDate(0, 0, maxDaysEarly+1)
-	return !due.Time.Before(firstDayBeyond)
+	endOfLastDay := d.day.AddDate(0, 0, maxDaysEarly+1)
+	return !due.Time.Before(endOfLastDay)
 }
 
 func isAnyLongBefore(dates []parsedDate, due *metav1.Time) bool {

@@ -56,53 +56,65 @@ var (
 		`no[ _](expiry|expiration|information)|not[ _](supported|applicable))$`)
 )
 
-// dateCell is the due date of a row.
+// dateCell is a cell that may have a date, before the order of day, month and year is known.
 type dateCell struct {
-	// text is empty if the row has no date.
+	// text is empty if the cell is empty or has a placeholder such as n/a.
 	text string
 	// style identifies the dates that are written alike, and so have the same order: "1/1" for 03/04/2027, or "1-Jan" for
 	// 03-Apr-27. It is empty if text has one meaning.
 	style string
-	// readings has text with the year first, for each order that gives a valid date.
+	// readings has the meaning of text in each order that gives a valid date. For 03/04/2027, it has 2027-04-03 for DayFirst and
+	// 2027-03-04 for MonthFirst.
 	readings map[DateOrder]string
-	// isMidnight is set if the cell shows the time 00:00, which text lacks.
+	// isMidnight is set if the cell shows the time 00:00. That time is removed from text.
 	isMidnight bool
 }
 
+// newDateCell normalizes the text of a cell, and finds its meanings if they depend on the order of day, month and year.
 func newDateCell(cell spreadsheet.Cell) dateCell {
 	text := cmp.Or(cell.Date, cell.Text)
-	text = collapseWhitespace(strings.TrimPrefix(text, "'"))
+	text = strings.TrimPrefix(text, "'") // In a spreadsheet, a leading apostrophe marks a value as text.
+	text = collapseWhitespace(text)
 	if placeholderPattern.MatchString(text) {
 		return dateCell{}
 	}
 	// Spreadsheets store a day as its midnight, and many exports write it so.
-	d := dateCell{text: midnightPattern.ReplaceAllString(text, ""), isMidnight: midnightPattern.MatchString(cell.Text)}
-	m := shortDatePattern.FindStringSubmatch(d.text)
-	if m == nil {
-		return d
+	text = midnightPattern.ReplaceAllString(text, "")
+	style, readings := findReadings(text)
+	return dateCell{text: text, style: style, readings: readings, isMidnight: midnightPattern.MatchString(cell.Text)}
+}
+
+// findReadings returns the style of a date such as 03/04/27, and its meaning in each order that gives a valid date. Both are empty
+// if the text does not depend on an order.
+func findReadings(text string) (style string, readings map[DateOrder]string) {
+	match := shortDatePattern.FindStringSubmatch(text)
+	if match == nil {
+		return "", nil
 	}
-	weekday := m[1]
-	separator := m[3]
-	parts := []string{m[2], m[4], m[5]}
-	clock := m[6]
+	weekday := match[1]
+	separator := match[3]
+	parts := []string{match[2], match[4], match[5]}
+	clock := match[6]
 
 	hasMonthName := strings.ContainsFunc(parts[0]+parts[1], unicode.IsLetter)
 	isShortYear := len(parts[2]) == 2
 	if hasMonthName && !isShortYear {
-		return d // 3 Apr 2027 has one meaning, unlike 03-Apr-27.
+		return "", nil // 3 Apr 2027 has one meaning, unlike 03-Apr-27.
 	}
-	d.style = "1" + separator + "1"
-	if hasMonthName {
-		d.style = "1" + separator + "Jan"
-	}
-	d.readings = map[DateOrder]string{}
+	readings = map[DateOrder]string{}
 	for _, order := range dateOrders {
-		pick := func(letter string) string { return parts[strings.Index(string(order), letter)] }
-		if day, ok := formatDay(pick("Y"), pick("M"), pick("D")); ok {
-			d.readings[order] = weekday + day + clock
+		// The letters of an order give the positions: in DMY, the year is the third part.
+		year := parts[strings.Index(string(order), "Y")]
+		month := parts[strings.Index(string(order), "M")]
+		day := parts[strings.Index(string(order), "D")]
+		if date, ok := formatDay(year, month, day); ok {
+			readings[order] = weekday + date + clock
 		}
 	}
-	return d
+	if hasMonthName {
+		return "1" + separator + "Jan", readings
+	}
+	return "1" + separator + "1", readings
 }
 
 // isOrderDependent reports whether a cell is written like 03/04/27, which can be read only in a given order.
@@ -113,19 +125,21 @@ func (d dateCell) hasMonthName() bool { return strings.HasSuffix(d.style, "Jan")
 
 func (d dateCell) hasTimeOfDay() bool { return strings.Contains(d.text, ":") }
 
-// isDate reports whether a cell is a date in any order of day, month and year.
+// isDate reports whether a cell is a valid date in at least one order of day, month and year.
 func isDate(cell spreadsheet.Cell) bool {
 	d := newDateCell(cell)
 	_, err := parseDue(d.text, time.UTC, 0)
 	return len(d.readings) > 0 || err == nil
 }
 
-// isPlainNumber reports whether a workbook's cell counts as a date although it has no date format.
+// isPlainNumber reports whether a workbook's cell is a number such as 46000, which counts as a date although it is not formatted
+// as one.
 func isPlainNumber(cell spreadsheet.Cell) bool {
 	return cell.Date != "" && plainNumberPattern.MatchString(cell.Text)
 }
 
-// isUsable reports whether a cell is meant as a date, even if an ambiguous or impossible one.
+// isUsable reports whether a cell is meant as a date. That includes an ambiguous or impossible one such as 31/02/2027, so that
+// --skip-undated does not skip it, and the user gets an error.
 func (d dateCell) isUsable() bool {
 	if d.isOrderDependent() {
 		return true
@@ -137,19 +151,19 @@ func (d dateCell) isUsable() bool {
 	return !errors.Is(err, errNumber) && !errors.Is(err, errNotADate)
 }
 
-// findOrders returns the orders in which a cell gives the day of a local time: DMY for 03/04/2027 and "2027-04-03 09:00:00". A
-// cell with one meaning gives all orders or none.
-func (d dateCell) findOrders(local string) []DateOrder {
+// findOrders returns the orders in which a cell means the same day as a local time. For the cell 03/04/2027 and the time
+// "2027-04-03 09:00:00", that is DayFirst. A cell with one meaning gives all orders or none.
+func (d dateCell) findOrders(localTime string) []DateOrder {
 	var orders []DateOrder
 	for _, order := range dateOrders {
-		if day, ok := d.readDay(order); ok && strings.HasPrefix(local, day) {
+		if day, ok := d.readDay(order); ok && strings.HasPrefix(localTime, day) {
 			orders = append(orders, order)
 		}
 	}
 	return orders
 }
 
-// listDays returns the distinct days that a cell can mean.
+// listDays returns the distinct days that a cell can mean, in the form 2006-01-02.
 func (d dateCell) listDays() []string {
 	var days []string
 	for _, order := range dateOrders {
@@ -160,7 +174,7 @@ func (d dateCell) listDays() []string {
 	return days
 }
 
-// readDay returns the day of a cell as 2006-01-02, if it is a date in an order.
+// readDay reads a cell in the given order, and returns its day in the form 2006-01-02. ok is false if that is not a valid date.
 func (d dateCell) readDay(order DateOrder) (day string, ok bool) {
 	text := d.text
 	if d.isOrderDependent() {
@@ -170,19 +184,20 @@ func (d dateCell) readDay(order DateOrder) (day string, ok bool) {
 	return at.UTC().Format(time.DateOnly), err == nil
 }
 
-// extractDay returns the day of a local time.
+// extractDay returns the day of a local time, such as 2027-04-03 for "2027-04-03 09:00:00".
 func extractDay(local string) string {
 	day, _, _ := strings.Cut(local, " ")
 	return day
 }
 
-// formatDay returns a date as 2006-01-02. A two-digit year is in this century.
+// formatDay returns a date in the form 2006-01-02, if it exists. The month can be a number or an English name. A two-digit year is
+// in this century.
 func formatDay(year, month, day string) (text string, ok bool) {
 	if len(year) == 2 {
 		year = "20" + year
 	}
 	if strings.EqualFold(month, "Sept") {
-		month = "Sep"
+		month = "Sep" // The time package knows only abbreviations with three letters.
 	}
 	for _, layout := range []string{"2006 1 2", "2006 Jan 2", "2006 January 2"} {
 		if at, err := time.Parse(layout, year+" "+month+" "+day); err == nil {
@@ -192,117 +207,13 @@ func formatDay(year, month, day string) (text string, ok bool) {
 	return "", false
 }
 
-// dateColumn decides the order of the dates in a column.
-type dateColumn struct {
-	// chosen is the order that the user specified, or empty. chosenBy names where, with the remedy for a date that does not fit.
-	chosen   DateOrder
-	chosenBy string
-	// earlier has the order of each style in earlier runs.
-	earlier map[string]DateOrder
-	// zone is the time zone in the header, or nil.
-	zone *time.Location
-	// orders has, for each style, the orders that fit all of its dates.
-	orders map[string][]DateOrder
-	// inferred lists the orders that other rows decided for an ambiguous date.
-	inferred []DateOrder
-}
-
-func newDateColumn(cells []dateCell, chosen DateOrder, now time.Time) *dateColumn {
-	// A deadline that passed this long ago is implausible.
-	const staleYears = 5
-	c := &dateColumn{chosen: chosen, chosenBy: "--date-format " + string(chosen), orders: map[string][]DateOrder{}}
-	// stale marks, for each style, the orders that give such a deadline.
-	stale := map[string]map[DateOrder]bool{}
-	for _, cell := range cells {
-		if len(cell.readings) == 0 {
-			continue
-		}
-		if _, isSeen := c.orders[cell.style]; !isSeen {
-			c.orders[cell.style] = slices.Clone(dateOrders)
-			stale[cell.style] = map[DateOrder]bool{}
-		}
-		c.orders[cell.style] = slices.DeleteFunc(c.orders[cell.style], func(o DateOrder) bool { return cell.readings[o] == "" })
-		for order, text := range cell.readings {
-			at, _, err := datetime.Parse(text, time.UTC)
-			if err == nil && at.Year() < now.Year()-staleYears {
-				stale[cell.style][order] = true
-			}
-		}
-	}
-	// Every day of a month is also a two-digit year: 13/04/27 can be 2013-04-27. So no date can disprove that the year comes
-	// first. That order is ruled out if it gives an implausible date and another order gives none.
-	for style, orders := range c.orders {
-		hasPlausibleOrder := slices.ContainsFunc(orders, func(o DateOrder) bool { return !stale[style][o] })
-		if stale[style][YearFirst] && hasPlausibleOrder {
-			c.orders[style] = slices.DeleteFunc(orders, func(o DateOrder) bool { return o == YearFirst })
-		}
-	}
-	return c
-}
-
-// resolve returns a date in a form that has one meaning, and the order in which it was read if that is certain. own is the order in
-// which an earlier run read the cell's row, if any.
-func (c *dateColumn) resolve(cell dateCell, own DateOrder) (string, DateOrder, error) {
-	if !cell.isOrderDependent() {
-		return cell.text, unknownOrder, nil
-	}
-	if len(cell.readings) == 0 {
-		return "", unknownOrder, errors.New("no such date exists; check the day and the month")
-	}
-	if order := cmp.Or(c.chosen, own, c.earlier[cell.style]); order != unknownOrder {
-		if text := cell.readings[order]; text != "" {
-			return text, order, nil
-		}
-		if c.chosen != unknownOrder {
-			return "", unknownOrder, fmt.Errorf("the date does not fit %s", c.chosenBy)
-		}
-		return "", unknownOrder, fmt.Errorf("the date does not fit %s, the order of an earlier run; fix the cell, or use "+
-			"--date-format if all dates have another order", order)
-	}
-
-	// Neither the user nor an earlier run gives an order, so the other dates of the column must decide.
-	orders := c.listPossibleOrders(cell.style)
-	texts, choices := cell.listReadings(orders)
-	if len(texts) > 1 {
-		return "", unknownOrder, fmt.Errorf("the date is ambiguous; use --date-format %s", strings.Join(choices, " or "))
-	}
-	allTexts, _ := cell.listReadings(dateOrders)
-	isDecidedByOtherRows := len(allTexts) > 1
-	if isDecidedByOtherRows && !slices.Contains(c.inferred, orders[0]) {
-		c.inferred = append(c.inferred, orders[0])
-	}
-	if len(orders) > 1 {
-		return texts[0], unknownOrder, nil // A date such as 04/04/2027 is certain, but its order is not.
-	}
-	return texts[0], orders[0], nil
-}
-
-// listPossibleOrders returns the orders that the dates of a style have not ruled out.
-func (c *dateColumn) listPossibleOrders(style string) []DateOrder {
-	if len(c.orders[style]) == 0 {
-		return dateOrders // The rows contradict each other, so they prove nothing.
-	}
-	return c.orders[style]
-}
-
-// listReadings returns the distinct dates that orders give, and a description of each.
-func (d dateCell) listReadings(orders []DateOrder) (texts, choices []string) {
-	for _, order := range orders {
-		if text := d.readings[order]; text != "" && !slices.Contains(texts, text) {
-			texts = append(texts, text)
-			choices = append(choices, fmt.Sprintf("%s for %s", order, spreadsheet.Quote(text)))
-		}
-	}
-	return texts, choices
-}
-
 var (
 	errNumber   = errors.New("the value is a number; format the column as dates and save the file again")
 	errNotADate = errors.New("the value is not a date; use a date such as 2027-03-01 or 2027-03-01 09:00, or --skip-undated")
 )
 
-// parseDue parses a resolved date in a time zone. Unlike a flag, a cell cannot be relative, such as "monday" or 14d, because
-// each run would move it.
+// parseDue parses a date that has one meaning. zone and timeOfDay apply if the text lacks them. Unlike a flag, a cell cannot be
+// relative, such as "monday" or 14d, because each run would move it.
 func parseDue(text string, zone *time.Location, timeOfDay time.Duration) (time.Time, error) {
 	at, _, err := datetime.Parse(text, zone)
 	if numberPattern.MatchString(text) {
@@ -314,6 +225,6 @@ func parseDue(text string, zone *time.Location, timeOfDay time.Duration) (time.T
 	if err != nil {
 		return at, err
 	}
-	// Parse has shown that the date is not relative. ParseFrom also applies timeOfDay.
+	// Parse has rejected the relative dates, which ParseFrom would accept. Only ParseFrom applies timeOfDay.
 	return datetime.ParseFrom(text, at.In(zone), timeOfDay)
 }

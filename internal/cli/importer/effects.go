@@ -13,23 +13,26 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
-// CountNotifications returns how many notifications of each transition the controller records as soon as it sees the created
-// and updated items. It omits those to missing providers, which cannot be sent.
-func (p *Plan) CountNotifications(providers lifecycle.Providers, missing []string, now time.Time) map[v1alpha1.Transition]int {
+// CountNotifications predicts how many notifications of each transition the controller records as soon as it sees the created and
+// updated items. It omits those to missingProviders, which cannot be sent.
+func (p *Plan) CountNotifications(
+	providers lifecycle.Providers, missingProviders []string, now time.Time,
+) map[v1alpha1.Transition]int {
 	counts := map[v1alpha1.Transition]int{}
 	for i := range p.Changes {
 		if p.Changes[i].Operation == Unchanged {
 			continue
 		}
+		// Evaluate a copy with the metadata that the API server will set.
 		item := *p.Changes[i].After
-		item.Generation++ // As the API server will.
+		item.Generation++
 		if item.CreationTimestamp.IsZero() {
 			item.CreationTimestamp.Time = now
 		}
-		d := lifecycle.Evaluate(&item, providers, now)
-		for _, firing := range slices.Concat(d.Fired, d.Added) {
+		decision := lifecycle.Evaluate(&item, providers, now)
+		for _, firing := range slices.Concat(decision.Fired, decision.Added) {
 			for _, target := range firing.Notify {
-				if !slices.Contains(missing, target.ProviderName) {
+				if !slices.Contains(missingProviders, target.ProviderName) {
 					counts[firing.Transition]++
 				}
 			}
@@ -38,8 +41,9 @@ func (p *Plan) CountNotifications(providers lifecycle.Providers, missing []strin
 	return counts
 }
 
-// checks finds the rows whose notifications may differ from what the user expects.
-var checks = []struct {
+// changeChecks lists the cases in which a row's notifications may differ from what the user expects, each with its warning. In
+// a change, Entry.Item is what the row says, and After is the item that results from the merge.
+var changeChecks = []struct {
 	applies func(c *Change) bool
 	warning string
 }{
@@ -48,11 +52,11 @@ var checks = []struct {
 		"no due date, so no notification is sent",
 	},
 	{
-		func(c *Change) bool { return isScheduled(c.After) && c.Entry.Item.CurrentDueTime() == nil },
+		func(c *Change) bool { return hasOpenDeadline(c.After) && c.Entry.Item.CurrentDueTime() == nil },
 		"no due date in the file, so the item keeps its due time; cancel the item if it is no longer needed",
 	},
 	{
-		func(c *Change) bool { return isScheduled(c.After) && len(c.After.Spec.Notify) == 0 },
+		func(c *Change) bool { return hasOpenDeadline(c.After) && len(c.After.Spec.Notify) == 0 },
 		"no providers to notify at the due time; use --notify to set them",
 	},
 	{
@@ -89,7 +93,7 @@ var checks = []struct {
 	{
 		func(c *Change) bool {
 			wasCompleted := c.IsReopening() && c.Before.Wanted() == v1alpha1.StateCompleted
-			return wasCompleted && c.Entry.isUncertain && !c.isMoved()
+			return wasCompleted && c.Entry.isCompletionUncertain && !c.isMoved()
 		},
 		"an earlier import completed the item, but its date of completion is uncertain, so it is active again",
 	},
@@ -113,7 +117,7 @@ var checks = []struct {
 	},
 	{
 		func(c *Change) bool {
-			swapped := swapDayAndMonth(c.Entry.last.LocalDue)
+			swapped := swapDayAndMonth(c.Entry.lastImport.LocalDue)
 			return c.isMoved() && swapped != "" && strings.HasPrefix(c.Entry.localDue, swapped)
 		},
 		"day and month are swapped since the last import; check the cell, the header and --date-format",
@@ -125,6 +129,7 @@ var checks = []struct {
 	},
 }
 
+// isRetitled reports whether a change gives an existing item another title, apart from case.
 func (c *Change) isRetitled() bool {
 	return c.Before != nil && !strings.EqualFold(c.Before.Spec.Title, c.After.Spec.Title)
 }
@@ -144,7 +149,7 @@ func (c *Change) IsReopening() bool {
 	return c.Before != nil && !lifecycle.IsActive(c.Before) && lifecycle.IsActive(c.After)
 }
 
-// IsRenewal reports whether a row is done, but its item is active because the change moves it to a later due time.
+// IsRenewal reports whether a row is done and has a later due date than its item had. The item is then active for that date.
 func (c *Change) IsRenewal() bool {
 	if c.Entry.Item.Spec.State != v1alpha1.StateCompleted || c.Before == nil {
 		return false
@@ -153,7 +158,8 @@ func (c *Change) IsRenewal() bool {
 	return isMovedLater && lifecycle.IsActive(c.After)
 }
 
-func isScheduled(item *v1alpha1.WorkItem) bool {
+// hasOpenDeadline reports whether an item is active and has a due time.
+func hasOpenDeadline(item *v1alpha1.WorkItem) bool {
 	return lifecycle.IsActive(item) && item.CurrentDueTime() != nil
 }
 
@@ -167,7 +173,7 @@ func (p *Plan) ListWarnings() []string {
 			break // One warning is enough, because a flag sets the reminders of all rows.
 		}
 	}
-	for _, check := range checks {
+	for _, check := range changeChecks {
 		if rows := p.FindRows(check.applies); len(rows) > 0 {
 			warnings = append(warnings, spreadsheet.FormatRows(rows)+": "+check.warning)
 		}

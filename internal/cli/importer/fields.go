@@ -49,7 +49,7 @@ var specFields = []itemField{
 	{name: stateName, column: FieldStatus, format: formatState, set: setState},
 }
 
-// listFields returns specFields and a field for each label of an item.
+// listFields returns the fields that an import merges: specFields, and one for each label of the given item.
 func listFields(item *v1alpha1.WorkItem) []itemField {
 	fields := slices.Clone(specFields)
 	for _, key := range slices.Sorted(maps.Keys(item.Labels)) {
@@ -57,7 +57,7 @@ func listFields(item *v1alpha1.WorkItem) []itemField {
 			name: "label " + key,
 			format: func(item *v1alpha1.WorkItem) string {
 				if value, ok := item.Labels[key]; ok {
-					return cmp.Or(value, "(empty)")
+					return cmp.Or(value, "(empty)") // "" would mean that the label is not set.
 				}
 				return ""
 			},
@@ -67,7 +67,7 @@ func listFields(item *v1alpha1.WorkItem) []itemField {
 	return fields
 }
 
-// newSpecField describes the field of the spec whose address locate returns.
+// newSpecField describes a field of the spec. locate returns the field's address, which serves both to read and to write it.
 func newSpecField[T any](name string, column Field, locate func(*v1alpha1.WorkItemSpec) *T, format func(T) string) itemField {
 	return itemField{
 		name:   name,

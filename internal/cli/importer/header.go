@@ -5,13 +5,10 @@ package importer
 
 import (
 	"cmp"
-	"fmt"
 	"regexp"
-	"slices"
 	"strings"
 	"time"
 
-	"github.com/workitem-operator/workitem-operator/internal/cli/spreadsheet"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 )
 
@@ -20,31 +17,35 @@ var (
 	layoutPattern = regexp.MustCompile(`(?:^|\PL)(` + layoutPart + `)[-/. ](` + layoutPart + `)[-/. ](` + layoutPart + `)(?:\PL|$)`)
 	// orderPattern matches the same without separators.
 	orderPattern = regexp.MustCompile(`\b(d+m+y+|m+d+y+|y+m+d+)\b`)
-	// layoutSpellings reduces other ways to state an order to those two.
+	// layoutSpellings rewrites hints such as "day first" or "day/month/year", so that one of these patterns matches them.
 	layoutSpellings = strings.NewReplacer("(dd/mm)", "(dmy)", "(mm/dd)", "(mdy)", "day first", "dmy", "month first", "mdy",
 		"day", "d", "month", "m", "year", "y")
 )
 
 const layoutPart = `d+|m+|y+|t+|j+|a+|g+|r+`
 
-// findHeaderOrder returns the order that a header such as "Due (dd/mm/yyyy)" states, or unknownOrder.
+// findHeaderOrder returns the order of day, month and year that a header such as "Due (dd/mm/yyyy)" states, or unknownOrder.
 func findHeaderOrder(header string) DateOrder {
 	header = layoutSpellings.Replace(strings.ToLower(header))
-	m := layoutPattern.FindStringSubmatch(header)
-	if m == nil {
-		order, _ := ParseDateOrder(orderPattern.FindString(header)) // The pattern matches only valid orders.
-		return order
+	if match := layoutPattern.FindStringSubmatch(header); match != nil {
+		return findLayoutOrder(match[1], match[2], match[3])
 	}
-	parts := m[1:]
-	if parts[0][0] == 'm' {
+	order, _ := ParseDateOrder(orderPattern.FindString(header)) // The pattern matches only valid orders.
+	return order
+}
+
+// findLayoutOrder returns the order that the parts of a layout such as dd/mm/yyyy state, or unknownOrder. The month is m in every
+// supported language, but the letters for day and year vary.
+func findLayoutOrder(first, second, third string) DateOrder {
+	if strings.HasPrefix(first, "m") {
 		return MonthFirst
 	}
-	if parts[1][0] != 'm' {
+	if !strings.HasPrefix(second, "m") {
 		return unknownOrder // No order in use ends with the month.
 	}
 	// The first letter alone does not decide: j is the day in jj/mm/aaaa, but the year in JJJJ-MM-TT and JJ.MM.TT.
-	startsWithYear := len(parts[0]) == len("yyyy") || parts[0][0] == 'y'
-	endsWithDay := strings.ContainsAny(parts[2], "dt")
+	startsWithYear := len(first) == len("yyyy") || strings.HasPrefix(first, "y")
+	endsWithDay := strings.ContainsAny(third, "dt")
 	if startsWithYear || endsWithDay {
 		return YearFirst
 	}
@@ -65,22 +66,23 @@ var (
 
 const offsetSuffix = `(?: ?[-+] ?\d\d?(?:[:.]?\d+)?)?`
 
-// findHeaderZone returns the time zone that a header such as "Due (UTC)" states, and its name. zone is nil if there is none.
-func findHeaderZone(header string, local *time.Location, year int) (zone *time.Location, name string) {
-	header = strings.ReplaceAll(header, "\u2212", "-")
+// findHeaderZone returns the time zone that a header such as "Due (UTC)" states, and its name. zone is nil if there is none. A full
+// name such as Europe/Berlin takes precedence. An abbreviation that importZone uses in the given year means that zone.
+func findHeaderZone(header string, importZone *time.Location, year int) (zone *time.Location, name string) {
+	header = strings.ReplaceAll(header, "\u2212", "-") // An offset may have a typographic minus sign.
 	for _, name := range zoneNamePattern.FindAllString(header, -1) {
 		if zone, ok := datetime.LoadZone(name); ok {
 			return zone, name
 		}
 	}
 	for _, pattern := range []*regexp.Regexp{zoneWordPattern, trailingZonePattern} {
-		m := pattern.FindStringSubmatch(header)
-		if m == nil {
+		match := pattern.FindStringSubmatch(header)
+		if match == nil {
 			continue
 		}
-		word := cmp.Or(m[1:]...) // Each alternative of a pattern has its own group.
+		word := cmp.Or(match[1:]...) // Each alternative of a pattern has its own group.
 		name = strings.ToUpper(strings.ReplaceAll(word, " ", ""))
-		if zone, err := datetime.ParseZone(name, local, year); err == nil {
+		if zone, err := datetime.ParseZone(name, importZone, year); err == nil {
 			return zone, name
 		}
 	}
@@ -92,34 +94,4 @@ func hasUnknownRemark(header string) bool {
 	remark := headerRemark.FindString(header)
 	unknown := knownHintPattern.ReplaceAllString(remark, "")
 	return letterPattern.MatchString(unknown)
-}
-
-// newDateColumn applies a column's header and the flags. The header takes precedence, because it describes this column.
-func (p *parser) newDateColumn(field Field, cells []dateCell) (*dateColumn, error) {
-	header := p.columns.readHeader(field)
-	c := newDateColumn(cells, p.DateOrder, p.Now)
-	if order := findHeaderOrder(header); order != unknownOrder {
-		contradictsFlag := p.DateOrder != unknownOrder && p.DateOrder != order
-		if contradictsFlag && field == FieldDue {
-			return nil, fmt.Errorf("the header %s contradicts --date-format %s; fix the header or omit the flag",
-				spreadsheet.Quote(header), p.DateOrder)
-		}
-		c.chosen = order
-		c.chosenBy = "the header; fix the cell, or write the year first"
-	}
-	zone, zoneName := findHeaderZone(header, p.Zone, p.Now.Year())
-	c.zone = zone
-	if field != FieldDue {
-		return c, nil
-	}
-	p.HeaderZone = zoneName
-	if zoneName != "" || !hasUnknownRemark(header) {
-		return c, nil
-	}
-	// A day is the same in most time zones, so only times of day need the warning.
-	if slices.ContainsFunc(cells, dateCell.hasTimeOfDay) {
-		p.Warnings = append(p.Warnings, fmt.Sprintf("the remark in the header %s is ignored; if it is a time zone, write UTC or a name "+
-			"such as America/New_York instead", spreadsheet.Quote(header)))
-	}
-	return c, nil
 }

@@ -12,8 +12,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 )
 
-// checkIgnoredColumns warns about columns that are not read, although they say when a row is due or that it is finished. The CSV
-// report of "export" has both kinds.
+// checkIgnoredColumns warns about two kinds of columns that are not read, although they affect a deadline: a time zone, and an
+// outcome. The CSV report of "export" has both.
 func (p *parser) checkIgnoredColumns() {
 	for column, cell := range p.columns.header.Cells {
 		if p.columns.isUsed(column) {
@@ -28,50 +28,54 @@ func (p *parser) checkIgnoredColumns() {
 	}
 }
 
+// checkZoneColumn warns about the rows that may have another due time if an ignored column with time zones were read.
 func (p *parser) checkZoneColumn(column int) {
-	zone := p.Zone.String()
+	appliedZone := p.Zone.String()
 	if p.Zone == time.Local {
-		zone = "the local time zone"
+		appliedZone = "the local time zone"
 	}
-	zone = cmp.Or(p.HeaderZone, zone)
+	appliedZone = cmp.Or(p.HeaderZone, appliedZone)
 	for i := range p.Entries {
-		e := &p.Entries[i]
-		stated := e.cells.Cell(column).Text
-		if stated == "" || e.localDue == "" {
+		entry := &p.Entries[i]
+		statedZone := entry.cells.Cell(column).Text
+		if statedZone == "" || entry.localDue == "" {
 			continue
 		}
-		if p.isDueSameIn(e, stated) {
+		if p.isDueSameIn(entry, statedZone) {
 			continue
 		}
-		p.warn(e.Row, "%s is ignored, so the dates are read in %s instead of %s; use --time-zone, or write the zone into each date",
-			p.columns.describe(column), zone, spreadsheet.Quote(stated))
+		p.warn(entry.Row, "%s is ignored, so the dates are read in %s instead of %s; use --time-zone, or write the zone into each date",
+			p.columns.describe(column), appliedZone, spreadsheet.Quote(statedZone))
 	}
 }
 
-// isDueSameIn reports whether a zone gives a row's due time anyway, for example because the cell names its own zone.
-func (p *parser) isDueSameIn(e *Entry, name string) bool {
-	zone, ok := datetime.LoadZone(name)
+// isDueSameIn reports whether a row would have the same due time in another time zone, for example because its cell names
+// its own zone.
+func (p *parser) isDueSameIn(entry *Entry, zoneName string) bool {
+	zone, ok := datetime.LoadZone(zoneName)
 	if !ok {
 		return false
 	}
-	text, _, err := p.dates.resolve(e.date, e.dateOrder)
+	text, _, err := p.dueColumn.resolve(entry.dueCell, entry.dateOrder)
 	if err != nil {
 		return false
 	}
 	due, err := parseDue(text, zone, p.TimeOfDay)
-	return err == nil && due.Equal(e.Item.Spec.DueTime.Time)
+	return err == nil && due.Equal(entry.Item.Spec.DueTime.Time)
 }
 
+// checkOutcomeColumn warns about the rows that are finished according to an ignored column "Outcome", but are imported as active.
 func (p *parser) checkOutcomeColumn(column int) {
 	for i := range p.Entries {
-		e := &p.Entries[i]
-		outcome := e.cells.Cell(column).Text
+		entry := &p.Entries[i]
+		outcome := entry.cells.Cell(column).Text
 		firstWord, _, _ := strings.Cut(outcome, " ") // As in "Completed on time".
 		state, _ := parseStatus(spreadsheet.Cell{Text: firstWord}, "")
-		if state == notFinished || e.Item.Spec.State != notFinished {
+		isFinishedOnlyByOutcome := state != notFinished && entry.Item.Spec.State == notFinished
+		if !isFinishedOnlyByOutcome {
 			continue
 		}
-		p.warn(e.Row, "%s is ignored, so a row with an outcome such as %s counts as not finished and notifies; "+
+		p.warn(entry.Row, "%s is ignored, so a row with an outcome such as %s counts as not finished and notifies; "+
 			`delete these rows, or add a status column with "done" or "cancelled"`, p.columns.describe(column), spreadsheet.Quote(outcome))
 	}
 }

@@ -58,14 +58,14 @@ var knownHeaders = map[Field][]string{
 	},
 }
 
-// lastResortHeaders apply after knownHeaders, unless a name column is the title, or the user has chosen or ignored the status column.
+// lastResortHeaders apply if a table has none of a field's knownHeaders. listHeaders has the exceptions.
 var lastResortHeaders = map[Field][]string{
 	FieldTitle:       {"cardname", "applicationname", "displayname", "user", "cycle"},
 	FieldDue:         {buildUTCHeaders()},
 	FieldCompletedAt: {"completed", "done"},
 }
 
-// buildUTCHeaders returns one group with the known due headers as they are in "Due date UTC".
+// buildUTCHeaders returns one group with each known due header followed by "utc", to match a header such as "Due date UTC".
 func buildUTCHeaders() string {
 	var headers []string
 	for _, header := range listKnownHeaders(FieldDue) {
@@ -85,9 +85,10 @@ var optionalHeaders = []string{
 	"issuekey", "taskid", "cardid", "carddescription", "cardurl", "duecomplete", "complete", "isdone", "iscompleted", "resolution",
 }
 
-// isOptional reports whether the column with a header is optional as a field.
+// isOptional reports whether a column's unusable cells are ignored instead of rejected. A column that the user chose is never
+// optional.
 func (m Mapping) isOptional(field Field, header string) bool {
-	if _, isChosen := m[field]; isChosen {
+	if m.isSpecified(field) {
 		return false
 	}
 	return field == FieldCompletedAt || slices.Contains(optionalHeaders, extractHeaderName(header))
@@ -114,82 +115,98 @@ func normalizeHeader(text string) string {
 // Mapping has the headers that the user chose for fields. An empty header ignores the field.
 type Mapping map[Field]string
 
+// isSpecified reports whether the user has passed --column for a field, either to choose its header or to ignore it.
+func (m Mapping) isSpecified(field Field) bool {
+	_, ok := m[field]
+	return ok
+}
+
 // ParseMapping parses values such as due=Ablauf.
 func ParseMapping(texts []string) (Mapping, error) {
-	m := Mapping{}
+	mapping := Mapping{}
 	for _, text := range texts {
 		name, header, hasHeader := strings.Cut(text, "=")
 		// Any known header names its field, so deadline=Ablauf is the same as due=Ablauf.
 		name = normalizeHeader(name)
-		at := slices.IndexFunc(Fields, func(f Field) bool { return slices.Contains(listKnownHeaders(f), name) })
-		if !hasHeader || at < 0 {
+		index := slices.IndexFunc(Fields, func(f Field) bool { return slices.Contains(listKnownHeaders(f), name) })
+		if !hasHeader || index < 0 {
 			return nil, fmt.Errorf("invalid --column value %q: use FIELD=HEADER, where FIELD is one of %v", text, Fields)
 		}
-		m[Fields[at]] = strings.TrimSpace(header)
+		mapping[Fields[index]] = strings.TrimSpace(header)
 	}
-	return m, nil
+	return mapping, nil
 }
 
-// ScoreHeader returns the number of fields that a row has headers for.
+// ScoreHeader returns the number of fields for which a row has a header. The reader of the file uses it to find the header row.
 func (m Mapping) ScoreHeader(row spreadsheet.Row) int {
 	found := m.findCandidates(row)
 	lacksDueHeader := found[FieldDue] == nil
+	// A row of data such as "2027-03-01, User, Closed" seems to have two headers. It gets a low score, so that it does not count as
+	// the start of a second table.
 	if len(found) > 1 && lacksDueHeader && slices.ContainsFunc(row.Cells, isDate) {
-		return 1 // A row of data such as "2027-03-01, User, Closed" does not start a second table.
+		return 1
 	}
 	return len(found)
 }
 
-// findCandidates returns the columns that match each field.
+// findCandidates returns the columns that match each field. The user's choices come first. The other fields get the remaining
+// columns by their known headers.
 func (m Mapping) findCandidates(header spreadsheet.Row) map[Field][]int {
 	found := map[Field][]int{}
-	// unchosen has the columns that the user did not choose for any field, by header.
-	unchosen := map[string][]int{}
-	for i, cell := range header.Cells {
-		normalized := normalizeHeader(cell.Text)
-		isChosen := false
-		for field, chosen := range m {
-			if chosen == "" {
-				continue // The user ignores the field.
-			}
-			// A header without letters or digits, such as "#", matches only as it is written.
-			isSameName := normalized != "" && normalizeHeader(chosen) == normalized
-			if chosen == cell.Text || isSameName {
-				found[field] = append(found[field], i)
-				isChosen = true
-			}
+	remainingByHeader := map[string][]int{}
+	for column, cell := range header.Cells {
+		chosenFields := m.listFieldsChosenFor(cell.Text)
+		for _, field := range chosenFields {
+			found[field] = append(found[field], column)
 		}
-		if !isChosen {
+		if len(chosenFields) == 0 {
 			name := extractHeaderName(cell.Text)
-			unchosen[name] = append(unchosen[name], i)
+			remainingByHeader[name] = append(remainingByHeader[name], column)
 		}
 	}
 	for _, field := range Fields {
-		if _, isChosen := m[field]; isChosen {
+		if m.isSpecified(field) {
 			continue
 		}
-		hasName := found[FieldName] != nil
-		groups := m.listHeaders(field, hasName)
-		matches := takeKnownColumns(groups, unchosen)
-		if matches != nil {
+		hasNameColumn := found[FieldName] != nil // In Fields, the name precedes the title, which needs this.
+		groups := m.listHeaders(field, hasNameColumn)
+		if matches := takeKnownColumns(groups, remainingByHeader); matches != nil {
 			found[field] = matches
 		}
 	}
 	return found
 }
 
-// listHeaders returns the groups of headers that a field has in a table.
-func (m Mapping) listHeaders(field Field, hasName bool) []string {
-	if field == FieldTitle && hasName {
+// listFieldsChosenFor returns the fields for which the user chose a header. Case and punctuation do not matter.
+func (m Mapping) listFieldsChosenFor(header string) (fields []Field) {
+	normalized := normalizeHeader(header)
+	for field, chosen := range m {
+		if chosen == "" {
+			continue // The user ignores the field.
+		}
+		// A header without letters or digits, such as "#", matches only as it is written.
+		isSameName := normalized != "" && normalizeHeader(chosen) == normalized
+		if chosen == header || isSameName {
+			fields = append(fields, field)
+		}
+	}
+	return fields
+}
+
+// listHeaders returns the groups of headers by which a field is recognized, best first. With two exceptions, they end with the
+// lastResortHeaders.
+func (m Mapping) listHeaders(field Field, hasNameColumn bool) []string {
+	if field == FieldTitle && hasNameColumn {
 		return knownHeaders[field] // The name is a better title than a column such as "User".
 	}
-	if _, isStatusChosen := m[FieldStatus]; field == FieldCompletedAt && isStatusChosen {
+	if field == FieldCompletedAt && m.isSpecified(FieldStatus) {
 		return knownHeaders[field] // With --column status=, a column "Done" must not finish rows as a date of completion.
 	}
 	return slices.Concat(knownHeaders[field], lastResortHeaders[field])
 }
 
-// takeKnownColumns returns the columns of the first group of headers that has any, and removes them from byHeader.
+// takeKnownColumns returns the columns of the first group of headers that the table has. It removes them from byHeader, so that a
+// column such as "Done" is not both the status and the date of completion.
 func takeKnownColumns(groups []string, byHeader map[string][]int) (matches []int) {
 	for _, group := range groups {
 		for name := range strings.FieldsSeq(group) {

@@ -12,10 +12,10 @@ import (
 	"strings"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/cli/spreadsheet"
 )
 
-// ParseRenames parses values such as old-name=new-name. The second part can also be the text of the identifying cell.
+// ParseRenames parses the values of --rename, which have the form ITEM=NEW. NEW is the new title or ID of the item's row, or the
+// key that it gives.
 func ParseRenames(texts []string) (map[string]string, error) {
 	renames := map[string]string{}
 	for _, text := range texts {
@@ -31,23 +31,22 @@ func ParseRenames(texts []string) (map[string]string, error) {
 	return renames, nil
 }
 
-// matcher finds the item of each row. A row has a key, which is the name that its identifying cell gives. An item has the key of its
-// row, which differs from its name only if that was taken or the cell has changed.
+// matcher finds the item of each row. A row has a key, which is the name that its ID, name or title gives. An item records the key
+// of its row. That is also the item's name, unless the name was taken or the cell has changed since the item was created.
 type matcher struct {
 	*parser
 
 	byName map[string]*v1alpha1.WorkItem
-	// unclaimed has the import's items that have no row yet, and foreign those of other imports, by key.
+	// unclaimed has, by key, the import's items that no row has claimed yet.
 	unclaimed map[string]*v1alpha1.WorkItem
-	foreign   map[string][]*v1alpha1.WorkItem
+	// foreign has, by key, the items of other imports.
+	foreign map[string][]*v1alpha1.WorkItem
 	// rowKeys has the keys of all rows, and the names that chooseName has generated.
 	rowKeys map[string]bool
 }
 
-// matchItems names the items of the entries, and finds those without a row. skipped has the rows that are not imported, whose
-// items stay as they are.
-func (p *parser) matchItems(skipped []Entry) error {
-	m := matcher{
+func newMatcher(p *parser) *matcher {
+	m := &matcher{
 		parser:    p,
 		byName:    map[string]*v1alpha1.WorkItem{},
 		unclaimed: map[string]*v1alpha1.WorkItem{},
@@ -71,22 +70,31 @@ func (p *parser) matchItems(skipped []Entry) error {
 	for i := range p.Entries {
 		m.rowKeys[p.Entries[i].key] = true
 	}
-	for _, name := range slices.Sorted(maps.Keys(p.Renames)) {
-		if err := m.applyRename(name, p.Renames[name]); err != nil {
-			return fmt.Errorf("--rename %s=%s: %w", name, p.Renames[name], err)
+	return m
+}
+
+// matchItems gives each entry the name of its existing item, or a new name. The items that remain have no row, and are stored in
+// p.missing. The skipped rows claim their items too, so that those do not count as missing.
+func (p *parser) matchItems(skipped []Entry) error {
+	m := newMatcher(p)
+	for _, nameOrKey := range slices.Sorted(maps.Keys(p.Renames)) {
+		newKey := p.Renames[nameOrKey]
+		if err := m.applyRename(nameOrKey, newKey); err != nil {
+			return fmt.Errorf("--rename %s=%s: %w", nameOrKey, newKey, err)
 		}
 	}
-	// Each step sees only the items that the earlier ones have left.
+	// Each step sees only the items that the earlier ones have left. claimCopies comes first, because the key of a copied row
+	// would claim the item of the original.
 	m.claimCopies(p.Entries)
 	m.claimByKey(p.Entries)
 	m.claimByKey(skipped)
 	m.claimByTitle(p.Entries)
 	m.claimByTitle(skipped)
-	m.carryOver(p.Entries)
-	m.carryOver(skipped)
+	m.claimByFormerKey(p.Entries)
+	m.claimByFormerKey(skipped)
 	for i := range p.Entries {
-		if e := &p.Entries[i]; !e.isMatched() {
-			m.nameItem(e)
+		if entry := &p.Entries[i]; !entry.isMatched() {
+			m.nameItem(entry)
 		}
 	}
 	p.missing = slices.SortedFunc(maps.Values(m.unclaimed), func(a, b *v1alpha1.WorkItem) int { return cmp.Compare(a.Name, b.Name) })
@@ -99,85 +107,101 @@ func findKey(item *v1alpha1.WorkItem) string { return cmp.Or(readRecord(item).Ke
 // isMatched reports whether a row has its item. Only the matcher names the item of an entry.
 func (e *Entry) isMatched() bool { return e.Item.Name != "" }
 
-// claim gives a row the unclaimed item with a key, if there is one.
-func (m *matcher) claim(e *Entry, key string) {
+// claim links a row to the unclaimed item that has the given key. It does nothing if there is no such item.
+func (m *matcher) claim(entry *Entry, key string) {
 	item := m.unclaimed[key]
 	if item == nil {
 		return
 	}
 	delete(m.unclaimed, key)
-	e.Item.Name = item.Name
-	e.last = readRecord(item)
-	if e.isIDReplaced {
-		e.key = key // The item keeps its ID, by which the row finds it again after the cell is corrected.
+	entry.Item.Name = item.Name
+	entry.lastImport = readRecord(item)
+	if entry.isIDReplaced {
+		// The row's ID is unusable for now. The item keeps its key, so that the row finds it again after the ID is corrected.
+		entry.key = key
 	}
 }
 
-// claimByKey gives each row the item with its key. It leaves out rows without an ID that have the same title, because the first
-// could take the item of the second.
+// claimByKey links each row to the item that has its key. If two rows have unusable IDs and the same title, they have the same
+// key. They are left to claimByTitle, because the first could take the item of the second.
 func (m *matcher) claimByKey(entries []Entry) {
-	counts := map[string]int{}
+	rowsWithKey := map[string]int{}
 	for i := range entries {
-		counts[entries[i].key]++
+		rowsWithKey[entries[i].key]++
 	}
 	for i := range entries {
-		e := &entries[i]
-		isAmbiguous := e.isIDReplaced && counts[e.key] > 1
-		if !e.isMatched() && !isAmbiguous {
-			m.claim(e, e.key)
+		entry := &entries[i]
+		isAmbiguous := entry.isIDReplaced && rowsWithKey[entry.key] > 1
+		if !entry.isMatched() && !isAmbiguous {
+			m.claim(entry, entry.key)
 		}
 	}
 }
 
-// applyRename gives an item the key of another row. A rename that an earlier run has applied is not an error.
-func (m *matcher) applyRename(name, key string) error {
-	// name can be a key or a name. They differ after a rename: with --rename a=b, the item a gets the key b.
-	item := cmp.Or(m.unclaimed[name], m.byName[name])
-	itemOfRow := m.unclaimed[key]
-	if itemOfRow != nil {
-		if item == itemOfRow {
-			return nil // An earlier run has applied it.
-		}
-		if item == nil && itemOfRow.Name != key {
-			return nil // After a=b and then b=c were applied, the item a has the key c, and b no longer refers to it.
-		}
+// applyRename applies one value of --rename: it gives an item a new key, so that the row with that key claims it. The user can
+// refer to the item by its name or by its current key. They differ after a rename: with --rename a=b, the item a gets the key b.
+func (m *matcher) applyRename(nameOrKey, newKey string) error {
+	item := cmp.Or(m.unclaimed[nameOrKey], m.byName[nameOrKey])
+	if m.isRenameApplied(item, newKey) {
+		return nil // The same command can be run again.
 	}
+
 	if item == nil || item.Labels[v1alpha1.LabelImport] != m.Name {
-		return fmt.Errorf("the import %s has no item %s; check the name", m.Name, name)
+		return fmt.Errorf("the import %s has no item %s; check the name", m.Name, nameOrKey)
 	}
-	if !m.rowKeys[key] {
-		return fmt.Errorf("no row has the %s %s; check the spelling", m.columns.findKeyField(), key)
+	if !m.rowKeys[newKey] {
+		return fmt.Errorf("no row has the %s %s; check the spelling", m.columns.findKeyField(), newKey)
 	}
-	formerKey := findKey(item)
-	if m.rowKeys[formerKey] {
-		return fmt.Errorf("the item %s still has its row; delete that row, or omit the flag", name)
+	oldKey := findKey(item)
+	if m.rowKeys[oldKey] {
+		return fmt.Errorf("the item %s still has its row; delete that row, or omit the flag", nameOrKey)
 	}
-	if itemOfRow != nil {
-		return fmt.Errorf("the row already has the item %s; if it is a duplicate, delete it and run the command again", itemOfRow.Name)
+	if other := m.unclaimed[newKey]; other != nil {
+		return fmt.Errorf("the row already has the item %s; if it is a duplicate, delete it and run the command again", other.Name)
 	}
-	delete(m.unclaimed, formerKey)
-	m.unclaimed[key] = item
+
+	delete(m.unclaimed, oldKey)
+	m.unclaimed[newKey] = item
 	return nil
 }
 
-// hasDateOf reports whether a row has the date with which an unclaimed item was last imported.
-func (m *matcher) hasDateOf(e *Entry, key string) bool {
-	last := readRecord(m.unclaimed[key])
-	return len(e.date.findOrders(last.LocalDue)) > 0
+// isRenameApplied reports whether an earlier run seems to have given an item its new key. item is nil if no item has the name or
+// key that the user gave.
+func (m *matcher) isRenameApplied(item *v1alpha1.WorkItem, newKey string) bool {
+	holder := m.unclaimed[newKey]
+	if holder == nil {
+		return false
+	}
+	if item != nil {
+		return item == holder
+	}
+	// After a=b and then b=c, the item a has the key c. If b=c is repeated, b refers to nothing, and the only trace of the rename
+	// is that the item's name is not its key. A mistyped old name looks the same, so it is accepted too, and changes nothing.
+	return holder.Name != newKey
 }
 
-// listFormerKeys returns the keys that a row may have had before: its ID if that is now repeated, its title before it got an ID,
-// or a long ID as it was rounded.
-func (m *matcher) listFormerKeys(e *Entry) []string {
-	if e.isIDReplaced {
-		return []string{e.id}
+// hasDateOf reports whether a row's due cell can mean the day with which the unclaimed item with a key was last imported.
+func (m *matcher) hasDateOf(entry *Entry, key string) bool {
+	lastImport := readRecord(m.unclaimed[key])
+	return len(entry.dueCell.findOrders(lastImport.LocalDue)) > 0
+}
+
+// listFormerKeys returns the keys that a row may have had in an earlier import, in the order in which they are tried.
+func (m *matcher) listFormerKeys(entry *Entry) []string {
+	if entry.isIDReplaced {
+		return []string{entry.id} // The ID was the key until another row repeated it.
 	}
-	if e.keyField != FieldID {
+	if entry.keyField != FieldID {
 		return nil
 	}
-	read := func(field Field) spreadsheet.Cell { return m.columns.readCell(e.cells, field) }
+	// An earlier file may have had a long ID in a rounded form such as 1.209E+15, or no ID column at all.
+	formerTexts := []string{
+		m.columns.readCell(entry.cells, FieldID).Rounded,
+		m.columns.readCell(entry.cells, FieldName).Text,
+		m.columns.readCell(entry.cells, FieldTitle).Text,
+	}
 	var keys []string
-	for _, text := range []string{read(FieldID).Rounded, read(FieldName).Text, read(FieldTitle).Text} {
+	for _, text := range formerTexts {
 		if text != "" {
 			keys = append(keys, deriveName(text))
 		}
@@ -185,60 +209,72 @@ func (m *matcher) listFormerKeys(e *Entry) []string {
 	return keys
 }
 
-// carryOver gives a row the item that it had under a former key. If several rows have that key, or it is a repeated ID, the date
-// must match too.
-func (m *matcher) carryOver(entries []Entry) {
-	heirs := map[string][]*Entry{}
+// claimByFormerKey links each remaining row to the item that it had under another key. For example, a row keeps the item of its
+// title when the file gets an ID column.
+func (m *matcher) claimByFormerKey(entries []Entry) {
+	candidatesByKey := map[string][]*Entry{}
 	for i := range entries {
-		e := &entries[i]
-		if e.isMatched() {
+		entry := &entries[i]
+		if entry.isMatched() {
 			continue
 		}
-		for _, key := range m.listFormerKeys(e) {
+		for _, key := range m.listFormerKeys(entry) {
 			if m.unclaimed[key] != nil {
-				heirs[key] = append(heirs[key], e)
+				candidatesByKey[key] = append(candidatesByKey[key], entry)
 				break
 			}
 		}
 	}
-	for key, rows := range heirs {
-		if len(rows) > 1 || rows[0].isIDReplaced {
-			rows = slices.DeleteFunc(rows, func(e *Entry) bool { return !m.hasDateOf(e, key) })
+	for key, candidates := range candidatesByKey {
+		// The key alone proves too little if several rows had it, or if it is an ID that another row has too.
+		needsSameDate := len(candidates) > 1 || candidates[0].isIDReplaced
+		if needsSameDate {
+			candidates = slices.DeleteFunc(candidates, func(entry *Entry) bool { return !m.hasDateOf(entry, key) })
 		}
-		if len(rows) == 1 {
-			m.claim(rows[0], key)
+		if len(candidates) == 1 {
+			m.claim(candidates[0], key)
 		}
 	}
 }
 
-func (m *matcher) nameItem(e *Entry) {
-	e.Item.Name = m.chooseName(e)
-	if adopted := m.byName[e.Item.Name]; adopted != nil {
-		e.last = readRecord(adopted)
+// nameItem names the item of a row that has claimed none. If that name belongs to an item outside the import, the row takes over
+// its record, because it may adopt the item.
+func (m *matcher) nameItem(entry *Entry) {
+	entry.Item.Name = m.chooseName(entry)
+	if adopted := m.byName[entry.Item.Name]; adopted != nil {
+		entry.lastImport = readRecord(adopted)
 	}
 }
 
-// chooseName returns the name for a row that has no item of this import. If an item outside the import seems to be the same task,
-// it returns that item's name, and NewPlan then rejects the row or adopts the item.
-func (m *matcher) chooseName(e *Entry) string {
-	hasRowTitle := func(item *v1alpha1.WorkItem) bool { return hasTitle(item, m.readTitle(e)) }
-	if i := slices.IndexFunc(m.foreign[e.key], hasRowTitle); i >= 0 {
-		return m.foreign[e.key][i].Name
+// chooseName returns the name for a row that has no item of this import. That is usually its key. If an item outside the import
+// seems to be the same task, it returns that item's name, and NewPlan then rejects the row or adopts the item.
+func (m *matcher) chooseName(entry *Entry) string {
+	for _, item := range m.foreign[entry.key] {
+		if hasTitle(item, m.readTitle(entry)) {
+			return item.Name // Another import has an item with the same key and title.
+		}
 	}
-	taken := m.byName[e.key]
-	if taken == nil {
-		return e.key
+	holder := m.byName[entry.key]
+	if holder == nil {
+		return entry.key
 	}
-	// An ID such as 1 does not show that the task is the same, because every list has it.
-	isSameTask := e.keyField != FieldID || m.ShouldAdopt || hasRowTitle(taken)
-	isOwn := taken.Labels[v1alpha1.LabelImport] == m.Name
-	if isSameTask && !isOwn {
-		return e.key
+	if holder.Labels[v1alpha1.LabelImport] == m.Name {
+		return m.generateName(entry.key) // The item belongs to another row, for example after --rename.
 	}
-	// Another task has the name, so the new item gets the import's name as a prefix, and a number if that is taken too.
-	name := makeSlug(m.Name + " " + e.key)
-	for n := 2; m.byName[name] != nil || m.rowKeys[name]; n++ {
-		name = makeSlug(m.Name + " " + e.key + " " + strconv.Itoa(n))
+	// The same name or title shows that the task is the same. An ID such as 1 does not, because every list has it.
+	isSameTask := entry.keyField != FieldID || m.ShouldAdopt || hasTitle(holder, m.readTitle(entry))
+	if isSameTask {
+		return holder.Name
+	}
+	return m.generateName(entry.key)
+}
+
+// generateName reserves a name for a row whose key is the name of another task's item. The name starts with that of the import,
+// and ends with a number if it would be taken too.
+func (m *matcher) generateName(key string) string {
+	name := makeSlug(m.Name + " " + key)
+	for number := 2; m.byName[name] != nil || m.rowKeys[name]; number++ {
+		name = makeSlug(m.Name + " " + key + " " + strconv.Itoa(number))
 	}
 	m.rowKeys[name] = true
 	return name

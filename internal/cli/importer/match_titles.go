@@ -3,113 +3,127 @@
 
 package importer
 
-// claimCopies handles the import after a repeated ID has become unique again. If the rows A and B both had OPS-1 and A was deleted,
-// B must keep its own item instead of taking that of A.
+// claimCopies handles an ID that was repeated and is unique again. Suppose that row A had the ID OPS-1, and row B got a copy of it.
+// If A is deleted, B must keep its own item, although its ID is now the key of A's item.
 func (m *matcher) claimCopies(entries []Entry) {
-	keysByID := map[string][]string{}
+	keysByCopiedID := map[string][]string{}
 	for key, item := range m.unclaimed {
 		if id := readRecord(item).CopiedID; id != "" {
-			keysByID[id] = append(keysByID[id], key)
+			keysByCopiedID[id] = append(keysByCopiedID[id], key)
 		}
 	}
 	for i := range entries {
-		e := &entries[i]
-		if !e.isIDReplaced && keysByID[e.id] != nil {
-			m.claimCopy(e, keysByID[e.id])
+		entry := &entries[i]
+		if !entry.isIDReplaced && keysByCopiedID[entry.id] != nil {
+			m.claimCopy(entry, keysByCopiedID[entry.id])
 		}
 	}
 }
 
-// claimCopy gives a row the item with its title, among those whose rows had its ID.
-func (m *matcher) claimCopy(e *Entry, keys []string) {
-	title := m.readTitle(e)
-	original := m.unclaimed[e.id]
+// claimCopy links a row to its own item if its ID was a copy. copyKeys has the keys of the items whose rows had a copy of that
+// ID. The title shows which of them is the row's.
+func (m *matcher) claimCopy(entry *Entry, copyKeys []string) {
+	title := m.readTitle(entry)
+	original := m.unclaimed[entry.id]
 	if original != nil && hasTitle(original, title) {
-		return // The copy was deleted, and this row is the original.
+		return // This row is the original, so claimByKey finds its item.
 	}
-	var namesakes []string
-	for _, key := range keys {
+	var keysWithTitle []string
+	for _, key := range copyKeys {
 		if item := m.unclaimed[key]; item != nil && hasTitle(item, title) {
-			namesakes = append(namesakes, key)
+			keysWithTitle = append(keysWithTitle, key)
 		}
 	}
-	if len(namesakes) != 1 {
+	if len(keysWithTitle) != 1 {
 		return
 	}
-	key := namesakes[0]
-	m.claim(e, key)
-	if original == nil {
-		return // No other item has the ID, so it becomes this item's key.
+	itemKey := keysWithTitle[0]
+	m.claim(entry, itemKey)
+
+	// No two items may have the same key, so the row gets the first one that is free: its ID, its item's key, or its title.
+	switch {
+	case original == nil:
+		entry.key = entry.id
+	case !m.rowKeys[itemKey]:
+		entry.key = itemKey
+	default:
+		entry.key = deriveName(title)
 	}
-	if m.rowKeys[key] {
-		key = deriveName(title) // A new row has the ID that this one had before.
-	}
-	e.key = key
 }
 
-// titleIndex has the keys of the unclaimed items by the hash of their imported title, and by that together with their due day.
+// titleIndex finds the keys of the unclaimed items by what their rows had in the last import. The records have only the hash of
+// a title.
 type titleIndex struct {
-	byTitle map[string][]string
-	byDay   map[titleAndDay][]string
+	byTitleHash   map[string][]string
+	byTitleAndDay map[titleAndDay][]string
 }
 
-type titleAndDay struct{ title, day string }
+type titleAndDay struct{ titleHash, dueDay string }
 
 func (m *matcher) indexTitles() titleIndex {
-	index := titleIndex{byTitle: map[string][]string{}, byDay: map[titleAndDay][]string{}}
+	index := titleIndex{byTitleHash: map[string][]string{}, byTitleAndDay: map[titleAndDay][]string{}}
 	for key, item := range m.unclaimed {
-		last := readRecord(item)
-		title := last.Cells[titleName]
-		both := titleAndDay{title, extractDay(last.LocalDue)}
-		index.byTitle[title] = append(index.byTitle[title], key)
-		index.byDay[both] = append(index.byDay[both], key)
+		lastImport := readRecord(item)
+		titleHash := lastImport.Cells[titleName]
+		both := titleAndDay{titleHash, extractDay(lastImport.LocalDue)}
+		index.byTitleHash[titleHash] = append(index.byTitleHash[titleHash], key)
+		index.byTitleAndDay[both] = append(index.byTitleAndDay[both], key)
 	}
 	return index
 }
 
-// claimByTitle gives a row whose ID is unusable the item with its title. Among namesakes, the date decides, and then the ID.
+// claimByTitle links each row whose ID is unusable to the item with its title. Several items can have that title, so it tries
+// three rules. All rows try one rule before any tries the next, so that the title alone cannot take an item whose date fits
+// another row.
 func (m *matcher) claimByTitle(entries []Entry) {
 	index := m.indexTitles()
-	withDate := func(e *Entry, title string) []string {
-		var keys []string
-		for _, day := range e.date.listDays() {
-			keys = append(keys, index.byDay[titleAndDay{title, day}]...)
+
+	// The item has the title and the due date of the row.
+	m.claimByRule(entries, func(entry *Entry, titleHash string) (keys []string) {
+		for _, day := range entry.dueCell.listDays() {
+			keys = append(keys, index.byTitleAndDay[titleAndDay{titleHash, day}]...)
 		}
 		return keys
-	}
-	withID := func(e *Entry, title string) []string {
-		if item := m.unclaimed[e.id]; item != nil && readRecord(item).Cells[titleName] == title {
-			return []string{e.id}
+	})
+	// The item has the title of the row, and its key is the row's repeated ID.
+	m.claimByRule(entries, func(entry *Entry, titleHash string) (keys []string) {
+		item := m.unclaimed[entry.id]
+		if item != nil && readRecord(item).Cells[titleName] == titleHash {
+			return []string{entry.id}
 		}
 		return nil
-	}
-	withTitleOnly := func(_ *Entry, title string) []string { return index.byTitle[title] }
-	// All rows try one rule before any tries the next, so that the title alone cannot take an item whose date fits another row.
-	for _, listKeys := range []func(*Entry, string) []string{withDate, withID, withTitleOnly} {
-		for i := range entries {
-			e := &entries[i]
-			if !e.isIDReplaced || e.isMatched() {
-				continue
-			}
-			title := hashText(m.readTitle(e))
-			m.claimIfUnique(e, listKeys(e, title))
+	})
+	// The item has only the title of the row.
+	m.claimByRule(entries, func(_ *Entry, titleHash string) (keys []string) {
+		return index.byTitleHash[titleHash]
+	})
+}
+
+// claimByRule applies one rule of claimByTitle to the rows that have an unusable ID and no item yet. The rule returns the keys of
+// the items that fit a row.
+func (m *matcher) claimByRule(entries []Entry, rule func(entry *Entry, titleHash string) (keys []string)) {
+	for i := range entries {
+		entry := &entries[i]
+		if entry.isIDReplaced && !entry.isMatched() {
+			titleHash := hashText(m.readTitle(entry))
+			m.claimIfUnique(entry, rule(entry, titleHash))
 		}
 	}
 }
 
-// claimIfUnique gives a row an item if exactly one of the keys belongs to an unclaimed item.
-func (m *matcher) claimIfUnique(e *Entry, keys []string) {
+// claimIfUnique links a row to an item if exactly one of the keys belongs to an unclaimed item.
+func (m *matcher) claimIfUnique(entry *Entry, keys []string) {
 	found := ""
 	for _, key := range keys {
 		if m.unclaimed[key] == nil {
 			continue
 		}
 		if found != "" {
-			return
+			return // Two items fit, so the row gets neither.
 		}
 		found = key
 	}
 	if found != "" {
-		m.claim(e, found)
+		m.claim(entry, found)
 	}
 }

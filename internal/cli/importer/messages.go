@@ -19,6 +19,7 @@ type rowMessage struct {
 	rows         []int
 }
 
+// add adds a row to the message with the same format, or starts a new message with the examples of this row.
 func (m *rowMessages) add(row int, format string, examples ...any) {
 	i := slices.IndexFunc(*m, func(message rowMessage) bool { return message.format == format })
 	if i < 0 {
@@ -26,7 +27,7 @@ func (m *rowMessages) add(row int, format string, examples ...any) {
 		return
 	}
 	message := &(*m)[i]
-	if message.rows[len(message.rows)-1] != row {
+	if lastRow := message.rows[len(message.rows)-1]; lastRow != row {
 		message.rows = append(message.rows, row)
 	}
 }

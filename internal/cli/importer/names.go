@@ -16,8 +16,8 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 )
 
-// deriveName returns the name of the item that a cell identifies. It depends on nothing but the cell, so that the order and
-// the presence of other rows cannot change it. A change to this function makes the next import duplicate existing items.
+// deriveName converts the ID, name or title of a row to a valid item name, which is the row's key. It depends on nothing but the
+// text, so that other rows cannot change it. A change to this function makes the next import duplicate existing items.
 func deriveName(text string) string {
 	if lower := strings.ToLower(text); len(validation.IsDNS1123Subdomain(lower)) == 0 {
 		return lower
@@ -25,21 +25,21 @@ func deriveName(text string) string {
 	return makeSlug(text)
 }
 
-// makeSlug converts text to a DNS label. It ends with a hash if it lacks something that can distinguish texts: other scripts,
-// symbols such as the * of a wildcard certificate, or the end of a long text.
+// makeSlug converts text to a DNS label, such as vpn-certificate for "VPN certificate". If that loses something that can distinguish
+// two texts, it appends a hash. That applies to other scripts, symbols such as the * in *.example.com, and the end of a long text.
 func makeSlug(text string) string {
 	// Each of these characters counts as a space and needs no hash: "a.b" and "a b" both become a-b.
 	const punctuation = ` -–—_.,:;/()[]'’‘"“”!?&@`
 	text = strings.ToLower(collapseWhitespace(text))
 	var words strings.Builder
 	isLossy := false
-	for _, r := range norm.NFD.String(text) {
+	for _, char := range norm.NFD.String(text) {
 		switch {
-		case r >= 'a' && r <= 'z', r >= '0' && r <= '9':
-			words.WriteRune(r)
-		case unicode.Is(unicode.Mn, r):
+		case char >= 'a' && char <= 'z', char >= '0' && char <= '9':
+			words.WriteRune(char)
+		case unicode.Is(unicode.Mn, char):
 			// NFD has separated this accent from its letter, so é becomes e.
-		case strings.ContainsRune(punctuation, r):
+		case strings.ContainsRune(punctuation, char):
 			words.WriteByte(' ')
 		default:
 			words.WriteByte(' ')
@@ -57,7 +57,7 @@ func makeSlug(text string) string {
 	return cmp.Or(slug, "item") + suffix
 }
 
-// hashText returns 48 bits, which makes a collision among the rows of a file negligible.
+// hashText returns a 48-bit hash in hexadecimal. That length makes a collision among the rows of a file negligible.
 func hashText(text string) string {
 	sum := sha256.Sum256([]byte(text))
 	return hex.EncodeToString(sum[:6])

@@ -28,7 +28,7 @@ type Options struct {
 	DateOrder DateOrder
 	// Defaults has the labels of all items, and the spec for fields whose cell is empty.
 	Defaults *v1alpha1.WorkItem
-	// Zone and TimeOfDay complete the dates that lack them. time.Local means that no run has chosen a zone.
+	// Zone and TimeOfDay apply to the dates that lack them. time.Local means that no run has chosen a zone.
 	Zone      *time.Location
 	TimeOfDay time.Duration
 	// IsZoneChosen is set if the user chose Zone for this run. Only then does it move dates whose cells are unchanged.
@@ -37,7 +37,7 @@ type Options struct {
 	ShouldAdopt bool
 	// ShouldSkipUndated omits the rows without a usable date, and ShouldCancelMissing cancels the items without a row.
 	ShouldSkipUndated, ShouldCancelMissing bool
-	// Renames has, by the name of an item, the key of the row that it belongs to from now on.
+	// Renames maps the name or the former key of an item to the key of the row that it belongs to from now on.
 	Renames map[string]string
 	// Existing has all items of the namespace.
 	Existing []v1alpha1.WorkItem
@@ -70,28 +70,32 @@ type Entry struct {
 	Item *v1alpha1.WorkItem
 
 	cells spreadsheet.Row
-	// key is the name that the cell of keyField gives.
+	// filled lists the fields whose values come from cells, and not from the defaults.
+	filled []Field
+	// lastImport is the record of the row's item, if it has one.
+	lastImport record
+
+	// key links the row to its item. It is derived from the cell of keyField, such as ops-1 from OPS-1.
 	key      string
 	keyField Field
-	// id is the key that the ID cell gives, or empty. isIDReplaced is set if the name or the title identifies the row instead.
-	id           string
+	// id is the key that the ID cell gives, or empty.
+	id string
+	// isIDReplaced is set if the name or the title identifies the row although the table has an ID column.
 	isIDReplaced bool
-	// last is the record of the row's item, if it has one.
-	last record
-	// date is the due cell, and dateOrder the order in which it was read, if that is certain.
-	date      dateCell
+
+	dueCell dateCell
+	// dateOrder is the order of day and month in which dueCell was read, if that is certain.
 	dateOrder DateOrder
-	// filled lists the fields whose cells have a value.
-	filled []Field
-	// localDue and localDone are the due time and the completion time as if the import's time zone were UTC. They are the same
-	// on every machine.
+	// localDue and localDone are the due time and the completion time in the form of parsedDate.local, or empty.
 	localDue, localDone string
-	// isUncertain is set if the row has a date of completion that does not finish it. earlierDone is that date if it is only too
-	// early for the due date, and plannedDone has its local readings if it was entered in advance.
-	isUncertain bool
-	earlierDone *parsedDate
+
+	// isCompletionUncertain is set if the row has a date of completion that does not finish it.
+	isCompletionUncertain bool
+	// tooEarlyDone is that date if it is too long before the due date. It may still complete the previous deadline.
+	tooEarlyDone *parsedDate
+	// plannedDone has the local times that the date of completion can mean, if it was entered in advance.
 	plannedDone []string
-	// isStatusDoubtful is set if the status is a date that may belong to an earlier deadline.
+	// isStatusDoubtful is set if the row counts as done, although its status is a date that may belong to an earlier deadline.
 	isStatusDoubtful bool
 }
 
@@ -99,18 +103,18 @@ type Entry struct {
 type parser struct {
 	*Import
 
-	// dates decides the order of due dates, and doneDates that of the columns that can have a date of completion.
-	dates     *dateColumn
-	doneDates map[Field]*dateColumn
+	// dueColumn reads the due dates, and doneColumns reads the columns that can have a date of completion.
+	dueColumn   *dateColumn
+	doneColumns map[Field]*dateColumn
 	// rowOfKey has the first row for each key.
 	rowOfKey              map[string]int
 	rowNotes, rowWarnings rowMessages
 	errs                  []error
 }
 
-// Parse converts the rows of a table to items. If any row is invalid, it returns only errors, which name the cells.
+// Parse converts the rows of a table to items. If any row is invalid, it returns errors that name the cells, and no import.
 func Parse(table *spreadsheet.Table, options Options) (*Import, []error) {
-	c, err := options.Mapping.mapColumns(table)
+	mapped, err := options.Mapping.mapColumns(table)
 	if err != nil {
 		return nil, []error{err}
 	}
@@ -118,136 +122,157 @@ func Parse(table *spreadsheet.Table, options Options) (*Import, []error) {
 		return nil, errs
 	}
 	p := parser{
-		Import:   &Import{Options: options, columns: c, Notes: slices.Clone(table.Notes)},
+		Import:   &Import{Options: options, columns: mapped, Notes: slices.Clone(table.Notes)},
 		rowOfKey: map[string]int{},
 	}
+
 	skipped := p.selectRows(table.Rows)
-	p.replaceUnusableIDs(skipped)
-	p.describeColumns(table.Rows)
 	if len(p.Entries) == 0 && len(skipped) > 0 {
 		return nil, []error{errors.New("no row has a usable date; check the due column, or choose another with --column due=HEADER")}
 	}
 	if len(p.Entries) == 0 {
 		return nil, []error{fmt.Errorf("the table has no data below the header in row %d", table.Header.Number)}
 	}
-	if err := p.checkColumns(table); err != nil {
+	p.replaceUnusableIDs(skipped) // This can drop the ID column, so the columns are described afterwards.
+	p.describeColumns(table.Rows)
+	p.warnOfHiddenColumns(table)
+	if err := p.checkOtherDateColumns(table); err != nil {
 		return nil, []error{err}
 	}
+
+	// Items are matched before dates are read, because an item records whether its 03/04/2027 meant 3 April or 4 March.
 	if err := p.matchItems(skipped); err != nil {
 		return nil, []error{err}
 	}
-	// This needs the matched items, whose records have the order of the dates in earlier runs.
 	if err := p.prepareDates(); err != nil {
 		return nil, []error{err}
 	}
-	for i := range p.Entries {
-		if len(p.errs) >= maxErrors {
-			return nil, append(p.errs, fmt.Errorf("too many errors; row %d and later rows were not checked", p.Entries[i].Row))
-		}
-		p.parseRow(&p.Entries[i])
+	if errs := p.parseRows(); len(errs) > 0 {
+		return nil, errs
 	}
-	if len(p.errs) > 0 {
-		return nil, p.errs
-	}
-	for _, order := range p.dates.inferred {
-		p.Notes = append(p.Notes, fmt.Sprintf("read ambiguous dates as %s, which fits all rows; to change that, use --date-format", order))
-	}
-	p.checkIgnoredColumns()
-	p.Notes = append(p.Notes, p.rowNotes.list()...)
-	p.Warnings = append(p.Warnings, p.rowWarnings.list()...)
-	p.checkConvertedDates()
-	p.checkQuotes(table)
+	p.collectMessages(table)
 	return p.Import, nil
 }
 
-// selectRows adds an entry for each row that describes an item. It returns the others that may have an item.
+// parseRows fills the items of all entries, and returns the errors of their cells. It stops after maxErrors.
+func (p *parser) parseRows() []error {
+	for i := range p.Entries {
+		entry := &p.Entries[i]
+		if len(p.errs) >= maxErrors {
+			return append(p.errs, fmt.Errorf("too many errors; row %d and later rows were not checked", entry.Row))
+		}
+		p.parseRow(entry)
+	}
+	return p.errs
+}
+
+// collectMessages adds the notes and warnings that are known only after all rows are parsed.
+func (p *parser) collectMessages(table *spreadsheet.Table) {
+	for _, order := range p.dueColumn.inferredOrders {
+		p.Notes = append(p.Notes, fmt.Sprintf("read ambiguous dates as %s, which fits all rows; to change that, use --date-format", order))
+	}
+	p.Notes = append(p.Notes, p.rowNotes.list()...)
+
+	p.checkIgnoredColumns() // This adds to rowWarnings.
+	p.Warnings = append(p.Warnings, p.rowWarnings.list()...)
+	p.checkConvertedDates()
+	p.checkQuotes(table)
+}
+
+// selectRows adds an entry for each row that is imported. It returns the skipped rows that can still identify an item. Such an
+// item stays as it is, and does not count as missing.
 func (p *parser) selectRows(rows []spreadsheet.Row) (skipped []Entry) {
-	var empty []int
+	var blankRows []int
 	for _, row := range rows {
 		due := p.columns.readCell(row, FieldDue)
-		e := Entry{Row: row.Number, Item: p.Defaults.DeepCopy(), cells: row, date: newDateCell(due)}
-		p.setKey(&e, p.columns.findKeyField())
+		entry := Entry{Row: row.Number, Item: p.Defaults.DeepCopy(), cells: row, dueCell: newDateCell(due)}
+		p.setKey(&entry, p.columns.findKeyField())
 		switch {
 		case p.columns.isBlank(row):
-			empty = append(empty, row.Number)
-			if e.id != "" {
-				skipped = append(skipped, e) // The row is still in the file, so its item is not missing.
+			blankRows = append(blankRows, row.Number)
+			if entry.id != "" {
+				skipped = append(skipped, entry)
 			}
-		case p.ShouldSkipUndated && !e.date.isUsable():
-			skipped = append(skipped, e)
-			if due.Problem != "" || strings.ContainsFunc(e.date.text, unicode.IsDigit) {
+		case p.ShouldSkipUndated && !entry.dueCell.isUsable():
+			skipped = append(skipped, entry)
+			if due.Problem != "" || strings.ContainsFunc(entry.dueCell.text, unicode.IsDigit) {
 				p.warn(row.Number, "skipped, although a cell such as %s may be a mistyped date; check it", spreadsheet.Quote(due.Text))
 			} else {
 				p.warn(row.Number, "skipped because the due cell has no date")
 			}
 		default:
-			p.Entries = append(p.Entries, e)
+			p.Entries = append(p.Entries, entry)
 		}
 	}
-	if len(empty) > 0 {
-		p.Notes = append(p.Notes, "skipped "+spreadsheet.FormatRows(empty)+", with values only in ignored or optional columns")
+	if len(blankRows) > 0 {
+		p.Notes = append(p.Notes, "skipped "+spreadsheet.FormatRows(blankRows)+", with values only in ignored or optional columns")
 	}
 	return skipped
 }
 
-func (p *parser) parseRow(e *Entry) {
-	metav1.SetMetaDataLabel(&e.Item.ObjectMeta, v1alpha1.LabelImport, p.Name)
+// parseRow fills an entry's item from its cells, and records an error for each invalid cell.
+func (p *parser) parseRow(entry *Entry) {
+	metav1.SetMetaDataLabel(&entry.Item.ObjectMeta, v1alpha1.LabelImport, p.Name)
 	errorsBefore := len(p.errs)
 	for _, field := range p.columns.listUsedFields() {
-		cell := p.columns.readCell(e.cells, field)
-		isRequired := field == e.keyField || field == FieldTitle
+		cell := p.columns.readCell(entry.cells, field)
+		isRequired := field == entry.keyField || field == FieldTitle
 		var err error
 		switch {
 		case cell.Problem != "" && p.columns.isOptional[field]:
-			p.ignoreCell(e.Row, field, cell.Problem)
+			p.ignoreCell(entry.Row, field, cell.Problem)
 		case cell.Problem != "":
 			err = errors.New(cell.Problem)
 		case cell.Text == "" && isRequired:
 			err = fmt.Errorf("the cell is empty; enter the %s, or delete the row", field)
 		case field == FieldDue:
-			err = p.setDue(e, cell)
+			err = p.setDue(entry, cell)
 		case cell.Text != "":
-			err = p.setField(e, field, cell)
+			err = p.setField(entry, field, cell)
 		}
 		if err != nil {
-			p.addError(e.cells, field, err)
+			p.addError(entry.cells, field, err)
 		}
 	}
-	p.setStatus(e)
-	p.checkKey(e)
+	p.setStatus(entry)
+	p.checkKey(entry)
+	// An invalid cell leaves its field unset, which the schema could report a second time.
 	if len(p.errs) == errorsBefore {
-		p.validateRow(e)
+		p.validateRow(entry)
 	}
 }
 
-// checkKey rejects a row that gives the same item as an earlier one.
-func (p *parser) checkKey(e *Entry) {
-	first, isDuplicate := p.rowOfKey[e.key]
-	isEmpty := p.columns.readCell(e.cells, e.keyField).Text == "" // parseRow has reported that.
-	if !isDuplicate || isEmpty {
-		p.rowOfKey[e.key] = e.Row
+// checkKey rejects a row that has the key of an earlier row, because both would write the same item.
+func (p *parser) checkKey(entry *Entry) {
+	earlierRow, isDuplicate := p.rowOfKey[entry.key]
+	isCellEmpty := p.columns.readCell(entry.cells, entry.keyField).Text == "" // parseRow has already reported an empty cell.
+	if !isDuplicate || isCellEmpty {
+		p.rowOfKey[entry.key] = entry.Row
 		return
 	}
-	if e.isIDReplaced && p.columns.has(FieldID) {
-		p.addError(e.cells, FieldID, fmt.Errorf("the ID is empty or repeated, and row %d has the same %s; give each row its own ID",
-			first, e.keyField))
+	// If the title only stands in for an unusable ID, the user should correct the ID.
+	if entry.isIDReplaced && p.columns.has(FieldID) {
+		err := fmt.Errorf("the ID is empty or repeated, and row %d has the same %s; give each row its own ID", earlierRow, entry.keyField)
+		p.addError(entry.cells, FieldID, err)
 		return
 	}
-	p.addError(e.cells, e.keyField, fmt.Errorf("row %d gives the same item name, %s; change one of the cells, or identify rows by columns "+
-		"with unique values, with --column id=HEADER or id=HEADER+HEADER", first, e.key))
+	err := fmt.Errorf("row %d gives the same item name, %s; change one of the cells, or identify rows by columns "+
+		"with unique values, with --column id=HEADER or id=HEADER+HEADER", earlierRow, entry.key)
+	p.addError(entry.cells, entry.keyField, err)
 }
 
-func (p *parser) setField(e *Entry, field Field, cell spreadsheet.Cell) (err error) {
-	spec := &e.Item.Spec
+// setField copies a cell that is not empty to an entry's item.
+func (p *parser) setField(entry *Entry, field Field, cell spreadsheet.Cell) (err error) {
+	spec := &entry.Item.Spec
 	text := cell.Text
-	e.filled = append(e.filled, field)
+	entry.filled = append(entry.filled, field)
 	switch field {
 	case FieldTitle:
 		spec.Title = collapseWhitespace(text)
 	case FieldAssignee:
 		spec.Assignee = collapseWhitespace(text)
 		if !isSingleAssignee(text) {
-			p.warn(e.Row, "an item has one assignee, so notifications for an owner such as %s go to the provider's default recipient; "+
+			p.warn(entry.Row, "an item has one assignee, so notifications for an owner such as %s go to the provider's default recipient; "+
 				"enter one name or one plain address", spreadsheet.Quote(text))
 		}
 	case FieldDescription:
@@ -258,7 +283,7 @@ func (p *parser) setField(e *Entry, field Field, cell spreadsheet.Cell) (err err
 		spec.Links = parseLinks(cell)
 	case FieldID:
 		if spreadsheet.IsScientific(text) {
-			p.warn(e.Row, "an ID such as %s has lost digits, so a later file may give other items; format the column as text", text)
+			p.warn(entry.Row, "an ID such as %s has lost digits, so a later file may give other items; format the column as text", text)
 		}
 	case FieldName, FieldDue, FieldStatus, FieldCompletedAt:
 		// setKey, setDue and setStatus read these.
@@ -266,7 +291,7 @@ func (p *parser) setField(e *Entry, field Field, cell spreadsheet.Cell) (err err
 	return err
 }
 
-// addError records an error about a cell.
+// addError records an error about a cell, with its position, header and text.
 func (p *parser) addError(row spreadsheet.Row, field Field, err error) {
 	column := p.columns.findColumn(row, field)
 	header := p.columns.header.Cell(column).Text
@@ -283,17 +308,19 @@ func (p *parser) addError(row spreadsheet.Row, field Field, err error) {
 	p.errs = append(p.errs, fmt.Errorf("%s: %w", where, err))
 }
 
+// warn adds a warning about a row. Rows with the same format share one warning, which shows the examples of the first.
 func (p *parser) warn(row int, format string, examples ...any) {
 	p.rowWarnings.add(row, format, examples...)
 }
 
-// ignoreCell reports an unusable cell of an optional column.
+// ignoreCell notes that a cell of an optional column is unusable. The row is imported without it.
 func (p *parser) ignoreCell(row int, field Field, cause string) {
 	// The field is part of the format, so that each field gets its own note.
 	format := "ignored the cell in %s for the field " + string(field) + ": %s"
 	p.rowNotes.add(row, format, p.columns.describe(p.columns.index[field]), cause)
 }
 
+// describeColumns lists the columns that are read and those that are ignored, for the preview.
 func (p *parser) describeColumns(rows []spreadsheet.Row) {
 	used, ignored := p.columns.summarize(rows)
 	p.Columns = used

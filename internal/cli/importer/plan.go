@@ -42,15 +42,16 @@ type Change struct {
 type Plan struct {
 	// Changes is in the order of the rows.
 	Changes []Change
-	// The import's active items that have no row are in Cancellations if Options.ShouldCancelMissing is set, and else in Missing.
+	// Cancellations has the import's active items that have no row, if Options.ShouldCancelMissing is set.
 	Cancellations []Change
-	Missing       []string
+	// Missing names those items if it is not set.
+	Missing []string
 
 	renameWarnings []string
 }
 
-// NewPlan compares an import with the existing items. It returns only errors if a row names an item that the import
-// may not update.
+// NewPlan compares an import with the existing items. If a row names an item that the import may not update, it returns
+// errors and no plan.
 func (im *Import) NewPlan() (*Plan, []error) {
 	byName := make(map[string]*v1alpha1.WorkItem, len(im.Existing))
 	for i := range im.Existing {
@@ -59,8 +60,8 @@ func (im *Import) NewPlan() (*Plan, []error) {
 	plan := &Plan{}
 	var errs []error
 	for i := range im.Entries {
-		e := &im.Entries[i]
-		change, err := im.PlanChange(e, byName[e.Item.Name])
+		entry := &im.Entries[i]
+		change, err := im.PlanChange(entry, byName[entry.Item.Name])
 		if err != nil {
 			errs = append(errs, err)
 		}
@@ -87,43 +88,58 @@ func (im *Import) NewPlan() (*Plan, []error) {
 	return plan, nil
 }
 
+// PlanChange returns the effect of a row on its item. If existing is nil, the item is created. If entry is nil, the item has no
+// row and is cancelled.
+func (im *Import) PlanChange(entry *Entry, existing *v1alpha1.WorkItem) (Change, error) {
+	if entry == nil {
+		return im.planCancellation(existing), nil
+	}
+	if existing == nil {
+		return im.planCreation(entry), nil
+	}
+	return im.planUpdate(entry, existing)
+}
+
+// planCreation merges a row into an empty item, so that the item gets the record that the next import needs.
+func (im *Import) planCreation(entry *Entry) Change {
+	after := &v1alpha1.WorkItem{}
+	after.Name = entry.Item.Name
+	after.Namespace = entry.Item.Namespace
+	kept := im.merge(after, entry)
+	return Change{Entry: entry, Operation: Created, Before: nil, After: after, Kept: kept, now: metav1.NewTime(im.Now)}
+}
+
+// planUpdate merges a row into a copy of its item.
+func (im *Import) planUpdate(entry *Entry, existing *v1alpha1.WorkItem) (Change, error) {
+	if err := im.checkOwner(existing); err != nil {
+		return Change{}, fmt.Errorf("row %d: work item %s %w", entry.Row, existing.Name, err)
+	}
+	after := existing.DeepCopy()
+	kept := im.merge(after, entry)
+	operation := Updated
+	if equality.Semantic.DeepEqual(existing, after) {
+		operation = Unchanged
+	}
+	return Change{Entry: entry, Operation: operation, Before: existing, After: after, Kept: kept, now: metav1.NewTime(im.Now)}, nil
+}
+
 // planCancellation cancels an item without a row. It records the reason, so that the item becomes active again if the row returns.
 func (im *Import) planCancellation(item *v1alpha1.WorkItem) Change {
-	// After a conflict, the item is newer than the plan. A user may have finished it, or another import adopted it.
+	// After a write conflict, the change is planned again for the latest version of the item. By then, a user may have finished
+	// it, or another import may have adopted it.
 	if !lifecycle.IsActive(item) || item.Labels[v1alpha1.LabelImport] != im.Name {
 		return Change{Operation: Unchanged, Before: item, After: item}
 	}
 	after := item.DeepCopy()
 	after.Spec.State = v1alpha1.StateCancelled
-	r := readRecord(item)
-	r.IsMissing = true
-	r.writeTo(after)
+	lastImport := readRecord(item)
+	lastImport.IsMissing = true
+	lastImport.writeTo(after)
 	return Change{Operation: Cancelled, Before: item, After: after}
 }
 
-// PlanChange returns the effect of an entry on an item. The item is nil if it does not exist, and the entry if the item has no row.
-func (im *Import) PlanChange(e *Entry, existing *v1alpha1.WorkItem) (Change, error) {
-	if e == nil {
-		return im.planCancellation(existing), nil
-	}
-	change := Change{Entry: e, Operation: Created, Before: existing, After: &v1alpha1.WorkItem{}, now: metav1.NewTime(im.Now)}
-	change.After.Name = e.Item.Name
-	change.After.Namespace = e.Item.Namespace
-	if existing != nil {
-		if err := im.checkOwner(existing); err != nil {
-			return Change{}, fmt.Errorf("row %d: work item %s %w", e.Row, existing.Name, err)
-		}
-		change.Operation = Updated
-		change.After = existing.DeepCopy()
-	}
-	change.Kept = im.merge(change.After, e)
-	if existing != nil && equality.Semantic.DeepEqual(existing, change.After) {
-		change.Operation = Unchanged
-	}
-	return change, nil
-}
-
-// checkOwner returns an error if the import may not update an item.
+// checkOwner returns an error if the import may not update an item. The message continues a sentence that starts with the
+// item's name.
 func (im *Import) checkOwner(item *v1alpha1.WorkItem) error {
 	if schedule := item.Labels[v1alpha1.LabelSchedule]; schedule != "" {
 		return fmt.Errorf("belongs to the WorkItemSchedule %s; rename or delete the row", schedule)
@@ -147,20 +163,20 @@ type Difference struct{ Field, Before, After string }
 
 // ListDifferences returns the fields that an update changes.
 func (c *Change) ListDifferences() []Difference {
-	var all []Difference
-	for _, f := range listFields(c.After) {
-		before, after := f.format(c.Before), f.format(c.After)
-		if f.column == FieldStatus {
+	var differences []Difference
+	for _, field := range listFields(c.After) {
+		before, after := field.format(c.Before), field.format(c.After)
+		if field.column == FieldStatus {
 			// A later due time reopens an item although spec.state stays Completed.
 			before, after = string(c.Before.Wanted()), string(c.After.Wanted())
 		}
-		if f.column == FieldPriority {
+		if field.column == FieldPriority {
 			before = cmp.Or(before, string(v1alpha1.PriorityNormal))
 			after = cmp.Or(after, string(v1alpha1.PriorityNormal))
 		}
 		if before != after {
-			all = append(all, Difference{f.name, before, after})
+			differences = append(differences, Difference{field.name, before, after})
 		}
 	}
-	return all
+	return differences
 }

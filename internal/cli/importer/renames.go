@@ -19,7 +19,7 @@ const maxCandidates = 200
 
 // lookalikes indexes the items that a new row may duplicate.
 type lookalikes struct {
-	// byDate, byTitle, active and finished have the import's items without a row.
+	// byDate, byTitle, active and finished have the import's items without a row. byTitle ignores case.
 	byDate, byTitle  map[string][]*v1alpha1.WorkItem
 	active, finished []*v1alpha1.WorkItem
 	// foreign has the items outside this import.
@@ -29,65 +29,71 @@ type lookalikes struct {
 type dateAndTitle struct{ localDue, title string }
 
 func (im *Import) indexLookalikes() *lookalikes {
-	l := &lookalikes{
+	index := &lookalikes{
 		byDate:  map[string][]*v1alpha1.WorkItem{},
 		byTitle: map[string][]*v1alpha1.WorkItem{},
 		foreign: map[dateAndTitle]*v1alpha1.WorkItem{},
 	}
 	for _, item := range im.missing {
-		r := readRecord(item)
-		if r.isCancelledAsMissing(item) {
-			continue
+		lastImport := readRecord(item)
+		if lastImport.isCancelledAsMissing(item) {
+			continue // Its row was already gone in an earlier run.
 		}
-		if r.LocalDue != "" {
-			l.byDate[r.LocalDue] = append(l.byDate[r.LocalDue], item)
+		if lastImport.LocalDue != "" {
+			index.byDate[lastImport.LocalDue] = append(index.byDate[lastImport.LocalDue], item)
 		}
 		title := strings.ToLower(item.Spec.Title)
-		l.byTitle[title] = append(l.byTitle[title], item)
+		index.byTitle[title] = append(index.byTitle[title], item)
 		if lifecycle.IsActive(item) {
-			l.active = append(l.active, item)
+			index.active = append(index.active, item)
 		} else {
-			l.finished = append(l.finished, item)
+			index.finished = append(index.finished, item)
 		}
 	}
-	// Finished items accumulate, and only the recent ones can have lost their row just now. They come first, within maxCandidates.
-	slices.SortStableFunc(l.finished, func(a, b *v1alpha1.WorkItem) int {
+	// Finished items accumulate, and only the first maxCandidates are compared. So those with the latest due times come first.
+	slices.SortStableFunc(index.finished, func(a, b *v1alpha1.WorkItem) int {
 		return apiutil.TimeOf(b.CurrentDueTime()).Compare(apiutil.TimeOf(a.CurrentDueTime()))
 	})
 	for i := range im.Existing {
 		if item := &im.Existing[i]; item.Labels[v1alpha1.LabelImport] != im.Name {
-			l.foreign[dateAndTitle{readRecord(item).LocalDue, item.Spec.Title}] = item
+			index.foreign[dateAndTitle{readRecord(item).LocalDue, item.Spec.Title}] = item
 		}
 	}
-	return l
+	return index
 }
 
-// findPredecessor returns the item without a row whose date or title matches an entry best, or nil.
-func (l *lookalikes) findPredecessor(e *Entry) *v1alpha1.WorkItem {
-	title := e.Item.Spec.Title
-	if item := findClosest(title, l.byDate[e.localDue], l.byTitle[strings.ToLower(title)]); item != nil {
+// findPredecessor returns the item that a new row may have had before its title or ID changed, or nil. It prefers an item with the
+// same date or title to one with only a similar title.
+func (l *lookalikes) findPredecessor(entry *Entry) *v1alpha1.WorkItem {
+	title := entry.Item.Spec.Title
+	withSameDate := l.byDate[entry.localDue]
+	withSameTitle := l.byTitle[strings.ToLower(title)]
+	if item := findClosest(title, withSameDate, withSameTitle); item != nil {
 		return item
 	}
-	if e.keyField == FieldID {
-		return nil // With another ID and another date, a similar title is another task, such as the rotation of another key.
+	if entry.keyField == FieldID {
+		return nil // With another ID and another date, a similar title is another task, such as the rotation of another secret.
 	}
+	similarActive := listSimilar(title, l.active)
 	// A finished item that was due over a month before the row is left out, because the row's date would reopen it anyway.
-	earliest := apiutil.TimeOf(e.Item.CurrentDueTime()).AddDate(0, -1, 0)
-	finished := slices.DeleteFunc(listSimilar(title, l.finished), func(item *v1alpha1.WorkItem) bool {
-		return apiutil.TimeOf(item.CurrentDueTime()).Before(earliest)
+	monthBeforeRow := apiutil.TimeOf(entry.Item.CurrentDueTime()).AddDate(0, -1, 0)
+	similarFinished := slices.DeleteFunc(listSimilar(title, l.finished), func(item *v1alpha1.WorkItem) bool {
+		return apiutil.TimeOf(item.CurrentDueTime()).Before(monthBeforeRow)
 	})
-	return findClosest(title, listSimilar(title, l.active), finished)
+	return findClosest(title, similarActive, similarFinished)
 }
 
-// findTwin returns an item outside this import that has the title of an entry and was imported with its date, or nil.
-func (l *lookalikes) findTwin(e *Entry) *v1alpha1.WorkItem {
-	if e.localDue == "" {
+// findTwin returns an item outside this import that has a row's title and was imported with its date, or nil. Such an item
+// suggests that the file was imported before under another name.
+func (l *lookalikes) findTwin(entry *Entry) *v1alpha1.WorkItem {
+	if entry.localDue == "" {
 		return nil
 	}
-	return l.foreign[dateAndTitle{e.localDue, e.Item.Spec.Title}]
+	return l.foreign[dateAndTitle{entry.localDue, entry.Item.Spec.Title}]
 }
 
-// listSimilar returns the items that share at least three quarters of a title, as after the correction of a typo.
+// listSimilar returns the items whose title has at least three quarters in common with the given one, as after the correction of
+// a typo. It compares only the first maxCandidates items.
 func listSimilar(title string, items []*v1alpha1.WorkItem) []*v1alpha1.WorkItem {
 	var similar []*v1alpha1.WorkItem
 	for _, item := range items[:min(len(items), maxCandidates)] {
@@ -99,42 +105,50 @@ func listSimilar(title string, items []*v1alpha1.WorkItem) []*v1alpha1.WorkItem 
 	return similar
 }
 
-// listRenameWarnings names the new rows that may already have an item. They are not matched without --rename, because a rotated key
-// also looks like a rename, and it needs its own notifications.
+// listRenameWarnings warns about the new rows that may already have an item. The import does not link them by itself: a row for a
+// rotated secret also looks like a renamed row, but needs its own item and notifications.
 func (im *Import) listRenameWarnings(changes []Change) (warnings []string) {
-	l := im.indexLookalikes()
-	var others []int
+	index := im.indexLookalikes()
+	var furtherRows []int // These share one warning.
 	for i := range changes {
-		e := changes[i].Entry
 		if changes[i].Operation != Created {
 			continue
 		}
-		predecessor := l.findPredecessor(e)
-		twin := l.findTwin(e)
-		if predecessor == nil && twin == nil {
+		entry := changes[i].Entry
+		warning := index.describeLookalike(entry)
+		if warning == "" {
 			continue
 		}
-		if len(warnings) == maxErrors {
-			others = append(others, e.Row)
-			continue
-		}
-		warning := fmt.Sprintf("row %d (%s) gets a new item, ", e.Row, spreadsheet.Quote(e.Item.Spec.Title))
-		if predecessor != nil {
-			warning += fmt.Sprintf("and the item %s (%s, %s) has no row; if they are the same task, add --rename %[1]s=%[4]s",
-				predecessor.Name, spreadsheet.Quote(predecessor.Spec.Title), predecessor.Wanted(), e.key)
+		if len(warnings) < maxErrors {
+			warnings = append(warnings, warning)
 		} else {
-			warning += fmt.Sprintf("although %s has the same title and date; if this file replaces that item's list, "+
-				"use --import-name %s", twin.Name, twin.Labels[v1alpha1.LabelImport])
+			furtherRows = append(furtherRows, entry.Row)
 		}
-		warnings = append(warnings, warning)
 	}
-	if len(others) > 0 {
-		warnings = append(warnings, spreadsheet.FormatRows(others)+": existing items may belong to these too; if so, use the same remedy")
+	if len(furtherRows) > 0 {
+		warnings = append(warnings,
+			spreadsheet.FormatRows(furtherRows)+": existing items may belong to these too; if so, use the same remedy")
 	}
 	return warnings
 }
 
-// findClosest returns the item whose title is most like a title, or nil if there are no items.
+// describeLookalike returns a warning that names the item that a new row may duplicate, or "" if there is none.
+func (l *lookalikes) describeLookalike(entry *Entry) string {
+	if item := l.findPredecessor(entry); item != nil {
+		return fmt.Sprintf("row %d (%s) gets a new item, and the item %s (%s, %s) has no row; if they are the same task, "+
+			"add --rename %s=%s", entry.Row, spreadsheet.Quote(entry.Item.Spec.Title),
+			item.Name, spreadsheet.Quote(item.Spec.Title), item.Wanted(), item.Name, entry.key)
+	}
+	if item := l.findTwin(entry); item != nil {
+		return fmt.Sprintf("row %d (%s) gets a new item, although %s has the same title and date; if this file replaces that "+
+			"item's list, use --import-name %s", entry.Row, spreadsheet.Quote(entry.Item.Spec.Title),
+			item.Name, item.Labels[v1alpha1.LabelImport])
+	}
+	return ""
+}
+
+// findClosest returns the item whose title has the most in common with the given one, or nil if the lists are empty. It compares
+// only the first maxCandidates items of each list.
 func findClosest(title string, lists ...[]*v1alpha1.WorkItem) *v1alpha1.WorkItem {
 	var items []*v1alpha1.WorkItem
 	for _, list := range lists {
@@ -148,16 +162,16 @@ func findClosest(title string, lists ...[]*v1alpha1.WorkItem) *v1alpha1.WorkItem
 	})
 }
 
-// countCommon returns the number of bytes that two texts share at their beginning and their end.
+// countCommon returns the length of the common prefix plus that of the common suffix of two texts, in bytes. The two do not overlap.
 func countCommon(a, b string) int {
 	limit := min(len(a), len(b))
-	start := 0
-	for start < limit && a[start] == b[start] {
-		start++
+	prefix := 0
+	for prefix < limit && a[prefix] == b[prefix] {
+		prefix++
 	}
-	end := 0
-	for start+end < limit && a[len(a)-1-end] == b[len(b)-1-end] {
-		end++
+	suffix := 0
+	for prefix+suffix < limit && a[len(a)-1-suffix] == b[len(b)-1-suffix] {
+		suffix++
 	}
-	return start + end
+	return prefix + suffix
 }

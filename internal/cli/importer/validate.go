@@ -28,7 +28,7 @@ func validateItem(item *v1alpha1.WorkItem) field.ErrorList {
 	obj := &unstructured.Unstructured{Object: content}
 	obj.SetGroupVersionKind(v1alpha1.GroupVersion.WithKind(v1alpha1.KindWorkItem))
 	errs := schema.Validate(obj)
-	// An error without a field only adds that the CEL rules were skipped.
+	// Prefer the errors with a path such as spec.title. Beside them, one without a path only says that the CEL rules were skipped.
 	var withField field.ErrorList
 	for _, err := range errs {
 		if strings.Contains(err.Field, ".") {
@@ -54,33 +54,49 @@ func validateDefaults(options Options) (errs []error) {
 	return errs
 }
 
-// validateRow records the schema errors of a row's item at the cells that caused them. An invalid cell of an optional column is
-// not an error: its field gets the default instead.
-func (p *parser) validateRow(e *Entry) {
-	for _, err := range validateItem(e.Item) {
-		if strings.HasPrefix(err.Field, "spec.completion") {
+// validateRow checks a row's item against the schema, and records each error at the cell that caused it. An invalid cell of an
+// optional column is not an error: its field gets the default instead.
+func (p *parser) validateRow(entry *Entry) {
+	for _, violation := range validateItem(entry.Item) {
+		if strings.HasPrefix(violation.Field, "spec.completion") {
 			continue // The completion has a copy of the due time, whose error is reported for spec.dueTime.
 		}
-		i := slices.IndexFunc(specFields, func(f itemField) bool {
-			return f.column != "" && strings.HasPrefix(err.Field, "spec."+f.name)
-		})
-		if i < 0 {
-			p.addError(e.cells, e.keyField, errors.New(describeViolation(err)))
+		cause := describeViolation(violation)
+		invalid, hasColumn := findFieldWithColumn(violation.Field)
+		if !hasColumn {
+			p.addError(entry.cells, entry.keyField, errors.New(cause)) // The cell that identifies the row stands for all of it.
 			continue
 		}
-		f := specFields[i]
-		if p.columns.isOptional[f.column] && slices.Contains(e.filled, f.column) {
-			p.ignoreCell(e.Row, f.column, describeViolation(err))
-			f.set(e.Item, p.Defaults.DeepCopy())
-			e.filled = slices.DeleteFunc(e.filled, func(filled Field) bool { return filled == f.column })
-			p.validateRow(e) // The first errors can hide those of the CEL rules.
-			return
+		isOptionalCell := p.columns.isOptional[invalid.column] && slices.Contains(entry.filled, invalid.column)
+		if !isOptionalCell {
+			p.addError(entry.cells, invalid.column, errors.New(cause))
+			continue
 		}
-		p.addError(e.cells, f.column, errors.New(describeViolation(err)))
+		p.ignoreCell(entry.Row, invalid.column, cause)
+		p.resetField(entry, invalid)
+		// Start again with the corrected item, because this violation may have kept the CEL rules from running.
+		p.validateRow(entry)
+		return
 	}
 }
 
-// describeViolation omits the value, which can be long and can contain control characters.
+// findFieldWithColumn returns the field that contains a path such as spec.links[0].url, if a column can set that field.
+func findFieldWithColumn(path string) (itemField, bool) {
+	for _, candidate := range specFields {
+		if candidate.column != "" && strings.HasPrefix(path, "spec."+candidate.name) {
+			return candidate, true
+		}
+	}
+	return itemField{}, false
+}
+
+// resetField gives a field of an entry its default, as if its cell were empty.
+func (p *parser) resetField(entry *Entry, invalid itemField) {
+	invalid.set(entry.Item, p.Defaults.DeepCopy())
+	entry.filled = slices.DeleteFunc(entry.filled, func(filled Field) bool { return filled == invalid.column })
+}
+
+// describeViolation returns the message of a schema error without the value, which can be long or contain control characters.
 func describeViolation(err *field.Error) string {
 	return cmp.Or(err.Detail, err.Type.String())
 }

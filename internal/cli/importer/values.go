@@ -63,8 +63,8 @@ var (
 	doneHeaderPattern = regexp.MustCompile(`^(is|due|date)?(done|completed?|completion|closed|finished|resolved)(at|on|date)?(time)?$`)
 )
 
-// parseStatus returns the state for a status cell. A word that it does not know, such as "renewed", never finishes an item,
-// because that would silence the deadline.
+// parseStatus returns the state that a status cell means below a header. An unknown word, such as "renewed", never finishes an
+// item, because that would silence the deadline. isKnown is false for such a word.
 func parseStatus(cell spreadsheet.Cell, header string) (state v1alpha1.WorkItemState, isKnown bool) {
 	text := strings.ReplaceAll(strings.ToLower(cell.Text), "’", "'")
 	switch {
@@ -99,7 +99,8 @@ var (
 	surnameFirstPattern = regexp.MustCompile(`^\p{Lu}[^\s,;]*, \p{Lu}[^\s,;]*( \p{Lu}\.?)?$`)
 )
 
-// isSingleAssignee reports whether a cell is one name or one plain address, which a provider can route.
+// isSingleAssignee reports whether a cell is one name or one plain address, which a provider can route. "Ada; Bob" is a list, but
+// "Rossi, Ada" is one name.
 func isSingleAssignee(text string) bool {
 	if addressPattern.MatchString(text) {
 		address, _ := apiutil.ParsePlainAddress(text)

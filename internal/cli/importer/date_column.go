@@ -1,0 +1,145 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package importer
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/workitem-operator/workitem-operator/internal/cli/spreadsheet"
+	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
+)
+
+// dateColumn decides how the dates in a column are read: in which order of day, month and year, and in which time zone.
+type dateColumn struct {
+	// chosen is the order that the header or --date-format specifies, or unknownOrder. chosenBy names that source in the error
+	// for a date that does not fit.
+	chosen   DateOrder
+	chosenBy string
+	// earlierOrders has the order in which earlier runs read each dateCell.style.
+	earlierOrders map[string]DateOrder
+	// fittingOrders has, for each style, the orders that fit all of its dates.
+	fittingOrders map[string][]DateOrder
+	// inferredOrders lists the orders that inferDate chose for an ambiguous date. The preview reports them.
+	inferredOrders []DateOrder
+	// zone is the time zone in the header, or nil.
+	zone *time.Location
+}
+
+// newDateColumn returns a column with the given cells. flagOrder is the value of --date-format, or unknownOrder.
+func newDateColumn(cells []dateCell, flagOrder DateOrder, now time.Time) *dateColumn {
+	cellsByStyle := map[string][]dateCell{}
+	for _, cell := range cells {
+		if len(cell.readings) > 0 { // The other cells need no order or fit none, so they prove nothing.
+			cellsByStyle[cell.style] = append(cellsByStyle[cell.style], cell)
+		}
+	}
+	fittingOrders := map[string][]DateOrder{}
+	for style, cellsOfStyle := range cellsByStyle {
+		fittingOrders[style] = findFittingOrders(cellsOfStyle, now)
+	}
+	return &dateColumn{chosen: flagOrder, chosenBy: "--date-format " + string(flagOrder), fittingOrders: fittingOrders}
+}
+
+// findFittingOrders returns the orders in which all cells are valid dates. For example, 13/04/2027 rules out MonthFirst.
+func findFittingOrders(cells []dateCell, now time.Time) []DateOrder {
+	var fitting []DateOrder
+	for _, order := range dateOrders {
+		hasInvalidDate := slices.ContainsFunc(cells, func(cell dateCell) bool { return cell.readings[order] == "" })
+		if !hasInvalidDate {
+			fitting = append(fitting, order)
+		}
+	}
+	// Every day of a month is also a two-digit year: 13/04/27 can be 2013-04-27. So YearFirst fits almost any such column. It is
+	// ruled out if it gives an implausible date and another order gives none.
+	isPlausible := func(order DateOrder) bool { return !hasImplausibleDate(cells, order, now) }
+	if !isPlausible(YearFirst) && slices.ContainsFunc(fitting, isPlausible) {
+		return slices.DeleteFunc(fitting, func(order DateOrder) bool { return order == YearFirst })
+	}
+	return fitting
+}
+
+// hasImplausibleDate reports whether reading the cells in an order gives a deadline that passed many years ago.
+func hasImplausibleDate(cells []dateCell, order DateOrder, now time.Time) bool {
+	const maxYearsAgo = 5
+	return slices.ContainsFunc(cells, func(cell dateCell) bool {
+		text := cell.readings[order]
+		if text == "" {
+			return false
+		}
+		at, _, err := datetime.Parse(text, time.UTC)
+		return err == nil && at.Year() < now.Year()-maxYearsAgo
+	})
+}
+
+// resolve decides what a cell such as 03/04/2027 means, and returns it in a form with one meaning, such as 2027-04-03. It also
+// returns the order that it used, if that is certain.
+//
+// The first known order applies: the user's choice, rowOrder, which an earlier run used for the cell's row, and the order of the
+// column in earlier runs. Without any, the other dates of the column decide.
+func (c *dateColumn) resolve(cell dateCell, rowOrder DateOrder) (string, DateOrder, error) {
+	if !cell.isOrderDependent() {
+		return cell.text, unknownOrder, nil
+	}
+	if len(cell.readings) == 0 {
+		return "", unknownOrder, errors.New("no such date exists; check the day and the month")
+	}
+	order := cmp.Or(c.chosen, rowOrder, c.earlierOrders[cell.style])
+	if order == unknownOrder {
+		return c.inferDate(cell)
+	}
+	if text := cell.readings[order]; text != "" {
+		return text, order, nil
+	}
+	if c.chosen != unknownOrder {
+		return "", unknownOrder, fmt.Errorf("the date does not fit %s", c.chosenBy)
+	}
+	return "", unknownOrder, fmt.Errorf("the date does not fit %s, the order of an earlier run; fix the cell, or use "+
+		"--date-format if all dates have another order", order)
+}
+
+// inferDate resolves a cell by the other dates of its column. Beside 13/04/2027, the cell 03/04/2027 means 3 April.
+func (c *dateColumn) inferDate(cell dateCell) (string, DateOrder, error) {
+	possibleOrders := c.listPossibleOrders(cell.style)
+	dates, descriptions := cell.listReadings(possibleOrders)
+	if len(dates) > 1 {
+		return "", unknownOrder, fmt.Errorf("the date is ambiguous; use --date-format %s", strings.Join(descriptions, " or "))
+	}
+	order := possibleOrders[0]
+
+	datesInAnyOrder, _ := cell.listReadings(dateOrders)
+	isDecidedByOtherRows := len(datesInAnyOrder) > 1
+	if isDecidedByOtherRows && !slices.Contains(c.inferredOrders, order) {
+		c.inferredOrders = append(c.inferredOrders, order)
+	}
+
+	if len(possibleOrders) > 1 {
+		return dates[0], unknownOrder, nil // A date such as 04/04/2027 is certain, but its order is not.
+	}
+	return dates[0], order, nil
+}
+
+// listPossibleOrders returns the orders that the dates of a style have not ruled out.
+func (c *dateColumn) listPossibleOrders(style string) []DateOrder {
+	if len(c.fittingOrders[style]) == 0 {
+		return dateOrders // The rows contradict each other, so they prove nothing.
+	}
+	return c.fittingOrders[style]
+}
+
+// listReadings returns the distinct dates that a cell means in the given orders. Each has a description for the user, such as
+// DMY for "2027-04-03".
+func (d dateCell) listReadings(orders []DateOrder) (dates, descriptions []string) {
+	for _, order := range orders {
+		if text := d.readings[order]; text != "" && !slices.Contains(dates, text) {
+			dates = append(dates, text)
+			descriptions = append(descriptions, fmt.Sprintf("%s for %s", order, spreadsheet.Quote(text)))
+		}
+	}
+	return dates, descriptions
+}

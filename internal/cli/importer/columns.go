@@ -61,10 +61,12 @@ func (m Mapping) mapColumns(table *spreadsheet.Table) (columns, error) {
 	return mapped, nil
 }
 
-// useDomainAsTitle takes the title from a column "Domain", as in the export of a registrar.
+// useDomainAsTitle takes the title from a column "Domain" or "Domain name", as in the export of a registrar. It is the fallback
+// for a table that has neither a title nor a name column.
 //
-// "Domain" cannot be one of the knownHeaders, because those also decide which row is the header and which sheet is read. The word is
-// common in rows of data, and a sheet of domains would compete with the sheet that an existing import reads.
+// These headers are not in knownHeaders, which is also used to find the header row and to choose the sheet. A row of data that
+// contains "Domain" could then be mistaken for the header. And in a workbook with a sheet of tasks and a sheet of domains, an
+// import that has always read the tasks could find two candidates and fail.
 func (c columns) useDomainAsTitle() {
 	column := slices.IndexFunc(c.header.Cells, func(cell spreadsheet.Cell) bool {
 		name := extractHeaderName(cell.Text)

@@ -54,7 +54,9 @@ var tokenPattern = regexp.MustCompile(`(?s)` +
 	`\.\s*\??\s*\w+|` + // Field selections
 	`\w+`)
 
-// rewriteNamespaceVariable replaces the variable namespace with namespaceVariable. It leaves metadata.namespace and 'namespace' alone.
+// rewriteNamespaceVariable renames the variable "namespace" in an expression, because CEL reserves that word.
+//
+// The field in metadata.namespace and the string 'namespace' stay unchanged, because their tokens include the dot or the quotes.
 func rewriteNamespaceVariable(source string) string {
 	return tokenPattern.ReplaceAllStringFunc(source, func(token string) string {
 		if token == "namespace" {

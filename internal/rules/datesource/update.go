@@ -62,13 +62,17 @@ func isFinishedForPreviousDate(item *v1alpha1.WorkItem) bool {
 		return false // The date has not moved, or a notification has named the new one.
 	}
 	if item.Spec.State == v1alpha1.StateCompleted {
-		return !hasLostStatus(item) // Without its status, an item seems unnotified even if the user knew the new date.
+		// Only the status records notifications. If a restore has lost it, the user may have been notified of the new date.
+		return !hasLostStatus(item)
 	}
+
 	// The item is cancelled.
-	if _, isRecorded := readLastApplied(item); !isRecorded {
-		return false // That happened under an earlier release, which applied a cancellation to the current date.
+	if _, hasLastApplied := readLastApplied(item); !hasLastApplied {
+		// Only an earlier release wrote items without that annotation. There, a cancellation always covered the current date.
+		return false
 	}
-	return lifecycle.HasMovedSinceNotification(item) // If no date was ever notified, the user meant the current one.
+	// Unlike a completion, a cancellation is for the previous date only if the item had a notification before it moved.
+	return lifecycle.HasMovedSinceNotification(item)
 }
 
 // hasLostStatus reports whether an item was restored from a backup without its status. It is valid only for an item whose date

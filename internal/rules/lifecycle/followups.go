@@ -56,25 +56,27 @@ func (v incidents) needsAcknowledged(item *v1alpha1.WorkItem, inc *incident) boo
 	if !inc.provider.SendsAcknowledged || inc.observed() != triggered {
 		return false
 	}
+	// The item's status is still that of the previous reconcile, so it does not show a new acknowledgement yet.
 	isNewAcknowledgement := !intent.IsAcknowledged(item)
-	// A superseded intent counts too, because it is revived when needed, unless a user abandoned it.
-	isRecorded := slices.ContainsFunc(inc.followUps, func(in *v1alpha1.Intent) bool {
-		if in.Reason == v1alpha1.ReasonGivenUp && isNewAcknowledgement {
-			// One that was stopped after an ambiguous attempt is never revived, so a new acknowledgement needs its own.
-			return false
+	for _, followUp := range inc.followUps {
+		if followUp.Transition != v1alpha1.TransitionAcknowledged {
+			continue
 		}
-		return in.Transition == v1alpha1.TransitionAcknowledged
-	})
-	if isRecorded {
+		if followUp.Reason == v1alpha1.ReasonGivenUp && isNewAcknowledgement {
+			continue // It was stopped after an ambiguous attempt and is never revived, so it cannot serve the new acknowledgement.
+		}
+		// The incident already has its intent. A superseded one is revived when needed, and an abandoned one is not replaced.
 		return false
 	}
 	if inc.provider.OpensIncidents {
-		return true
+		return true // Each incident is acknowledged separately.
 	}
+
+	// Any other provider, such as a chat, gets one message at the time of the acknowledgement.
 	if !isNewAcknowledgement {
 		return false // Enabling onAcknowledge sends no message about an earlier acknowledgement.
 	}
-	// A provider without incidents gets one message, which refers to the last one that it received.
+	// Each of its notifications has an entry in v, but the message refers only to the last one.
 	return v.findLastMessage(inc.trigger.ProviderName) == inc
 }
 

@@ -132,8 +132,8 @@ func RecordOutcome(
 	recordProgress(&st, res, isCrossNamespace)
 	countAttempt(&st, start)
 	st.ObservedCorrectionTime = providerhealth.LastConfigChange(provider)
-	// The guarantee is that of the response, not of the start. The request may have arrived after the idempotency window
-	// ended, and only a response within the window proves that the receiver still knew the key.
+	// Use the time of the response. A request that started within the idempotency window may have arrived after it, when
+	// the receiver no longer knew the key.
 	st.Guarantee = GuaranteeNow(&ob.Spec, &st, provider, now)
 	appendHistory(&st, attemptOf(start, res, now))
 
@@ -148,9 +148,12 @@ func RecordOutcome(
 
 	reason := res.Reason
 	mayBeDuplicated := res.Class == outcome.Ambiguous && !res.IsIdempotent
+	// A permanent rejection, such as HTTP 400, has FollowRetry while it is unknown whether the notification or the
+	// provider is at fault.
+	awaitsAttribution := res.Follow == outcome.FollowRetry && providerhealth.IsPermanentRejection(res.Reason)
 	switch {
-	case res.Follow == outcome.FollowRetry && providerhealth.IsPermanentRejection(res.Reason):
-		// No retry is scheduled yet. checkAttribution decides whether the notification or the provider is at fault.
+	case awaitsAttribution:
+		// No retry is scheduled. checkAttribution later dead-letters the outbox or allows a retry.
 		st.Phase = v1alpha1.OutboxPending
 		message += rejectionAdvice(ob, res)
 	case res.Follow == outcome.FollowHold:

@@ -172,19 +172,23 @@ func CurrentCause(f Facts) Cause {
 	return unblockedCause(f.Outbox)
 }
 
-// unblockedCause returns why an outbox waits although nothing blocks it.
+// unblockedCause returns what an outbox waits for if it has no blocking cause, such as a suspended provider or quiet hours.
 func unblockedCause(ob *v1alpha1.NotificationOutbox) Cause {
-	switch state := StateOf(ob); {
-	case state == StateAwaitingFix:
-		return CauseProbe
-	case state == StateAwaitingAttribution:
+	state := StateOf(ob)
+	if state == StateAwaitingFix {
+		return CauseProbe // It has no backoff, and is retried as soon as the provider allows a request.
+	}
+	if state == StateAwaitingAttribution {
 		return CauseAttribution
-	case state == StateBackingOff:
+	}
+	if state == StateBackingOff {
 		// This precedes the rate limit. A failing provider must be reported as failing, even if its retries use up the limit.
 		return CauseBackoff
-	case IsRateLimited(&ob.Status):
+	}
+	if IsRateLimited(&ob.Status) {
 		return CauseRateLimit
-	case ob.Status.Attempts > 0:
+	}
+	if ob.Status.Attempts > 0 {
 		return CauseQueuedRetry
 	}
 	return CauseQueued

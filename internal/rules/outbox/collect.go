@@ -41,11 +41,14 @@ func awaitsClearing(f Facts) bool {
 		return false
 	}
 	notification := f.Item.Status.Notification(f.Outbox.Name)
-	// While the notification applies, its Cleared is yet to come. If several trigger one incident, the first is enough.
-	if notification != nil && intent.Applies(f.Item, notification) && !intent.IsRetrigger(notification) {
+	// A notification that still applies, for example because the item is still overdue, gets its Cleared later.
+	stillApplies := notification != nil && intent.Applies(f.Item, notification)
+	// If several notifications trigger the same incident, it is enough to keep the outbox of the one that opened it.
+	if stillApplies && !intent.IsRetrigger(notification) {
 		return true
 	}
-	// A Cleared that is already recorded needs the outbox while it is pending or can be replayed.
+	// If the item already has the Cleared, keep the outbox while that Cleared is pending, or is held or dead-lettered and
+	// may be replayed.
 	return intent.HasClearing(f.Item.Status.Notifications, f.Outbox.Name, intent.MayLeaveIncidentOpen)
 }
 

@@ -342,6 +342,7 @@ func checkBackoff(f Facts) (Decision, bool) {
 	}
 	endsWithPause := f.Pause != nil && at.Equal(apiutil.TimeOf(f.Pause.Until))
 	if endsWithPause {
+		// The receiver has asked for this pause with Retry-After. checkPause has already handled a pause that needs a fix.
 		return WaitForAttempt(f, CauseRetryAfter, at), true
 	}
 	return WaitForAttempt(f, CauseBackoff, at), true

@@ -246,9 +246,11 @@ func shouldWaitFor(f Facts, ahead sibling) (until time.Time, isAwaited bool) {
 }
 
 // earliestCreation returns the time from which the controller can be expected to create the missing outbox of a sibling.
-// It is never before the creation of the outbox that waits for the sibling.
+// f.Outbox waits for that outbox until creationGrace after this time.
 func earliestCreation(f Facts, missing sibling) time.Time {
-	at := datetime.Later(apiutil.TimeOf(missing.TransitionTime), f.Outbox.CreationTimestamp.Time)
+	at := apiutil.TimeOf(missing.TransitionTime)
+	// If the controller creates an item's outboxes long after their transitions, the wait must not have expired already.
+	at = datetime.Later(at, f.Outbox.CreationTimestamp.Time)
 	if f.Provider != nil {
 		at = datetime.Later(at, f.Provider.CreationTimestamp.Time) // No outbox is created without its provider.
 	}

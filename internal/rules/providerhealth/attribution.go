@@ -212,8 +212,12 @@ func (s *State) isFailedProbe(class failureClass) bool {
 	if s.Pause == nil || s.Pause.Reason != reason {
 		return false
 	}
-	// After timeouts, the pause may have had the length reportOnly. Then the provider was never really paused.
-	return class == classRejected || s.lastPauseLength(reason) > 0
+	if class == classRejected {
+		return true
+	}
+	// Timeouts of too few notifications are published as a pause of length zero, which only reports the problem. It has
+	// delayed no request, so the next timeout is not a probe.
+	return s.lastPauseLength(reason) > reportOnly
 }
 
 // ObservePeer returns the state after another replica has recorded the last attempt of an outbox. Each replica sends

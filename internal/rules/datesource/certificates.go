@@ -147,8 +147,8 @@ func (expiryCost) CallCost(function, _ string, args []ref.Val, _ ref.Val) *uint6
 	return &cost
 }
 
-// checkCertificates requires that spec.certificates and the certificate functions are used together. With only one of them, a
-// source could find no data in its Secrets, and would withdraw all its items instead of reporting an error.
+// checkCertificates rejects spec.certificates without a certificate function, and such a function on Secrets without
+// spec.certificates. Either source could find no data, and would withdraw all its items instead of reporting an error.
 func checkCertificates(spec *v1alpha1.WorkItemSourceSpec, date *expression) error {
 	if date == nil || date.isConstant() {
 		return nil // A constant needs no data, and null is how users withdraw all items.

@@ -84,7 +84,7 @@ func (s *Source) planTask(steps *Steps, o *Object, task *Task, items []*v1alpha1
 }
 
 // planObsoleteItem adds the next step for an item that no date needs: it is first withdrawn, and later deleted. An item that a
-// user has finished or reopened stays.
+// user has finished, or has reopened after its withdrawal, stays.
 func (s *Source) planObsoleteItem(steps *Steps, o *Object, item *v1alpha1.WorkItem, now time.Time) {
 	desired := item
 	switch {

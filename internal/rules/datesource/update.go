@@ -13,8 +13,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
-// updateItem returns the desired state of the item that stands for a task. It never undoes a user's actions or edits. isOutdated
-// reports that the item keeps values from an earlier template.
+// updateItem returns the desired state of the item that stands for a task. It keeps a user's actions and edits, except that
+// spec.dueTime of an open item always follows the task. isOutdated reports that the item keeps values from an earlier template.
 func (s *Source) updateItem(item *v1alpha1.WorkItem, o *Object, task *Task) (updated *v1alpha1.WorkItem, isOutdated bool) {
 	updated = item.DeepCopy()
 	updated.Labels[v1alpha1.LabelObjectUID] = o.UID // A restored object has a new UID.

@@ -85,7 +85,8 @@ func (v incidents) needsCleared(item *v1alpha1.WorkItem, d Decision, inc *incide
 	if !inc.provider.SendsResolved {
 		return false
 	}
-	// A superseded intent counts too, because it is revived when needed, unless a user abandoned it.
+	// A superseded intent counts too: it is revived when needed, or a user has abandoned it and wants no other. Only one
+	// that an older version dropped does not.
 	isRecorded := slices.ContainsFunc(inc.followUps, func(in *v1alpha1.Intent) bool {
 		return in.Transition == v1alpha1.TransitionCleared && !isDroppedClearing(in)
 	})
@@ -93,9 +94,9 @@ func (v incidents) needsCleared(item *v1alpha1.WorkItem, d Decision, inc *incide
 		return v.needsSecondCleared(item, d, inc)
 	}
 	if inc.trigger.IncidentKey != "" || wasLeftOpen(inc) {
-		return true // The receiver still shows it as open, however long ago it ended.
+		return true // The receiver may still show it as open, however long ago it ended.
 	}
-	// A message is cleared only by the decision that ends it, so enabling onEnd announces nothing from the past.
+	// Any other message is cleared only by the decision that ends it, so enabling onEnd announces nothing from the past.
 	return inc.appliedBefore
 }
 

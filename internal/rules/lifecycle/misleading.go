@@ -49,7 +49,8 @@ func misleadingCondition(item *v1alpha1.WorkItem) condition {
 	if item.IsRescheduled() && IsActive(item) {
 		due := apiutil.FormatTimestamp(item.CurrentDueTime())
 		if spec.State == v1alpha1.StateCompleted && !apiutil.IsRenewed(item) {
-			// The item was moved from January to July and then completed for January, so it is still active.
+			// The item was moved from January to July, and an older plugin then completed it for January, so it is still
+			// active. CompleteFor would have recorded that as a renewal.
 			completed := apiutil.FormatTimestamp(spec.Completion.DueTime)
 			command := apiutil.PluginCommand(item.Namespace, "complete "+item.Name+" --due "+due)
 			return trueCondition(v1alpha1.ReasonCompletionOutdated, conditions.CompletionOutdated.With(completed, due, command))

@@ -179,8 +179,8 @@ func canForgetReminder(recorded *v1alpha1.Intent, later incidents) bool {
 	if intent.ResendNumber(recorded.IdempotencyKey) > 0 {
 		return false // Its resend number must not be used again.
 	}
-	// A closer reminder prevents the second one just as well. But until a reminder for another due time follows, this one
-	// is among intent.LatestReminders, which other rules read.
+	// A closer reminder for the same due time also prevents a second reminder. But the record stays until a reminder for
+	// another due time follows, because intent.LatestReminders returns it until then.
 	hasOtherDueTime := len(laterDueTimes) > 1
 	return hasCloserReminder && hasOtherDueTime
 }

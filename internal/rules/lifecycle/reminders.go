@@ -233,7 +233,8 @@ func isSkippedByMove(item *v1alpha1.WorkItem, d *Decision, r reminder, provider 
 	if isPostponed && !r.at.After(moved) {
 		return true // A user who postpones an item needs no reminder at once.
 	}
-	// The due time moved earlier, or quiet hours brought the reminder forward. It fires at once, unless it is no news.
+	// The due time moved earlier, or quiet hours brought the reminder forward. It fires at once, unless the provider was
+	// reminded of a similar due time.
 	return wasRemindedOfSimilarTime(item, d, r, provider)
 }
 

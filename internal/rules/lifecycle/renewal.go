@@ -167,7 +167,7 @@ func (a Action) Reopen(item *v1alpha1.WorkItem) {
 	if undoesRenewal {
 		wantedDue = spec.Completion.DueTime
 	}
-	// If the user reopens the due time after a renewal, the due time before it stays completed.
+	// If the item was renewed from January to July and the user reopens July, January stays completed.
 	hasEarlierCompletion := item.IsRescheduled() && spec.Rescheduled.Follows(spec.Completion)
 	if undoesRenewal || !hasEarlierCompletion {
 		spec.Completion = nil

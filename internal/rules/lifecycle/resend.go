@@ -43,7 +43,7 @@ func resendReminders(d *Decision, item *v1alpha1.WorkItem, providers Providers, 
 		if getsOtherReminder {
 			continue
 		}
-		// A reminder that fired after the snooze, or that is still pending, serves as the resend itself.
+		// A reminder that fired after the snooze ended, or that is still pending, serves as the resend itself.
 		isOld := in.TransitionTime.Before(snoozeEnd) && !intent.IsPending(in.Phase)
 		isDueAfterSnooze := owesResend && isOld
 		provider := providers[in.ProviderName]

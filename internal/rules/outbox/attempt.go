@@ -67,8 +67,8 @@ func BeginAttempt(
 // RecordLostAttempt returns the status in which a lost attempt is recorded as Ambiguous. An attempt is lost if its holder
 // never recorded an outcome, for example because it crashed. If no attempt was lost, the status is unchanged.
 //
-// The status does not show a first attempt until it has an outcome. The caller therefore passes lost if the Lease had a
-// former holder, and nil otherwise.
+// The status does not show a first attempt until it has an outcome. The caller therefore passes lost if the Lease shows
+// that a holder may have sent a request, and nil otherwise.
 func RecordLostAttempt(ob *v1alpha1.NotificationOutbox, lost *LostAttempt) v1alpha1.NotificationOutboxStatus {
 	st := *ob.Status.DeepCopy()
 	var attempt v1alpha1.Attempt

@@ -101,7 +101,7 @@ func decideAfterRestore(f Facts) Decision {
 		return requireLiveItem(f, WaitFor(CauseDormant, time.Time{})) // Nothing was sent, so this outbox can be reused.
 	}
 	if intent.IsRestored(f.Item) {
-		// The WorkItem controller has yet to adopt the status. This outbox shows it that it must trigger the incident again.
+		// The WorkItem controller has yet to adopt the status. It learns from this outbox that it must trigger the incident again.
 		return Decision{Action: Ignore}
 	}
 	// Once this outbox is deleted, the WorkItem controller creates a dormant one.

@@ -23,7 +23,7 @@ func CurrentRecipient(f Facts) v1alpha1.Recipient {
 		return attempt.Recipient == recipient && attempt.Reason == outcome.ReasonRecipientRefused
 	})
 	if wasRecipientRejected {
-		return ""
+		return "" // The default recipient is notified instead; see RerouteRejection.
 	}
 	return recipient
 }

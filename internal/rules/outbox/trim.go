@@ -23,7 +23,7 @@ func Trim(ob *v1alpha1.NotificationOutbox) (isTrimmed bool) {
 	}
 	ob.Labels = nil
 	dropPayload(ob)
-	// Only Sent is final. Any other status may be changed and written back, so it must stay complete.
+	// A Sent status never changes again. Any other may be changed and written back, so it must stay complete.
 	if ob.Status.Phase == v1alpha1.OutboxSent {
 		ob.Status = summarizeSent(ob)
 	}

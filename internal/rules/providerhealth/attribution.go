@@ -61,8 +61,8 @@ func FailureSignature(res outcome.Result, attempt int32) string {
 	case res.Reason == outcome.ReasonIdempotencyKeyConflict && attempt > 1:
 		return "" // The provider may know the key from an earlier attempt.
 	}
-	isPermanent := res.Follow == outcome.FollowDeadLetter || res.Follow == outcome.FollowPause || res.Follow == outcome.FollowDisable
-	if !isPermanent {
+	stopsRetries := res.Follow == outcome.FollowDeadLetter || res.Follow == outcome.FollowPause || res.Follow == outcome.FollowDisable
+	if !stopsRetries {
 		return ""
 	}
 	return res.Reason + " " + strconv.Itoa(res.HTTPStatus)

@@ -183,8 +183,8 @@ func (s *State) pause(class failureClass, o Observation) {
 	s.publish(newPause(class, o, length), o)
 }
 
-// nextPauseLength returns how long a failure pauses the provider. A pause for the same reason as the last one is twice
-// as long, up to retry.maxBackoff.
+// nextPauseLength returns how long a failure pauses the provider. If the policy specifies a duration, a pause for the
+// same reason as the last one is twice as long, up to retry.maxBackoff.
 func (s *State) nextPauseLength(p policy, o Observation) time.Duration {
 	retry := o.Provider.Spec.Retry
 	if usesRetryAfter := p.firstPause == 0; usesRetryAfter {

@@ -63,7 +63,8 @@ func buildPlan(s *v1alpha1.WorkItemSchedule, rule Rule, lead time.Duration, now 
 // Saturday. That deadline still gets its items, unless the next one follows within about a month.
 func (p *planBuilder) startAtCreation(created time.Time) {
 	p.Start = created
-	if movesBackward := p.rule.move < 0; !movesBackward {
+	movesBackward := p.rule.move < 0
+	if !movesBackward {
 		return
 	}
 	if untilNext := p.rule.Next(created).Sub(created); untilNext < minMonthlyGap {
@@ -83,7 +84,7 @@ func (p *planBuilder) restart(status *v1alpha1.WorkItemScheduleStatus, previousS
 		return // The due times that passed while the schedule was suspended or invalid are skipped.
 	}
 	// The previous rule can have a due time without items, for example if the schedule was edited while the planner was down.
-	// It still gets them, unless the edit skips its day. With onExcluded, an excluded day does not cancel a deadline.
+	// It still gets them, unless the edit skips its day. If either rule moves due times, the new exclusions do not apply to it.
 	outstanding := p.previous
 	if !p.previous.shouldMove() && !p.rule.shouldMove() {
 		outstanding.exclusions = slices.Concat(p.previous.exclusions, p.rule.exclusions)

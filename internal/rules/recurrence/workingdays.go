@@ -108,7 +108,8 @@ func (r Rule) findMovedToPast(previous Rule, now time.Time) time.Time {
 	} else {
 		match = previous.toWallClock(next)
 	}
-	if isStillMatched := r.pattern.Next(match.Add(-time.Second)).Equal(match); !isStillMatched {
+	ownMatch := r.pattern.Next(match.Add(-time.Second))
+	if !ownMatch.Equal(match) {
 		return time.Time{} // The edit has removed the deadline, not moved it.
 	}
 	moved := r.resolveLocalTime(r.findWorkingDay(match, r.move))

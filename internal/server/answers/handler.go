@@ -199,6 +199,10 @@ func (h *handler) handlePost(req *http.Request, parseErr error, who actor) respo
 	if rejection, isRejected := a.validate(); isRejected {
 		return rejection
 	}
+	if who.isUser() && !who.user.isAllowed(a.kind) {
+		return notSavedResponse(http.StatusForbidden, "Your roles do not permit this action.",
+			"Acting on an item requires the workitem-responder role, and reassigning it the workitem-editor role.")
+	}
 	item, res := h.writeAction(req.Context(), a)
 	return h.buildResultResponse(a, item, res)
 }
@@ -226,7 +230,7 @@ func (h *handler) readAction(form url.Values, who actor, pageState itemState, op
 	return a
 }
 
-// validate runs the checks that do not need the item. If one fails, it returns the response that explains why.
+// validate checks the lengths of the fields and the kind of the action. If a check fails, it returns the response that explains why.
 func (a action) validate() (rejection response, isRejected bool) {
 	if isTooLong(a.name, maxNameLength) || isTooLong(sanitizeNote(a.rawNote), maxNoteLength) {
 		return notSavedResponse(http.StatusBadRequest, "The name or the note is too long.", "Go back and shorten it."), true
@@ -236,10 +240,6 @@ func (a action) validate() (rejection response, isRejected bool) {
 	}
 	if !a.isSupported() {
 		return notSavedResponse(http.StatusBadRequest, "The requested action is not supported.", a.actor.describeRestart()), true
-	}
-	if a.actor.isUser() && !a.actor.user.isAllowed(a.kind) {
-		return notSavedResponse(http.StatusForbidden, "Your roles do not permit this action.",
-			"Acting on an item requires the workitem-responder role, and reassigning it the workitem-editor role."), true
 	}
 	return response{}, false
 }

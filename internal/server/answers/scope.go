@@ -73,7 +73,8 @@ func findLinkScope(item *v1alpha1.WorkItem, link actor, now time.Time) scope {
 // findOutdatedLinkScope returns the scope of a link whose item is gone or has another due time. Such a link is obsolete
 // until it expires.
 func findOutdatedLinkScope(item *v1alpha1.WorkItem, link actor, now time.Time) scope {
-	// The due time that the link was sent for extends its lifetime, but is still known only after a renewal.
+	// Only the due time that the link was sent for extends its lifetime, not the item's new one. After a renewal,
+	// spec.completion still records it.
 	var linkedDue time.Time
 	if link.hasGrantFor(item) && isLinkedRenewal(item, link) {
 		linkedDue = item.Spec.Completion.DueTime.Time
@@ -133,9 +134,9 @@ func isDueTimeOfReminderLink(item *v1alpha1.WorkItem, link actor, now time.Time)
 // isLinkedRenewal reports whether the item was renewed, and the due time that it was completed for is the one that a
 // link was sent for.
 func isLinkedRenewal(item *v1alpha1.WorkItem, link actor) bool {
-	// A renewed item keeps the state Completed in its spec. Its later due time makes it active.
-	isRenewed := item.Spec.State == v1alpha1.StateCompleted && lifecycle.IsActive(item)
-	if !isRenewed {
+	// Unlike apiutil.IsRenewed, this includes a completed item whose spec.dueTime was moved later, for example by a manifest.
+	isActiveAgain := item.Spec.State == v1alpha1.StateCompleted && lifecycle.IsActive(item)
+	if !isActiveAgain {
 		return false
 	}
 	completedDue := item.Spec.Completion.DueTime.Time

@@ -41,17 +41,17 @@ func (s snoozeOption) endTime(item *v1alpha1.WorkItem, now time.Time, zone *time
 	return s.until(now.In(zone)).UTC().Truncate(time.Minute)
 }
 
-// listSnoozes returns the buttons for the snooze options that would have an effect. pastDue has those that would postpone
+// listSnoozes returns the buttons for the snooze options that would have an effect. late has those that would postpone
 // an upcoming due time, which the page shows under their own heading, and ordinary has the others.
-func listSnoozes(item *v1alpha1.WorkItem, now time.Time) (ordinary, pastDue []ui.Snooze) {
+func listSnoozes(item *v1alpha1.WorkItem, now time.Time) (ordinary, late []ui.Snooze) {
 	for _, option := range snoozeOptions {
 		until := option.endTime(item, now, time.Local)
 		if !lifecycle.CanSnooze(item, until, now) {
 			continue
 		}
 		// "Until it is due" is offered only as an alternative to snoozing past the due time. It is the last option, so
-		// pastDue is complete by then.
-		if option.value == snoozeUntilDue && len(pastDue) == 0 {
+		// late is complete by then.
+		if option.value == snoozeUntilDue && len(late) == 0 {
 			continue
 		}
 		button := ui.Snooze{Value: option.value, Label: option.label}
@@ -59,10 +59,10 @@ func listSnoozes(item *v1alpha1.WorkItem, now time.Time) (ordinary, pastDue []ui
 			button.Zone, _ = until.Local().Zone()
 		}
 		if lifecycle.PostponesDueTime(item, until, now) {
-			pastDue = append(pastDue, button)
+			late = append(late, button)
 		} else {
 			ordinary = append(ordinary, button)
 		}
 	}
-	return ordinary, pastDue
+	return ordinary, late
 }

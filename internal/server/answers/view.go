@@ -89,7 +89,7 @@ var transitionLabels = map[v1alpha1.Transition]string{
 	v1alpha1.TransitionRepeated:  "Repeat notification",
 }
 
-// deliveryProblems describes the phases of a notification that has not been sent.
+// deliveryProblems describes the phases of a notification whose delivery is not confirmed.
 var deliveryProblems = map[v1alpha1.NotificationPhase]string{
 	v1alpha1.NotificationRecorded:     "pending",
 	v1alpha1.NotificationPending:      "pending",

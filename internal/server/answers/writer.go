@@ -80,7 +80,7 @@ func (w itemWriter) getItem(ctx context.Context, who actor) (*v1alpha1.WorkItem,
 }
 
 // writeAction writes an action at most once, and retries temporary failures until writeTimeout. It returns the item as
-// last read or written. That is nil if the item does not exist or the time ran out.
+// last read or written. That is nil if the item does not exist, the read was rejected, or the time ran out.
 func (w itemWriter) writeAction(ctx context.Context, a action) (*v1alpha1.WorkItem, result) {
 	ctx, cancel := context.WithTimeout(ctx, writeTimeout)
 	defer cancel()

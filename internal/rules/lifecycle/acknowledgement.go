@@ -13,8 +13,9 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
-// applyAcknowledgement sets d.IsAcknowledged if the item's acknowledgement is for the decision's occurrence and phase,
-// and has not ended. If it has ended and the status does not show that yet, it sets d.UnhandledExpiry instead.
+// applyAcknowledgement decides whether the item's acknowledgement is in effect, and sets d.IsAcknowledged if so. The
+// acknowledgement must be for the decision's occurrence and phase, and must not have ended. It ends when it expires or when
+// the item is reassigned. An end that no reconcile has handled yet is reported in d.UnhandledExpiry.
 func applyAcknowledgement(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
 	ack := item.Spec.Acknowledgement
 	if ack == nil || !isForOccurrence(d, item, ack) {
@@ -22,21 +23,23 @@ func applyAcknowledgement(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
 	}
 	isEndedByReassignment := d.EndedAcknowledgementDigest != ""
 	if isEndedByReassignment && d.EndedAcknowledgementDigest == item.Status.EndedAcknowledgementDigest {
-		return // An earlier status write has handled its end.
+		return // The committed status already records that the reassignment ended this acknowledgement.
 	}
 
-	// An acknowledgement that names no phase is bound to the one in which the controller first sees it.
+	// An acknowledgement applies in one phase only. If it names no phase, the phase in which the controller first sees it
+	// counts.
 	if ack.Phase == "" && d.AcknowledgedPhase == "" {
 		d.AcknowledgedPhase = d.Phase
 		d.AcknowledgementDigest = hashAcknowledgement(ack)
 	}
 	if cmp.Or(ack.Phase, d.AcknowledgedPhase) != d.Phase {
-		return // For example, it was given before the due time, and the item is now overdue.
+		return // For example, the user acknowledged the item before the due time, and the item is now overdue.
 	}
 
 	hasExpired := ack.Until != nil && !now.Before(ack.Until.Time)
 	if hasExpired {
-		// applyRepeats handles an expiry, and then sets RepeatTime to that time or a later one.
+		// When applyRepeats handles an expiry, it sets RepeatTime to the expiry time or later. An expiry after RepeatTime
+		// is therefore new.
 		isUnhandled := ack.Until.After(apiutil.TimeOf(d.RepeatTime))
 		if isUnhandled {
 			d.UnhandledExpiry = ack.Until
@@ -51,11 +54,11 @@ func applyAcknowledgement(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
 	d.checkAgainAt(apiutil.TimeOf(ack.Until))
 }
 
-// isForOccurrence reports whether an acknowledgement was given for this item and the decision's occurrence. Before the
-// due time, it must name the upcoming occurrence, and it lapses if the due time changes.
+// isForOccurrence reports whether an acknowledgement was given for this item and the decision's occurrence. While the item
+// is open, the acknowledgement must name the upcoming occurrence, and stops applying if the due time changes.
 func isForOccurrence(d *Decision, item *v1alpha1.WorkItem, ack *v1alpha1.Acknowledgement) bool {
 	if ack.UID != "" && !intent.HasUID(item, ack.UID) {
-		return false // It was given for another item, from which the spec was copied.
+		return false // The acknowledgement came with a spec that was copied from another item.
 	}
 	occurrence := PeriodOf(d.Phase, d.Occurrence).Occurrence
 	if !intent.IsSameOverduePeriod(item, ack.Occurrence, occurrence) {
@@ -87,12 +90,13 @@ func keepAcknowledgedPhase(d *Decision, item *v1alpha1.WorkItem) {
 // hasAcknowledgementEnded reports whether an acknowledgement ends with this decision while the item stays overdue.
 func hasAcknowledgementEnded(d *Decision, item *v1alpha1.WorkItem) bool {
 	if isFromOlderVersion(&item.Status) {
-		return false // It may have expired long before the upgrade, which must notify no one.
+		return false // The acknowledgement may have expired long ago, and upgrading the operator must not send notifications.
 	}
 	if !intent.IsOngoing(&item.Status, d.Occurrence) {
 		return false
 	}
-	// The status does not show an acknowledgement that began and ended while no controller was running.
+	// The committed status misses an acknowledgement that began and ended while no controller was running. UnhandledExpiry
+	// covers that case.
 	wasAcknowledged := intent.IsAcknowledged(item) || d.UnhandledExpiry != nil
 	return wasAcknowledged && !d.IsAcknowledged
 }

@@ -47,19 +47,21 @@ func (a Action) Acknowledge(item *v1alpha1.WorkItem, seen Period, until *metav1.
 // Complete completes an item for its current due time.
 func (a Action) Complete(item *v1alpha1.WorkItem) { a.CompleteFor(item, item.CurrentDueTime()) }
 
-// CompleteFor completes an item for a due time. If the item has moved to a later one, it stays active.
+// CompleteFor completes an item for the given due time. If the item has since moved to a later due time, the item stays
+// active.
 func (a Action) CompleteFor(item *v1alpha1.WorkItem, due *metav1.Time) {
 	switch {
 	case !item.IsRescheduled():
-		// If there is a spec.rescheduled, a change of spec.dueTime has overridden it.
+		// spec.dueTime applies. Any spec.rescheduled is a leftover that a change of spec.dueTime has overridden.
 		item.Spec.Rescheduled = nil
 	case due.Before(item.CurrentDueTime()):
-		// The user completes January after the item was rescheduled to July. That amounts to a renewal, whose
-		// spec.rescheduled must not be older than its completion.
+		// The user completes January after the item was rescheduled to July. This is a renewal from January to July. An
+		// item counts as renewed only if spec.rescheduled is not older than the completion, so the time is updated.
 		item.Spec.Rescheduled.Time = apiutil.Timestamp(a.Time)
 	case isOverridden(item):
-		// The item was renewed from January to July, and a manifest then changed spec.dueTime to a date before January.
-		// July applies only because of January's completion, which is replaced below. Setting it again keeps it.
+		// The item was renewed from January to July. A manifest then changed spec.dueTime to December of the year before.
+		// Such a change normally overrides July, but is ignored as long as spec.completion names January. The code below
+		// replaces that completion, so July is set anew to stay in effect.
 		a.moveTo(item, item.CurrentDueTime())
 	}
 	item.Spec.State = v1alpha1.StateCompleted
@@ -67,25 +69,29 @@ func (a Action) CompleteFor(item *v1alpha1.WorkItem, due *metav1.Time) {
 		By: a.By, LinkUser: a.LinkUser, Note: a.Note, Time: apiutil.Timestamp(a.Time), DueTime: due,
 	}
 
-	// A snooze of the completed due time would silence the next one (I13).
+	// A snooze of the completed due time is removed, because it would silence the next due time (guarantee I13). A snooze
+	// that a user set for the next due time stays.
 	keepsSnooze := IsActive(item) && isLaterDueTimeSnoozed(item, due)
 	if !keepsSnooze {
 		item.Spec.SnoozedUntil = nil
 	}
 }
 
-// isLaterDueTimeSnoozed reports whether a user set the item's snooze when it had already moved past the given due time.
+// isLaterDueTimeSnoozed reports whether the item's snooze was set for a due time after the given one. For example, the item
+// moved from January to July, a user snoozed July, and the given due time is January.
 func isLaterDueTimeSnoozed(item *v1alpha1.WorkItem, due *metav1.Time) bool {
 	last := item.Spec.LastAction
 	if last == nil {
 		return false
 	}
-	hasSetSnooze := last.Until.Equal(item.Spec.SnoozedUntil)
-	return hasSetSnooze && due.Before(last.DueTime)
+	isSnoozeFromLastAction := last.Until.Equal(item.Spec.SnoozedUntil)
+	return isSnoozeFromLastAction && due.Before(last.DueTime)
 }
 
-// Assign changes the assignee, or removes it if assignee is empty. It also removes what would keep the new assignee from
-// being notified: another user's acknowledgement, and a snooze that only pauses reminders.
+// Assign changes the item's assignee. An empty assignee unassigns the item.
+//
+// So that the new assignee is notified, Assign also removes another user's acknowledgement, and a snooze that only pauses
+// reminders. A snooze that postpones the due time stays.
 func (a Action) Assign(item *v1alpha1.WorkItem, assignee string) {
 	spec := &item.Spec
 	if apiutil.IsSameAssignee(spec.Assignee, assignee) {
@@ -121,23 +127,24 @@ func (a Action) Attribute(item *v1alpha1.WorkItem, actionType v1alpha1.ActionTyp
 	item.Spec.LastAction = last
 }
 
-// CanSnooze reports whether a snooze has an effect: it postpones the due time, or a reminder is sent when it ends.
+// CanSnooze reports whether snoozing an item until the given time would have an effect. The snooze must either postpone the
+// due time, or cause a reminder when the snooze ends.
 func CanSnooze(item *v1alpha1.WorkItem, until, now time.Time) bool {
 	due := item.CurrentDueTime()
 	if due == nil {
 		return false
 	}
 	if until.After(due.Time) {
-		return true // It postpones the due time.
+		return true // The snooze postpones the due time.
 	}
 	if !until.After(now) {
 		return false
 	}
 	if reminded, _ := listResendable(item); len(reminded) > 0 {
-		return true // An earlier reminder is sent again when it ends.
+		return true // An earlier reminder is sent again when the snooze ends.
 	}
 	isDuringSnooze := func(r reminder) bool { return r.at.After(now) && !r.at.After(until) }
-	return slices.ContainsFunc(listReminders(item, due.Time), isDuringSnooze) // Such a reminder waits until it ends.
+	return slices.ContainsFunc(listReminders(item, due.Time), isDuringSnooze) // Such a reminder is sent when the snooze ends.
 }
 
 // PostponesDueTime reports whether a snooze would silence a due time that has not come yet.
@@ -146,9 +153,11 @@ func PostponesDueTime(item *v1alpha1.WorkItem, until, now time.Time) bool {
 	return due.After(now) && until.After(due)
 }
 
-// Snooze snoozes an item, for which CanSnooze must be true. It leaves spec.dueTime alone, which a manifest may own. If the
-// action has a note, Snooze also acknowledges the item until the snooze ends, which shows other recipients who is working
-// on it.
+// Snooze snoozes an item. The caller must have checked CanSnooze. Snooze does not change spec.dueTime, because a manifest
+// may own that field.
+//
+// If the action has a note, Snooze also acknowledges the item until the snooze ends. The acknowledgement shows other
+// recipients who is working on the item.
 func (a Action) Snooze(item *v1alpha1.WorkItem, seen Period, until *metav1.Time) {
 	item.Spec.SnoozedUntil = until
 	a.Attribute(item, v1alpha1.ActionSnoozed)

@@ -10,11 +10,12 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
-// fcd4b56 has no follow-ups. If it leads during a rolling update or after a rollback, it leaves incidents open,
-// supersedes a Cleared, and drops the field that links a Cleared to its trigger. The next three functions repair that.
-// Remove them when upgrades from fcd4b56 are no longer supported.
+// The older operator version fcd4b56 does not know Acknowledged and Cleared notifications. If that version is the leader
+// during a rolling update or after a rollback, it leaves incidents open, supersedes a Cleared, and drops the field that
+// links a Cleared to its trigger. The next three functions repair this damage. Remove them when upgrades from fcd4b56 are
+// no longer supported.
 
-// wasLeftOpen reports whether fcd4b56 may have ended an occurrence without resolving its incident.
+// wasLeftOpen reports whether the older version fcd4b56 may have ended an occurrence without resolving its incident.
 func wasLeftOpen(inc *incident) bool {
 	if inc.provider.OpensIncidents && inc.hasOutbox {
 		return true // fcd4b56 records no incident key, so only the provider and the outbox show that there is an incident.
@@ -22,7 +23,8 @@ func wasLeftOpen(inc *incident) bool {
 	return slices.ContainsFunc(inc.followUps, isDroppedClearing)
 }
 
-// isDroppedClearing reports whether a Cleared was superseded because of the item's state, which only fcd4b56 does.
+// isDroppedClearing reports whether an intent is a Cleared that the older version fcd4b56 has superseded. The reason shows
+// this: only fcd4b56 supersedes a Cleared because of the item's state, such as a completion.
 func isDroppedClearing(in *v1alpha1.Intent) bool {
 	if in.Transition != v1alpha1.TransitionCleared {
 		return false
@@ -30,8 +32,9 @@ func isDroppedClearing(in *v1alpha1.Intent) bool {
 	return in.Phase == v1alpha1.NotificationSuperseded && intent.IsReversible(in.Reason)
 }
 
-// restoreClearings fills in the field Cleared of each Cleared intent from which fcd4b56 has dropped it. The resolve of an
-// incident gets the first trigger of its provider and occurrence that no other resolve names.
+// restoreClearings repairs the Cleared intents from which the older version fcd4b56 has dropped the field Cleared. That
+// field holds the reason for clearing and, in the resolve of an incident, the name of the trigger. The original name is
+// lost, so a resolve gets the first trigger of its provider and occurrence that no other resolve names.
 func restoreClearings(f Facts, d Decision, intents []v1alpha1.Intent) {
 	isUnlinkedTrigger := func(in *v1alpha1.Intent) bool {
 		if intent.IsFollowUp(in.Transition) {
@@ -60,31 +63,34 @@ func restoreClearings(f Facts, d Decision, intents []v1alpha1.Intent) {
 	}
 }
 
-// hideOvertaken removes the reason Overtaken from a pending intent. During a rolling update, 0e26efe would remove it and
-// this version would add it again, in a loop. Remove this function when upgrades from 0e26efe are no longer supported.
+// hideOvertaken removes the reason Overtaken from a pending intent. Otherwise, during a rolling update, the older version
+// 0e26efe would remove the reason and this version would add it again, in a loop. Remove this function when upgrades from
+// 0e26efe are no longer supported.
 func hideOvertaken(in *v1alpha1.Intent) {
 	if intent.IsPending(in.Phase) && in.Reason == v1alpha1.ReasonOvertaken {
 		in.Reason = ""
 	}
 }
 
-// matchesHash reports whether the status refers to the acknowledgement with this hash. 0e26efe stored no hash, so its
-// status matches any. Remove that case when objects stored by 0e26efe are no longer supported.
+// matchesHash reports whether the status refers to the acknowledgement with this hash. The older version 0e26efe stored no
+// hash, so a status without a hash matches every acknowledgement. Remove that case when objects stored by 0e26efe are no
+// longer supported.
 func matchesHash(st *v1alpha1.WorkItemStatus, hash string) bool {
 	return st.AcknowledgementDigest == "" || st.AcknowledgementDigest == hash
 }
 
-// isFromOlderVersion reports whether 0e26efe or an earlier version wrote a status. An upgrade must notify no one, so callers
-// do not announce what only seems new in such a status:
-//   - It has no assignee, which looks like a reassignment.
-//   - It does not show that the expiry of an acknowledgement was handled.
-//   - It lacks the repeats that those versions skipped while an incident was unacknowledged.
+// isFromOlderVersion reports whether operator version 0e26efe or an earlier one wrote a status. Upgrading the operator must
+// not send notifications, but three gaps in such a status look like reasons to notify:
+//   - The status has no assignee, so an assigned item seems to have been reassigned.
+//   - The status does not record that the expiry of an acknowledgement was handled, so the expiry seems new.
+//   - Those versions skipped repeats while an incident was unacknowledged, so a repeat seems to be due.
 //
 // Remove this function and the next two when objects stored by 0e26efe are no longer supported.
 func isFromOlderVersion(st *v1alpha1.WorkItemStatus) bool { return st.UID == "" }
 
-// omitSkippedRepeats returns the targets without those whose incident is still alerting, if an older version wrote the
-// status. That version skipped their repeats, and the upgrade must not catch up on them.
+// omitSkippedRepeats keeps an operator upgrade from sending the repeats that an older version skipped. Older versions sent
+// no repeat to a provider whose incident was still alerting. If such a version wrote the status, the result omits those
+// providers from the targets.
 func omitSkippedRepeats(
 	d *Decision, item *v1alpha1.WorkItem, providers Providers, targets []v1alpha1.NotifyTarget,
 ) []v1alpha1.NotifyTarget {
@@ -97,32 +103,35 @@ func omitSkippedRepeats(
 	})
 }
 
-// omitNewFields clears the fields of the desired status that an older version did not store, so that an upgrade does not
-// rewrite every idle item. NextStatus uses the result only to decide whether to write. The item's next write adds them.
+// omitNewFields keeps an operator upgrade from rewriting every idle item only to add new status fields. It clears those
+// fields in the desired status, which NextStatus then compares with the committed status. The cleared status is never
+// written: the item gets the new fields with its next ordinary write.
 func omitNewFields(desired *v1alpha1.WorkItemStatus, item *v1alpha1.WorkItem) {
-	if item.Status.ObservedEscalations == nil { // 3b38408 does not store it.
+	if item.Status.ObservedEscalations == nil { // Versions up to 3b38408 do not store this field.
 		desired.ObservedEscalations = nil
 	}
-	// An overdue or acknowledged item cannot wait, because a status without a UID hides a reassignment and the end of an
-	// acknowledgement. A restored item needs the UID to adopt its status.
+	// Some items need status.uid at once. Without it, the status counts as that of an older version, and the controller
+	// ignores a reassignment and the end of an acknowledgement. That matters for an overdue or acknowledged item. A
+	// restored item adopts its status by writing its own UID.
 	needsNewFields := desired.Phase == v1alpha1.PhaseOverdue || intent.IsAcknowledged(item) || intent.IsRestored(item)
 	if isFromOlderVersion(&item.Status) && !needsNewFields {
 		desired.UID = ""
 		desired.Assignee = ""
-		if item.Status.CompletedDueTime == nil { // fcd4b56 did not store it.
+		if item.Status.CompletedDueTime == nil { // Version fcd4b56 does not store this field.
 			desired.CompletedDueTime = nil
 		}
 	}
 }
 
-// omitOlderEdits takes the targets that an edit has added to a fired step, and returns those to notify. It omits the ones
-// that an older version saw and skipped, because an upgrade must notify no one.
+// omitOlderEdits takes the providers that an edit has added to an escalation step that has already fired, and returns those
+// to notify now. It omits the providers that an older operator version saw and chose to skip, because upgrading the
+// operator must not send notifications.
 func omitOlderEdits(d *Decision, item *v1alpha1.WorkItem, targets []v1alpha1.NotifyTarget) []v1alpha1.NotifyTarget {
 	if !d.followsSpecEdits() {
-		return nil // fcd4b56 started the occurrence, and ignored all edits during it.
+		return nil // Version fcd4b56 started the occurrence, and ignores all edits during an occurrence.
 	}
 	if isEdited(item) {
-		return targets
+		return targets // The edit is new, so no older version has seen it.
 	}
 	// Versions up to 3b38408 skipped the providers that already had an escalation.
 	return omitNotified(d, item, targets, func(in *v1alpha1.Intent) bool {
@@ -130,10 +139,11 @@ func omitOlderEdits(d *Decision, item *v1alpha1.WorkItem, targets []v1alpha1.Not
 	})
 }
 
-// isEdited reports whether the spec has changed since the status was committed. A restored item counts its generations
-// anew, so they show no edit.
+// isEdited reports whether the spec has changed since the status was committed. It is false for a restored item, whose
+// generation starts again at 1 and cannot be compared with status.observedGeneration.
 //
-// An upgrade must notify no one. A notification that 3b38408 wrongly skipped therefore waits until this is true.
+// Upgrading the operator must not send notifications. Callers therefore wait for an edit before they send a notification
+// that version 3b38408 wrongly skipped.
 func isEdited(item *v1alpha1.WorkItem) bool {
 	return item.Generation != item.Status.ObservedGeneration && !intent.IsRestored(item)
 }

@@ -70,11 +70,12 @@ func setConditions(st *v1alpha1.WorkItemStatus, f Facts, isAcknowledged bool) {
 func setCondition(st *v1alpha1.WorkItemStatus, f Facts, conditionType string, desired condition) {
 	old := meta.FindStatusCondition(st.Conditions, conditionType)
 	if desired.isAbsent() {
-		if old != nil { // RemoveStatusCondition copies the conditions even if there is nothing to remove.
+		if old != nil { // This check saves an allocation: RemoveStatusCondition copies the list even if it removes nothing.
 			meta.RemoveStatusCondition(&st.Conditions, conditionType)
 		}
 		return
 	}
+	// Choose keeps the stored text if it is an older wording of the same message, so that a rewording causes no write.
 	message := desired.message.Truncate(maxMessage).Choose(old, desired.reason, f.Item.Generation)
 	meta.SetStatusCondition(&st.Conditions, metav1.Condition{
 		Type: conditionType, Status: desired.status, Reason: desired.reason, Message: message,
@@ -114,8 +115,8 @@ func needsOutbox(f Facts, in *v1alpha1.Intent) bool {
 	return intent.IsPending(in.Phase) && f.Outboxes[in.OutboxName] == nil
 }
 
-// providerMissingCondition names the missing providers for which a notification is waiting. If none is waiting yet, it
-// names all missing providers.
+// providerMissingCondition names the missing providers for which a notification is waiting. If no notification is waiting,
+// the condition names all missing providers instead.
 func providerMissingCondition(st *v1alpha1.WorkItemStatus, f Facts) condition {
 	var awaited []string
 	for _, provider := range f.ReportedMissing {
@@ -177,8 +178,9 @@ func acknowledgedCondition(ack *v1alpha1.Acknowledgement) condition {
 	return trueCondition(v1alpha1.ReasonTaken, message)
 }
 
-// CountsAsNotified reports whether an intent contributes to the Notified condition. Earlier occurrences, reminders,
-// follow-ups and notifications that became unnecessary do not.
+// CountsAsNotified reports whether an intent contributes to the Notified condition. Only the overdue notifications,
+// escalations and repeats of the latest occurrence count. A superseded one does not count if it merely became unnecessary,
+// for example because its provider was removed from the spec.
 func CountsAsNotified(st *v1alpha1.WorkItemStatus, in *v1alpha1.Intent) bool {
 	if !intent.IsAboutOverdue(in, st.Occurrence) {
 		return false
@@ -187,7 +189,7 @@ func CountsAsNotified(st *v1alpha1.WorkItemStatus, in *v1alpha1.Intent) bool {
 		return true
 	}
 	if intent.IsDeferredByAcknowledgement(st, in) {
-		return true // It is sent when the acknowledgement ends.
+		return true // The notification is still needed, and is sent when the acknowledgement ends.
 	}
 	isUnnecessary := in.Reason == v1alpha1.ReasonNoLongerNotified ||
 		in.Reason == v1alpha1.ReasonOutdated ||
@@ -203,7 +205,8 @@ func notifiedCondition(st *v1alpha1.WorkItemStatus, item *v1alpha1.WorkItem) con
 			phases = append(phases, in.Phase)
 		}
 	}
-	if len(phases) == 0 { // The condition is Unknown if no notification is to come either.
+	if len(phases) == 0 {
+		// There is no notification so far. The condition is False if one may still come, and Unknown otherwise.
 		if !IsActive(item) {
 			return condition{metav1.ConditionUnknown, v1alpha1.ReasonNobodyToNotify, conditions.FinishedBeforeDue}
 		}

@@ -13,14 +13,16 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
-// Lineage describes where an item's status comes from. If several items have the same status, because a backup was
-// restored next to the original or more than once, it decides which of them acts on the incidents. The others are copies.
+// Lineage describes where an item's status comes from. Several items have the same status if a backup is restored next to
+// the original, or is restored twice. Only one of these items may act on the incidents in that status. The other items are
+// copies; see IsCopyOf.
 type Lineage struct {
 	UID     types.UID
 	Created time.Time
 	// IsRestored is true if the item has not adopted its status yet.
 	IsRestored bool
-	// IncidentUIDs are the UIDs whose incidents the item may act on. A copy has none of its status.previousUIDs here.
+	// IncidentUIDs are the item's own UID, the UID for which its status was written, and the UIDs in its incident keys. Two
+	// items that share one of these UIDs may refer to the same incidents.
 	IncidentUIDs []types.UID
 }
 
@@ -40,8 +42,9 @@ func NewLineage(item *v1alpha1.WorkItem) Lineage {
 	}
 }
 
-// IsCopyOf reports whether a restored item must leave its incidents to the other item. The two must share one of their
-// IncidentUIDs, so the other is the item that was backed up, or another restore of it.
+// IsCopyOf reports whether the restored item l is a copy, which must leave its incidents to the other item. Call it only
+// for items that share one of their IncidentUIDs. The other item is then the original, or another restore of the same
+// original.
 func (l Lineage) IsCopyOf(other Lineage) bool {
 	if other.UID == l.UID {
 		return false
@@ -56,13 +59,15 @@ func (l Lineage) IsCopyOf(other Lineage) bool {
 	return other.UID < l.UID // Creation times have whole seconds, so the UID breaks a tie.
 }
 
-// detachCopy returns the intents of a copy without any reference to the keys, incidents and messages of its original.
-// What the original has sent stays recorded, so that it is not sent again. What is pending becomes the copy's own.
+// detachCopy returns the intents for a copy, which is an item that was restored while its original still exists. The
+// intents get the copy's own keys, and no longer refer to the incidents and messages of the original. A notification that
+// the original has sent stays recorded, so that the copy does not send it again. The copy sends the pending notifications
+// itself.
 func detachCopy(item *v1alpha1.WorkItem) []v1alpha1.Intent {
 	var detached []v1alpha1.Intent
 	for _, in := range item.Status.Notifications {
 		if intent.IsFollowUp(in.Transition) {
-			continue // It updates an incident or a message of the original.
+			continue // A follow-up would update an incident or a message of the original.
 		}
 		switch {
 		case intent.IsPending(in.Phase):
@@ -70,7 +75,7 @@ func detachCopy(item *v1alpha1.WorkItem) []v1alpha1.Intent {
 		case in.Phase == v1alpha1.NotificationSent:
 			in.Reason = v1alpha1.ReasonCopied
 		case !intent.WasNeverSent(&in):
-			// It failed or may have arrived. A user can replay it on the original only.
+			// The notification failed or may have arrived. A user can replay it on the original only.
 			in.Phase = v1alpha1.NotificationSuperseded
 			in.Reason = v1alpha1.ReasonCopied
 		}

@@ -29,15 +29,16 @@ func HasMovedSinceNotification(item *v1alpha1.WorkItem) bool {
 	return len(item.Status.Notifications) > 0 && hasUnnotifiedDueTime(item)
 }
 
-// HasUnnotifiedSourceDate reports whether a source has moved an item to a date that no notification has named yet. An
-// action that names no due time then refers to the previous date: a user typically renews a certificate first and acts
-// on the item afterwards.
+// HasUnnotifiedSourceDate reports whether a WorkItemSource has moved an item to a date that no notification has named yet.
+// If so, a user's action that names no due time refers to the previous date. For example, a user renews a certificate,
+// which moves the item to the new expiry date, and only then completes the item.
 func HasUnnotifiedSourceDate(item *v1alpha1.WorkItem) bool {
 	return item.Annotations[v1alpha1.AnnotationPreviousDate] != "" && hasUnnotifiedDueTime(item)
 }
 
-// FindUncompletedDueTime returns the due time from which an item was postponed without a completion, or nil. Until a
-// notification names the new due time, a user who completes the item may mean the previous one.
+// FindUncompletedDueTime returns the previous due time of an item that was postponed without being completed. For example,
+// it returns January for an item that was moved from January to July. A user who completes the item now may still mean
+// January. The result is nil if there is no such due time, or once a notification has named July.
 func FindUncompletedDueTime(item *v1alpha1.WorkItem) *metav1.Time {
 	if item.Status.History == nil || !hasUnnotifiedDueTime(item) {
 		return nil
@@ -75,8 +76,8 @@ func hasUnnotifiedDueTime(item *v1alpha1.WorkItem) bool {
 	})
 }
 
-// hasBeenOverdue reports whether an item has been overdue for its current due time: that had passed when the latest
-// occurrence started.
+// hasBeenOverdue reports whether an item has been overdue for its current due time. This is the case if the latest
+// occurrence started at or after that due time.
 func hasBeenOverdue(item *v1alpha1.WorkItem) bool {
 	// Older versions do not record occurrenceTime.
 	started := cmp.Or(item.Status.OccurrenceTime, item.Status.OverdueTime)

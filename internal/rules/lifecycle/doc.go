@@ -9,4 +9,12 @@
 // One occurrence starts each time the item becomes overdue, each escalation step fires at most once per occurrence,
 // and evaluating the same facts again changes nothing. No notification is guaranteed until the caller has committed
 // the status.
+//
+// The comments of this package use these terms:
+//   - The committed status is item.Status, as the previous reconcile wrote it. The spec may have changed since.
+//   - A trigger is a reminder, an overdue notification, an escalation or a repeat.
+//   - A follow-up is an Acknowledged or a Cleared notification, which updates earlier triggers.
+//   - To revive a superseded notification is to make it pending again.
+//   - fcd4b56, 0e26efe and 3b38408 are older versions of the operator, oldest first.
+//   - I2, I3 and so on are the guarantees in docs/concepts/guarantees.md.
 package lifecycle

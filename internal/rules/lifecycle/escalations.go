@@ -19,11 +19,12 @@ const maxEscalationNumber = 8
 // applyEscalations fires the escalation steps that are due, and sets d.Level to the number of steps that have fired.
 // After an operator outage several steps fire at once, so that no provider is skipped.
 //
-// It reviews all steps each time, because an edit can renumber them. The committed level then does not show which of them
-// have fired. The intents' times and status.observedEscalations do.
+// The committed level does not show which steps have fired, because an edit can add, remove or renumber steps. The function
+// therefore checks every step against the recorded intents and status.observedEscalations.
 func applyEscalations(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
 	committedLevel := int(d.Level)
-	// The replica that committed the level may have a clock that is ahead.
+	// The status may come from a replica whose clock is ahead. A step that was due on that clock must count as passed here
+	// too.
 	latestNow := datetime.Later(now, apiutil.TimeOf(item.Status.TransitionTime))
 	hasAddedStep := false
 
@@ -33,7 +34,8 @@ func applyEscalations(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
 		unnotified := omitNotified(d, item, step.Notify, func(in *v1alpha1.Intent) bool {
 			return intent.CoversStep(item, in, index)
 		})
-		// A step whose time has passed, and which the status did not expect, may be a fired step with an edited delay.
+		// The step's time has passed, but the committed status was not waiting for a step with this delay. The step is
+		// either new, or has fired before with another delay. In the second case, its providers must not be notified again.
 		mayBeRetimed := !at.After(latestNow) && !wasScheduled(item, committedLevel, step)
 		if mayBeRetimed {
 			unnotified = omitRetimed(d, item, index, unnotified)
@@ -54,9 +56,10 @@ func applyEscalations(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
 			d.Level++
 			continue
 		}
-		// An acknowledgement stops the escalation, unless a step was added above. That step's intent would cover the later
-		// steps that are due (see intent.CoversStep), so they are recorded with it. All are delivered when the
-		// acknowledgement ends.
+		// An acknowledgement normally stops the escalation here. The exception is an edit that has just added an earlier
+		// step. An intent counts for every step of its provider that is due when the intent is recorded (see
+		// intent.CoversStep), so the added step's intent would make a later due step look fired. The later steps that are
+		// due are therefore recorded now too. Their delivery still waits until the acknowledgement ends.
 		if d.IsAcknowledged && !hasAddedStep {
 			return
 		}
@@ -66,12 +69,13 @@ func applyEscalations(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
 		}
 		firings, withoutNumber := numberEscalations(d, item, d.Level+1, unnotified)
 		d.Fired = append(d.Fired, firings...)
-		fireRepeat(d, item, ordinaryRepeat, withoutNumber) // A provider that has used all numbers gets a repeat instead.
+		// After many edits, a provider may have no escalation number left for a new key. It gets a repeat instead.
+		fireRepeat(d, item, ordinaryRepeat, withoutNumber)
 		d.Level++
 	}
 }
 
-// wasScheduled reports whether the committed status expected a step with this delay to fire later.
+// wasScheduled reports whether a step with this delay was still waiting to fire when the status was committed.
 func wasScheduled(item *v1alpha1.WorkItem, committedLevel int, step v1alpha1.EscalationStep) bool {
 	observed := item.Status.ObservedEscalations
 	if observed == nil {
@@ -89,9 +93,9 @@ func listStepDelays(item *v1alpha1.WorkItem) (delays []v1alpha1.StepDelay) {
 	return delays
 }
 
-// omitRetimed returns the targets that lack an escalation: the steps up to and including this index name them more often
-// than they were notified. Otherwise, changing a step from 1h to 2h would notify again about every item that has long
-// been overdue.
+// omitRetimed removes the targets that already have one escalation for each step that names them, counting the steps up to
+// and including index. For example, a user changes the delay of a fired step from 1h to 2h. The step looks new, but its
+// provider has one escalation for one step, and is not notified again.
 func omitRetimed(d *Decision, item *v1alpha1.WorkItem, index int, targets []v1alpha1.NotifyTarget) []v1alpha1.NotifyTarget {
 	surplus := CountSurplusEscalations(item.Status.Notifications, d.Occurrence, item.Spec.Escalations[:index+1])
 	hasEnough := func(target v1alpha1.NotifyTarget) bool { return surplus[target.ProviderName] >= 0 }
@@ -109,7 +113,7 @@ func CountSurplusEscalations(intents []v1alpha1.Intent, occurrence int32, steps 
 		isDelivered := in.Phase == v1alpha1.NotificationSent || in.Phase == v1alpha1.NotificationHeld
 		isReplaced := in.Reason == v1alpha1.ReasonOutdated
 		isQueued := intent.IsPending(in.Phase) && in.Reason == ""
-		if isDelivered || isReplaced || isQueued {
+		if isDelivered || isReplaced || isQueued { // A dead-lettered escalation, for example, does not count.
 			surplus[in.ProviderName]++
 		}
 	}
@@ -121,9 +125,11 @@ func CountSurplusEscalations(intents []v1alpha1.Intent, occurrence int32, steps 
 	return surplus
 }
 
-// numberEscalations returns the firings that notify the targets of a step, which is counted from 1. An escalation's number
-// is part of its key, so a provider can use each number once in an occurrence. It gets the step's own number, or the next
-// free one if it has used that before an edit. The targets that have used all numbers are returned separately.
+// numberEscalations returns the firings that notify the targets of a step. Steps are counted from 1.
+//
+// An escalation's number is part of its idempotency key, so a provider can use each number only once in an occurrence. A
+// provider normally gets stepNumber. If an edit has renumbered the steps and the provider has already used stepNumber, the
+// provider gets its next free number. The targets that have no free number are returned in withoutNumber.
 func numberEscalations(
 	d *Decision, item *v1alpha1.WorkItem, stepNumber int32, targets []v1alpha1.NotifyTarget,
 ) (firings []Firing, withoutNumber []v1alpha1.NotifyTarget) {

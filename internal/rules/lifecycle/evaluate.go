@@ -48,23 +48,23 @@ type Decision struct {
 	NotifyOccurrence int32
 	// Fired lists the transitions to commit, in order.
 	Fired []Firing
-	// Added lists the providers that were added to transitions that have already fired. They are notified now; see
-	// NotifyOccurrence.
+	// Added lists the transitions that fired earlier, each with the providers that an edit has added to it since. These
+	// providers are notified now.
 	Added []Firing
 	// HasChanged is true if the phase, occurrence or level differs from the committed status.
 	HasChanged bool
 	// NextCheck is when to evaluate the item again, or zero if time alone changes nothing.
 	NextCheck time.Time
-	// UnhandledExpiry is when the acknowledgement expired or a reassignment ended it, unless the status shows that
-	// this was handled.
+	// UnhandledExpiry is when the acknowledgement expired, or when a reassignment ended it. It is nil if the
+	// acknowledgement has not ended, or if an earlier reconcile has handled the end.
 	UnhandledExpiry *metav1.Time
 }
 
 // checkAgainAt moves NextCheck to t if that is earlier. It ignores a zero t.
 func (d *Decision) checkAgainAt(t time.Time) { d.NextCheck = apiutil.Earlier(d.NextCheck, t) }
 
-// followsSpecEdits reports whether edits of spec.notify and spec.escalations apply to the decision's occurrence. They
-// do, unless an older version started it.
+// followsSpecEdits reports whether edits of spec.notify and spec.escalations apply to the decision's occurrence. The result
+// is false only for an occurrence that an older operator version started, which did not set NotifyOccurrence.
 func (d *Decision) followsSpecEdits() bool { return d.NotifyOccurrence == d.Occurrence }
 
 // IsUrgent reports whether the decision must be committed before any other work, because it starts or stops
@@ -79,7 +79,7 @@ func (d *Decision) IsUrgent(item *v1alpha1.WorkItem) bool {
 	if d.IsAcknowledged != intent.IsAcknowledged(item) {
 		return true
 	}
-	return intent.IsRestored(item) // Its pending notifications need new keys before they can get outboxes.
+	return intent.IsRestored(item) // The pending notifications of a restored item get no outboxes until they have new keys.
 }
 
 // Evaluate decides which phase an item should have and which transitions fire. The providers affect only repeats and
@@ -130,11 +130,12 @@ func becomeOverdue(d *Decision, item *v1alpha1.WorkItem, providers Providers, no
 	} else if d.followsSpecEdits() {
 		applyAddedTargets(d, item)
 	}
-	if d.OverdueTime == nil { // An occurrence keeps its first due time, even if that moves to another past time.
+	// OverdueTime is set once per occurrence. It stays 09:00 if a user later corrects the due time to 08:00.
+	if d.OverdueTime == nil {
 		d.OverdueTime = &metav1.Time{Time: item.DueAt().Time}
 	}
 
-	applyAcknowledgement(d, item, now) // This comes first, because it pauses escalations and repeats.
+	applyAcknowledgement(d, item, now) // An acknowledgement pauses escalations and repeats, so it is applied first.
 	applyEscalations(d, item, now)
 	if !d.IsAcknowledged {
 		applyRepeats(d, item, providers, now)
@@ -160,9 +161,11 @@ func isOverdueCommitted(item *v1alpha1.WorkItem) bool {
 	return item.Status.Phase == v1alpha1.PhaseOverdue && item.Status.OverdueTime.Equal(item.DueAt())
 }
 
-// isOverdueAgain reports whether an item has become overdue a second time since its occurrence started. For example, it
-// became overdue at 09:00, and was postponed to 10:00 while no controller was running. It was then open in between, although
-// no reconcile observed that. The caller must know that the due time has passed.
+// isOverdueAgain reports whether an overdue item needs a new occurrence, because its due time has moved past the start of
+// the current one. For example, the item became overdue at 09:00. While no controller was running, a user postponed the
+// item to 10:00, and 10:00 passed. The item was open in between, although no reconcile saw it open.
+//
+// Call isOverdueAgain only if the due time has passed.
 func isOverdueAgain(item *v1alpha1.WorkItem) bool {
 	started := item.Status.OccurrenceTime
 	return started != nil && item.DueAt().After(started.Time)

@@ -11,25 +11,25 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
-// reconcileFollowUps adds the Cleared and Acknowledged intents that bring each incident to its desired state. They are
-// committed with the transition, even if it is not yet known whether the trigger arrived. Later reconciles update them
-// once that is known.
+// reconcileFollowUps adds the Cleared and Acknowledged intents that bring each incident to its desired state. A follow-up
+// is recorded at once, even if its trigger is still being delivered. If the trigger turns out not to have arrived, a later
+// call supersedes the follow-up.
 func reconcileFollowUps(f Facts, d Decision, intents []v1alpha1.Intent) []v1alpha1.Intent {
 	restoreClearings(f, d, intents)
 	view := newIncidents(f, d, intents)
 	for i := range intents {
 		in := &intents[i]
-		hasOutbox := f.Outboxes[in.OutboxName] != nil // The dispatcher then decides about it.
+		hasOutbox := f.Outboxes[in.OutboxName] != nil // A follow-up that has an outbox is left to the dispatcher.
 		if intent.IsFollowUp(in.Transition) && !hasOutbox {
 			updateFollowUp(in, view.referencedBy(in), clearReason(f.Item, d))
 		}
 	}
-	// Cleared comes first, because an incident that it covers needs no Acknowledged.
+	// Cleared comes first, because a cleared incident needs no Acknowledged.
 	for _, transition := range []v1alpha1.Transition{v1alpha1.TransitionCleared, v1alpha1.TransitionAcknowledged} {
 		for _, inc := range view {
 			if view.needsFollowUp(f.Item, d, inc, transition) {
 				followUp := newFollowUp(f, d, transition, inc, intents)
-				view.attach(&followUp) // One Cleared can cover several incidents, which then need no other.
+				view.attach(&followUp) // One Cleared can cover several incidents. Attaching it keeps them from getting a second.
 				intents = append(intents, followUp)
 			}
 		}
@@ -63,9 +63,12 @@ func (v incidents) needsAcknowledged(item *v1alpha1.WorkItem, inc *incident) boo
 			continue
 		}
 		if followUp.Reason == v1alpha1.ReasonGivenUp && isNewAcknowledgement {
-			continue // It was stopped after an ambiguous attempt and is never revived, so it cannot serve the new acknowledgement.
+			// This follow-up belongs to an earlier acknowledgement, and was stopped after an ambiguous attempt. It is never
+			// revived, so the new acknowledgement needs its own.
+			continue
 		}
-		// The incident already has its intent. A superseded one is revived when needed, and an abandoned one is not replaced.
+		// The incident already has an Acknowledged intent. Even a superseded intent needs no replacement: either it is
+		// revived when needed, or a user has abandoned it.
 		return false
 	}
 	if inc.provider.OpensIncidents {
@@ -76,7 +79,8 @@ func (v incidents) needsAcknowledged(item *v1alpha1.WorkItem, inc *incident) boo
 	if !isNewAcknowledgement {
 		return false // Enabling onAcknowledge sends no message about an earlier acknowledgement.
 	}
-	// Each of its notifications has an entry in v, but the message refers only to the last one.
+	// v has one entry for each notification to the provider. Only the last notification gets the follow-up, so that the
+	// provider gets a single message.
 	return v.findLastMessage(inc.trigger.ProviderName) == inc
 }
 
@@ -85,8 +89,8 @@ func (v incidents) needsCleared(item *v1alpha1.WorkItem, d Decision, inc *incide
 	if !inc.provider.SendsResolved {
 		return false
 	}
-	// A superseded intent counts too: it is revived when needed, or a user has abandoned it and wants no other. Only one
-	// that an older version dropped does not.
+	// A superseded Cleared counts as recorded: either it is revived when needed, or a user has abandoned it. The exception
+	// is a Cleared that an older operator version superseded by mistake.
 	isRecorded := slices.ContainsFunc(inc.followUps, func(in *v1alpha1.Intent) bool {
 		return in.Transition == v1alpha1.TransitionCleared && !isDroppedClearing(in)
 	})
@@ -94,28 +98,31 @@ func (v incidents) needsCleared(item *v1alpha1.WorkItem, d Decision, inc *incide
 		return v.needsSecondCleared(item, d, inc)
 	}
 	if inc.trigger.IncidentKey != "" || wasLeftOpen(inc) {
-		return true // The receiver may still show it as open, however long ago it ended.
+		return true // The incident stays open at the receiver until it is resolved, even if the occurrence ended long ago.
 	}
-	// Any other message is cleared only by the decision that ends it, so enabling onEnd announces nothing from the past.
+	// The trigger is a plain message, such as one to a chat. It gets a Cleared only in the reconcile in which it stops
+	// applying. Otherwise, enabling onEnd on a provider would send messages about occurrences that ended long ago.
 	return inc.appliedBefore
 }
 
-// needsSecondCleared reports whether an item is completed or cancelled after a Cleared has announced its snooze. The
-// recipients of that message would otherwise expect the item to return.
+// needsSecondCleared reports whether a message that already has a Cleared needs another. This happens if the first Cleared
+// announced a snooze, and the item is then completed or cancelled. Without a second message, the recipients would expect
+// the item to become overdue again.
 func (v incidents) needsSecondCleared(item *v1alpha1.WorkItem, d Decision, inc *incident) bool {
 	finishesNow := item.Status.Phase == v1alpha1.PhaseOpen && !IsActive(item)
 	if !finishesNow {
 		return false
 	}
 	if inc.trigger.Occurrence < d.Occurrence {
-		return false // The item has returned since that snooze.
+		return false // The item has been overdue again since the snooze, so the snooze message is no longer the latest.
 	}
 	isLastMessage := v.findLastMessage(inc.trigger.ProviderName) == inc
 	return isLastMessage && inc.isSnoozeAnnounced()
 }
 
-// findLastMessage returns the notification to which a provider's follow-up message refers: the latest one that may have
-// arrived. If none has, it returns the first one that is still pending, or nil.
+// findLastMessage returns the notification to which a provider's follow-up message refers. That is the latest notification
+// that may have arrived. If no notification can have arrived yet, it is the first pending one. The result is nil if there
+// is neither.
 func (v incidents) findLastMessage(provider string) *incident {
 	for _, inc := range slices.Backward(v) {
 		if inc.trigger.ProviderName == provider && inc.mayHaveArrived {
@@ -130,15 +137,16 @@ func (v incidents) findLastMessage(provider string) *incident {
 	return nil
 }
 
-// isSnoozeAnnounced reports whether the last follow-up is a message that the item was snoozed. The resolve of an incident
-// is no such message. The incident must have a follow-up.
+// isSnoozeAnnounced reports whether the last follow-up is a message that tells its recipients of a snooze. A Cleared that
+// resolves an incident does not count as such a message. Call it only if inc has a follow-up.
 func (inc *incident) isSnoozeAnnounced() bool {
 	last := inc.followUps[len(inc.followUps)-1]
 	return last.Cleared != nil && last.Cleared.Reason == v1alpha1.ClearSnoozed && !intent.IsResolve(last)
 }
 
-// updateFollowUp supersedes a follow-up once it is certain that none of its triggers arrived. It revives the follow-up if
-// one is delivered after all, for example by a replay. A revived Cleared gets currentReason.
+// updateFollowUp supersedes a follow-up once it is certain that none of its triggers arrived, because the receiver then has
+// nothing to update. If a trigger is delivered after all, for example by a replay, updateFollowUp revives the follow-up. A
+// revived Cleared gets currentReason, because the item may have changed in the meantime.
 func updateFollowUp(followUp *v1alpha1.Intent, referenced incidents, currentReason v1alpha1.ClearReason) {
 	mayHaveArrived := slices.ContainsFunc(referenced, func(inc *incident) bool { return inc.mayHaveArrived })
 	if intent.IsPending(followUp.Phase) {
@@ -156,7 +164,9 @@ func updateFollowUp(followUp *v1alpha1.Intent, referenced incidents, currentReas
 	}
 	needsOtherState := func(inc *incident) bool { return inc.desired != stateAfter[followUp.Transition] }
 	if slices.ContainsFunc(referenced, needsOtherState) {
-		return // For example, the due time has moved back, so the reminder that it would clear applies again.
+		// The follow-up is out of date. For example, it would clear a reminder, but the due time has moved back and the
+		// reminder applies again.
+		return
 	}
 	followUp.Phase = v1alpha1.NotificationRecorded
 	followUp.Reason = ""
@@ -215,6 +225,7 @@ func clearReason(item *v1alpha1.WorkItem, d Decision) v1alpha1.ClearReason {
 	if d.Phase == v1alpha1.PhaseCancelled {
 		return v1alpha1.ClearCancelled
 	}
+	// The item is still active, so it was either snoozed or rescheduled.
 	snoozeEndsOccurrence := intent.IsSnoozed(item) && item.Status.Phase == v1alpha1.PhaseOverdue
 	snoozePostponesDueTime := item.Spec.SnoozedUntil != nil && item.Spec.SnoozedUntil.Equal(item.DueAt())
 	if snoozeEndsOccurrence || snoozePostponesDueTime {
@@ -223,13 +234,14 @@ func clearReason(item *v1alpha1.WorkItem, d Decision) v1alpha1.ClearReason {
 	return v1alpha1.ClearRescheduled
 }
 
-// IsBlockedByTrigger reports whether an intent is a follow-up that must not get an outbox yet. It waits until its
-// triggers have finished and one may have arrived, so that it never overtakes them.
+// IsBlockedByTrigger reports whether an intent is a follow-up that must not get an outbox yet. A follow-up waits until all
+// of its triggers have finished, so that it cannot reach the receiver before them. It also stays blocked if no trigger can
+// have arrived, because the receiver then has nothing to update.
 func IsBlockedByTrigger(f Facts, in *v1alpha1.Intent) bool {
 	if !intent.IsFollowUp(in.Transition) {
 		return false
 	}
-	combined := delivery{isFinished: true} // It stays finished only if every trigger is.
+	combined := delivery{isFinished: true} // plus clears isFinished as soon as one trigger is unfinished.
 	for _, trigger := range intent.ReferencedBy(f.Item.Status.Notifications, in) {
 		combined = combined.plus(newDelivery(trigger, f.Outboxes[trigger.OutboxName]))
 	}

@@ -26,7 +26,7 @@ type Upcoming struct {
 func Forecast(item *v1alpha1.WorkItem, providers Providers, now time.Time) iter.Seq[Upcoming] {
 	return func(yield func(Upcoming) bool) {
 		item := item.DeepCopy()
-		at := now // It becomes zero when time alone changes nothing more.
+		at := now // The time of the simulated reconcile. It is zero once no further reconcile is scheduled.
 		for step := 0; step < maxForecastSteps && !at.IsZero(); step++ {
 			fired, next := simulateReconcile(item, providers, at)
 			if step == 0 {
@@ -74,8 +74,8 @@ func simulateReconcile(item *v1alpha1.WorkItem, providers Providers, now time.Ti
 	return fired, d.NextCheck
 }
 
-// simulateDelivery marks the item's unsent notifications as Sent, unless they are suppressed. That includes those that
-// an acknowledgement has deferred, once it has ended.
+// simulateDelivery marks the item's pending notifications as Sent, and skips those that are suppressed. A notification with
+// the reason Lapsed is treated as pending, because the controller revives it when, for example, the acknowledgement ends.
 func simulateDelivery(item *v1alpha1.WorkItem) {
 	for i := range item.Status.Notifications {
 		in := &item.Status.Notifications[i]
@@ -90,7 +90,7 @@ func simulateDelivery(item *v1alpha1.WorkItem) {
 // isFullySuppressed reports whether a transition has notifications, and all of them are suppressed.
 func isFullySuppressed(item *v1alpha1.WorkItem, d Decision, firing Firing, now time.Time) bool {
 	if len(firing.Notify) == 0 {
-		return false // An item without providers still becomes overdue.
+		return false // The forecast still shows when an item without providers becomes overdue.
 	}
 	for _, target := range firing.Notify {
 		in := firing.newIntent(item, d, target, now)

@@ -55,7 +55,7 @@ type incident struct {
 	provider  intent.Capabilities
 	// desired is the state that the decision calls for.
 	desired incidentState
-	// appliedBefore is true if the trigger's message was true of the committed status, before the decision.
+	// appliedBefore is true if the trigger still applied according to the committed status, before the current decision.
 	appliedBefore bool
 }
 
@@ -72,7 +72,7 @@ func (d delivery) plus(other delivery) delivery {
 	}
 }
 
-// newDelivery returns the progress of one trigger. If its outbox is nil, the intent's record decides.
+// newDelivery returns the progress of one trigger. If ob is nil, the progress is derived from the intent alone.
 func newDelivery(in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox) delivery {
 	phase := PhaseOf(in, ob)
 	d := delivery{hasOutbox: ob != nil, isSent: phase == v1alpha1.NotificationSent, isFinished: !intent.IsPending(phase)}
@@ -80,14 +80,14 @@ func newDelivery(in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox) delivery 
 	case ob != nil:
 		d.mayHaveArrived = apiutil.MayHaveArrived(ob)
 	case in.PreviousKey != "":
-		d.mayHaveArrived = true // It was restored, and may have been sent after the backup.
+		d.mayHaveArrived = true // The intent comes from a backup, and may have been sent after the backup was taken.
 	default:
 		d.mayHaveArrived = d.isFinished && !intent.WasNeverSent(in)
 	}
 	return d
 }
 
-// observed returns the state of the incident once its recorded notifications are delivered.
+// observed returns the state that the incident will have at the receiver once its recorded notifications are delivered.
 func (inc *incident) observed() incidentState {
 	switch {
 	case inc.isFinished && !inc.mayHaveArrived:
@@ -100,14 +100,15 @@ func (inc *incident) observed() incidentState {
 	return triggered
 }
 
-// has reports whether a follow-up was sent or will be.
+// has reports whether the incident has a follow-up of this transition that is not superseded.
 func (inc *incident) has(transition v1alpha1.Transition) bool {
 	return slices.ContainsFunc(inc.followUps, func(in *v1alpha1.Intent) bool {
 		return in.Transition == transition && in.Phase != v1alpha1.NotificationSuperseded
 	})
 }
 
-// mayBeAcknowledged reports whether an acknowledgement was sent, will be, or was stopped after an ambiguous attempt.
+// mayBeAcknowledged reports whether the receiver may have the incident as acknowledged, now or soon. An Acknowledged
+// follow-up with the reason GivenUp counts too: it was superseded, but one of its attempts may have arrived.
 func (inc *incident) mayBeAcknowledged() bool {
 	if inc.has(v1alpha1.TransitionAcknowledged) {
 		return true
@@ -117,7 +118,8 @@ func (inc *incident) mayBeAcknowledged() bool {
 	})
 }
 
-// replaces reports whether a repeat has opened this incident in place of an earlier, acknowledged one.
+// replaces reports whether inc takes the place of an earlier incident, which can then be resolved. An acknowledged incident
+// does not alert again, so a repeat after the acknowledgement opens a new incident in its place.
 func (inc *incident) replaces(earlier *incident) bool {
 	if inc.trigger.Transition != v1alpha1.TransitionRepeated {
 		return false
@@ -126,7 +128,9 @@ func (inc *incident) replaces(earlier *incident) bool {
 		return false // The earlier incident stays open until the receiver has the new one.
 	}
 	if inc.trigger.IncidentKey == "" {
-		return false // The repeats of older versions have no incident key. They replace nothing, so that an upgrade sends nothing.
+		// The repeat is a plain message, or an older operator version recorded it without an incident key. In the second
+		// case, replacing the earlier incident would make an upgrade send a resolve.
+		return false
 	}
 	return isSameProviderAndOccurrence(inc.trigger, earlier.trigger) && earlier.mayBeAcknowledged()
 }
@@ -138,8 +142,8 @@ func isSameProviderAndOccurrence(a, b *v1alpha1.Intent) bool {
 // incidents are the incidents of one item, oldest first.
 type incidents []*incident
 
-// newIncidents groups intents into incidents, and sets the state that the decision calls for in each. The incidents
-// point into the slice.
+// newIncidents groups intents into incidents, and sets the desired state of each incident. The incidents hold pointers into
+// intents, so they see later changes to those elements.
 func newIncidents(f Facts, d Decision, intents []v1alpha1.Intent) incidents {
 	var view incidents
 	for i := range intents {
@@ -187,7 +191,8 @@ func findCapabilities(f Facts, trigger *v1alpha1.Intent) intent.Capabilities {
 		return intent.Capabilities{OpensIncidents: true, SendsResolved: trigger.OnEnd != v1alpha1.EndIgnore}
 	}
 	if apiutil.IsDigest(f.Item) {
-		// A digest is not a task, so its only follow-up is the resolve of an incident.
+		// A digest is an item that only summarizes other items. It gets no Acknowledged, and gets a Cleared only to resolve
+		// an incident.
 		provider.SendsAcknowledged = false
 		if !provider.OpensIncidents {
 			provider.SendsResolved = false
@@ -209,8 +214,9 @@ func (v incidents) findOpenedBefore(in *v1alpha1.Intent) *incident {
 	return nil
 }
 
-// appliedToStatus reports whether a trigger's message was true when the status was committed. Unlike intent.Applies, it
-// does not read the spec, which may have changed since.
+// appliedToStatus reports whether a trigger applied when the status was committed. A reminder applies before its due time,
+// and every trigger applies while its occurrence is overdue. Unlike intent.Applies, appliedToStatus does not read the spec,
+// which may have changed since.
 func appliedToStatus(st *v1alpha1.WorkItemStatus, trigger *v1alpha1.Intent) bool {
 	_, due, isReminder := intent.ParseReminder(trigger)
 	if isReminder && st.Phase == v1alpha1.PhaseOpen {
@@ -235,15 +241,16 @@ func (v incidents) referencedBy(followUp *v1alpha1.Intent) incidents {
 	return slices.DeleteFunc(slices.Clone(v), func(inc *incident) bool { return !slices.Contains(inc.followUps, followUp) })
 }
 
-// findAlerting returns the incident that a repeat to a provider would trigger again, or nil if there is none. Only the
-// provider's latest incident of the overdue occurrence can be that one.
+// findAlerting returns the provider's incident that is still alerting in an occurrence, or nil. A repeat triggers that
+// incident again instead of opening a new one. Only the provider's latest incident is considered, and reminders are
+// ignored.
 func (v incidents) findAlerting(occurrence int32, provider string) *incident {
 	for _, inc := range slices.Backward(v) {
 		if inc.trigger.ProviderName != provider || !intent.IsAboutOverdue(inc.trigger, occurrence) {
 			continue
 		}
 		if inc.observed() == notTriggered {
-			continue // It never reached the receiver, so an earlier one is the latest there.
+			continue // The receiver never got this trigger, so its latest incident is an earlier one.
 		}
 		if !inc.provider.OpensIncidents {
 			return nil
@@ -261,22 +268,24 @@ func (v incidents) findAlerting(occurrence int32, provider string) *incident {
 func recordIncidents(f Facts, d Decision, intents []v1alpha1.Intent, firstNew int) {
 	for i := range intents {
 		in := &intents[i]
-		isNew := i >= firstNew // An older repeat may have an outbox already, so its key must not change.
+		// Only a new repeat can join an incident. A committed repeat may have an outbox already, so its key must not change.
+		isNew := i >= firstNew
 		if isNew && in.Transition == v1alpha1.TransitionRepeated {
 			joinAlertingIncident(f, d, in, intents[:firstNew])
 		}
 		isPendingTrigger := intent.IsPending(in.Phase) && !intent.IsFollowUp(in.Transition)
 		if isPendingTrigger && f.Providers[in.ProviderName].OpensIncidents {
-			in.IncidentKey = intent.IncidentKey(in) // This keeps a key that is set, and otherwise takes the intent's own.
+			in.IncidentKey = intent.IncidentKey(in) // If no incident key is set yet, the intent's idempotency key is used.
 		}
 		in.OnEnd = findEndPolicy(f, in)
 	}
 }
 
-// joinAlertingIncident gives a new repeat the key of its provider's incident, if that is still alerting. The repeat then
-// triggers that incident again instead of opening a second one.
+// joinAlertingIncident gives a new repeat the key of its provider's incident, if the incident is still alerting. The repeat
+// then triggers that incident again instead of opening a second one.
 func joinAlertingIncident(f Facts, d Decision, repeat *v1alpha1.Intent, committed []v1alpha1.Intent) {
 	provider := repeat.ProviderName
+	// The type of a missing provider is unknown, so it may be one that opens incidents.
 	mayOpenIncidents := f.Providers[provider].OpensIncidents || f.MissingProviders[provider]
 	if !mayOpenIncidents {
 		return
@@ -287,8 +296,9 @@ func joinAlertingIncident(f Facts, d Decision, repeat *v1alpha1.Intent, committe
 	}
 }
 
-// findEndPolicy returns EndIgnore for the trigger of an incident that is not to be resolved, and "" for any other intent.
-// If the provider is gone, the trigger keeps the policy that it has.
+// findEndPolicy returns the value for an intent's onEnd. The value is EndIgnore if the intent opens an incident that the
+// operator must not resolve, and empty otherwise. If the provider is gone, findCapabilities falls back to the intent's own
+// onEnd, so the value does not change.
 func findEndPolicy(f Facts, in *v1alpha1.Intent) v1alpha1.EndPolicy {
 	if in.IncidentKey != "" && !findCapabilities(f, in).SendsResolved {
 		return v1alpha1.EndIgnore

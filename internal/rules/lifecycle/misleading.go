@@ -12,11 +12,13 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/conditions"
 )
 
-// monthLike are the periods in minutes that are more usual as months. Multiples of five are usual as minutes.
+// monthLike lists the lead times that a user probably meant as months, although "m" means minutes. Multiples of five, such
+// as "15m", are left out because they are common as minutes.
 var monthLike = []string{"1m", "2m", "3m", "4m", "6m", "7m", "8m", "9m", "11m", "12m", "13m", "18m", "24m", "36m"}
 
-// CheckReminderUnits returns a warning about the first reminder in minutes that was probably meant as months, such as "3m"
-// for "3mo", or nil. The parameter notice is how far ahead the due time is known.
+// CheckReminderUnits warns about the first reminder whose lead time is in minutes but was probably meant as months, such as
+// "3m" for "3mo". It returns nil if there is no such reminder. The parameter notice is how far ahead the due time
+// is known.
 func CheckReminderUnits(reminders []v1alpha1.Reminder, notice time.Duration) conditions.Message {
 	const week = 7 * 24 * time.Hour
 	if notice < week {
@@ -49,14 +51,15 @@ func misleadingCondition(item *v1alpha1.WorkItem) condition {
 	if item.IsRescheduled() && IsActive(item) {
 		due := apiutil.FormatTimestamp(item.CurrentDueTime())
 		if spec.State == v1alpha1.StateCompleted && !apiutil.IsRenewed(item) {
-			// The item was moved from January to July, and an older plugin then completed it for January, so it is still
-			// active. CompleteFor would have recorded that as a renewal.
+			// The item was moved from January to July. An older kubectl plugin then completed the item for January, which
+			// leaves the item active. The current plugin would have recorded a renewal instead (see CompleteFor).
 			completed := apiutil.FormatTimestamp(spec.Completion.DueTime)
 			command := apiutil.PluginCommand(item.Namespace, "complete "+item.Name+" --due "+due)
 			return trueCondition(v1alpha1.ReasonCompletionOutdated, conditions.CompletionOutdated.With(completed, due, command))
 		}
 		if isOverridden(item) {
-			// spec.dueTime was changed to a time that is already completed, so the change is ignored.
+			// A user changed spec.dueTime to a due time that is already completed. The change is ignored, and
+			// spec.rescheduled still applies.
 			ignored := apiutil.FormatTimestamp(spec.DueTime)
 			return trueCondition(v1alpha1.ReasonDueTimeCompleted, conditions.DueTimeCompleted.With(ignored, due))
 		}

@@ -11,15 +11,15 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
-// maxFailedResolves is how many failed resolves are kept, with their triggers, so that they cannot fill the status. The
-// outboxes of older ones remain.
+// maxFailedResolves limits how many failed resolves the status keeps, each with its trigger, so that they cannot fill the
+// status. Older failed resolves are dropped from the status, but their outboxes remain.
 const maxFailedResolves = 256
 
-// maxFormerDueTimes is for how many former due times a reminder is kept.
+// maxFormerDueTimes limits the number of former due times whose reminders the status keeps.
 const maxFormerDueTimes = 16
 
-// prune removes finished intents that are no longer needed, which bounds the size of the status. It runs after new
-// intents are added, because their sequence numbers continue from the old ones.
+// prune removes finished intents that are no longer needed, which bounds the size of the status. Call it after adding new
+// intents, because a new intent takes its sequence number from the old intents that prune may remove.
 func prune(f Facts, d Decision, intents []v1alpha1.Intent) []v1alpha1.Intent {
 	isNeededByIncident := findIncidentRecords(f, d, intents)
 	var kept []v1alpha1.Intent
@@ -33,8 +33,8 @@ func prune(f Facts, d Decision, intents []v1alpha1.Intent) []v1alpha1.Intent {
 	return kept
 }
 
-// findIncidentRecords returns the set of intents that describe the incidents that the status must keep. A trigger and its
-// follow-ups are kept together. The keys point into the slice.
+// findIncidentRecords returns the set of intents that the status must keep because their incident is still needed. A
+// trigger and its follow-ups are kept together. The keys of the set are pointers into intents.
 func findIncidentRecords(f Facts, d Decision, intents []v1alpha1.Intent) map[*v1alpha1.Intent]bool {
 	view := newIncidents(f, d, intents)
 	records := map[*v1alpha1.Intent]bool{}
@@ -59,7 +59,9 @@ func findIncidentRecords(f Facts, d Decision, intents []v1alpha1.Intent) map[*v1
 	return records
 }
 
-// isCurrent reports whether an incident belongs to the latest or the upcoming occurrence, and its record is still of use.
+// isCurrent reports whether an incident belongs to the latest or the upcoming occurrence, and later notifications still
+// depend on it. Even an obsolete reminder or repeat stays current while it has the receipt for updating a ticket or
+// message.
 func (inc *incident) isCurrent(d Decision, later incidents) bool {
 	if inc.trigger.Occurrence < d.Occurrence {
 		return false
@@ -80,8 +82,9 @@ func (inc *incident) hasUnreported(f Facts) bool {
 	})
 }
 
-// hasLastNumber reports whether an intent is the last follow-up of its series, in an occurrence that can get more of them.
-// The next one continues from its sequence number, and would otherwise reuse a key.
+// hasLastNumber reports whether an intent is a follow-up that must be kept for its sequence number. The next follow-up with
+// the same transition, provider and occurrence gets the highest recorded number plus one. If the last follow-up were
+// pruned, its number and so its idempotency key would be used again. Past occurrences are exempt.
 func hasLastNumber(d Decision, in *v1alpha1.Intent, later []v1alpha1.Intent) bool {
 	if !intent.IsFollowUp(in.Transition) || in.Occurrence < d.Occurrence {
 		return false
@@ -89,8 +92,9 @@ func hasLastNumber(d Decision, in *v1alpha1.Intent, later []v1alpha1.Intent) boo
 	return !slices.ContainsFunc(later, func(other v1alpha1.Intent) bool { return isSameSeries(in, &other) })
 }
 
-// findNeededRetriggers returns the retriggers that the status must keep. The next repeat continues from the number of the
-// last one. The last one that may have arrived shows that the incident may be open.
+// findNeededRetriggers returns the retriggers, at most two, that the status must keep:
+//   - The last retrigger, because the next repeat continues from its sequence number.
+//   - The last retrigger that may have arrived, because it shows that the incident may be open.
 func (inc *incident) findNeededRetriggers(f Facts) []*v1alpha1.Intent {
 	if len(inc.retriggers) == 0 {
 		return nil
@@ -98,7 +102,7 @@ func (inc *incident) findNeededRetriggers(f Facts) []*v1alpha1.Intent {
 	last := inc.retriggers[len(inc.retriggers)-1]
 	for _, retrigger := range slices.Backward(inc.retriggers) {
 		if newDelivery(retrigger, f.Outboxes[retrigger.OutboxName]).mayHaveArrived {
-			return []*v1alpha1.Intent{last, retrigger} // They may be the same.
+			return []*v1alpha1.Intent{last, retrigger} // Both may be the same intent.
 		}
 	}
 	return []*v1alpha1.Intent{last}
@@ -113,7 +117,7 @@ func isReported(f Facts, in *v1alpha1.Intent) bool {
 	if intent.IsPending(in.Phase) || committed.Phase != in.Phase {
 		return false
 	}
-	return PhaseOf(in, f.Outboxes[in.OutboxName]) == in.Phase // The outbox differs after a replay, for example.
+	return PhaseOf(in, f.Outboxes[in.OutboxName]) == in.Phase // A replay, for example, makes the outbox pending again.
 }
 
 // isSameSeries reports whether two intents share a sequence of numbers.
@@ -124,23 +128,25 @@ func isSameSeries(a, b *v1alpha1.Intent) bool {
 // isObsolete reports whether later incidents have made the record of a reminder or a repeat unnecessary.
 func (inc *incident) isObsolete(d Decision, later incidents) bool {
 	if _, _, isReminder := intent.ParseReminder(inc.trigger); isReminder {
-		// A reminder of the upcoming occurrence stops applying when, for example, the due time moves.
+		// A reminder belongs to the upcoming occurrence. Its desired state is resolved if, for example, the due time has
+		// moved.
 		noLongerApplies := inc.trigger.Occurrence > d.Occurrence && inc.desired == resolved
 		return noLongerApplies && canForgetReminder(inc.trigger, later)
 	}
 	return inc.trigger.Transition == v1alpha1.TransitionRepeated && inc.canForgetRepeat(later)
 }
 
-// canForgetRepeat reports whether a later repeat to the same provider has taken the place of this incident's repeat.
+// canForgetRepeat reports whether the status can drop the repeat that opened inc, because a later repeat to the same
+// provider has taken its place.
 func (inc *incident) canForgetRepeat(later incidents) bool {
 	state := inc.observed()
 	isOpen := state == triggered || state == acknowledged
 	if isOpen && inc.provider.OpensIncidents && inc.provider.SendsResolved {
-		return false // It still has to be resolved.
+		return false // The incident is open, and the operator needs the intent to resolve it.
 	}
 	return slices.ContainsFunc(later, func(other *incident) bool {
 		if inc.mayHaveArrived && !other.mayHaveArrived {
-			return false // The last repeat that may have arrived is kept.
+			return false // A repeat that did not arrive cannot take the place of one that may have arrived.
 		}
 		return isSameSeries(inc.trigger, other.trigger)
 	})
@@ -157,12 +163,12 @@ func (inc *incident) hasLastReceipt(later incidents) bool {
 	})
 }
 
-// canForgetReminder reports whether the status can drop a reminder for a former due time. The item may move back to that
-// due time, and the record then prevents a second reminder.
+// canForgetReminder reports whether the status can drop a reminder for a former due time. Such a reminder is normally kept:
+// if the item moves back to that due time, the recorded reminder prevents a duplicate.
 func canForgetReminder(recorded *v1alpha1.Intent, later incidents) bool {
 	before, due, _ := intent.ParseReminder(recorded)
 	laterDueTimes := map[time.Time]bool{}
-	hasCloserReminder := false // It has the same due time, and this lead time or a shorter one.
+	hasCloserReminder := false // A later reminder has the same due time, and the same lead time or a shorter one.
 	for _, other := range later {
 		otherBefore, otherDue, isReminder := intent.ParseReminder(other.trigger)
 		if !isReminder {
@@ -174,13 +180,13 @@ func canForgetReminder(recorded *v1alpha1.Intent, later incidents) bool {
 		}
 	}
 	if len(laterDueTimes) > maxFormerDueTimes {
-		return true // The size of the status takes precedence.
+		return true // Bounding the size of the status matters more than preventing a duplicate.
 	}
 	if intent.ResendNumber(recorded.IdempotencyKey) > 0 {
-		return false // Its resend number must not be used again.
+		return false // The reminder is a resend. Without it, a later resend could get the same number and key.
 	}
-	// A closer reminder for the same due time also prevents a second reminder. But the record stays until a reminder for
-	// another due time follows, because intent.LatestReminders returns it until then.
+	// A closer reminder prevents the duplicate just as well, so the recorded reminder can go. But it is kept until a
+	// reminder for another due time follows, because other rules still read it through intent.LatestReminders until then.
 	hasOtherDueTime := len(laterDueTimes) > 1
 	return hasCloserReminder && hasOtherDueTime
 }

@@ -18,8 +18,9 @@ func isReassigned(item *v1alpha1.WorkItem) bool {
 
 // findEndedAcknowledgement returns the hash of the item's acknowledgement if a reassignment has ended it, or "".
 //
-// If the controller missed several edits, it cannot know whether the acknowledgement came before the reassignment. It
-// then ends, because an unnecessary notification does less harm than a new assignee who is never notified.
+// If the controller missed several edits, it cannot know whether the acknowledgement came before or after the reassignment.
+// The acknowledgement then counts as ended, because an unnecessary notification does less harm than a new assignee who is
+// never notified.
 func findEndedAcknowledgement(item *v1alpha1.WorkItem) string {
 	ack := item.Spec.Acknowledgement
 	if ack == nil {
@@ -27,7 +28,7 @@ func findEndedAcknowledgement(item *v1alpha1.WorkItem) string {
 	}
 	hash := hashAcknowledgement(ack)
 	if hash == item.Status.EndedAcknowledgementDigest {
-		return hash // An earlier reassignment ended it.
+		return hash // An earlier reassignment ended this acknowledgement.
 	}
 	if !isReassigned(item) {
 		return ""
@@ -35,16 +36,17 @@ func findEndedAcknowledgement(item *v1alpha1.WorkItem) string {
 	if intent.IsByAssignee(item, ack) {
 		return "" // The new assignee has acknowledged the item.
 	}
-	// A restored item counts its generations anew.
+	// The generation of a restored item starts again at 1, so it does not show the number of edits.
 	isSingleEdit := item.Generation == item.Status.ObservedGeneration+1 && !intent.IsRestored(item)
 	if isSingleEdit && !intent.IsAcknowledged(item) {
-		return "" // The same edit reassigned and acknowledged the item.
+		return "" // The status shows no acknowledgement yet, so the one edit both reassigned and acknowledged the item.
 	}
 	return hash
 }
 
-// findReassignedTargets returns the providers of this occurrence that may have to notify a new assignee. The rerouted
-// ones have a different recipient for that assignee. The unknown ones are missing, so their recipients cannot be compared.
+// findReassignedTargets returns the providers that may have to notify the new assignee of an overdue item. The providers in
+// rerouted have another recipient for the new assignee than for the previous one. The providers in unknown are missing, so
+// their recipients cannot be compared.
 func findReassignedTargets(d *Decision, item *v1alpha1.WorkItem, providers Providers) (rerouted, unknown []v1alpha1.NotifyTarget) {
 	if !isReassigned(item) {
 		return nil, nil
@@ -73,17 +75,18 @@ func listNotifiedTargets(d *Decision, item *v1alpha1.WorkItem) []v1alpha1.Notify
 		if !intent.IsAboutOverdue(&in, d.Occurrence) || slices.Contains(targets, target) {
 			continue
 		}
-		// A provider that was notified and then removed from the spec counts too. Its repeat is suppressed, and is revived
-		// if the provider is added again.
-		mayReturn := d.followsSpecEdits() && !intent.WasNeverSent(&in)
-		if intent.IsTargeted(item, &in) || mayReturn {
+		// A provider that was notified and then removed from the spec gets a repeat too. That repeat is suppressed for now,
+		// and is revived if a user adds the provider again.
+		mayBeAddedAgain := d.followsSpecEdits() && !intent.WasNeverSent(&in)
+		if intent.IsTargeted(item, &in) || mayBeAddedAgain {
 			targets = append(targets, target)
 		}
 	}
 	return targets
 }
 
-// hasNewRecipient reports whether a provider routes the assignee in the spec to another recipient than the one in the status.
+// hasNewRecipient reports whether a provider has different recipients for the new assignee (in the spec) and the previous
+// assignee (in the status).
 func hasNewRecipient(item *v1alpha1.WorkItem, routing apiutil.Routing) bool {
 	return routing.FindRecipient(item.Spec.Assignee) != routing.FindRecipient(item.Status.Assignee)
 }

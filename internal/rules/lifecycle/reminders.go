@@ -15,17 +15,18 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/quiethours"
 )
 
-// quietMargin is how long before a quiet period a reminder is sent that would otherwise arrive too late.
+// quietMargin is how long before the start of quiet hours a reminder is sent, if waiting for their end would miss the due
+// time.
 const quietMargin = time.Hour
 
-// maxResends limits how often a withdrawn reminder is sent again. It bounds the status if two tools keep undoing each
-// other's edits.
+// maxResends limits how often a reminder is sent again after a Cleared has withdrawn it. The limit bounds the status if two
+// tools keep undoing each other's edits.
 const maxResends = 8
 
 // reminder is an entry of spec.reminders for the current due time.
 type reminder struct {
 	lead datetime.LeadTime
-	// before is the length of lead for this due time. That of "1mo" depends on the month.
+	// before is the lead time as a duration. It depends on the due time, because "1mo" has 28 to 31 days.
 	before time.Duration
 	// at is the due time minus before.
 	at      time.Time
@@ -60,16 +61,19 @@ func applyReminders(d *Decision, item *v1alpha1.WorkItem, providers Providers, n
 	resendReminders(d, item, providers, now)
 }
 
-// findDueReminders returns at most one reminder per provider, and schedules a check for the later ones. Of the
-// reminders whose time has passed, only the one closest to the due time fires. A reminder that intent.Evaluate suppresses
-// or delays is not returned, so it can still fire later.
+// findDueReminders returns the reminders that fire now, at most one per provider, and schedules a check for future
+// reminders. If the times of several reminders have passed, only the reminder closest to the due time fires.
+//
+// A reminder that would be suppressed or delayed, for example during an acknowledgement or a snooze, is not returned. It
+// then gets no intent, and can still fire later.
 func findDueReminders(d *Decision, item *v1alpha1.WorkItem, providers Providers, now time.Time) (fired []Firing) {
 	facts := intent.Facts{Item: item, Now: now, Occurrence: d.Occurrence, IsAcknowledged: d.IsAcknowledged}
 	notBefore := findEarliestReminderTime(d, item)
 	hasDueReminder := map[string]bool{} // By provider.
 	for _, r := range listReminders(item, d.ReminderDueTime.Time) {
 		firing := Firing{Transition: v1alpha1.TransitionReminder}
-		highestResend := 0 // The providers share the firing, so its resend number must be new to all of them.
+		// The resend number is part of the key. All providers of a firing share one number, so the highest is used.
+		highestResend := 0
 		for _, target := range r.targets {
 			provider := target.ProviderName
 			if hasDueReminder[provider] {
@@ -102,7 +106,7 @@ func findDueReminders(d *Decision, item *v1alpha1.WorkItem, providers Providers,
 			fired = append(fired, firing)
 		}
 		if !now.Before(r.at) {
-			break // The remaining reminders are earlier ones, which this one replaces.
+			break // The time of r has passed. The remaining reminders have even earlier times, so r replaces them.
 		}
 		d.checkAgainAt(r.at)
 	}
@@ -111,8 +115,8 @@ func findDueReminders(d *Decision, item *v1alpha1.WorkItem, providers Providers,
 
 // findEarliestReminderTime returns the time before which no reminder may fire, or zero if there is no such limit.
 //
-// The write that commits a move of the due time may add a Cleared for the reminders of the previous one. That Cleared
-// would also cover a new reminder in the same write, so the new reminder waits for a second.
+// When the due time moves, the status write may add a Cleared for the reminders of the previous due time. That Cleared
+// would also cover a new reminder in the same write. The new reminder therefore waits until one second after the move.
 func findEarliestReminderTime(d *Decision, item *v1alpha1.WorkItem) time.Time {
 	remindedDue, latest := intent.LatestReminders(item.Status.Notifications)
 	wasRemindedOfPrevious := len(latest) > 0 && remindedDue.Equal(apiutil.TimeOf(d.ReminderPreviousDueTime))
@@ -134,7 +138,7 @@ func listReminders(item *v1alpha1.WorkItem, due time.Time) []reminder {
 		}
 		before := lead.Before(due)
 		r := reminder{lead: lead, before: before, at: due.Add(-before), targets: intent.ReminderTargets(item, spec)}
-		// In some months, 1mo and 30d are the same reminder.
+		// In some months, 1mo and 30d have the same length. They are then merged into one reminder.
 		if same := slices.IndexFunc(reminders, func(other reminder) bool { return other.before == r.before }); same >= 0 {
 			reminders[same].targets = slices.Concat(reminders[same].targets, r.targets)
 		} else {
@@ -155,8 +159,9 @@ func HasOnlyPassedReminders(item *v1alpha1.WorkItem, now time.Time) bool {
 	return !closestToDueTime.at.After(now)
 }
 
-// planTime returns when a reminder fires for a provider with these quiet hours. That is usually its own time. But with
-// quiet hours from 22:00 to 08:00, a reminder at 06:00 for a due time of 07:00 would arrive too late, so it fires at 21:00.
+// planTime returns when a reminder fires for a provider with these quiet hours. The result is usually r.at. It is earlier
+// if the quiet hours would delay the reminder past the due time. For example, quiet hours last from 22:00 to 08:00, and the
+// item is due at 07:00. A reminder at 06:00 would arrive at 08:00, so it fires at 21:00 on the evening before.
 func (r reminder) planTime(quiet *v1alpha1.QuietHours, now time.Time) time.Time {
 	hours, _ := quiethours.Parse(quiet) // The provider's status reports invalid quiet hours.
 	quietEnd, isQuiet := hours.At(r.at)
@@ -166,7 +171,7 @@ func (r reminder) planTime(quiet *v1alpha1.QuietHours, now time.Time) time.Time 
 	due := r.at.Add(r.before)
 	neverEnds := quietEnd.IsZero()
 	if !neverEnds && quietEnd.Before(due) {
-		return r.at // The dispatcher delays it, and it still arrives in time.
+		return r.at // The dispatcher delays the reminder until quietEnd, which is still before the due time.
 	}
 	quietStart := hours.FindStart(r.at, now)
 	if !quietStart.After(now) {
@@ -174,16 +179,16 @@ func (r reminder) planTime(quiet *v1alpha1.QuietHours, now time.Time) time.Time 
 	}
 	early := quietStart.Add(-quietMargin)
 	if previousEnd, isQuiet := hours.At(early); isQuiet {
-		return previousEnd // The gap between two quiet periods is shorter than the margin.
+		return previousEnd // The early time is in the previous quiet period, so the reminder fires when that period ends.
 	}
 	return early
 }
 
-// wasReminded reports whether the status has a reminder that makes this one unnecessary for a provider. It must be for the
-// same due time, and have the same lead time or a shorter one.
+// wasReminded reports whether a recorded reminder makes r unnecessary for a provider. The recorded reminder must be for the
+// same due time, and have the same lead time as r or a shorter one.
 //
-// A reminder to another provider usually counts too, so that a provider that is added later gets no reminder whose time has
-// passed.
+// A reminder to another provider counts too, with two exceptions that the code explains. A provider that a user adds later
+// therefore does not get a reminder whose time has passed.
 func wasReminded(item *v1alpha1.WorkItem, d *Decision, r reminder, provider string) bool {
 	_, latest := intent.LatestReminders(item.Status.Notifications)
 	var hasFiredForOthers, wasDropped bool
@@ -197,8 +202,8 @@ func wasReminded(item *v1alpha1.WorkItem, d *Decision, r reminder, provider stri
 			continue
 		}
 		if isPresumedUnsent(in) && !intent.IsTargeted(item, in) && slices.Contains(latest, in) {
-			// An edit has dropped it before it was sent, for example by correcting a provider's name. The corrected provider
-			// needs the reminder, even if others have had it.
+			// An edit removed this reminder from the spec before it was sent, for example by correcting a misspelled
+			// provider name. The corrected provider still needs the reminder, even if other providers have had it.
 			wasDropped = true
 			continue
 		}
@@ -214,16 +219,20 @@ func wasReminded(item *v1alpha1.WorkItem, d *Decision, r reminder, provider stri
 	return hasFiredForOthers && !wasDropped
 }
 
-// isPresumedUnsent reports whether a reminder was never sent. Unlike intent.WasNeverSent, it ignores that a restored one
-// may have been sent after the backup, because a second reminder does less harm than none. If an attempt since the restore
-// may have arrived, the reminder has the reason GivenUp and still counts as sent.
+// isPresumedUnsent reports whether a reminder can be treated as never sent. It differs from intent.WasNeverSent only for a
+// reminder that was restored from a backup, and so may have been sent after the backup was taken. isPresumedUnsent ignores
+// that possibility, because a duplicate reminder does less harm than a missing one.
+//
+// A reminder with an ambiguous attempt after the restore has the reason GivenUp, and still counts as sent.
 func isPresumedUnsent(in *v1alpha1.Intent) bool {
 	unrestored := *in
 	unrestored.PreviousKey = ""
 	return intent.WasNeverSent(&unrestored)
 }
 
-// isSkippedByMove reports whether a reminder is skipped because its planned time had passed when the due time moved.
+// isSkippedByMove reports whether a reminder is skipped because the due time has moved. This concerns only a reminder whose
+// planned time was already in the past at the moment of the move. For example, an item with a reminder one week ahead is
+// postponed from today to tomorrow.
 func isSkippedByMove(item *v1alpha1.WorkItem, d *Decision, r reminder, provider string, planned time.Time) bool {
 	moved := apiutil.TimeOf(d.ReminderStartTime)
 	if moved.IsZero() || planned.After(moved) {
@@ -233,14 +242,18 @@ func isSkippedByMove(item *v1alpha1.WorkItem, d *Decision, r reminder, provider 
 	if isPostponed && !r.at.After(moved) {
 		return true // A user who postpones an item needs no reminder at once.
 	}
-	// The due time moved earlier, or quiet hours brought the reminder forward. It fires at once, unless the provider was
-	// reminded of a similar due time.
+	// Either the due time moved earlier, or only quiet hours put the planned time before the move. The reminder fires at
+	// once, unless the provider was already reminded of a similar due time.
 	return wasRemindedOfSimilarTime(item, d, r, provider)
 }
 
-// wasRemindedOfSimilarTime reports whether a provider has had this reminder, or a closer one, for a due time near the
-// current one. The two are near if they differ by less than the time that was left at the move. A due time that keeps
-// drifting earlier therefore repeats a reminder only when the remaining time has halved.
+// wasRemindedOfSimilarTime reports whether a provider has had r, or a reminder with a shorter lead time, for a due time
+// that is similar to the current one. Two due times are similar if they differ by less than the time that remained after
+// the move.
+//
+// For example, a provider was reminded of a due time in 10 days. Moving that due time to 8 days from now sends no new
+// reminder, but moving it to 5 days from now does. This keeps a due time that drifts earlier from causing a reminder at
+// each move.
 func wasRemindedOfSimilarTime(item *v1alpha1.WorkItem, d *Decision, r reminder, provider string) bool {
 	remindedDue, latest := intent.LatestReminders(item.Status.Notifications)
 	drift := d.ReminderDueTime.Sub(remindedDue).Abs()
@@ -261,8 +274,9 @@ func wasRemindedOfSimilarTime(item *v1alpha1.WorkItem, d *Decision, r reminder, 
 	})
 }
 
-// isWithdrawn reports whether a reminder has a Cleared that leaves its recipients without the current due time, for example
-// one that says that the item was completed. The Cleared for the latest move does not count, because it names that due time.
+// isWithdrawn reports whether a Cleared has told the recipients of a reminder to disregard it, for example because the item
+// was completed. The Cleared that announces the latest move of the due time does not withdraw the reminder, because that
+// message gives the recipients the current due time.
 func isWithdrawn(item *v1alpha1.WorkItem, d *Decision, in *v1alpha1.Intent) bool {
 	_, due, _ := intent.ParseReminder(in)
 	isForPreviousDueTime := due.Equal(apiutil.TimeOf(d.ReminderPreviousDueTime))
@@ -272,14 +286,17 @@ func isWithdrawn(item *v1alpha1.WorkItem, d *Decision, in *v1alpha1.Intent) bool
 	})
 }
 
-// findResendNumber reports whether a provider needs a reminder, and returns the resend number for its key. The number is 0
-// for a reminder that the provider has not had. One that it has had is needed again only if a Cleared has withdrawn it.
+// findResendNumber reports whether a provider needs the reminder r, and returns the resend number that makes its key
+// unique. The number is 0 the first time. A provider needs the same reminder again only if a Cleared has withdrawn it, for
+// example when the item was completed and then reopened.
 func findResendNumber(item *v1alpha1.WorkItem, d *Decision, r reminder, provider string) (number int, isNeeded bool) {
 	if !wasReminded(item, d, r, provider) {
 		return 0, true
 	}
 	if !isEdited(item) {
-		return 0, false // An older version may have skipped the resend, and an upgrade must notify no one.
+		// A resend waits for an edit. An older operator version may have skipped the resend, and upgrading the operator must
+		// not send notifications.
+		return 0, false
 	}
 	isLastWithdrawn := false
 	for _, in := range item.Status.Notifications {

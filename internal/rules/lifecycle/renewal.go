@@ -13,7 +13,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 )
 
-// CanReschedule reports whether a user can set an item's due time. Schedules and sources set those of their items.
+// CanReschedule reports whether a user can set an item's due time. Schedules and sources set the due times of their
+// own items.
 func CanReschedule(item *v1alpha1.WorkItem) bool {
 	return item.Labels[v1alpha1.LabelSchedule] == "" && item.Labels[v1alpha1.LabelSource] == ""
 }
@@ -24,8 +25,10 @@ func HasRenewalInterval(item *v1alpha1.WorkItem) bool {
 }
 
 // DefaultNextDueTime returns the next due time that spec.renewal gives if the item is completed now, or nil if there is
-// none. It counts days in the time zone of now. If the interval counts from the completion, and that is very early, the
-// result can precede the current due time.
+// none. Days are counted in the time zone of now.
+//
+// If the interval counts from the completion, the result can precede the current due time. For example, a monthly item that
+// is completed two months early gets a due time one month before the current one.
 func DefaultNextDueTime(item *v1alpha1.WorkItem, now time.Time) *metav1.Time {
 	if !HasRenewalInterval(item) {
 		return nil
@@ -40,15 +43,19 @@ func DefaultNextDueTime(item *v1alpha1.WorkItem, now time.Time) *metav1.Time {
 		today := datetime.AtTimeOfDay(now, due.In(zone))
 		return apiutil.Timestamp(findMultiple(today, every, now.Add(time.Second)))
 	}
-	// The result follows the current due time. After a late completion, it also skips the due times that have passed.
+	// The result must be later than both the current due time and now. A late completion thus skips the due times that have
+	// passed.
 	notBefore := datetime.Later(due.Time, now).Add(time.Second)
 	anchor := findAnchor(item, every, zone)
 	return apiutil.Timestamp(findMultiple(anchor, every, notBefore))
 }
 
-// findAnchor returns the due time from which renewal intervals are counted. That is a former due time if whole intervals
-// lead from it to the current one, and otherwise the current one. A monthly item that was first due on 31 January, and is
-// now due on 28 February, is therefore next due on 31 March instead of 28 March.
+// findAnchor returns the due time from which renewal intervals are counted. It prefers a former due time, so that a short
+// month does not shift all later due times. For example, a monthly item was first due on 31 January and is now due on 28
+// February. Counting from 31 January gives 31 March, whereas counting from 28 February would give 28 March.
+//
+// A former due time qualifies only if whole intervals lead from it to the current due time. If none qualifies, the anchor
+// is the current due time.
 func findAnchor(item *v1alpha1.WorkItem, every datetime.Interval, zone *time.Location) time.Time {
 	due := item.CurrentDueTime()
 	candidates := []*metav1.Time{item.Spec.DueTime}
@@ -59,8 +66,8 @@ func findAnchor(item *v1alpha1.WorkItem, every datetime.Interval, zone *time.Loc
 		if !candidate.Before(due) {
 			continue
 		}
-		// Only the candidate's day counts. A user in another time zone may have shifted the time of day by renewing across
-		// a change of daylight saving time.
+		// The anchor has the candidate's day and the current due time's time of day. The two times of day can differ if a
+		// user in another time zone renewed the item across a change of daylight saving time.
 		anchor := datetime.AtTimeOfDay(candidate.In(zone), due.In(zone))
 		leadsToDueTime := findMultiple(anchor, every, due.Time).Equal(due.Time)
 		if leadsToDueTime {
@@ -72,7 +79,8 @@ func findAnchor(item *v1alpha1.WorkItem, every datetime.Interval, zone *time.Loc
 
 // findMultiple returns the first time that is one or more intervals after start, and not before notBefore.
 func findMultiple(start time.Time, every datetime.Interval, notBefore time.Time) time.Time {
-	// Months differ in length, so a division cannot count the intervals that end too early. A binary search does.
+	// tooEarly becomes the largest number of intervals that still ends before notBefore. Months differ in length, so a
+	// binary search finds that number instead of a division.
 	const largestStep = 1 << 21 // Together, the steps reach the year 9999 even if the interval is one day.
 	tooEarly := 0
 	for step := largestStep; step > 0; step /= 2 {
@@ -83,12 +91,13 @@ func findMultiple(start time.Time, every datetime.Interval, notBefore time.Time)
 	return every.After(start, tooEarly+1)
 }
 
-// Renew completes an item for its current due time and gives it the next one, which must be later.
+// Renew completes an item for its current due time, and makes next the new due time. next must be later than the current
+// due time.
 func (a Action) Renew(item *v1alpha1.WorkItem, next *metav1.Time) {
 	completion := item.Spec.Completion
 	namesDueTime := completion != nil && completion.DueTime != nil
 	if item.Wanted() == v1alpha1.StateCompleted && namesDueTime {
-		// The item keeps the completion that it has. This user only sets the next due time.
+		// The item is already completed. That completion is kept, and the action is recorded as a rescheduling.
 		a.moveTo(item, next)
 		a.Attribute(item, v1alpha1.ActionRescheduled)
 		return
@@ -115,18 +124,21 @@ func (a Action) moveTo(item *v1alpha1.WorkItem, due *metav1.Time) {
 
 	movedAt := a.Time
 	if spec.Completion != nil {
-		// The move must not seem older than the completion, whose time may come from a clock that is ahead.
+		// The item counts as renewed only if the move is not older than the completion. The completion's time may come from
+		// a clock that is ahead.
 		movedAt = datetime.Later(movedAt, apiutil.TimeOf(spec.Completion.Time))
 	}
 	spec.Rescheduled = &v1alpha1.Rescheduled{DueTime: due, Replaces: spec.DueTime, Time: apiutil.Timestamp(movedAt)}
 	if spec.Rescheduled.Equal(item.Status.OverriddenReschedule) {
-		// An identical move, with the same time, was overridden. This one must differ, or it would count as overridden too.
+		// The status lists a move with the same values and the same time as overridden. The new move would be mistaken for
+		// that move and ignored, so its time is advanced by a second.
 		spec.Rescheduled.Time = apiutil.Timestamp(movedAt.Add(time.Second))
 	}
 }
 
-// WasJustRenewed reports whether a user who completes an active item now probably repeats its last renewal by mistake.
-// That is assumed until a notification names the next due time, or half of the time until then has passed.
+// WasJustRenewed reports whether an active item was renewed so recently that another completion is probably a mistake. For
+// example, the item was renewed from January to July, and a user completes it again a minute later. The result becomes
+// false when a notification names July, or halfway between the renewal and July.
 func WasJustRenewed(item *v1alpha1.WorkItem, now time.Time) bool {
 	completion := item.Spec.Completion
 	if completion == nil || completion.Time == nil {
@@ -149,7 +161,8 @@ func CanUndoRenewal(item *v1alpha1.WorkItem, now time.Time) bool {
 	if !apiutil.IsRenewed(item) {
 		return false
 	}
-	// Once the next due time has passed, or a user has snoozed or acknowledged it, reopening refers to that one.
+	// Once the next due time has passed, or a user has snoozed or acknowledged it, the renewal is no longer undone.
+	// Reopening then applies to the next due time.
 	if !item.CurrentDueTime().After(now) {
 		return false
 	}
@@ -191,7 +204,8 @@ func recordReschedule(st *v1alpha1.WorkItemStatus, item *v1alpha1.WorkItem) {
 	}
 }
 
-// isOverridden reports whether spec.dueTime has changed since spec.rescheduled was set, even if it was changed back.
+// isOverridden reports whether spec.dueTime has changed since spec.rescheduled was set. The result stays true if a user
+// reverts that change, because status.overriddenReschedule remembers it.
 func isOverridden(item *v1alpha1.WorkItem) bool {
 	rescheduled := item.Spec.Rescheduled
 	if rescheduled == nil {

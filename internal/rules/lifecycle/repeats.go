@@ -17,8 +17,12 @@ import (
 // ordinaryRepeat is the cause of a repeat that is due neither to a reassignment nor to the end of an acknowledgement.
 const ordinaryRepeat v1alpha1.RepeatCause = ""
 
-// applyRepeats notifies providers again: those with a new recipient after a reassignment, and the most recently notified
-// ones when an acknowledgement ends or repeatEvery has passed. Each provider gets at most one repeat.
+// applyRepeats notifies providers of an overdue item again. Each provider gets at most one repeat. There are three causes:
+//   - A reassignment has given the provider a new recipient.
+//   - An acknowledgement has ended.
+//   - The period spec.repeatEvery has passed.
+//
+// The last two causes notify the providers of the latest step; see findLatestTargets.
 func applyRepeats(d *Decision, item *v1alpha1.WorkItem, providers Providers, now time.Time) {
 	targets := findLatestTargets(d, item)
 	isDue := false
@@ -27,8 +31,9 @@ func applyRepeats(d *Decision, item *v1alpha1.WorkItem, providers Providers, now
 		d.checkAgainAt(nextMultiple(item.DueAt().Time, every, now))
 	}
 
-	// Unlike the repeats below, this one is added even if the provider gets another notification now, because that may
-	// not reach the new recipient. If it does, the dispatcher drops the repeat.
+	// A rerouted provider gets its repeat even if it also gets another notification now, because the other notification may
+	// not reach the new recipient. If the repeat proves unnecessary, the dispatcher drops it. The calls of fireRepeat below
+	// skip a provider that is notified anyway.
 	rerouted, unknown := findReassignedTargets(d, item, providers)
 	appendRepeat(d, item, v1alpha1.RepeatReassigned, rerouted)
 
@@ -40,21 +45,22 @@ func applyRepeats(d *Decision, item *v1alpha1.WorkItem, providers Providers, now
 		d.RepeatTime = apiutil.Timestamp(now)
 		fireRepeat(d, item, ordinaryRepeat, omitSkippedRepeats(d, item, providers, targets))
 	case d.UnhandledExpiry != nil:
-		// The acknowledgement expired before an upgrade or before this occurrence. Recording that as handled keeps a later
-		// reconcile from announcing it.
+		// The acknowledgement expired before an operator upgrade or before this occurrence, so no repeat is sent. Setting
+		// RepeatTime marks the expiry as handled, so that a later reconcile sends no repeat either.
 		d.RepeatTime = d.UnhandledExpiry
 	case d.RepeatTime != nil:
-		// When an acknowledgement ended, a provider with a deferred step got no repeat. If that step was given up since,
-		// the provider gets the repeat now.
+		// An acknowledgement may have ended in an earlier reconcile. A provider that was waiting for a deferred step got no
+		// repeat then. If that step will never be sent, the provider gets the repeat now.
 		fireRepeat(d, item, v1alpha1.RepeatAcknowledgementEnded, findGivenUpTargets(d, item, targets))
 	}
-	// A provider that was removed during an acknowledgement got no repeat when that ended. If an edit adds it again, its
-	// incident is still silent.
+	// An edit may have added back a provider that was removed during an acknowledgement. That provider got no repeat when
+	// the acknowledgement ended, so its incident is still acknowledged and alerts no one.
 	if isEdited(item) && !isFromOlderVersion(&item.Status) {
 		fireRepeat(d, item, v1alpha1.RepeatAcknowledgementEnded, addSilencedTargets(d, item, providers, nil))
 	}
-	// The recipients of a missing provider are unknown, so the dispatcher decides when it is back. This comes last, so
-	// that it does not displace a repeat that is certainly needed.
+	// The reassignment may also concern a missing provider. It gets a repeat, and the dispatcher compares the recipients
+	// once the provider exists. This repeat is added last, because a provider gets only one repeat and those above are
+	// certainly needed.
 	fireRepeat(d, item, v1alpha1.RepeatReassigned, unknown)
 }
 
@@ -66,14 +72,15 @@ func findLatestTargets(d *Decision, item *v1alpha1.WorkItem) []v1alpha1.NotifyTa
 	return item.Spec.Escalations[d.Level-1].Notify
 }
 
-// addSilencedTargets returns the targets plus the providers whose incidents the operator has acknowledged. Such an
-// incident does not alert again by itself, so its provider needs a repeat even if it belongs to an earlier step.
+// addSilencedTargets returns the targets plus the providers whose incidents the operator has acknowledged. An acknowledged
+// incident does not alert again by itself. Its provider therefore needs a repeat after the acknowledgement, even if the
+// provider belongs to an earlier step than the targets.
 func addSilencedTargets(
 	d *Decision, item *v1alpha1.WorkItem, providers Providers, targets []v1alpha1.NotifyTarget,
 ) []v1alpha1.NotifyTarget {
-	inSpec := item.Spec.Notify
+	firedTargets := item.Spec.Notify
 	for _, step := range item.Spec.Escalations[:d.Level] {
-		inSpec = slices.Concat(inSpec, step.Notify)
+		firedTargets = slices.Concat(firedTargets, step.Notify)
 	}
 	view := newIncidents(Facts{Item: item, Providers: providers}, *d, item.Status.Notifications)
 	for _, inc := range view {
@@ -83,10 +90,11 @@ func addSilencedTargets(
 		}
 		provider := inc.trigger.ProviderName
 		target := v1alpha1.NotifyTarget{ProviderName: provider}
-		if !slices.Contains(inSpec, target) || slices.Contains(targets, target) {
+		if !slices.Contains(firedTargets, target) || slices.Contains(targets, target) {
 			continue
 		}
-		// If the acknowledgement ended in an earlier reconcile, a repeat may have opened a new incident since.
+		// If the acknowledgement ends now, every silenced provider needs a repeat. If it ended earlier, a provider needs
+		// none once a repeat has opened a new incident that is alerting.
 		isStillSilent := providers[provider].OpensIncidents && view.findAlerting(d.Occurrence, provider) == nil
 		if hasAcknowledgementEnded(d, item) || isStillSilent {
 			targets = append(slices.Clip(targets), target) // Clip keeps append from writing into the spec's slice.
@@ -95,12 +103,15 @@ func addSilencedTargets(
 	return targets
 }
 
-// findGivenUpTargets returns the targets that were left without a notification when an acknowledgement ended. They got no
-// repeat then, because a deferred overdue notification or escalation was to be sent instead. But the dispatcher has given
-// that one up, because an earlier attempt may have arrived.
+// findGivenUpTargets returns the targets that were left without a notification when an acknowledgement ended. For example:
+//   - An escalation times out, so it may have arrived. An acknowledgement then stops its retries.
+//   - The acknowledgement ends. The provider gets no repeat, because the escalation is expected to be sent instead.
+//   - The escalation gets the reason GivenUp and is never sent, because sending it could cause a duplicate.
 func findGivenUpTargets(d *Decision, item *v1alpha1.WorkItem, targets []v1alpha1.NotifyTarget) []v1alpha1.NotifyTarget {
 	if ack := item.Spec.Acknowledgement; ack != nil && d.RepeatTime.Equal(ack.Until) {
-		return nil // The expiry may have preceded an upgrade, which must notify no one.
+		// applyRepeats sets RepeatTime to the expiry time if it sends no repeat for the expiry. The expiry may then have
+		// preceded an operator upgrade, which must not send notifications.
+		return nil
 	}
 	isGivenUp := map[string]bool{}
 	for _, in := range item.Status.Notifications {
@@ -123,8 +134,9 @@ func parseRepeatEvery(item *v1alpha1.WorkItem) (every time.Duration, isSet bool)
 	return every, err == nil // Validation rejects a period that does not parse.
 }
 
-// isRepeatDue reports whether the time for a repeat has passed since the last notification. Those times are whole periods
-// after the due time. Missed repeats are therefore combined into one.
+// isRepeatDue reports whether spec.repeatEvery calls for a repeat now. Repeats are scheduled at whole periods after the due
+// time: at 10:00, 11:00 and so on for a due time of 09:00 and a period of 1h. A repeat is due if one of those times has
+// passed since the last notification. Several missed times therefore cause only one repeat.
 func isRepeatDue(d *Decision, item *v1alpha1.WorkItem, every time.Duration, now time.Time) bool {
 	if len(d.Fired) > 0 {
 		return false // The transition that fires now takes the place of the repeat.
@@ -148,8 +160,8 @@ func nextMultiple(start time.Time, every time.Duration, t time.Time) time.Time {
 	return t.Add(every - sinceLastMultiple)
 }
 
-// fireRepeat fires a repeat to the targets that are not about to be notified anyway: by a transition of this decision,
-// or by a step that the acknowledgement deferred.
+// fireRepeat fires a repeat to the targets. It skips a provider that is about to be notified anyway, either by a transition
+// of this decision or by a step that an acknowledgement deferred.
 func fireRepeat(d *Decision, item *v1alpha1.WorkItem, cause v1alpha1.RepeatCause, targets []v1alpha1.NotifyTarget) {
 	for _, fired := range slices.Concat(d.Fired, d.Added) {
 		targets = omitTargets(targets, fired.Notify)
@@ -166,7 +178,8 @@ func findDeferredProviders(d *Decision, item *v1alpha1.WorkItem) map[string]bool
 	deferred := map[string]bool{}
 	for _, in := range item.Status.Notifications {
 		if in.Phase == v1alpha1.NotificationSent && !intent.IsFollowUp(in.Transition) {
-			delete(deferred, in.ProviderName) // The dispatcher supersedes the steps before a delivered one.
+			// The provider has received a later notification, so the dispatcher will not send its earlier deferred steps.
+			delete(deferred, in.ProviderName)
 		}
 		if !isLapsedStep(&in) || in.Occurrence != d.Occurrence {
 			continue

@@ -16,16 +16,17 @@ import (
 // idempotency key longer.
 const maxRequestedResends = 24
 
-// resendReminders sends each provider its latest reminder again when a snooze ends before the due time, or when the
-// provider has a new recipient after a reassignment. It omits the providers that get another reminder now.
+// resendReminders sends a provider its latest reminder again in two cases: a snooze has ended before the due time, or a
+// reassignment has given the provider a new recipient. A provider that gets another reminder in this decision needs no
+// resend.
 func resendReminders(d *Decision, item *v1alpha1.WorkItem, providers Providers, now time.Time) {
 	reminded, number := listResendable(item)
 	snoozeEnd := item.Spec.SnoozedUntil
 	isSnoozed := apiutil.IsSnoozedAt(item, now)
-	owesResend := isSnoozed || isSnoozeUnhandled(item)
+	needsResendForSnooze := isSnoozed || isSnoozeUnhandled(item)
 	if isSnoozed || d.IsAcknowledged {
 		// Nothing is sent now. The status records the snooze, so that the resend follows later.
-		if owesResend && len(reminded) > 0 {
+		if needsResendForSnooze && len(reminded) > 0 {
 			d.ReminderResumeTime = snoozeEnd
 		}
 		if isSnoozed {
@@ -36,16 +37,16 @@ func resendReminders(d *Decision, item *v1alpha1.WorkItem, providers Providers, 
 
 	for _, in := range reminded {
 		if in.Phase == v1alpha1.NotificationSuperseded && intent.IsReversible(in.Reason) {
-			continue // It is revived instead.
+			continue // The superseded reminder can be revived, so it needs no resend.
 		}
 		target := v1alpha1.NotifyTarget{ProviderName: in.ProviderName}
 		getsOtherReminder := slices.ContainsFunc(d.Fired, func(f Firing) bool { return slices.Contains(f.Notify, target) })
 		if getsOtherReminder {
 			continue
 		}
-		// A reminder that fired after the snooze ended, or that is still pending, serves as the resend itself.
-		isOld := in.TransitionTime.Before(snoozeEnd) && !intent.IsPending(in.Phase)
-		isDueAfterSnooze := owesResend && isOld
+		// The end of a snooze needs no resend if the latest reminder fired after the snooze, or is still pending.
+		isFromBeforeSnoozeEnd := in.TransitionTime.Before(snoozeEnd) && !intent.IsPending(in.Phase)
+		isDueAfterSnooze := needsResendForSnooze && isFromBeforeSnoozeEnd
 		provider := providers[in.ProviderName]
 		if !isDueAfterSnooze && !mayBeRerouted(item, &provider) {
 			continue
@@ -59,16 +60,17 @@ func resendReminders(d *Decision, item *v1alpha1.WorkItem, providers Providers, 
 	}
 }
 
-// isSnoozeUnhandled reports whether the reminder for the end of a snooze is still to come.
+// isSnoozeUnhandled reports whether the item has a snooze whose end has not caused a resend of the reminders yet.
 func isSnoozeUnhandled(item *v1alpha1.WorkItem) bool {
 	until := item.Spec.SnoozedUntil
 	if until == nil {
 		return false
 	}
 	if until.Equal(item.Status.ReminderResumeTime) {
-		return true // The status records this snooze until its reminder has fired.
+		return true // The status keeps reminderResumeTime while the resend is waiting.
 	}
-	// The snooze may have begun and ended while no controller was running. Only spec.lastAction shows it then.
+	// The status misses a snooze that began and ended while no controller was running. Such a snooze shows as a new edit
+	// whose spec.lastAction names the snooze and the current due time.
 	last := item.Spec.LastAction
 	if last == nil || !isEdited(item) {
 		return false
@@ -84,8 +86,9 @@ func mayBeRerouted(item *v1alpha1.WorkItem, p *intent.Capabilities) bool {
 	return p.HasUnknownRecipients || hasNewRecipient(item, p.Routing)
 }
 
-// listResendable returns the reminders that can be sent again, and the resend number for their keys. Each is a provider's
-// latest reminder for the current due time, unless the spec no longer has it. There are none after maxRequestedResends.
+// listResendable returns each provider's latest reminder for the current due time, and the resend number for sending these
+// reminders again. It ignores reminders that were removed from the spec. After maxRequestedResends resends, it returns no
+// reminders.
 func listResendable(item *v1alpha1.WorkItem) (latest []*v1alpha1.Intent, number int) {
 	for i := range item.Status.Notifications {
 		in := &item.Status.Notifications[i]

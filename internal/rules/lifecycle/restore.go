@@ -26,9 +26,10 @@ func listPreviousUIDs(item *v1alpha1.WorkItem) []types.UID {
 	return uids[excess:]
 }
 
-// rekeyRestored gives new keys to the restored intents that need an outbox, because an outbox's key must contain the
-// UID of its item (I3). That includes Held intents, so that a user can still decide about them. Finished intents keep
-// their keys, and are therefore not sent again.
+// rekeyRestored gives new keys and outbox names to the unfinished intents of an item that was restored from a backup. The
+// item has a new UID, and the key of an outbox must contain the UID of its item (guarantee I3). A Held intent counts as
+// unfinished, because a user needs an outbox to decide about it. Other finished intents keep their keys, and are not sent
+// again.
 func rekeyRestored(item *v1alpha1.WorkItem, intents []v1alpha1.Intent) {
 	for i := range intents {
 		in := &intents[i]
@@ -39,8 +40,9 @@ func rekeyRestored(item *v1alpha1.WorkItem, intents []v1alpha1.Intent) {
 		}
 		id := intent.IdentityIn(item, in)
 		renameTrigger(intents[i+1:], in.OutboxName, id.Name())
-		// PreviousKey records that the notification may have been sent under its old key. That does not apply to an
-		// intent that is superseded in the backup and was revived since.
+		// PreviousKey records that the notification may have been sent under its old key after the backup was taken. An
+		// intent that the backup shows as superseded was not waiting to be sent, so it gets no PreviousKey when it is
+		// revived.
 		backedUp := item.Status.Notification(in.OutboxName)
 		if backedUp != nil && backedUp.Phase != v1alpha1.NotificationSuperseded {
 			in.PreviousKey = cmp.Or(in.PreviousKey, in.IdempotencyKey)
@@ -48,7 +50,9 @@ func rekeyRestored(item *v1alpha1.WorkItem, intents []v1alpha1.Intent) {
 		in.OutboxName = id.Name()
 		in.IdempotencyKey = id.Key()
 		if in.Phase == v1alpha1.NotificationHeld {
-			in.Reason = "" // It described the old outbox. On a pending intent, a reason would mean that it is suppressed.
+			// The reason explains why the old outbox was held. The intent becomes pending below, and a pending intent with a
+			// reason counts as suppressed.
+			in.Reason = ""
 		}
 		in.Phase = v1alpha1.NotificationRecorded
 	}
@@ -62,17 +66,18 @@ func renameTrigger(intents []v1alpha1.Intent, from, to string) {
 			in.Acknowledges = to
 		}
 		if in.Cleared != nil && in.Cleared.OutboxName == from {
-			in.Cleared = &v1alpha1.Clearing{Reason: in.Cleared.Reason, OutboxName: to} // The committed status shares the old one.
+			// The committed status points to the same Clearing, so the Clearing is replaced instead of modified.
+			in.Cleared = &v1alpha1.Clearing{Reason: in.Cleared.Reason, OutboxName: to}
 		}
 	}
 }
 
-// retriggerResolved fires a repeat for an overdue item that was deleted and then restored. The deletion has resolved its
-// incidents, so it would otherwise be overdue without alerting anyone.
+// retriggerResolved fires a repeat for an overdue item that was deleted and then restored from a backup. The deletion has
+// resolved the item's incidents. Without the repeat, the item would be overdue and alert no one.
 func retriggerResolved(d *Decision, item *v1alpha1.WorkItem, providers Providers) {
 	if !intent.IsRestored(item) {
-		// A reconcile evaluates the item again after adopting its status. The providers still have WasResolvedByDeletion
-		// then, but the repeat has fired.
+		// The repeat fires only in the write that adopts the restored status. The same reconcile then evaluates the item
+		// again with WasResolvedByDeletion still set, and must not fire a second repeat.
 		return
 	}
 	var targets []v1alpha1.NotifyTarget

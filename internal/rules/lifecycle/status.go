@@ -60,17 +60,18 @@ type Plan struct {
 	ReportAt time.Time
 }
 
-// NextStatus returns the status that follows from a decision. Once that is written, the same facts cause no further
-// write (I10).
+// NextStatus returns the status that follows from a decision, and when to write it. After that write, a second call with
+// the same facts asks for no further write (guarantee I10).
 func NextStatus(f Facts, d Decision) Plan {
-	// Any change other than a notification result is written at once, and takes the results with it.
+	// First ignore the outboxes, which hold the delivery results. If the status differs even without new results, it is
+	// written at once, and that write includes the results.
 	desired := buildStatus(f, d, withoutOutboxes)
 	omitNewFields(&desired, f.Item)
 	if !equality.Semantic.DeepEqual(desired, f.Item.Status) {
 		return Plan{Status: buildStatus(f, d, withOutboxes), ShouldWrite: true}
 	}
 
-	// Results alone wait, so that several share one write.
+	// At most the delivery results have changed. They wait briefly, so that several results share one write.
 	reportAt := findReportTime(f)
 	if reportAt.IsZero() || f.Now.Before(reportAt) {
 		return Plan{Status: f.Item.Status, ReportAt: reportAt}
@@ -92,6 +93,7 @@ func findReportTime(f Facts) (at time.Time) {
 		if intent.IsPending(phase) && intent.IsPending(in.Phase) {
 			continue // The step from Recorded to Pending is not a result.
 		}
+		// An intent whose reason must change to GivenUp needs a write too, although its phase stays Superseded.
 		hasNewResult := phase != in.Phase || intent.IsGivenUp(&f.Item.Status, in, ob)
 		if hasNewResult {
 			at = apiutil.Earlier(at, reportDeadline(ob, f.Now))
@@ -106,13 +108,14 @@ func findReportTime(f Facts) (at time.Time) {
 // reportDeadline returns the latest time to report the result of one outbox.
 func reportDeadline(ob *v1alpha1.NotificationOutbox, now time.Time) time.Time {
 	if ob == nil || ob.Status.FinishedTime == nil {
-		return now // For example, the outbox was replayed.
+		return now // There is no finish time to count from, for example because a replay made the outbox pending again.
 	}
 	finished := ob.Status.FinishedTime
 	if finished.After(now) {
 		return now // Another replica's clock is ahead, which must not delay the report.
 	}
-	return finished.Add(time.Second + ReportWithin) // finishedTime is truncated, so it can be up to a second early.
+	// finishedTime is rounded down to whole seconds. The extra second keeps that from shortening the wait.
+	return finished.Add(time.Second + ReportWithin)
 }
 
 // PhaseOf returns the phase of an intent according to its outbox, or the recorded phase if ob is nil.
@@ -128,7 +131,7 @@ func PhaseOf(in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox) v1alpha1.Noti
 }
 
 // IsReopened reports whether an outbox is pending although its intent has finished. Either the outbox was replayed or
-// revived, or it comes from a stale cache.
+// revived, or the caller has read an old version of the outbox from a stale cache.
 func IsReopened(in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox) bool {
 	return !intent.IsPending(in.Phase) && intent.IsPending(PhaseOf(in, ob))
 }
@@ -213,8 +216,8 @@ func buildIntents(f Facts, d Decision, syncOutboxes bool) []v1alpha1.Intent {
 			syncWithOutbox(f, d, in, ob)
 		}
 		if !intent.IsPending(in.Phase) && intent.IsReplaced(intents, in) {
-			// It must not be revived. applySuppression reads the committed status, so it would miss a replacement that
-			// this write adds.
+			// A later notification replaces this finished reminder or repeat, so it must not be revived. applySuppression
+			// could revive it by mistake, because that function does not see a replacement that this write adds.
 			continue
 		}
 		applySuppression(in, f.Item, d, f.AbsentOutboxes[in.OutboxName])
@@ -258,7 +261,8 @@ func (f Firing) newIntent(item *v1alpha1.WorkItem, d Decision, target v1alpha1.N
 	return in
 }
 
-// markReplaced marks pending reminders and repeats as Outdated if a notification in the same write replaces them.
+// markReplaced gives a pending reminder or repeat the reason Outdated if a later notification to the same provider replaces
+// it. Unlike applySuppression, it also sees the notifications that the current write adds.
 func markReplaced(intents []v1alpha1.Intent) {
 	for i := range intents {
 		in := &intents[i]
@@ -269,8 +273,11 @@ func markReplaced(intents []v1alpha1.Intent) {
 	}
 }
 
-// applySuppression records in a pending intent why it is suppressed, if it is. It also supersedes or revives an intent
-// that is known to have no outbox. If there is an outbox, the dispatcher does that under its claim.
+// applySuppression updates an intent according to whether its notification should still be sent. A pending intent gets the
+// reason why it must not be sent, or an empty reason.
+//
+// The phase changes only if the intent is known to have no outbox: a suppressed intent is then superseded, and a finished
+// intent that is needed again is revived. If an outbox exists, the dispatcher supersedes or revives the outbox instead.
 func applySuppression(in *v1alpha1.Intent, item *v1alpha1.WorkItem, d Decision, isOutboxAbsent bool) {
 	if !intent.IsPending(in.Phase) {
 		if isOutboxAbsent && shouldRevive(item, in) {
@@ -280,7 +287,7 @@ func applySuppression(in *v1alpha1.Intent, item *v1alpha1.WorkItem, d Decision, 
 		return
 	}
 	if in.Transition == v1alpha1.TransitionCleared {
-		return // Its incident stays open until it is sent.
+		return // A Cleared is never suppressed, because the incident would stay open.
 	}
 	in.Reason = findSuppressionReason(item, d, in)
 	if in.Reason != "" && isOutboxAbsent {
@@ -293,22 +300,26 @@ func applySuppression(in *v1alpha1.Intent, item *v1alpha1.WorkItem, d Decision, 
 func findSuppressionReason(item *v1alpha1.WorkItem, d Decision, in *v1alpha1.Intent) string {
 	hasOccurrenceEnded := d.Phase != v1alpha1.PhaseOverdue && in.Occurrence <= d.Occurrence
 	if hasOccurrenceEnded && intent.IsTerminalReason(in.Reason) {
-		return in.Reason // Reopening the item does not undo a completion or cancellation for past occurrences.
+		// A completion or cancellation has suppressed the notification and ended its occurrence. The notification stays
+		// suppressed even if a user reopens the item.
+		return in.Reason
 	}
 	facts := intent.Facts{Item: item, Occurrence: d.Occurrence, IsAcknowledged: d.IsAcknowledged}
 	return intent.Evaluate(facts, in).Reason
 }
 
-// shouldRevive reports whether a finished intent that has no outbox needs one.
+// shouldRevive reports whether a finished intent that has no outbox must become pending again, and so get a new outbox.
 func shouldRevive(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
 	if intent.IsFailedResolve(in) {
-		return true // Without an outbox, a user could neither replay nor abandon it. Resolving twice is harmless.
+		// A user needs an outbox to replay or abandon the failed resolve. The new outbox sends the resolve again, which is
+		// harmless.
+		return true
 	}
 	wasSuppressed := in.Phase == v1alpha1.NotificationSuperseded && intent.IsReversible(in.Reason)
 	return wasSuppressed && intent.CanRevive(item, in)
 }
 
-// syncWithOutbox copies to an intent what must still be known when its outbox has been deleted.
+// syncWithOutbox copies the delivery result from an outbox to its intent, because the intent can outlive the outbox.
 func syncWithOutbox(f Facts, d Decision, in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox) {
 	if !intent.IsFollowUp(in.Transition) {
 		copyReceipt(in, ob, findCapabilities(f, in))
@@ -316,6 +327,8 @@ func syncWithOutbox(f Facts, d Decision, in *v1alpha1.Intent, ob *v1alpha1.Notif
 	copyPhase(in, ob)
 	nextStatus := &v1alpha1.WorkItemStatus{Phase: d.Phase, Occurrence: d.Occurrence}
 	if intent.IsGivenUp(nextStatus, in, ob) {
+		// The outbox was superseded after an attempt that may have arrived. GivenUp prevents a revival, which could send a
+		// duplicate.
 		in.Reason = v1alpha1.ReasonGivenUp
 	}
 }
@@ -329,7 +342,9 @@ func copyReceipt(trigger *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox, prov
 		return
 	}
 	if ob.Status.Phase == v1alpha1.OutboxSuperseded && apiutil.MayHaveArrived(ob) {
-		trigger.Outcome = v1alpha1.OutcomeAmbiguous // Its incident may be open, and then needs a resolve.
+		// Superseded alone would suggest that nothing was sent. But an attempt may have opened the incident, which then needs
+		// a resolve.
+		trigger.Outcome = v1alpha1.OutcomeAmbiguous
 	} else {
 		trigger.Outcome = ""
 	}
@@ -343,11 +358,12 @@ func copyPhase(in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox) {
 		return
 	}
 	if intent.IsPending(oldPhase) && intent.IsPending(in.Phase) {
-		return // applySuppression owns the reason of an intent that stays pending.
+		return // The intent only moved from Recorded to Pending. It keeps the reason that applySuppression gave it.
 	}
 	reason := apiutil.DeliveredCondition(&ob.Status).Reason
 	if intent.IsPending(in.Phase) || reason == v1alpha1.ReasonSent {
-		in.Reason = "" // The outbox was replayed or revived, or the reason would only repeat the phase.
+		// The old reason no longer applies to an outbox that is pending again. The reason Sent would only repeat the phase.
+		in.Reason = ""
 		return
 	}
 	in.Reason = reason

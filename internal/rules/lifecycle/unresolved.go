@@ -14,7 +14,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
-// unresolvedReasons are the reasons why a resolve leaves its incident open, ordered by how much they need manual action.
+// unresolvedReasons are the reasons why a resolve leaves its incident open. The reasons that most need manual action come
+// first.
 var unresolvedReasons = []string{
 	v1alpha1.ReasonDeadLettered, v1alpha1.ReasonHeld, v1alpha1.ReasonProviderNotFound, v1alpha1.ReasonFormatMismatch,
 	v1alpha1.ReasonClaimRefused, v1alpha1.ReasonProviderNotReady, v1alpha1.ReasonRetrying, v1alpha1.ReasonProviderSuspended,
@@ -31,15 +32,16 @@ func UnresolvedReason(ob *v1alpha1.NotificationOutbox) string {
 		return ""
 	}
 	if apiutil.IsFinished(st) {
-		return string(st.Phase) // It is DeadLettered or Held, and the reasons have the same names.
+		return string(st.Phase) // The phase is DeadLettered or Held. Both are also the names of reasons.
 	}
-	// A recorded block, such as a suspended provider, counts until the next attempt even if it has ended, because all
-	// versions must compute the same condition.
+	// The outbox may record that something blocks it, such as a suspended provider. That cause is reported until the next
+	// attempt, even if the provider was resumed in the meantime, because all operator versions must compute the same
+	// condition.
 	cause := outbox.Cause(apiutil.DeliveredCondition(st).Reason)
 	if reason := cause.Names().Unresolved; reason != "" {
 		return reason
 	}
-	// A resolve that is retried or replayed counts until it succeeds, so that a replay does not hide the failure.
+	// A resolve that is being retried or replayed is reported until it succeeds. Otherwise a replay would hide the failure.
 	hasLastAttemptEnded := st.LastAttempt != nil && st.LastAttempt.Outcome != ""
 	hasManualDecision := st.Decision != nil
 	if st.Attempts > 1 || hasLastAttemptEnded || hasManualDecision {

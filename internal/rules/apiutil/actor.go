@@ -23,8 +23,9 @@ func DescribeActor(by string) string {
 	return by
 }
 
-// DescribeUser is like DescribeActor, but adds what is known about the user of an answer link, as in
-// "Ada (unverified, via mail link sent to ada@example.com)". The user may be nil.
+// DescribeUser formats the "by" field of an action for display. If the user acted through an answer link, it adds the name
+// that the user entered and the recipient of the link, as in "Ada (unverified, via mail link sent to ada@example.com)".
+// The user may be nil.
 func DescribeUser(by string, user *v1alpha1.LinkUser) string {
 	provider, isLink := strings.CutPrefix(by, LinkActorPrefix)
 	if !isLink || user == nil {

@@ -35,8 +35,10 @@ func RoutingOf(p *v1alpha1.NotificationProvider) Routing {
 // IsEnabled reports whether any assignee has a recipient other than the default one.
 func (r Routing) IsEnabled() bool { return len(r.Recipients) > 0 || len(r.Domains) > 0 }
 
-// FindRecipient returns the recipient for an assignee. An entry in Recipients comes first. Without one, an assignee that is
-// an email address in one of the Domains is its own recipient. "" stands for the provider's default recipient.
+// FindRecipient returns the recipient for an assignee, which is the first of these that applies:
+//   - the assignee's entry in Recipients;
+//   - the assignee itself, if it is an email address in one of the Domains;
+//   - "", which stands for the provider's default recipient.
 func (r Routing) FindRecipient(assignee string) v1alpha1.Recipient {
 	if to := r.FindEntry(assignee); to != "" {
 		return to
@@ -51,8 +53,8 @@ func (r Routing) FindRecipient(assignee string) v1alpha1.Recipient {
 	return ""
 }
 
-// FindEntry returns the entry of Recipients for an assignee, or "". A key that matches exactly comes first, and then one
-// that differs only in case or surrounding spaces.
+// FindEntry returns the entry of Recipients for an assignee, or "". It prefers a key that matches exactly, and otherwise
+// ignores case and surrounding spaces.
 func (r Routing) FindEntry(assignee string) v1alpha1.Recipient {
 	if to, ok := r.Recipients[assignee]; ok {
 		return to
@@ -76,8 +78,9 @@ var plainAddress = regexp.MustCompile(`^(\w[-\w+'&]*(?:\.[-\w+'&]+)*)@([-A-Za-z0
 // maxLocalPart is the limit of RFC 5321 section 4.5.3.1.1.
 const maxLocalPart = 64
 
-// ParsePlainAddress returns an assignee as an email address, and its domain. Both are empty unless the assignee is
-// exactly one plain address. They are in lower case, so that two spellings of one assignee share groups and threads.
+// ParsePlainAddress returns an assignee as an email address, and the domain of that address. Both results are empty if the
+// assignee is anything but a single bare address such as ada@example.com. The results are in lower case, so that the
+// notifications for Ada@example.com and ada@example.com share grouped messages and threads.
 func ParsePlainAddress(assignee string) (address v1alpha1.Recipient, domain string) {
 	match := plainAddress.FindStringSubmatch(strings.TrimSpace(assignee))
 	if match == nil {

@@ -9,8 +9,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
-// HasIncident reports whether an outbox triggers or updates an incident. The payload decides, because the provider may
-// have been deleted or changed to another type.
+// HasIncident reports whether an outbox triggers or updates an incident. It reads the payload's format instead of the
+// provider's type, because the provider may have been deleted or changed to another type.
 func HasIncident(ob *v1alpha1.NotificationOutbox) bool {
 	return TraitsOf(ob.Spec.Payload.Format).OpensIncidents
 }

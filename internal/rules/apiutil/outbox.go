@@ -14,17 +14,18 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
-// MayHaveArrived reports whether the provider may have accepted an outbox. It is false only if every attempt was
-// rejected, or if there was none.
+// MayHaveArrived reports whether the provider may have accepted an outbox. It returns false only if the outbox proves that
+// every attempt was rejected, or that there was no attempt.
 func MayHaveArrived(ob *v1alpha1.NotificationOutbox) bool {
 	st := &ob.Status
 	if st.Phase == v1alpha1.OutboxSent {
 		return true
 	}
 	if ob.Spec.PreviousKey != "" {
-		return true // It was restored, and may have been sent after the backup.
+		return true // The item was restored from a backup. The notification may have been sent after the backup was taken.
 	}
-	// The history keeps only the latest attempts. EarlierRejections counts the rejected ones that it has dropped.
+	// st.History keeps only the latest attempts. Of the dropped attempts, EarlierRejections counts those that were
+	// rejected. Any other dropped attempt may have arrived.
 	unknownOutcomes := int(st.Attempts-st.EarlierRejections) - len(st.History)
 	if unknownOutcomes > 0 {
 		return true

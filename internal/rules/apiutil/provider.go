@@ -27,8 +27,9 @@ func IsCrossNamespace(itemNamespace, reference string) bool {
 	return ProviderKey(itemNamespace, reference).Namespace != itemNamespace
 }
 
-// IsSharedWith reports whether a provider is shared with the namespace that has these labels. An invalid selector matches
-// nothing. So does an empty one, although it would match everything elsewhere in Kubernetes.
+// IsSharedWith reports whether a provider is shared with the namespace that has these labels. An invalid or empty selector
+// shares the provider with no namespace. This differs from the rest of Kubernetes, where an empty selector matches
+// everything.
 func IsSharedWith(provider *v1alpha1.NotificationProvider, namespaceLabels map[string]string) bool {
 	sharing := provider.Spec.SharedWith
 	if sharing == nil || sharing.NamespaceSelector == nil {

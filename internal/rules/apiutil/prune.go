@@ -24,11 +24,11 @@ func ListPruningAnnotations() []string {
 	return []string{argoTrackingID, argoSyncOptions, argoCompareOptions}
 }
 
-// ProtectFromPruning returns a generated item with the annotations that keep Argo CD from deleting it and from reporting
-// its application as OutOfSync. It returns item itself if nothing is missing, and a copy otherwise.
+// ProtectFromPruning adds annotations to the item of a schedule or source, so that Argo CD neither deletes the item nor
+// reports its application as OutOfSync. It returns an annotated copy, or item itself if no annotation has to be added.
 //
-// Argo CD takes an object that has an application's label and no owner for one that was removed from Git. An owner
-// reference is no remedy, because the item must outlive its schedule or source.
+// If an object has an application's label, has no owner and is not in Git, Argo CD assumes that it was removed from Git.
+// The item cannot have an owner reference, because it must outlive its schedule or source.
 func ProtectFromPruning(item *v1alpha1.WorkItem) *v1alpha1.WorkItem {
 	if !canBeTracked(item) {
 		return item
@@ -43,8 +43,9 @@ func ProtectFromPruning(item *v1alpha1.WorkItem) *v1alpha1.WorkItem {
 	return protected
 }
 
-// canBeTracked reports whether Argo CD may count an item as part of an application. Argo CD tracks objects by an annotation
-// or by a label. The label's key is configurable, so it can be any key except the operator's own.
+// canBeTracked reports whether Argo CD may count an item as part of an application. Argo CD tracks objects by an
+// annotation or by a label. Users can configure the label's key, so every label that is not the operator's own may be the
+// tracking label.
 func canBeTracked(item *v1alpha1.WorkItem) bool {
 	for key := range item.Labels {
 		if !strings.HasPrefix(key, v1alpha1.GroupName+"/") {

@@ -11,18 +11,19 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
-// RestoreWait is how long an object may wait for a restored status. Velero writes it with its next request, and an
-// item whose status never arrives is late by this much.
+// RestoreWait is how long a restored object waits for its status. Velero writes the status in the request after the one
+// that creates the object. If the status never arrives, the item's notifications are late by this much.
 const RestoreWait = time.Minute
 
-// RestoreDeadline returns until when an item or a schedule waits for the status from its backup, or the zero time if it
-// does not wait.
+// RestoreDeadline returns the time until which a restored item or schedule waits for its status, or the zero time if the
+// object does not wait. A restore tool creates the object first, and writes the status from the backup afterwards.
 func RestoreDeadline(obj metav1.Object, observedGeneration int64) time.Time {
 	if observedGeneration > 0 {
-		return time.Time{} // It has a status. The admission policy in config/policy/records.yaml uses the same test.
+		// The object already has a status. The admission policy in config/policy/records.yaml uses the same test.
+		return time.Time{}
 	}
 	if obj.GetLabels()[v1alpha1.LabelRestoreName] == "" {
-		return time.Time{} // No restore tool has marked it.
+		return time.Time{} // The object was not created by a restore tool.
 	}
 	return obj.GetCreationTimestamp().Add(RestoreWait)
 }

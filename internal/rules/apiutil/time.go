@@ -9,7 +9,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// Earlier returns the earlier of two times. The zero time means never.
+// Earlier returns the earlier of two times. The zero time means "never", so if one time is zero, the other is returned.
 func Earlier(a, b time.Time) time.Time {
 	if a.IsZero() {
 		return b

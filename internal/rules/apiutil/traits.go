@@ -9,7 +9,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
-// Traits is what the rules know about a provider type. They never name a type themselves.
+// Traits is what the rules know about a provider type. The rules test these traits instead of comparing types.
 type Traits struct {
 	// OpensIncidents is true if each notification opens an incident, which stays open until it is resolved. The receiver
 	// deduplicates by the incident key.
@@ -32,10 +32,12 @@ type Traits struct {
 
 // Account has the settings that select where a service delivers a provider's messages.
 type Account struct {
-	// Credential is nil if the service needs none. Field is the part of the spec that must match it, if any.
+	// Credential is nil if the service needs none. Field names the spec field that must fit the credential, such as
+	// spec.pagerDuty.region, or is empty. Advice for users points to both.
 	Credential *v1alpha1.SecretSource
 	Field      string
-	// URLFrom or else URLField has the address, if the credential does not determine it.
+	// URLFrom is the Secret with the service's URL. If it is nil, URLField names the spec field with the URL. Both are
+	// empty if the credential determines the URL.
 	URLFrom  *v1alpha1.SecretSource
 	URLField string
 	// Defaults and Domains are as in Routing.
@@ -74,8 +76,8 @@ func EditsMessages(p *v1alpha1.NotificationProvider) bool {
 	return p.Spec.Type == v1alpha1.ProviderSlack && p.Spec.Slack != nil && p.Spec.Slack.FollowUps == v1alpha1.SlackFollowUpsEdit
 }
 
-// readTicket returns the account of a Ticket provider. Its credential is the last header that comes from a Secret, or else
-// the Secret with the URL.
+// readTicket returns the account of a Ticket provider. Such a provider has no field for its credential, so the last header
+// that comes from a Secret is assumed to be the credential. Without such a header, the Secret with the URL is used.
 func readTicket(spec *v1alpha1.NotificationProviderSpec) Account {
 	ticket := cmp.Or(spec.Ticket, &v1alpha1.TicketProvider{})
 	account := Account{Credential: ticket.URLFrom, URLFrom: ticket.URLFrom, URLField: "spec.ticket.url"}

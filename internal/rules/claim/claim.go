@@ -68,7 +68,7 @@ type Step struct {
 	After time.Duration
 }
 
-// Decide returns the next step for a claim.
+// Decide returns what this process must do to acquire or keep the claim on an outbox.
 func Decide(f Facts) Step {
 	if f.Lease == nil {
 		return Step{Action: Create}
@@ -76,7 +76,8 @@ func Decide(f Facts) Step {
 	if f.CanRenew && IsHeldBy(f.Lease, f.Self, f.OutboxUID) {
 		return Step{Action: Renew}
 	}
-	// The Lease's renewTime comes from another machine's clock, so expiry is measured from this process's own observation.
+	// The claim expires when this process has seen the Lease unchanged for its whole duration. The Lease's renewTime is
+	// not used, because it may come from another machine's clock.
 	unchangedFor := f.Now.Sub(f.ObservedAt)
 	if left := DurationOf(f.Lease, f.Duration) - unchangedFor; left > 0 {
 		return Step{Action: Wait, After: left}
@@ -135,13 +136,14 @@ func Renewed(lease *coordinationv1.Lease, duration time.Duration, now time.Time)
 	return out
 }
 
-// TakenOver returns a copy of the Lease that the holder has just acquired. The holder may be the same as before, if its own
-// claim has expired.
+// TakenOver returns a copy of an expired Lease, acquired by holder at now. A process can also take over its own expired
+// Lease.
 func TakenOver(
 	lease *coordinationv1.Lease, outbox *v1alpha1.NotificationOutbox, holder string, duration time.Duration, now time.Time,
 ) *coordinationv1.Lease {
 	out := lease.DeepCopy()
-	// leaseTransitions counts changes of the holder. It is no fencing token, because it restarts at zero with a new Lease.
+	// leaseTransitions counts how often the holder has changed. It restarts at zero if the Lease is recreated, so it
+	// cannot serve as a fencing token.
 	var transitions int32
 	if t := lease.Spec.LeaseTransitions; t != nil {
 		transitions = *t
@@ -155,8 +157,8 @@ func TakenOver(
 	return out
 }
 
-// setHolder sets the fields that a new Lease and a takeover have in common. That includes the owner, because a Lease that is
-// taken over may have belonged to an earlier outbox with the same name.
+// setHolder sets the fields that a new Lease and a takeover have in common. A takeover also sets the owner reference,
+// because the Lease may have belonged to a deleted outbox with the same name.
 func setHolder(
 	lease *coordinationv1.Lease, outbox *v1alpha1.NotificationOutbox, holder string, duration time.Duration, now time.Time,
 ) {
@@ -180,7 +182,8 @@ func setHolder(
 // maxDuration is the longest leaseDuration that admission allows. A longer Lease was not written by this operator.
 const maxDuration = time.Hour
 
-// DurationOf returns the duration of a Lease. It returns the fallback if the Lease has no duration, or one that is out of range.
+// DurationOf returns the duration of a Lease. It returns the fallback if the Lease has no duration, or a duration that
+// this operator never writes: zero or less, or more than maxDuration.
 func DurationOf(lease *coordinationv1.Lease, fallback time.Duration) time.Duration {
 	if lease.Spec.LeaseDurationSeconds == nil {
 		return fallback

@@ -21,8 +21,8 @@ func NewTerm(start time.Time, d time.Duration) Term {
 	return Term{Start: start, Duration: time.Duration(Seconds(d)) * time.Second}
 }
 
-// Margin returns how long before expiry a holder stops: a fifth of the duration. It allows for a cancelled request to
-// leave the network, and for clock drift.
+// Margin returns how long before the claim expires its holder stops acting on it. The margin gives a cancelled request
+// time to leave the network, and allows for clock drift.
 func (t Term) Margin() time.Duration { return t.Duration / 5 }
 
 // TrustedUntil returns the time at which the holder must stop acting on the claim.

@@ -124,9 +124,9 @@ var (
 	}
 )
 
-// SharingHint returns the suffix for a message about missing providers. It is empty unless one of them is in another
-// namespace. The hint is the same whether that provider does not exist or is not shared, so it reveals nothing about the
-// other namespace.
+// SharingHint returns the suffix for a message about missing providers. The suffix is empty if all the providers are in
+// the item's namespace. A provider in another namespace gets the same hint whether it does not exist or is not shared, so
+// that the message reveals nothing about the other namespace.
 func SharingHint(namespace string, lacksNamespaceAccess bool, providers ...string) Message {
 	isCrossNamespace := func(name string) bool { return apiutil.IsCrossNamespace(namespace, name) }
 	if !slices.ContainsFunc(providers, isCrossNamespace) {

@@ -31,7 +31,7 @@ var placeholder = regexp.MustCompile(`\$[1-9]`)
 // With replaces the placeholders $1 to $9 with the arguments, in every wording.
 func (m Message) With(args ...string) Message {
 	findArgument := func(match string) string {
-		digit := match[1]
+		digit := match[1] // The match is a placeholder such as "$2", which stands for args[1].
 		return args[digit-'1']
 	}
 	out := make(Message, len(m))
@@ -69,8 +69,9 @@ func (m Message) String() string {
 	return m[0]
 }
 
-// Choose returns the text to write into a condition. It keeps the stored text if that is one of the message's wordings and
-// the reason and generation are unchanged, so that a new wording alone causes no write. The stored condition may be nil.
+// Choose returns the text to write into a condition, which is normally the current wording. If the stored condition has
+// another wording of this message, and its reason and generation are unchanged, Choose returns the stored text. An upgrade
+// that only rewords a message then causes no write. The stored condition may be nil.
 func (m Message) Choose(stored *metav1.Condition, reason string, generation int64) string {
 	if stored == nil {
 		return m.String()
@@ -83,7 +84,8 @@ func (m Message) Choose(stored *metav1.Condition, reason string, generation int6
 }
 
 // NamesMissingProvider reports whether an item's conditions name a provider as missing. A provider in another namespace
-// also counts as missing if it is not shared. The status has no field for that, so this searches the messages.
+// also counts as missing if it is not shared. No status field lists the missing providers, so the name is searched for as
+// a word in the condition messages.
 func NamesMissingProvider(item *v1alpha1.WorkItem, provider string) bool {
 	return slices.ContainsFunc(item.Status.Conditions, func(c metav1.Condition) bool {
 		isAboutProviders := c.Type == v1alpha1.ConditionProviderMissing || c.Reason == v1alpha1.ReasonProviderNotFound

@@ -67,18 +67,22 @@ var noticesBySeverity = []Notice{
 	NoticeSent, NoticeSuperseded, NoticeNotDue,
 }
 
-// Notified returns the most severe notice among an item's notifications, or "" if the item has not been reconciled yet.
-// If nothing is wrong, it agrees with the Notified condition. The lookup may return nil for an object that it cannot read.
+// Notified summarizes an item's notifications in one word: the most severe of their notices. It returns "" if the item has
+// not been reconciled yet. If no notification is pending or has failed, the result agrees with the item's Notified
+// condition. The lookup may return nil for an object that it cannot read.
 func Notified(item *v1alpha1.WorkItem, lookup Lookup, now time.Time) Notice {
 	if item.Status.Phase == "" {
 		return ""
 	}
-	worstRank := len(noticesBySeverity) // The index of the most severe notice so far. It is out of range while there is none.
+	// worstRank is the index in noticesBySeverity of the most severe notice so far. It starts past the end, which means
+	// none.
+	worstRank := len(noticesBySeverity)
 	for i := range item.Status.Notifications {
 		in := &item.Status.Notifications[i]
 		notice := noticeOf(item, in, lookup, now)
-		// A notification that is pending or has failed always counts. One that is done counts only if the Notified condition
-		// covers it: a snoozed item must not show Sent for a notification from before the snooze.
+		// A pending or failed notification always counts. A sent or superseded notification counts only if it also counts
+		// for the Notified condition. For example, a snoozed item is Open, and must not show Sent for a notification from
+		// before the snooze.
 		isDone := notice == NoticeSent || notice == NoticeSuperseded
 		isCovered := item.Status.Phase != v1alpha1.PhaseOpen && lifecycle.CountsAsNotified(&item.Status, in)
 		if !isDone || isCovered {
@@ -88,6 +92,7 @@ func Notified(item *v1alpha1.WorkItem, lookup Lookup, now time.Time) Notice {
 	if worstRank < len(noticesBySeverity) {
 		return noticesBySeverity[worstRank]
 	}
+	// No notification counts, so the notice depends on whether one can still become due.
 	isActive := item.Status.Phase == v1alpha1.PhaseOpen || item.Status.Phase == v1alpha1.PhaseOverdue
 	hasTargets := len(item.Spec.Notify) > 0 || len(item.Spec.Escalations) > 0
 	if isActive && hasTargets {
@@ -96,7 +101,8 @@ func Notified(item *v1alpha1.WorkItem, lookup Lookup, now time.Time) Notice {
 	return NoticeNobody
 }
 
-// noticeOf returns the notice for one notification. A finished notification has the notice with the name of its phase.
+// noticeOf returns the notice for one notification. For a finished notification, the notice is its phase, such as Sent or
+// Held.
 func noticeOf(item *v1alpha1.WorkItem, in *v1alpha1.Intent, lookup Lookup, now time.Time) Notice {
 	ob := lookup.Outbox(in.OutboxName)
 	if !intent.IsPending(in.Phase) {
@@ -117,17 +123,19 @@ func noticeOf(item *v1alpha1.WorkItem, in *v1alpha1.Intent, lookup Lookup, now t
 	}
 	cause := outbox.RecordedCause(ob)
 	if cause.IsBlocking() && canRecheck(item, in, cause, lookup) {
-		// The outbox can still show a block that has ended, such as the suspension of a provider that was resumed.
+		// The outbox's status can be out of date: it may show ProviderSuspended although the provider was resumed. So the
+		// cause is checked again against the current providers.
 		cause = outbox.CurrentCause(NewFacts(item, ob, lookup, now))
 	}
 	return cause.Names().Notice
 }
 
-// canRecheck reports whether the lookup finds every provider that determines whether a notification is still blocked.
+// canRecheck reports whether the lookup finds all the providers that are needed to check whether a notification is still
+// blocked. The notification's own provider is always needed. A delay by quiet hours also needs the providers of the
+// overdue notification and the escalations, because a delayed step also delays the next step.
 func canRecheck(item *v1alpha1.WorkItem, blocked *v1alpha1.Intent, cause outbox.Cause, lookup Lookup) bool {
 	for i := range item.Status.Notifications {
 		other := &item.Status.Notifications[i]
-		// The quiet hours of an earlier step's provider can extend the delay.
 		mayExtendDelay := cause == outbox.CauseQuietHours && intent.IsStep(other.Transition)
 		isProviderNeeded := other.ProviderName == blocked.ProviderName || mayExtendDelay
 		if isProviderNeeded && lookup.Provider(other.ProviderName) == nil {

@@ -92,8 +92,8 @@ func Diagnose(item *v1alpha1.WorkItem, lookup Lookup, now time.Time) Report {
 		return reportUnrecorded(item, since)
 	}
 	var report Report
-	// Only each provider's last notification about the overdue item counts. For example, a repeat that was sent makes up
-	// for an overdue notification that was dead-lettered.
+	// For report.Undelivered, only each provider's last overdue notification, escalation or repeat counts. For example, if
+	// the overdue notification was dead-lettered but a later repeat was sent, the provider has been notified.
 	lastByProvider := map[string]Obstacle{}
 	for i := range item.Status.Notifications {
 		in := &item.Status.Notifications[i]
@@ -115,8 +115,8 @@ func Diagnose(item *v1alpha1.WorkItem, lookup Lookup, now time.Time) Report {
 	return report
 }
 
-// reportUnrecorded returns the report for an item whose due time has passed, but whose status has no intents for that yet.
-// Every provider in spec.notify is waiting.
+// reportUnrecorded returns the report for an item whose due time has passed, but which the controller has not marked as
+// overdue yet. The item has no intents for the due time, so every provider in spec.notify counts as waiting.
 func reportUnrecorded(item *v1alpha1.WorkItem, since time.Time) Report {
 	report := Report{Undelivered: ObstacleNotRecorded}
 	for _, target := range item.Spec.Notify {
@@ -140,9 +140,10 @@ func findWorstObstacle(byProvider map[string]Obstacle) Obstacle {
 	return worst
 }
 
-// findObstacle returns why a notification is undelivered, and since when it has waited. The obstacle is empty if there is
-// nothing to deliver now. The time is zero in that case, and also for a dead-lettered or held notification, which the
-// operator no longer retries.
+// findObstacle returns why a notification is undelivered, and since when it has waited:
+//   - A pending notification that is due has an obstacle and a time.
+//   - A dead-lettered or held notification has an obstacle and the zero time, because the operator no longer retries it.
+//   - Any other notification needs no delivery now, and both results are zero.
 func findObstacle(item *v1alpha1.WorkItem, in *v1alpha1.Intent, lookup Lookup, now time.Time) (obstacle Obstacle, since time.Time) {
 	if in.Phase == v1alpha1.NotificationSent {
 		return "", time.Time{}
@@ -154,6 +155,7 @@ func findObstacle(item *v1alpha1.WorkItem, in *v1alpha1.Intent, lookup Lookup, n
 	case v1alpha1.NotificationSent, v1alpha1.NotificationSuperseded:
 		return "", time.Time{}
 	case v1alpha1.NotificationRecorded, v1alpha1.NotificationPending:
+		// Handled below.
 	}
 	if !isDue(item, in, ob, now) || in.TransitionTime == nil {
 		return "", time.Time{}
@@ -165,8 +167,8 @@ func findObstacle(item *v1alpha1.WorkItem, in *v1alpha1.Intent, lookup Lookup, n
 	return pendingObstacle(item, in, ob, lookup, now), since
 }
 
-// isDue reports whether a pending notification is due. A follow-up is due once it has an outbox, which is created
-// after its triggers finish.
+// isDue reports whether a pending notification should be sent now. A follow-up is due once it has an outbox: the
+// controller creates that outbox only after the notifications that the follow-up updates have finished.
 func isDue(item *v1alpha1.WorkItem, in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox, now time.Time) bool {
 	if intent.IsFollowUp(in.Transition) {
 		return ob != nil
@@ -204,7 +206,7 @@ func pendingObstacle(
 // conditions show whether the controller is unable to create one.
 func obstacleWithoutOutbox(item *v1alpha1.WorkItem, provider *v1alpha1.NotificationProvider) Obstacle {
 	if hasReason(item.Status.Conditions, v1alpha1.ConditionReady, v1alpha1.ReasonProviderNotFound) {
-		return ObstacleProviderNotFound // The provider is not shared with the item's namespace.
+		return ObstacleProviderNotFound // The provider exists, so it is not shared with the item's namespace.
 	}
 	if meta.IsStatusConditionTrue(item.Status.Conditions, v1alpha1.ConditionStalled) {
 		// An item is Stalled for only two reasons: the API server denies an outbox, or another object has the outbox's name.
@@ -216,12 +218,15 @@ func obstacleWithoutOutbox(item *v1alpha1.WorkItem, provider *v1alpha1.Notificat
 	return ObstaclePending
 }
 
-// isNotReady reports whether a provider's status shows a problem. A provider that has not been checked yet has none.
+// isNotReady reports whether a provider's Ready condition is False. It returns false for a provider that has not been
+// checked yet.
 func isNotReady(provider *v1alpha1.NotificationProvider) bool {
 	return meta.IsStatusConditionFalse(provider.Status.Conditions, v1alpha1.ConditionReady)
 }
 
-// NewFacts returns the dispatcher's facts about an outbox, as far as the stored objects show them.
+// NewFacts rebuilds, from the stored objects, the facts on which the dispatcher bases its decision about an outbox.
+// Callers use the facts to repeat that decision. Facts that only the dispatcher knows, such as the contents of Secrets,
+// are missing.
 func NewFacts(item *v1alpha1.WorkItem, ob *v1alpha1.NotificationOutbox, lookup Lookup, now time.Time) outbox.Facts {
 	provider := lookup.Provider(ob.Spec.ProviderName)
 	f := outbox.Facts{Outbox: ob, Item: item, IsItemLive: true, Provider: provider, Now: now, FindOutbox: lookup.Outbox}
@@ -235,17 +240,19 @@ func NewFacts(item *v1alpha1.WorkItem, ob *v1alpha1.NotificationOutbox, lookup L
 	return f
 }
 
-// hasTrackerMoved reports whether the URL of a Ticket provider seems to have changed, so that its earlier tickets cannot
-// be updated. The URL can be in a Secret, which only the dispatcher reads, so this infers the change from a recorded wait.
+// hasTrackerMoved reports whether the URL of a Ticket provider seems to have changed, so that the provider can no longer
+// update its earlier tickets. The URL can be in a Secret, which only the dispatcher reads, so the change has to be
+// inferred.
 //
-// For example, an outbox waits for a held notification of its item, although the occurrence has a ticket. That wait exists
-// only to prevent a second ticket, so the dispatcher must have found none at the current URL.
+// The evidence is a wait that the dispatcher has recorded, and that only makes sense without a ticket. For example, an
+// outbox waits for a held notification, which may have created a ticket. The dispatcher waits like that only if it knows
+// of no ticket. If the item does record a ticket, that ticket must be at a previous URL.
 func hasTrackerMoved(f outbox.Facts) bool {
 	if !outbox.HasTicket(f.Outbox) || outbox.RecordedCause(f.Outbox) != outbox.CauseFailingSibling {
 		return false
 	}
 	if outbox.IsWaitingForOrder(f) {
-		return false // The outbox would also wait at an unchanged URL.
+		return false // The outbox waits even if the tickets can be updated, so the wait proves nothing.
 	}
 	withoutTicket := f
 	withoutTicket.CanUpdate = canUpdateNoTicket
@@ -261,8 +268,9 @@ func hasReason(conditions []metav1.Condition, conditionType, reason string) bool
 	return c != nil && c.Reason == reason
 }
 
-// isWaitingForGroup reports whether a notification may still be waiting for others to share its message. The dispatcher
-// does not record that wait, so this recomputes it. It starts when the outbox is enqueued, or when quiet hours end.
+// isWaitingForGroup reports whether a notification may still be waiting for other notifications, to be sent with them in
+// one message. The dispatcher does not record this wait, so it is computed again here. The wait starts when the outbox is
+// enqueued or when quiet hours end, whichever is later.
 func isWaitingForGroup(f outbox.Facts) bool {
 	wait, _ := outbox.GroupingWait(f)
 	if wait == 0 {
@@ -272,8 +280,9 @@ func isWaitingForGroup(f outbox.Facts) bool {
 	return f.Now.Before(readySince.Add(wait))
 }
 
-// FindQuietHoursEnd returns the end of the quiet hours that recently delayed a notification, or the zero time if none did.
-// The outbox does not record when they ended, so this repeats the dispatcher's decision for the time now minus lookback.
+// FindQuietHoursEnd returns the end of the quiet hours that were delaying a notification at f.Now minus lookback, or the
+// zero time if none were. The outbox does not record when quiet hours ended, so the dispatcher's decision is repeated for
+// that earlier time.
 func FindQuietHoursEnd(f outbox.Facts, lookback time.Duration) time.Time {
 	f.Now = f.Now.Add(-lookback)
 	if decision := outbox.Decide(f); decision.Cause == outbox.CauseQuietHours {
@@ -282,14 +291,15 @@ func FindQuietHoursEnd(f outbox.Facts, lookback time.Duration) time.Time {
 	return time.Time{}
 }
 
-// DiagnoseResolve returns why an outbox has failed to resolve its incident, or "" if it has not failed or is no resolve.
-// It needs no intent, so it also works after the item was deleted.
+// DiagnoseResolve returns why an outbox has failed to resolve its incident. It returns "" if the outbox is not a resolve
+// or has not failed. Only the outbox is read, so the diagnosis also works after the item was deleted.
 func DiagnoseResolve(ob *v1alpha1.NotificationOutbox, hasItem bool) string {
 	if outbox.IsDormant(ob) {
-		return "" // It is not due until its item is deleted.
+		return "" // A dormant outbox is not due until its item is deleted.
 	}
 	if !hasItem && !outbox.IsDeletionResolve(ob) {
-		return "" // Of a deleted item's outboxes, only the deletion resolve is still sent.
+		// After an item is deleted, only the outbox that was kept dormant for that case is still sent.
+		return ""
 	}
 	return lifecycle.UnresolvedReason(ob)
 }

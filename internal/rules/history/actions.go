@@ -29,9 +29,11 @@ type declaration struct {
 	isApplied bool
 }
 
-// recordActions adds the actions since the last status write to a history, and updates its record of the observed spec.
+// recordActions adds the user actions since the last status write to a history. It finds them by comparing the spec with
+// h.Observed, and then updates h.Observed for the next comparison.
 func recordActions(h *v1alpha1.History, item *v1alpha1.WorkItem, now time.Time) {
 	observed := v1alpha1.ObservedSpec{DueTime: item.CurrentDueTime(), SnoozedUntil: item.Spec.SnoozedUntil}
+	// First add the declarations: the actions that spec.acknowledgement, spec.completion and spec.lastAction describe.
 	var added []v1alpha1.ActionRecord
 	for _, declared := range listDeclarations(item, &h.Observed) {
 		observed.Recorded = append(observed.Recorded, declared.id)
@@ -40,12 +42,13 @@ func recordActions(h *v1alpha1.History, item *v1alpha1.WorkItem, now time.Time) 
 			continue
 		}
 		if recorded := findChangedAcknowledgement(h, &declared.action); recorded != nil {
-			recorded.Until = declared.action.Until
+			recorded.Until = declared.action.Until // The user has only shortened or extended an acknowledgement.
 			continue
 		}
 		added = append(added, declared.action)
 	}
-	// A change that no new declaration describes, such as one from a manifest, is recorded without a user.
+	// Then add the changes that no new declaration describes, such as a due time edited in a manifest. Their user is
+	// unknown.
 	for _, change := range listChanges(item, &h.Observed, now) {
 		isDeclared := slices.ContainsFunc(added, func(action v1alpha1.ActionRecord) bool { return describes(&action, &change) })
 		if !isDeclared {
@@ -56,7 +59,8 @@ func recordActions(h *v1alpha1.History, item *v1alpha1.WorkItem, now time.Time) 
 	h.Observed = observed
 }
 
-// appendActions completes the records of new actions, and appends them to a history in the order in which they were taken.
+// appendActions fills in the remaining fields of new actions, and appends them to a history, oldest first. If the history
+// then exceeds MaxActions, its oldest actions are dropped.
 func appendActions(h *v1alpha1.History, actions []v1alpha1.ActionRecord, item *v1alpha1.WorkItem, now time.Time) {
 	for i := range actions {
 		action := &actions[i]
@@ -75,8 +79,9 @@ func appendActions(h *v1alpha1.History, actions []v1alpha1.ActionRecord, item *v
 // that did not store the assignee.
 func hasObservedAssignee(item *v1alpha1.WorkItem) bool { return item.Status.UID != "" }
 
-// findChangedAcknowledgement returns the recorded acknowledgement that differs from an action only in its end, or nil.
-// Such an action releases or extends that acknowledgement, and is not a new one.
+// findChangedAcknowledgement returns the recorded acknowledgement that has the same time, user and note as an action, but
+// another Until. It returns nil if there is none. Such an action only shortens or extends the recorded acknowledgement,
+// and needs no record of its own.
 func findChangedAcknowledgement(h *v1alpha1.History, action *v1alpha1.ActionRecord) *v1alpha1.ActionRecord {
 	if action.Type != v1alpha1.ActionAcknowledged {
 		return nil
@@ -84,7 +89,7 @@ func findChangedAcknowledgement(h *v1alpha1.History, action *v1alpha1.ActionReco
 	if action.Time == nil {
 		return nil // Without a time, two acknowledgements of one user cannot be distinguished.
 	}
-	note := apiutil.ShortenBytes(action.Note, maxNoteBytes)
+	note := apiutil.ShortenBytes(action.Note, maxNoteBytes) // Recorded notes are shortened in the same way.
 	for i := range h.Actions {
 		recorded := &h.Actions[i]
 		if recorded.Type != action.Type || !recorded.Time.Equal(action.Time) {
@@ -105,12 +110,14 @@ func describes(declared, change *v1alpha1.ActionRecord) bool {
 	return declared.Type == change.Type
 }
 
-// listDeclarations returns the actions that the spec declares, including those that are already recorded.
+// listDeclarations returns the actions that spec.acknowledgement, spec.completion and spec.lastAction describe, including
+// those that the history already has.
 func listDeclarations(item *v1alpha1.WorkItem, observed *v1alpha1.ObservedSpec) []declaration {
 	spec := &item.Spec
 	due := item.CurrentDueTime()
 	var declarations []declaration
 	if ack := spec.Acknowledgement; ack != nil {
+		// An acknowledgement with another item's UID was copied from that item, and has no effect here.
 		isCopied := ack.UID != "" && !intent.HasUID(item, ack.UID)
 		record := v1alpha1.ActionRecord{
 			Type: v1alpha1.ActionAcknowledged, By: ack.By, LinkUser: ack.LinkUser, Note: ack.Note, Time: ack.Time,
@@ -119,7 +126,7 @@ func listDeclarations(item *v1alpha1.WorkItem, observed *v1alpha1.ObservedSpec) 
 		declarations = append(declarations, declaration{id: identify(ack), isApplied: !isCopied, action: record})
 	}
 	if completion := spec.Completion; completion != nil {
-		// The completion of an earlier due time remains a fact, whatever state the item has for its current one.
+		// A completion of an earlier due time counts in any state: the user did complete the item for that date.
 		isApplied := spec.State == v1alpha1.StateCompleted || completion.DueTime.Before(due)
 		record := v1alpha1.ActionRecord{
 			Type: v1alpha1.ActionCompleted, By: completion.By, LinkUser: completion.LinkUser, Note: completion.Note,
@@ -133,8 +140,9 @@ func listDeclarations(item *v1alpha1.WorkItem, observed *v1alpha1.ObservedSpec) 
 	return declarations
 }
 
-// declareLastAction returns the declaration for spec.lastAction. That field only describes a change of other fields, so the
-// action counts as applied only if those fields agree with it.
+// declareLastAction returns the declaration for spec.lastAction. That field has no effect itself, and only describes an
+// edit of other fields. The action therefore counts as applied only if the spec shows the edit: Cancelled, for example,
+// requires that spec.state is Cancelled.
 func declareLastAction(item *v1alpha1.WorkItem, observed *v1alpha1.ObservedSpec) declaration {
 	spec := &item.Spec
 	last := spec.LastAction
@@ -150,16 +158,17 @@ func declareLastAction(item *v1alpha1.WorkItem, observed *v1alpha1.ObservedSpec)
 	case v1alpha1.ActionSnoozed:
 		isApplied = last.Until != nil && last.Until.Equal(spec.SnoozedUntil)
 	case v1alpha1.ActionReopened:
+		// Reopening can also snooze the item. Without a snooze both times are nil, which counts as equal.
 		isApplied = item.Wanted() == v1alpha1.StateActive && last.Until.Equal(spec.SnoozedUntil)
 	case v1alpha1.ActionAssigned:
 		isApplied = last.Assignee == spec.Assignee
 	case v1alpha1.ActionRescheduled:
 		isApplied = last.DueTime.Equal(due) && !due.Equal(observed.DueTime)
-		// lastAction has the new due time in dueTime, whereas the record has the old one there.
+		// The record has the old due time in DueTime and the new one in NewDueTime. lastAction has only the new one.
 		record.DueTime = observed.DueTime
 		record.NewDueTime = due
 	case v1alpha1.ActionAcknowledged, v1alpha1.ActionCompleted:
-		// These have their own fields in the spec.
+		// listDeclarations reads these from spec.acknowledgement and spec.completion instead.
 	}
 	return declaration{id: identify(last), isApplied: isApplied, action: record}
 }
@@ -199,7 +208,9 @@ func findStateChange(item *v1alpha1.WorkItem, wasSnoozedUntil *metav1.Time, now 
 		return v1alpha1.ActionCancelled
 	}
 	if item.Spec.State != v1alpha1.StateActive {
-		return "" // A later due time also makes a completed item active, but that does not undo the completion.
+		// The check uses spec.state, not Wanted. A later due time makes a completed item active while spec.state stays
+		// Completed, and that is not a reopening.
+		return ""
 	}
 	isSnoozeRemoved := item.Spec.SnoozedUntil == nil && apiutil.TimeOf(wasSnoozedUntil).After(now)
 	if wasCompleted || wasCancelled || isSnoozeRemoved {
@@ -208,7 +219,7 @@ func findStateChange(item *v1alpha1.WorkItem, wasSnoozedUntil *metav1.Time, now 
 	return ""
 }
 
-// identify returns a short hash of a field of the spec.
+// identify returns a short hash of a field of the spec. The history stores the hash to recognize a field that it has seen.
 func identify[T v1alpha1.Acknowledgement | v1alpha1.Completion | v1alpha1.LastAction](field *T) v1alpha1.ActionDigest {
 	const length = len("sha256:") + 16
 	encoded, _ := json.Marshal(field) // Marshaling these types cannot fail.

@@ -16,7 +16,7 @@ func CountActions(h *v1alpha1.History) int { return int(h.DroppedActions) + len(
 
 // Diff returns the records that one update of a history has added or changed.
 func Diff(before, after *v1alpha1.History) (actions []v1alpha1.ActionRecord, deliveries []v1alpha1.DeliveryRecord) {
-	// Actions are compared by position. Each one that was dropped from the front has moved the others up by one.
+	// Actions are compared by position. If the update has dropped the two oldest, after.Actions[0] was before.Actions[2].
 	newlyDropped := int(after.DroppedActions - before.DroppedActions)
 	for i, action := range after.Actions {
 		oldIndex := i + newlyDropped
@@ -25,7 +25,8 @@ func Diff(before, after *v1alpha1.History) (actions []v1alpha1.ActionRecord, del
 			actions = append(actions, action)
 		}
 	}
-	// Deliveries are compared by content, because combining repeats changes their positions.
+	// Deliveries are compared by content, because a new repeat removes the record of an equal repeat from the middle of
+	// the list.
 	for _, delivery := range after.Deliveries {
 		isSame := func(old v1alpha1.DeliveryRecord) bool { return equality.Semantic.DeepEqual(old, delivery) }
 		if !slices.ContainsFunc(before.Deliveries, isSame) {

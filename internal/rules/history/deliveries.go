@@ -25,8 +25,11 @@ var recordedResults = []v1alpha1.NotificationPhase{
 // maxRecipientBytes is the limit of the schema.
 const maxRecipientBytes = 320
 
-// hasNewResult reports whether an outbox, which may be nil, has a result that its intent does not show yet. One status write
-// updates both the history and the intent, so each result is recorded once. The history omits follow-ups.
+// hasNewResult reports whether an outbox has a result that the history must record. The outbox may be nil. Follow-ups are
+// never recorded.
+//
+// A result is new while the intent's phase differs from it. The status write that records the result also updates the
+// intent's phase, so each result is recorded once.
 func hasNewResult(in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox) bool {
 	if ob == nil || intent.IsFollowUp(in.Transition) {
 		return false
@@ -75,9 +78,11 @@ func findRecipient(ob *v1alpha1.NotificationOutbox, routing apiutil.Routing) v1a
 	if attempt := ob.Status.LastAttempt; attempt != nil && attempt.Recipient != "" {
 		return attempt.Recipient
 	}
-	// An attempt does not name the default recipients, so they come from the provider's current spec.
+	// The attempt names no recipient if it went to the provider's default recipients. Those are read from the provider's
+	// current spec.
 	if apiutil.IsCrossNamespace(ob.Namespace, ob.Spec.ProviderName) {
-		return "" // That spec is not disclosed to other namespaces.
+		// The provider is in another namespace, and its spec must not be disclosed to the item's users.
+		return ""
 	}
 	return joinRecipients(routing.Defaults)
 }
@@ -90,12 +95,13 @@ func joinRecipients(recipients []string) v1alpha1.Recipient {
 	return v1alpha1.Recipient(apiutil.ShortenBytes(strings.Join(recipients, ", "), maxRecipientBytes))
 }
 
-// appendDelivery appends a record. If it is a repeat with the same details as an earlier one, it replaces that record and
-// continues its count, so that frequent repeats do not displace other records.
+// appendDelivery appends a record. If the record is a repeat that equals an earlier one except for its time and count, the
+// earlier record is removed and the new record continues its count. Frequent repeats would otherwise push all other
+// records out of the history.
 func appendDelivery(records []v1alpha1.DeliveryRecord, added v1alpha1.DeliveryRecord) []v1alpha1.DeliveryRecord {
 	index := slices.IndexFunc(records, func(earlier v1alpha1.DeliveryRecord) bool { return isSameRepeat(earlier, added) })
 	if index >= 0 {
-		earlierCount := max(records[index].Count, 1) // A single delivery has no count.
+		earlierCount := max(records[index].Count, 1) // The record of a single delivery has Count 0.
 		added.Count = addCapped(earlierCount, 1)
 		records = slices.Delete(records, index, index+1)
 	}
@@ -107,6 +113,7 @@ func isSameRepeat(a, b v1alpha1.DeliveryRecord) bool {
 	if a.Transition != v1alpha1.TransitionRepeated {
 		return false
 	}
+	// a is a copy. Giving it b's time and count excludes those fields from the comparison.
 	a.Time = b.Time
 	a.Count = b.Count
 	return equality.Semantic.DeepEqual(a, b)
@@ -122,11 +129,13 @@ func findDueTime(item *v1alpha1.WorkItem, in *v1alpha1.Intent) *metav1.Time {
 	if stored == nil {
 		return item.CurrentDueTime()
 	}
-	// The first rescheduling after the intent was committed has recorded the due time that it replaced.
+	// If the item was rescheduled after the intent was committed, the first such action has the old due time in DueTime.
 	for _, action := range stored.Actions {
 		if action.Type == v1alpha1.ActionRescheduled && in.TransitionTime.Before(action.RecordedTime) {
 			return action.DueTime
 		}
 	}
-	return stored.Observed.DueTime // The spec may already have a new due time that is not recorded yet.
+	// No rescheduling is recorded since. The spec is not used, because it may have a new due time that is not recorded
+	// yet.
+	return stored.Observed.DueTime
 }

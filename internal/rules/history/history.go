@@ -25,13 +25,13 @@ const (
 	MaxDeliveries = 64
 )
 
-// Of returns a copy of an item's stored history, plus the actions in its spec that the operator has not recorded yet. They
-// count as recorded now. If the item has no stored history, the result starts now.
+// Of returns a copy of an item's stored history, plus the actions in the spec that the operator has not recorded yet.
+// Those actions get now as their RecordedTime. If the item has no stored history, the result has now as its StartTime.
 func Of(item *v1alpha1.WorkItem, now time.Time) *v1alpha1.History {
 	h := item.Status.History.DeepCopy()
 	if h == nil {
 		h = &v1alpha1.History{StartTime: apiutil.Timestamp(now), Observed: v1alpha1.ObservedSpec{DueTime: item.CurrentDueTime()}}
-		// A snooze that has already expired counts as observed, so that it is not recorded as if it had begun now.
+		// Mark an expired snooze as already observed. recordActions would otherwise record it as a new snooze.
 		if until := item.Spec.SnoozedUntil; apiutil.TimeOf(until).Before(now) {
 			h.Observed.SnoozedUntil = until
 		}
@@ -72,8 +72,8 @@ func keepLatest[T any](records []T, limit int, dropped *int32) []T {
 	return records[excess:]
 }
 
-// addCapped returns count+n, or the largest int32 if that overflows. With a negative count, the API server would reject the
-// whole status.
+// addCapped returns count+n, or the largest int32 if the sum is larger. An overflow would make the count negative, and the
+// API server would then reject the whole status.
 func addCapped(count int32, n int) int32 {
 	return int32(min(int64(count)+int64(n), math.MaxInt32)) //nolint:gosec // min prevents the overflow.
 }

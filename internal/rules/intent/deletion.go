@@ -17,8 +17,9 @@ import (
 // deletionPrefix starts the Identity.Detail of a deletion resolve. Any other Cleared has a sequence number there.
 const deletionPrefix = "deletion-"
 
-// DeletionIdentity returns the identity of a deletion resolve: the outbox that resolves an incident after its item is
-// deleted. The item's UID is taken from the incident key, so the identity stays the same when a restore changes that UID.
+// DeletionIdentity returns the identity of a deletion resolve: the outbox that resolves an incident after the item is
+// deleted. A restore gives the item a new UID, but keeps the incident key. The identity therefore uses the UID from the
+// incident key, and is the same before and after a restore.
 func DeletionIdentity(itemName, incidentKey string, occurrence int32, provider string) Identity {
 	sum := sha256.Sum256([]byte(incidentKey))
 	return Identity{
@@ -34,14 +35,16 @@ func IsDeletionKey(key string) bool {
 
 // Incident is what an item's committed status records about one incident.
 type Incident struct {
-	// Triggers are the notifications that open or repeat it, oldest first. There are none if the item does not track it.
+	// Triggers are the notifications that open or repeat the incident, oldest first. The list is empty if the item does
+	// not track the incident.
 	Triggers []*v1alpha1.Intent
-	// NeedsDeletionResolve is true if the incident may be open now, or may be opened without another status write.
+	// NeedsDeletionResolve is true if deleting the item could leave the incident open: the incident may be open now, or a
+	// trigger can open it without another write of the item's status.
 	NeedsDeletionResolve bool
 }
 
-// FindIncident returns what an item records about the incident with this key. It reads the intents oldest first, because
-// a resolve closes only what the triggers before it have opened.
+// FindIncident returns the triggers of the incident with this key, and whether deleting the item could leave the incident
+// open. The intents are read oldest first, because a trigger that comes after a resolve opens the incident again.
 func FindIncident(item *v1alpha1.WorkItem, key string) Incident {
 	var triggers []*v1alpha1.Intent
 	var mayBeOpen, awaitsResolve bool
@@ -63,7 +66,9 @@ func FindIncident(item *v1alpha1.WorkItem, key string) Incident {
 		}
 	}
 	if mayBeOpen && isCreationDenied(item, triggers) {
-		mayBeOpen = false // A deletion resolve could use up the ResourceQuota that the trigger is waiting for.
+		// No trigger has an outbox, so the incident is not open yet. If a ResourceQuota denies the outboxes, a deletion
+		// resolve could use up the quota that the trigger needs.
+		mayBeOpen = false
 	}
 	return Incident{Triggers: triggers, NeedsDeletionResolve: awaitsResolve || mayBeOpen}
 }
@@ -76,32 +81,39 @@ func clearsAny(in *v1alpha1.Intent, triggers []*v1alpha1.Intent) bool {
 	return slices.ContainsFunc(triggers, func(trigger *v1alpha1.Intent) bool { return RefersTo(in, trigger) })
 }
 
-// mayOpenIncident reports whether a trigger may have opened its incident, or can do so without another status write.
+// mayOpenIncident reports whether a trigger may have opened its incident, or can still open it without another write of
+// the item's status. A trigger that has finished and is out of date is ignored: the item then has a Cleared intent if the
+// incident needs a resolve, and FindIncident checks that intent instead.
 func mayOpenIncident(item *v1alpha1.WorkItem, trigger *v1alpha1.Intent) bool {
 	if IsPending(trigger.Phase) {
 		return true
 	}
 	if !Applies(item, trigger) {
-		return false // If its incident needs a resolve, that has an intent of its own, which FindIncident checks.
+		// The trigger is out of date, for example because the item was completed.
+		return false
 	}
 	if IsCopied(trigger) {
-		return false // The incident belongs to the original item.
+		return false // The item is a restored copy, and the incident belongs to the original.
 	}
 	if trigger.IncidentKey == "" {
-		return true // Older versions record neither the key nor an ambiguous attempt, so it may have arrived.
+		// An older version wrote this intent. Such a version does not record ambiguous attempts, so the trigger may have
+		// arrived.
+		return true
 	}
-	// Even a trigger that never arrived can still be revived or replayed, unless a later one has replaced it.
+	// A trigger that was sent has opened the incident. An unsent trigger can still open it through a revival or a replay.
+	// Only an unsent trigger that a later notification has replaced can do neither.
 	wasReplacedUnsent := trigger.Reason == v1alpha1.ReasonOutdated && WasNeverSent(trigger)
 	return !wasReplacedUnsent
 }
 
-// isCreationDenied reports whether the API server denies the creation of the item's outboxes, and the status shows no
-// outbox for any of the triggers. They cannot open their incident until that changes.
+// isCreationDenied reports whether none of the triggers has an outbox, and the API server denies the creation of the
+// item's outboxes. A trigger without an outbox cannot be sent, so it cannot open its incident.
 func isCreationDenied(item *v1alpha1.WorkItem, triggers []*v1alpha1.Intent) bool {
 	ready := meta.FindStatusCondition(item.Status.Conditions, v1alpha1.ConditionReady)
 	if ready == nil || ready.Reason != v1alpha1.ReasonOutboxRefused {
 		return false
 	}
+	// Every intent starts in the phase Recorded. An intent in any other phase may have an outbox.
 	mayHaveOutbox := func(in *v1alpha1.Intent) bool { return in.Phase != v1alpha1.NotificationRecorded }
 	return !slices.ContainsFunc(triggers, mayHaveOutbox)
 }

@@ -30,9 +30,11 @@ type Capabilities struct {
 	Routing apiutil.Routing
 	// Quiet is the provider's spec.quiet.
 	Quiet *v1alpha1.QuietHours
-	// WasResolvedByDeletion is true if the item has just been restored, and its deletion has resolved an incident.
+	// WasResolvedByDeletion is true if the item was deleted and has just been restored, and the deletion may have
+	// resolved an incident at this provider that the item still needs.
 	WasResolvedByDeletion bool
-	// HasUnknownRecipients is true if the provider may have recipients, but is missing.
+	// HasUnknownRecipients is true if the provider may map assignees to recipients, but is missing, so the mapping is
+	// unknown.
 	HasUnknownRecipients bool
 }
 
@@ -72,7 +74,8 @@ type Facts struct {
 	Provider Capabilities
 	// IsReplayed is true if a user has requested the delivery manually.
 	IsReplayed bool
-	// MustBeCurrent is true if the receiver has no use for the notification of an occurrence that has ended.
+	// MustBeCurrent is true if the notification is sent only while its occurrence lasts. It is false for a replay and for
+	// a webhook, which may be sent later. A delay by quiet hours makes it true for those too.
 	MustBeCurrent bool
 }
 
@@ -110,7 +113,7 @@ var checks = map[v1alpha1.Transition][]check{
 	v1alpha1.TransitionEscalated:    {checkActive, checkOccurrence, checkUnacknowledged, checkOvertaken},
 	v1alpha1.TransitionRepeated:     {checkActive, checkOccurrence, checkUnacknowledged, checkRepeat, checkOvertaken},
 	v1alpha1.TransitionAcknowledged: {checkActive, checkAcknowledged, checkOvertaken},
-	v1alpha1.TransitionCleared:      {}, // The incident stays open until this is sent.
+	v1alpha1.TransitionCleared:      {}, // No checks: suppressing a Cleared would leave its incident open.
 }
 
 // Evaluate decides whether a notification that has not been delivered is sent, delayed or suppressed. Suppression
@@ -124,7 +127,8 @@ func Evaluate(f Facts, in *v1alpha1.Intent) Result {
 			return Result{Action: Suppress, Reason: reason}
 		}
 	}
-	// checkReminder has suppressed the reminders of an item that is snoozed past its due time. A shorter snooze delays them.
+	// A reminder waits until the item's snooze ends. This only concerns a snooze that ends by the due time: with a longer
+	// snooze, checkReminder has already suppressed the reminder.
 	until := f.Item.Spec.SnoozedUntil
 	isSnoozed := until != nil && f.Now.Before(until.Time)
 	if in.Transition == v1alpha1.TransitionReminder && isSnoozed {
@@ -133,8 +137,8 @@ func Evaluate(f Facts, in *v1alpha1.Intent) Result {
 	return Result{Action: Send}
 }
 
-// IsSuppressed reports whether Evaluate suppresses a notification for the item's committed status. That does not depend
-// on the time.
+// IsSuppressed reports whether Evaluate suppresses a notification for the item's committed status. Suppression does not
+// depend on the time, so the zero time is passed.
 func IsSuppressed(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
 	return Evaluate(NewFacts(item, time.Time{}), in).Action == Suppress
 }
@@ -164,19 +168,22 @@ func checkReminder(f Facts, reminder *v1alpha1.Intent) string {
 	st := &f.Item.Status
 	isCleared := IsCleared(st.Notifications, reminder)
 	if f.IsReplayed {
-		// A user can replay any reminder, unless the provider expects a Cleared for it and none would follow.
+		// A replay skips the checks below, with one exception. Some providers expect a Cleared after each reminder. If the
+		// reminder already has its Cleared, or is out of date, no further Cleared would follow the replay.
 		wouldStayUnresolved := f.Provider.SendsResolved && (isCleared || !Applies(f.Item, reminder))
 		if !wouldStayUnresolved {
 			return ""
 		}
 	}
 	if isCleared {
-		return v1alpha1.ReasonLapsed // It would arrive after its own Cleared.
+		return v1alpha1.ReasonLapsed // The reminder would arrive after the Cleared that ends it.
 	}
 	if !isReminderOfDueTime(f.Item, reminder) {
 		return v1alpha1.ReasonLapsed // The due time was moved or removed, or the item is snoozed past it.
 	}
-	isBeforeOverdue := reminder.Occurrence > st.Occurrence // A reminder belongs to the occurrence that it announces.
+	// An acknowledgement pauses reminders. A reminder has the number of the occurrence that it announces, so that number
+	// is ahead of the status until the item becomes overdue.
+	isBeforeOverdue := reminder.Occurrence > st.Occurrence
 	if f.IsAcknowledged && isBeforeOverdue {
 		return v1alpha1.ReasonLapsed
 	}
@@ -189,8 +196,8 @@ func checkReminder(f Facts, reminder *v1alpha1.Intent) string {
 	return ""
 }
 
-// checkOccurrence has the rules that the overdue notification, escalations and repeats share. The end of an occurrence
-// does not always suppress them: a webhook may still get them, as a record that the item was late.
+// checkOccurrence returns a reason to suppress an overdue notification, an escalation or a repeat, or "". The end of the
+// occurrence is not always such a reason: a webhook may still get the notification, as a record that the item was late.
 func checkOccurrence(f Facts, in *v1alpha1.Intent) string {
 	st := &f.Item.Status
 	if hasPermanentReason(st, in) && !f.IsReplayed {
@@ -204,15 +211,17 @@ func checkOccurrence(f Facts, in *v1alpha1.Intent) string {
 		return v1alpha1.ReasonNotOverdue
 	}
 	if f.Provider.SendsResolved {
-		// A notification that arrives after its Cleared opens an incident that nothing resolves.
+		// This provider gets a Cleared when the occurrence ends. A notification that arrived after the Cleared would open
+		// an incident that nothing resolves.
 		if hasEnded {
 			return v1alpha1.ReasonNotOverdue
 		}
 		if IsCleared(st.Notifications, in) {
-			return v1alpha1.ReasonOutdated // The item is still overdue, but a newer incident has replaced this one.
+			return v1alpha1.ReasonOutdated // The item is still overdue, but a newer incident has replaced the cleared one.
 		}
 	}
-	// Removing a provider from the spec affects only the latest occurrence, and not if an older version started it.
+	// Removing a provider from the spec suppresses only its notifications of the latest occurrence. If an older version of
+	// the operator started that occurrence, NotifyOccurrence does not match, and edits of the spec are ignored.
 	followsSpecEdits := in.Occurrence == st.Occurrence && in.Occurrence == st.NotifyOccurrence
 	if followsSpecEdits && !IsTargeted(f.Item, in) {
 		return v1alpha1.ReasonNoLongerNotified
@@ -220,20 +229,22 @@ func checkOccurrence(f Facts, in *v1alpha1.Intent) string {
 	return ""
 }
 
-// hasPermanentReason reports whether the recorded reason for suppressing a notification holds even if its cause is undone.
-// If a snooze has ended the occurrence, for example, the end of the snooze starts a new one, which notifies everyone again.
+// hasPermanentReason reports whether a notification was suppressed earlier, and must stay suppressed even if the user
+// undoes the cause. For example, a completion suppresses a notification and ends its occurrence. Reopening the item starts
+// a new occurrence with its own notifications, so the old notification is not needed again.
 func hasPermanentReason(st *v1alpha1.WorkItemStatus, in *v1alpha1.Intent) bool {
 	switch {
 	case IsTerminalReason(in.Reason), in.Reason == v1alpha1.ReasonSnoozed:
 		return !IsOngoing(st, in.Occurrence)
 	case in.Reason == v1alpha1.ReasonNoLongerNotified:
-		return in.Occurrence != st.Occurrence
+		return in.Occurrence != st.Occurrence // Adding the provider again affects only the latest occurrence.
 	}
 	return false
 }
 
-// checkResumed suppresses the overdue notification of an acknowledged item if its occurrence only resumes the previous
-// one (see IsSameOverduePeriod). To the recipients it would be a repeat, which an acknowledgement stops.
+// checkResumed suppresses the overdue notification of an acknowledged item that its source has withdrawn and then resumed
+// (see IsSameOverduePeriod). Resuming starts a new occurrence, but the recipients already know that the item is overdue.
+// For them the notification would be a repeat, and an acknowledgement stops repeats.
 func checkResumed(f Facts, in *v1alpha1.Intent) string {
 	previous := in.Occurrence - 1
 	if f.IsAcknowledged && IsSameOverduePeriod(f.Item, previous, f.Item.Status.Occurrence) {
@@ -242,11 +253,12 @@ func checkResumed(f Facts, in *v1alpha1.Intent) string {
 	return ""
 }
 
-// checkUnacknowledged suppresses an escalation or a repeat while its occurrence is acknowledged.
+// checkUnacknowledged suppresses an escalation or a repeat while its occurrence is acknowledged. A handover, which is the
+// repeat that notifies a new assignee, is stopped only by the assignee's own acknowledgement.
 func checkUnacknowledged(f Facts, in *v1alpha1.Intent) string {
 	ack := f.Item.Spec.Acknowledgement
 	if isHandover(in) && ack != nil && !IsByAssignee(f.Item, ack) {
-		return "" // Another user's acknowledgement does not stop the notification of the new assignee.
+		return "" // For example, Ada has acknowledged the item, and Bob is the new assignee.
 	}
 	if f.IsAcknowledged && in.Occurrence == f.Item.Status.Occurrence {
 		return v1alpha1.ReasonLapsed
@@ -254,10 +266,11 @@ func checkUnacknowledged(f Facts, in *v1alpha1.Intent) string {
 	return ""
 }
 
-// isHandover reports whether an intent is the repeat that notifies a new assignee, and has not been suppressed.
+// isHandover reports whether an intent is a handover: the repeat that notifies a new assignee.
 //
-// Version 3b38408 does not know handovers, and suppresses them like any repeat. One that has a recorded reason therefore
-// counts as an ordinary repeat, so that the two versions do not undo each other's writes during a rolling update.
+// A handover that has a reason, because it was suppressed, counts as an ordinary repeat. Version 3b38408 of the operator
+// does not know handovers, and suppresses them like any repeat. If this version undid that, the two versions would keep
+// overwriting each other during a rolling update.
 func isHandover(in *v1alpha1.Intent) bool {
 	return in.Cause == v1alpha1.RepeatReassigned && in.Reason == ""
 }
@@ -280,7 +293,8 @@ func checkRepeat(f Facts, in *v1alpha1.Intent) string {
 		return v1alpha1.ReasonOutdated
 	}
 	if f.Provider.SendsResolved && st.Notification(in.OutboxName) == nil {
-		// The status no longer lists the repeat. A replay of its outbox could open an incident that is never resolved.
+		// The repeat has an outbox, but the item's status no longer lists it. Replaying the outbox could open an incident
+		// that the item does not track and so never resolves.
 		return v1alpha1.ReasonOutdated
 	}
 	return ""
@@ -294,8 +308,8 @@ func IsReplaced(intents []v1alpha1.Intent, in *v1alpha1.Intent) bool {
 	}
 	return hasLater(intents, in, func(later *v1alpha1.Intent) bool {
 		if isHandover(in) && later.Cause != in.Cause {
-			// Only a handover can replace a handover. Another user's acknowledgement could stop any other notification,
-			// and the new assignee would get neither.
+			// Only a later handover can replace a handover (the repeat that notifies a new assignee). An ordinary repeat,
+			// for example, is stopped by any user's acknowledgement, so the new assignee might never be notified.
 			return false
 		}
 		return !IsFollowUp(later.Transition) && later.Phase != v1alpha1.NotificationSuperseded

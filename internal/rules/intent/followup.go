@@ -10,8 +10,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-// MayLeaveIncidentOpen reports whether an intent is a Cleared that is still to be delivered: it is pending, held or
-// dead-lettered.
+// MayLeaveIncidentOpen reports whether an intent is a Cleared that has not been delivered: it is pending, held or
+// dead-lettered. The incident that the Cleared is meant to resolve may then still be open.
 func MayLeaveIncidentOpen(in *v1alpha1.Intent) bool {
 	if in.Transition != v1alpha1.TransitionCleared {
 		return false
@@ -19,22 +19,26 @@ func MayLeaveIncidentOpen(in *v1alpha1.Intent) bool {
 	if in.Phase == v1alpha1.NotificationSent || in.Phase == v1alpha1.NotificationSuperseded {
 		return false
 	}
-	// An email that missed only an invalid address is dead-lettered, but leaves nothing open.
+	// An email that reached only some of its recipients is dead-lettered, but counts as delivered here.
 	return in.Reason != outcome.ReasonPartiallyDelivered
 }
 
-// IsFollowUp reports whether a transition's notifications update earlier ones. Those are called the follow-up's triggers.
+// IsFollowUp reports whether a transition's notifications update earlier notifications. The earlier notifications are
+// called the follow-up's triggers.
 func IsFollowUp(t v1alpha1.Transition) bool {
 	return t == v1alpha1.TransitionCleared || t == v1alpha1.TransitionAcknowledged
 }
 
-// ReferencedBy returns the triggers that a notification refers to, oldest first:
-//   - for a follow-up, those that it names (see RefersTo) and the retriggers of their incident;
-//   - for a retrigger (see IsRetrigger), the earlier triggers of its incident.
+// ReferencedBy returns the triggers that a notification refers to, oldest first. A retrigger is a trigger, such as a
+// repeat, that reuses the incident of an earlier trigger.
+//   - A follow-up refers to the triggers that it names (see RefersTo), and to their retriggers.
+//   - A retrigger refers to the earlier triggers of its incident.
 func ReferencedBy(intents []v1alpha1.Intent, in *v1alpha1.Intent) []*v1alpha1.Intent {
-	// Triggers normally come first. But an Acknowledged can be revived after a later retrigger has opened its incident.
+	// The search normally stops at the notification itself. An Acknowledged also refers to later triggers: it can be
+	// superseded and then revived, and a retrigger may have opened the incident in between.
 	includesLater := in.Transition == v1alpha1.TransitionAcknowledged
-	incidentKey := in.IncidentKey // A follow-up has none. It takes the key of the trigger that it names.
+	// A follow-up has no incident key. The loop then takes the key from the named trigger, and finds the retriggers by it.
+	incidentKey := in.IncidentKey
 	var triggers []*v1alpha1.Intent
 	for i := range intents {
 		candidate := &intents[i]

@@ -22,9 +22,9 @@ func ReminderDetail(leadTime time.Duration, due time.Time) string {
 	return strconv.FormatInt(int64(leadTime/time.Second), 10) + "-" + strconv.FormatInt(due.Unix(), 10)
 }
 
-// ResentReminderDetail is ReminderDetail for a reminder that is sent again, and so needs a new key. Each resend adds a
-// leading zero: the second one has "003600-1796126400". Older versions still read the same lead time from that, whereas
-// they would supersede a reminder in any other format.
+// ResentReminderDetail returns the Identity.Detail of a reminder that is sent again, and so needs a new idempotency key.
+// Each resend adds a leading zero to ReminderDetail: the second resend has "003600-1796126400". Zeros are used because
+// older versions of the operator still parse the result, and would supersede a reminder in any other format.
 func ResentReminderDetail(leadTime time.Duration, due time.Time, resend int) string {
 	return strings.Repeat("0", resend) + ReminderDetail(leadTime, due)
 }
@@ -114,7 +114,8 @@ func (id Identity) transition() string {
 	return string(id.Transition)
 }
 
-// parseDetail extracts Identity.Detail from an idempotency key. It returns "" if the transition has none.
+// parseDetail extracts Identity.Detail from an idempotency key, such as "3" from
+// "work-item:<uid>:status:Repeated-3:1:pager". It returns "" if the key has no detail or belongs to another transition.
 func parseDetail(key string, transition v1alpha1.Transition) string {
 	if transition == v1alpha1.TransitionEscalated {
 		return "" // The number in "Escalated-2" is Identity.Level.
@@ -134,8 +135,8 @@ func IdentityOf(ob *v1alpha1.NotificationOutbox) Identity {
 	}
 }
 
-// IdentityIn returns the identity of one of an item's intents. It uses the item's current UID, not the one in the
-// intent's key.
+// IdentityIn returns the identity of one of an item's intents. The identity has the item's current UID. After a restore,
+// the intent's key can still contain the previous UID.
 func IdentityIn(item *v1alpha1.WorkItem, in *v1alpha1.Intent) Identity {
 	return Identity{
 		WorkItemName: item.Name, WorkItemUID: item.UID, Transition: in.Transition, Level: in.EscalationLevel,

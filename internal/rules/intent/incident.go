@@ -10,8 +10,8 @@ import (
 )
 
 // IncidentKey returns the key of the incident that a trigger opens or repeats, if its provider has incidents. Older
-// versions record no incident key and use the idempotency key. A restore replaces that key, so the one from before the
-// restore takes precedence.
+// versions of the operator record no incident key, and use the idempotency key instead. A restore changes the idempotency
+// key, but the incident keeps the original one, which is then in PreviousKey.
 func IncidentKey(trigger *v1alpha1.Intent) string {
 	return cmp.Or(trigger.IncidentKey, trigger.PreviousKey, trigger.IdempotencyKey)
 }
@@ -38,16 +38,18 @@ func IsFailedResolve(in *v1alpha1.Intent) bool {
 // while the original still exists.
 func IsCopied(in *v1alpha1.Intent) bool { return in.Reason == v1alpha1.ReasonCopied }
 
-// WasNeverSent reports whether the status proves that this item has not delivered a finished notification.
+// WasNeverSent reports whether the item's status proves that the item has not delivered a notification and has stopped
+// trying. It returns false if there is any doubt.
 func WasNeverSent(in *v1alpha1.Intent) bool {
 	if IsCopied(in) {
-		return true // Only the original item can have sent it.
+		return true // The item is a restored copy. Only the original can have sent the notification.
 	}
 	if in.Phase != v1alpha1.NotificationSuperseded {
 		return false
 	}
 	if in.Reason == v1alpha1.ReasonGivenUp || in.Outcome != "" {
-		return false // An attempt was ambiguous.
+		return false // Both values record an ambiguous attempt, which may have arrived.
 	}
-	return in.PreviousKey == "" // A restored notification may have been sent after the backup.
+	// PreviousKey marks a notification that was restored from a backup. It may have been sent after the backup was taken.
+	return in.PreviousKey == ""
 }

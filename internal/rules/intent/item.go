@@ -22,7 +22,7 @@ func ReminderDueTime(item *v1alpha1.WorkItem) *metav1.Time {
 		return nil
 	}
 	if isSnoozedPastDue := !due.Equal(item.DueAt()); isSnoozedPastDue {
-		return nil // Users know about the item, and are notified when the snooze ends.
+		return nil // The user who snoozed the item needs no reminder. It becomes overdue when the snooze ends.
 	}
 	return due
 }
@@ -35,8 +35,9 @@ func ReminderTargets(item *v1alpha1.WorkItem, reminder *v1alpha1.Reminder) []v1a
 	return item.Spec.Notify
 }
 
-// LatestReminders returns the last run of reminders that share a due time, and that due time. If the due time moved from
-// Monday to Friday and back, the reminders from before Friday's are not included.
+// LatestReminders returns the due time of the newest reminder, and the consecutive reminders up to the newest that have
+// this due time. For example, if the list has reminders for Monday, then for Friday, then for Monday again, only the
+// second group of Monday reminders is returned.
 func LatestReminders(intents []v1alpha1.Intent) (due time.Time, latest []*v1alpha1.Intent) {
 	for i := range intents {
 		_, reminderDue, isReminder := ParseReminder(&intents[i])
@@ -67,11 +68,13 @@ func IsByAssignee(item *v1alpha1.WorkItem, ack *v1alpha1.Acknowledgement) bool {
 	return ack.By != "" && apiutil.IsSameAssignee(ack.By, item.Spec.Assignee)
 }
 
-// AppliesIn reports whether what a notification states is true of an item that has this phase and latest occurrence.
+// AppliesIn reports whether a notification is still accurate for an item with this phase and latest occurrence. For
+// example, an overdue notification applies only while the item is overdue in the notification's occurrence.
 func AppliesIn(item *v1alpha1.WorkItem, phase v1alpha1.WorkItemPhase, occurrence int32, in *v1alpha1.Intent) bool {
 	isForUpcomingOccurrence := in.Occurrence == occurrence+1
 	if phase == v1alpha1.PhaseOpen && isForUpcomingOccurrence {
-		// Before the due time, only a reminder and the follow-up that acknowledges it can apply.
+		// The item is not due yet. Only a reminder of the current due time, or an Acknowledged that follows a reminder,
+		// can apply.
 		return in.Transition == v1alpha1.TransitionAcknowledged || isReminderOfDueTime(item, in)
 	}
 	return phase == v1alpha1.PhaseOverdue && in.Occurrence == occurrence
@@ -97,7 +100,9 @@ func isReminderTarget(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
 		if err != nil {
 			return false
 		}
-		isSameLeadTime := leadTime.Before(due) == intentLeadTime // The length of a month depends on the due time.
+		// The intent stores its lead time in seconds. The spec can give it in months, whose length depends on the due
+		// time.
+		isSameLeadTime := leadTime.Before(due) == intentLeadTime
 		return isSameLeadTime && hasTarget(ReminderTargets(item, &reminder), in.ProviderName)
 	})
 }
@@ -107,8 +112,9 @@ func IsOngoing(st *v1alpha1.WorkItemStatus, occurrence int32) bool {
 	return st.Phase == v1alpha1.PhaseOverdue && st.Occurrence == occurrence
 }
 
-// IsSnoozed reports whether the latest occurrence was snoozed: the snooze ends after the occurrence began. It uses no
-// clock, so replicas agree. It stays true after the snooze has ended, until the controller starts the next occurrence.
+// IsSnoozed reports whether the latest occurrence was snoozed, which means that spec.snoozedUntil is later than the start
+// of the occurrence. The current time is not used, so all replicas agree. The result therefore stays true after the snooze
+// has ended, until the controller starts the next occurrence.
 func IsSnoozed(item *v1alpha1.WorkItem) bool {
 	until := item.Spec.SnoozedUntil
 	began := item.Status.OccurrenceTime
@@ -119,7 +125,8 @@ func IsSnoozed(item *v1alpha1.WorkItem) bool {
 func IsTargeted(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
 	switch in.Transition {
 	case v1alpha1.TransitionEscalated:
-		// Any fired step counts. Adding or removing a step renumbers the others, which must not lose or repeat a notification.
+		// The provider may be in any step that has fired, not only in the step with the intent's level. Adding or removing
+		// a step renumbers the others, and that must not drop or repeat a notification.
 		return isFiredStepTarget(item, in.ProviderName)
 	case v1alpha1.TransitionRepeated:
 		return hasTarget(item.Spec.Notify, in.ProviderName) || isFiredStepTarget(item, in.ProviderName)
@@ -158,9 +165,11 @@ func FiredSteps(item *v1alpha1.WorkItem) []v1alpha1.EscalationStep {
 	return steps[:min(int(item.Status.EscalationLevel), len(steps))]
 }
 
-// CoversStep reports whether an intent of the latest occurrence counts as its provider's notification for the escalation
-// step with this index. An escalation covers every step that names its provider and was due when it was committed. Times
-// are compared instead of levels, because adding or removing a step renumbers the others.
+// CoversStep reports whether an intent already serves as its provider's notification for the escalation step with this
+// index. The intent must belong to the latest occurrence.
+//
+// An escalation covers every step that names its provider and was due when the intent was committed. Matching the level to
+// the index would not be enough, because adding or removing a step renumbers the others.
 func CoversStep(item *v1alpha1.WorkItem, in *v1alpha1.Intent, index int) bool {
 	step := item.Spec.Escalations[index]
 	if in.Transition != v1alpha1.TransitionEscalated || !hasTarget(step.Notify, in.ProviderName) {
@@ -171,8 +180,11 @@ func CoversStep(item *v1alpha1.WorkItem, in *v1alpha1.Intent, index int) bool {
 	if hasStepLevel := int(in.EscalationLevel) == index+1; !hasStepLevel {
 		return !committed.Before(due.Add(step.After.Duration))
 	}
-	// The intent was probably committed for this very step, so two differences must not make it look too early. The due
-	// time may have moved since, for example from 09:00 to 09:30 when both had passed. And intents record whole seconds.
+	// The level matches, so the intent was probably committed for this step. The comparison is more lenient here, so that
+	// the intent does not seem to precede its own step:
+	//   - The due time may have moved since, for example from 09:00 to 09:30 when both had passed. OverdueTime is still
+	//     09:00.
+	//   - The commit time is stored in whole seconds, so the step's time is rounded down too.
 	earliestDue := apiutil.Earlier(due, apiutil.TimeOf(item.Status.OverdueTime))
 	stepTime := earliestDue.Add(step.After.Duration).Truncate(time.Second)
 	return !committed.Before(stepTime)

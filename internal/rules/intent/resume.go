@@ -20,11 +20,12 @@ func FormatResumedOccurrences(item *v1alpha1.WorkItem, first, last int32) string
 	return fmt.Sprintf(resumedFormat, first, last, item.UID)
 }
 
-// IsSameOverduePeriod reports whether two occurrences count as one, so that an acknowledgement of the earlier one also
-// applies to the later one.
+// IsSameOverduePeriod reports whether two occurrences count as one, so that an acknowledgement of the earlier occurrence
+// also applies to the later one.
 //
-// A source withdraws an item when its date disappears from the object, and resumes it when the date returns. That starts a
-// new occurrence. If the item was acknowledged, the source records the range of these occurrences in an annotation.
+// A WorkItemSource creates an item from a date in another object. If the date disappears, the source withdraws (cancels)
+// the item. If the date returns, the source resumes the item, which starts a new occurrence. For an acknowledged item, the
+// source records the first and last of these occurrences in an annotation.
 func IsSameOverduePeriod(item *v1alpha1.WorkItem, earlier, later int32) bool {
 	if earlier >= later {
 		return earlier == later
@@ -46,7 +47,8 @@ func IsWithdrawnBySource(item *v1alpha1.WorkItem) bool {
 	if item.Spec.State != v1alpha1.StateCancelled {
 		return false
 	}
-	// The source moves the date from one annotation to the other while it is missing.
+	// A withdrawal moves the date from AnnotationObjectDate to AnnotationWithdrawnDate. If the item has both, a user
+	// has reopened or completed it since, so the cancellation is the user's.
 	return item.Annotations[v1alpha1.AnnotationWithdrawnDate] != "" && item.Annotations[v1alpha1.AnnotationObjectDate] == ""
 }
 

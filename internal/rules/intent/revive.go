@@ -24,11 +24,13 @@ func IsTerminalReason(reason string) bool {
 	return reason == v1alpha1.ReasonWorkItemCompleted || reason == v1alpha1.ReasonWorkItemCancelled
 }
 
-// CanRevive reports whether a superseded notification is needed again, for example because an acknowledgement has
-// expired. The caller must also know that it was never delivered.
+// CanRevive reports whether a superseded notification is needed again, for example because an acknowledgement has expired.
+// Before reviving the notification, the caller must also check that it was never delivered.
 func CanRevive(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
 	if isHandover(in) && IsAcknowledged(item) {
-		return false // During a rolling update, version 3b38408 would supersede it again.
+		// A handover is the repeat that notifies a new assignee. Version 3b38408 of the operator supersedes every repeat
+		// of an acknowledged item, so during a rolling update it would undo the revival.
+		return false
 	}
 	if !Applies(item, in) || !IsTargeted(item, in) {
 		return false
@@ -39,15 +41,15 @@ func CanRevive(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
 	return !isFormerReminder(item, in) && !isFormerStep(item, in)
 }
 
-// isFormerStep reports whether an intent is an escalation whose step was removed or postponed, and whose provider has had
-// a later escalation in its place.
+// isFormerStep reports whether an intent is an escalation that has been replaced: a user removed or postponed its step,
+// and the same provider has a later escalation.
 func isFormerStep(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
 	if in.Transition != v1alpha1.TransitionEscalated {
 		return false
 	}
 	for i := range item.Spec.Escalations {
 		if CoversStep(item, in, i) {
-			return false // The spec still has a step for it.
+			return false // The spec still has a step that this escalation serves.
 		}
 	}
 	return hasLater(item.Status.Notifications, in, func(later *v1alpha1.Intent) bool {
@@ -55,8 +57,9 @@ func isFormerStep(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
 	})
 }
 
-// isFormerReminder reports whether an intent is a reminder that was followed by a reminder of another due time. The status
-// keeps it only so that its key is not used again, even if the due time moves back.
+// isFormerReminder reports whether an intent is a reminder that was followed by a reminder of another due time. Such a
+// reminder is never revived, even if the due time moves back. The status keeps the intent only so that no new reminder
+// reuses its idempotency key.
 func isFormerReminder(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
 	if in.Transition != v1alpha1.TransitionReminder {
 		return false
@@ -68,9 +71,11 @@ func isFormerReminder(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
 	return !slices.ContainsFunc(latest, func(other *v1alpha1.Intent) bool { return other.OutboxName == in.OutboxName })
 }
 
-// IsGivenUp reports whether the reason of a superseded intent must be changed to GivenUp. That is the case if the intent
-// could be revived although an attempt may have arrived. Only the outbox records that attempt, so a revival after the
-// outbox is deleted could send a duplicate. GivenUp prevents the revival. The outbox may be nil.
+// IsGivenUp reports whether a superseded intent must get the reason GivenUp, which prevents its revival. The outbox may be
+// nil.
+//
+// For example, an attempt times out and may have arrived, and then the provider is removed from the item. Only the outbox
+// records the attempt. Without GivenUp, adding the provider again after the outbox is deleted would send a duplicate.
 func IsGivenUp(st *v1alpha1.WorkItemStatus, in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox) bool {
 	if ob == nil || ob.Status.Phase != v1alpha1.OutboxSuperseded {
 		return false
@@ -79,7 +84,8 @@ func IsGivenUp(st *v1alpha1.WorkItemStatus, in *v1alpha1.Intent, ob *v1alpha1.No
 		return false
 	}
 	if IsTerminalReason(in.Reason) && !IsOngoing(st, in.Occurrence) {
-		// If a completion has ended the occurrence, reopening the item starts a new one and revives nothing.
+		// A completion or cancellation has ended the occurrence. Reopening the item starts a new occurrence, so this
+		// intent is never revived anyway.
 		return false
 	}
 	return apiutil.MayHaveArrived(ob)

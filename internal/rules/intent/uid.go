@@ -18,9 +18,11 @@ func UIDOfKey(key string) types.UID {
 	return types.UID(uid)
 }
 
-// StatusUID returns the UID of the item for which the status was written. After a restore, it differs from the item's UID.
-// Older versions did not record it. It is then taken from the latest idempotency key, or else from the acknowledgement that
-// the status shows. A status with neither counts as the item's own.
+// StatusUID returns the UID that the item had when its status was written. A restore gives the item a new UID, so the two
+// then differ.
+//
+// Older versions of the operator did not record status.uid. For their statuses, the UID comes from the latest idempotency
+// key, or else from the valid acknowledgement. If there is neither, the item is assumed not to be restored.
 func StatusUID(item *v1alpha1.WorkItem) types.UID {
 	st := &item.Status
 	ack := item.Spec.Acknowledgement

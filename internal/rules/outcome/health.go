@@ -21,10 +21,12 @@ func HealthOf(res Result) Health {
 	case ReasonCancelled, ReasonAddressForbidden, ReasonKeyGone, ReasonInvalidMessage:
 		return Inconclusive // The operator itself stopped the request, or never sent it.
 	case ReasonRequestInProgress:
-		return Reachable // The result is ambiguous, but the provider is working on an earlier attempt.
+		return Reachable // The provider has responded that it is still processing an earlier attempt.
 	}
 	if res.Reason == ReasonUnavailable && res.Class == Rejected {
-		return Inconclusive // For example, a 503 with Retry-After: the provider has specified when to retry.
+		// For example, a 503 with Retry-After. The provider has specified when to retry, so the circuit breaker need not
+		// count it.
+		return Inconclusive
 	}
 	if res.Class == Ambiguous || !res.HasResponse() {
 		return Unreachable

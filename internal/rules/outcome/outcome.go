@@ -96,7 +96,7 @@ func Unsendable(message string) Result {
 	return Result{Class: Rejected, Follow: FollowDeadLetter, Reason: ReasonInvalidMessage, Message: message}
 }
 
-// HasResponse reports whether the provider or an intermediary responded. Results of other protocols than HTTP have no
+// HasResponse reports whether the provider or an intermediary, such as a proxy, responded. An SMTP response has no HTTP
 // status, so the reason is checked too.
 func (r Result) HasResponse() bool { return r.HTTPStatus != 0 || !isNoResponseReason(r.Reason) }
 
@@ -106,8 +106,8 @@ const StatusTooLarge = 413
 // StatusMessage returns the start of the message for a response with a status.
 func StatusMessage(status int) string { return "the receiver returned HTTP " + strconv.Itoa(status) }
 
-// StatusPrefix is StatusMessage in the wording of the version that recorded an attempt's message. A caller can use it to
-// remove the status from that message.
+// StatusPrefix returns the words that state the HTTP status at the start of an attempt's message, so that a caller can
+// remove them. Older versions of the operator wrote "the provider answered 503" instead of StatusMessage.
 func StatusPrefix(message string, status int) string {
 	if previous := "the provider answered " + strconv.Itoa(status); strings.HasPrefix(message, previous) {
 		return previous

@@ -13,8 +13,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-// rejectionAdvice returns the remedy to append to the message of a permanent rejection, or "" if the response is clear
-// enough.
+// rejectionAdvice returns the remedy to append to the message of a permanent rejection. Only the generic reason Refused,
+// such as HTTP 400 or 413, gets one. For any other reason it returns "".
 func rejectionAdvice(ob *v1alpha1.NotificationOutbox, res outcome.Result) string {
 	if res.Reason != outcome.ReasonRefused {
 		return ""
@@ -38,7 +38,9 @@ func timeoutAdvice(provider *v1alpha1.NotificationProvider) string {
 	return "; if the receiver needs more time, increase " + field + ", or make the receiver respond before it processes the request"
 }
 
-// IsRenewedBySnooze reports whether a short snooze of an overdue item leads to a new message in place of this one.
+// IsRenewedBySnooze reports whether a user can replace the message of an outbox by snoozing the item briefly. After the
+// snooze, the item becomes overdue again and new messages are rendered. Reminders and follow-ups are not replaced in that
+// way.
 func IsRenewedBySnooze(ob *v1alpha1.NotificationOutbox) bool {
 	return ob.Spec.Transition != v1alpha1.TransitionReminder && !intent.IsFollowUp(ob.Spec.Transition)
 }
@@ -51,7 +53,8 @@ func decisionAdvice(ob *v1alpha1.NotificationOutbox, reason string) string {
 	case v1alpha1.ReasonDeadlineExceeded:
 		return replay
 	case v1alpha1.ReasonAmbiguousOutcome, v1alpha1.ReasonDuplicateLimitReached:
-		if HasTicket(ob) { // Marking it as sent would not reveal the ticket's ID.
+		if HasTicket(ob) {
+			// If the user marked the outbox as sent, the operator would still lack the ticket's ID for later updates.
 			return "; close the ticket if it exists, and run `" + ReplayCommand(ob) + "`"
 		}
 		return replay + "; if it has arrived, run `" + MarkSentCommand(ob) + "`"
@@ -69,8 +72,9 @@ func MarkSentCommand(ob *v1alpha1.NotificationOutbox) string {
 	return apiutil.PluginCommand(ob.Namespace, "outbox resolve "+ob.Name+` --mark sent --reason "confirmed at the receiver"`)
 }
 
-// redactForOtherNamespace replaces the message of a result for an outbox in another namespace than its provider. The
-// receiver's text may contain its address or a recipient, so it appears only in an Event on the provider.
+// redactForOtherNamespace replaces the receiver's response in a result with a generic message. It is for an outbox whose
+// provider is in another namespace. The response may contain the receiver's address or a recipient, which users of the
+// outbox's namespace must not see. The full response appears only in an Event on the provider.
 func redactForOtherNamespace(res outcome.Result) outcome.Result {
 	switch {
 	case res.IsComplete():

@@ -64,11 +64,11 @@ func BeginAttempt(
 	return st, start
 }
 
-// RecordLostAttempt returns the status in which a lost attempt is recorded as Ambiguous. An attempt is lost if its holder
-// never recorded an outcome, for example because it crashed. If no attempt was lost, the status is unchanged.
+// RecordLostAttempt returns the status in which a lost attempt is recorded as Ambiguous. An attempt is lost if the replica
+// that made it never recorded an outcome, for example because it crashed. If no attempt was lost, the status is unchanged.
 //
-// The status does not show a first attempt until it has an outcome. The caller therefore passes lost if the Lease shows
-// that a holder may have sent a request, and nil otherwise.
+// A lost retry shows in the status, as an attempt without an outcome. A lost first attempt leaves only its Lease behind.
+// The caller therefore passes lost if the Lease shows that a holder may have sent a request, and nil otherwise.
 func RecordLostAttempt(ob *v1alpha1.NotificationOutbox, lost *LostAttempt) v1alpha1.NotificationOutboxStatus {
 	st := *ob.Status.DeepCopy()
 	var attempt v1alpha1.Attempt
@@ -88,8 +88,8 @@ func RecordLostAttempt(ob *v1alpha1.NotificationOutbox, lost *LostAttempt) v1alp
 	return st
 }
 
-// countLostFirstAttempt counts a first attempt that only its Lease shows. The idempotency window and the retry deadline
-// are backdated to startTime, unless that is unknown.
+// countLostFirstAttempt counts a first attempt that left a Lease but no status. The idempotency window and the retry
+// deadline start at startTime, when the Lease was created. startTime is nil if that time is unknown.
 func countLostFirstAttempt(st *v1alpha1.NotificationOutboxStatus, startTime *metav1.Time) {
 	st.Attempts = 1
 	if startTime == nil {
@@ -98,8 +98,8 @@ func countLostFirstAttempt(st *v1alpha1.NotificationOutboxStatus, startTime *met
 	st.FirstAttemptTime = apiutil.Timestamp(startTime.Time)
 	st.RetryStartTime = apiutil.Timestamp(startTime.Time)
 	if st.ExcusedSince != nil && st.ExcusedSince.Before(startTime) {
-		// A block from before the attempt must not extend the deadline. The pause is shortened and not removed, because
-		// the outbox may have been blocked again after the attempt.
+		// The retry deadline is paused, for example by a suspended provider. Only the time after the attempt may extend the
+		// deadline. The pause is kept, because the provider may have been suspended again after the attempt.
 		st.ExcusedSince = apiutil.Timestamp(startTime.Time)
 	}
 }
@@ -118,7 +118,7 @@ func appendHistory(st *v1alpha1.NotificationOutboxStatus, attempt v1alpha1.Attem
 }
 
 // RecordOutcome returns the status after an attempt has ended: the outbox either finishes or stays pending for a retry.
-// claimEnds is the latest time at which the attempt's claim expires; see scheduleRetry.
+// claimEnds is the latest time at which the attempt's claim expires. An ambiguous attempt is not retried before then.
 func RecordOutcome(
 	ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, start RunningAttempt,
 	res outcome.Result, now, claimEnds time.Time,
@@ -132,8 +132,8 @@ func RecordOutcome(
 	recordProgress(&st, res, isCrossNamespace)
 	countAttempt(&st, start)
 	st.ObservedCorrectionTime = providerhealth.LastConfigChange(provider)
-	// Use the time of the response. A request that started within the idempotency window may have arrived after it, when
-	// the receiver no longer knew the key.
+	// The guarantee is computed for the time of the response, not for the start of the attempt. A slow request can reach
+	// the receiver after the idempotency window has ended, when the receiver has forgotten the key.
 	st.Guarantee = GuaranteeNow(&ob.Spec, &st, provider, now)
 	appendHistory(&st, attemptOf(start, res, now))
 
@@ -148,8 +148,8 @@ func RecordOutcome(
 
 	reason := res.Reason
 	mayBeDuplicated := res.Class == outcome.Ambiguous && !res.IsIdempotent
-	// A permanent rejection, such as HTTP 400, has FollowRetry while it is unknown whether the notification or the
-	// provider is at fault.
+	// After a permanent rejection, such as HTTP 400, FollowRetry does not mean a retry yet. It means that it is still
+	// unknown whether the notification or the provider is at fault.
 	awaitsAttribution := res.Follow == outcome.FollowRetry && providerhealth.IsPermanentRejection(res.Reason)
 	switch {
 	case awaitsAttribution:
@@ -181,8 +181,8 @@ func RecordOutcome(
 	return st
 }
 
-// countAttempt records the start of an attempt that has ended. A first attempt needs that, because the status from
-// BeginAttempt was not written for it.
+// countAttempt sets the attempt count and the start times when an attempt has ended. For a retry, they are already stored.
+// A first attempt usually skips the status write before its request, so they are still missing.
 func countAttempt(st *v1alpha1.NotificationOutboxStatus, start RunningAttempt) {
 	st.FirstAttemptTime = cmp.Or(st.FirstAttemptTime, apiutil.Timestamp(start.At))
 	if st.RetryStartTime == nil {
@@ -192,11 +192,11 @@ func countAttempt(st *v1alpha1.NotificationOutboxStatus, start RunningAttempt) {
 	st.NextAttemptTime = nil
 }
 
-// RecordAbort returns the status after an attempt was aborted before its request was sent. Without it, the next holder of the
-// claim would treat the attempt as lost.
+// RecordAbort returns the status after an attempt was aborted before its request was sent. Without this record, the next
+// holder of the claim would assume that the request may have been sent.
 //
-// An attempt that the status has already counted is recorded as Rejected. A first attempt stays uncounted, which leads to
-// StateRequeued.
+// An attempt that the status already counts, such as a retry, gets the outcome Rejected. A first attempt that only its
+// Lease shows stays uncounted. Its nextAttemptTime then shows that nothing was sent; see StateRequeued.
 func RecordAbort(
 	ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, start RunningAttempt, now time.Time,
 ) v1alpha1.NotificationOutboxStatus {
@@ -220,6 +220,7 @@ func attemptOf(start RunningAttempt, res outcome.Result, now time.Time) v1alpha1
 		Reason:  apiutil.Truncate(res.Reason, 128),
 		Message: apiutil.Truncate(res.Message, 2048),
 	}
+	// The CRD rejects a status outside this range.
 	if res.HTTPStatus >= 100 && res.HTTPStatus <= 999 {
 		attempt.HTTPStatus = int32(res.HTTPStatus)
 	}
@@ -242,7 +243,8 @@ const (
 func StateOfAttempt(ob *v1alpha1.NotificationOutbox, start RunningAttempt) AttemptState {
 	last := ob.Status.LastAttempt
 	isLast := last != nil && last.Number == start.Number && last.Holder == start.Holder
-	// HolderLost is not the attempt's own outcome: the next holder of the claim has recorded it.
+	// An outcome with the reason HolderLost was written by another replica, which took over the claim. The real outcome of
+	// the attempt is not stored in that case.
 	if isLast && last.Outcome != "" && last.Reason != v1alpha1.ReasonHolderLost {
 		return AlreadyRecorded
 	}

@@ -35,7 +35,7 @@ const (
 // The causes that no condition records.
 const (
 	CauseSnooze         Cause = "Snooze"         // The item's snooze delays a reminder.
-	CauseItemStatus     Cause = "ItemStatus"     // The item's status does not show yet which of its edited steps have fired.
+	CauseItemStatus     Cause = "ItemStatus"     // The escalation steps may have been edited, and the item's status is stale.
 	CauseBackoff        Cause = "Backoff"        // The last attempt failed.
 	CauseAttribution    Cause = "Attribution"    // See StateAwaitingAttribution.
 	CauseProbe          Cause = "Probe"          // The provider is paused until it accepts a request.
@@ -46,7 +46,7 @@ const (
 	CauseGrouping       Cause = "Grouping"       // The group is still collecting members.
 	CauseSlot           Cause = "Slot"           // Other notifications get the provider's slots first.
 	CauseQueued         Cause = "Queued"         // The attempt is about to begin, or in flight.
-	CauseQueuedRetry    Cause = "QueuedRetry"    // The same after an earlier attempt.
+	CauseQueuedRetry    Cause = "QueuedRetry"    // A retry is about to begin, or in flight.
 	CauseRevival        Cause = "Revival"        // See earliestRevival.
 	CauseRetention      Cause = "Retention"      // The outbox has finished, and may not be deleted yet.
 )
@@ -127,18 +127,21 @@ var causes = map[Cause]struct {
 // Names returns the public names of a cause.
 func (c Cause) Names() Names { return causes[c].names }
 
-// IsBlocking reports whether a cause prevents any attempt, which the Delivered condition then records.
+// IsBlocking reports whether a cause is a block: it prevents any attempt, and the Delivered condition shows it as its
+// reason. A suspended provider and quiet hours are blocks, but a backoff is not.
 func (c Cause) IsBlocking() bool {
 	return causes[c].effect == pausesDeadline || causes[c].effect == recordsOnly
 }
 
-// AwaitsOnlyAttempt reports whether an outbox with this cause gets its next attempt without any change to an object.
+// AwaitsOnlyAttempt reports whether an outbox with this cause only waits for its turn, as in a backoff or a rate limit.
+// Such a wait ends without a change to any object.
 func (c Cause) AwaitsOnlyAttempt() bool { return causes[c].effect == resumesDeadline }
 
 // RecordedCause returns why an unfinished outbox waits, as far as its status shows.
 func RecordedCause(ob *v1alpha1.NotificationOutbox) Cause {
 	cause := Cause(apiutil.DeliveredCondition(&ob.Status).Reason)
-	// Delivered keeps the reason of a block until the next attempt, so other fields must show whether the block has ended.
+	// Delivered keeps a reason such as ProviderSuspended until the next attempt, even after the provider is resumed. The
+	// block has ended if the retry deadline is no longer paused, or if the outbox now waits for the rate limit.
 	isDeadlineResumed := causes[cause].effect == pausesDeadline && ob.Status.ExcusedSince == nil
 	hasBlockEnded := isDeadlineResumed || IsRateLimited(&ob.Status)
 	if cause.IsBlocking() && !hasBlockEnded {
@@ -164,7 +167,7 @@ func CurrentCause(f Facts) Cause {
 		}
 	}
 	if recorded == CauseFailingSibling || causes[recorded].effect == recordsOnly {
-		return recorded // The provider does not show whether these blocks have ended.
+		return recorded // Another outbox, a missing intent or a denied claim blocks the outbox, regardless of the provider.
 	}
 	if decision := runChecks(f, checkProvider, checkQuietHours); decision.Cause != "" {
 		return decision.Cause
@@ -172,17 +175,18 @@ func CurrentCause(f Facts) Cause {
 	return unblockedCause(f.Outbox)
 }
 
-// unblockedCause returns what an outbox waits for if it has no blocking cause, such as a suspended provider or quiet hours.
+// unblockedCause returns what an outbox waits for, assuming that nothing blocks it; see Cause.IsBlocking.
 func unblockedCause(ob *v1alpha1.NotificationOutbox) Cause {
 	state := StateOf(ob)
 	if state == StateAwaitingFix {
-		return CauseProbe // It has no backoff, and is retried as soon as the provider allows a request.
+		return CauseProbe // The outbox is retried as soon as the paused provider allows a request.
 	}
 	if state == StateAwaitingAttribution {
 		return CauseAttribution
 	}
 	if state == StateBackingOff {
-		// This precedes the rate limit. A failing provider must be reported as failing, even if its retries use up the limit.
+		// The backoff is checked before the rate limit. Otherwise a failing provider whose retries use up the limit would
+		// be reported as rate limited and not as failing.
 		return CauseBackoff
 	}
 	if IsRateLimited(&ob.Status) {
@@ -194,8 +198,9 @@ func unblockedCause(ob *v1alpha1.NotificationOutbox) Cause {
 	return CauseQueued
 }
 
-// wasDelayedByQuietHours reports whether quiet hours were the last cause to block an outbox. It stays true after they end,
-// because it decides whether the notification is still sent. A later wait in a queue must therefore keep this reason.
+// wasDelayedByQuietHours reports whether the Delivered condition has the reason QuietHours. The reason stays after the
+// quiet hours end, and a later wait in a queue must not overwrite it. checkSuppression and isReplaceable need it to drop a
+// delayed webhook event that has become obsolete.
 func wasDelayedByQuietHours(ob *v1alpha1.NotificationOutbox) bool {
 	return ob != nil && apiutil.DeliveredCondition(&ob.Status).Reason == v1alpha1.ReasonQuietHours
 }

@@ -12,8 +12,9 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
-// awaitsRevival reports whether a superseded outbox must be kept for a possible revival. If it were deleted and then created
-// again, the receiver could get a different body under a key that it has already seen.
+// awaitsRevival reports whether a superseded outbox must be kept because its notification may be needed again, for example
+// when an acknowledgement expires. A deleted outbox would be created again with a newly rendered body. The receiver could
+// then get two different bodies under one idempotency key.
 func awaitsRevival(f Facts) bool {
 	if f.Item == nil {
 		return false
@@ -34,8 +35,8 @@ func sendsResolved(provider *v1alpha1.NotificationProvider) bool {
 	return provider != nil && provider.Spec.OnEnd == v1alpha1.EndTell
 }
 
-// awaitsClearing reports whether an outbox must be kept because a Cleared notification may still follow it. The Cleared
-// needs the receiver's message ID, which the outbox stores.
+// awaitsClearing reports whether an outbox must be kept because a Cleared notification may still follow it. A Cleared is
+// sent when the occurrence ends, and needs the receiver's message ID from this outbox.
 func awaitsClearing(f Facts) bool {
 	if f.Item == nil || !canBeCleared(f) {
 		return false
@@ -43,12 +44,12 @@ func awaitsClearing(f Facts) bool {
 	notification := f.Item.Status.Notification(f.Outbox.Name)
 	// A notification that still applies, for example because the item is still overdue, gets its Cleared later.
 	stillApplies := notification != nil && intent.Applies(f.Item, notification)
-	// If several notifications trigger the same incident, it is enough to keep the outbox of the one that opened it.
+	// A retrigger reuses the incident of an earlier notification. Keeping the earlier outbox is enough.
 	if stillApplies && !intent.IsRetrigger(notification) {
 		return true
 	}
-	// If the item already has the Cleared, keep the outbox while that Cleared is pending, or is held or dead-lettered and
-	// may be replayed.
+	// The item may already list the Cleared. The outbox is then kept while that Cleared is pending, held or dead-lettered,
+	// because it can still be sent.
 	return intent.HasClearing(f.Item.Status.Notifications, f.Outbox.Name, intent.MayLeaveIncidentOpen)
 }
 
@@ -60,13 +61,14 @@ func canBeCleared(f Facts) bool {
 	if sendsResolved(f.Provider) {
 		return true
 	}
-	// An incident stays open if its provider is deleted or gets another type, and a user may restore the provider.
+	// A PagerDuty incident stays open if its provider is deleted or changed to another type. A user may restore the
+	// provider, and the Cleared is then sent.
 	isProviderGone := f.Provider == nil || f.Provider.Spec.Type != f.Outbox.Spec.Payload.Format
 	return isProviderGone && apiutil.HasIncident(f.Outbox)
 }
 
-// awaitsDecision reports whether a finished outbox must be kept until a user replays or resolves it. That applies to a Held
-// outbox, and to a dead-lettered resolve, whose incident is still open.
+// awaitsDecision reports whether a finished outbox must be kept until a user replays it, marks it as sent or abandons it.
+// That applies to a Held outbox. It also applies to a dead-lettered resolve, because its incident is still open.
 func awaitsDecision(f Facts) bool {
 	phase := f.Outbox.Status.Phase
 	if phase == v1alpha1.OutboxHeld {
@@ -85,13 +87,13 @@ func isExcessRepeat(f Facts) bool {
 	}
 	isListedInItem := f.Item != nil && f.Item.Status.Notification(f.Outbox.Name) != nil
 	if isListedInItem {
-		return false // A repeat is only old once the item has pruned its intent.
+		return false // A repeat keeps the full TTL for as long as the item's status lists it.
 	}
 	return countLaterRepeats(f) >= MaxKeptRepeats
 }
 
-// countLaterRepeats returns how many repeats of the same item and provider are newer than the outbox. The count may be too
-// low, which only delays a deletion.
+// countLaterRepeats returns how many repeats of the same item and provider are newer than the outbox. f.ListRepeats may
+// omit some. A count that is too low is safe, because it only delays a deletion.
 func countLaterRepeats(f Facts) int {
 	if f.ListRepeats == nil {
 		return 0 // Only the dispatcher lists repeats, because only it deletes outboxes.
@@ -126,8 +128,8 @@ func retentionOf(f Facts) time.Duration {
 	return max(f.Provider.Spec.TTLAfterFinished.Duration, MinTTL)
 }
 
-// decideCollection decides whether a finished outbox may be deleted. It is kept while anything may still need it, and at
-// least until its TTL expires. The design note on garbage collection has the details.
+// decideCollection decides whether a finished outbox may be deleted. The outbox is kept until its TTL expires, and longer
+// if it is still needed. See docs/development/design/0006-outbox-garbage-collection.md.
 func decideCollection(f Facts) Decision {
 	// A change of the provider, such as a new TTL, does not enqueue finished outboxes. They are checked hourly instead.
 	nextCheck := f.Now.Add(time.Hour)
@@ -139,7 +141,8 @@ func decideCollection(f Facts) Decision {
 		return Decision{Action: Ignore} // The TTL has no start.
 	}
 	if f.Item != nil && !isReported(f.Item, f.Outbox) {
-		return Decision{Action: Ignore} // Without the result, the WorkItem controller would create the outbox again.
+		// The item has not copied the result yet. If the outbox were deleted, the WorkItem controller would create it again.
+		return Decision{Action: Ignore}
 	}
 	if awaitsClearing(f) || awaitsRevival(f) {
 		return WaitFor(CauseRetention, nextCheck)
@@ -154,7 +157,8 @@ func decideCollection(f Facts) Decision {
 // DefaultTTL is how long a finished outbox is kept if its provider does not exist.
 const DefaultTTL = 168 * time.Hour
 
-// MinTTL is the minimum time for which a finished outbox is kept. Replicas with a stale cache rely on it.
+// MinTTL is the minimum time for which a finished outbox is kept. Its Lease is deleted with it. Without the Lease, a
+// replica whose stale cache shows the outbox as unsent could send it again.
 const MinTTL = 10 * time.Minute
 
 // MaxKeptRepeats is how many repeats of an item to one provider are kept for the provider's TTL. Older ones are kept for
@@ -170,7 +174,8 @@ func isReported(item *v1alpha1.WorkItem, ob *v1alpha1.NotificationOutbox) bool {
 	if notification.Phase != v1alpha1.NotificationPhase(ob.Status.Phase) {
 		return false
 	}
-	// A superseded notification that may have arrived must first get the reason GivenUp, which prevents its revival.
+	// If a superseded notification may have arrived, only its outbox shows that. The item must record the reason GivenUp
+	// before the outbox is deleted, or a later revival could send a duplicate.
 	mustRecordGivenUp := intent.IsGivenUp(&item.Status, notification, ob)
 	return !mustRecordGivenUp
 }

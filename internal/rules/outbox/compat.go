@@ -12,8 +12,9 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 )
 
-// revivalDelay slows a write loop during a rolling update from fcd4b56, which can see a completed item where this
-// version sees an active one. Remove it when upgrades from fcd4b56 are no longer supported.
+// revivalDelay slows a write loop during a rolling update from version fcd4b56. That version can consider an item completed
+// that this version considers active. One replica then supersedes the outbox, and another revives it. Remove the delay when
+// upgrades from fcd4b56 are no longer supported.
 const revivalDelay = 30 * time.Second
 
 // earliestRevival returns when a superseded outbox may become pending again. It must wait for revivalDelay if its item was
@@ -26,15 +27,19 @@ func earliestRevival(ob *v1alpha1.NotificationOutbox) time.Time {
 	return st.FinishedTime.Add(revivalDelay)
 }
 
-// wasGivenUp reports whether the item records a notification as GivenUp, which forbids a revival. This version records that
-// only if an attempt may have arrived, but 0e26efe also did for notifications that never arrived. Remove this check when
-// objects stored by 0e26efe are no longer supported.
+// wasGivenUp reports whether the item records a notification as GivenUp, which forbids a revival.
+//
+// The current version records GivenUp only if an attempt may have arrived, which forbids a revival anyway. Version 0e26efe
+// also recorded it for notifications that never arrived. Remove this check when objects stored by 0e26efe are no longer
+// supported.
 func wasGivenUp(notification *v1alpha1.Intent) bool {
 	return notification.Reason == v1alpha1.ReasonGivenUp
 }
 
-// TransitionTime returns when an outbox's transition was committed. ok is false if neither the spec nor the body has
-// it. fcd4b56 stored it only in the body; remove that fallback when objects stored by fcd4b56 are no longer supported.
+// TransitionTime returns when the transition of an outbox was recorded in its item. ok is false if that time is unknown.
+//
+// Version fcd4b56 stored the time only in the body. Remove that fallback when objects stored by fcd4b56 are no longer
+// supported.
 func TransitionTime(ob *v1alpha1.NotificationOutbox) (at time.Time, ok bool) {
 	if ob.Spec.TransitionTime != nil {
 		return ob.Spec.TransitionTime.Time, true

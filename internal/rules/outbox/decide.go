@@ -68,8 +68,8 @@ type Facts struct {
 	ListRepeats func() []v1alpha1.NotificationOutbox
 	// CanUpdate reports whether a receipt identifies a ticket at the provider's current URL. If it is nil, every receipt does.
 	CanUpdate func(receipt string) bool
-	// ResolvedIncident is the key of the incident that the payload of a deletion resolve resolves, or "" if it does anything
-	// else.
+	// ResolvedIncident is set for a deletion resolve. It is the incident key in the payload, or "" if the payload is not a
+	// resolve.
 	ResolvedIncident string
 	// Now is the time of the decision.
 	Now time.Time
@@ -90,8 +90,8 @@ type Decision struct {
 	Message conditions.Message
 }
 
-// Decide returns the next step for an outbox. A notification that is ready to be sent still waits if another one of its
-// item and provider is ahead of it.
+// Decide returns the next step for an outbox. Notifications of the same item and provider are sent one after another, so an
+// outbox that is otherwise ready may have to wait for its turn.
 func Decide(f Facts) Decision {
 	decision := decideIgnoringOrder(f)
 	if decision.Action != Attempt {
@@ -109,7 +109,8 @@ func decideIgnoringOrder(f Facts) Decision {
 	if f.Outbox.DeletionTimestamp != nil {
 		return Decision{Action: Ignore}
 	}
-	// A revival that is due precedes a manual decision. One that still has to wait does not delay the decision.
+	// A revival makes a superseded outbox pending again. If the revival is due, it comes before a user's manual decision.
+	// If it is not due yet, the manual decision is applied first.
 	isRevivable := canRevive(f)
 	if isRevivable && !f.Now.Before(earliestRevival(f.Outbox)) {
 		return Decision{Action: Revive}
@@ -144,7 +145,8 @@ func runChecks(f Facts, checks ...func(Facts) (Decision, bool)) Decision {
 	return Decision{Action: Attempt}
 }
 
-// checkIntent stops an outbox that its item did not request (I2), such as one that a user has created.
+// checkIntent stops an outbox that has no matching intent in its item's status (I2), such as an outbox that a user has
+// created. It also supersedes an outbox whose item is gone.
 func checkIntent(f Facts) (Decision, bool) {
 	if !isWellFormed(f.Outbox) {
 		return blockWith(CauseNotRequested, conditions.NotRequested), true
@@ -153,7 +155,8 @@ func checkIntent(f Facts) (Decision, bool) {
 		return requireLiveItem(f, finishAs(v1alpha1.OutboxSuperseded, v1alpha1.ReasonWorkItemGone)), true
 	}
 	if hasCountedAttempt(&f.Outbox.Status) || f.Outbox.Status.Decision != nil {
-		// A retry or a replay needs no intent, because the item may have pruned it with an earlier occurrence.
+		// A retry or a replay is not checked. The item removes the intents of earlier occurrences, so a valid outbox may
+		// have none by now.
 		return Decision{}, false
 	}
 	notification := f.Item.Status.Notification(f.Outbox.Name)
@@ -170,8 +173,9 @@ func checkIntent(f Facts) (Decision, bool) {
 	return blockWith(CauseNotRequested, conditions.NotRequested), true
 }
 
-// hasCountedAttempt reports whether an attempt was made, which proves that the intent was verified. A single lost
-// attempt proves nothing: its holder may have claimed the outbox only to finish it.
+// hasCountedAttempt reports whether an outbox has certainly had an attempt, and so has passed checkIntent before. A lost
+// first attempt is not certain, because it is inferred from a Lease. A replica also creates a Lease to finish an outbox
+// without sending it.
 func hasCountedAttempt(st *v1alpha1.NotificationOutboxStatus) bool {
 	return st.Attempts > 1 || (st.Attempts == 1 && apiutil.LastAttemptReason(st) != v1alpha1.ReasonHolderLost)
 }
@@ -187,13 +191,15 @@ func checkSuppression(f Facts) (Decision, bool) {
 	facts := intent.NewFacts(f.Item, f.Now)
 	facts.Provider.SendsResolved = sendsResolved(f.Provider)
 	facts.IsReplayed = f.Outbox.Status.Decision != nil
-	// A replay, or an event for a webhook, can be sent after its occurrence has ended, unless quiet hours delayed it.
+	// A notification is normally dropped once its occurrence has ended. Replays and webhook events are still wanted then.
 	isWantedLate := facts.IsReplayed || apiutil.TraitsOf(f.Outbox.Spec.Payload.Format).WantsEveryEvent
+	// A notification that quiet hours have delayed is dropped then, even if it is a replay or a webhook event.
 	facts.MustBeCurrent = !isWantedLate || wasDelayedByQuietHours(f.Outbox)
 	switch result := intent.Evaluate(facts, notification); result.Action {
 	case intent.Suppress:
-		// If a user inserts an escalation step, step 1 becomes step 2 while status.escalationLevel is still 1. Its provider
-		// then seems to be no longer notified, until the controller has seen the edit.
+		// NoLongerNotified can be wrong just after an edit. If a user inserts an escalation step, step 1 becomes step 2,
+		// but status.escalationLevel is still 1. The step then seems not to have fired, until the WorkItem controller
+		// updates the status.
 		isLevelStale := len(f.Item.Spec.Escalations) > 0 && f.Item.Status.ObservedGeneration != f.Item.Generation
 		if isLevelStale && result.Reason == v1alpha1.ReasonNoLongerNotified {
 			return WaitFor(CauseItemStatus, time.Time{}), true
@@ -237,6 +243,7 @@ func findConfigurationProblem(provider *v1alpha1.NotificationProvider) *metav1.C
 	if ready.ObservedGeneration != provider.Generation {
 		return nil // The spec has changed since, which may have fixed the problem.
 	}
+	// During a rolling update, an old version can mark a valid provider as SecretInvalid. That report is ignored.
 	if !isConfigurationProblem(ready.Reason) || providerhealth.IsMisreportedAsInvalid(provider) {
 		return nil
 	}
@@ -250,14 +257,14 @@ func checkPause(f Facts) (Decision, bool) {
 		return Decision{}, false
 	}
 	if !providerhealth.NeedsFix(pause) {
-		return Decision{}, false // The receiver has asked for this pause, which checkBackoff handles.
+		return Decision{}, false // The receiver has asked for this pause with Retry-After; see checkBackoff.
 	}
 	if IsReplayedSincePause(f.Outbox, pause) {
 		return Decision{}, false // The replay tests whether the provider works again.
 	}
 	until := apiutil.TimeOf(pause.Until)
 	if isPausedByOwnAttempt(&f.Outbox.Status) {
-		// The last attempt has already recorded the reason and paused the retry deadline.
+		// This outbox's own attempt caused the pause, and its status already shows why. CauseProbe keeps that status.
 		return WaitFor(CauseProbe, until), true
 	}
 	message := conditions.ProviderNotReady.With(f.Outbox.Spec.ProviderName, pause.Reason)
@@ -274,9 +281,9 @@ func IsReplayedSincePause(ob *v1alpha1.NotificationOutbox, pause *v1alpha1.Provi
 		return false
 	}
 	if ob.Status.ExcusedSince != nil {
-		return false // A replay clears this field, so the outbox was blocked afterwards.
+		return false // The retry deadline was paused after the replay, so the outbox is blocked again.
 	}
-	// The two times may come from different clocks, which can cost an extra attempt or a longer wait.
+	// Different replicas may have written the two times. Clock skew can cause an extra attempt or a longer wait.
 	return !ob.Status.Decision.Time.Before(pause.Since)
 }
 
@@ -290,8 +297,9 @@ func isConfigurationProblem(reason string) bool {
 	return false
 }
 
-// checkAttribution dead-letters an outbox after a permanent rejection, unless the provider turns out to be at fault. It
-// waits briefly first, to see whether the receiver rejects other notifications too.
+// checkAttribution decides whether a permanent rejection, such as HTTP 400, is the fault of the notification or of the
+// provider. It first waits briefly for the results of other notifications. If the receiver rejects those too, the outbox is
+// retried. Otherwise the outbox is dead-lettered.
 func checkAttribution(f Facts) (Decision, bool) {
 	st := &f.Outbox.Status
 	if StateOf(f.Outbox) != StateAwaitingAttribution {
@@ -351,18 +359,20 @@ func checkBackoff(f Facts) (Decision, bool) {
 // NextAttempt returns the earliest time for the next attempt: when both the outbox's backoff and the provider's pause have
 // ended. The result is never before f.Now.
 //
-// The caller may have to wait longer after an attempt with an unknown outcome, because its claim must expire first.
+// NextAttempt does not consider claims. After an attempt with an unknown outcome, the caller must also wait until the claim
+// of that attempt has expired.
 func NextAttempt(f Facts) time.Time {
 	st := &f.Outbox.Status
 	at := f.Now
-	// An outbox has no backoff if it only waits for a fix of the provider, or if the provider was fixed after its attempt.
+	// The backoff does not apply if the outbox only waits for a fix of the provider. It also does not apply if the
+	// provider's configuration has changed since the last attempt.
 	skipsBackoff := StateOf(f.Outbox) == StateAwaitingFix || providerhealth.IsFixedSinceAttempt(st, f.Provider)
 	if !skipsBackoff {
 		at = datetime.Later(at, apiutil.TimeOf(st.NextAttemptTime))
 	}
 	pause := f.Pause
 	if pause == nil || pause.Until == nil {
-		return at // A pause without an end is left to checkPause.
+		return at // No pause has an end to wait for. checkPause blocks the outbox during an endless one.
 	}
 	if providerhealth.NeedsFix(pause) && IsReplayedSincePause(f.Outbox, pause) {
 		return at // The replay tests whether the provider works again.
@@ -370,8 +380,8 @@ func NextAttempt(f Facts) time.Time {
 	return datetime.Later(at, pause.Until.Time)
 }
 
-// requireLiveItem guards a decision that must not rest on a stale cache. If the item came from the cache, it returns Confirm
-// instead, so that the dispatcher reads the item from the API server and decides again.
+// requireLiveItem returns the decision only if the item was read from the API server. If the item came from the cache,
+// which may be stale, it returns Confirm. The dispatcher then reads the item from the API server and decides again.
 func requireLiveItem(f Facts, decision Decision) Decision {
 	if !f.IsItemLive {
 		return Decision{Action: Confirm}

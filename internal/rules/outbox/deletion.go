@@ -15,11 +15,12 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
-// defaultActivationDelay is the wait after a deletion if the provider, and with it the timeout, is unknown.
+// defaultActivationDelay is how long a deletion resolve waits if its provider is missing, so that the provider's timeout is
+// unknown; see activationEnd.
 const defaultActivationDelay = 2 * time.Minute
 
-// NewDeletionResolve returns the outbox that resolves an incident after its item is deleted. It has no owner, so that
-// it outlives the item. Without LabelWorkItemUID, it is not listed among the item's notifications.
+// NewDeletionResolve returns the outbox that resolves an incident after its item is deleted. The outbox has no owner, so
+// that it outlives the item. It also has no LabelWorkItemUID, so that it is not listed among the item's notifications.
 func NewDeletionResolve(namespace string, id intent.Identity, payload v1alpha1.Payload) *v1alpha1.NotificationOutbox {
 	return &v1alpha1.NotificationOutbox{
 		ObjectMeta: metav1.ObjectMeta{
@@ -43,7 +44,7 @@ func IsDeletionResolve(ob *v1alpha1.NotificationOutbox) bool {
 // EnqueueTime returns when an outbox began to wait for its delivery. That is its creation, except for a deletion resolve,
 // which is dormant until its item is deleted.
 func EnqueueTime(ob *v1alpha1.NotificationOutbox) metav1.Time {
-	// The activation of a deletion resolve changes Delivered from Unknown to False.
+	// When the item is deleted, the Delivered condition of a deletion resolve changes from Unknown to False.
 	delivered := apiutil.DeliveredCondition(&ob.Status)
 	if IsDeletionResolve(ob) && delivered.Status == metav1.ConditionFalse {
 		return delivered.LastTransitionTime
@@ -51,12 +52,16 @@ func EnqueueTime(ob *v1alpha1.NotificationOutbox) metav1.Time {
 	return ob.CreationTimestamp
 }
 
-// decideDeletionResolve returns the next step for a deletion resolve, which depends on whether its item still exists. f.Item
-// is looked up by name only, so it may be the original item, a restored one or an unrelated one.
+// decideDeletionResolve returns the next step for the outbox that resolves an incident after its item is deleted. The
+// outbox is dormant while the item exists, and is sent once the item is gone.
+//
+// f.Item is looked up by name only. It may be the original item, the same item restored from a backup, or an unrelated
+// item.
 func decideDeletionResolve(f Facts) Decision {
 	ob := f.Outbox
 	id := intent.DeletionIdentity(ob.Spec.WorkItemRef.Name, f.ResolvedIncident, ob.Spec.Occurrence, ob.Spec.ProviderName)
-	// There is no intent to check (I2). Instead, the payload must resolve exactly the incident that the outbox's key names.
+	// Other outboxes are verified against their intent (I2), but a deletion resolve has none. Instead, its name and key
+	// must be those that the operator derives from the incident in its payload.
 	isValid := f.ResolvedIncident != "" && id.Name() == ob.Name && id.Key() == ob.Spec.IdempotencyKey
 	if !isValid {
 		if apiutil.IsFinished(&ob.Status) {
@@ -75,7 +80,8 @@ func decideDeletionResolve(f Facts) Decision {
 	return decideWhileItemExists(f, incident)
 }
 
-// decideWhileItemExists keeps a deletion resolve dormant while its incident may be open, and deletes it afterwards.
+// decideWhileItemExists keeps a deletion resolve dormant while the incident may be open. Once the incident needs no
+// resolve, the outbox is deleted.
 func decideWhileItemExists(f Facts, incident intent.Incident) Decision {
 	st := &f.Outbox.Status
 	// After an edit or a restore, the state of the incident is not certain until the controller has updated the status.
@@ -84,7 +90,7 @@ func decideWhileItemExists(f Facts, incident intent.Incident) Decision {
 		return requireLiveItem(f, Decision{Action: Collect})
 	}
 	if st.Decision != nil && st.Decision.Action != v1alpha1.DecisionReplay {
-		// A user has abandoned the outbox or marked it as sent. If it were deleted, the controller would create it again.
+		// A user has abandoned the outbox or marked it as sent. It is kept, or the controller would create it again.
 		return Decision{Action: Ignore}
 	}
 	if IsDormant(f.Outbox) {
@@ -93,23 +99,24 @@ func decideWhileItemExists(f Facts, incident intent.Incident) Decision {
 	return decideAfterRestore(f)
 }
 
-// decideAfterRestore handles a deletion resolve that was activated although its item exists: the item was deleted and then
-// restored. Its incident needs a dormant outbox again.
+// decideAfterRestore handles a deletion resolve whose item was deleted and then restored from a backup. The deletion has
+// activated the outbox, but the restored item needs a dormant outbox again.
 func decideAfterRestore(f Facts) Decision {
 	st := &f.Outbox.Status
 	if st.Attempts == 0 && !apiutil.IsFinished(st) {
 		return requireLiveItem(f, WaitFor(CauseDormant, time.Time{})) // Nothing was sent, so this outbox can be reused.
 	}
 	if intent.IsRestored(f.Item) {
-		// The WorkItem controller has yet to adopt the status. It learns from this outbox that it must trigger the incident again.
+		// The WorkItem controller has not processed the restored item yet. Keep the outbox, because it shows the controller
+		// that the incident may have been resolved and must be triggered again.
 		return Decision{Action: Ignore}
 	}
 	// Once this outbox is deleted, the WorkItem controller creates a dormant one.
 	return requireLiveItem(f, Decision{Action: Collect})
 }
 
-// decideAfterDeletion returns the next step for a deletion resolve whose item is gone. The outbox is activated, and then sent
-// and retried like any other.
+// decideAfterDeletion returns the next step for a deletion resolve whose item is gone. A dormant outbox is first activated,
+// which schedules its first attempt. From then on it is sent and retried like any other outbox.
 func decideAfterDeletion(f Facts) Decision {
 	st := &f.Outbox.Status
 	if apiutil.IsFinished(st) {
@@ -117,7 +124,7 @@ func decideAfterDeletion(f Facts) Decision {
 	}
 	hasProvider := f.Provider != nil && f.Provider.Spec.Type == f.Outbox.Spec.Payload.Format
 	if hasProvider && !sendsResolved(f.Provider) && st.Decision == nil {
-		// The provider gets no resolves, and no user has asked for this one.
+		// The provider does not have onEnd: Tell, and no user has replayed the outbox, so the resolve is not wanted.
 		return requireLiveItem(f, Decision{Action: Collect})
 	}
 	if IsDormant(f.Outbox) {
@@ -126,16 +133,16 @@ func decideAfterDeletion(f Facts) Decision {
 	return runChecks(f, checkProvider, checkAttribution, checkAmbiguous, checkDeadline, checkBackoff)
 }
 
-// decideCollectionWithoutItem decides whether a finished deletion resolve may be deleted. It has no intent, so an item
-// with the same name must not affect that.
+// decideCollectionWithoutItem decides whether a finished deletion resolve may be deleted. It ignores f.Item, because no
+// item has an intent for a deletion resolve.
 func decideCollectionWithoutItem(f Facts) Decision {
 	f.Item = nil
 	return decideCollection(f)
 }
 
-// activationEnd returns when a deletion resolve may be sent. A trigger of the deleted item may still be in flight, and would
-// open the incident again if it arrived after the resolve. Its Lease is deleted with the item, so the resolve waits for as
-// long as any request can take.
+// activationEnd returns when a deletion resolve may be sent. The notification that opens the incident may still be in
+// flight. If it arrived after the resolve, the incident would open again. No Lease shows whether it is in flight, because
+// the Leases are deleted with the item. The resolve therefore waits for as long as any request can take.
 func activationEnd(f Facts) time.Time {
 	if f.Provider == nil {
 		return f.Now.Add(defaultActivationDelay)
@@ -144,14 +151,16 @@ func activationEnd(f Facts) time.Time {
 	return f.Now.Add(timeout + f.Provider.Spec.LeaseDuration.Duration)
 }
 
-// recordDormancy returns the status of a dormant outbox. It has no phase, so that selectors for Pending skip it. It copies
-// the receipt of the incident's trigger, which is otherwise deleted with the item.
+// recordDormancy returns the status of a deletion resolve whose item still exists. The status has no phase, so that
+// selectors for Pending skip the outbox. It keeps a copy of the receipt of the notification that opened the incident,
+// because the original is deleted with the item.
 func recordDormancy(f Facts) v1alpha1.NotificationOutboxStatus {
 	old := f.Outbox.Status.DeepCopy()
 	st := v1alpha1.NotificationOutboxStatus{Conditions: old.Conditions, Receipt: cmp.Or(old.Receipt, findTriggerReceipt(f))}
 	message := "dormant: resolves the incident " + f.ResolvedIncident + " if the WorkItem is deleted; no action is needed"
 	if delivered := apiutil.DeliveredCondition(old); delivered.Reason == v1alpha1.ReasonAwaitingDeletion {
-		message = delivered.Message // Two versions that word it differently must not keep overwriting each other.
+		// Keep the stored message. Otherwise two operator versions with different wordings would overwrite each other.
+		message = delivered.Message
 	}
 	setDelivered(&st, metav1.ConditionUnknown, v1alpha1.ReasonAwaitingDeletion, message, f.Outbox.Generation, f.Now)
 	return st
@@ -177,7 +186,7 @@ func findTriggerReceipt(f Facts) string {
 		if trigger.Receipt != "" {
 			return trigger.Receipt
 		}
-		// The trigger's outbox has the receipt before the item's status does.
+		// The item's status may not have copied the receipt yet, so look in the trigger's outbox too.
 		if f.FindOutbox == nil {
 			continue
 		}

@@ -18,12 +18,12 @@ import (
 const (
 	// MinGroupSize is the number of notifications below which each is sent as an ordinary message.
 	MinGroupSize = 3
-	// MaxGroupSize limits the notifications of one message, and with that the entries that a crash can repeat.
+	// MaxGroupSize is the maximum number of notifications in one message. It also limits how many a crash can duplicate.
 	MaxGroupSize = 50
 	// GroupQueueTime is how long a member waits for the rate limit before its outbox reports that. Reporting it costs a
 	// write, which a short wait is not worth.
 	GroupQueueTime = time.Minute
-	// quietLead is how long before quiet hours a group stops waiting, so that its claims and requests precede them.
+	// quietLead is how long before quiet hours a group stops waiting. It leaves time to claim and send the members.
 	quietLead = 15 * time.Second
 	// maxGroupedFailures is how often a notification may fail before it is sent individually; see mayDependOnContent.
 	// Without a limit, one faulty notification would make each of its groups fail.
@@ -43,7 +43,7 @@ func GroupingWait(f Facts) (wait time.Duration, isGrouped bool) {
 		return 0, false // Some recipients already have the notification, and a grouped message would go to all.
 	}
 	if mayCauseFailure(&f.Outbox.Status, f.Provider) {
-		return 0, false // It could make the whole group fail.
+		return 0, false // The content of this notification could make the whole group fail.
 	}
 	if f.Item != nil && f.Item.Spec.Priority == v1alpha1.PriorityCritical {
 		return 0, true // A critical notification may share a message, but does not wait for others.
@@ -56,7 +56,7 @@ func GroupingWait(f Facts) (wait time.Duration, isGrouped bool) {
 func EndBeforeQuietHours(f Facts, wait time.Duration) time.Duration {
 	hours, _ := quiethours.Parse(f.Provider.Spec.Quiet) // The provider's status reports invalid quiet hours.
 	if _, isQuiet := hours.At(f.Now); isQuiet {
-		return wait // The notification is ready during quiet hours, so they do not apply to it.
+		return wait // Quiet hours have begun and did not block the notification, so it is exempt from them.
 	}
 	// Quiet hours start at a whole minute, so it is enough to test each minute of the wait.
 	for at := f.Now.Truncate(time.Minute); at.Sub(f.Now) < wait+quietLead; at = at.Add(time.Minute) {
@@ -67,7 +67,8 @@ func EndBeforeQuietHours(f Facts, wait time.Duration) time.Duration {
 	return wait
 }
 
-// mayCauseFailure reports whether earlier attempts suggest that the receiver fails on this notification's content.
+// mayCauseFailure reports whether earlier attempts suggest that the receiver fails on this notification's content. Such a
+// notification is sent individually, so that it cannot make a group fail.
 func mayCauseFailure(st *v1alpha1.NotificationOutboxStatus, provider *v1alpha1.NotificationProvider) bool {
 	failures := 0
 	for i := range st.History {
@@ -76,7 +77,8 @@ func mayCauseFailure(st *v1alpha1.NotificationOutboxStatus, provider *v1alpha1.N
 			return true
 		}
 		if attempt.Reason == outcome.ReasonUnclearAnswer {
-			return true // One is enough, because after three every member of the group would be Held; see duplicateLimits.
+			// One unclear response is enough. Three of them would make every member of the group Held; see duplicateLimits.
+			return true
 		}
 		if mayDependOnContent(attempt) {
 			failures++
@@ -86,7 +88,9 @@ func mayCauseFailure(st *v1alpha1.NotificationOutboxStatus, provider *v1alpha1.N
 	return failures >= maxGroupedFailures && !providerhealth.IsFixedSinceAttempt(st, provider)
 }
 
-// mayDependOnContent reports whether an attempt failed in a way that the content of its message can cause.
+// mayDependOnContent reports whether the content of a message may have made an attempt fail. That is possible if the
+// receiver rejected the message, or if the outcome is ambiguous, such as a timeout. An attempt that the operator itself
+// cancelled or lost shows nothing about the content.
 func mayDependOnContent(attempt *v1alpha1.Attempt) bool {
 	isInterrupted := attempt.Reason == outcome.ReasonCancelled || attempt.Reason == v1alpha1.ReasonHolderLost
 	return wasRejected(attempt) || (attempt.Outcome == v1alpha1.OutcomeAmbiguous && !isInterrupted)
@@ -114,7 +118,7 @@ func GroupResult(res outcome.Result) outcome.Result {
 		res.IsRecipientSpecific = false
 		res.Message = summary + ", so its notifications are sent individually"
 	case res.Class == outcome.Rejected && !res.HasResponse():
-		return res // The receiver has not seen the message, so the text cannot quote it.
+		return res // No response arrived, as with a refused connection, so res.Message cannot quote any member.
 	case res.IsComplete():
 		res.Message = "the receiver accepted the grouped message"
 	case res.Class == outcome.Accepted:
@@ -134,13 +138,14 @@ func isContentRejected(res outcome.Result) bool {
 	if res.Follow == outcome.FollowDeadLetter {
 		return true
 	}
-	// Slack reports an unusable channel with status 200. An error status that seems to concern the recipient may instead
-	// come from a firewall that objects to the text of one member.
+	// The response seems to reject the recipient and not the content. That is trusted with status 200, which Slack uses to
+	// report an unusable channel. An HTTP error status may instead come from a firewall that objects to the text of one
+	// member.
 	return res.IsRecipientSpecific && res.HTTPStatus >= 400
 }
 
-// describeFailedRecipients lists the recipients that were not accepted, each with the server's response. That response cannot
-// quote the message, because the server rejects a recipient before it has seen the message.
+// describeFailedRecipients lists the recipients that the mail server did not accept, each with the server's response. These
+// responses are safe to show to every member of a group: the server rejects a recipient before it has seen the message.
 func describeFailedRecipients(recipients []outcome.Recipient) string {
 	var failed []string
 	for _, r := range recipients {
@@ -151,8 +156,9 @@ func describeFailedRecipients(recipients []outcome.Recipient) string {
 	return strings.Join(failed, ", ")
 }
 
-// MemberResult adapts a GroupResult for one member. After a partial delivery, the member is retried alone. Recipient IDs
-// depend on the idempotency key, so they are computed again with the member's key.
+// MemberResult adapts the result of GroupResult for one member of the group. After a partial delivery, each member is
+// retried alone and finds its remaining recipients by ID. An ID depends on the idempotency key, so the IDs are computed
+// again with the member's key.
 func MemberResult(res outcome.Result, ob *v1alpha1.NotificationOutbox) outcome.Result {
 	res.Recipients = slices.Clone(res.Recipients)
 	for i := range res.Recipients {

@@ -42,14 +42,15 @@ func ProviderGuarantee(provider *v1alpha1.NotificationProvider) v1alpha1.Guarant
 	return GuaranteeNow(&v1alpha1.NotificationOutboxSpec{}, &v1alpha1.NotificationOutboxStatus{}, provider, time.Time{})
 }
 
-// HasChangedKey reports whether a restore changed the key by which the receiver deduplicates a notification. A restore
-// preserves incident keys.
+// HasChangedKey reports whether a restore from a backup changed the key by which the receiver deduplicates a notification.
+// A restore gives unfinished notifications new idempotency keys. PagerDuty is not affected, because it deduplicates by the
+// incident key, which a restore preserves.
 func HasChangedKey(spec *v1alpha1.NotificationOutboxSpec) bool {
 	return spec.PreviousKey != "" && !apiutil.TraitsOf(spec.Payload.Format).OpensIncidents
 }
 
-// HoldsAmbiguous reports whether an ambiguous outcome makes an outbox Held. That requires onAmbiguous: Hold. The update of
-// an existing ticket is exempt, because repeating it creates no duplicate.
+// HoldsAmbiguous reports whether an ambiguous outcome makes an outbox Held. The provider must have onAmbiguous: Hold. An
+// outbox that updates an existing ticket is exempt, because a repeated update creates no second ticket.
 func HoldsAmbiguous(f Facts) bool {
 	if f.Provider.Spec.OnAmbiguous != v1alpha1.AmbiguousHold {
 		return false
@@ -57,8 +58,9 @@ func HoldsAmbiguous(f Facts) bool {
 	last := f.Outbox.Status.LastAttempt
 	hasRecordedAmbiguous := last != nil && last.Outcome == v1alpha1.OutcomeAmbiguous && last.Reason != v1alpha1.ReasonHolderLost
 	if hasRecordedAmbiguous {
-		// RecordOutcome would have held the creation of a ticket, so that attempt was an update. Its ticket counts even if
-		// the provider's URL has changed since.
+		// RecordOutcome holds an ambiguous attempt to create a ticket at once. It did not hold this attempt, so the attempt
+		// was an update. Clearing CanUpdate lets FindTicket find the updated ticket even if the provider's URL has changed
+		// since.
 		f.CanUpdate = nil
 	}
 	updatesTicket := FindTicket(f) != ""

@@ -79,8 +79,8 @@ func validateReplay(ob *v1alpha1.NotificationOutbox, requested v1alpha1.Decision
 		return DecisionValid, ""
 	}
 	isFinished := apiutil.IsFinished(st)
-	// The same request is a duplicate while its attempt has not begun, and once the outbox has finished. After a failed
-	// attempt, it is a new request to skip the backoff.
+	// The status may already record a replay with the same reason. The request is then a duplicate if the replayed attempt
+	// has not begun, or if the outbox has finished. If the replayed attempt has failed, the user is asking for another one.
 	if isApplied(ob, requested) && (isFinished || StateOf(ob) == StateReplayed) {
 		return DecisionApplied, ""
 	}
@@ -100,8 +100,8 @@ func NeedsClaim(ob *v1alpha1.NotificationOutbox, requested v1alpha1.Decision) bo
 	if requested.Action != v1alpha1.DecisionReplay {
 		return true // The decision finishes the outbox, so no attempt may begin meanwhile.
 	}
-	// A replay only makes the next attempt due. It needs the claim only if an attempt may be in flight now: the first one,
-	// which the status does not show, or one without an outcome.
+	// A replay only makes the next attempt due, so it needs the claim only if an attempt may be in flight now. Without a
+	// last attempt, the first one may be in flight, because the status does not show a first attempt until it ends.
 	last := ob.Status.LastAttempt
 	return last == nil || last.Outcome == ""
 }

@@ -3,8 +3,8 @@
 
 package outbox
 
-// Names are the public names of a cause. The packages that report them import this one, so they derive their constants
-// from those below, and document what each means to a user.
+// Names are the names under which the CLI, the board, the metrics and the item's conditions show a cause. Those packages
+// import this one, so the values are defined here. What each value means to a user is documented there.
 type Names struct {
 	Notice   Notice
 	Obstacle Obstacle

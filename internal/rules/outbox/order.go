@@ -24,8 +24,8 @@ import (
 const (
 	// creationGrace is how long a notification waits for the outbox of a sibling to be created.
 	creationGrace = 30 * time.Second
-	// overtakeAfter is how long a notification may fail before those behind it are tried too, in case the receiver
-	// fails only for that one. It is shorter than the shortest repeatEvery, because each repeat starts anew.
+	// overtakeAfter is how long a notification may keep failing before the siblings behind it are tried too. It must be
+	// shorter than the shortest repeatEvery, because the time is counted anew for each repeat.
 	overtakeAfter = 2 * time.Minute
 )
 
@@ -36,10 +36,11 @@ type sibling struct {
 	outbox *v1alpha1.NotificationOutbox
 }
 
-// listSiblings returns the siblings of an outbox, oldest first. The outbox itself is at ownIndex.
+// listSiblings returns the notifications of the outbox's item to the outbox's provider, oldest first. The list includes the
+// outbox itself, at ownIndex.
 //
-// ownIndex is -1 if the outbox is exempt from ordering. That applies if a user has replayed it, or if it has no place in
-// the queue; see sharesQueue.
+// ownIndex is -1 if the outbox is exempt from ordering: a user has replayed it, the item does not list it, or sharesQueue
+// excludes it.
 func listSiblings(f Facts) (siblings []sibling, ownIndex int) {
 	if f.Item == nil {
 		return nil, -1
@@ -53,7 +54,8 @@ func listSiblings(f Facts) (siblings []sibling, ownIndex int) {
 		if notification.OutboxName == f.Outbox.Name {
 			s.outbox = f.Outbox
 		} else if intent.IsPending(notification.Phase) || intent.IsReversible(notification.Reason) {
-			s.outbox = findOutboxOf(f, notification) // The result can still change, and the outbox shows that first.
+			// The sibling is pending or may be revived, so its outbox can be more up to date than the item's status.
+			s.outbox = findOutboxOf(f, notification)
 		}
 		siblings = append(siblings, s)
 	}
@@ -63,15 +65,17 @@ func listSiblings(f Facts) (siblings []sibling, ownIndex int) {
 	return siblings, ownIndex
 }
 
-// sharesQueue reports whether a notification of the outbox's item belongs to the queue that decides when the outbox is sent.
+// sharesQueue reports whether a notification of the same item is in the same queue as an outbox. An item usually has one
+// queue for each provider. Incidents and tickets are the exceptions.
 func sharesQueue(ob *v1alpha1.NotificationOutbox, notification *v1alpha1.Intent) bool {
 	if notification.ProviderName != ob.Spec.ProviderName {
 		return false
 	}
 	if apiutil.HasIncident(ob) && intent.IsFollowUp(notification.Transition) {
-		return false // Acknowledging or resolving one incident affects no other.
+		return false // A follow-up affects only its own incident, so it needs no place in the queue.
 	}
-	// Each occurrence has its own ticket. In one queue, the next ticket would supersede the closing of the previous one.
+	// Each occurrence has its own ticket, and so its own queue. In a shared queue, the notification that opens the next
+	// ticket would supersede the one that closes the previous ticket.
 	isOtherTicket := HasTicket(ob) && notification.Occurrence != ob.Spec.Occurrence
 	return !isOtherTicket
 }
@@ -107,8 +111,8 @@ func (s sibling) isDelivered() bool {
 	return phase == v1alpha1.NotificationSent || phase == v1alpha1.NotificationHeld || reason == outcome.ReasonPartiallyDelivered
 }
 
-// isDelayed reports whether a sibling has failed, or was blocked or superseded. A sibling that is not delayed may have a
-// request in flight.
+// isDelayed reports whether a sibling has failed, or was blocked or superseded. It is false for a sibling that is new, in
+// flight or only waiting for the rate limit.
 func (s sibling) isDelayed() bool {
 	if s.outbox == nil {
 		return false
@@ -118,19 +122,20 @@ func (s sibling) isDelayed() bool {
 	if isUnderway {
 		return false
 	}
-	// A lost attempt does not count as a failure. The replica that takes over the claim knows of it before the status shows
-	// it, so the siblings would disagree about their order.
+	// A lost attempt does not count as a failure. The replica that takes over the claim knows of the loss before the status
+	// shows it. If the loss changed the order, that replica and the others would compute different queues.
 	return apiutil.LastAttemptReason(&s.outbox.Status) != v1alpha1.ReasonHolderLost
 }
 
-// isReplaceable reports whether a sibling becomes unnecessary once a later one is delivered. A user needs only the newest
-// message. A webhook wants every event, except those that quiet hours have delayed.
+// isReplaceable reports whether a sibling becomes unnecessary once a later sibling is delivered. That is true for messages
+// to users, who need only the newest one. A webhook wants every event, so its events are replaceable only after quiet hours
+// have delayed them.
 func (s sibling) isReplaceable(format v1alpha1.ProviderType) bool {
 	return !apiutil.TraitsOf(format).WantsEveryEvent || wasDelayedByQuietHours(s.outbox)
 }
 
 // checkReplaced supersedes a notification that the delivery of a sibling has made unnecessary. It must run before
-// checkSuppression, which could supersede the notification for a reason that allows a revival.
+// checkSuppression. Otherwise the notification could get a temporary reason such as Snoozed, and be revived later.
 func checkReplaced(f Facts) (Decision, bool) {
 	siblings, ownIndex := listSiblings(f)
 	if ownIndex < 0 {
@@ -141,6 +146,7 @@ func checkReplaced(f Facts) (Decision, bool) {
 	if self.isReplaceable(f.Outbox.Spec.Payload.Format) && slices.ContainsFunc(siblings[ownIndex+1:], self.isReplacedBy) {
 		return outdated, true
 	}
+	// A reassignment causes a repeat for the new assignee, whom an earlier sibling may already have reached.
 	if self.Cause == v1alpha1.RepeatReassigned && wasNewAssigneeNotified(f, self, siblings[:ownIndex]) {
 		message := conditions.Message{"the previous notification was already delivered to the recipient for the new assignee"}
 		return outdated.WithMessage(message), true
@@ -158,9 +164,9 @@ func (s sibling) isReplacedBy(later sibling) bool {
 
 // sortQueue returns siblings in the order of delivery, which is usually oldest first.
 //
-// A sibling that a later one may replace moves to the end, where the newest comes first. For example, if the Overdue
-// notification to a chat has failed and an escalation follows, the escalation is tried first. Its delivery then supersedes
-// the Overdue notification.
+// A replaceable sibling moves to the end if it is delayed, or if a later step became ready at the same time. For example,
+// the Overdue notification to a chat has failed, and an escalation follows. The escalation is tried first, and its delivery
+// supersedes the Overdue notification. The siblings that were moved are ordered newest first.
 func sortQueue(f Facts, siblings []sibling) []sibling {
 	var inOrder, fallbacks []sibling
 	for i, s := range siblings {
@@ -192,22 +198,24 @@ func isReadyWithLaterStep(provider *v1alpha1.NotificationProvider, s sibling, la
 	return false
 }
 
-// haveAwaitedProvider reports whether two siblings were both waiting for their provider when it was created.
+// haveAwaitedProvider reports whether two siblings both fired before their provider existed. They then became ready
+// together, when the provider was created.
 func haveAwaitedProvider(provider *v1alpha1.NotificationProvider, earlier, later sibling) bool {
 	if provider == nil || earlier.outbox == nil {
 		return false
 	}
 	if earlier.outbox.CreationTimestamp.Before(&provider.CreationTimestamp) {
-		return false // No outbox is created without a provider, so this one did not wait: the provider was recreated.
+		// An outbox is only created while its provider exists. So the provider existed earlier, and has been recreated.
+		return false
 	}
 	return later.TransitionTime.Before(&provider.CreationTimestamp)
 }
 
-// checkOrder delays a notification while a sibling is ahead of it in the queue. The wait usually needs no end time, because
-// a change of the sibling's outbox enqueues this one.
+// checkOrder delays a notification while a sibling is ahead of it in the queue. The wait usually has no end time, because
+// the dispatcher reconciles the waiting outbox whenever the sibling's outbox changes.
 func checkOrder(f Facts) (Decision, bool) {
 	if HasTicket(f.Outbox) && FindTicket(f) == "" {
-		return checkTicketCreation(f)
+		return checkTicketCreation(f) // The ticket does not exist yet, so a stricter order applies.
 	}
 	if f.FindOutbox == nil {
 		return Decision{}, false // The caller does not know the other outboxes.
@@ -229,8 +237,8 @@ func checkOrder(f Facts) (Decision, bool) {
 	return Decision{}, false
 }
 
-// shouldWaitFor reports whether the outbox waits for a sibling that is ahead of it. The returned time limits the wait for a
-// sibling whose outbox does not exist yet. Any other wait has no limit, and the time is zero.
+// shouldWaitFor reports whether f.Outbox waits for a sibling that is ahead of it. If the sibling has no outbox yet, the
+// wait ends at until. Otherwise the wait has no limit, and until is zero.
 func shouldWaitFor(f Facts, ahead sibling) (until time.Time, isAwaited bool) {
 	if ahead.outbox == nil {
 		until = earliestCreation(f, ahead).Add(creationGrace)
@@ -245,16 +253,17 @@ func shouldWaitFor(f Facts, ahead sibling) (until time.Time, isAwaited bool) {
 	return time.Time{}, canMakeProgress(f, ahead)
 }
 
-// earliestCreation returns the time from which the controller can be expected to create the missing outbox of a sibling.
-// f.Outbox waits for that outbox until creationGrace after this time.
+// earliestCreation returns the earliest time at which the WorkItem controller could have created the missing outbox of a
+// sibling. The wait for that outbox, creationGrace, is counted from this time.
 func earliestCreation(f Facts, missing sibling) time.Time {
 	at := apiutil.TimeOf(missing.TransitionTime)
-	// If the controller creates an item's outboxes long after their transitions, the wait must not have expired already.
+	// The controller may be running late, for example after an outage. The creation of f.Outbox shows when it reached the
+	// item.
 	at = datetime.Later(at, f.Outbox.CreationTimestamp.Time)
 	if f.Provider != nil {
 		at = datetime.Later(at, f.Provider.CreationTimestamp.Time) // No outbox is created without its provider.
 	}
-	// A follow-up gets no outbox until its triggers have finished.
+	// A follow-up gets no outbox until the notifications that it updates have finished.
 	for _, trigger := range intent.ReferencedBy(f.Item.Status.Notifications, missing.Intent) {
 		if ob := findOutboxOf(f, trigger); ob != nil {
 			at = datetime.Later(at, apiutil.TimeOf(ob.Status.FinishedTime))
@@ -263,11 +272,12 @@ func earliestCreation(f Facts, missing sibling) time.Time {
 	return at
 }
 
-// canMakeProgress reports whether a sibling that has an outbox is worth waiting for. One that is blocked for a reason of its
-// own, such as a changed provider type, must not block the others.
+// canMakeProgress reports whether a sibling will be attempted or will change soon, so that it is worth waiting for. A
+// sibling that is blocked, for example because its payload is for another provider type, must not block the queue. The
+// sibling must have an outbox.
 func canMakeProgress(f Facts, ahead sibling) bool {
 	if _, reason := ahead.result(); reason == v1alpha1.ReasonClaimRefused {
-		return false // Only the status shows this block, so the decision below would miss it.
+		return false // The sibling cannot get its Lease. decideIgnoringOrder does not detect that block.
 	}
 	siblingFacts := f // The sibling has the same item and provider.
 	siblingFacts.Outbox = ahead.outbox
@@ -294,27 +304,29 @@ func isOutboxExpected(f Facts, notification *v1alpha1.Intent) bool {
 	if !intent.IsFollowUp(notification.Transition) {
 		return true
 	}
-	// A follow-up gets no outbox until its triggers have finished, so a trigger must not wait for it.
+	// A follow-up gets no outbox until the notifications that it updates have finished. If f.Outbox is one of those, the
+	// two would wait for each other.
 	triggers := intent.ReferencedBy(st.Notifications, notification)
 	return !slices.Contains(triggers, st.Notification(f.Outbox.Name))
 }
 
-// canOvertake reports whether an outbox gets an attempt although the one ahead of it keeps failing. The receiver may fail
-// only for that one.
+// canOvertake reports whether the outbox ob gets an attempt although the outbox ahead keeps failing. The receiver may fail
+// only on the content of the outbox ahead.
 //
-// The outbox gets one attempt after each failure of the one ahead. If the receiver recovers between two retries, the one
-// ahead is therefore still delivered first.
+// ob gets one attempt after each failure of the outbox ahead. If the receiver was down and recovers between two retries,
+// the outbox ahead is therefore still delivered first.
 func canOvertake(ob, ahead *v1alpha1.NotificationOutbox) bool {
 	last := ahead.Status.LastAttempt
 	failingSince := ahead.Status.RetryStartTime
 	if last == nil || last.FinishTime == nil || failingSince == nil {
-		return false // The one ahead has not failed, or is being attempted now.
+		return false // The outbox ahead has not failed, or is being attempted now.
 	}
 	lastFailure := last.FinishTime.Time
 	if lastFailure.Sub(failingSince.Time) < overtakeAfter {
 		return false
 	}
-	// Only a failure since the outbox became ready counts. Its own failed attempt schedules a retry, which uses up the turn.
+	// The outbox ahead must have failed since ob became ready. If ob then fails too, its nextAttemptTime moves past
+	// lastFailure, so ob waits for the next failure.
 	readySince := datetime.Later(apiutil.TimeOf(ob.Status.NextAttemptTime), PendingSince(ob))
 	return !lastFailure.Before(readySince)
 }
@@ -330,15 +342,17 @@ func classifySiblingWait(f Facts, ahead sibling, isNewer bool) Cause {
 	return CauseEarlierSibling
 }
 
-// shouldRecordSiblingWait reports whether the status must show a wait for a sibling, which also pauses the retry deadline.
-// The usual wait lasts for one request and is not worth a write. It can be long once either notification has failed.
+// shouldRecordSiblingWait reports whether the wait for a sibling must be written to the status, which also pauses the retry
+// deadline. Most waits last for one request and are not worth a write. A wait is recorded only if the sibling or f.Outbox
+// has already had an attempt, because it can then be long.
 func shouldRecordSiblingWait(f Facts, ahead sibling) bool {
 	if wasDelayedByQuietHours(f.Outbox) {
-		return false // The status must keep that reason.
+		return false // The write would overwrite the reason QuietHours, which later decisions need.
 	}
 	isProviderPaused := f.Provider != nil && f.Provider.Status.Pause != nil
 	if isProviderPaused && RecordedCause(f.Outbox) == CauseProviderNotReady {
-		return false // Each failed probe of the provider would write ProviderNotReady again.
+		// The reason would alternate: each failed attempt at the paused provider would change it back to ProviderNotReady.
+		return false
 	}
 	isSiblingRetrying := ahead.outbox != nil && ahead.outbox.Status.Attempts > 0 && IsBacklog(ahead.outbox)
 	return isSiblingRetrying || f.Outbox.Status.Attempts > 0
@@ -350,8 +364,9 @@ func IsWaitingForOrder(f Facts) bool {
 	return isWaiting
 }
 
-// QueuedSince returns the time by which an outbox is ordered in its provider's backlog. It is that of the oldest pending
-// notification of the same item and provider. Otherwise each new repeat would move the item to the end of the backlog.
+// QueuedSince returns the time by which an outbox is sorted in its provider's backlog. The outbox takes the transition time
+// of the oldest pending notification of its item to that provider. With its own time, each new repeat would move the item
+// to the end of the backlog.
 func QueuedSince(f Facts) time.Time {
 	since := PendingSince(f.Outbox)
 	if f.Item == nil {

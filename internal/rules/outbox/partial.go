@@ -42,11 +42,13 @@ func recordProgress(st *v1alpha1.NotificationOutboxStatus, res outcome.Result, i
 	}
 }
 
-// stopIfProgressIsLost turns a partial delivery into a permanent failure if its progress is not being stored. An outdated
-// CRD prunes status.recipients, so every retry would go to all recipients again. The third copy is the last.
+// stopIfProgressIsLost stops the retries of a partial delivery if the API server does not store which recipients have the
+// message. That happens with an outdated CRD, which lacks status.recipients. Every retry then goes to all recipients again.
+//
+// Once the third copy has been sent, the result becomes a permanent failure. Any other result is returned unchanged.
 func stopIfProgressIsLost(st *v1alpha1.NotificationOutboxStatus, res outcome.Result) outcome.Result {
 	if res.Reason != outcome.ReasonRecipientsDeferred {
-		return res
+		return res // The result is not a partial delivery that will be retried.
 	}
 	if HasPartialDelivery(st) {
 		return res // The progress of earlier attempts was stored.

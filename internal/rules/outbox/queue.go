@@ -26,8 +26,8 @@ func WasLastAttemptRejected(st *v1alpha1.NotificationOutboxStatus) bool {
 	return st.LastAttempt != nil && wasRejected(st.LastAttempt)
 }
 
-// wasRejected reports whether the receiver responded to an attempt by rejecting the message. The outcome Rejected is wider:
-// it covers every attempt that certainly did not arrive, such as a refused connection.
+// wasRejected reports whether the receiver responded to an attempt by rejecting the message. The outcome Rejected alone
+// does not show that, because it covers every attempt that certainly did not arrive, such as a refused connection.
 func wasRejected(attempt *v1alpha1.Attempt) bool {
 	res := outcome.Result{Reason: attempt.Reason, HTTPStatus: int(attempt.HTTPStatus)}
 	if attempt.Outcome != v1alpha1.OutcomeRejected || !res.HasResponse() {
@@ -38,7 +38,7 @@ func wasRejected(attempt *v1alpha1.Attempt) bool {
 		outcome.ReasonQuotaExceeded:
 		return false // The receiver only asks for a later retry.
 	case outcome.ReasonRecipientRefused:
-		return false // The retry goes to the default recipient instead.
+		return false // The receiver rejected the recipient, not the message. The retry goes to the default recipient.
 	}
 	return true
 }
@@ -53,13 +53,13 @@ func ChooseProbe(
 	for i := range outboxes {
 		ob := &outboxes[i]
 		if apiutil.IsFinished(&ob.Status) || apiutil.DeliveredCondition(&ob.Status).Reason == v1alpha1.ReasonNotRequested {
-			continue // Such an outbox is not sent.
+			continue // A finished outbox, or one that no item requested, is never sent.
 		}
 		if shouldSkip(ob) {
 			continue
 		}
 		if due := NextAttempt(Facts{Outbox: ob, Provider: provider, Now: now}); due.After(now) {
-			continue
+			continue // The outbox is still in its backoff.
 		}
 		if next == nil || wasAttemptedBefore(ob, next) {
 			next = ob
@@ -85,8 +85,8 @@ func wasAttemptedBefore(a, b *v1alpha1.NotificationOutbox) bool {
 	return order < 0
 }
 
-// DueTime returns when the item became due, so that the caller can measure the delay of its Overdue notification. ok is false
-// for an outbox that this due time did not cause.
+// DueTime returns when the item became due, so that the caller can measure how late its Overdue notification is. ok is
+// false unless the outbox is an Overdue notification that was recorded at the start of the item's latest occurrence.
 func DueTime(item *v1alpha1.WorkItem, ob *v1alpha1.NotificationOutbox) (at time.Time, ok bool) {
 	if item == nil || ob.Spec.Transition != v1alpha1.TransitionOverdue {
 		return time.Time{}, false

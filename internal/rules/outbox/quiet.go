@@ -17,9 +17,10 @@ import (
 )
 
 // QuietHours returns the value of Facts.Quiet: the quiet hours of each provider that the item notifies, by provider name.
-// Those of other providers matter because a delayed step also delays the next; see scheduleSteps.
+// The other providers matter because a delayed escalation step also delays the next step; see scheduleSteps.
 //
-// A provider without quiet hours is never delayed, so the result for it is nil. find must return nil for an unknown provider.
+// provider is the outbox's own provider. If it has no quiet hours, the outbox is never delayed and the result is nil. find
+// must return nil for an unknown provider.
 func QuietHours(
 	item *v1alpha1.WorkItem, provider *v1alpha1.NotificationProvider, find func(name string) *v1alpha1.NotificationProvider,
 ) map[string]*v1alpha1.QuietHours {
@@ -47,12 +48,13 @@ func checkQuietHours(f Facts) (Decision, bool) {
 		return Decision{}, false
 	}
 	if intent.IsFollowUp(f.Outbox.Spec.Transition) {
-		return Decision{}, false // A follow-up may stop an incident from alerting.
+		return Decision{}, false // A follow-up is never delayed, because it may stop an incident from alerting.
 	}
 	if isRetryOfPossibleDelivery(f) {
 		return Decision{}, false
 	}
 	nextAttempt := NextAttempt(f)
+	// If quiet hours delayed the previous escalation step, this notification keeps its interval to that step.
 	steps := scheduleSteps(f.Item, f.Outbox.Spec.Occurrence, f.Quiet)
 	stepTime := findSendTime(steps, f.Outbox.Spec.ProviderName, PendingSince(f.Outbox))
 	until, ends := findQuietEnd(quiet, datetime.Later(nextAttempt, stepTime))
@@ -66,8 +68,8 @@ func checkQuietHours(f Facts) (Decision, bool) {
 	return WaitFor(CauseQuietHours, until).WithMessage(message), true
 }
 
-// isRetryOfPossibleDelivery reports whether the next attempt repeats one that may have arrived. Such a retry does not wait
-// for the end of quiet hours. With idempotency keys, that applies only while the receiver still recognizes the key.
+// isRetryOfPossibleDelivery reports whether the next attempt repeats one that may have arrived. Such a retry is sent even
+// during quiet hours. If the provider uses idempotency keys, the result is false once the idempotency window has ended.
 func isRetryOfPossibleDelivery(f Facts) bool {
 	last := f.Outbox.Status.LastAttempt
 	if last == nil || last.Outcome == v1alpha1.OutcomeRejected {
@@ -79,7 +81,7 @@ func isRetryOfPossibleDelivery(f Facts) bool {
 
 // findQuietEnd returns when the quiet hours around a time end. A time outside quiet hours is returned unchanged. ends is false
 // if the quiet hours never end.
-func findQuietEnd(quiet *v1alpha1.QuietHours, at time.Time) (first time.Time, ends bool) {
+func findQuietEnd(quiet *v1alpha1.QuietHours, at time.Time) (end time.Time, ends bool) {
 	hours, _ := quiethours.Parse(quiet) // The provider's status reports invalid quiet hours.
 	if until, isQuiet := hours.At(at); isQuiet {
 		return until, !until.IsZero()
@@ -93,7 +95,7 @@ type scheduledStep struct {
 	providerName string
 	// committed is when the step fired.
 	committed time.Time
-	// quietEnd is when the provider's quiet hours ended after that. It equals committed if the provider was not quiet.
+	// quietEnd is the end of the quiet period in which the step fired. It equals committed if the provider was not quiet.
 	quietEnd time.Time
 	// sendTime is when the notification may be sent. The interval to the previous step can make it later than quietEnd.
 	sendTime time.Time
@@ -101,17 +103,19 @@ type scheduledStep struct {
 
 // scheduleSteps returns when quiet hours allow each step of an occurrence to be sent, ordered by escalation level.
 //
-// A step keeps its interval to a delayed previous step, so that the first recipients have time to act. For example, the team
-// is due at 21:00 and the manager at 23:00. If both are quiet until 07:00, they are notified at 07:00 and at 09:00.
+// A step keeps its interval to a delayed previous step, so that the first recipients have time to act. For example, one
+// step fires for the team at 21:00, and the next for the manager at 23:00. If both providers are quiet until 07:00, the team
+// is notified at 07:00 and the manager at 09:00.
 func scheduleSteps(item *v1alpha1.WorkItem, occurrence int32, quiet map[string]*v1alpha1.QuietHours) []scheduledStep {
-	// A level can have several providers. Its times are the earliest among them.
+	// An escalation level can have several providers. levelTimes holds the earliest times among them.
 	type levelTimes struct{ committed, sendTime time.Time }
 	var previous, current levelTimes
 	var level int32
 	var steps []scheduledStep
 	for _, notification := range stepsOf(item, occurrence) {
 		if notification.EscalationLevel != level {
-			if !current.sendTime.IsZero() { // A level that notifies no provider is skipped.
+			// The next level begins. Its interval is counted from the last level that notifies any provider.
+			if !current.sendTime.IsZero() {
 				previous = current
 			}
 			current = levelTimes{}
@@ -128,7 +132,7 @@ func scheduleSteps(item *v1alpha1.WorkItem, occurrence int32, quiet map[string]*
 			sendTime, ends = findQuietEnd(hours, earliest)
 		}
 		if !ends {
-			continue // This provider is never notified, so it delays no later step.
+			continue // The provider is always quiet and never notified, so it delays no later step.
 		}
 		steps = append(steps, scheduledStep{
 			providerName: notification.ProviderName, committed: committed, quietEnd: quietEnd, sendTime: sendTime,
@@ -139,15 +143,16 @@ func scheduleSteps(item *v1alpha1.WorkItem, occurrence int32, quiet map[string]*
 	return steps
 }
 
-// findSendTime returns the earliest time at which a notification may be sent, given when it was committed. That is the
-// send time of the latest step that had fired for its provider by then, or the zero time if none had.
+// findSendTime returns the earliest time at which a notification to a provider may be sent. committed is when the
+// notification fired. The result is the send time of the provider's latest step up to then, so a repeat is not sent before
+// the step that it repeats. Without such a step, the result is the zero time.
 func findSendTime(steps []scheduledStep, providerName string, committed time.Time) time.Time {
 	var latest scheduledStep
 	for _, step := range steps {
 		if step.providerName != providerName || step.committed.After(committed) {
 			continue
 		}
-		// If several steps fire in the same quiet period, the provider is notified of all at once, at the time of the first.
+		// Steps that fire for one provider in the same quiet period all get the send time of the first of them.
 		firedWhileQuiet := step.quietEnd.After(step.committed)
 		if firedWhileQuiet && step.quietEnd.Equal(latest.quietEnd) {
 			continue

@@ -20,6 +20,7 @@ func wasNewAssigneeNotified(f Facts, repeat sibling, earlier []sibling) bool {
 	if f.Provider == nil {
 		return false // The recipients are unknown.
 	}
+	// lastIndex is the latest earlier notification, apart from follow-ups.
 	lastIndex := findLastIndex(earlier, func(s sibling) bool { return !intent.IsFollowUp(s.Transition) })
 	if lastIndex < 0 {
 		return false
@@ -29,6 +30,7 @@ func wasNewAssigneeNotified(f Facts, repeat sibling, earlier []sibling) bool {
 		return earlier[lastIndex].isDelivered() // Every assignee has the same recipient.
 	}
 
+	// The recipient depends on the assignee. Find the latest notification that was not superseded, to see who received it.
 	previousIndex := findLastIndex(earlier, func(s sibling) bool {
 		phase, _ := s.result()
 		return !intent.IsFollowUp(s.Transition) && phase != v1alpha1.NotificationSuperseded
@@ -42,8 +44,9 @@ func wasNewAssigneeNotified(f Facts, repeat sibling, earlier []sibling) bool {
 		return false
 	}
 
-	// The repeat can have a second purpose. It may have replaced a notification that was superseded after the previous
-	// one. Or another repeat was due in the same write, for example because an acknowledgement ended.
+	// The repeat may be needed for more than the reassignment. It may stand in for a superseded notification that came
+	// after the previous one. It may also stand in for an ordinary repeat that was due at the same time, for example
+	// because an acknowledgement ended. In both cases, an old delivery to the new assignee is not enough.
 	hasSecondPurpose := previousIndex < lastIndex || repeat.TransitionTime.Equal(f.Item.Status.RepeatTime)
 	if hasSecondPurpose && !isRecentEnough(previous, previousOutbox.Status.SentTime, repeat) {
 		return false
@@ -51,9 +54,9 @@ func wasNewAssigneeNotified(f Facts, repeat sibling, earlier []sibling) bool {
 	return DeliveredTo(previousOutbox) == routing.FindRecipient(f.Item.Spec.Assignee)
 }
 
-// isRecentEnough reports whether the previous notification was sent late enough to take the place of a repeat. It must have
-// been sent after the repeat was committed. For an escalation the same second is enough, because it can fire in the same
-// write as the repeat.
+// isRecentEnough reports whether the previous notification was sent after a repeat was committed, so that it can take the
+// repeat's place. The times have a precision of one second. An escalation that was sent in the same second counts too,
+// because one status write can record both the escalation and the repeat.
 func isRecentEnough(previous sibling, sentTime *metav1.Time, repeat sibling) bool {
 	if previous.Transition == v1alpha1.TransitionEscalated {
 		return !sentTime.Before(repeat.TransitionTime)

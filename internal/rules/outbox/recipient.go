@@ -66,7 +66,8 @@ func RerouteRejection(
 		return res // The rejection is temporary, so the same recipient is tried again.
 	}
 
-	// The message names the setting that the recipient came from, so that the user can fix it.
+	// The message names the setting that the recipient came from, so that the user can fix it. That is either an entry in
+	// the provider's spec.recipients, or an assignee that is an email address.
 	subject := string(recipient)
 	setting := "spec.recipients of the provider " + provider.Name
 	if item != nil {
@@ -74,7 +75,7 @@ func RerouteRejection(
 		if routing.FindEntry(item.Spec.Assignee) == recipient {
 			subject += ", the recipient for assignee " + strconv.Quote(item.Spec.Assignee) + ","
 		} else if routing.FindRecipient(item.Spec.Assignee) == recipient {
-			setting = "the assignee of the item " + item.Name // The assignee is itself the address.
+			setting = "the assignee of the item " + item.Name
 		}
 	}
 	res.Follow = outcome.FollowRetry

@@ -14,8 +14,9 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 )
 
-// RestampFinish returns the status with finishedTime set to now, if it is finished. The TTL must start when the result is
-// written. Otherwise, after an API server outage, an outbox could be deleted as soon as its result became visible.
+// RestampFinish sets the finishedTime of a finished status to now. The dispatcher calls it just before each try to write an
+// outcome, because the TTL starts at finishedTime. Otherwise, after a long API server outage, an outbox could be deleted as
+// soon as its result became visible.
 func RestampFinish(st v1alpha1.NotificationOutboxStatus, now time.Time) v1alpha1.NotificationOutboxStatus {
 	if apiutil.IsFinished(&st) {
 		st.FinishedTime = apiutil.Timestamp(now)
@@ -23,8 +24,8 @@ func RestampFinish(st v1alpha1.NotificationOutboxStatus, now time.Time) v1alpha1
 	return st
 }
 
-// finish moves an outbox to a terminal phase. It also sets the guarantee, which is still empty if the only attempt was
-// lost.
+// finish moves an outbox to a terminal phase. An outbox with attempts must report a guarantee (I11). If its only attempt
+// was lost, the guarantee is still empty, so finish sets it.
 func finish(
 	spec *v1alpha1.NotificationOutboxSpec, st *v1alpha1.NotificationOutboxStatus, phase v1alpha1.OutboxPhase,
 	provider *v1alpha1.NotificationProvider, now time.Time,
@@ -63,8 +64,9 @@ var finishMessages = map[string]string{
 	v1alpha1.ReasonLapsed:            "the notification no longer applies: the WorkItem was rescheduled, snoozed or acknowledged",
 }
 
-// setDelivered sets the Delivered condition, and mirrors it in Reconciling or Stalled. The caller must set the phase first.
-// Only what differs is changed, so the same facts never cause a second write.
+// setDelivered sets the Delivered condition, and copies its reason and message to the Reconciling or Stalled condition. The
+// phase decides which of the two applies, so the caller must set the phase first. A second call with the same values
+// changes nothing, and so causes no write.
 func setDelivered(
 	st *v1alpha1.NotificationOutboxStatus, status metav1.ConditionStatus, reason, message string, generation int64, now time.Time,
 ) {

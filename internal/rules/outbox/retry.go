@@ -25,12 +25,13 @@ func scheduleRetry(
 	res outcome.Result, now, claimEnds time.Time,
 ) {
 	if last := st.LastAttempt; last.Group != "" && mayDependOnContent(last) {
-		// Another member of the group may have caused the failure, so the retry deadline restarts with the next attempt.
-		// That cannot go on forever: after maxGroupedFailures, the notification is sent individually.
+		// Another member of the group may have caused the failure, so this outbox's retry deadline restarts with its next
+		// attempt. The restarts are limited: after maxGroupedFailures, the notification is sent individually.
 		st.RetryStartTime = nil
 	}
 	policy := provider.Spec.Retry
 	delay := Backoff(policy, jitterKey, st.Attempts)
+	// Setting ExcusedSince pauses the retry deadline.
 	switch {
 	case providerhealth.IsTimeout(res):
 		delay = max(delay, timeoutBackoff(policy, st.History))
@@ -53,8 +54,9 @@ func scheduleRetry(
 	st.NextAttemptTime = apiutil.TimestampRoundedUp(at)
 }
 
-// timeoutBackoff returns the minimum delay after a timeout, which is the last entry of the history. The delay quadruples
-// with each timeout in a row, because a receiver that only responds too late repeats its work on every retry.
+// timeoutBackoff returns the minimum delay after a timeout. The history must end with the attempt that timed out. The delay
+// quadruples with each timeout in a row, because a slow receiver may process every request although its response comes too
+// late.
 func timeoutBackoff(policy v1alpha1.RetryPolicy, history []v1alpha1.Attempt) time.Duration {
 	delay := providerhealth.FirstTimeoutBackoff
 	earlier := history[:len(history)-1]
@@ -77,7 +79,7 @@ func Backoff(policy v1alpha1.RetryPolicy, key string, attempt int32) time.Durati
 	exponential := math.Ldexp(float64(floor), int(max(attempt, 0))) // floor * 2^attempt could overflow a Duration.
 	ceiling := min(exponential, float64(policy.MaxBackoff.Duration))
 	jitter := time.Duration(jitterFraction(key, attempt) * (ceiling - float64(floor)))
-	return min(floor+jitter, policy.MaxBackoff.Duration) // Rounding can exceed it.
+	return min(floor+jitter, policy.MaxBackoff.Duration) // Floating-point rounding could exceed maxBackoff.
 }
 
 // jitterFraction returns a pseudo-random number in [0, 1) that depends only on key and attempt.
@@ -89,12 +91,13 @@ func jitterFraction(key string, attempt int32) float64 {
 // maxPausedSeconds caps excusedSeconds at a hundred years, which fits in a time.Duration.
 const maxPausedSeconds = 100 * 365 * 24 * 3600
 
-// RetryDeadline returns the retry deadline of an outbox, extended by the time for which it was paused. ok is false before
-// the first attempt, which starts it.
+// RetryDeadline returns when the retries of an outbox must stop. Time during which the deadline was paused, for example by
+// a suspended provider, is added. ok is false if the deadline has not started, as before the first attempt.
 func RetryDeadline(st *v1alpha1.NotificationOutboxStatus, policy v1alpha1.RetryPolicy, now time.Time) (at time.Time, ok bool) {
 	if st.RetryStartTime == nil {
 		return time.Time{}, false
 	}
+	// ExcusedSeconds is the sum of the pauses that have ended. ExcusedSince is the start of the current pause.
 	seconds := min(max(st.ExcusedSeconds, 0), maxPausedSeconds)
 	excused := time.Duration(seconds) * time.Second
 	if st.ExcusedSince != nil {
@@ -103,7 +106,8 @@ func RetryDeadline(st *v1alpha1.NotificationOutboxStatus, policy v1alpha1.RetryP
 	return st.RetryStartTime.Add(policy.Deadline.Duration + excused), true
 }
 
-// runRetryDeadline makes the retry deadline run for an attempt. It resumes a paused deadline, or starts one that has not begun.
+// runRetryDeadline ensures that the retry deadline is running when an attempt begins. It resumes a paused deadline, and
+// starts one that has not started.
 func runRetryDeadline(st *v1alpha1.NotificationOutboxStatus, now time.Time) {
 	resumeRetryDeadline(st, now)
 	if st.RetryStartTime == nil {
@@ -112,8 +116,11 @@ func runRetryDeadline(st *v1alpha1.NotificationOutboxStatus, now time.Time) {
 	}
 }
 
-// resumeRetryDeadline ends the pause of the retry deadline, if there is one, and adds its length to excusedSeconds. It does
-// so even if the deadline has not started, because a lost first attempt can backdate the start to before the pause.
+// resumeRetryDeadline ends the pause of the retry deadline, if there is one, and adds the length of the pause to
+// excusedSeconds.
+//
+// The length is added even if the deadline has not started. A lost first attempt may be discovered later, and the deadline
+// then starts at that attempt, before the pause.
 func resumeRetryDeadline(st *v1alpha1.NotificationOutboxStatus, now time.Time) {
 	if st.ExcusedSince != nil {
 		paused := max(now.Sub(st.ExcusedSince.Time), 0)
@@ -136,7 +143,8 @@ const duplicateLimitMessage = "several attempts had the same ambiguous result an
 	"so retries stopped. Last result: "
 
 // hasReachedDuplicateLimit reports whether retries must stop, because too many ambiguous attempts may each have delivered a
-// copy. The last attempt must already be in the history. A replay does not reset the count, so it adds at most one copy.
+// copy. The last attempt must already be in the history. A replay does not reset the count: if the replayed attempt ends in
+// the same way, the outbox is held again at once.
 func hasReachedDuplicateLimit(st *v1alpha1.NotificationOutboxStatus, provider *v1alpha1.NotificationProvider) bool {
 	if provider.Spec.Idempotency.Mode == v1alpha1.IdempotencyKeyed {
 		return false // The receiver drops duplicates.

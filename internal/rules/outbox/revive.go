@@ -27,7 +27,7 @@ func canRevive(f Facts) bool {
 		return false // Sending it again could cause a duplicate.
 	}
 
-	// The item must still request this very notification.
+	// The item must still have the intent from which this outbox was created.
 	if f.Item == nil {
 		return false
 	}
@@ -47,8 +47,8 @@ func RecordRevival(ob *v1alpha1.NotificationOutbox, now time.Time) v1alpha1.Noti
 	st := *ob.Status.DeepCopy()
 	st.Phase = v1alpha1.OutboxPending
 	st.FinishedTime = nil
-	// Without a nextAttemptTime, the outbox could return to StateNew. The Lease of the process that superseded it would then
-	// count as a lost attempt.
+	// Superseding the outbox has left a Lease behind. An outbox with a Lease, no attempts and no nextAttemptTime looks as
+	// if its first attempt was lost. Setting the time shows that nothing was sent; see StateRequeued.
 	st.NextAttemptTime = apiutil.Timestamp(now)
 	st.RetryStartTime = nil
 	setDelivered(&st, metav1.ConditionFalse, v1alpha1.ReasonRevived,

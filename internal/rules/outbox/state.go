@@ -18,8 +18,9 @@ const (
 	StateNew State = "New"
 	// StateDormant means that a deletion resolve waits for the deletion of its WorkItem. It is not backlog until then.
 	StateDormant State = "Dormant"
-	// StateRequeued means that no request was sent, even if there is a Lease: the outbox was revived or activated, or its
-	// first attempt was aborted. From then on, every attempt is counted by a status write.
+	// StateRequeued means that no request was sent, even if there is a Lease. The outbox was revived, its first attempt was
+	// aborted, or it is a deletion resolve whose item was deleted. The Lease no longer proves an attempt, so even the first
+	// attempt is written to the status before it is sent.
 	StateRequeued State = "Requeued"
 	// StateInFlight means that an attempt was counted and has no outcome. Its holder may have crashed.
 	StateInFlight State = "InFlight"
@@ -36,7 +37,8 @@ const (
 	StateFinished State = "Finished"
 )
 
-// StateOf returns the state of an outbox. No other function may interpret whether nextAttemptTime is set.
+// StateOf returns the state of an outbox. Whether nextAttemptTime is set has a different meaning in each state, so other
+// functions must use StateOf and not test that field.
 func StateOf(ob *v1alpha1.NotificationOutbox) State {
 	st := &ob.Status
 	last := st.LastAttempt
@@ -47,7 +49,7 @@ func StateOf(ob *v1alpha1.NotificationOutbox) State {
 	case last != nil && last.Outcome == "":
 		return StateInFlight
 	case isScheduled && st.Decision != nil && st.NextAttemptTime.Equal(st.Decision.Time):
-		// RecordDecision gives both fields the same time.
+		// A replay sets nextAttemptTime to the time of the decision, and the next attempt clears it.
 		return StateReplayed
 	case st.Attempts == 0 && isScheduled:
 		return StateRequeued
@@ -56,7 +58,7 @@ func StateOf(ob *v1alpha1.NotificationOutbox) State {
 	case st.Attempts == 0:
 		return StateNew
 	case isPausedByOwnAttempt(st), st.ExcusedSince != nil && !isScheduled:
-		// The last attempt has paused the provider, or the outbox is blocked and has no backoff to wait for.
+		// The last attempt has paused the provider, or the retry deadline is paused and no retry is scheduled.
 		return StateAwaitingFix
 	case !isScheduled && last != nil && last.FinishTime != nil && providerhealth.IsPermanentRejection(last.Reason):
 		// RecordOutcome schedules no retry after such a rejection.
@@ -65,7 +67,8 @@ func StateOf(ob *v1alpha1.NotificationOutbox) State {
 	return StateBackingOff
 }
 
-// MayBeInFlight reports whether the holder of a valid claim on an outbox may be sending it.
+// MayBeInFlight reports whether a request may be in flight, given that a replica holds a valid claim on the outbox.
+// StateNew counts, because the status does not show a first attempt until it ends.
 func MayBeInFlight(ob *v1alpha1.NotificationOutbox) bool {
 	state := StateOf(ob)
 	return state == StateNew || state == StateInFlight
@@ -85,12 +88,12 @@ func IsBacklog(ob *v1alpha1.NotificationOutbox) bool {
 func isPausedByOwnAttempt(st *v1alpha1.NotificationOutboxStatus) bool {
 	lastReason := apiutil.LastAttemptReason(st)
 	if st.ExcusedSince == nil || lastReason == "" {
-		return false // An attempt that pauses the provider records its reason, and also pauses the retry deadline.
+		return false // Such an attempt would have left both a reason and a paused retry deadline.
 	}
 	if providerhealth.NeedsFixReason(lastReason) {
-		return true
+		return true // A reason such as Unauthorized means that a user has to fix the provider.
 	}
-	// Other reasons, such as a timeout, pause the provider only sometimes. If something else had paused the retry
-	// deadline, it would have replaced the attempt's reason in the Delivered condition.
+	// Other reasons, such as a timeout, pause the provider only sometimes. The attempt caused the pause if Delivered still
+	// shows the attempt's reason. Any other block, such as quiet hours, would have overwritten that reason.
 	return apiutil.DeliveredCondition(st).Reason == lastReason
 }

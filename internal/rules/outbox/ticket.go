@@ -24,8 +24,8 @@ func FindTicket(f Facts) string {
 	if !HasTicket(f.Outbox) {
 		return ""
 	}
-	// An occurrence can have several tickets, for example after a change of the URL. The one that the payload names is
-	// preferred, and then the newest.
+	// An occurrence can have several tickets, for example after a change of the provider's URL. The candidates are listed
+	// in order of preference: the ticket that the payload names, and then the others from newest to oldest.
 	receipts := []string{f.Outbox.Spec.Payload.ReplyTo}
 	for _, s := range slices.Backward(listTicketSiblings(f)) {
 		receipts = append(receipts, s.Receipt)
@@ -74,7 +74,8 @@ func checkTicketCreation(f Facts) (Decision, bool) {
 		if i == ownIndex {
 			continue
 		}
-		// A Held sibling may have created the ticket, so a user must decide. Replaying this outbox is such a decision.
+		// A Held sibling may have created the ticket, so f.Outbox waits for a user's decision. A user who replays f.Outbox
+		// has accepted the risk of a second ticket.
 		isHeld := other.outbox != nil && other.outbox.Status.Phase == v1alpha1.OutboxHeld
 		if isHeld && f.Outbox.Status.Decision == nil {
 			return blockWith(CauseFailingSibling, conditions.AwaitingTicketDecision.With(other.OutboxName)), true
@@ -88,8 +89,9 @@ func checkTicketCreation(f Facts) (Decision, bool) {
 	return Decision{}, false
 }
 
-// shouldYieldCreation reports whether a sibling may try to create the ticket before the outbox does. isOlder is true if the
-// sibling is older than the outbox. The returned time is that of shouldWaitFor.
+// shouldYieldCreation reports whether f.Outbox must wait so that a sibling can try to create the ticket first. The lower
+// rank goes first, and the older notification wins a tie. isOlder is true if the sibling is older than f.Outbox. until
+// limits the wait for a sibling that has no outbox yet, and is zero otherwise.
 func shouldYieldCreation(f Facts, other sibling, isOlder bool) (until time.Time, isAwaited bool) {
 	if other.outbox == nil {
 		if !isOlder {
@@ -99,7 +101,7 @@ func shouldYieldCreation(f Facts, other sibling, isOlder bool) (until time.Time,
 	}
 	mayBeReplayed := other.outbox.Annotations[v1alpha1.AnnotationDecision] != ""
 	if apiutil.IsFinished(&other.outbox.Status) && !mayBeReplayed {
-		return time.Time{}, false
+		return time.Time{}, false // The sibling gets no further attempt.
 	}
 	otherRank := rankCreator(other.outbox)
 	ownRank := rankCreator(f.Outbox)
@@ -121,7 +123,8 @@ const (
 	rankFollowUp
 )
 
-// rankCreator returns the rank of an outbox that could create a ticket. A finished outbox is ranked as if it were replayed.
+// rankCreator returns the rank of an outbox that could create a ticket. The lowest rank goes first. A finished sibling is
+// only ranked while a user's decision on it is pending, so it gets the rank of a replay.
 func rankCreator(ob *v1alpha1.NotificationOutbox) int {
 	switch state := StateOf(ob); {
 	case state == StateInFlight:

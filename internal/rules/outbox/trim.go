@@ -19,7 +19,7 @@ func Trim(ob *v1alpha1.NotificationOutbox) (isTrimmed bool) {
 		return false
 	}
 	if IsDeletionResolve(ob) {
-		return false // It has no intent, so it is verified by its body.
+		return false // decideDeletionResolve needs the incident key from the body, even after the outbox has finished.
 	}
 	ob.Labels = nil
 	dropPayload(ob)
@@ -35,6 +35,7 @@ func dropPayload(ob *v1alpha1.NotificationOutbox) {
 	if at, ok := TransitionTime(ob); ok && ob.Spec.TransitionTime == nil {
 		ob.Spec.TransitionTime = &metav1.Time{Time: at} // An older version stored it only in the body.
 	}
+	// isWellFormed compares the body with its digest, so the digest must change with the body.
 	if apiutil.Hash(ob.Spec.Payload.Body) == ob.Spec.PayloadDigest {
 		ob.Spec.PayloadDigest = emptyDigest
 	} else {

@@ -15,8 +15,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/conditions"
 )
 
-// RecordWait returns the status of an outbox after the decision to wait, and when to decide again. That time is zero if only
-// an event can change the decision. Recording the same decision twice changes nothing.
+// RecordWait returns the status of an outbox after the decision to wait. next is when to decide again, or zero if only a
+// change to an object can end the wait. Recording the same decision twice changes nothing.
 func RecordWait(f Facts, d Decision) (st v1alpha1.NotificationOutboxStatus, next time.Time) {
 	st = recordCause(f, d)
 	if shouldResumeDeadline(&st, d.Cause) {
@@ -26,7 +26,8 @@ func RecordWait(f Facts, d Decision) (st v1alpha1.NotificationOutboxStatus, next
 		resumeRetryDeadline(&st, f.Now)
 	}
 
-	// The guarantee stays up to date while another attempt is possible, even if that takes a manual replay (I11).
+	// The status must show the guarantee that another attempt would have (I11). That includes a Held outbox, which a user
+	// may replay.
 	mayBeAttempted := !apiutil.IsFinished(&st) || st.Phase == v1alpha1.OutboxHeld
 	if !mayBeAttempted || st.Guarantee == "" || f.Provider == nil {
 		return st, d.At
@@ -38,7 +39,8 @@ func RecordWait(f Facts, d Decision) (st v1alpha1.NotificationOutboxStatus, next
 	return st, d.At
 }
 
-// recordCause returns the status that shows the cause of a wait. A cause that is not recorded leaves it unchanged.
+// recordCause returns the status that shows the cause of a wait. Most causes, such as a backoff, are not written to the
+// status. For those, the status is unchanged.
 func recordCause(f Facts, d Decision) v1alpha1.NotificationOutboxStatus {
 	switch {
 	case d.Cause == CauseDormant:
@@ -53,17 +55,19 @@ func recordCause(f Facts, d Decision) v1alpha1.NotificationOutboxStatus {
 	return *f.Outbox.Status.DeepCopy()
 }
 
-// shouldResumeDeadline reports whether a wait counts towards the retry deadline, so that an earlier pause of it must end.
+// shouldResumeDeadline reports whether a wait counts towards the retry deadline. If an earlier block has paused the
+// deadline, the caller must then resume it.
 func shouldResumeDeadline(st *v1alpha1.NotificationOutboxStatus, cause Cause) bool {
 	if cause == CauseSlot && st.RetryStartTime == nil {
-		// When a block ends, the provider's whole backlog waits for slots. Outboxes whose deadline has not started are not
-		// worth a write each.
+		// The deadline has not started, so resuming it can wait. When a suspended provider is resumed, its whole backlog
+		// waits for free request slots, and each of those outboxes would cost a status write.
 		return false
 	}
 	return cause.AwaitsOnlyAttempt()
 }
 
-// RecordBlocked returns the status of a blocked outbox. The status is unchanged if it already records the decision.
+// RecordBlocked returns the status of an outbox that cannot be attempted, for example because its provider is suspended.
+// Most such causes pause the retry deadline. The status is unchanged if it already records the decision.
 func RecordBlocked(
 	ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, d Decision, now time.Time,
 ) v1alpha1.NotificationOutboxStatus {
@@ -78,7 +82,8 @@ func RecordBlocked(
 			resumeRetryDeadline(&st, now)
 		}
 	}
-	// Another version may word the same message differently. Keeping its text avoids a write.
+	// Another version of the operator may have stored the same message in other words. Choose keeps the stored text in that
+	// case, which avoids a write.
 	stored := meta.FindStatusCondition(st.Conditions, v1alpha1.ConditionDelivered)
 	message := d.Message.Choose(stored, string(d.Cause), ob.Generation)
 	setDelivered(&st, metav1.ConditionFalse, string(d.Cause), message, ob.Generation, now)
@@ -92,14 +97,16 @@ func IsRateLimited(st *v1alpha1.NotificationOutboxStatus) bool {
 }
 
 // MarkRateLimited returns the status of an outbox that waits for the rate limit. The Reconciling condition shows that wait;
-// see IsRateLimited. Nothing has to clear it: the next update of Delivered overwrites it, also in earlier versions.
+// see IsRateLimited. The mark needs no removal, because every version of the operator overwrites Reconciling whenever it
+// updates Delivered.
 func MarkRateLimited(ob *v1alpha1.NotificationOutbox, now time.Time) v1alpha1.NotificationOutboxStatus {
 	st := *ob.Status.DeepCopy()
 	st.Phase = v1alpha1.OutboxPending
 	message := "waiting for the rate limit of the NotificationProvider " + ob.Spec.ProviderName
 	setDelivered(&st, metav1.ConditionFalse, v1alpha1.ReasonWaitingForRateLimit, message, ob.Generation, now)
 
-	// Restore Delivered if it showed something more important: the result of an attempt, a replay or quiet hours.
+	// setDelivered has changed both Reconciling and Delivered. Put the previous Delivered back if it showed something more
+	// important: the result of an attempt, a replay or quiet hours.
 	before := apiutil.DeliveredCondition(&ob.Status)
 	showsAttempt := before.Reason != "" && before.Reason == apiutil.LastAttemptReason(&st)
 	if showsAttempt || before.Reason == v1alpha1.ReasonReplayed || wasDelayedByQuietHours(ob) {

@@ -42,8 +42,9 @@ type certificate struct {
 	Signature asn1.BitString
 }
 
-// readBundle summarizes the certificates in PEM data. It stops at a corrupt one and returns those before it together with an error,
-// because the corrupt one may be the one that expires first. Data without any certificate is an error too.
+// readBundle returns a summary of each certificate in PEM data. At a corrupt certificate, it returns the summaries so far and an
+// error. It must not skip the certificate silently, because that certificate may expire first. Data without any certificate is an
+// error too.
 func readBundle(data []byte) (summaries []*summary, err error) {
 	certificates, isIntact := parseBundle(data)
 	for i := range certificates {
@@ -59,10 +60,11 @@ func readBundle(data []byte) (summaries []*summary, err error) {
 	return summaries, err
 }
 
-// Filter removes everything but the certificates from PEM data. It encodes them anew, so no key, header or other text remains.
+// Filter removes everything but the certificates from PEM data. It encodes each certificate again, so that no private key, PEM
+// header or other text remains.
 //
-// It stops at a corrupt certificate and ends the output with an empty block, which is corrupt too. FindExpiry therefore returns the
-// same result or error for the output as for the input.
+// At a corrupt certificate, Filter writes an empty CERTIFICATE block and stops. The corrupt block could contain a key, so it is
+// not copied. The empty block does not parse either, so FindExpiry reports the same error for the output as for the input.
 func Filter(data []byte) []byte {
 	certificates, isIntact := parseBundle(data)
 	var out []byte
@@ -75,8 +77,8 @@ func Filter(data []byte) []byte {
 	return out
 }
 
-// parseBundle returns the certificates in PEM data. At a corrupt one, it stops with isIntact false. It finds the blocks itself,
-// because pem.Decode silently skips those that are malformed or indented.
+// parseBundle returns the certificates in PEM data. At the first corrupt certificate, it returns those found so far, and isIntact
+// is false. It searches for the BEGIN and END lines itself, because pem.Decode silently skips a malformed or indented block.
 func parseBundle(data []byte) (certificates []certificate, isIntact bool) {
 	for {
 		beforeEnd, rest, hasEnd := bytes.Cut(data, []byte(endLine))
@@ -99,9 +101,9 @@ func parseBundle(data []byte) (certificates []certificate, isIntact bool) {
 // parseCertificate parses the text between the first and the last line of a PEM block.
 func parseCertificate(body []byte) (c certificate, ok bool) {
 	if bytes.Contains(body, []byte(beginLine)) {
-		return c, false // The block is truncated, and pem.Decode would return the next one.
+		return c, false // A second BEGIN line means that this block lacks its END line. pem.Decode would skip to the second block.
 	}
-	// Put the body between clean first and last lines, because pem.Decode does not accept indented ones.
+	// Rebuild the block, because pem.Decode does not accept BEGIN and END lines that are indented.
 	text := fmt.Appendf(nil, "%s\n%s\n%s\n", beginLine, bytes.TrimSpace(body), endLine)
 	block, _ := pem.Decode(text)
 	if block == nil || block.Type != blockType {

@@ -29,7 +29,8 @@ func IsSameName(a, b string) bool {
 	return numberSuffix.ReplaceAllString(a, "") == numberSuffix.ReplaceAllString(b, "")
 }
 
-// FindExpiry returns the earliest expiry in PEM data, ignoring the CAs that a later certificate in the data replaces.
+// FindExpiry returns the earliest expiry in PEM data. It ignores the old certificate of a CA if the data also has the CA's
+// renewed certificate.
 func FindExpiry(data []byte) (time.Time, error) {
 	bundle, err := readBundle(data)
 	if err != nil {
@@ -47,15 +48,19 @@ func ListExpiries(data []byte) ([]Expiry, error) {
 	return nameExpiries(leaves, cas), err
 }
 
-// ListChainExpiries is like ListExpiries for the chain that a server presents, such as tls.crt, and its CAs, such as ca.crt. caData
-// may be empty. A CA is listed only if it expires before the last leaf, because the chain is of no use after that anyway.
+// ListChainExpiries returns the expiries that matter to a TLS server. chainData is the chain that the server presents, such as
+// tls.crt. caData has further CAs, such as ca.crt, and may be empty.
+//
+// The result lists the leaves, which are the server's own certificates, and then the CAs that expire before the last leaf. A CA
+// that expires later is omitted, because the server needs a new chain by then anyway. If some certificates are unreadable, the
+// result has the expiries of the others and comes with an error.
 func ListChainExpiries(chainData, caData []byte) ([]Expiry, error) {
 	chain, err := readBundle(chainData)
 	if len(chain) == 0 {
 		return nil, err
 	}
 	if !slices.ContainsFunc(chain, isLeaf) {
-		// A chain must have a server certificate, but OpenSSL marks that as a CA by default.
+		// All certificates are marked as CAs, but one of them must be the server's. OpenSSL sets that mark by default.
 		findEndOfChain(chain).isLeaf = true
 	}
 	separateCAs, caErr := readBundle(caData)
@@ -64,7 +69,8 @@ func ListChainExpiries(chainData, caData []byte) ([]Expiry, error) {
 		err = fmt.Errorf("only the chain is tracked, not all of its CAs, such as those in ca.crt: %w", caErr)
 	}
 
-	// Clients get the chain as it is, so a CA in it is not replaced by a later one in caData. The reverse is possible.
+	// Drop the CAs that were renewed. The server sends only the chain, so a CA in the chain needs its successor in the chain too.
+	// For a CA in caData, the successor can be in either list.
 	leaves, chainCAs := splitLeaves(dropReplaced(chain, chain))
 	separateCAs = dropReplaced(separateCAs, slices.Concat(chain, separateCAs))
 
@@ -74,11 +80,12 @@ func ListChainExpiries(chainData, caData []byte) ([]Expiry, error) {
 	return nameExpiries(leaves, cas), err
 }
 
-// findEndOfChain returns the server's own certificate, which is the first that has issued no other certificate in the chain.
+// findEndOfChain returns the server's own certificate: the first certificate that is not the issuer of another one in the chain.
+// It is not always chain[0], because a chain can be in the wrong order.
 func findEndOfChain(chain []*summary) *summary {
 	isIssuer := map[string]bool{} // By subject.
 	for _, c := range chain {
-		if c.issuer != c.subject { // Signing itself does not count.
+		if c.issuer != c.subject { // A self-signed certificate does not count as its own issuer.
 			isIssuer[c.issuer] = true
 		}
 	}
@@ -94,10 +101,13 @@ func isLeaf(c *summary) bool { return c.isLeaf }
 
 func compareExpiry(a, b *summary) int { return a.expiry.Compare(b.expiry) }
 
-// dropReplaced returns the certificates without the CAs that have a successor in the bundle. During a rotation, a bundle has both
-// the old and the new certificate of a CA, and the expiry of the old one does not matter.
+// dropReplaced returns a copy of certificates without the CAs that have a successor in bundle. During the rotation of a CA, the
+// data has both its old and its new certificate, and the expiry of the old certificate does not matter.
+//
+// A successor is a CA with the same subject and CA flag that expires later. If the old CA's key has signed another certificate in
+// bundle, the successor must also have the same key.
 func dropReplaced(certificates, bundle []*summary) []*summary {
-	// A successor has the identity of the old CA, and expires later.
+	// Record the latest expiry of each CA twice: once among all its certificates, and once among those with the same key.
 	type identity struct {
 		subject, keyID string
 		hasCAFlag      bool
@@ -120,11 +130,11 @@ func dropReplaced(certificates, bundle []*summary) []*summary {
 	isIssuingKey := findIssuingKeys(bundle)
 	isReplaced := func(c *summary) bool {
 		if c.isLeaf || c.hasNamesakeIssuer {
-			return false // A server still presents its certificate, even if the data has a later one with that subject.
+			return false // This may be a server's certificate, which stays in use even if a later certificate has the same subject.
 		}
 		requiredKey := anyKey
 		if isIssuingKey[c.keyID] {
-			requiredKey = c.keyID // Only a CA with the same key can verify what this one has issued.
+			requiredKey = c.keyID // A successor with another key could not verify the certificates that c has signed.
 		}
 		successor := identity{subject: c.subject, keyID: requiredKey, hasCAFlag: c.hasCAFlag}
 		return latestExpiry[successor].After(c.expiry)
@@ -132,7 +142,8 @@ func dropReplaced(certificates, bundle []*summary) []*summary {
 	return slices.DeleteFunc(slices.Clone(certificates), isReplaced)
 }
 
-// findIssuingKeys returns the set of the IDs of the keys that have signed a certificate in the bundle, other than their own.
+// findIssuingKeys returns the IDs of the keys that have signed a certificate in the bundle. Self-signed certificates do not
+// count.
 func findIssuingKeys(bundle []*summary) map[string]bool {
 	keyIDs := map[string]bool{}
 	for _, c := range bundle {
@@ -155,8 +166,11 @@ func splitLeaves(certificates []*summary) (leaves, cas []*summary) {
 	return leaves, cas
 }
 
-// nameExpiries returns the expiries of the leaves and then those of the CAs, each earliest first. It sorts both arguments in place.
-// Certificates that expire at the same time share one Expiry, which is named after the first of them.
+// nameExpiries turns certificates into a list of at most maxExpiries named expiries: first the leaves and then the CAs, each
+// earliest first. It sorts both arguments in place.
+//
+// Certificates that expire at the same time share one Expiry, which is named after the first of them. A repeated name gets a
+// number, as in "certificate shop (2)".
 func nameExpiries(leaves, cas []*summary) []Expiry {
 	slices.SortStableFunc(leaves, compareExpiry)
 	slices.SortStableFunc(cas, compareExpiry)

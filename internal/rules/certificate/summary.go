@@ -41,11 +41,12 @@ type extensions struct {
 	hasConstraints, hasAlternativeNames bool
 }
 
-// readExtensions decodes the extensions of a certificate. It ignores errors, because a malformed one must not hide the expiry.
+// readExtensions decodes the X.509 extensions of a certificate. It ignores errors, because the certificate's expiry must be
+// tracked even if an extension is malformed.
 func readExtensions(c *certificate) extensions {
 	var encoded []pkix.Extension
 	_, _ = asn1.Unmarshal(c.Body.Extensions.Bytes, &encoded)
-	// decode looks for the standard extension with the object identifier 2.5.29.number.
+	// decode finds the extension with the object identifier 2.5.29.number, and unmarshals its value into target.
 	decode := func(number int, target any) (isPresent bool) {
 		id := asn1.ObjectIdentifier{2, 5, 29, number}
 		i := slices.IndexFunc(encoded, func(e pkix.Extension) bool { return e.Id.Equal(id) })
@@ -80,11 +81,13 @@ func readExtensions(c *certificate) extensions {
 	return found
 }
 
-// summarize extracts the facts about a certificate, and decides whether it is a leaf or a CA.
+// summarize extracts the name, expiry and issuer of a certificate, and decides whether the certificate is a CA or a leaf. A leaf
+// is the certificate of a server or client.
 func summarize(c *certificate) *summary {
 	ext := readExtensions(c)
 	isSelfIssued := bytes.Equal(c.Body.Subject.Bytes, c.Body.Issuer.Bytes)
-	// A root from before the extensions existed is not marked as a CA. Alternative names would indicate a self-signed server.
+	// Very old root CAs have no extensions, and so no CA flag. A self-issued certificate without basic constraints therefore counts
+	// as a CA. The exception is a certificate with alternative names, which is probably a server's self-signed certificate.
 	isOldRoot := isSelfIssued && !ext.hasConstraints && !ext.hasAlternativeNames
 	isSignedByOtherKey := len(ext.issuerKeyID) > 0 && !bytes.Equal(ext.issuerKeyID, ext.keyID)
 	return &summary{

@@ -76,8 +76,8 @@ func unwrapText(value ref.Val) (text string, ok bool) {
 	return text, ok
 }
 
-// decodeBundle returns the PEM data in an argument. It may be in base64, as in a Secret. PEM cannot be mistaken for base64, which
-// has no hyphens.
+// decodeBundle returns the PEM data in the argument of a certificate function. The argument is PEM text, as in a ConfigMap, or
+// PEM text in base64, as in a Secret. Plain PEM text never decodes as base64 by accident, because its BEGIN line has hyphens.
 func decodeBundle(value ref.Val) ([]byte, error) {
 	text, ok := unwrapText(value)
 	if !ok {
@@ -108,8 +108,9 @@ func evaluateExpiry(value ref.Val) ref.Val {
 	return types.Timestamp{Time: expiry}
 }
 
-// evaluateExpiries implements certificateExpiries. A corrupt certificate fails the call only if none precedes it. Otherwise
-// the error is part of the result, so that the readable certificates still get their items.
+// evaluateExpiries implements certificateExpiries(data) and certificateExpiries(chain, cas). The call fails if no certificate is
+// readable. If a corrupt certificate follows readable ones, the call succeeds and the result carries the error, so that the
+// readable certificates still get their items.
 func evaluateExpiries(args ...ref.Val) ref.Val {
 	data, err := decodeBundle(args[0])
 	if err != nil {
@@ -147,21 +148,25 @@ func (expiryCost) CallCost(function, _ string, args []ref.Val, _ ref.Val) *uint6
 	return &cost
 }
 
-// checkCertificates rejects spec.certificates without a certificate function, and such a function on Secrets without
-// spec.certificates. Either source could find no data, and would withdraw all its items instead of reporting an error.
+// checkCertificates checks that spec.certificates and dueTimeExpression fit together. A source with the field must call a
+// certificate function, and a source that calls such a function on Secrets must have the field.
+//
+// The planner reads the data of Secrets only for a source with spec.certificates. A source that gets no data finds no dates, and
+// would cancel all its items. An error stalls the source instead, and the items stay as they are.
 func checkCertificates(spec *v1alpha1.WorkItemSourceSpec, date *expression) error {
 	if date == nil || date.isConstant() {
-		return nil // A constant needs no data, and null is how users withdraw all items.
+		return nil // A constant reads no data. Users set the constant null to cancel all items on purpose.
 	}
-	callsEither := date.hasCall(expiryFunction) || date.hasCall(expiriesFunction)
+	callsCertificateFunction := date.hasCall(expiryFunction) || date.hasCall(expiriesFunction)
 	if spec.Certificates == nil {
-		if isSourceOfSecrets(spec) && callsEither { // The field was forgotten, or an older CRD has pruned it.
+		if isSourceOfSecrets(spec) && callsCertificateFunction { // The field was forgotten, or an older CRD has pruned it.
 			return errors.New("spec.dueTimeExpression: the expression cannot read the data of Secrets; add certificates: {} to the spec")
 		}
 		return nil
 	}
-	// An older planner ignores the fields that it does not know. It stalls only if it does not know the function either.
-	if !callsEither {
+	// The remaining checks protect against a rollback. An older planner silently ignores a field that it does not know, but stalls
+	// on an unknown function. So each field requires a function that was introduced together with the field.
+	if !callsCertificateFunction {
 		return errors.New("spec.certificates: dueTimeExpression does not call certificateExpiry or certificateExpiries; " +
 			"call one or remove the field")
 	}

@@ -50,11 +50,13 @@ func (d Date) String() string {
 
 // dueTime returns when the item for the date is due. dueAt is spec.dueAt, a time of day in the given zone, or empty.
 //
-// A calendar day is due at dueAt on that day, or else at midnight. An instant is due at the last dueAt before it, or else at the
-// instant itself. With dueAt 09:00, a certificate that expires on Tuesday at 03:00 is due on Monday at 09:00.
+// A calendar day, such as 2027-03-01, is due at dueAt on that day. Without dueAt, it is due at 00:00.
+//
+// An instant is due at the last dueAt before the instant, so that the item is never due too late. With dueAt 09:00, a certificate
+// that expires on Tuesday at 03:00 is due on Monday at 09:00. Without dueAt, the instant itself is the due time.
 func (d Date) dueTime(dueAt string, zone *time.Location) time.Time {
 	timeOfDay, err := time.Parse(dueAtLayout, dueAt)
-	hasDueAt := err == nil // Otherwise timeOfDay is zero, which is midnight.
+	hasDueAt := err == nil // Without dueAt, timeOfDay is zero, which is 00:00.
 	dueOn := func(year int, month time.Month, day int) time.Time {
 		return time.Date(year, month, day, timeOfDay.Hour(), timeOfDay.Minute(), 0, 0, zone).UTC()
 	}

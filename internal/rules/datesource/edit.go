@@ -10,28 +10,29 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
-// CheckEdit detects a typo in an edited dueTimeExpression, which would otherwise withdraw every item. objectOf returns an item's
-// object, or nil if that was deleted.
+// CheckEdit detects a probable typo in an edited dueTimeExpression. With a misspelled field, no object would have a date, and the
+// source would cancel all its items. objectOf returns an item's object, or nil if the object was deleted.
 //
-// It tries the expression on the objects that have an open item, because those had a date before the edit. A single date proves
-// that the expression works. If there is none and an object lacks a field that the expression reads, it returns ErrMissingField.
-// The evidence is in the items, so the result is the same after a restart or when the source is recreated.
+// CheckEdit tries the expression on each object that has an open item, because such an object had a date before the edit. It
+// returns ErrMissingField if no object yields a date, and at least one object lacks a field that the expression reads.
+//
+// Each item records a hash of the expression that produced its date, so the check also works after the planner restarts.
 func (s *Source) CheckEdit(items []*v1alpha1.WorkItem, objectOf func(*v1alpha1.WorkItem) *Object) error {
 	var missingFieldErr error
 	for _, item := range items {
 		if !lifecycle.IsActive(item) || wasWithdrawn(item) {
-			continue // Its object may have lost the date before the edit.
+			continue // The item's object may have lost its date before the edit, so a missing field proves nothing.
 		}
 		applied, isRecorded := readLastApplied(item)
 		if !isRecorded {
-			continue // An earlier release wrote the item, and the upgrade must not look like an edit.
+			continue // An earlier release wrote the item without a hash, so it is unknown whether the expression was edited.
 		}
 		if applied.DateExpression == s.dateHash {
-			return nil // The current expression has produced this item's date.
+			return nil // The current expression has produced this item's date, so the expression works.
 		}
 		object := objectOf(item)
 		if object == nil || !s.Selects(object) {
-			continue // The item is withdrawn whatever the expression returns.
+			continue // The source is going to cancel this item, whatever the expression returns.
 		}
 		// The expression may read item.reconcileTime. Any time will do, because only the presence of a date matters here.
 		object.SetItems([]*v1alpha1.WorkItem{item}, nil, item.CreationTimestamp.Time)

@@ -51,12 +51,12 @@ var environment = sync.OnceValues(func() (*cel.Env, error) {
 	)
 })
 
-// bindExtremum implements list.min() or list.max(). An element replaces the best one so far if their comparison yields
-// replaceIf, which is -1 (less) for min and 1 (greater) for max.
+// bindExtremum implements list.min() or list.max() for CEL. CEL's Compare returns -1 for less and 1 for greater. An element
+// replaces the best element so far if Compare returns replaceIf, so replaceIf is -1 for min and 1 for max.
 func bindExtremum(replaceIf types.Int) cel.OverloadOpt {
 	return cel.UnaryBinding(func(value ref.Val) ref.Val {
 		list := value.(traits.Lister)   // CEL checks argument types before the call.
-		best := list.Get(types.IntZero) // For an empty list, this is the error to return.
+		best := list.Get(types.IntZero) // For an empty list, Get returns a CEL error, which becomes the result.
 		for it := list.Iterator(); it.HasNext() == types.True; {
 			element := it.Next()
 			comparer, ok := element.(traits.Comparer)

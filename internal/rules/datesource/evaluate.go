@@ -38,11 +38,12 @@ var ErrNoDate = errors.New("no date")
 // explicit null, it may be caused by a typo.
 var ErrMissingField = fmt.Errorf("%w because of a missing field", ErrNoDate)
 
-// Evaluate runs the source's expressions for an object. If the object has several dates, it returns the task of the first, which
-// carries the others for PlanSteps.
+// Evaluate runs the source's expressions for an object, and returns the values for the object's item. An object with several
+// certificates has a task for each expiry. Evaluate then returns the first task, with the rest in its field others.
 //
-// Without a task, the error is ErrNoDate or the failure of dueTimeExpression. With a task, an error describes a partial failure,
-// such as a corrupt certificate among several, or a text expression that failed. If there are several, it is the last one.
+// If the task is nil, the error is ErrNoDate or the failure of dueTimeExpression. A task can also come with an error, for example
+// if one of several certificates is corrupt, or if titleExpression failed. The task is then still usable. Of several errors, only
+// the last is returned.
 func (s *Source) Evaluate(o *Object) (*Task, error) {
 	candidates, dateErr := s.date.evaluateDates(o, s.zone)
 	var lastErr error
@@ -70,8 +71,9 @@ func (s *Source) Evaluate(o *Object) (*Task, error) {
 	return first, lastErr
 }
 
-// evaluateTexts sets the title, description and assignee of a task. Each gets the result of its expression, or the template's value
-// if there is no expression or it yields no text. The error names the expressions that failed.
+// evaluateTexts sets the title, description and assignee of a task. Each field gets the result of its expression. If the
+// expression is unset, fails or returns no text, the field gets the template's value. The error names the expressions that
+// failed.
 func (s *Source) evaluateTexts(o *Object, task *Task) error {
 	task.textErrors = map[string]error{}
 	var failures []error
@@ -114,7 +116,8 @@ func formatDefaultTitle(o *Object, certificateName string) string {
 // isFailure reports whether a text expression failed. A missing field only means that the template's value applies.
 func isFailure(err error) bool { return err != nil && !errors.Is(err, ErrMissingField) }
 
-// fieldError adds the name of a spec field to an error. It leaves ErrNoDate as it is, because that is not a fault of the field.
+// fieldError prefixes an error with the name of a spec field. ErrNoDate gets no prefix, because an object without a date is
+// normal and does not mean that the field is wrong.
 func fieldError(field string, err error) error {
 	if errors.Is(err, ErrNoDate) {
 		return err

@@ -54,9 +54,11 @@ var tokenPattern = regexp.MustCompile(`(?s)` +
 	`\.\s*\??\s*\w+|` + // Field selections
 	`\w+`)
 
-// rewriteNamespaceVariable renames the variable "namespace" in an expression, because CEL reserves that word.
+// rewriteNamespaceVariable replaces the variable "namespace" in an expression with namespaceVariable. Users write "namespace",
+// but CEL reserves that word and would reject the expression.
 //
-// The field in metadata.namespace and the string 'namespace' stay unchanged, because their tokens include the dot or the quotes.
+// The field in metadata.namespace and the string 'namespace' stay unchanged, because tokenPattern matches them together with the
+// dot or the quotes.
 func rewriteNamespaceVariable(source string) string {
 	return tokenPattern.ReplaceAllStringFunc(source, func(token string) string {
 		if token == "namespace" {
@@ -87,8 +89,9 @@ func compileExpression(text string, want resultType) (*expression, error) {
 	if err := checkResultType(checked.OutputType(), want); err != nil {
 		return nil, err
 	}
-	// The program runs the unchecked AST, which selects overloads by the values at run time. The type checker does not know the
-	// type of object.data['t'], and would pick the first overload in timestamp(object.data['t']), which rejects a string.
+	// The checked AST served only for validation. The program is built from an unchecked AST, so that CEL selects each overload at
+	// run time. In timestamp(object.data['t']), the type checker cannot know that the argument is a string. It would select the
+	// first overload of timestamp, which rejects a string.
 	unchecked, _ := env.Parse(text) // Compile has parsed the same text.
 	options := append(celrules.Limits(maxValueBytes), cel.CostTracking(expiryCost{}))
 	program, err := env.Program(unchecked, options...)
@@ -101,7 +104,7 @@ func compileExpression(text string, want resultType) (*expression, error) {
 // checkResultType returns an error if an expression of the actual type can never return the wanted one.
 func checkResultType(actual *cel.Type, want resultType) error {
 	if actual.TypeName() == types.OptionalType.TypeName() {
-		actual = actual.Parameters()[0] // evaluate unwraps an optional.
+		actual = actual.Parameters()[0] // Check the type inside the optional, because evaluate unwraps the result.
 	}
 	kind := actual.Kind()
 	if kind == types.DynKind {
@@ -128,7 +131,8 @@ func newTypeError(want resultType, actual string) error {
 // a field that does not exist. certificateName is the value of the variable certificate, or empty if there is none.
 func (e *expression) evaluate(o *Object, certificateName string) (ref.Val, error) {
 	var certificate ref.Val = types.String(certificateName)
-	if certificateName == "" { // An error as the value fails only the expressions that read the variable.
+	if certificateName == "" {
+		// In CEL, an error can be the value of a variable. Only an expression that reads the variable then fails.
 		certificate = types.NewErr("the variable certificate is set only if dueTimeExpression returns the result of certificateExpiries")
 	}
 	result, _, err := e.program.Eval(map[string]any{
@@ -154,10 +158,10 @@ func (e *expression) evaluate(o *Object, certificateName string) (ref.Val, error
 	return optional.GetValue(), nil
 }
 
-// evaluateDates runs dueTimeExpression, and returns a task for each date of an object, or ErrNoDate. Only certificateExpiries yields
-// several dates. The tasks have no due time and no texts yet.
+// evaluateDates runs dueTimeExpression, and returns a task for each date of an object, or ErrNoDate. Only certificateExpiries
+// yields several dates. Each task has only its date and certificate name; Evaluate fills in the rest.
 //
-// If it returns both tasks and an error, some certificates were unreadable, and their dates are missing.
+// If some certificates are unreadable, evaluateDates returns the tasks of the readable certificates together with an error.
 func (e *expression) evaluateDates(o *Object, zone *time.Location) (tasks []*Task, err error) {
 	result, err := e.evaluate(o, "")
 	if err != nil {

@@ -77,11 +77,11 @@ func accessMetadata(entriesOf func(*v1alpha1.WorkItem) map[string]string, key st
 	}
 }
 
-// listFields returns the fields that a source manages on an item, keyed by path. These are the spec fields, and the labels and
-// annotations that the desired item has.
+// listFields returns an accessor for each field that a source manages on an item, keyed by a path such as spec/title or
+// labels/team. The result has all of specFields, and the labels and annotations of the desired item.
 //
-// It adds the labels and annotations in appliedFields, which is lastApplied.Fields, so that one which the template no longer
-// has can be removed from the item.
+// appliedFields has the paths that the source wrote earlier. Its labels and annotations are included too, so that a label which
+// was removed from the template can also be removed from the item.
 func listFields(desired *v1alpha1.WorkItem, appliedFields map[string]string) map[string]accessor {
 	fields := maps.Clone(specFields)
 	metadata := map[string]func(*v1alpha1.WorkItem) map[string]string{

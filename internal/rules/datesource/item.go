@@ -19,8 +19,8 @@ import (
 
 // NewItem builds the item for a task of an object. isTaken reports whether an item name is already in use in the namespace.
 //
-// The item has no owner reference to the object. Otherwise the garbage collector would delete both together, before the
-// item's recipients are notified of its cancellation.
+// The item has no owner reference to the object. With one, deleting the object would delete the item at once, and the item's
+// recipients would not be notified that the work is cancelled.
 func (s *Source) NewItem(o *Object, task *Task, namespace string, isTaken func(name string) bool) *v1alpha1.WorkItem {
 	item := s.renderTemplate(task)
 	item.Namespace = namespace
@@ -34,7 +34,7 @@ func (s *Source) NewItem(o *Object, task *Task, namespace string, isTaken func(n
 	item.Annotations[v1alpha1.AnnotationObjectDate] = task.Date.String()
 	setCertificate(item, task)
 	item.Spec.DueTime = &metav1.Time{Time: task.Due}
-	s.mergeFields(item, task, true) // The fields are already set; this records them in AnnotationLastApplied.
+	s.mergeFields(item, task, true) // The fields are already set, so this call only writes AnnotationLastApplied.
 	return apiutil.ProtectFromPruning(item)
 }
 
@@ -50,7 +50,7 @@ func (s *Source) renderTemplate(task *Task) *v1alpha1.WorkItem {
 		Reminders:   template.Reminders,
 		RepeatEvery: template.RepeatEvery,
 		Escalations: template.Escalations,
-		// If the API server filled in this default, mergeFields would mistake it for a user's edit.
+		// Set the default here. If the API server added it, the item would differ from what the source wrote, as after a user's edit.
 		Priority: cmp.Or(template.Priority, v1alpha1.PriorityNormal),
 	}}
 	for _, key := range reservedKeys {
@@ -65,11 +65,11 @@ const maxNamePrefix = 40
 
 var invalidNameChars = regexp.MustCompile(`[^a-z0-9]+`)
 
-// generateItemName returns the name of an object's item for a date, such as web-2027-03-01-1a2b3c4d. It is deterministic, so all
-// replicas choose the same name.
+// generateItemName returns the name of an object's item for a date, such as web-2027-03-01-1a2b3c4d. The name is deterministic,
+// so all replicas choose the same name.
 //
-// Each attempt yields another hash, because the first name may be in use: an item keeps its name when its date moves, and the
-// original date can return.
+// If the name is in use, the caller increments attempt to get another hash. For example, an item that moved from March to June
+// keeps its March name. If a user completes the item and the March date then returns, the new item needs a different name.
 func generateItemName(sourceName, objectName string, date Date, attempt int) string {
 	prefix := invalidNameChars.ReplaceAllString(strings.ToLower(objectName), "-")
 	prefix = prefix[:min(len(prefix), maxNamePrefix)]

@@ -15,9 +15,10 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
-// ListKeptMetadata returns the paths of the fields that the planner keeps of an object, besides its certificates, if the source has
-// spec.certificates. It discards the rest to protect private keys. That includes most annotations, because kubectl, kapp and other
-// tools copy the whole object into annotations of their own.
+// ListKeptMetadata returns the paths of the metadata that the planner keeps when it reads an object for a source with
+// spec.certificates. The planner keeps only this metadata and the certificates, so that it stores no private keys.
+//
+// Only two annotations are kept, because tools such as kubectl and kapp copy a whole Secret, with its key, into an annotation.
 func ListKeptMetadata() [][]string {
 	paths := [][]string{{"apiVersion"}, {"kind"}, {"type"}}
 	for _, field := range []string{"name", "namespace", "uid", "resourceVersion", "creationTimestamp", "deletionTimestamp", "labels"} {
@@ -41,8 +42,9 @@ func ListKeptKeys(spec *v1alpha1.SourceCertificates) []string {
 	return keys
 }
 
-// checkKeptFields rejects an expression that reads a field which the planner discards because of spec.certificates. At run time,
-// the field would only seem to be missing from every object, and the user would get no error.
+// checkKeptFields rejects an expression that reads a field which the planner discards. For a source with spec.certificates, the
+// planner keeps only the certificates and some metadata of each object. Without this check, a discarded field would seem to be
+// missing from every object, and the user would get no error.
 func checkKeptFields(spec *v1alpha1.WorkItemSourceSpec, e *expression) error {
 	if spec.Certificates == nil {
 		return nil
@@ -77,7 +79,8 @@ func listKeptData(spec *v1alpha1.WorkItemSourceSpec) [][]string {
 	return paths
 }
 
-// isKept reports whether a path leads to a kept field, to a parent of one, such as metadata, or into one, such as to a label.
+// isKept reports whether an expression can find anything at a path. That is so if the path is one of keptPaths, or is above or
+// below one. For example, if metadata.labels is kept, then metadata and metadata.labels.team count as kept too.
 func isKept(path []string, keptPaths [][]string) bool {
 	return slices.ContainsFunc(keptPaths, func(kept []string) bool {
 		depth := min(len(path), len(kept))
@@ -85,8 +88,9 @@ func isKept(path []string, keptPaths [][]string) bool {
 	})
 }
 
-// findObjectPath returns the path of the object's field that a node reads, such as [data tls.crt] for object.data['tls.crt'].
-// ok is false if the node does not start at the variable object, or if one of its keys is computed.
+// findObjectPath returns the path of the field that a node of a CEL syntax tree reads, such as [data tls.crt] for
+// object.data['tls.crt']. ok is false if the node does not read from the variable object, or if a key is not a literal, as in
+// object.data[name].
 func findObjectPath(node celast.Expr) (path []string, ok bool) {
 	if node.Kind() == celast.IdentKind {
 		return nil, node.AsIdent() == "object"

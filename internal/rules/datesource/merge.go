@@ -27,8 +27,8 @@ type lastApplied struct {
 	Fields map[string]string `json:"fields"`
 }
 
-// readLastApplied decodes an item's AnnotationLastApplied. ok is false if that is invalid or missing, as on an item that an earlier
-// release wrote.
+// readLastApplied decodes an item's AnnotationLastApplied. ok is false if the annotation is invalid or missing. Earlier releases
+// did not write the annotation.
 func readLastApplied(item *v1alpha1.WorkItem) (applied lastApplied, ok bool) {
 	err := json.Unmarshal([]byte(item.Annotations[v1alpha1.AnnotationLastApplied]), &applied)
 	return applied, err == nil && applied.Fields != nil
@@ -52,11 +52,12 @@ func ListAppliedAnnotations(item *v1alpha1.WorkItem) (keys []string) {
 	return keys
 }
 
-// mergeFields copies the values of the template and the expressions to an item, except to fields that a user has edited. It
-// records what it wrote in AnnotationLastApplied.
+// mergeFields copies the values of the template and the expressions to an item, and records their hashes in
+// AnnotationLastApplied. A field that differs from its recorded hash was edited by a user, and keeps the user's value.
 //
-// Without reapply, it copies only the expression results that have changed. An edit of the template then waits, so that a new
-// provider is not notified of every overdue item at once. isOutdated reports that such an edit is waiting.
+// If reapply is false, mergeFields copies only the fields whose expression has a new result. It postpones changes of the
+// template, because adding a provider to the template would otherwise send a notification for every overdue item at once.
+// isOutdated is true if a change was postponed.
 func (s *Source) mergeFields(item *v1alpha1.WorkItem, task *Task, reapply bool) (isOutdated bool) {
 	desired := s.renderTemplate(task)
 	applied, isRecorded := readLastApplied(item)
@@ -71,13 +72,16 @@ func (s *Source) mergeFields(item *v1alpha1.WorkItem, task *Task, reapply bool) 
 		currentHash := field.hash(item)
 		desiredHash := field.hash(desired)
 		if currentHash == desiredHash && currentHash != "" {
-			applied.Fields[path] = desiredHash // A user who sets the source's value hands the field back to the source.
+			// The field has the source's value, so it no longer counts as edited, even if a user has set that value.
+			// An empty field is not treated this way, so that the record still shows that a user removed the field.
+			applied.Fields[path] = desiredHash
 			continue
 		}
 		if isEditedByUser := currentHash != applied.Fields[path]; isEditedByUser {
 			continue
 		}
-		// An item from an earlier release has no recorded results, so all seem new. The upgrade itself must change no spec.
+		// An item from an earlier release has no recorded results, so every result seems new. Ignore these results, because an
+		// upgrade of the operator must not change the item's spec.
 		hasResultChanged := isRecorded && hasNewResult[path]
 		if reapply || hasResultChanged {
 			field.copy(item, desired)
@@ -91,8 +95,8 @@ func (s *Source) mergeFields(item *v1alpha1.WorkItem, task *Task, reapply bool) 
 	return isOutdated
 }
 
-// recordResults stores the hashes of a task's expression results in applied, and reports for each field path whether the result
-// differs from the one that was stored before.
+// recordResults stores the hashes of a task's title, description and assignee in applied.Results, for those that come from an
+// expression. It reports for each of these field paths whether the hash has changed.
 func (s *Source) recordResults(applied *lastApplied, task *Task, desired *v1alpha1.WorkItem) (hasNewResult map[string]bool) {
 	wereExpressionsEdited := applied.TextExpressions != s.textHash
 	results := map[string]string{}
@@ -100,12 +104,12 @@ func (s *Source) recordResults(applied *lastApplied, task *Task, desired *v1alph
 	for path, err := range task.textErrors {
 		previous := applied.Results[path]
 		if isFailure(err) {
-			results[path] = previous
+			results[path] = previous // A failure is not a new result.
 			continue
 		}
 		results[path] = specFields[path].hash(desired)
-		// If a field goes missing just as the expressions are edited, as from labels.owner to label.owner, that is probably a
-		// typo. The item keeps its value and counts as outdated.
+		// An expression that reads a missing field right after an edit probably has a typo, such as label.owner for labels.owner.
+		// Its result does not count as new, so the item keeps its value.
 		isTypo := wereExpressionsEdited && errors.Is(err, ErrMissingField)
 		hasNewResult[path] = results[path] != previous && !isTypo
 	}
@@ -120,7 +124,7 @@ func hasEditedFields(item *v1alpha1.WorkItem) bool {
 	if !isRecorded {
 		return false
 	}
-	noTemplate := &v1alpha1.WorkItem{} // Only the labels and annotations that were applied matter, not those of the current template.
+	noTemplate := &v1alpha1.WorkItem{} // With an empty item, listFields lists only the labels and annotations in applied.Fields.
 	for path, field := range listFields(noTemplate, applied.Fields) {
 		if field.hash(item) != applied.Fields[path] {
 			return true
@@ -129,19 +133,20 @@ func hasEditedFields(item *v1alpha1.WorkItem) bool {
 	return false
 }
 
-// NeedsManagedFields reports whether PlanSteps needs an item's managedFields, which caches drop. They are the only way to
-// recognize a user's edits on an item from an earlier release, which has no AnnotationLastApplied.
+// NeedsManagedFields reports whether the caller must pass an item to PlanSteps with its managedFields, which the cache drops. An
+// item from an earlier release has no AnnotationLastApplied, so only managedFields can show which fields a user has edited.
 func NeedsManagedFields(item *v1alpha1.WorkItem) bool {
 	if _, isRecorded := readLastApplied(item); isRecorded {
 		return false
 	}
-	return !isFinishedByUser(item) // The fields of a finished item are never merged again.
+	return !isFinishedByUser(item) // The source does not update the spec of a finished item, so edits do not matter.
 }
 
-// inferAppliedFields reconstructs lastApplied.Fields for an item from an earlier release.
+// inferAppliedFields reconstructs the hashes of what the source last wrote, for an item from an earlier release that did not
+// record them. The result is keyed by field path.
 //
-// A field that only the source has written still has the applied value. For one that a user has written, the applied value is
-// unknown. The desired value stands in for it, so that mergeFields sees a difference and keeps the user's edit.
+// If no user has written a field, the item still has the source's value. If a user has, the source's value is lost, and the hash
+// of the desired value is used instead. That hash differs from the user's value, so mergeFields recognizes the edit and keeps it.
 func inferAppliedFields(item, desired *v1alpha1.WorkItem) map[string]string {
 	applied := map[string]string{}
 	for path, field := range listFields(desired, nil) {
@@ -154,8 +159,8 @@ func inferAppliedFields(item, desired *v1alpha1.WorkItem) map[string]string {
 	return applied
 }
 
-// isWrittenByUser reports whether a field manager other than the source owns a field. The source is recognized as the manager
-// that owns AnnotationObject.
+// isWrittenByUser reports whether managedFields lists a field under a manager other than the source. Only the source writes
+// AnnotationObject, so any manager that does not own that annotation counts as a user.
 func isWrittenByUser(item *v1alpha1.WorkItem, path string) bool {
 	return slices.ContainsFunc(item.ManagedFields, func(manager metav1.ManagedFieldsEntry) bool {
 		return ownsField(manager, path) && !ownsField(manager, "annotations/"+v1alpha1.AnnotationObject)

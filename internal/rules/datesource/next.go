@@ -38,7 +38,8 @@ type Steps struct {
 // the object is gone, is not selected or has no date. items are sorted by age, oldest first.
 func (s *Source) PlanSteps(o *Object, task *Task, items []*v1alpha1.WorkItem, now time.Time) Steps {
 	if i := slices.IndexFunc(items, isFinishedForPreviousDate); i >= 0 {
-		// Give the item its previous date back first. The next reconcile then sees that the new date has no item, and creates one.
+		// A user finished this item just after the source had moved it to a new date, and meant the old date. Only restore the old
+		// date now. The next reconcile sees that the new date has no item, and creates one.
 		return Steps{Change: []Change{{From: items[i], To: restorePreviousDate(items[i])}}}
 	}
 	var steps Steps
@@ -52,7 +53,7 @@ func (s *Source) PlanSteps(o *Object, task *Task, items []*v1alpha1.WorkItem, no
 		s.planTask(&steps, o, t, itemsByTask[t], now)
 	}
 	if task != nil && task.isIncomplete {
-		return steps // An unassigned item may be for a certificate that is only unreadable, so it must not be withdrawn.
+		return steps // Some certificates were unreadable. An unassigned item may belong to one of them, and must not be withdrawn.
 	}
 	for _, item := range unassigned {
 		s.planObsoleteItem(&steps, o, item, now)
@@ -60,7 +61,8 @@ func (s *Source) PlanSteps(o *Object, task *Task, items []*v1alpha1.WorkItem, no
 	return steps
 }
 
-// planTask adds the steps that give a task one up-to-date item, and that retire the other items which are assigned to it.
+// planTask adds the steps for one task. items are the existing items that were assigned to the task. One of them becomes the
+// task's current item and is updated. If none is suitable, a new item is created. The other items are kept or withdrawn.
 func (s *Source) planTask(steps *Steps, o *Object, task *Task, items []*v1alpha1.WorkItem, now time.Time) {
 	current := findCurrentItem(task, items)
 	if current == nil {
@@ -73,24 +75,26 @@ func (s *Source) planTask(steps *Steps, o *Object, task *Task, items []*v1alpha1
 			steps.IsOutdated = steps.IsOutdated || isOutdated
 			continue
 		}
-		// A user may have reopened the item of an earlier date, so that one is not withdrawn.
+		// Keep the item of an earlier date. If that item is open, a user may have reopened it on purpose.
 		isForEarlierDate := current != nil && isDueLater(current, item)
 		if isForEarlierDate && !wasWithdrawn(item) {
-			steps.addChange(item, item) // It may still need the protection from pruning.
+			steps.addChange(item, item) // This only adds the annotations against pruning by Argo CD, if they are missing.
 			continue
 		}
 		s.planObsoleteItem(steps, o, item, now)
 	}
 }
 
-// planObsoleteItem adds the next step for an item that no date needs: it is first withdrawn, and later deleted. An item that a
-// user has finished, or has reopened after its withdrawal, stays.
+// planObsoleteItem adds the next step for an item that no date of the object needs any more. The source first withdraws the item,
+// which means cancelling it, and deletes the item in a later reconcile.
+//
+// The source does neither if a user has completed or cancelled the item, or has reopened the item after a withdrawal.
 func (s *Source) planObsoleteItem(steps *Steps, o *Object, item *v1alpha1.WorkItem, now time.Time) {
 	desired := item
 	switch {
 	case isWithdrawn(item):
 		s.planDeletion(steps, item, o, now)
-	case wasWithdrawn(item): // A user has reopened or completed it since.
+	case wasWithdrawn(item): // The source withdrew the item, but a user has since reopened or completed it.
 		desired = releaseToUser(item)
 	case lifecycle.IsActive(item):
 		desired = withdrawItem(item)
@@ -98,8 +102,8 @@ func (s *Source) planObsoleteItem(steps *Steps, o *Object, item *v1alpha1.WorkIt
 	steps.addChange(item, desired)
 }
 
-// addChange adds an update if an item differs from its desired state. That state includes the protection from pruning by Argo CD,
-// so an item that lacks it is updated even if it is passed as both arguments.
+// addChange adds an update if an item differs from its desired state. It first adds the annotations that keep Argo CD from
+// pruning the item to the desired state. So addChange(item, item) updates an item that lacks these annotations.
 func (steps *Steps) addChange(item, desired *v1alpha1.WorkItem) {
 	desired = apiutil.ProtectFromPruning(desired)
 	if !equality.Semantic.DeepEqual(item, desired) {
@@ -107,11 +111,12 @@ func (steps *Steps) addChange(item, desired *v1alpha1.WorkItem) {
 	}
 }
 
-// planDeletion deletes a withdrawn item if its retention has expired, or else requests a reconcile for that time.
+// planDeletion adds a withdrawn item to steps.Delete if its retention has expired. Otherwise it makes sure that the object is
+// reconciled again by the time of the expiry.
 func (s *Source) planDeletion(steps *Steps, item *v1alpha1.WorkItem, o *Object, now time.Time) {
 	deleteAt, isKnown := s.deletionTime(item, o)
 	if !isKnown {
-		return
+		return // The retention starts only after the cancellation and its notifications have been processed.
 	}
 	wait := deleteAt.Sub(now)
 	if wait <= 0 {
@@ -123,16 +128,16 @@ func (s *Source) planDeletion(steps *Steps, item *v1alpha1.WorkItem, o *Object, 
 	}
 }
 
-// findCurrentItem chooses the item that stands for a task's date from now on. It returns nil if a new item is needed. An item that
-// a user has finished for another date is never chosen, because it stays as a record.
+// findCurrentItem chooses which of a task's items to use for the task's date. It returns nil if a new item is needed. An item
+// that a user has finished for another date is never reused, because that item is the record of the finished work.
 func findCurrentItem(task *Task, items []*v1alpha1.WorkItem) *v1alpha1.WorkItem {
 	isUnchanged := func(item *v1alpha1.WorkItem) bool { return task.hasDateOf(item) && !isWithdrawn(item) }
 	// The first preference that any item meets decides.
 	preferences := []func(*v1alpha1.WorkItem) bool{
 		isUnchanged,        // The date already has an item, which may be finished.
 		lifecycle.IsActive, // The date has changed, and the open item moves with it.
-		task.hasDateOf,     // The date has returned to the item that was withdrawn.
-		isWithdrawn,        // The object has a date again, but another one.
+		task.hasDateOf,     // The date was gone and has returned, so its withdrawn item reopens.
+		isWithdrawn,        // The date was gone and a different date has appeared, so a withdrawn item reopens and moves.
 	}
 	for _, isCandidate := range preferences {
 		if item := findLastDue(items, isCandidate); item != nil {
@@ -142,7 +147,8 @@ func findCurrentItem(task *Task, items []*v1alpha1.WorkItem) *v1alpha1.WorkItem 
 	return nil
 }
 
-// findLastDue returns the candidate with the latest due time, or nil if there is none. Of several with that time, it returns the first.
+// findLastDue returns the item with the latest due time among those for which isCandidate is true, or nil if there is none. In a
+// tie, the item that comes first in items wins.
 func findLastDue(items []*v1alpha1.WorkItem, isCandidate func(*v1alpha1.WorkItem) bool) *v1alpha1.WorkItem {
 	var last *v1alpha1.WorkItem
 	for _, item := range items {

@@ -75,7 +75,8 @@ func Compile(src *v1alpha1.WorkItemSource) (*Source, error) {
 // hashDateSettings returns a hash of the settings that determine where a source reads its dates.
 func hashDateSettings(spec *v1alpha1.WorkItemSourceSpec) string {
 	settings := []any{spec.Resource, spec.DueTimeExpression}
-	// A source without this field keeps the hash that it had before the field existed, so an upgrade does not rewrite its items.
+	// Items store this hash, and earlier releases computed it without spec.certificates. Hashing a nil value too would change
+	// the hash of every source, and an upgrade would rewrite all items.
 	if spec.Certificates != nil {
 		settings = append(settings, spec.Certificates)
 	}

@@ -16,10 +16,11 @@ import (
 // maxUpcoming limits the future dates of one object that get an item, because a public trust bundle has over a hundred roots.
 const maxUpcoming = 10
 
-// selectTasks returns the tasks that should have an item: those that are already due, the first maxUpcoming future ones, and any
-// other that already has an item.
+// selectTasks returns the tasks that should have an item. It selects all tasks that are already due, and the first maxUpcoming
+// future tasks. A future task beyond that limit is selected only if it already has an item.
 //
-// If it omits a task, requeueAfter is the time until one of the future tasks becomes due, which frees a place. Otherwise it is zero.
+// If a task is omitted, requeueAfter is the time until the next future task becomes due, because one more task then fits within
+// the limit. Otherwise requeueAfter is zero.
 func selectTasks(tasks []*Task, items []*v1alpha1.WorkItem, now time.Time) (selected []*Task, requeueAfter time.Duration) {
 	upcomingCount := 0
 	var earliestUpcoming time.Time
@@ -39,7 +40,8 @@ func selectTasks(tasks []*Task, items []*v1alpha1.WorkItem, now time.Time) (sele
 	return selected, requeueAfter
 }
 
-// assignItems divides the items of an object among its tasks. An item is unassigned if there are no tasks, or its certificate is gone.
+// assignItems groups the items of an object by the task to which each belongs. An item is unassigned if the object has no date
+// any more, or no longer has the item's certificate.
 func assignItems(tasks []*Task, items []*v1alpha1.WorkItem) (byTask map[*Task][]*v1alpha1.WorkItem, unassigned []*v1alpha1.WorkItem) {
 	byTask = map[*Task][]*v1alpha1.WorkItem{}
 	for _, item := range items {
@@ -54,22 +56,23 @@ func assignItems(tasks []*Task, items []*v1alpha1.WorkItem) (byTask map[*Task][]
 
 // findTaskOf returns the task to which an item belongs, or nil if there is none. allItems are all items of the same object.
 //
-// Only certificateExpiries yields several tasks, each with the name of a certificate. The date counts before that name, so that an
-// expiry keeps its item and is not notified again, even if the item is from certificateExpiry and has no certificate name.
+// An object has several tasks only if its expression calls certificateExpiries, and each task then has a certificate name. All
+// other tasks, and their items, have no name. A match by date is preferred to a match by name, so that an expiry keeps its item
+// and is not notified twice. This matters when a user switches from certificateExpiry to certificateExpiries, for example.
 func findTaskOf(item *v1alpha1.WorkItem, tasks []*Task, allItems []*v1alpha1.WorkItem) *Task {
 	certificateName := item.Annotations[v1alpha1.AnnotationCertificate]
 	isUnnamed := certificateName == ""
 	// The first preference that any task meets decides.
 	preferences := []func(*Task) bool{
-		// The task has the item's date, and the names do not show that it is for another certificate.
+		// Same date, and the certificate names match or one of them is missing.
 		func(t *Task) bool {
 			mayBeSameCertificate := isUnnamed || t.certificate == "" || certificate.IsSameName(certificateName, t.certificate)
 			return mayBeSameCertificate && t.hasDateOf(item)
 		},
-		// The task has the item's certificate name, or neither has one. The date has changed, as after a renewal.
+		// Same certificate name, or no name on either side, but a new date. This is the case after a renewal.
 		func(t *Task) bool { return t.certificate == certificateName && !t.hasItemWithOtherName(allItems) },
-		// The task has the item's date and another name. A finished item does not count: if a leaf expires together with its
-		// CA, completing the leaf's item does not renew the CA.
+		// Same date, but another certificate name. Only an open item matches. For example, a server certificate and its CA expire
+		// together and share an item. If a user renews only the server certificate and completes the item, the CA needs a new item.
 		func(t *Task) bool { return t.hasDateOf(item) && lifecycle.IsActive(item) },
 		// An item without a certificate name goes to a task that has no item, or else to the first task.
 		func(t *Task) bool { return isUnnamed && !t.hasItemAmong(allItems) },
@@ -91,10 +94,10 @@ func (t *Task) hasItemAmong(items []*v1alpha1.WorkItem) bool {
 	return slices.ContainsFunc(items, t.hasDateOf)
 }
 
-// hasItemWithOtherName reports whether a certificate's date already has an item, but under another certificate name.
+// hasItemWithOtherName reports whether one of the items has the task's date, but a different certificate name.
 //
-// For example, when the older of "certificate shop" and "certificate shop (2)" is removed, the other takes over its name. It must
-// keep its own item, and not get that of the removed certificate.
+// That happens when certificates are renumbered. If "certificate shop" is removed, "certificate shop (2)" becomes "certificate
+// shop". The remaining certificate must keep its own item, although its new name matches the item of the removed certificate.
 func (t *Task) hasItemWithOtherName(items []*v1alpha1.WorkItem) bool {
 	if t.certificate == "" {
 		return false

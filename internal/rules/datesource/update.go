@@ -13,15 +13,17 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
-// updateItem returns the desired state of the item that stands for a task. It keeps a user's actions and edits, except that
-// spec.dueTime of an open item always follows the task. isOutdated reports that the item keeps values from an earlier template.
+// updateItem returns a copy of a task's current item with the task's date and values. A user's actions and edits are kept. The
+// exception is spec.dueTime, which is always overwritten on an open item.
+//
+// isOutdated is true if the item still has values from an earlier version of the template.
 func (s *Source) updateItem(item *v1alpha1.WorkItem, o *Object, task *Task) (updated *v1alpha1.WorkItem, isOutdated bool) {
 	updated = item.DeepCopy()
 	updated.Labels[v1alpha1.LabelObjectUID] = o.UID // A restored object has a new UID.
 	setDate(updated, task.Date.String())
 	setCertificate(updated, task)
 	if isFinishedByUser(item) {
-		return updated, false // Its spec stays as a record.
+		return updated, false // The spec of a finished item is the record of the work, and does not change.
 	}
 
 	// Follow the date, and reopen the item if it was withdrawn.
@@ -35,7 +37,7 @@ func (s *Source) updateItem(item *v1alpha1.WorkItem, o *Object, task *Task) (upd
 		updated.Spec.State = v1alpha1.StateActive
 	}
 
-	// An acknowledgement outlasts a withdrawal, but not a new deadline.
+	// If the item reopens for the same deadline, a user's earlier acknowledgement still applies. It must not apply to a new deadline.
 	hasSameDateReturned := isWithdrawn(item) && !hasMoved
 	if isDueAfterLastOccurrence(updated) {
 		dropCarriedAcknowledgement(updated)
@@ -43,7 +45,7 @@ func (s *Source) updateItem(item *v1alpha1.WorkItem, o *Object, task *Task) (upd
 		carryAcknowledgement(updated)
 	}
 
-	// The whole template applies again with a new date, or if a user asks for it.
+	// Changes of the template reach the item only when its date moves, or when a user requests them with an annotation.
 	_, isReapplyRequested := item.Annotations[v1alpha1.AnnotationReapplyTemplate]
 	delete(updated.Annotations, v1alpha1.AnnotationReapplyTemplate)
 	isOutdated = s.mergeFields(updated, task, hasMoved || isReapplyRequested)
@@ -59,31 +61,35 @@ func isFinishedForPreviousDate(item *v1alpha1.WorkItem) bool {
 		return false
 	}
 	if !lifecycle.HasUnnotifiedSourceDate(item) {
-		return false // The date has not moved, or a notification has named the new one.
+		return false // The date has not moved, or the user has been notified of the new date.
 	}
 	if item.Spec.State == v1alpha1.StateCompleted {
-		// Only the status records notifications. If a restore has lost it, the user may have been notified of the new date.
+		// The check above relies on the notifications in the status. If the item was restored from a backup without its status,
+		// the user may have known the new date after all, so the completion stays with the new date.
 		return !hasLostStatus(item)
 	}
 
 	// The item is cancelled.
 	if _, hasLastApplied := readLastApplied(item); !hasLastApplied {
-		// Only an earlier release wrote items without that annotation. There, a cancellation always covered the current date.
+		// The item is from an earlier release, in which a cancellation always applied to the current date. Keep that meaning.
 		return false
 	}
-	// Unlike a completion, a cancellation is for the previous date only if the item had a notification before it moved.
+	// A cancellation applies to the previous date only if the user was notified before the date moved.
 	return lifecycle.HasMovedSinceNotification(item)
 }
 
-// hasLostStatus reports whether an item was restored from a backup without its status. It is valid only for an item whose date
-// has moved.
+// hasLostStatus reports whether an item was restored from a backup without its status.
+//
+// Call it only for an item whose date has moved. The move changed the spec, so the original item had a generation of at least 2.
+// A lower generation shows that the item was created again.
 func hasLostStatus(item *v1alpha1.WorkItem) bool {
-	isCopy := item.Generation <= 1 // Moving the date has incremented the generation of the original.
+	isCopy := item.Generation <= 1
 	hasRestoredStatus := intent.IsRestored(item) || len(item.Status.PreviousUIDs) > 0
 	return isCopy && !hasRestoredStatus
 }
 
-// restorePreviousDate returns a copy of a finished item that is the record of its previous date. The due time in its spec stays.
+// restorePreviousDate returns a copy of a finished item whose date annotation is set back to the previous date, so that the item
+// counts as the finished work for that date. spec.dueTime is not changed.
 func restorePreviousDate(item *v1alpha1.WorkItem) *v1alpha1.WorkItem {
 	restored := item.DeepCopy()
 	setDate(restored, restored.Annotations[v1alpha1.AnnotationPreviousDate])

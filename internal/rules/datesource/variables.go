@@ -12,11 +12,11 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
-// SetItems sets the CEL variables item and otherSources. ownItems are the items that this source has for the object's name, oldest
-// first. otherItems are those that other sources have for it.
+// SetItems sets the CEL variables item and otherSources for the object. ownItems are the object's items from this source, oldest
+// first. otherItems are the object's items from other sources. Both lists are looked up by the object's name.
 //
-// An expression can read the current time only through item, and so only once the object has an item. The name of a new item
-// contains its date, so all replicas must compute the same first date.
+// The current time is available only as item.reconcileTime, so an expression cannot read the time before the object has an item.
+// That is deliberate. An item's name contains its first date, so replicas that computed different dates would create duplicates.
 func (o *Object) SetItems(ownItems, otherItems []*v1alpha1.WorkItem, now time.Time) {
 	o.item = nil
 	o.otherSources = nil
@@ -32,10 +32,11 @@ func (o *Object) SetItems(ownItems, otherItems []*v1alpha1.WorkItem, now time.Ti
 	o.otherSources = slices.Compact(o.otherSources)
 }
 
-// findLatestItem returns the item whose date the CEL variable item has: the open one with the latest due time, or else the newest
-// finished one. items are sorted oldest first.
+// findLatestItem returns the item that an expression sees as the CEL variable item, or nil. It prefers the open item with the
+// latest due time. If no item is open, it returns the newest finished item. items are sorted oldest first.
 //
-// A finished item counts so that an expression can keep returning its date. Any other date would create a new item and notify again.
+// An expression can return item.date to keep a date that the object has lost. That must still work after a user completes the
+// item, because any other date would create a new item and notify again.
 func (o *Object) findLatestItem(items []*v1alpha1.WorkItem) *v1alpha1.WorkItem {
 	var open, finished *v1alpha1.WorkItem
 	for _, item := range items {
@@ -53,13 +54,14 @@ func (o *Object) findLatestItem(items []*v1alpha1.WorkItem) *v1alpha1.WorkItem {
 	return cmp.Or(open, finished)
 }
 
-// hasItem reports whether an item for the object's name stands for this very object, which may have been deleted and recreated.
+// hasItem reports whether an item belongs to the object. The caller has matched the item by the object's name, so the item may be
+// from a deleted object that had the same name.
 func (o *Object) hasItem(item *v1alpha1.WorkItem) bool {
 	if !hasDate(item) {
 		return false // The item is withdrawn.
 	}
 	if lifecycle.IsActive(item) {
-		return true // A recreated object adopts the open item of its predecessor.
+		return true // An open item counts even if it was created for a deleted object with the same name.
 	}
 	return item.Labels[v1alpha1.LabelObjectUID] == o.UID
 }

@@ -14,8 +14,8 @@ import (
 // withdrawnRetention is how long a withdrawn item is kept in case its date returns.
 const withdrawnRetention = 24 * time.Hour
 
-// withdrawItem returns a cancelled copy of an item whose date is gone. The copy lacks AnnotationObjectDate, which distinguishes it
-// from an item that a user cancelled.
+// withdrawItem returns a cancelled copy of an item whose date is gone. The date moves from AnnotationObjectDate to
+// AnnotationWithdrawnDate. An item that a user cancels keeps AnnotationObjectDate, so the two cases can be told apart.
 func withdrawItem(item *v1alpha1.WorkItem) *v1alpha1.WorkItem {
 	withdrawn := item.DeepCopy()
 	withdrawn.Spec.State = v1alpha1.StateCancelled
@@ -61,13 +61,14 @@ func isDueAfterLastOccurrence(item *v1alpha1.WorkItem) bool {
 	return item.Status.OccurrenceTime == nil || item.Status.OccurrenceTime.Before(item.DueAt())
 }
 
-// carryAcknowledgement keeps an acknowledgement valid for a withdrawn item whose date has returned. The withdrawal has ended the
-// acknowledged occurrence, and the reopened item starts another, which would otherwise notify everyone again.
+// carryAcknowledgement keeps a user's acknowledgement valid when a withdrawn item reopens with the same date. An acknowledgement
+// applies to one occurrence, and reopening the item starts a new occurrence, which would notify everyone again. So
+// carryAcknowledgement writes an annotation that extends the acknowledgement to the new occurrence.
 //
-// The status cannot be stale, because the write of the item has a resourceVersion precondition.
+// It is safe to rely on the item's status here. If the status has changed since it was read, the update fails with a conflict.
 func carryAcknowledgement(item *v1alpha1.WorkItem) {
 	if item.Status.Phase != v1alpha1.PhaseCancelled {
-		return // The WorkItem controller has not seen the withdrawal, so the occurrence continues.
+		return // The WorkItem controller has not seen the withdrawal, so the occurrence never ended.
 	}
 	ack := item.Spec.Acknowledgement
 	if ack == nil || !intent.IsSameOverduePeriod(item, ack.Occurrence, item.Status.Occurrence) {
@@ -77,8 +78,9 @@ func carryAcknowledgement(item *v1alpha1.WorkItem) {
 	item.Annotations[v1alpha1.AnnotationResumedOccurrences] = intent.FormatResumedOccurrences(item, ack.Occurrence, nextOccurrence)
 }
 
-// dropCarriedAcknowledgement undoes carryAcknowledgement if the occurrence that it prepared for has not begun yet. It is for an
-// item with a new deadline, which the user has not acknowledged.
+// dropCarriedAcknowledgement removes the annotation that extends an acknowledgement to the item's next occurrence. It is called
+// when the item has a new deadline, which the user has not acknowledged. An annotation that covers only the current and earlier
+// occurrences stays.
 func dropCarriedAcknowledgement(item *v1alpha1.WorkItem) {
 	nextOccurrence := item.Status.Occurrence + 1
 	if wasCarried := intent.IsSameOverduePeriod(item, item.Status.Occurrence, nextOccurrence); wasCarried {
@@ -86,8 +88,10 @@ func dropCarriedAcknowledgement(item *v1alpha1.WorkItem) {
 	}
 }
 
-// deletionTime returns when a withdrawn item may be deleted, which is the zero time if it may be deleted at once. isKnown is false
-// until the WorkItem controller has recorded the cancellation, and the item's notifications have finished.
+// deletionTime returns when a withdrawn item may be deleted. A zero deleteAt means immediately.
+//
+// isKnown is false while the item must be kept in any case: the WorkItem controller has not yet recorded the cancellation, or a
+// notification is unfinished.
 func (s *Source) deletionTime(item *v1alpha1.WorkItem, o *Object) (deleteAt time.Time, isKnown bool) {
 	status := &item.Status
 	isCancellationRecorded := status.Phase == v1alpha1.PhaseCancelled && status.ObservedGeneration == item.Generation
@@ -106,8 +110,8 @@ func (s *Source) shouldRetain(item *v1alpha1.WorkItem, o *Object) bool {
 		return true // The object still exists.
 	}
 	if applied, _ := readLastApplied(item); applied.DateExpression != s.dateHash {
-		return true // After an edit of spec.resource or spec.certificates, the object may only seem to be deleted.
+		return true // The source was edited. With another spec.resource or spec.certificates, it may no longer see an existing object.
 	}
-	// A deleted object rarely returns, so its item is kept only if a user's work would be lost.
+	// The object was deleted, and is unlikely to return. Keep the item only if a user has acknowledged, snoozed or edited it.
 	return item.Spec.Acknowledgement != nil || item.Spec.SnoozedUntil != nil || hasEditedFields(item)
 }

@@ -18,8 +18,10 @@ func ListAllWarnings(spec *v1alpha1.WorkItemScheduleSpec, now time.Time) []strin
 	return append(ListWarnings(spec), ListAdvisories(spec, now)...)
 }
 
-// ListAdvisories describes further settings that are valid but probably unintended. They are separate from ListWarnings because
-// an earlier release accepted them silently: "validate --strict" ignores them, so that a pipeline that passed keeps passing.
+// ListAdvisories describes settings that are valid but probably unintended, as ListWarnings does.
+//
+// The difference is that "validate --strict" fails on a warning, but not on an advisory. An earlier release did not report the
+// advisories, and a CI pipeline that passed with that release must still pass.
 func ListAdvisories(spec *v1alpha1.WorkItemScheduleSpec, now time.Time) []string {
 	rule, err := ParseSpec(spec)
 	if err != nil {
@@ -53,8 +55,8 @@ var (
 	sundayAsZero = regexp.MustCompile(`(^|[,-])0`)
 )
 
-// listQuartzWarnings reports a numeric weekday in an expression that seems to come from Quartz or AWS. They count from Sunday
-// as 1, so their 6L is the last Friday, whereas here it is the last Saturday.
+// listQuartzWarnings warns about a numeric day of the week in an expression that seems to be copied from Quartz or AWS. Those
+// schedulers number Sunday as 1, and cron numbers it as 0. So 6L is the last Friday in Quartz, but the last Saturday in cron.
 func listQuartzWarnings(path string, e cronExpression) []string {
 	field := e.fields[weekdayField]
 	firstNumber := weekdayNumber.FindStringSubmatch(field)
@@ -64,6 +66,7 @@ func listQuartzWarnings(path string, e cronExpression) []string {
 	if sundayAsZero.MatchString(field) {
 		return nil // Quartz has no day 0, so the author uses the numbering of cron.
 	}
+	// Quartz requires a ? in one of the two day fields, whereas users of cron write *.
 	looksLikeQuartz := e.fields[dayField] == "?" || quartzFriday.MatchString(field)
 	if !looksLikeQuartz {
 		return nil
@@ -104,8 +107,9 @@ func (sunday weekdayNumbering) replaceWithNames(field string) string {
 	})
 }
 
-// listSkipWarnings reports the next skipped deadline that has no other within about a month. Skipping one Friday of a weekly
-// schedule is probably intended, but a quarterly schedule that skips 1 January loses a whole quarter.
+// listSkipWarnings warns about the first future deadline that an exclusion skips, provided that the pattern has no other deadline
+// in the month before or after. Skipping one Friday of a weekly schedule is probably intended, but a quarterly schedule that
+// skips 1 January loses a whole quarter.
 func (r Rule) listSkipWarnings(now time.Time) []string {
 	const (
 		maxCheckedMatches = 120
@@ -113,12 +117,13 @@ func (r Rule) listSkipWarnings(now time.Time) []string {
 	)
 	searchEnd := now.AddDate(maxCheckedYears, 0, 0)
 	var previous time.Time
-	match := r.pattern.Next(now.UTC().Add(-minMonthlyGap)) // Start in the past, to find the predecessor of the next due time.
+	// Start a month ago, so that the loop also sees the deadline before the first future one.
+	match := r.pattern.Next(now.UTC().Add(-minMonthlyGap))
 	for range maxCheckedMatches {
 		if match.IsZero() || !match.Before(searchEnd) {
 			break
 		}
-		next := r.pattern.Next(computeEndOfDay(match)) // Further matches on the same day are skipped together with this one.
+		next := r.pattern.Next(computeEndOfDay(match)) // An exclusion covers a whole day, so one match per day is enough.
 		excludedBy, isExcluded := findExclusion(r.exclusions, match)
 		isOnlyOneInMonth := match.Sub(previous) >= minMonthlyGap && next.Sub(match) >= minMonthlyGap
 		if isExcluded && isOnlyOneInMonth && r.resolveLocalTime(match).After(now) {

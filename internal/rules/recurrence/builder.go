@@ -23,7 +23,8 @@ type planBuilder struct {
 	previous    Rule
 }
 
-// buildPlan returns the plan of a schedule that is valid and not suspended. lead is its LeadTime.
+// buildPlan returns the plan of a schedule that is valid and not suspended. lead is how long before its due time an item is
+// created.
 func buildPlan(s *v1alpha1.WorkItemSchedule, rule Rule, lead time.Duration, now time.Time) Plan {
 	last := apiutil.TimeOf(s.Status.LastDueTime)
 	p := &planBuilder{rule: rule, now: now, Plan: Plan{
@@ -47,9 +48,9 @@ func buildPlan(s *v1alpha1.WorkItemSchedule, rule Rule, lead time.Duration, now 
 		p.restart(&s.Status, recordedStart)
 	}
 
-	// Add the due times that it has had since, and those whose reminders need an item by now.
+	// Add the latest due time that has passed without items, and then the future due times that are at most lead away.
 	handledUntil := p.Start
-	if !p.isRestarted { // After a restart, Last is from the previous rule and says nothing about this one.
+	if !p.isRestarted { // After an edit, Last is a due time of the old rule and does not show the progress of the new rule.
 		handledUntil = datetime.Later(p.Start, p.Last)
 	}
 	p.catchUp(rule, handledUntil)
@@ -57,10 +58,10 @@ func buildPlan(s *v1alpha1.WorkItemSchedule, rule Rule, lead time.Duration, now 
 	return p.Plan
 }
 
-// startAtCreation makes the rule of a schedule that has never been reconciled take effect at the schedule's creation.
+// startAtCreation sets the start of a new schedule to its creation time. Earlier due times get no items, with one exception.
 //
-// PreviousWorkingDay can move the first deadline to before that, such as from Sunday to Friday for a schedule that is created on
-// Saturday. That deadline still gets its items, unless the next one follows within about a month.
+// Suppose that a user creates a monthly schedule on Saturday, and PreviousWorkingDay moves its first deadline from Sunday back to
+// Friday. The user expects that deadline, so it gets its items, which are overdue at once.
 func (p *planBuilder) startAtCreation(created time.Time) {
 	p.Start = created
 	movesBackward := p.rule.move < 0
@@ -68,33 +69,39 @@ func (p *planBuilder) startAtCreation(created time.Time) {
 		return
 	}
 	if untilNext := p.rule.Next(created).Sub(created); untilNext < minMonthlyGap {
-		return
+		return // Another deadline follows within a month, so the schedule starts with that deadline.
 	}
+	// Treat the creation as an edit that has added the exclusions to the bare pattern.
 	withoutExclusions := Rule{pattern: p.rule.pattern, zone: p.rule.zone}
 	p.addMovedToPast(withoutExclusions, created)
 }
 
-// restart makes the rule of a changed or resumed schedule take effect now, so that its past due times get no items. previousStart
-// is when the previous rule took effect, or zero if the schedule was suspended or invalid.
+// restart sets the start of an edited or resumed schedule to now, so that the past due times of the new rule get no items. After
+// an edit, it also adds the deadlines of the previous rule that the edit would otherwise lose.
+//
+// previousStart is when the previous rule took effect, or zero if the schedule was suspended or invalid.
 func (p *planBuilder) restart(status *v1alpha1.WorkItemScheduleStatus, previousStart time.Time) {
 	p.Start = p.now
-	p.isRestarted = status.ObservedSchedule != "" // It is empty if the schedule has never been active.
+	p.isRestarted = status.ObservedSchedule != "" // A schedule that has never been active has no previous rule.
 	p.previous = parseObservedRule(status)
 	if previousStart.IsZero() {
 		return // The due times that passed while the schedule was suspended or invalid are skipped.
 	}
-	// The previous rule can have a due time without items, for example if the schedule was edited while the planner was down.
-	// It still gets them, unless the edit skips its day. If either rule moves due times, the new exclusions do not apply to it.
+	// Catch up on the previous rule. For example, a due time passed while the planner was down, and a user then edited the schedule.
 	outstanding := p.previous
 	if !p.previous.shouldMove() && !p.rule.shouldMove() {
+		// Both rules skip excluded days. If the edit has excluded the day of that due time, the user wants no items for the day.
 		outstanding.exclusions = slices.Concat(p.previous.exclusions, p.rule.exclusions)
 	}
 	p.catchUp(outstanding, datetime.Later(previousStart, p.Last))
 	p.addMovedToPast(p.previous, p.now)
 }
 
-// addMovedToPast adds the previous rule's next deadline if the current rule, which took effect at start, moves it into the past.
-// If a user excludes Tuesday at noon on Monday, the deadline can move to Monday morning, and would otherwise get no item.
+// addMovedToPast adds a deadline that was still ahead under the previous rule, but that the current rule moves into the past.
+// start is when the current rule took effect.
+//
+// For example, a user excludes Tuesday at noon on Monday. Tuesday's deadline moves to Monday morning, which is before start, and
+// would otherwise get no items.
 func (p *planBuilder) addMovedToPast(previous Rule, start time.Time) {
 	if moved := p.rule.findMovedToPast(previous, start); moved.After(p.Last) {
 		p.Due = append(p.Due, moved)
@@ -102,7 +109,8 @@ func (p *planBuilder) addMovedToPast(previous Rule, start time.Time) {
 	}
 }
 
-// catchUp handles a rule's due times in (since, now]. Only the latest gets its items, and the others are reported as missed.
+// catchUp adds the latest due time in (since, now] to p.Due. The earlier due times in that period get no items, and are listed in
+// p.Missed.
 func (p *planBuilder) catchUp(rule Rule, since time.Time) {
 	latest := rule.Latest(since, p.now)
 	if latest.IsZero() {
@@ -119,12 +127,13 @@ func (p *planBuilder) catchUp(rule Rule, since time.Time) {
 	p.Last = latest
 }
 
-// addUpcoming adds the due times after the given time that are at most lead from now. The first one beyond that becomes Next.
+// addUpcoming adds the future due times that are at most lead away to p.Due, starting after the given time. It stores the first
+// due time that is further away in p.Next.
 func (p *planBuilder) addUpcoming(after time.Time, lead time.Duration) {
 	lastCreated := p.Last
 	if p.isRestarted && lastCreated.After(p.now) {
-		// If the previous rule has created the item for the 20th, and this rule is due on the 18th, a Last on the 20th would
-		// mark the 18th as done.
+		// Last means that all due times up to Last have their items, which an edit can make untrue. For example, the previous rule
+		// created the items for the 20th in advance, and the new rule is due on the 18th.
 		p.Last = time.Time{}
 		p.lastIfNoneCreated = time.Time{}
 	}
@@ -134,7 +143,7 @@ func (p *planBuilder) addUpcoming(after time.Time, lead time.Duration) {
 			p.RequeueAt = creationTime
 			return
 		}
-		// A due time of both rules gets its items only once, even if a user has deleted them since.
+		// Skip a due time for which the previous rule has already created items. Otherwise an item that a user deleted would return.
 		isCreatedByPreviousRule := !due.After(lastCreated) && p.previous.isDueTime(due)
 		if !isCreatedByPreviousRule {
 			p.Due = append(p.Due, due)

@@ -13,9 +13,9 @@ import (
 
 // findStartTime returns when the rule in the status took effect, or zero if the schedule was suspended or invalid.
 //
-// The condition ExtendedSyntax holds a copy of status.startTime, because version 0e26efe removes that field when it cannot parse a
-// rule. After a rollback and another upgrade, the schedule would seem to have been suspended, and the due times in between would be
-// skipped without a report. That version keeps conditions that it does not know.
+// A missing status.startTime normally means a suspension. But after a rollback, operator version 0e26efe also removes the field
+// from each schedule whose syntax is too new for that version. The condition ExtendedSyntax survives the rollback and holds a
+// copy of the time. Without the copy, the planner would silently skip the due times that passed before the next upgrade.
 func findStartTime(status *v1alpha1.WorkItemScheduleStatus) time.Time {
 	if status.StartTime != nil {
 		return status.StartTime.Time

@@ -69,7 +69,8 @@ type cronExpression struct {
 // isMacro reports whether the expression is a macro such as @daily, which has no fields.
 func (e cronExpression) isMacro() bool { return len(e.fields) == 0 }
 
-// parseCron parses a cron expression. path names its place in the spec, such as recurrence.cron, for errors. Errors suggest a fix.
+// parseCron parses a cron expression, and rejects one that never matches. path is the name of the spec field, such as
+// recurrence.cron, and appears in errors.
 func parseCron(path, text string) (cronExpression, error) {
 	if strings.Contains(text, "TZ=") { // The parser would accept a prefix such as CRON_TZ=Europe/Berlin.
 		return cronExpression{}, fmt.Errorf("%s must not include a time zone: set timeZone instead", path)
@@ -82,8 +83,8 @@ func parseCron(path, text string) (cronExpression, error) {
 	if err != nil {
 		return cronExpression{}, err
 	}
-	e.Location = time.UTC
-	// Minute and Hour are bit sets, which are empty if the field is only a comma. Next would then try every minute in vain.
+	e.Location = time.UTC // Rule applies the schedule's time zone.
+	// The parser accepts a lone comma as a field with no values. Check for that first, because Next would search for decades.
 	hasEmptyField := e.Minute == 0 || e.Hour == 0
 	if hasEmptyField || e.Next(searchStart).IsZero() {
 		return cronExpression{}, fmt.Errorf(
@@ -114,8 +115,8 @@ func parseCronFields(path, text string) (cronExpression, error) {
 		return e, fmt.Errorf("%s %q has %d fields, but must have five (minute, hour, day, month, weekday), "+
 			"such as 0 9 1 * *", path, text, len(e.fields))
 	}
-	// To let an error name the invalid field, the fields replace these wildcards one at a time, and each step is compiled.
-	// The last step compiles the whole expression.
+	// An error must name the invalid field, so the loop compiles the expression with one more field each time: first "0 * * * *",
+	// then "0 9 * * *", and so on. The last iteration compiles the whole expression.
 	partial := []string{"*", "*", "*", "*", "*"}
 	for position, field := range e.fields {
 		if position == weekdayField {
@@ -157,16 +158,17 @@ func compileCron(text string) *cron.SpecSchedule {
 	return nil
 }
 
-// hasUnsupportedSyntax reports whether a field uses syntax that the parser accepts but the API does not: an offset from the last
-// day (L-3), or a step in a range that wraps around (FRI-MON/2). Once accepted, these would have to keep their meaning with any
-// future parser.
+// hasUnsupportedSyntax reports whether a field has an offset from the last day (L-3), or a step in a range that wraps around
+// (FRI-MON/2). The cron library accepts both. The operator rejects them, because any replacement for the library would have to
+// support everything that schedules use.
 func (e cronExpression) hasUnsupportedSyntax(position int) bool {
 	isOffsetFromLastDay := func(c cron.DomConstraint) bool { return c.Type == cron.DomLastOffset }
 	isWrappedWithStep := func(t cronTerm) bool { return t.isWrapped() && t.step > 0 }
 	return slices.ContainsFunc(e.DomConstraints, isOffsetFromLastDay) || slices.ContainsFunc(e.listTerms(position), isWrappedWithStep)
 }
 
-// translateWeekdays returns the weekday field in the form that the parser gets: FRI-MON becomes FRI-7,0-MON, and 5L becomes 5#L.
+// translateWeekdays rewrites the weekday field for the cron library. It splits a range that wraps around, so FRI-MON becomes
+// FRI-7,0-MON, where 7 and 0 are both Sunday. It also turns 5L (the last Friday) into the library's spelling, 5#L.
 func (e cronExpression) translateWeekdays() string {
 	var texts []string
 	for _, term := range e.listTerms(weekdayField) {

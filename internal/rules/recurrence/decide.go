@@ -48,7 +48,8 @@ type Plan struct {
 // valid even with an error: an invalid schedule is treated as suspended.
 func Decide(s *v1alpha1.WorkItemSchedule, now time.Time) (Plan, error) {
 	last := apiutil.TimeOf(s.Status.LastDueTime)
-	// The idle plan creates nothing and keeps the status, except that its zero Start records the suspension.
+	// idle is the plan of a suspended or invalid schedule, and creates no items. Its Start is zero, which removes status.startTime.
+	// A later reconcile recognizes from the missing field that the schedule was suspended.
 	idle := Plan{
 		ObservedSchedule:   s.Status.ObservedSchedule,
 		ObservedRecurrence: s.Status.ObservedRecurrence,
@@ -79,11 +80,11 @@ func Decide(s *v1alpha1.WorkItemSchedule, now time.Time) (Plan, error) {
 	return buildPlan(s, rule, lead, now), nil
 }
 
-// LastDueTimeAfter returns the value for status.lastDueTime when only the first count due times of Due have got their items, for
-// example because the API server rejected the next one.
+// LastDueTimeAfter returns the value for status.lastDueTime once the planner has created the items for p.Due[:count]. count is
+// less than len(p.Due) if the planner stopped early, for example because the API server rejected an item.
 //
-// ok is false if that next due time is from before the current rule took effect. The status must then keep the previous rule,
-// because the next reconcile could not find the due time again without it.
+// ok is false if the first remaining due time is from before the current rule took effect. The caller must then leave the
+// previous rule in the status, because the next reconcile needs the previous rule to find that due time again.
 func (p Plan) LastDueTimeAfter(count int) (last time.Time, ok bool) {
 	if count == len(p.Due) {
 		return p.Last, true

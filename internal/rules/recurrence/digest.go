@@ -29,7 +29,8 @@ const (
 	maxScheduledItems = 10_000
 )
 
-// AddScheduledWork adds to a digest's work the items that are due within its period, but that their schedules have not created yet.
+// AddScheduledWork adds the future items of schedules to the work that a digest reports. These items are due within the digest's
+// period, but do not exist yet. A schedule that is invalid or has too many items is recorded in work.Omissions.
 func AddScheduledWork(work *digest.Work, q *digest.Query, schedules []v1alpha1.WorkItemSchedule, existing ItemIndex, now time.Time) {
 	maxItems := len(work.Items) + maxScheduledItems
 	for i := range schedules {
@@ -61,9 +62,10 @@ const (
 
 // ClassifyDigests returns the state of each open digest among the items of one schedule. Both maps are keyed by item name.
 //
-// A digest is recognized by its label, because adding or removing spec.digest does not change what the existing items are.
+// It recognizes a digest by the item's label, and not by the schedule's spec.digest, because a user may have added or removed
+// that field after the item was created.
 func ClassifyDigests(items map[string]*v1alpha1.WorkItem) map[string]DigestState {
-	// Each entry of spec.each has its own series of digests. They are ordered by the due time in their names, which a user cannot edit.
+	// Find the latest digest for each entry of spec.each. Compare the due times in the names, because a user can edit spec.dueTime.
 	latestByEntry := map[string]string{}
 	for name, item := range items {
 		if apiutil.IsDigest(item) {
@@ -100,10 +102,10 @@ func classifyDigest(item *v1alpha1.WorkItem, isLatest bool) DigestState {
 // notifiedReason returns the reason of a digest's Notified condition, or "" if the condition is missing or may be out of date.
 func notifiedReason(item *v1alpha1.WorkItem) string {
 	if item.Status.Phase != v1alpha1.PhaseOverdue {
-		return "" // A digest that a user has reopened and snoozed still reports its previous notifications.
+		return "" // If a user has reopened and snoozed the digest, the condition still describes the earlier notifications.
 	}
 	if item.Status.ObservedGeneration != item.Generation {
-		return "" // The spec may have gained a provider.
+		return "" // The condition does not cover the latest edit, which may have added a provider.
 	}
 	notified := meta.FindStatusCondition(item.Status.Conditions, v1alpha1.ConditionNotified)
 	if notified == nil {

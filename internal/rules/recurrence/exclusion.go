@@ -82,11 +82,11 @@ func parseExclusion(entry v1alpha1.ExcludedDate) (parsed exclusion, ok bool) {
 	return exclusion{text: entry, first: first, last: last, isYearly: isYearly}, true
 }
 
-// findExclusion returns the first exclusion that contains the day of a wall-clock time.
+// findExclusion returns the first exclusion that covers the calendar day of wall, which is a local time in the schedule's zone.
 func findExclusion(exclusions []exclusion, wall time.Time) (found exclusion, ok bool) {
 	year, month, day := wall.Date()
 	date := time.Date(year, month, day, 0, 0, 0, 0, time.UTC)
-	yearlyDate := time.Date(0, month, day, 0, 0, 0, 0, time.UTC)
+	yearlyDate := time.Date(0, month, day, 0, 0, 0, 0, time.UTC) // A yearly exclusion such as 12-25 is stored with the year 0.
 	for _, e := range exclusions {
 		var hasDay bool
 		switch {

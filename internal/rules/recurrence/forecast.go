@@ -29,7 +29,8 @@ type Window struct {
 	Limit int
 }
 
-// includes reports whether the window selects a due time. isNext marks a due time for which HasNext lifts the end of the window.
+// includes reports whether the window selects a due time. isNext is true for the schedule's next due time, which a window with
+// HasNext selects even if it is after To.
 func (w Window) includes(due time.Time, isNext bool) bool {
 	if due.Before(w.From) {
 		return false
@@ -58,8 +59,9 @@ type Work struct {
 	Due      time.Time
 }
 
-// ForecastWork returns the items that a schedule is going to create for the due times in a window. It builds on Decide, so that
-// the digest, the board, the calendar and the list of items agree with the planner. Suspended and digest schedules have no work.
+// ForecastWork returns the items that a schedule is going to create for the due times in a window. It calls Decide, as the
+// planner does, so that a forecast matches the items that are created later. The forecast is empty for a suspended schedule, and
+// for a schedule that creates digests.
 func ForecastWork(s *v1alpha1.WorkItemSchedule, window Window, now time.Time) (Forecast, error) {
 	templates := listTemplates(s, window.Selector)
 	if len(templates) == 0 || s.Spec.Suspend {
@@ -71,7 +73,8 @@ func ForecastWork(s *v1alpha1.WorkItemSchedule, window Window, now time.Time) (F
 	}
 	forecast := Forecast{Expires: plan.RequeueAt}
 
-	// The planner is about to create the items of plan.Due. Each of these due times counts as next, and so does the one after them.
+	// plan.Due has the due times whose items the planner is about to create. If window.HasNext is set, the forecast includes these
+	// and one further due time, even if they are after window.To.
 	isNext := true
 	for _, due := range plan.Due {
 		if window.includes(due, isNext) {
@@ -79,11 +82,11 @@ func ForecastWork(s *v1alpha1.WorkItemSchedule, window Window, now time.Time) (F
 		}
 	}
 
-	// The later due times follow from the rule alone.
-	rule, _ := ParseSpec(&s.Spec) // Decide has reported the error.
+	// The plan ends at plan.Next, so the rule supplies the later due times.
+	rule, _ := ParseSpec(&s.Spec) // Decide has parsed the same spec without an error.
 	due := plan.Next
 	if !due.IsZero() && due.Before(window.From) {
-		due = rule.Next(window.From.Add(-time.Nanosecond)) // Skip ahead to the window, which includes From.
+		due = rule.Next(window.From.Add(-time.Nanosecond)) // Skip to the first due time at or after From.
 	}
 	for !due.IsZero() && window.includes(due, isNext) {
 		forecast.addWork(s, templates, due, window.Limit)
@@ -101,11 +104,12 @@ func HasSelectedWork(s *v1alpha1.WorkItemSchedule, selector labels.Selector) boo
 	return len(listTemplates(s, selector)) > 0
 }
 
-// listTemplates returns a Work.Template for each entry of spec.each whose items match a selector. The key is the name of the entry.
+// listTemplates returns a sample item, for use as Work.Template, for each entry of spec.each whose items match a selector. The
+// map is keyed by the name of the entry.
 func listTemplates(s *v1alpha1.WorkItemSchedule, selector labels.Selector) map[string]*v1alpha1.WorkItem {
 	templates := map[string]*v1alpha1.WorkItem{}
 	if s.Spec.Digest != nil {
-		return templates // A digest reports on work, but is none itself.
+		return templates // A digest is a summary of other items, and does not count as work.
 	}
 	for _, entry := range Entries(s) {
 		item := NewItem(s, entry, time.Time{}) // The labels do not depend on the due time.
@@ -143,10 +147,13 @@ func (index ItemIndex) Add(item metav1.Object) {
 	}
 }
 
-// ListScheduledItems returns the items of a schedule's forecast that do not exist yet, with the phase Scheduled. It adds them to the
-// index, so that another schedule with the same item name gets its fallback name.
+// ListScheduledItems returns the items of a schedule's forecast that do not exist yet, with the phase Scheduled.
 //
-// An error means that the schedule is invalid, or that the returned items are incomplete because of the window's limit.
+// It also adds the returned items to the index. If a later call lists another schedule that wants one of the same names, that
+// schedule sees the name as taken and uses its fallback name, as it would in the cluster.
+//
+// An error means that the schedule is invalid, or that window.Limit has cut the list short. In the second case, the items up to
+// the limit are returned too.
 func (index ItemIndex) ListScheduledItems(s *v1alpha1.WorkItemSchedule, window Window, now time.Time) ([]v1alpha1.WorkItem, error) {
 	forecast, err := ForecastWork(s, window, now)
 	if err != nil {

@@ -46,13 +46,13 @@ func parseInterval(every, start string) (interval, error) {
 func (v interval) Next(after time.Time) time.Time {
 	elapsed := max(v.estimateElapsedIntervals(after), 0) // The estimate can be negative before the start.
 	if match := v.addIntervals(elapsed); match.After(after) {
-		return match
+		return match // The start is still ahead, or the estimate was one too high.
 	}
 	return v.addIntervals(elapsed + 1)
 }
 
-// estimateElapsedIntervals returns the number of whole intervals from the start until a time. For months, it can be one too
-// high, because it ignores the day: 20 January to 10 February counts as a month.
+// estimateElapsedIntervals returns the number of whole intervals from the start until a time. For an interval in months, the
+// result can be one too high, because the day is ignored: 20 January to 10 February counts as a month.
 func (v interval) estimateElapsedIntervals(until time.Time) int {
 	if v.months > 0 {
 		elapsedMonths := (until.Year()-v.start.Year())*12 + int(until.Month()-v.start.Month())

@@ -52,8 +52,8 @@ type ItemNames struct {
 	label string
 }
 
-// NewItemNames returns the names for the same arguments as ItemName. The fallback has a hash of the schedule's name before the
-// due time.
+// NewItemNames returns both possible names of a schedule's item: the usual review-billing-20270115t0800, and a fallback with a
+// hash of the schedule's name, such as review-billing-1a2b3c4d-20270115t0800.
 func NewItemNames(schedule, entry string, due time.Time) ItemNames {
 	entryWithHash := strings.TrimPrefix(entry+hashSuffix(schedule), "-") // Without an entry, the hash needs no hyphen of its own.
 	return ItemNames{
@@ -63,8 +63,10 @@ func NewItemNames(schedule, entry string, due time.Time) ItemNames {
 	}
 }
 
-// Choose returns the name that the item has or will get. labelOf looks up an existing item by name, and returns its
-// v1alpha1.LabelSchedule, or "" if there is no such item.
+// Choose returns the name that the item has or will get. The fallback is needed when two schedules produce the same usual name,
+// as the schedule review-billing and the entry billing of the schedule review do.
+//
+// labelOf returns the v1alpha1.LabelSchedule of the existing item with a given name, or "" if there is no such item.
 func (n ItemNames) Choose(labelOf func(name string) string) string {
 	owner := labelOf(n.Usual)
 	if owner == n.label {
@@ -105,8 +107,8 @@ func Entries(s *v1alpha1.WorkItemSchedule) []v1alpha1.ScheduledFor {
 	return s.Spec.Each
 }
 
-// PendingEntries returns the entries of spec.each that still need an item for a due time, according to the status. Some of these
-// items may exist anyway, if a replica stopped before it wrote the status.
+// PendingEntries returns the entries of spec.each for which the status records no item at a due time. The item of a returned
+// entry can still exist, if the planner stopped between creating the item and writing the status.
 func PendingEntries(s *v1alpha1.WorkItemSchedule, due time.Time) []v1alpha1.ScheduledFor {
 	for _, started := range s.Status.StartedDueTimes {
 		if !started.DueTime.Time.Equal(due) {
@@ -121,8 +123,8 @@ func PendingEntries(s *v1alpha1.WorkItemSchedule, due time.Time) []v1alpha1.Sche
 	return Entries(s)
 }
 
-// NewItem builds a schedule's item for a due time and an entry. The item has no owner reference: it is the record that the
-// work was done, and outlives the schedule.
+// NewItem builds a schedule's item for a due time and an entry of spec.each. The item has no owner reference, because it must
+// remain as a record of the work after the schedule is deleted.
 func NewItem(s *v1alpha1.WorkItemSchedule, entry v1alpha1.ScheduledFor, due time.Time) *v1alpha1.WorkItem {
 	template := s.Spec.Template.DeepCopy()
 	meta := template.Metadata.ObjectMeta()
@@ -160,12 +162,12 @@ func BelongsToSchedule(s *v1alpha1.WorkItemSchedule, item *v1alpha1.WorkItem) bo
 		return false
 	}
 	if prefix == shortenName(s.Name, maxPrefixLength) {
-		return true // The item has no entry name.
+		return true // The name has the form SCHEDULE-TIME.
 	}
 	if strings.HasPrefix(prefix, s.Name+"-") {
-		return true // An entry name follows, which may since have been removed from spec.each.
+		return true // The name has the form SCHEDULE-ENTRY-TIME. Any entry counts, because spec.each may have changed since.
 	}
-	// A long name may have been shortened together with an entry name, so only its beginning can be compared.
+	// If SCHEDULE-ENTRY is too long, ItemName cuts off its end. The first keptNameLength characters always remain, so compare those.
 	return len(s.Name) > keptNameLength && strings.HasPrefix(prefix, s.Name[:keptNameLength])
 }
 
@@ -181,15 +183,17 @@ func cutDueTimeSuffix(itemName string) (prefix string, ok bool) {
 	return itemName[:hyphen], true
 }
 
-// ListOutdatedItems returns the sorted names of the items that were created for a future due time which an edit of the schedule has
-// since removed. It omits those that are already cancelled. items are the schedule's items, keyed by name.
+// ListOutdatedItems returns the sorted names of the items whose future due time is no longer in the schedule, because a user
+// edited the schedule after the items were created. It omits cancelled items.
+//
+// items is keyed by name, and must contain only items for which BelongsToSchedule is true.
 func ListOutdatedItems(s *v1alpha1.WorkItemSchedule, items map[string]*v1alpha1.WorkItem, now time.Time) (names []string) {
 	rule, err := ParseSpec(&s.Spec)
 	if err != nil {
 		return nil
 	}
 	for name, item := range items {
-		due, _ := time.Parse(nameTimeLayout, getDueTimeSuffix(name)) // BelongsToSchedule has checked it.
+		due, _ := time.Parse(nameTimeLayout, getDueTimeSuffix(name)) // BelongsToSchedule has validated the suffix.
 		isOutdated := due.After(now) && !rule.isDueTime(due)
 		if isOutdated && item.Spec.State != v1alpha1.StateCancelled {
 			names = append(names, name)
@@ -211,7 +215,7 @@ func ExpiryTime(s *v1alpha1.WorkItemSchedule, item *v1alpha1.WorkItem) time.Time
 	}
 	isTerminal := item.Status.Phase == v1alpha1.PhaseCompleted || item.Status.Phase == v1alpha1.PhaseCancelled
 	if !isTerminal || item.Status.ObservedGeneration != item.Generation {
-		return time.Time{} // The status is behind the spec, so it may lack a notification.
+		return time.Time{} // The WorkItem controller has not seen the latest spec, and may still add a notification.
 	}
 	if !lifecycle.IsFullyDelivered(&item.Status) {
 		return time.Time{}

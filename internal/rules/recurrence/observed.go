@@ -12,8 +12,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
-// formatObservedSchedule returns the value of status.observedSchedule, such as "0 9 * * MON Europe/Berlin". The planner detects an
-// edit by comparing it, so it covers every setting that affects the due times.
+// formatObservedSchedule returns the value of status.observedSchedule, such as "0 9 * * MON Europe/Berlin". The planner detects
+// an edit by comparing this text with the stored text, so the text must cover every setting that affects the due times.
 func formatObservedSchedule(spec *v1alpha1.WorkItemScheduleSpec) string {
 	text := spec.Schedule
 	if spec.Recurrence != nil {
@@ -23,7 +23,8 @@ func formatObservedSchedule(spec *v1alpha1.WorkItemScheduleSpec) string {
 	return text + " " + cmp.Or(spec.TimeZone, "UTC")
 }
 
-// formatRecurrence describes spec.recurrence for status.observedSchedule. The excluded dates would not fit, so it has their hash.
+// formatRecurrence describes spec.recurrence for status.observedSchedule. The list of excluded dates can be too long for that
+// field, so the text contains a hash of the list.
 func formatRecurrence(r *v1alpha1.Recurrence) string {
 	text := cmp.Or(r.Cron, "every "+r.Every+" from "+r.Start)
 	if len(r.Exclude) > 0 {
@@ -38,8 +39,9 @@ func formatRecurrence(r *v1alpha1.Recurrence) string {
 
 // parseObservedRule returns the rule that was in effect when a status was written.
 //
-// It returns the zero Rule if the status has none, or if an older operator has dropped observedRecurrence. The planner then cannot
-// know which due times already had items, and may recreate one that a user deleted.
+// It returns the zero Rule, which is never due, if the status records no rule, or if an older operator version has dropped
+// status.observedRecurrence. The planner then cannot know which due times already had items, and may recreate an item that a user
+// deleted.
 func parseObservedRule(status *v1alpha1.WorkItemScheduleStatus) Rule {
 	lastSpace := strings.LastIndex(status.ObservedSchedule, " ") // The last word is the time zone.
 	if lastSpace < 0 {
@@ -49,6 +51,6 @@ func parseObservedRule(status *v1alpha1.WorkItemScheduleStatus) Rule {
 	if spec.Recurrence == nil {
 		spec.Schedule = status.ObservedSchedule[:lastSpace]
 	}
-	rule, _ := ParseSpec(&spec) // With an error, it returns the zero Rule.
+	rule, _ := ParseSpec(&spec) // ParseSpec returns the zero Rule with any error.
 	return rule
 }

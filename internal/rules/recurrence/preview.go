@@ -19,8 +19,8 @@ type PreviewEntry struct {
 	MovedFrom time.Time
 }
 
-// ListUpcoming returns the next count due times after the given time, earliest first. Between them, it has an additional entry for
-// each day that is skipped.
+// ListUpcoming returns the next count due times after the given time, earliest first. If an exclusion skips a day between these
+// due times, the result also has an entry for the skipped day, so it can be longer than count.
 func (r Rule) ListUpcoming(after time.Time, count int) []PreviewEntry {
 	var entries []PreviewEntry
 	addSkippedDay := func(skipped time.Time, excludedBy exclusion) {

@@ -107,7 +107,8 @@ func parsePattern(spec *v1alpha1.Recurrence) (pattern, error) {
 	return nil, errors.New("recurrence must have either cron, or every and start")
 }
 
-// checkNotAllSkipped returns an error if the exclusions skip every due time. Only yearly and weekly ones can, because the others end.
+// checkNotAllSkipped returns an error if the exclusions skip every due time. It considers only yearly and weekly exclusions, such
+// as 12-25 and SAT-SUN. An exclusion with a year ends at some point, and cannot skip the due times after its end.
 func (r Rule) checkNotAllSkipped() error {
 	onlyRecurring := r
 	onlyRecurring.exclusions = slices.DeleteFunc(slices.Clone(r.exclusions), func(e exclusion) bool { return !e.isRecurring() })
@@ -144,12 +145,14 @@ func (r Rule) Next(after time.Time) time.Time {
 	return r.findNext(after, func(time.Time, exclusion) {})
 }
 
-// findNext implements Next for a rule that skips excluded days. It calls onSkip for the first due time of each day that it skips.
+// findNext returns the first due time after the given time for a rule that skips excluded days, or zero if there is none. It
+// calls onSkip once for each day that it skips, with the first skipped time of the day.
 func (r Rule) findNext(after time.Time, onSkip func(skipped time.Time, excludedBy exclusion)) time.Time {
 	if r.pattern == nil {
 		return time.Time{} // The zero Rule is never due.
 	}
-	// Yearly and weekly exclusions can cover every match, so the search gives up when they alone have done so for searchYears.
+	// The search could be endless, for example with a pattern for Sundays and the exclusion SUN. So it gives up when yearly and
+	// weekly exclusions have skipped every match for searchYears in a row.
 	var giveUpAfter time.Time
 	searchedUntil := r.toWallClock(after)
 	for {
@@ -162,7 +165,8 @@ func (r Rule) findNext(after time.Time, onSkip func(skipped time.Time, excludedB
 		}
 		due := r.resolveLocalTime(match)
 		if !due.After(after) {
-			// When the clocks go back, 02:30 follows the second 02:15, but only its first instance is due, and that has passed.
+			// This happens in the hour that repeats when the clocks go back. At the second 02:15, the pattern yields 02:30.
+			// But only the first 02:30 is a due time, and the first 02:30 has passed.
 			searchedUntil = match
 			continue
 		}
@@ -173,7 +177,7 @@ func (r Rule) findNext(after time.Time, onSkip func(skipped time.Time, excludedB
 		onSkip(due, excludedBy)
 		searchedUntil = computeEndOfDay(match)
 		if !excludedBy.isRecurring() {
-			giveUpAfter = time.Time{} // This exclusion ends, so the count of years starts again after it.
+			giveUpAfter = time.Time{} // An exclusion with a year ends at some point, so restart the count of years.
 		} else if giveUpAfter.IsZero() {
 			giveUpAfter = match.AddDate(searchYears, 0, 0)
 		}
@@ -209,18 +213,18 @@ func (r Rule) toWallClock(instant time.Time) time.Time {
 	return instant.UTC().Add(datetime.Offset(r.zone, instant))
 }
 
-// resolveLocalTime is the reverse of toWallClock. It returns the first instant at which the clocks of the rule's zone show the
-// given wall-clock time, or have passed it.
+// resolveLocalTime converts a wall-clock time in the rule's zone to an instant. If a DST change repeats the time, it returns the
+// first of the two instants. If a DST change skips the time, it returns the instant of the change.
 func (r Rule) resolveLocalTime(wall time.Time) time.Time {
-	// No zone is a whole day away from UTC, so the instant is between these two. The offset changes at most once in that time.
+	// Every UTC offset is less than a day, so the instant is within a day of wall. A zone's offset changes at most once in two days.
 	earliest := wall.Add(-dayLength)
 	latest := wall.Add(dayLength)
-	offsetChange := datetime.NextOffsetChange(r.zone, earliest, latest) // It is latest if there is no change.
+	offsetChange := datetime.NextOffsetChange(r.zone, earliest, latest) // Without a change, the result is latest.
 	withOldOffset := wall.Add(-datetime.Offset(r.zone, earliest))
 	if withOldOffset.Before(offsetChange) {
 		return withOldOffset
 	}
 	withNewOffset := wall.Add(-datetime.Offset(r.zone, offsetChange))
-	// If the clocks jump from 02:00 to 03:00, they pass 02:30 at the change itself.
+	// If the clocks jump from 02:00 to 03:00, withNewOffset for the skipped 02:30 is before the change, so the change is returned.
 	return datetime.Later(offsetChange, withNewOffset)
 }

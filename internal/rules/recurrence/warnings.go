@@ -49,8 +49,8 @@ func listDayFieldWarnings(e cronExpression) []string {
 		e.fields[dayField], e.fields[weekdayField], suggestSingleDayField(e))}
 }
 
-// suggestSingleDayField returns the remedy for listDayFieldWarnings. It has the exact expression if the intention is clear, as
-// it is for days 8-14 and MON, which is MON#2.
+// suggestSingleDayField returns the remedy for an expression that restricts both day fields. If the intention is clear, the
+// remedy quotes the corrected expression. For example, days 8-14 with MON must mean the second Monday, which is MON#2.
 func suggestSingleDayField(e cronExpression) string {
 	weeksOfMonth := map[string]int{"1-7": 1, "8-14": 2, "15-21": 3, "22-28": 4}
 	week, isOneWeek := weeksOfMonth[e.fields[dayField]]
@@ -74,9 +74,11 @@ func listStepWarnings(e cronExpression) []string {
 			if term.step <= 1 {
 				continue
 			}
-			// No step of days is a fixed interval, because months differ in length.
+			// A step is a fixed interval if it divides the field evenly, as 15 divides 60 minutes. A step in the day of the month
+			// never does, because months differ in length.
 			isFixedInterval := position != dayField && field.size%term.step == 0
-			// The author of 9-17/5 has thought about where the steps start and end, unless the step exceeds the whole field.
+			// An explicit range such as 9-17/5 shows that the author expects the steps to restart. But a step that exceeds the
+			// field, such as 0-59/90 for the minute, is a mistake even with a range.
 			isDeliberate := term.isRange && term.step <= field.size
 			if isFixedInterval || isDeliberate {
 				continue
@@ -89,7 +91,9 @@ func listStepWarnings(e cronExpression) []string {
 	return warnings
 }
 
-// suggestInterval returns the remedy for listStepWarnings: recurrence.every if that can express the step, which needs whole days.
+// suggestInterval returns the remedy for a cron step that is not a fixed interval. position is the step's field, such as
+// dayField. It suggests recurrence.every where possible. That setting has no unit below a day, so most steps of hours and all
+// steps of minutes get the advice to divide the field evenly.
 func suggestInterval(position, step int) string {
 	every := func(count int, unit string) string {
 		return fmt.Sprintf("recurrence.every: %d%s with recurrence.start", count, unit)
@@ -117,12 +121,12 @@ func listShortMonthWarnings(e cronExpression) []string {
 		nonLeapYear = 2001
 		leapDay     = 29
 	)
-	// Only the start of a range counts, because 25-31 still matches in a short month.
+	// Find the highest day in the list. A range counts with its first day, because 25-31 still matches in a short month.
 	latestTerm := slices.MaxFunc(e.listTerms(dayField), func(a, b cronTerm) int { return a.low - b.low })
 	day := latestTerm.low
 	var skipped []string
 	for month := time.January; month <= time.December; month++ {
-		lastDay := time.Date(nonLeapYear, month+1, 0, 0, 0, 0, 0, time.UTC).Day() // Day 0 is the day before the 1st.
+		lastDay := time.Date(nonLeapYear, month+1, 0, 0, 0, 0, 0, time.UTC).Day() // Day 0 of the next month ends this month.
 		isSelected := e.Month&(1<<month) != 0
 		if isSelected && day > lastDay {
 			skipped = append(skipped, month.String())
@@ -132,14 +136,15 @@ func listShortMonthWarnings(e cronExpression) []string {
 		return nil
 	}
 	if day == leapDay {
-		skipped[0] += " (except in leap years)" // Only February can lack that day.
+		skipped[0] += " (except in leap years)" // For day 29, the only skipped month is February.
 	}
 	return []string{fmt.Sprintf("has day %d, which skips %s; for the last day of the month, use L", day, strings.Join(skipped, ", "))}
 }
 
 var onlyMinutes = regexp.MustCompile(`^(\d+)m$`)
 
-// listRetentionWarnings reports a spec.keepFinished such as 12m, which is minutes but small enough to have been meant as months.
+// listRetentionWarnings warns about a spec.keepFinished such as 12m, which means 12 minutes but was probably meant as 12 months.
+// A number above maxMonths is unlikely to mean months, and gets no warning.
 func listRetentionWarnings(keepFinished string) []string {
 	const (
 		maxMonths    = 120

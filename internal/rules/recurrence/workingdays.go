@@ -26,15 +26,16 @@ var moves = map[v1alpha1.ExclusionPolicy]time.Duration{
 	v1alpha1.ExclusionNextWorkingDay: dayLength, v1alpha1.ExclusionPreviousWorkingDay: -dayLength,
 }
 
-// checkWorkingDays validates the exclusions of a rule that moves due times. Each excluded day needs a working day nearby.
+// checkWorkingDays validates the exclusions of a rule that moves due times to working days. The exclusions must contain a day of
+// the week, and must not cover more than about maxMoveDays days in a row.
 func (r Rule) checkWorkingDays() error {
-	// Version 3b38408 ignores onExcluded, and would silently skip the due time. It cannot parse an entry such as SAT-SUN, so
-	// requiring one makes it stall instead.
+	// The operator does not assume which days are the weekend. The requirement also protects against a rollback to version 3b38408,
+	// which ignores onExcluded and would silently skip deadlines. That version cannot parse SAT-SUN, so it reports an error instead.
 	if !slices.ContainsFunc(r.exclusions, func(e exclusion) bool { return e.weekdays != 0 }) {
 		return errors.New("recurrence.exclude must contain a day of the week if onExcluded is set: add an entry such as SAT-SUN")
 	}
-	// It is enough to check one day in every maxMoveDays, because a longer run of excluded days must contain one of them.
-	// It is also enough to check this century: the API accepts no other dates, and each yearly day falls on every weekday in it.
+	// Sample one day in every maxMoveDays, and measure the run of excluded days around it. Any longer run contains a sample.
+	// The years 2000 to 2100 are enough: the API accepts no other dates, and a yearly day such as 12-25 falls on every weekday by then.
 	for day := searchStart; day.Year() <= searchStart.Year()+100; day = day.Add(maxMoveDays * dayLength) {
 		next := r.findWorkingDay(day, dayLength)
 		previous := r.findWorkingDay(day, -dayLength)
@@ -46,8 +47,9 @@ func (r Rule) checkWorkingDays() error {
 	return nil
 }
 
-// findWorkingDay returns day if it is not excluded, and otherwise the nearest working day in the direction of step, which is a day
-// forward or back. It keeps the time of day. After maxMoveDays, it gives up and returns the day that it has reached.
+// findWorkingDay returns the first day that is not excluded, starting with day itself. step is dayLength to search forward, or
+// -dayLength to search backward. The result has the same time of day. After maxMoveDays steps, the search stops and returns the
+// day that it has reached.
 func (r Rule) findWorkingDay(day time.Time, step time.Duration) time.Time {
 	for range maxMoveDays {
 		if _, isExcluded := findExclusion(r.exclusions, day); !isExcluded {
@@ -58,20 +60,23 @@ func (r Rule) findWorkingDay(day time.Time, step time.Duration) time.Time {
 	return day
 }
 
-// findNextMoved implements Next for a rule that moves due times to working days. match is the wall-clock time before the move.
+// findNextMoved returns the first due time after the given time for a rule that moves due times to working days. match is the
+// wall-clock time that the pattern yielded before the move, such as Saturday 09:00 for a due time on Monday at 09:00.
 //
-// The first match that ends up after the given time is also the earliest due time. A later day never moves to before an earlier
-// one, and two days that move to the same day yield the same due times, because a pattern has the same times on all its days.
+// The search can stop at the first match whose moved time is late enough, because no later match yields an earlier due time.
+// Moving keeps the days in order, and a pattern has the same times on each of its days. So if Saturday and Sunday both move to
+// Monday, Sunday only repeats the due times of Saturday.
 func (r Rule) findNextMoved(after time.Time) (due, match time.Time) {
 	afterWall := r.toWallClock(after)
 	firstDay := afterWall.Truncate(dayLength)
 	if movesForward := r.move > 0; movesForward {
-		// On Monday morning, a match from Saturday may still be ahead. So include the excluded days just before this one.
+		// On Monday at 08:00, a match from Saturday that moves to Monday at 09:00 is still ahead. So start the search with the
+		// excluded days that directly precede firstDay.
 		dayBefore := firstDay.Add(-dayLength)
 		lastWorkingDay := r.findWorkingDay(dayBefore, -dayLength)
 		firstDay = lastWorkingDay.Add(dayLength)
 	}
-	match = r.pattern.Next(firstDay.Add(-time.Second)) // The second includes a match at midnight.
+	match = r.pattern.Next(firstDay.Add(-time.Second)) // Start a second early, to include a match at midnight.
 	for !match.IsZero() {
 		day := match.Truncate(dayLength)
 		shift := r.findWorkingDay(day, r.move).Sub(day)
@@ -79,8 +84,8 @@ func (r Rule) findNextMoved(after time.Time) (due, match time.Time) {
 		if due.After(after) {
 			return due, match
 		}
-		// This match is too early, and so is every other one up to skipTo that has the same shift. The next day may have
-		// another shift, so skip no further than to the end of this one.
+		// The moved time has passed. A pattern can match every minute, so skip all matches of this day whose moved times have
+		// passed too. Do not skip into the next day, which may move by a different number of days.
 		skipTo := afterWall.Add(-shift)
 		if endOfDay := computeEndOfDay(day); skipTo.After(endOfDay) {
 			skipTo = endOfDay
@@ -90,10 +95,11 @@ func (r Rule) findNextMoved(after time.Time) (due, match time.Time) {
 	return time.Time{}, time.Time{}
 }
 
-// findMovedToPast finds a deadline that would be lost when this rule replaces the previous one: the previous rule has it next, but
-// this rule moves it to a time that has passed. It returns that time, or zero if there is no such deadline.
+// findMovedToPast finds a deadline that an edit of the schedule has moved from the future into the past. previous is the rule
+// before the edit, and r is the rule after it. The result is the new time of the deadline, or zero if there is no such deadline.
 //
-// For example, a deadline is on Tuesday at 09:00. At noon on Monday, a user excludes Tuesday, which moves it to Monday at 09:00.
+// For example, a deadline is on Tuesday at 09:00. At noon on Monday, a user excludes Tuesday, which moves the deadline to Monday
+// at 09:00. A search forward from noon would never find the deadline.
 func (r Rule) findMovedToPast(previous Rule, now time.Time) time.Time {
 	if !r.shouldMove() && !previous.shouldMove() {
 		return time.Time{}
@@ -108,16 +114,16 @@ func (r Rule) findMovedToPast(previous Rule, now time.Time) time.Time {
 	} else {
 		match = previous.toWallClock(next)
 	}
-	ownMatch := r.pattern.Next(match.Add(-time.Second))
-	if !ownMatch.Equal(match) {
+	newRuleMatch := r.pattern.Next(match.Add(-time.Second))
+	if !newRuleMatch.Equal(match) {
 		return time.Time{} // The edit has removed the deadline, not moved it.
 	}
 	moved := r.resolveLocalTime(r.findWorkingDay(match, r.move))
 	if moved.After(now) {
-		return time.Time{} // It is still ahead, so it gets its items in the usual way.
+		return time.Time{} // The deadline is still ahead, and gets its items in the usual way.
 	}
 	if !r.isDueTime(moved) {
-		return time.Time{} // This rule skips the day instead of moving it.
+		return time.Time{} // The new rule skips excluded days, and the deadline is on such a day.
 	}
 	return moved
 }

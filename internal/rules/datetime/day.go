@@ -75,9 +75,11 @@ func matchDayLayouts(text string) (time.Time, error) {
 	return time.Time{}, ErrFormat
 }
 
-// parseRelativeDay parses TODAY, TOMORROW, a weekday, or the empty word of a text that has only a time of day. It returns
-// the first such day from today on. If the time has already passed on that day, the caller adds daysToNext: 7 for a
-// weekday, 1 for the empty word, and 0 for the words that name only one day.
+// parseRelativeDay returns the first day, from today on, that a word can mean. The word is TODAY, TOMORROW or a weekday,
+// or is empty if the user gave only a time of day.
+//
+// daysToNext is the distance to the next day that the word can mean: 7 for a weekday, 1 for the empty word, and 0 for
+// TODAY and TOMORROW. The caller adds it if the time of day has already passed, as for "9:00" at noon.
 func parseRelativeDay(word string, today time.Time) (day time.Time, daysToNext int, ok bool) {
 	switch word {
 	case "":

@@ -12,7 +12,7 @@ import (
 // Interval is the time between two due times of a recurring deadline. Only one field is set.
 type Interval struct{ months, days int }
 
-// intervalPattern has no minutes, which users would mistake for months. The API server validates the same syntax.
+// intervalPattern omits the unit m, which users could read as minutes or months. The API server validates the same syntax.
 var intervalPattern = regexp.MustCompile(`^(?:([1-9][0-9]?)y|([1-9][0-9]{0,2})mo|([1-9][0-9]{0,2})w|([1-9][0-9]{0,3})d)$`)
 
 // ParseInterval parses an interval such as 1y, 3mo or 90d. An error does not quote the input.
@@ -35,7 +35,7 @@ func (i Interval) After(start time.Time, n int) time.Time {
 	return AddMonths(start, n*i.months).AddDate(0, 0, n*i.days)
 }
 
-// AtTimeOfDay returns the calendar day of day, with the time of day and the zone of clock.
+// AtTimeOfDay combines two times: it takes the date from day, and the time of day and the time zone from clock.
 func AtTimeOfDay(day, clock time.Time) time.Time {
 	return time.Date(day.Year(), day.Month(), day.Day(), clock.Hour(), clock.Minute(), clock.Second(), 0, clock.Location())
 }

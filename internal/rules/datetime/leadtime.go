@@ -20,7 +20,7 @@ const monthsPerYear = 12
 var (
 	// monthsPattern keeps a lead time within longestPeriod. The API server validates the same syntax.
 	monthsPattern = regexp.MustCompile(`^(?:([1-9][0-9]?)mo|([1-9])y)$`)
-	// calendarUnitPattern matches an attempt to write months or years.
+	// calendarUnitPattern matches any spelling of months or years, such as "3M" or "1 year", to give a specific error.
 	calendarUnitPattern = regexp.MustCompile(`[0-9] ?(?:M$|(?i:mo|y))`)
 )
 

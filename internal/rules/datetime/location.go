@@ -72,7 +72,7 @@ func Offset(zone *time.Location, at time.Time) time.Duration {
 // NextOffsetChange returns the first time after from at which a zone's offset changes, or limit if it does not
 // change until then. The interval must be at most a week long, so that it contains at most one change.
 //
-// It replaces time.Time.ZoneBounds, which returns an end in the past on the last day of a leap year.
+// time.Time.ZoneBounds cannot be used for this, because it returns an end in the past on the last day of a leap year.
 func NextOffsetChange(zone *time.Location, from, limit time.Time) time.Time {
 	offset := Offset(zone, from)
 	if Offset(zone, limit) == offset {
@@ -91,11 +91,12 @@ func NextOffsetChange(zone *time.Location, from, limit time.Time) time.Time {
 	return time.Unix(after, 0).In(from.Location())
 }
 
-// toInstant returns the instant at which the clocks in zone show the date and time of wall, which is given in UTC. A time
-// that a DST change skips moves forward, so that nothing is due earlier than the user asked.
+// toInstant returns the instant at which the clocks in zone show a date and time. wall holds that date and time as if the
+// zone were UTC. A time that a DST change skips moves forward, so that nothing is due earlier than the user asked.
 func toInstant(wall time.Time, zone *time.Location) time.Time {
 	at := time.Date(wall.Year(), wall.Month(), wall.Day(), wall.Hour(), wall.Minute(), wall.Second(), 0, zone)
-	// For a skipped 02:30, time.Date returns either 01:30 or 03:30. 01:30 is an hour too early, and becomes 03:30.
+	// For a skipped 02:30, time.Date returns either 01:30 or 03:30. tooEarlyBy is the requested clock time minus the
+	// returned one: an hour for 01:30, which moves it to 03:30. For a time that exists, tooEarlyBy is 0.
 	tooEarlyBy := wall.Sub(at) - Offset(zone, at)
 	return at.Add(max(tooEarlyBy, 0))
 }

@@ -53,8 +53,8 @@ func ParseFrom(text string, now time.Time, defaultClock time.Duration) (time.Tim
 		date.clock = defaultClock
 	}
 	day, dayErr := parseDay(date.day)
-	// parseZone needs a day, because a zone's abbreviation changes with DST. A relative day such as "tomorrow" in turn
-	// depends on the zone, so today stands in for it.
+	// parseZone needs a day, because a zone's abbreviation changes with DST. But a relative day such as "tomorrow" cannot
+	// be resolved without the zone. parseDay returns the zero time for such a day, and today is used instead.
 	approximateDay := cmp.Or(day, calendarDay(now))
 	zone, err := parseZone(date.zone, approximateDay.Add(date.clock), now.Location())
 	if err != nil {
@@ -123,8 +123,8 @@ var (
 	unixPattern = regexp.MustCompile(`^([1-4]\d{9})(?:\d{3}|\.\d+)?$`)
 )
 
-// splitText splits a date into its day, its time of day and its time zone, which may be in any order. It parses only the
-// time of day.
+// splitText splits a date into its day, its time of day and its time zone, which may be in any order. The time of day is
+// returned parsed. The day and the time zone are returned as text.
 func splitText(text string) (parts, error) {
 	text, err := normalizeText(text)
 	if err != nil {
@@ -175,7 +175,7 @@ func expandUnixTime(text string) (string, error) {
 		return text, nil
 	}
 	at := time.Unix(parseNumber(m[1]), 0).UTC()
-	// 2027030109 is a Unix time, but can also mean 2027-03-01 09:00. That reading is plausible only for the years 20xx.
+	// 2027030109 is a Unix time, but can also mean 2027-03-01 09:00. Reject a number that is also a date from 2000 to 2099.
 	if asDate, err := time.Parse("2006010215", text); err == nil && asDate.Year()/100 == 20 {
 		return "", fmt.Errorf("the number is ambiguous; use %s or %s", at.Format(time.RFC3339), asDate.Format("2006-01-02 15:04"))
 	}

@@ -33,11 +33,12 @@ func isZone(word string) bool {
 	return !isLookalike && (offsetPattern.MatchString(word) || zoneNamePattern.MatchString(word))
 }
 
-// ParseZone returns the time zone that a word names, for dates at any time of a year. If local uses the word as its
-// abbreviation in summer or in winter, the result is local. In Europe/Berlin, "CET" thus also covers summer time.
+// ParseZone returns the time zone that a word names, for use with dates in any season of year. If the word is the summer
+// or winter abbreviation of the zone local, the result is local itself, with its DST rules. For example, if local is
+// Europe/Berlin, "CET" means Europe/Berlin in summer too, and not the fixed offset +01:00.
 func ParseZone(word string, local *time.Location, year int) (*time.Location, error) {
 	july := time.Date(year, time.July, 1, 0, 0, 0, 0, time.UTC)
-	zone, _ := parseZone([]string{word}, july, local)
+	zone, _ := parseZone([]string{word}, july, local) // The call for January reports an invalid word.
 	if isLocalInJuly := zone == local; isLocalInJuly {
 		return local, nil
 	}
@@ -46,7 +47,8 @@ func ParseZone(word string, local *time.Location, year int) (*time.Location, err
 }
 
 // parseZone returns the time zone that the words of a date name: a UTC offset, an IANA name or an abbreviation. Without
-// words, it returns fallback. wall is the local time of the date, which decides the abbreviation that fallback uses.
+// words, it returns fallback. wall is the date and its time of day. It is needed to find the abbreviation of fallback,
+// which changes with DST.
 func parseZone(words []string, wall time.Time, fallback *time.Location) (*time.Location, error) {
 	if i := slices.IndexFunc(words, offsetPattern.MatchString); i >= 0 {
 		return parseOffset(words[i]) // In "+0100 CET", the offset decides.
@@ -104,7 +106,8 @@ func parseOffset(word string) (*time.Location, error) {
 	return time.FixedZone("", seconds), nil
 }
 
-// timeRangePattern matches a time without seconds that a negative offset follows. Programs write the seconds, as RFC 3339 requires.
+// timeRangePattern matches a time without seconds that is followed by a negative offset, such as "10:00-11:00". A time
+// with seconds does not match: it probably comes from a program, because RFC 3339 requires the seconds.
 var timeRangePattern = regexp.MustCompile(`(?i)(?:^|[\s,T])` +
 	`\d\d?(?::\d\d(?:\s?[AP]M)?|\s?[AP]M)` + // The time of day
 	`\s*[\p{Pd}\x{2212}]` + // A dash or minus sign

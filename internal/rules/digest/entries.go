@@ -24,12 +24,13 @@ func (q *Query) assigneeFilter(entry v1alpha1.ScheduledFor) (assignee string, is
 		return "", true
 	}
 	assignee = cmp.Or(entry.Assignee, q.schedule.Spec.Template.Spec.Assignee)
-	// A schedule without spec.each has one entry, which has no name. Its assignee only routes the notification.
+	// The entry has no name if the schedule has no spec.each. The schedule's only digest then lists the items of all
+	// assignees, and the template's assignee only selects who is notified.
 	return assignee, entry.Name != ""
 }
 
-// ListOtherAssignees returns the entries that the wildcard in spec.each stands for, sorted by name. There is one for each
-// assignee who has matching items but no entry of their own. All unassigned items share one entry.
+// ListOtherAssignees expands the wildcard "*" in spec.each. It returns an entry for each assignee who has matching items
+// and is not covered by another entry of spec.each. All unassigned items share one entry. The result is sorted by name.
 func (q *Query) ListOtherAssignees(work Work, now time.Time) []v1alpha1.ScheduledFor {
 	others := map[string]v1alpha1.ScheduledFor{}
 	for i := range work.Items {
@@ -75,8 +76,8 @@ var (
 	unassignedEntry  = nameEntry("")
 )
 
-// nameEntry returns a valid entry name for an assignee: a readable prefix, and a hash that separates assignees with the
-// same prefix. It depends only on the assignee, so that all replicas create the same item.
+// nameEntry returns the name of an assignee's generated entry: a readable prefix, and a hash that separates assignees with
+// the same prefix. The name depends only on the assignee, so that all replicas create the same digest item.
 func nameEntry(assignee string) string {
 	const maxPrefix = 31
 	assignee = strings.ToLower(strings.TrimSpace(assignee))

@@ -79,7 +79,7 @@ func (q *Query) Matches(item *v1alpha1.WorkItem, now time.Time) bool {
 	if q.NamespaceSelector == nil && item.Namespace != q.schedule.Namespace {
 		return false
 	}
-	// The end of a snooze is ignored here, so that a long snooze does not hide an item.
+	// Compare the due time, not the end of a snooze. Otherwise, a snooze beyond the horizon would hide the item.
 	if due := item.CurrentDueTime(); due == nil || due.After(q.Horizon(now)) {
 		return false
 	}

@@ -16,7 +16,7 @@ import (
 const (
 	// firstScreen is about the number of items that a phone shows without scrolling.
 	firstScreen = 6
-	// reservedLines is the number of lines that each section gets before priority decides.
+	// reservedLines is the number of items in each section that get a line before the remaining items of any section.
 	reservedLines = 3
 )
 
@@ -24,13 +24,13 @@ const (
 type section struct {
 	heading string
 	items   []*v1alpha1.WorkItem
-	// isCritical is set for the section that takes the critical items from the others.
+	// isCritical is set for the section "Critical", which has the critical items of all other sections.
 	isCritical bool
 }
 
-// arrangeSections returns the sections as the digest shows them: without the empty ones, and with sorted items. A long
-// list starts with a section for all critical items. Otherwise, overdue items of low priority would push a critical one
-// that is due tomorrow out of sight.
+// arrangeSections sorts the items of each section and drops the empty sections. If the list is longer than firstScreen,
+// the critical items move to a new first section. Otherwise, a reader would have to scroll past overdue items of low
+// priority to see a critical item that is due tomorrow.
 func arrangeSections(sections []section) []section {
 	total := 0
 	for _, s := range sections {
@@ -79,8 +79,8 @@ func rankPriority(item *v1alpha1.WorkItem) int {
 // lineFormatter returns the line for an item in a section, without a line break.
 type lineFormatter func(*v1alpha1.WorkItem, *section) string
 
-// formatSections returns the list of a digest, whose weightedLength is at most limit. Every section has its heading,
-// the items that fit, and the number of those that do not. The result is "" if there are no sections.
+// formatSections returns the list of a digest, with a weightedLength of at most limit. Each section has a heading and the
+// items that fit. A line such as "… and 12 more." counts the other items. The result is "" if there are no sections.
 func formatSections(sections []section, limit int, formatLine lineFormatter) string {
 	lines := selectLines(sections, limit, formatLine)
 	var out strings.Builder
@@ -106,11 +106,12 @@ func formatHeading(s section) string { return fmt.Sprintf("%s (%d)\n", s.heading
 
 func formatRemainder(count int) string { return fmt.Sprintf("… and %d more.\n", count) }
 
-// selectLines chooses the items that fit into a list with the weightedLength limit, and returns the line of each.
+// selectLines chooses which items to show, so that the weightedLength of the list is at most limit. It returns the line of
+// each chosen item.
 func selectLines(sections []section, limit int, formatLine lineFormatter) map[*v1alpha1.WorkItem]string {
 	room := limit
 	for _, s := range sections {
-		// It is not known yet how many items are omitted, so reserve room for the highest number.
+		// Reserve room for the heading and for "… and N more". N is not known yet, so assume that all items are omitted.
 		room -= weightedLength(formatHeading(s) + formatRemainder(len(s.items)) + "\n")
 	}
 	lines := map[*v1alpha1.WorkItem]string{}
@@ -125,7 +126,7 @@ func selectLines(sections []section, limit int, formatLine lineFormatter) map[*v
 	return lines
 }
 
-// candidate is an item that competes for a line.
+// candidate is an item that is shown if there is room for its line.
 type candidate struct {
 	item    *v1alpha1.WorkItem
 	section *section
@@ -134,24 +135,26 @@ type candidate struct {
 
 // rank decides which candidate gets a line first. The fields are compared in order, and the lower value wins.
 type rank struct {
-	// round is the position, for the reserved lines of a section. All other items share the next round, so that their
-	// priority decides.
+	// round is 0 for the first item of each section, 1 for the second, and so on up to reservedLines. All later items have
+	// the round reservedLines, so their priority decides among them.
 	round    int
 	priority int
 	// position counts from 0 in each section, so that the sections take turns among items of equal priority.
 	position int
 }
 
-// lastRound follows the round of the items without a reserved line.
+// lastRound is the round of the items that get a line only after all others.
 const lastRound = reservedLines + 1
 
 func (r rank) compare(other rank) int {
 	return cmp.Or(r.round-other.round, r.priority-other.priority, r.position-other.position)
 }
 
-// rankCandidates returns all items in the order in which they get a line. The first items of each section come first,
-// and the others follow by priority. A schedule's future items come last, except for the first of each entry, so that
-// a daily schedule does not displace other work.
+// rankCandidates returns all items in the order in which they get a line:
+//  1. The first reservedLines items of each section.
+//  2. The remaining items, by priority.
+//  3. The repetitions of scheduled work. A daily schedule has 30 future items in 30 days, which would displace other
+//     work. So for each entry of a schedule, only the first future item is ranked in steps 1 and 2.
 func rankCandidates(sections []section) []candidate {
 	type scheduleEntry struct{ namespace, schedule, entry string }
 	var candidates []candidate

@@ -123,7 +123,7 @@ func (q *Query) formatIntroduction() string {
 	if text == "" {
 		return ""
 	}
-	if weightedLength(text) > maxWeightedLength/2 { // Many emoji, for example, would leave too little room for the list.
+	if weightedLength(text) > maxWeightedLength/2 { // A text of many emoji, which weigh 6 each, would crowd out the list.
 		text = apiutil.Shorten(text, maxIntroduction/2)
 	}
 	return text + "\n\n"
@@ -172,8 +172,9 @@ func (q *Query) formatLine(item *v1alpha1.WorkItem, s *section, showAssignee boo
 	return message.Bullet + title + " (" + strings.Join(details, ", ") + ")"
 }
 
-// formatName returns what identifies an item besides its title, or "". A name that a user chose is shown, because
-// commands need it. A generated name means nothing to a reader, so it is shown only if the item has no title.
+// formatName returns the name to show next to an item's title, or "". A name that a user chose is shown, because kubectl
+// commands need it. A generated name means nothing to a reader, so it is shown only if the item has no title. A digest
+// of several namespaces adds the namespace, as in "prod/renew-cert", or shows only "prod" if there is no name to show.
 func (q *Query) formatName(item *v1alpha1.WorkItem) string {
 	name := item.Name
 	if hasGeneratedName(item) && item.Spec.Title != "" {
@@ -204,9 +205,9 @@ func (q *Query) formatTime(t, now time.Time) string {
 // maxWeightedLength is the limit of a description, as measured by weightedLength.
 const maxWeightedLength = 4096
 
-// weightedLength returns the length of text, counting 3 for each UTF-16 unit outside ASCII. A limit in characters would
-// satisfy the API server, but Slack may count six bytes for such a unit. A message that is too long for Slack loses its
-// end, including the line "… and 12 more".
+// weightedLength returns the length of text, in which an ASCII character counts 1 and any other UTF-16 unit counts 3. For
+// example, "ä" counts 3 and an emoji 6. The API server limits only the number of characters, but Slack may count six bytes
+// for each such unit. A message that is too long for Slack loses its end, including the line "… and 12 more".
 func weightedLength(text string) int {
 	weight := 0
 	for _, r := range text {
@@ -219,8 +220,8 @@ func weightedLength(text string) int {
 	return weight
 }
 
-// toLine reduces text to one line of at most limit characters that admission accepts. It drops directional formatting,
-// which would reorder the rest of the line.
+// toLine reduces text to one line of at most limit characters. It removes invalid UTF-8 and control characters, so that the
+// API server accepts the text. It also removes text direction marks, which would reorder the rest of the line.
 func toLine(text string, limit int) string {
 	text = strings.Map(func(r rune) rune {
 		switch {

@@ -45,8 +45,8 @@ func NewEnvironment(options ...cel.EnvOption) (*cel.Env, error) {
 	if err != nil {
 		return nil, err
 	}
-	// cel-go 0.33 builds a catalog of suggestions when it first meets an undeclared name. Concurrent compilations read
-	// that catalog without a lock. Compiling such a name now builds it before the environment is shared.
+	// Avoid a data race in cel-go 0.33. The first undeclared name makes it build a catalog of suggestions, which other
+	// compilations read without a lock. Compile such a name now, before other goroutines can use the environment.
 	_, _ = env.Compile("undeclared")
 	return env, nil
 }
@@ -73,8 +73,8 @@ func sharedOptions() []cel.EnvOption {
 	}
 }
 
-// Limits returns the options that limit an evaluation to maxCost and maxBytes. In a loop, only every 64th value is
-// measured, because a growing list would otherwise be traversed on each iteration.
+// Limits returns the options that limit an evaluation to maxCost and to maxBytes of memory. In a loop, CEL measures the
+// memory of only every 64th value, because measuring a growing list in each iteration would traverse it each time.
 func Limits(maxBytes uint32) []cel.ProgramOption {
 	bytes := types.NewSizeCalculator(types.SizeCalculatorStringUnitLength(1), types.SizeCalculatorMaxDepth(maxDepth))
 	return []cel.ProgramOption{

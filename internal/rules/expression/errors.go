@@ -93,8 +93,8 @@ func appendHint(text string, hints []Hint) string {
 	return text
 }
 
-// describeFieldsAt lists the fields that the user could have written instead of an undefined one. The source before its
-// location shows which object is meant. Besides event and event.data, only links have fields.
+// describeFieldsAt lists the valid fields for an "undefined field" error at location. The text before the location names
+// the object, such as "event.data" in "event.data.titel". Any object other than event and event.data must be a link.
 func describeFieldsAt(source string, location common.Location) string {
 	line := strings.Split(source, "\n")[location.Line()-1]
 	before := string([]rune(line)[:location.Column()])

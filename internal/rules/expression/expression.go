@@ -64,8 +64,8 @@ func compileProgram(source string, want Result) (*Program, error) {
 	return &Program{program: program, ast: ast, want: want}, nil
 }
 
-// allowsType reports whether an expression of type t may return what r requires. The type dyn is known only at run time,
-// so it is allowed here and checked by Evaluate.
+// allowsType reports whether an expression of type t can return the kind of result r. An expression of type dyn is
+// allowed, because its real type is known only at run time, when Evaluate checks it.
 func (r Result) allowsType(t *cel.Type) bool {
 	switch t.Kind() { //nolint:exhaustive // All other kinds are rejected.
 	case types.StringKind, types.DynKind:

@@ -51,7 +51,7 @@ func (q *Query) Compare(a, b Entry) int {
 	return cmp.Or(strings.Compare(a.Item.Namespace, b.Item.Namespace), strings.Compare(a.Item.Name, b.Item.Name))
 }
 
-// compareByKey orders entries by one key. It returns 0 for SortByUrgency, because Compare always applies that next.
+// compareByKey orders entries by one key. It returns 0 for SortByUrgency, because Compare then breaks the tie by urgency.
 func compareByKey(key SortKey, a, b Entry) int {
 	switch key {
 	case SortByDue:
@@ -71,8 +71,8 @@ func compareByKey(key SortKey, a, b Entry) int {
 	return 0
 }
 
-// compareUrgency implements SortByUrgency. Among overdue items the priority matters most, because all of them are late.
-// Among the others, the due time does.
+// compareUrgency implements SortByUrgency. Overdue items are all late, so they are ordered by priority first. Other items
+// are ordered by due time first.
 func compareUrgency(a, b Entry) int {
 	if order := RankPhase(a.Phase) - RankPhase(b.Phase); order != 0 {
 		return order

@@ -49,7 +49,7 @@ func (e *ValueError) Error() string {
 // Parse builds a query from flags or URL parameters. A blank parameter counts as unset. validPhases are the values that
 // ParamPhase accepts. Dates are in the time zone of now. The error is a *ValueError for the first invalid parameter.
 func Parse(params map[string][]string, validPhases []v1alpha1.WorkItemPhase, now time.Time) (Query, error) {
-	// A range of days includes all of its first and its last day.
+	// These are the times for a date without a time of day, so that a range includes all of its first and its last day.
 	const startOfDay, endOfDay = 0, 24*time.Hour - time.Second
 	p := &parser{params: params}
 	q := Query{
@@ -177,7 +177,7 @@ func (p *parser) parseTime(param string, now time.Time, timeOfDay time.Duration)
 	}
 	unsigned, isPast := strings.CutPrefix(text, "-")
 	if period, err := datetime.ParsePeriod(unsigned); err == nil {
-		if period < time.Hour { // A user who writes 3m for three months would wrongly see that nothing is due.
+		if period < time.Hour { // A user may write 3m for three months. Three minutes would silently match too little.
 			p.reject(param, text, "m means minutes, and the shortest period is 1h; for months, use days such as 90d")
 		}
 		if isPast {

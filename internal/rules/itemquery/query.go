@@ -46,7 +46,7 @@ func NewEntry(item *v1alpha1.WorkItem, now time.Time) Entry {
 	case item.Status.Phase == PhaseScheduled:
 		phase = PhaseScheduled // The item is only a preview of one that its schedule will create.
 	case phase == v1alpha1.PhaseOverdue && apiutil.IsDigest(item):
-		phase = v1alpha1.PhaseOpen // A digest is overdue while it is being sent, but it is not late work.
+		phase = v1alpha1.PhaseOpen // A digest becomes overdue only to trigger its notification. It is not late work.
 	}
 	return Entry{Item: item, Phase: phase, Due: apiutil.TimeOf(item.DueAt()), IsAcknowledged: decision.IsAcknowledged}
 }
@@ -102,7 +102,8 @@ func (q *Query) HasAssignee(e Entry) bool {
 // HasDueRange reports whether the query filters by due time.
 func (q *Query) HasDueRange() bool { return !q.DueFrom.IsZero() || !q.DueTo.IsZero() }
 
-// isInDueRange reports whether a due time passes DueFrom and DueTo. An item without one passes only if neither is set.
+// isInDueRange reports whether due is between DueFrom and DueTo. A zero due means that the item has no due time, and
+// matches only a query without a range.
 func (q *Query) isInDueRange(due time.Time) bool {
 	if due.IsZero() {
 		return !q.HasDueRange()
@@ -120,7 +121,8 @@ func (q *Query) hasWords(item *v1alpha1.WorkItem) bool {
 	}
 	text := strings.ToLower(item.Name + " " + item.Spec.Title + " " + item.Spec.Assignee + " " + item.Spec.Description)
 	for _, word := range q.Words {
-		// The slash is required. Otherwise, a search for "pay" would match every item in the namespace "payments".
+		// Only a word with a slash, such as "payments/", is compared with namespace/name. Otherwise, a search for "pay"
+		// would match every item in the namespace "payments".
 		isQualifiedName := strings.Contains(word, "/") && strings.HasPrefix(item.Namespace+"/"+item.Name, word)
 		if !isQualifiedName && !strings.Contains(text, word) {
 			return false

@@ -28,9 +28,9 @@ type Section struct {
 // isDigest reports whether the event delivers a digest, as opposed to a follow-up that refers to one.
 func (e Event) isDigest() bool { return e.Data.Digest && !e.IsFollowUp() }
 
-// WithDigestHeadline applies a provider's custom text to the event of a digest. Such a text is usually written for a
-// single task, so only its first line is used, as the headline. The digest's title has the counts of its items, so it
-// is appended unless the line already contains it.
+// WithDigestHeadline makes the first line of a provider's custom text the headline of a digest. The other lines are
+// dropped, because a custom text is usually written for a single task. The digest's title has the item counts, so a
+// headline that lacks the title gets it appended.
 func (e Event) WithDigestHeadline(text string) Event {
 	line, _, _ := strings.Cut(strings.TrimSpace(text), "\n")
 	e.Data.Headline = apiutil.Shorten(collapseSpace(line), maxDigestHeadlineLength)
@@ -40,8 +40,8 @@ func (e Event) WithDigestHeadline(text string) Event {
 	return e
 }
 
-// truncateList returns a digest's event with as many whole lines of its list as fit, followed by a note on where to
-// find the rest. If no line fits, only the note is left.
+// truncateList shortens the description of a digest that is too long. It removes lines from the end until the event fits,
+// and appends a note on where to find the rest. If no line fits, only the note is left.
 func truncateList(e Event, fits func(Event) bool) Event {
 	note := fmt.Sprintf("… The list is too long for this message. "+
 		"To see the rest, run: kubectl get workitems.workitem.dev %s -n %s -o yaml", e.Data.Name, e.Data.Namespace)

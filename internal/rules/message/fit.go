@@ -8,9 +8,9 @@ import "slices"
 // ellipsis marks the end of a truncated text.
 const ellipsis = "…"
 
-// Fit encodes an event in at most limit bytes, and removes as little as possible. It first truncates the long texts.
-// If that is not enough, it drops links from the end. The headline is truncated only when no link is left. All other
-// fields must fit at the maximum sizes that admission allows.
+// Fit encodes an event in at most limit bytes, and removes as little as possible. It first truncates the notes, the
+// description and the custom text, then drops links from the end, and finally truncates the headline. No other field is
+// shortened, so limit must leave room for the largest values that the API server accepts for those fields.
 func Fit(e Event, limit int, encode func(Event) string) string {
 	body := encodeTruncated(e, limit, encode)
 	for len(body) > limit && len(e.Data.Links) > 0 {
@@ -74,6 +74,7 @@ func truncateField(e Event, field textField, fits func(Event) bool) Event {
 	for offset := range text {
 		offsets = append(offsets, offset)
 	}
+	// Search for the first cut that is too long. The callback alone decides, so the search target is an unused struct{}.
 	firstTooLong, _ := slices.BinarySearchFunc(offsets, struct{}{}, func(offset int, _ struct{}) int {
 		if fits(cutAt(offset)) {
 			return -1

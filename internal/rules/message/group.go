@@ -23,7 +23,7 @@ const BoardTitle = "Open the board"
 
 // Entry is one notification in a Group. All fields are plain text, as in a Notice.
 type Entry struct {
-	// Headline is the frozen headline of the notification.
+	// Headline is the headline that was rendered for the single notification.
 	Headline string
 	// Item is the namespace/name of the item.
 	Item string
@@ -67,5 +67,5 @@ func (g Group) describeState() string {
 // IsFollowUp reports whether the group only updates earlier messages and needs no action.
 func (g Group) IsFollowUp() bool { return intent.IsFollowUp(g.Transition) }
 
-// Line returns the headline without line breaks, so that it cannot imitate the lines of another entry.
+// Line returns the headline without line breaks, so that a title with several lines cannot look like several entries.
 func (e Entry) Line() string { return collapseSpace(e.Headline) }

@@ -27,8 +27,8 @@ func (e Event) defaultHeadline() string {
 	return headline
 }
 
-// describeItem returns the item's title on one line. A schedule gives the same title to the items of all entries of
-// its spec.each, so the entry's name is added. A digest does not need that, because its title names the assignee.
+// describeItem returns the item's title on one line. A schedule creates an item with the same title for each entry of its
+// spec.each, so the entry's name is added, as in "Rotate keys (staging)". A digest's title already names the assignee.
 func (e Event) describeItem() string {
 	if e.Data.Entry != "" && !e.Data.Digest {
 		return collapseSpace(e.Data.Title) + " (" + e.Data.Entry + ")"
@@ -102,8 +102,8 @@ func (e Event) describeCause() string {
 
 func shortenName(name string) string { return apiutil.Shorten(collapseSpace(name), maxNameLength) }
 
-// describeLateness returns how late the item was at the time of the event, such as "3 days". It rounds down, and uses
-// a unit only from 2 on, so the unit is always plural. The result is empty below two minutes.
+// describeLateness returns how late the item was at the time of the event, rounded down, such as "3 days". The number is
+// at least 2, so that the unit is always plural: one day is "24 hours". The result is empty below two minutes.
 func (e Event) describeLateness() string {
 	due := e.parseTime(e.Data.DueTime)
 	if due.IsZero() {

@@ -171,19 +171,20 @@ func NewEvent(item *v1alpha1.WorkItem, notification *v1alpha1.Intent) Event {
 	return event
 }
 
-// findCorrectedDueTime returns the item's current due time if it belongs to the latest occurrence, and otherwise "".
-// If a user changes the due time of an overdue item from 3 May to 1 May, the occurrence continues. Its events still
-// report 3 May, but their commands must name 1 May.
+// findCorrectedDueTime returns the due time for the --due flag of a message's commands, or "" to use Data.DueTime.
+//
+// The two differ if a user changes the due time of an overdue item, for example from 3 May to 1 May. The occurrence
+// continues and its events still report 3 May, but the commands must name the current due time, 1 May.
 func findCorrectedDueTime(item *v1alpha1.WorkItem) string {
 	due := item.CurrentDueTime()
 	occurrenceStart := item.Status.OccurrenceTime
 	if occurrenceStart == nil || occurrenceStart.Before(due) {
-		return ""
+		return "" // No occurrence has started since the current due time.
 	}
 	return apiutil.FormatTimestamp(due)
 }
 
-// ShortID returns 24 hexadecimal digits that identify a key without revealing it. Discord allows 25 characters.
+// ShortID returns a hash of an idempotency key as 24 hexadecimal digits. The length fits Discord's limit of 25 characters.
 func ShortID(key string) string {
 	sum := sha256.Sum256([]byte(key))
 	return hex.EncodeToString(sum[:12])
@@ -222,7 +223,7 @@ func applyTransition(e *Event, item *v1alpha1.WorkItem, notification *v1alpha1.I
 }
 
 // findIncidentKey returns the key of the incident that a notification concerns. A follow-up opens no incident, so it
-// uses the key of the first notification that it refers to. The result is empty if the item lists none of those.
+// uses the key of the oldest notification that it updates. The key is empty if the item's status lists no such notification.
 func findIncidentKey(item *v1alpha1.WorkItem, notification *v1alpha1.Intent) string {
 	if !intent.IsFollowUp(notification.Transition) {
 		return intent.IncidentKey(notification)
@@ -241,7 +242,9 @@ func isCurrentCompletion(item *v1alpha1.WorkItem) bool {
 		return false
 	}
 	if completion.DueTime.Before(item.CurrentDueTime()) && !apiutil.IsRenewed(item) {
-		return false // The due time has moved on, and not because this completion renewed the item.
+		// The completion was for an earlier due time. Only a renewal, which completes the item and sets the next due time
+		// in one step, is still current then.
+		return false
 	}
 	isOverdueAgain := completion.Time.Before(item.Status.OccurrenceTime)
 	return !isOverdueAgain
@@ -305,8 +308,8 @@ func findReportedTimes(item *v1alpha1.WorkItem, notification *v1alpha1.Intent) (
 	return item.CurrentDueTime(), nil
 }
 
-// findMissedDueTime returns the due time that started an occurrence, and the end of the snooze that delayed it, if
-// any. It prefers status.overdueTime to the spec, because the user may have changed the due time since.
+// findMissedDueTime returns the due time that started an occurrence, and the end of the snooze that delayed the
+// occurrence, if any. It prefers status.overdueTime to the spec, because a user may have changed the due time since.
 func findMissedDueTime(item *v1alpha1.WorkItem, occurrence int32) (due, snoozedUntil *metav1.Time) {
 	due = item.CurrentDueTime()
 	overdueTime := item.Status.OverdueTime
@@ -322,7 +325,7 @@ func findMissedDueTime(item *v1alpha1.WorkItem, occurrence int32) (due, snoozedU
 // JSON returns the event in the CloudEvents JSON format. The result is valid JSON for any user input.
 func (e Event) JSON() string { return MustJSON(e) }
 
-// MustJSON is JSON for a value that consists of strings, numbers and Booleans.
+// MustJSON is like JSON, but panics on an error. Use it for values of only strings, numbers and Booleans, which cannot fail.
 func MustJSON(value any) string {
 	encoded, err := JSON(value)
 	if err != nil {

@@ -141,8 +141,8 @@ func (e Event) newTaskNotice() Notice {
 	return n
 }
 
-// newFollowUpNotice returns the notice for a follow-up. It usually reports only what has changed, because the
-// recipients have the item's details in the earlier message. If it replaces that message, it repeats them.
+// newFollowUpNotice returns the notice for an Acknowledged or Cleared event. The notice usually reports only the change,
+// because the earlier message has the item's details. A notice that replaces the earlier message repeats the details.
 func (e Event) newFollowUpNotice() Notice {
 	n := e.newBaseNotice()
 	n.Facts = e.listFollowUpFacts()
@@ -186,8 +186,8 @@ func (e Event) listFollowUpFacts() []Fact {
 
 func (e Event) qualifiedName() string { return e.Data.Namespace + "/" + e.Data.Name }
 
-// WithBody is for services that show a headline and a separate body, such as email. A custom Text of one line would
-// leave the body empty. WithBody makes such a line the headline, so that the notice keeps its default body.
+// WithBody prepares the event for services that show a headline and a separate body, such as email. A custom Text of one
+// line would leave the body empty. WithBody moves such a line to the headline, so that the notice keeps its default body.
 func (e Event) WithBody() Event {
 	if text := strings.TrimSpace(e.Text); text != "" && !strings.Contains(text, "\n") {
 		e.Data.Headline = text
@@ -210,7 +210,7 @@ func (e Event) listActions() []Action {
 	if !e.IsAcknowledged {
 		actions = append(actions, Action{"Acknowledge", "kubectl workitem ack" + itemArgs + " --for 24h"})
 	}
-	if e.Type != TypeReminder { // Before the due time, a snooze of two hours could last beyond it.
+	if e.Type != TypeReminder { // A reminder offers no snooze, because the two hours could last beyond the due time.
 		actions = append(actions, Action{"Snooze", "kubectl workitem snooze" + itemArgs + " --for 2h"})
 	}
 	return append(actions, Action{"Mark as done", "kubectl workitem complete" + itemArgs})
@@ -245,6 +245,7 @@ func formatTime(t time.Time) string {
 	return t.Format("Monday, ") + formatDate(t)
 }
 
+// formatDate returns a text such as "2 December 2026, 09:00 CET".
 func formatDate(t time.Time) string {
 	zone, _ := t.Zone()
 	if strings.ContainsAny(zone, "+-") { // A zone without an abbreviation has a name such as "+03".

@@ -9,14 +9,14 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
-// Admission specifies which requests a replica may send to a provider. A healthy provider gets up to
-// spec.maxInFlight at a time. A paused one has Pause or NotBefore set. After the pause it is probed with one request at a
-// time until it recovers.
+// Admission specifies which requests a replica may send to a provider. A healthy provider gets up to spec.maxInFlight
+// requests at a time. While requests must wait, Pause or NotBefore is set. Afterwards, one request at a time probes the
+// provider until it recovers.
 type Admission struct {
-	// Pause is the published pause that is in force, or nil. outbox.Decide enforces it, because it depends on the
-	// notification: a manual replay ignores some pauses.
+	// Pause is the published pause that is in force, or nil. outbox.Decide enforces the pause for each notification,
+	// because a manual replay ignores some pauses.
 	Pause *v1alpha1.ProviderPause
-	// NotBefore is the earliest time at which the circuit breaker allows a request. It is zero if it allows one now.
+	// NotBefore is the earliest time at which the circuit breaker allows a request, or zero if there is no need to wait.
 	NotBefore time.Time
 	// Concurrency is the number of requests that may be in flight.
 	Concurrency int
@@ -35,7 +35,7 @@ func (s State) Admission(provider *v1alpha1.NotificationProvider, now time.Time)
 	if now.Before(s.breakerUntil) {
 		admission.NotBefore = s.breakerUntil
 	}
-	// A pause that has expired counts too, because no request has shown yet that the fault is fixed.
+	// An expired pause also sets NeedsFix: s.Pause is still set, so no request has shown yet that the fault is fixed.
 	wasPausedWithThisSpec := s.Pause != nil && s.Pause.Generation == provider.Generation
 	admission.NeedsFix = wasPausedWithThisSpec && NeedsFix(s.Pause)
 	if admission.NeedsFix || s.IsBreakerOpen() {

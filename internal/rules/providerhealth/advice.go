@@ -12,7 +12,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-// pauseMessage returns the cause of a pause and, unless the provider asked for the pause, the remedy.
+// pauseMessage returns the cause of a pause and the remedy. A pause for Retry-After needs no remedy, so it has only the cause.
 func pauseMessage(class failureClass, res outcome.Result, provider *v1alpha1.NotificationProvider) string {
 	switch class {
 	case classMisconfigured, classGone:
@@ -50,7 +50,7 @@ var adviceByReason = map[string]string{
 	outcome.ReasonEndpointGone:     "the endpoint was removed permanently, so update the provider with a new address",
 }
 
-// adviceFor returns the remedy for a response that pauses a provider; empty if its message already has one.
+// adviceFor returns the remedy for a response that pauses a provider, or "" if res.Message already includes a remedy.
 func adviceFor(res outcome.Result) string {
 	if res.HasAdvice {
 		return ""
@@ -61,7 +61,7 @@ func adviceFor(res outcome.Result) string {
 // maxCauseBytes limits the cause, so that the advice also fits into the message of a pause.
 const maxCauseBytes = 1024
 
-// appendAdvice joins the cause, the remedy, and what to do after the fix.
+// appendAdvice returns the message of a pause: the cause, the advice if there is any, and how delivery resumes after the fix.
 func appendAdvice(cause, advice string, provider *v1alpha1.NotificationProvider) string {
 	if advice != "" {
 		advice = "; " + advice

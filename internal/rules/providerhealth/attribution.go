@@ -16,12 +16,12 @@ import (
 )
 
 // AttributionDelay is how long a permanently rejected notification waits before it is dead-lettered. Notifications that
-// are due together are rejected together. If the provider turns out to be at fault within this time, the first
-// ones wait for the fix like all the others.
+// are due together are rejected together. If the provider turns out to be at fault within this time, even the
+// notifications that were rejected first wait for the fix.
 const AttributionDelay = 5 * time.Second
 
-// isPendingAfterRejection reports whether the last attempt of an outbox was rejected and the outbox is still undecided:
-// it has not finished, and it is not waiting with a paused retry deadline.
+// isPendingAfterRejection reports whether the last attempt of an unfinished outbox was rejected. It is false while the
+// outbox's retry deadline is paused (ExcusedSince), for example because the provider is suspended.
 func isPendingAfterRejection(status *v1alpha1.NotificationOutboxStatus) bool {
 	if apiutil.IsFinished(status) || status.ExcusedSince != nil {
 		return false
@@ -41,9 +41,9 @@ func isAttributable(reason string) bool {
 	return NeedsFixReason(reason) || IsPermanentRejection(reason)
 }
 
-// FailureSignature returns a text that is equal for requests that failed in the same way. If different notifications
-// fail with one signature, the provider is probably at fault. The signature is empty for a result that is no evidence
-// of that.
+// FailureSignature returns a text that is equal for requests that failed in the same way, such as "Refused 400". If
+// different notifications fail with the same signature, the provider is probably at fault. The signature is empty for a
+// result that must not count towards that conclusion.
 func FailureSignature(res outcome.Result, attempt int32) string {
 	if IsTimeout(res) {
 		return res.Reason
@@ -53,17 +53,17 @@ func FailureSignature(res outcome.Result, attempt int32) string {
 	}
 	switch {
 	case res.Reason == outcome.ReasonQuotaExceeded:
-		return "" // No notification can be at fault, so there is nothing to decide.
+		return "" // A used-up quota pauses the provider at once, without a comparison.
 	case res.Reason == outcome.ReasonTicketNotFound:
 		return "" // Users can delete any number of tickets while the provider works.
 	case outcome.IsPartial(res.Reason):
 		return "" // The provider accepted the same message for other recipients.
 	case res.Reason == outcome.ReasonIdempotencyKeyConflict && attempt > 1:
-		return "" // The provider may know the key from an earlier attempt.
+		return "" // An earlier attempt of the same notification may have caused the conflict.
 	}
 	stopsRetries := res.Follow == outcome.FollowDeadLetter || res.Follow == outcome.FollowPause || res.Follow == outcome.FollowDisable
 	if !stopsRetries {
-		return ""
+		return "" // The rejection is temporary, such as a 429.
 	}
 	return res.Reason + " " + strconv.Itoa(res.HTTPStatus)
 }
@@ -83,7 +83,7 @@ func (s streak) add(o Observation) streak {
 		s = streak{signature: signature}
 	}
 	s.requests++
-	// Keep enough notifications for the threshold of this class, and for RejectsAll, which uses that of classRejected.
+	// The list is compared with two thresholds: that of the failure's class, and in RejectsAll that of classRejected.
 	needed := max(policies[classify(o.Result)].threshold, policies[classRejected].threshold)
 	s.notifications = addDistinct(s.notifications, o.Outbox.UID, needed)
 	s.namespaces = addDistinct(s.namespaces, o.Outbox.Namespace, minNamespaces)
@@ -110,16 +110,17 @@ type PriorRejection int
 const (
 	// PriorNone means that no earlier rejection is relevant.
 	PriorNone PriorRejection = iota
-	// PriorIsolated means that the provider has accepted other notifications since it rejected this one. If it
-	// rejects this one again, the notification is at fault.
+	// PriorIsolated means that the provider rejected the notification and has accepted others since. A second rejection
+	// then shows that the notification is at fault.
 	PriorIsolated
 	// PriorUnresolved means that a shared provider rejected the notification and is not known to have accepted any
 	// since.
 	PriorUnresolved
 )
 
-// PriorRejection returns what the last attempt of an outbox means if the next one is rejected too. Call it before the
-// next request.
+// PriorRejection reports whether the provider has accepted other notifications since it rejected the last attempt of an
+// outbox. Call it before the next attempt. If that attempt is rejected too, Observe uses the result to decide whether the
+// notification or the provider is at fault.
 func (s State) PriorRejection(ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider) PriorRejection {
 	if s.Pause != nil {
 		return PriorNone // The provider was paused, so the rejection may have been its fault.
@@ -131,17 +132,19 @@ func (s State) PriorRejection(ob *v1alpha1.NotificationOutbox, provider *v1alpha
 		return PriorNone // The rejection was for an earlier configuration.
 	}
 	if provider.Spec.SharedWith == nil {
-		// The provider must have accepted a request since, possibly from another replica. Otherwise it would still be
-		// paused, or the outbox would have finished.
+		// Such a rejection either dead-letters the outbox or pauses the provider. The outbox is being retried and the
+		// pause is gone, so the provider must have accepted a request since, possibly from another replica.
 		return PriorIsolated
 	}
-	// One namespace cannot pause a shared provider, so the absence of a pause proves nothing.
+	// Rejections in only one namespace never pause a shared provider, so it may be broken although it has no pause.
 	if s.hasAcceptedSince(ob.Status.LastAttempt) {
 		return PriorIsolated
 	}
 	return PriorUnresolved
 }
 
+// hasAcceptedSince reports whether the provider accepted a request of this replica that started after the attempt. An
+// attempt without a start time counts as older than any request.
 func (s State) hasAcceptedSince(attempt *v1alpha1.Attempt) bool {
 	return attempt.StartTime == nil || s.lastAccepted.After(attempt.StartTime.Time)
 }
@@ -153,20 +156,20 @@ func (s *State) observeRejection(o Observation) outcome.Follow {
 		s.streak = s.streak.add(o)
 		return s.attributeStreak(s.streak, o)
 	}
-	// The provider has accepted other notifications since it last rejected this one.
+	// The notification has failed again, although the provider accepted others between the two attempts.
 	class := classify(o.Result)
 	if class == classRejected {
 		return outcome.FollowDeadLetter // The notification is at fault.
 	}
 	if class == classMisconfigured {
-		return outcome.FollowRetry // The others must not be paused for this one.
+		return outcome.FollowRetry // The provider works for other notifications, so this 401 or 404 must not pause it.
 	}
-	// Any other failure of this notification is judged on its own, and does not add to the provider's streak.
+	// A timeout or a removed endpoint is evaluated as a separate streak of one failure. s.streak stays unchanged.
 	return s.attributeStreak(streak{}.add(o), o)
 }
 
-// attributeStreak pauses the provider if a streak of failures, which ends with o, shows that it is at fault. It returns
-// the next step for the notification of o.
+// attributeStreak pauses the provider if a streak of failures shows that the provider is at fault. o is the last failure
+// of the streak. The result is the next step for o's notification.
 func (s *State) attributeStreak(failures streak, o Observation) outcome.Follow {
 	class := classify(o.Result)
 	threshold := policies[class].threshold
@@ -175,7 +178,7 @@ func (s *State) attributeStreak(failures streak, o Observation) outcome.Follow {
 	if s.affectsOneTenant(failures, o.Provider) { // One namespace must not pause a shared provider for the others.
 		mayBeProviderFault := hasReachedThreshold || o.Prior == PriorUnresolved
 		if class == classRejected && mayBeProviderFault {
-			return outcome.FollowRetryRejection
+			return outcome.FollowRetryRejection // Retry the notification after a backoff instead of dead-lettering it.
 		}
 		return outcome.FollowRetry
 	}
@@ -187,11 +190,13 @@ func (s *State) attributeStreak(failures streak, o Observation) outcome.Follow {
 		return outcome.FollowPause
 	}
 	if class == classTimeout && failures.requests >= threshold {
-		// Enough requests timed out, but for too few notifications to blame the provider. Its status reports the
-		// problem, but no notification is delayed.
+		// Several requests timed out, but they belong to too few notifications to blame the provider. For example, one
+		// notification timed out three times. Report the problem in the provider's status without delaying any request.
 		s.publish(newPause(class, o, reportOnly), o)
 	}
-	return outcome.FollowRetry // A permanently rejected notification is dead-lettered after AttributionDelay.
+	// The provider is not known to be at fault. After a timeout, FollowRetry leads to a retry. After a permanent rejection,
+	// the outbox waits for AttributionDelay and is then dead-lettered.
+	return outcome.FollowRetry
 }
 
 // affectsOneTenant reports whether a provider is shared, and is known to fail for only one namespace.
@@ -200,13 +205,13 @@ func (s *State) affectsOneTenant(failures streak, provider *v1alpha1.Notificatio
 		return false
 	}
 	if s.Pause != nil {
-		return false // An earlier pause shows that other namespaces are affected, even if this process has just started.
+		return false // The pause shows that several namespaces are affected, even if this replica has seen only one.
 	}
 	return len(failures.namespaces) < minNamespaces
 }
 
-// isFailedProbe reports whether a failure of this class repeats the fault for which the provider was last paused. One
-// such failure is enough to pause it again.
+// isFailedProbe reports whether a rejection or a timeout repeats the fault for which the provider was last paused. The
+// request then was the probe after that pause, and its failure pauses the provider again without a new streak.
 func (s *State) isFailedProbe(class failureClass) bool {
 	reason := policies[class].reason
 	if s.Pause == nil || s.Pause.Reason != reason {
@@ -215,14 +220,14 @@ func (s *State) isFailedProbe(class failureClass) bool {
 	if class == classRejected {
 		return true
 	}
-	// Timeouts of too few notifications are published as a pause of length zero, which only reports the problem. It has
-	// delayed no request, so the next timeout is not a probe.
+	// The class is classTimeout. A TimesOut pause of length reportOnly is only a warning in the status. The provider was
+	// not really paused, so the request was not a probe.
 	return s.lastPauseLength(reason) > reportOnly
 }
 
-// ObservePeer returns the state after another replica has recorded the last attempt of an outbox. Each replica sends
-// only some of the requests, so it must also count the rejections of the others to reach a threshold. isUnattributed is
-// true while the outbox waits for AttributionDelay to pass.
+// ObservePeer returns the state after counting a rejection that another replica has recorded as the last attempt of an
+// outbox. Each replica sends only some of the requests, so its own rejections alone may never reach a threshold.
+// isUnattributed is true while the outbox waits for AttributionDelay to pass.
 func ObservePeer(
 	s State, provider *v1alpha1.NotificationProvider, ob *v1alpha1.NotificationOutbox, isUnattributed bool, now time.Time,
 ) State {
@@ -235,8 +240,8 @@ func ObservePeer(
 	last := ob.Status.LastAttempt
 	shouldCount := isUnattributed
 	if provider.Spec.SharedWith != nil {
-		// An outbox that a shared provider rejected may be retried instead of waiting for AttributionDelay. Its
-		// rejection counts for the same time, unless the provider has accepted a request since.
+		// After a rejection by a shared provider, an outbox may be scheduled for a retry, so isUnattributed can be false.
+		// Count every rejection that is younger than AttributionDelay too. Count none that an accepted request followed.
 		isRecent := now.Sub(last.FinishTime.Time) < AttributionDelay
 		shouldCount = (isUnattributed || isRecent) && !s.hasAcceptedSince(last)
 	}
@@ -254,9 +259,9 @@ func isAttributableRejection(status *v1alpha1.NotificationOutboxStatus, provider
 		return false
 	}
 	if IsFixedSinceAttempt(status, provider) {
-		return false
+		return false // The rejection was for an earlier configuration.
 	}
-	// All outboxes of a grouped message record the same request, which would count once for each of them.
+	// Ignore a grouped message. Each of its outboxes records the same request, so one rejection would count several times.
 	return status.LastAttempt.Group == ""
 }
 

@@ -11,13 +11,13 @@ import (
 )
 
 // IsMisreportedAsInvalid reports whether an old version of the operator has wrongly marked a provider as SecretInvalid.
-// That version supports only webhooks, and marks every other type in this way. During a rollout it overwrites the
-// correct status at once, so trusting the status would stall the provider.
+// That version supports only webhooks, and marks providers of every other type as SecretInvalid. During a rollout, an
+// old replica keeps overwriting the correct status, so trusting the status would stall delivery.
 //
-// The newest version that needs it is fcd4b56. Remove it when upgrades from that version are no longer supported.
+// Remove this function when upgrades from version fcd4b56 and earlier are no longer supported.
 func IsMisreportedAsInvalid(provider *v1alpha1.NotificationProvider) bool {
 	if provider == nil || apiutil.TraitsOf(provider.Spec.Type).IsGeneric {
-		return false
+		return false // The only generic type is Webhook, which the old version reports correctly.
 	}
 	if provider.Status.Correction != nil {
 		return false // The old version drops this field, so a newer one wrote the status.

@@ -12,11 +12,11 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 )
 
-// LastConfigChange returns the time of a provider's last configuration change. Its creation counts as one, because a
-// user may have deleted and recreated it. It returns nil for an object that was never stored.
+// LastConfigChange returns the time of a provider's last configuration change, or nil if the provider was never stored.
+// The creation counts as a change, because a user may fix a provider by deleting and recreating it.
 //
-// Attempts and pauses store the change that they observed, and a later change is detected by comparing the two. This
-// avoids comparing the clocks of different replicas.
+// Each attempt and each pause stores this time. A later result of LastConfigChange then shows a change, without
+// comparing the clocks of different replicas.
 func LastConfigChange(provider *v1alpha1.NotificationProvider) *metav1.Time {
 	created := &provider.CreationTimestamp
 	if change := provider.Status.Correction; change != nil && created.Before(change.Time) {
@@ -28,8 +28,8 @@ func LastConfigChange(provider *v1alpha1.NotificationProvider) *metav1.Time {
 	return created
 }
 
-// NextConfigChange returns the time to store for a configuration change that is detected now. It is always later than
-// the last one, even if this replica's clock is behind.
+// NextConfigChange returns the time to store for a configuration change that is detected now. The time is later than
+// LastConfigChange even if this replica's clock is behind, because only a later time is recognized as a change.
 func NextConfigChange(provider *v1alpha1.NotificationProvider, now time.Time) *metav1.Time {
 	at := apiutil.TimestampRoundedUp(now)
 	if last := LastConfigChange(provider); last != nil && !last.Before(at) {
@@ -38,8 +38,8 @@ func NextConfigChange(provider *v1alpha1.NotificationProvider, now time.Time) *m
 	return at
 }
 
-// isChangedSince reports whether a provider's configuration changed after an attempt or a pause, which stores the
-// change that it observed and its start time.
+// isChangedSince reports whether a provider's configuration changed after an attempt or a pause. observedChange is the
+// LastConfigChange that the attempt or pause stored, and start is when the attempt or pause began.
 func isChangedSince(provider *v1alpha1.NotificationProvider, observedChange, start *metav1.Time) bool {
 	lastChange := LastConfigChange(provider)
 	if lastChange == nil {
@@ -48,13 +48,13 @@ func isChangedSince(provider *v1alpha1.NotificationProvider, observedChange, sta
 	if observedChange != nil {
 		return observedChange.Before(lastChange)
 	}
-	// No change is stored for a first attempt without a recorded result, or by fcd4b56 and earlier versions. Only the
-	// start time is left, although it may come from the clock of another replica.
+	// observedChange is missing if a first attempt has no recorded result, or if operator version fcd4b56 or earlier wrote
+	// the status. Fall back to the start time, although it may come from the clock of another replica.
 	return start == nil || start.Before(lastChange)
 }
 
-// IsFixedSinceAttempt reports whether a provider's configuration changed after the last attempt of an outbox. Then the
-// outbox is due at once.
+// IsFixedSinceAttempt reports whether a provider's configuration changed after the last attempt of an outbox. The change
+// may have fixed the failure, so the outbox is retried without waiting for its backoff.
 func IsFixedSinceAttempt(st *v1alpha1.NotificationOutboxStatus, provider *v1alpha1.NotificationProvider) bool {
 	return st.LastAttempt != nil && isChangedSince(provider, st.ObservedCorrectionTime, st.LastAttempt.StartTime)
 }

@@ -54,9 +54,9 @@ func newPause(class failureClass, o Observation, length time.Duration) *v1alpha1
 	return pause
 }
 
-// StrongerPause returns the one of two pauses that takes precedence. Either may be nil. It does not matter which was
-// caused first, because responses can arrive out of order. A pause for a newer configuration wins, then the more
-// severe one, and then the one that ends later.
+// StrongerPause returns the pause that takes precedence: the one for the newer configuration, then the more severe one,
+// and then the one that ends later. Start times are ignored, because responses can arrive out of order. Either pause may
+// be nil.
 func StrongerPause(a, b *v1alpha1.ProviderPause) *v1alpha1.ProviderPause {
 	if a == nil || b == nil {
 		return cmp.Or(a, b)
@@ -96,11 +96,11 @@ func ClearsPause(pause *v1alpha1.ProviderPause, start time.Time) bool {
 	}
 	switch pause.Reason {
 	case outcome.ReasonEndpointGone:
-		return false // Only a configuration change ends it.
+		return false // The endpoint was removed permanently, so only a configuration change ends the pause.
 	case v1alpha1.ReasonRefusesAll, v1alpha1.ReasonTimesOut:
-		return true // Any accepted request shows that not all requests fail.
+		return true // These reasons mean that all requests fail, which any accepted request disproves.
 	}
-	// A request from before the pause proves nothing: the credentials may have been revoked just after it. Since is
-	// stored in whole seconds, so the pause may have begun up to a second later.
+	// Only a request that started after the pause began shows a fix. An earlier one may have been accepted just before the
+	// credentials were revoked. Since is rounded down to whole seconds, so add a second.
 	return pause.Since == nil || !start.Before(pause.Since.Add(time.Second))
 }

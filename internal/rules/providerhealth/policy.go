@@ -21,7 +21,7 @@ const (
 	classMisconfigured
 	// classGone is a response that the endpoint was removed permanently, such as 410.
 	classGone
-	// classQuota is a response that the sender's quota is used up. No notification or tenant can be at fault for it.
+	// classQuota is a response that the sender's quota is used up. It does not depend on the notification.
 	classQuota
 	// classRejected is a permanent rejection of the notification, such as 400.
 	classRejected
@@ -58,12 +58,12 @@ var policies = map[failureClass]policy{
 	classRejected:      {threshold: 3, firstPause: firstRejectionBackoff, reason: v1alpha1.ReasonRefusesAll},
 	classTimeout:       {threshold: 3, firstPause: FirstTimeoutBackoff, reason: v1alpha1.ReasonTimesOut},
 
-	// A quota has no pause reason of its own. During a rolling update, a replica that does not know the reason would
-	// keep marking the provider as Ready and resuming the retry deadlines.
+	// A used-up quota reuses the reason RefusesAll. During a rolling update, an old replica would not know a new reason,
+	// so that replica would keep marking the provider as Ready and resuming the retry deadlines.
 	classQuota: {threshold: 1, firstPause: time.Minute, reason: v1alpha1.ReasonRefusesAll},
 
-	// These count responses with Retry-After since the last accepted request. If that was not within
-	// acceptedWindow, the first response pauses the provider.
+	// These count responses with Retry-After since the last accepted request. If no request was accepted within
+	// acceptedWindow, the first such response pauses the provider.
 	classRateLimited: {threshold: 1},
 	classRetryAfter:  {threshold: 3},
 
@@ -117,8 +117,8 @@ func IsTimeout(res outcome.Result) bool {
 }
 
 const (
-	// reportOnly is the length of a pause that shows a problem in the status, but delays no request. It is only for
-	// newPause: as a firstPause, 0 means the Retry-After duration.
+	// reportOnly is the length of a pause that shows a problem in the status, but delays no request. Do not use it as a
+	// policy's firstPause, where 0 means the Retry-After duration.
 	reportOnly time.Duration = 0
 	// untilFixed is the length of a pause that only a configuration change ends.
 	untilFixed time.Duration = -1

@@ -25,14 +25,14 @@ type State struct {
 	// lastAccepted is the start of the last accepted request that proved the provider to work.
 	lastAccepted time.Time
 	streak       streak
-	// retryAfters counts the responses with Retry-After since a request was accepted. Until availableUntil
-	// they pause the provider only at their threshold.
-	retryAfters    int
+	// retryAfters counts the responses with Retry-After since a request was accepted.
+	retryAfters int
+	// availableUntil is acceptedWindow after the last accepted request; see observeRetryAfter.
 	availableUntil time.Time
-	// failures counts consecutive classUnreachable results. The circuit breaker is open from its threshold on.
+	// failures counts consecutive classUnreachable results. BreakerThreshold of them open the circuit breaker.
 	failures int
-	// breakerUntil is the end of the last break. It is kept after the breaker closes, to recognize the results of
-	// requests that were admitted before.
+	// breakerUntil is the end of the last break, in which the open circuit breaker allows no request. The time is kept
+	// after the breaker closes, so that late results of older requests can be ignored.
 	breakerUntil time.Time
 }
 
@@ -50,10 +50,11 @@ func (c config) compare(other config) int {
 	return cmp.Or(cmp.Compare(c.generation, other.generation), c.corrected.Compare(other.corrected))
 }
 
-// Sync returns the state for the provider's current configuration. If that has changed, all counters start again.
+// Sync returns the state for the provider's current configuration. After a configuration change, all counters start at
+// zero, because the earlier failures may be fixed.
 //
-// Pass the latest version of the provider. Even a configuration that looks older counts as a change, because a replica
-// of version fcd4b56 may have dropped status.correction.
+// Pass the latest version of the provider: Sync treats any difference as a change, even a change time that has moved
+// back. The time moves back when a replica of the old operator version fcd4b56 drops status.correction.
 func (s State) Sync(provider *v1alpha1.NotificationProvider) State {
 	if current := configOf(provider); current.compare(s.config) != 0 {
 		return State{Pause: s.Pause, config: current}
@@ -76,9 +77,9 @@ type Observation struct {
 	Admitted, Started, Now time.Time
 }
 
-// Observe returns the state after a request, and the next step for its notification. That step is usually the one in
-// the result. It differs if the provider may be at fault: a rejected notification may then wait instead of being
-// dead-lettered.
+// Observe returns the state after a request, and the next step for the request's notification. The step is usually
+// o.Result.Follow. If the provider may be at fault, Observe replaces the step, for example to let a rejected
+// notification wait instead of being dead-lettered.
 func Observe(s State, o Observation) (State, outcome.Follow) {
 	follow := o.Result.Follow
 	s = s.update(o.Provider, func(s *State) {
@@ -88,8 +89,8 @@ func Observe(s State, o Observation) (State, outcome.Follow) {
 	return s, follow
 }
 
-// update returns the state after change has recorded the result of a request. provider is the version of the provider
-// that the request used.
+// update records the result of a request by calling change, and returns the new state. provider is the version of the
+// provider that the request used.
 func (s State) update(provider *v1alpha1.NotificationProvider, change func(*State)) State {
 	isOutdated := configOf(provider).compare(s.config) < 0
 	if !isOutdated {
@@ -97,8 +98,9 @@ func (s State) update(provider *v1alpha1.NotificationProvider, change func(*Stat
 		change(&s)
 		return s
 	}
-	// The configuration changed during the request, so its result must neither affect the counters nor end a pause. It
-	// may still cause a pause, because a pause records the configuration that it applies to.
+	// The configuration changed during the request, so the result shows nothing about the new configuration. Discard its
+	// effect on the counters, and do not let it end a pause. A new pause is safe to keep: it names the old configuration,
+	// so IsPauseInForce ignores it for the new one.
 	scratch := State{Pause: s.Pause}
 	change(&scratch)
 	if scratch.Pause != nil {
@@ -110,7 +112,7 @@ func (s State) update(provider *v1alpha1.NotificationProvider, change func(*Stat
 // observeReachability updates the circuit breaker.
 func (s *State) observeReachability(o Observation) {
 	if o.Admitted.Before(s.breakerUntil) {
-		return // Only a request that was admitted after the break can extend or end it.
+		return // The request is older than the end of the last break, so it does not show whether the provider recovered.
 	}
 	switch outcome.HealthOf(o.Result) {
 	case outcome.Reachable:
@@ -133,12 +135,14 @@ func (s *State) observeResponse(o Observation) outcome.Follow {
 		return res.Follow
 	}
 	if res.IsRecipientSpecific && res.Class == outcome.Rejected && res.Follow != outcome.FollowRetry {
-		return outcome.FollowRetry // Only this message's own recipient was rejected; see outbox.RerouteRejection.
+		// The receiver rejected only this message's recipient, such as an archived channel, so the provider is not at
+		// fault. outbox.RerouteRejection sends the retry to the default recipient.
+		return outcome.FollowRetry
 	}
 	if FailureSignature(res, o.Attempt) != "" {
 		return s.observeRejection(o)
 	}
-	// A failure without a signature is not compared with those of other notifications. Its class alone decides.
+	// The remaining failures, such as a used-up quota, need no comparison with the failures of other notifications.
 	switch class := classify(res); class {
 	case classRateLimited, classRetryAfter:
 		s.observeRetryAfter(class, o)
@@ -149,8 +153,8 @@ func (s *State) observeResponse(o Observation) outcome.Follow {
 	return res.Follow
 }
 
-// observeRetryAfter counts a response with Retry-After. A provider that has recently accepted a request is paused only
-// at the threshold of the class. Any other is paused at once.
+// observeRetryAfter counts a response with Retry-After, and pauses the provider. If the provider has accepted a request
+// within acceptedWindow, it is probably still available, so the pause waits until the count reaches the class's threshold.
 func (s *State) observeRetryAfter(class failureClass, o Observation) {
 	s.retryAfters++
 	hasAcceptedRecently := o.Now.Before(s.availableUntil)
@@ -159,12 +163,12 @@ func (s *State) observeRetryAfter(class failureClass, o Observation) {
 	}
 }
 
-// observeAccepted resets the failure counters after an accepted request, and ends a pause that the request disproves.
+// observeAccepted resets the failure counters after an accepted request, and ends the pause if ClearsPause allows it.
 func (s *State) observeAccepted(o Observation) {
 	s.retryAfters = 0
 	s.availableUntil = o.Now.Add(acceptedWindow)
-	// These pauses may mean that the provider's default recipient, such as a Slack channel, is unavailable. A message
-	// that was accepted for another recipient does not disprove that.
+	// EndpointNotFound and Forbidden can mean that the provider's default recipient, such as a Slack channel, is
+	// unavailable. A message that was accepted for another recipient does not show that the default one works again.
 	mayLackDefaultRecipient := s.Pause != nil &&
 		(s.Pause.Reason == outcome.ReasonEndpointNotFound || s.Pause.Reason == outcome.ReasonForbidden)
 	if o.Result.IsRecipientSpecific && mayLackDefaultRecipient {
@@ -183,8 +187,8 @@ func (s *State) pause(class failureClass, o Observation) {
 	s.publish(newPause(class, o, length), o)
 }
 
-// nextPauseLength returns how long a failure pauses the provider. If the policy specifies a duration, a pause for the
-// same reason as the last one is twice as long, up to retry.maxBackoff.
+// nextPauseLength returns how long a failure pauses the provider: for the response's Retry-After, until a fix, or with
+// a backoff. The backoff starts at p.firstPause, and doubles with each pause for the same reason, up to retry.maxBackoff.
 func (s *State) nextPauseLength(p policy, o Observation) time.Duration {
 	retry := o.Provider.Spec.Retry
 	if usesRetryAfter := p.firstPause == 0; usesRetryAfter {
@@ -198,7 +202,7 @@ func (s *State) nextPauseLength(p policy, o Observation) time.Duration {
 	return min(length, retry.MaxBackoff.Duration)
 }
 
-// publish sets the pause, unless a stronger one is in force: responses can arrive out of order.
+// publish sets s.Pause. Responses can arrive out of order, so a pause that is in force stays if it is the stronger one.
 func (s *State) publish(pause *v1alpha1.ProviderPause, o Observation) {
 	if IsPauseInForce(s.Pause, o.Provider, o.Now) {
 		pause = StrongerPause(s.Pause, pause)

@@ -37,7 +37,8 @@ type Hours struct {
 	dates  []dateRange
 }
 
-// window is a weekly quiet period. It starts on the selected weekdays, from seconds after midnight.
+// window is a weekly quiet period. It starts on each selected weekday. from is the time since midnight, and both
+// from and length are in seconds.
 type window struct {
 	from, length int64
 	weekdays     [7]bool
@@ -138,8 +139,8 @@ func (h Hours) At(now time.Time) (until time.Time, quiet bool) {
 	if h.zone == nil {
 		return time.Time{}, false
 	}
-	// Move a cursor forward from now until it is outside quiet hours. That can take several steps, because an end on the
-	// wall clock gives the right instant only while the UTC offset stays the same.
+	// Move a cursor forward from now until it is outside quiet hours. findEnd gives the end as a wall-clock time, such as
+	// 07:00. DST may change the UTC offset before then, so the cursor stops at each change and computes the end again.
 	start := now.Unix()
 	cursor := start
 	for cursor-start < toSeconds(Horizon) {
@@ -147,6 +148,7 @@ func (h Hours) At(now time.Time) (until time.Time, quiet bool) {
 		wall := cursor + offset
 		wallEnd := h.findEnd(wall)
 		if wallEnd == wall {
+			// The cursor is outside quiet hours. It has moved only if now is within them.
 			isNowQuiet := cursor > start
 			return time.Unix(cursor, 0).In(now.Location()), isNowQuiet
 		}
@@ -163,7 +165,7 @@ func (h Hours) At(now time.Time) (until time.Time, quiet bool) {
 // FindStart returns the start of the quiet period that contains at, or earliest if the period started before that.
 func (h Hours) FindStart(at, earliest time.Time) time.Time {
 	end, _ := h.At(at)
-	// Two quiet times are in the same period if it ends at the same time. Search for the first such second.
+	// A second belongs to the same quiet period as at if At returns the same end for both. Search for the first one.
 	secondsToSearch := int(max(at.Unix()-earliest.Unix(), 0))
 	secondsToStart := sort.Search(secondsToSearch, func(seconds int) bool {
 		until, isQuiet := h.At(time.Unix(earliest.Unix()+int64(seconds), 0))
@@ -179,8 +181,9 @@ func toSeconds(d time.Duration) int64 { return int64(d / time.Second) }
 // is not in a quiet period, it returns wall. For a period that never ends, the result is beyond Horizon.
 func (h Hours) findEnd(wall int64) int64 {
 	end := wall
-	weeklySince := wall // From this time to end, only the weekly windows have extended the period.
-	// One period can lead into another, such as a holiday into a night, so repeat until none contains the end.
+	// From weeklySince to end, weekly windows alone cover the time. If that exceeds a week, the windows never end.
+	weeklySince := wall
+	// One period can lead into another, such as a holiday into a night, so repeat until end stops moving.
 	for {
 		previousEnd := end
 		for _, dates := range h.dates {

@@ -14,11 +14,11 @@ import (
 )
 
 const (
-	// initialRampUp is how long the rate takes to double while it is only an estimate from a burst, which may be far
-	// too low. It is also the longest interval between two requests, however long Retry-After was.
+	// initialRampUp is how long an estimated rate takes to double. The estimate comes from one burst and may be far too
+	// low. While the rate is an estimate, initialRampUp is also the longest interval between two requests.
 	initialRampUp = 12 * time.Second
-	// steadyRampUp is how long the rate takes to return to the one that caused a 429, starting from startFraction of
-	// it. Near the old rate it hardly rises. Later it rises faster, because the limit may have changed.
+	// After a 429, the rate drops to startFraction of the rate that caused the 429, and returns to that rate within
+	// steadyRampUp. The rise is slowest near the old rate, and then speeds up, because the limit may have changed.
 	steadyRampUp  = time.Minute
 	startFraction = 0.92
 	// limitTTL is how long a limit is kept without another 429.
@@ -55,8 +55,8 @@ type Adaptive struct {
 	heldUntil time.Time
 	// accepted has the start times of the last accepted requests.
 	accepted []time.Time
-	// Throttles counts the 429 responses that caused a pause. A request that was prepared before the last one must not
-	// be sent.
+	// Throttles counts the 429 responses that caused a pause. If the count changes while the caller prepares a request,
+	// the caller must not send that request.
 	Throttles int
 }
 
@@ -68,7 +68,7 @@ type throttle struct {
 	retryAfter time.Duration
 }
 
-// HoldAfter returns the pause after a 429, and 0 for any other result.
+// HoldAfter returns how long requests must pause after a result. Only a 429 causes a pause.
 func HoldAfter(policy v1alpha1.RetryPolicy, res outcome.Result) time.Duration {
 	if res.Reason != outcome.ReasonRateLimited {
 		return 0
@@ -97,14 +97,14 @@ func (p *Adaptive) Spacing(now time.Time) time.Duration {
 	return time.Duration(float64(time.Second) / rate)
 }
 
-// rate returns the allowed requests per second at a time, or 0 if there is no limit. The rate starts just below the
-// ceiling and rises on a cubic curve.
+// rate returns the allowed requests per second at a time, or 0 if there is no limit. At p.since, the rate is just below
+// p.ceiling. It then rises on a cubic curve, and passes the ceiling to find out whether the provider accepts more.
 func (p *Adaptive) rate(at time.Time) float64 {
 	if p.ceiling == 0 {
 		return 0
 	}
 	if p.isEstimate {
-		// An estimate may be far too low, so the rate has doubled after initialRampUp, when x is 1.
+		// An estimate may be far too low, so the rate rises quickly. x goes from 0 to 1 in initialRampUp, which doubles it.
 		x := at.Sub(p.since).Seconds() / initialRampUp.Seconds()
 		minRate := 1 / initialRampUp.Seconds()
 		return max(p.ceiling*startFraction*(1+x*x*x), minRate)
@@ -117,7 +117,7 @@ func (p *Adaptive) rate(at time.Time) float64 {
 // RecordStart records the start of a request, and sets the earliest time for the next one. at must not be before Next.
 func (p *Adaptive) RecordStart(at time.Time) {
 	if p.IsProbing() {
-		return // The response to the probe sets the next time.
+		return // This request is the probe after a pause. RecordResponse or RecordThrottle sets p.next.
 	}
 	if !p.IsLimited() {
 		return
@@ -126,7 +126,8 @@ func (p *Adaptive) RecordStart(at time.Time) {
 		*p = Adaptive{accepted: p.accepted, Throttles: p.Throttles}
 		return
 	}
-	// A request that is late by up to a quarter of the spacing counts as on time, so that small delays do not add up.
+	// Count the spacing from the planned start, p.next, so that small delays do not add up and lower the rate. Make up for
+	// at most a quarter of the spacing, so that no burst follows an idle period.
 	spacing := p.Spacing(at)
 	countedStart := datetime.Later(p.next, at.Add(-spacing/4))
 	p.next = countedStart.Add(spacing)
@@ -156,27 +157,27 @@ func (p *Adaptive) isProbe(start time.Time) bool {
 	return p.throttle != nil && !start.Before(p.throttle.until)
 }
 
-// updateCeiling sets the ceiling to the rate that caused the last 429. If requests were not spaced at that time, it
-// has to estimate the rate.
+// updateCeiling sets the ceiling to the rate that caused the last 429. If there was no limit at the time of the 429,
+// that rate is unknown, and the ceiling is an estimate.
 func (p *Adaptive) updateCeiling() {
 	if wasUnlimited := p.throttle.rate == 0; wasUnlimited {
 		p.ceiling = p.estimateRate(p.throttle)
 		p.isEstimate = true
 		return
 	}
-	// The rate kept rising while the provider took its time to react, so use the rate from shortly before the 429.
+	// A provider needs up to reactionTime to notice too many requests, and the rate rises meanwhile. Use the earlier rate.
 	exceededAt := datetime.Later(p.throttle.at.Add(-reactionTime), p.since)
 	p.ceiling = p.rate(exceededAt)
 	p.isEstimate = false
 }
 
-// estimateRate estimates the requests per second that a provider accepts, from the burst that it throttled. If it
-// accepted 10 requests in 1 second and then needs a pause of 4 seconds, it accepts 10 requests in 5 seconds.
+// estimateRate estimates the requests per second that a provider accepts, from the burst of requests before a 429. For
+// example, 10 accepted requests in 1 second, followed by a pause of 4 seconds, give 10 requests in 5 seconds.
 func (p *Adaptive) estimateRate(throttled *throttle) float64 {
 	// Retry-After is rounded up to whole seconds, so the provider may need up to a second less.
 	pause := max(throttled.retryAfter-time.Second, 0)
 	highestRate := 1 / max(pause, time.Second).Seconds() // The provider accepts at least one request per pause.
-	// The start of the burst is unknown. Try each accepted request, newest first, and keep the highest rate.
+	// The start of the burst is unknown. Try each accepted request before the 429 as the start, and keep the highest rate.
 	requests := 0
 	for _, burstStart := range slices.Backward(p.accepted) {
 		if burstStart.After(throttled.at) {
@@ -189,18 +190,18 @@ func (p *Adaptive) estimateRate(throttled *throttle) float64 {
 	return highestRate
 }
 
-// RecordThrottle records a 429 for a request that began at start, and pauses for the length of hold. It ignores the
-// requests that were in flight at an earlier 429, so that one burst causes only one pause.
+// RecordThrottle records a 429 for a request that began at start, and pauses requests for the duration hold. A burst
+// can get many 429 responses, but only the first one causes a pause.
 func (p *Adaptive) RecordThrottle(start, now time.Time, hold time.Duration) {
 	if p.isProbe(start) {
-		p.holdUntil(now.Add(hold))
+		p.holdUntil(now.Add(hold)) // The probe got a 429 too, so pause again.
 		return
 	}
 	if p.throttle != nil {
-		return // The request began before the end of the current pause.
+		return // The request was already in flight when an earlier 429 started the current pause.
 	}
 	if start.Before(p.since) {
-		return // The request began before the last pause was over, and its response arrived after that of the probe.
+		return // This is a late response: the request began before sending resumed after the last pause.
 	}
 	p.startHold(now, hold)
 }

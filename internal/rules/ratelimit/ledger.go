@@ -54,8 +54,9 @@ func (l *Ledger) Observe(at time.Time) {
 	l.observed = l.observed[firstRetained:]
 }
 
-// Reserve counts a reservation of this process and returns the time for its request. If ok is false, the
-// request must not be made. The reservation counts anyway, as it does in every other replica.
+// Reserve counts a reservation of this process and returns the time for its request. If the wait would exceed MaxWait,
+// ok is false and the request must not be sent. The reservation still counts, because the other replicas count it too,
+// and all ledgers must agree.
 func (l *Ledger) Reserve(limit v1alpha1.RateLimit, now time.Time) (at time.Time, ok bool) {
 	at = datetime.Later(now, l.Next(limit))
 	l.Observe(now)
@@ -71,7 +72,8 @@ func (l *Ledger) Next(limit v1alpha1.RateLimit) time.Time {
 	return l.findFreeTime()
 }
 
-// changeLimit starts again with a new limit. The scheduled requests keep their times, and count against that limit.
+// changeLimit rebuilds the window and the bucket for a new limit. Requests that are already scheduled keep their times,
+// and count against the new limit.
 func (l *Ledger) changeLimit(limit v1alpha1.RateLimit) {
 	requests := l.scheduled
 	l.limit = limit
@@ -82,8 +84,8 @@ func (l *Ledger) changeLimit(limit v1alpha1.RateLimit) {
 	}
 }
 
-// scheduleObserved gives each observed reservation the first free time for its request. A reservation that would wait
-// longer than MaxWait counts as a request after MaxWait.
+// scheduleObserved schedules a request for each observed reservation, at the first free time. The wait is capped at
+// MaxWait: a reservation that would wait longer is not used, but still counts as a request at the end of MaxWait.
 func (l *Ledger) scheduleObserved() {
 	for _, reservedAt := range l.observed {
 		wait := max(l.findFreeTime().Sub(reservedAt), 0)
@@ -97,13 +99,14 @@ func (l *Ledger) IsExpired(now time.Time) bool { return now.Sub(l.latest) > Rete
 
 // findFreeTime returns when both the token bucket and the sliding window allow another request.
 func (l *Ledger) findFreeTime() time.Time {
-	// The bucket is empty one refill time before it is full, and has its first token one interval later.
-	tokenAt := l.refilled.Add(Interval(l.limit) - l.refillTime())
+	// The bucket is stored only as the time at which it is full. It gains one token in each interval after it was empty.
+	emptyAt := l.refilled.Add(-l.refillTime())
+	tokenAt := emptyAt.Add(Interval(l.limit))
 	if len(l.scheduled) < int(l.limit.Requests) {
 		return tokenAt
 	}
-	// The window is full until its oldest request leaves it. The receiver counts arrivals, whose latency varies, so the
-	// window is 1% longer here.
+	// The window is full until its oldest request is one period old. Wait 1% longer, because network latency varies, so
+	// two requests can reach the receiver closer together than they were sent.
 	period := l.limit.Period.Duration
 	windowOpensAt := l.scheduled[0].Add(period + period/100)
 	return datetime.Later(tokenAt, windowOpensAt)
@@ -115,8 +118,8 @@ func (l *Ledger) schedule(at time.Time) {
 	if excess := len(l.scheduled) - int(l.limit.Requests); excess > 0 {
 		l.scheduled = l.scheduled[excess:]
 	}
-	// Each token that is taken delays the full bucket by one interval, but the bucket cannot be less than empty.
-	// Otherwise, requests that were made under a higher limit would block it for many periods.
+	// Taking a token adds one interval to the time until the bucket is full. That time is capped at the refill time of an
+	// empty bucket. Without the cap, lowering the limit would let earlier requests block new ones for many periods.
 	timeUntilFull := max(l.refilled.Sub(at), 0) + Interval(l.limit)
 	l.refilled = at.Add(min(timeUntilFull, l.refillTime()))
 }

@@ -49,8 +49,8 @@ type action struct {
 	receivedAt time.Time
 	// acknowledgeFor is how long an acknowledgement lasts.
 	acknowledgeFor time.Duration
-	// shouldConfirm is true if the user has to confirm an action that silences a due time. The page requests that with
-	// a hidden field, so a script that posts only the seal and the action is not asked.
+	// shouldConfirm is true if the server asks before it writes a risky action, such as an early completion. The item's
+	// form sets it with the hidden field "ask". The confirmation form omits that field, so the user is asked only once.
 	shouldConfirm bool
 }
 
@@ -69,7 +69,8 @@ func (a action) isSnooze() bool {
 	return ok
 }
 
-// isSupported reports whether the page offers this kind of action to this kind of actor.
+// isSupported reports whether the action's kind is known and is available to the actor. Only a signed-in user can reassign
+// an item.
 func (a action) isSupported() bool {
 	switch a.kind {
 	case actionAcknowledge, actionRelease, actionComplete, actionUndo:
@@ -105,7 +106,8 @@ func (a action) applyTo(item *v1alpha1.WorkItem) {
 		until := apiutil.Timestamp(a.receivedAt.Add(a.acknowledgeFor))
 		change.Acknowledge(item, period, until)
 	case actionComplete:
-		nextDue, _ := a.findNextDueTime(item) // checkCompletion has ruled out an error.
+		// checkCompletion has already rejected an invalid date, so there is no error to handle.
+		nextDue, _ := a.findNextDueTime(item)
 		if nextDue != nil {
 			change.Renew(item, nextDue)
 		} else {
@@ -115,7 +117,9 @@ func (a action) applyTo(item *v1alpha1.WorkItem) {
 		undo(item, a.actor, change)
 	case actionRelease:
 		release(item, a.actor, change)
-		if a.actor.isUser() { // The acknowledgement is now gone, so only spec.lastAction can show who released it.
+		// A signed-in user's release deletes the acknowledgement and leaves no trace, so record the user in
+		// spec.lastAction.
+		if a.actor.isUser() {
 			change.Attribute(item, v1alpha1.ActionReopened)
 		}
 	case actionAssign:

@@ -16,8 +16,8 @@ import (
 
 // actor is who uses the form: the recipient of a link, or a signed-in user.
 type actor struct {
-	// Grant names the item on which the actor may act. A link carries it in its token. For a user, it holds only the item
-	// and the user's name, so that a form is valid for no other item or user.
+	// Grant names the item on which the actor may act. For a link, the grant comes from the token. For a signed-in user,
+	// UserPages.Handle builds a grant from the item and the user's name.
 	signedlink.Grant
 	// keys sign the seal of the form; see sealState.
 	keys signedlink.Keys
@@ -38,8 +38,9 @@ func (who actor) recordedName() string {
 	return apiutil.LinkActorPrefix + who.Provider
 }
 
-// hasGrantFor reports whether item is the object that the actor's grant names, or was restored from it. It is false if
-// the item is nil, is being deleted, or is a new object with the same name.
+// hasGrantFor reports whether item is the object that the actor's grant names. A copy that was restored from a backup with
+// its status counts as the same object. The result is false if the item is nil, is being deleted, or is a new object with
+// the same name.
 func (who actor) hasGrantFor(item *v1alpha1.WorkItem) bool {
 	if item == nil || item.DeletionTimestamp != nil {
 		return false

@@ -12,8 +12,9 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 )
 
-// buildConfirmation returns the page for resultUnconfirmed. It explains what the snooze or the completion would silence,
-// and has a form that submits the same action again. The caller adds the seal.
+// buildConfirmation returns the page that asks the user to confirm a snooze, a renewal or a completion. The page explains
+// which notifications the action would silence, and has a form that submits the action again. The caller adds the form's
+// seal.
 func (a action) buildConfirmation(item *v1alpha1.WorkItem) ui.Confirmation {
 	page := ui.Confirmation{
 		Title:  item.Spec.Title,
@@ -31,8 +32,8 @@ func (a action) buildConfirmation(item *v1alpha1.WorkItem) ui.Confirmation {
 		page.Consequence = ui.Sentence{Before: "No notification is sent until", At: snoozeEnd.Local(), After: ". These are postponed:"}
 		page.Postponed = listSteps(item, a.receivedAt)
 
-	case a.hasNextDate():
-		nextDue, _ := a.findNextDueTime(item) // checkCompletion has ruled out an error.
+	case a.hasNextDate(): // A completion with a next due date is a renewal.
+		nextDue, _ := a.findNextDueTime(item) // checkCompletion has already rejected an invalid date.
 		page.Label = "renew"
 		page.Problem = describeRenewalProblem(item, a.receivedAt)
 		page.Consequence = ui.Sentence{Before: "If you renew the item, it is next due on", At: nextDue.Local(), After: "."}
@@ -55,7 +56,8 @@ func (a action) buildConfirmation(item *v1alpha1.WorkItem) ui.Confirmation {
 	return page
 }
 
-// describeRenewalProblem explains for which of its two reasons isLikelyMistake has questioned a renewal.
+// describeRenewalProblem tells the user why a renewal needs a confirmation. isLikelyMistake has found one of two problems:
+// the item was just renewed, or the next due date is very far away.
 func describeRenewalProblem(item *v1alpha1.WorkItem, now time.Time) ui.Sentence {
 	if lifecycle.WasJustRenewed(item, now) {
 		due := item.CurrentDueTime().Local()

@@ -12,8 +12,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 )
 
-// describeSuccess returns the message for an action that was written. A resubmitted form can arrive after the item has
-// changed again, so the message depends on the item's current state as well.
+// describeSuccess returns the message for an action that was written. The message also depends on the item's current state,
+// because the item may have changed again before the browser resubmitted the form.
 func (a action) describeSuccess(item *v1alpha1.WorkItem) ui.Sentence {
 	isActive := lifecycle.IsActive(item)
 	due := item.CurrentDueTime()
@@ -25,7 +25,8 @@ func (a action) describeSuccess(item *v1alpha1.WorkItem) ui.Sentence {
 
 	case a.kind == actionComplete && !isActive:
 		return ui.Sentence{Before: "Marked as done. Reminders and escalation have stopped."}
-	case a.kind == actionComplete && (a.actor.isUser() || isLinkedRenewal(item, a.actor)): // It was renewed.
+	// The item is still active after the completion, so it was renewed.
+	case a.kind == actionComplete && (a.actor.isUser() || isLinkedRenewal(item, a.actor)):
 		return ui.Sentence{Before: "Marked as done. The item is next due on", At: due.Time, After: "."}
 
 	case a.kind == actionUndo && due == nil:
@@ -37,7 +38,8 @@ func (a action) describeSuccess(item *v1alpha1.WorkItem) ui.Sentence {
 		return ui.Sentence{Before: "Snoozed until", At: item.Spec.SnoozedUntil.Time, After: ". " + adviceNotifiedWhenDue}
 
 	case findScope(item, a.actor, a.receivedAt) != scopeAll:
-		// The action no longer matters. For example, the item was acknowledged, and then completed before the resubmission.
+		// A later change has made the action irrelevant. For example, the user acknowledged the item, another user
+		// completed it, and then the browser resubmitted the acknowledgement.
 		return explainObsoleteLink(item, a.actor, a.receivedAt).Message
 
 	case a.kind == actionRelease:

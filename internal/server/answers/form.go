@@ -20,13 +20,14 @@ import (
 // maxFormBytes limits the request body. It allows for a name and a note of maximum length in any script.
 const maxFormBytes = 64 << 10
 
-// isCrossSite reports whether a form was submitted from another site. A request that does not identify its site passes
-// this check, but still needs a valid seal.
+// isCrossSite reports whether the request's headers show that a page of another site submitted the form. If the headers
+// name no site, the result is false. Such a request still needs a valid seal.
 func isCrossSite(req *http.Request) bool {
 	if site := req.Header.Get("Sec-Fetch-Site"); site != "" {
 		return site != "same-origin" && site != "none" // "none" means that the user started the request, not a page.
 	}
-	// Older browsers send only Origin. They send "null" for the page's own form, because its referrer policy is no-referrer.
+	// Older browsers send Origin but not Sec-Fetch-Site. The origin "null" has to pass, because browsers send it for this
+	// server's own form, whose page has the referrer policy no-referrer.
 	origin := req.Header.Get("Origin")
 	if origin == "" || origin == "null" {
 		return false
@@ -35,14 +36,16 @@ func isCrossSite(req *http.Request) bool {
 	return err != nil || u.Host != req.Host
 }
 
-// sealState returns the value of the hidden form field "seal": GENERATION.PHASE.SECONDS.SIGNATURE. It records which state
-// the page showed and when. The signature ties it to the actor, and keeps the client from changing it.
+// sealState returns the seal of a form, a hidden field with the format GENERATION.PHASE.SECONDS.SIGNATURE. The seal records
+// which state of the item the page showed, and when the page was opened. Because of the signature, a client can neither
+// edit the seal nor use the seal of another actor.
 func sealState(state itemState, openedAt time.Time, who actor) string {
 	payload := fmt.Sprintf("%d.%s.%d", state.generation, state.phase, openedAt.Unix())
 	return payload + "." + who.Seal(payload, who.keys)
 }
 
-// unsealState returns what sealState has recorded. ok is false if the seal is malformed or was not issued to this actor.
+// unsealState decodes a seal from sealState. The seal does not record whether the item was acknowledged, and the occurrence
+// is taken from the actor's grant. ok is false if the seal is malformed or was not issued to this actor.
 func unsealState(seal string, who actor) (state itemState, openedAt time.Time, ok bool) {
 	payload, ok := verifySeal(seal, who)
 	if !ok {
@@ -78,7 +81,7 @@ func verifySeal(seal string, who actor) (payload string, ok bool) {
 	return payload, true
 }
 
-// parseTimeZone returns the time zone that the browser sent, or the local time zone if the name is missing or invalid.
+// parseTimeZone returns the time zone that the browser sent, or the server's time zone if the name is missing or invalid.
 func parseTimeZone(name string) *time.Location {
 	const maxLength = 64
 	if name == "" || len(name) > maxLength {

@@ -95,15 +95,15 @@ func classifyRequest(method string, status int) string {
 		return outcomeShown
 	case status == http.StatusPreconditionRequired: // The page asks for confirmation.
 		return outcomeShown
-	case status == http.StatusGone && !isPost: // The page explains an old link, and no action was submitted.
+	case status == http.StatusGone && !isPost: // The user only opened an obsolete or expired link.
 		return outcomeShown
 	default:
 		return outcomeRefused
 	}
 }
 
-// handleRequest verifies the token in the URL. Only a request with a valid token goes on to handleActor, and so to the
-// API server.
+// handleRequest verifies the token in the URL and then calls handleActor. A request without a valid token is rejected here,
+// so it causes no request to the API server.
 func (h *handler) handleRequest(w http.ResponseWriter, req *http.Request) response {
 	if !slices.Contains([]string{http.MethodGet, http.MethodHead, http.MethodPost}, req.Method) {
 		w.Header().Set("Allow", "GET, HEAD, POST")
@@ -116,7 +116,8 @@ func (h *handler) handleRequest(w http.ResponseWriter, req *http.Request) respon
 	}
 
 	keys, err := h.keys()
-	if err != nil { // The valid keys are returned with the error, and their links still work.
+	// If only some keys are invalid, h.keys returns the valid ones with the error. Continue, so that their links work.
+	if err != nil {
 		h.log.Error(err, "Failed to load one or more link signing keys")
 	}
 	if len(keys) == 0 {
@@ -135,7 +136,8 @@ func (h *handler) handleRequest(w http.ResponseWriter, req *http.Request) respon
 // same limiterKey, which is the link's token or the user's name, share a rate limit.
 func (h *handler) handleActor(w http.ResponseWriter, req *http.Request, who actor, limiterKey string) response {
 	var parseErr error
-	if req.Method == http.MethodPost { // Read the body first, so that a slow client does not hold a limiter slot.
+	// Read the body before tryAcquire, so that a slow upload does not count toward the limit of concurrent requests.
+	if req.Method == http.MethodPost {
 		req.Body = http.MaxBytesReader(w, req.Body, maxFormBytes)
 		parseErr = req.ParseForm()
 	}
@@ -168,7 +170,7 @@ func (h *handler) handleGet(ctx context.Context, who actor) response {
 	return response{http.StatusOK, h.buildActionPage(item, who, now)}
 }
 
-// buildActionPage returns the page for an item, including the form.
+// buildActionPage returns the page for an item, with the form and the controls that the actor may use.
 func (h *handler) buildActionPage(item *v1alpha1.WorkItem, who actor, now time.Time) ui.Item {
 	page := buildItemPage(item, h.clusterName, now)
 	page.Form = h.buildForm(item, now, who)

@@ -22,8 +22,8 @@ const (
 	maxInFlight = 64
 )
 
-// limiter protects the API server from clients that have a valid link. Other requests are rejected before they reach
-// it.
+// limiter limits the load that valid links and signed-in users put on the API server. A request with an invalid link is
+// rejected earlier, and does not count toward the limits.
 type limiter struct {
 	clock    clock.PassiveClock
 	seed     maphash.Seed

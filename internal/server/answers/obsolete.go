@@ -11,18 +11,19 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 )
 
-// buildObsoletePage returns the page for a link that permits no action, except perhaps an undo.
+// buildObsoletePage returns the page that explains why a link no longer applies. If the link may undo the item's
+// completion, the page has a button for that.
 func buildObsoletePage(item *v1alpha1.WorkItem, who actor, now time.Time) ui.Notice {
 	notice := explainObsoleteLink(item, who, now)
 	if canUndoCompletion(item, who, now) {
-		notice.UndoCommand = "" // The button replaces the command.
+		notice.UndoCommand = "" // Show the undo button instead of the kubectl command.
 		notice.UndoSeal = sealState(observeState(item, now), now, who)
 	}
 	return notice
 }
 
-// explainObsoleteLink returns a notice that explains why the link no longer permits an action. item is nil if it does
-// not exist.
+// explainObsoleteLink returns a notice that explains why the link no longer permits an action. item is nil if the WorkItem
+// does not exist.
 func explainObsoleteLink(item *v1alpha1.WorkItem, who actor, now time.Time) ui.Notice {
 	if !who.hasGrantFor(item) {
 		return ui.Notice{Title: "Work item not found", Message: ui.Sentence{Before: "This work item was deleted."}, IsNeutral: true}

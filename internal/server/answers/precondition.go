@@ -13,15 +13,16 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
-// checkPreconditions decides whether the action has to be written to the item, which is nil if it does not exist. It
-// returns resultNeedsWrite if so, and otherwise the reason why not.
+// checkPreconditions returns resultNeedsWrite if the action has to be written to the item. Any other result gives the
+// reason not to write it. item is nil if the WorkItem does not exist.
 func (a action) checkPreconditions(item *v1alpha1.WorkItem) result {
 	actorScope := findScope(item, a.actor, a.receivedAt)
 	if actorScope == scopeExpired {
 		return resultLinkExpired
 	}
 
-	// These two cases come before the check of the scope, which would reject them for a completed item.
+	// canSubmit rejects every action on a completed item. A resubmitted completion and the undo of a completion must
+	// still succeed, so handle both first.
 	if a.actor.hasGrantFor(item) && a.isApplied(item) {
 		return resultWritten // The form was resubmitted, or the response to an earlier patch was lost.
 	}
@@ -48,6 +49,8 @@ func (a action) checkKind(item *v1alpha1.WorkItem) result {
 	case actionComplete:
 		return a.checkCompletion(item)
 	case actionAcknowledge:
+		// If the item became overdue after the page was opened, the acknowledgement would pause an escalation that the user
+		// has not seen.
 		if observeState(item, a.receivedAt).phase != a.pageState.phase {
 			return resultItemChanged
 		}
@@ -55,7 +58,7 @@ func (a action) checkKind(item *v1alpha1.WorkItem) result {
 		if !canRelease(item, a.actor, a.receivedAt) {
 			return resultItemChanged
 		}
-	case actionUndo: // checkPreconditions has handled the undo of a completion.
+	case actionUndo: // Only a snooze is left to undo here; checkPreconditions handles completions.
 		if !canUndoSnooze(item, a.actor, a.receivedAt) {
 			return resultItemChanged
 		}
@@ -63,16 +66,17 @@ func (a action) checkKind(item *v1alpha1.WorkItem) result {
 	return resultNeedsWrite
 }
 
-// isUndoOfCompletion reports whether the action is a valid request to reopen the item. The form sends actionUndo both
-// for that and for ending a snooze, so the state that the page showed decides which of them the user meant.
+// isUndoOfCompletion reports whether the action is a valid request to reopen the item. The buttons that reopen an item and
+// that end a snooze both send actionUndo, so the state that the page showed decides which one the user pressed.
 func (a action) isUndoOfCompletion(item *v1alpha1.WorkItem) bool {
 	if a.kind != actionUndo || !canUndoCompletion(item, a.actor, a.receivedAt) {
 		return false
 	}
 	if item.Generation != a.pageState.generation {
-		return false // The page may have shown another completion.
+		return false // The spec has changed, so the user may not have seen the current completion.
 	}
-	// If the page showed a snooze, the user meant that snooze, even if it has ended by now.
+	// Suppose that a renewed item was snoozed when the page was opened, and the snooze has ended since. The user wanted to
+	// undo the snooze, so the renewal must stay.
 	return !apiutil.IsSnoozedAt(item, a.openedAt)
 }
 
@@ -104,7 +108,8 @@ func (a action) checkCompletion(item *v1alpha1.WorkItem) result {
 // is the due time that follows the completion, or nil if there is none.
 func (a action) isLikelyMistake(item *v1alpha1.WorkItem, nextDue *metav1.Time) bool {
 	if nextDue == nil {
-		// The item will never notify again. That is unexpected if it is not due yet, or is renewed regularly.
+		// Without a next due time, the item stops notifying. The user may not expect that if the item is not due yet, or if
+		// the item is normally renewed.
 		isEarly := apiutil.TimeOf(item.CurrentDueTime()).After(a.receivedAt)
 		return isEarly || lifecycle.HasRenewalInterval(item)
 	}

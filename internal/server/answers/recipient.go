@@ -12,9 +12,9 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 )
 
-// findRecipient returns to whom a link was sent, or "" if the item's history does not show that. It takes the first
-// successful delivery of the link's provider since the link was issued. The token cannot name the recipient, because
-// the recipient is selected after the message is rendered.
+// findRecipient returns to whom a link was sent, or "" if the item's history does not show that. The token cannot name the
+// recipient, because the recipient is selected after the message is rendered. findRecipient therefore assumes that the link
+// was in the provider's first successful delivery since the link was issued.
 func findRecipient(item *v1alpha1.WorkItem, link actor) v1alpha1.Recipient {
 	if item.Status.History == nil {
 		return ""
@@ -24,7 +24,9 @@ func findRecipient(item *v1alpha1.WorkItem, link actor) v1alpha1.Recipient {
 			continue
 		}
 		if i == 0 && item.Status.History.DroppedDeliveries > 0 {
-			return "" // The history does not reach back to before the link, so the link's own delivery may have been dropped.
+			// Old deliveries were dropped, and even the oldest remaining one does not precede the link. The delivery with
+			// the link may be among the dropped ones.
+			return ""
 		}
 		if delivery.ProviderName == link.Provider && delivery.Result == v1alpha1.NotificationSent {
 			return delivery.Recipient
@@ -45,16 +47,16 @@ func describeReassignment(item *v1alpha1.WorkItem, link actor, now time.Time) *u
 	return &ui.Sentence{Before: "This item has a new owner since your notification: " + item.Spec.Assignee + "."}
 }
 
-// wasReassignedSince reports whether the item's assignee differs from the one that it had at the time since. An item
-// that went from Ada to Bob and back to Ada does not count.
+// wasReassignedSince reports whether the item has another assignee now than it had at the given time. The result is false
+// for an item that went from Ada to Bob and back to Ada.
 func wasReassignedSince(item *v1alpha1.WorkItem, since, now time.Time) bool {
 	for _, record := range history.Of(item, now).Actions { // Oldest first.
 		if record.Type != v1alpha1.ActionAssigned || !record.RecordedTime.After(since) {
 			continue
 		}
-		// This is the first reassignment after that time, so it replaced the assignee in question.
+		// This is the first reassignment after the given time, so PreviousAssignee is who had the item at that time.
 		if record.PreviousAssignee == nil {
-			return true // That assignee is unknown.
+			return true // There is no name to compare, so assume that the assignee differs.
 		}
 		return !apiutil.IsSameAssignee(*record.PreviousAssignee, item.Spec.Assignee)
 	}

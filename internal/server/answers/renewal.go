@@ -30,18 +30,20 @@ func buildNextDateField(item *v1alpha1.WorkItem, now time.Time) *ui.NextDate {
 	}
 	nextDue := findDefaultNextDueTime(item, now.Local())
 	if nextDue == nil {
-		return &ui.NextDate{}
+		return &ui.NextDate{} // An empty field, in which the user can enter a date.
 	}
 	return &ui.NextDate{
 		Value: nextDue.Local().Format(time.DateOnly),
-		// The page's script recomputes Value from these two, because the day may differ in the browser's time zone.
+		// Value is the day in the server's time zone. The page's script uses Due and Default to replace Value with the day
+		// in the browser's time zone.
 		Due:     apiutil.FormatTimestamp(due),
 		Default: apiutil.FormatTimestamp(nextDue),
 	}
 }
 
-// findDefaultNextDueTime returns the next due time that spec.renewal gives, or nil if it gives none that is later than
-// the current one. That can happen if the interval counts from the completion, and the item is completed very early.
+// findDefaultNextDueTime returns the next due time according to spec.renewal. It returns nil if there is none, or if that
+// time is not after the current due time. For example, an item that is renewed 30 days after its completion gets no default
+// if the user completes it 40 days early.
 func findDefaultNextDueTime(item *v1alpha1.WorkItem, now time.Time) *metav1.Time {
 	nextDue := lifecycle.DefaultNextDueTime(item, now)
 	if nextDue == nil || !item.CurrentDueTime().Before(nextDue) {
@@ -53,13 +55,13 @@ func findDefaultNextDueTime(item *v1alpha1.WorkItem, now time.Time) *metav1.Time
 // hasNextDate reports whether the user entered a next due date.
 func (a action) hasNextDate() bool { return a.nextDate != nil && strings.TrimSpace(*a.nextDate) != "" }
 
-// findNextDueTime returns the due time that follows this completion, or nil if the item is not renewed. An error is
-// worded for the user.
+// findNextDueTime returns the due time that the item gets after this completion, or nil if the completion does not renew
+// the item. The text of an error is shown to the user.
 func (a action) findNextDueTime(item *v1alpha1.WorkItem) (*metav1.Time, error) {
-	if a.nextDate == nil { // The form has no such field, for example because a script posted it.
+	if a.nextDate == nil { // The request has no date field, for example because a script sent it.
 		return findDefaultNextDueTime(item, a.receivedAt.In(a.zone)), nil
 	}
-	if !a.hasNextDate() { // The user left the field empty.
+	if !a.hasNextDate() { // The user left the field empty, which means not to renew the item.
 		return nil, nil
 	}
 	due := item.CurrentDueTime()
@@ -97,8 +99,9 @@ func (a action) parseNextDate(currentDue time.Time) (*metav1.Time, error) {
 	return apiutil.Timestamp(nextDue), nil
 }
 
-// matchesNextDate reports whether a completed item is next due on the day that the user entered. It tells a resubmitted
-// form from one with a corrected date. It is true if the user entered no date.
+// matchesNextDate reports whether a completed item is next due on the day that the user entered. If the days differ, the
+// user has submitted a corrected date, and the form is not a mere resubmission. The result is true if the user entered no
+// date.
 func (a action) matchesNextDate(item *v1alpha1.WorkItem) bool {
 	if !a.hasNextDate() {
 		return true

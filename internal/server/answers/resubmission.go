@@ -33,8 +33,8 @@ func (a action) isApplied(item *v1alpha1.WorkItem) bool {
 	return a.isAcknowledgementApplied(item)
 }
 
-// isSincePageOpened reports whether a timestamp of the item is set, and is not older than the page. It compares whole
-// seconds, because the API stores no fractions.
+// isSincePageOpened reports whether timestamp is at or after the time when the page was opened. The result is false for
+// nil. The comparison uses whole seconds, because the API stores no fractions.
 func (a action) isSincePageOpened(timestamp *metav1.Time) bool {
 	if timestamp == nil {
 		return false
@@ -70,17 +70,19 @@ func (a action) isUndoApplied(item *v1alpha1.WorkItem) bool {
 	return !wasCompletedAgain
 }
 
-// isReleaseApplied reports whether the acknowledgement is as release leaves it: removed by a user, or ended by a link.
+// isReleaseApplied reports whether the item looks as if this actor has released its acknowledgement. A signed-in user's
+// release removes the acknowledgement, whereas a link's release moves the acknowledgement's end into the past.
 func (a action) isReleaseApplied(item *v1alpha1.WorkItem) bool {
 	ack := item.Spec.Acknowledgement
 	if ack == nil {
-		return a.actor.isUser() // A link cannot have removed it.
+		return a.actor.isUser()
 	}
 	hasEnded := ack.Until != nil && !ack.Until.After(a.receivedAt)
 	return hasEnded && a.actor.canUndoActionBy(ack.By)
 }
 
-// isSnoozeApplied reports whether the item's snooze has the note of this action, and an end that option could have set.
+// isSnoozeApplied reports whether an earlier submission of this form could have set the item's snooze. The snooze must end
+// at a time that fits the selected option. If the action has a note, the item must have that note too.
 func (a action) isSnoozeApplied(item *v1alpha1.WorkItem, option snoozeOption) bool {
 	until := item.Spec.SnoozedUntil
 	if until == nil {
@@ -107,7 +109,9 @@ func (a action) isAcknowledgementApplied(item *v1alpha1.WorkItem) bool {
 		return false
 	}
 	if a.actor.isLink() && ack.Occurrence != a.actor.Occurrence {
-		return false // Another link of the same provider wrote it. The links of all occurrences share one recorded name.
+		// All links of a provider record the same name, such as "link:slack". The occurrence shows that another link wrote
+		// this acknowledgement.
+		return false
 	}
 	return ack.Phase == a.pageState.phase && a.isSincePageOpened(ack.Time)
 }

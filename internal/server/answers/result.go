@@ -23,7 +23,8 @@ func (h *handler) buildResultResponse(a action, item *v1alpha1.WorkItem, res res
 		return response{http.StatusConflict, h.buildRetryPage(a, item, a.describeConflict(item))}
 	case resultUnconfirmed:
 		page := a.buildConfirmation(item)
-		page.Seal = sealState(a.pageState, a.openedAt, a.actor) // The action still applies to what the first page showed.
+		// Keep the first page's seal, so that a change of the item since that page is still detected.
+		page.Seal = sealState(a.pageState, a.openedAt, a.actor)
 		return response{http.StatusPreconditionRequired, page}
 	case resultInvalidDate:
 		_, err := a.findNextDueTime(item) // The result does not carry the error, so repeat the check to get it.
@@ -37,14 +38,15 @@ func (h *handler) buildResultResponse(a action, item *v1alpha1.WorkItem, res res
 			"Nothing was changed. Ask your cluster administrator to upgrade the CRDs of the WorkItem operator.")
 	case resultReadFailed:
 		return notSavedResponse(http.StatusServiceUnavailable, "The cluster is not responding.", "Go back and try again in a minute.")
-	case resultUnknown, resultNeedsWrite: // See below. writeAction never returns resultNeedsWrite.
+	case resultUnknown, resultNeedsWrite:
+		// resultUnknown gets the response below. resultNeedsWrite only completes the list; writeAction never returns it.
 	}
 	return noticeResponse(http.StatusServiceUnavailable, "Action may not have been saved", "The cluster stopped responding.",
 		"Reload this page in a minute and let the browser resubmit the form. The action is applied only once.")
 }
 
-// buildSuccessPage confirms a written action. It shows the item with a new form, unless the action has made the link
-// obsolete, as a completion does.
+// buildSuccessPage returns the page for an action that was written. Normally the page shows the item with a new form. If
+// the action has made the link obsolete, as a completion does, the page is only a notice.
 func (h *handler) buildSuccessPage(a action, item *v1alpha1.WorkItem) ui.Page {
 	if findScope(item, a.actor, a.receivedAt) == scopeObsolete && !a.actor.canViewFinished(item) {
 		return a.buildSuccessNotice(item)
@@ -54,8 +56,8 @@ func (h *handler) buildSuccessPage(a action, item *v1alpha1.WorkItem) ui.Page {
 	return page
 }
 
-// buildSuccessNotice confirms an action after which the link is obsolete. It has the same title and offers the same undo
-// as the page that the link opens from now on.
+// buildSuccessNotice returns the success page for an action that has made the link obsolete. The title and the undo button
+// come from buildObsoletePage, so the user sees the same ones when opening the link again.
 func (a action) buildSuccessNotice(item *v1alpha1.WorkItem) ui.Notice {
 	obsoletePage := buildObsoletePage(item, a.actor, a.receivedAt)
 	notice := ui.Notice{
@@ -67,7 +69,8 @@ func (a action) buildSuccessNotice(item *v1alpha1.WorkItem) ui.Notice {
 		Message:     a.describeSuccess(item),
 		Name:        a.rawName,
 	}
-	if a.kind == actionUndo { // The undo has started a new occurrence, to which this link does not apply.
+	// The undo has made the item overdue again. That starts a new occurrence, and this link belongs to the old one.
+	if a.kind == actionUndo {
 		notice.Advice = "The item is overdue, so it sends a new notification. " + adviceUseLatestLink
 	}
 	return notice
@@ -81,7 +84,7 @@ func (h *handler) buildTooLatePage(a action, item *v1alpha1.WorkItem) ui.Page {
 	}
 	notice := buildObsoletePage(item, a.actor, a.receivedAt)
 	notice.Advice = "Your action was not saved. " + notice.Advice
-	notice.IsNeutral = false
+	notice.IsNeutral = false // A message that is neither neutral nor a success is styled as an error.
 	return notice
 }
 
@@ -92,6 +95,7 @@ func (h *handler) buildRetryPage(a action, item *v1alpha1.WorkItem, message ui.S
 	page.Form.Name = a.rawName
 	page.Form.Note = a.rawNote
 	if page.Form.NextDate != nil && a.nextDate != nil {
+		// Leave Default empty, or the page's script would overwrite the date that the user entered.
 		page.Form.NextDate = &ui.NextDate{Value: *a.nextDate}
 	}
 	return page

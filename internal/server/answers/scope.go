@@ -20,9 +20,11 @@ type scope int
 const (
 	// scopeExpired permits nothing. The page reveals nothing about the item.
 	scopeExpired scope = iota
-	// scopeObsolete permits no action, except what canUndoCompletion allows. The page explains what happened to the item.
+	// scopeObsolete permits at most the undo of a completion; see canUndoCompletion. The page explains what happened to the
+	// item.
 	scopeObsolete
-	// scopeSnoozed applies to a link whose occurrence a snooze has ended. It permits completing the item and undoing the snooze.
+	// scopeSnoozed is the scope of a link while its formerly overdue item is snoozed. It permits completing the item and
+	// undoing the snooze.
 	scopeSnoozed
 	// scopeAll permits every action.
 	scopeAll
@@ -36,7 +38,7 @@ func (s scope) canSubmit(kind string) bool {
 	return s == scopeAll
 }
 
-// findScope returns what an actor may do now. item is nil if it does not exist.
+// findScope returns what an actor may do now. item is nil if the WorkItem does not exist.
 func findScope(item *v1alpha1.WorkItem, who actor, now time.Time) scope {
 	if who.isLink() {
 		return findLinkScope(item, who, now)
@@ -63,18 +65,20 @@ func findLinkScope(item *v1alpha1.WorkItem, link actor, now time.Time) scope {
 	if state.occurrence == link.Occurrence {
 		return scopeAll
 	}
-	// The link's occurrence has ended. If a snooze ended it, the link keeps some use until the snooze is over.
+	// The link's occurrence has ended. Snoozing an overdue item has that effect too, but during the snooze the recipient
+	// can still complete the item or undo the snooze.
 	if state.phase == v1alpha1.PhaseOpen && apiutil.IsSnoozedAt(item, now) {
 		return scopeSnoozed
 	}
 	return scopeObsolete
 }
 
-// findOutdatedLinkScope returns the scope of a link whose item is gone or has another due time. Such a link is obsolete
-// until it expires.
+// findOutdatedLinkScope returns the scope of a link whose item was deleted or has another due time. Such a link is obsolete
+// at first, so the page explains what happened. Later the link expires, and the page reveals nothing.
 func findOutdatedLinkScope(item *v1alpha1.WorkItem, link actor, now time.Time) scope {
-	// Only the due time that the link was sent for extends its lifetime, not the item's new one. After a renewal,
-	// spec.completion still records it.
+	// A link's lifetime counts from the due time that the link was sent for, never from the item's new due time. After a
+	// renewal, spec.completion still has the old due time. In all other cases linkedDue stays zero, and the lifetime counts
+	// from when the link was issued.
 	var linkedDue time.Time
 	if link.hasGrantFor(item) && isLinkedRenewal(item, link) {
 		linkedDue = item.Spec.Completion.DueTime.Time
@@ -85,8 +89,9 @@ func findOutdatedLinkScope(item *v1alpha1.WorkItem, link actor, now time.Time) s
 	return scopeObsolete
 }
 
-// isLinkedDueTime reports whether the item still has the due time that a link was sent for. Without this check, last
-// year's link could complete this year's deadline. The token has no due time, so the answer comes from the status.
+// isLinkedDueTime reports whether the item still has the due time that a link was sent for. Without this check, last year's
+// link could complete this year's deadline. The token does not contain the due time, so the function infers it from the
+// item's status.
 func isLinkedDueTime(item *v1alpha1.WorkItem, link actor, now time.Time) bool {
 	due := item.CurrentDueTime()
 	if due == nil {
@@ -98,19 +103,22 @@ func isLinkedDueTime(item *v1alpha1.WorkItem, link actor, now time.Time) bool {
 		return false
 	}
 
-	overdueSince := link.Since // The best estimate if the status lacks the time.
+	// If the status does not record when the item became overdue, assume that the link was sent at that time.
+	overdueSince := link.Since
 	if item.Status.OccurrenceTime != nil {
 		overdueSince = item.Status.OccurrenceTime.Time
 	}
 	wasSentWhileOverdue := isOfLatestOccurrence && !link.Since.Before(overdueSince)
 	if wasSentWhileOverdue {
-		// The link's due time had passed when the item became overdue, so any later due time is a new one.
+		// The link's due time cannot be later than the time when the item became overdue. If the current due time is later,
+		// it was moved after the link was sent.
 		return !due.After(overdueSince)
 	}
 	return isDueTimeOfReminderLink(item, link, now)
 }
 
-// isDueTimeOfReminderLink is isLinkedDueTime for a link that was sent before the item became overdue.
+// isDueTimeOfReminderLink reports whether the item still has the due time that a reminder's link was sent for. The item
+// must have a due time.
 func isDueTimeOfReminderLink(item *v1alpha1.WorkItem, link actor, now time.Time) bool {
 	due := item.CurrentDueTime()
 	if remindedDue, hasReminder := findRemindedDueTime(item, link); hasReminder {
@@ -118,7 +126,8 @@ func isDueTimeOfReminderLink(item *v1alpha1.WorkItem, link actor, now time.Time)
 	}
 
 	// The status does not list the reminder, so look for signs that the due time has moved since the link was sent.
-	movedAt := lifecycle.Evaluate(item, nil, now).ReminderStartTime // Only an item with reminders records this.
+	// ReminderStartTime is when the due time last moved. It is nil for an item without reminders.
+	movedAt := lifecycle.Evaluate(item, nil, now).ReminderStartTime
 	if movedAt != nil && movedAt.After(link.Since) {
 		return false
 	}
@@ -131,10 +140,11 @@ func isDueTimeOfReminderLink(item *v1alpha1.WorkItem, link actor, now time.Time)
 	return true
 }
 
-// isLinkedRenewal reports whether the item was renewed, and the due time that it was completed for is the one that a
-// link was sent for.
+// isLinkedRenewal reports whether the due time that a link was sent for has been completed, and the item now has a later
+// one. For example, the link was sent for January, and a user has renewed the item from January to July.
 func isLinkedRenewal(item *v1alpha1.WorkItem, link actor) bool {
-	// Unlike apiutil.IsRenewed, this includes a completed item whose spec.dueTime was moved later, for example by a manifest.
+	// A completed item is active again if it has a due time after the completed one. It does not matter here whether a user
+	// renewed the item or a manifest moved spec.dueTime.
 	isActiveAgain := item.Spec.State == v1alpha1.StateCompleted && lifecycle.IsActive(item)
 	if !isActiveAgain {
 		return false
@@ -144,17 +154,19 @@ func isLinkedRenewal(item *v1alpha1.WorkItem, link actor) bool {
 	overdueSince := item.Status.OccurrenceTime
 	isOfLatestOccurrence := link.Occurrence == item.Status.Occurrence && overdueSince != nil
 	if isOfLatestOccurrence && !completedDue.After(overdueSince.Time) {
-		return true // The completed due time is the one for which the item became overdue.
+		return true // The completed due time started the link's occurrence.
 	}
+	// The link may come from a reminder, and the status records which due time a reminder announced.
 	remindedDue, _ := findRemindedDueTime(item, link)
 	return remindedDue.Equal(completedDue)
 }
 
-// findRemindedDueTime returns the due time that a link's reminder announced. It takes the last reminder of the link's
-// occurrence that is not newer than the link.
+// findRemindedDueTime returns the due time that was announced by the reminder that contained the link. Among the reminders
+// of the link's occurrence in the status, it uses the last one that is not newer than the link.
 //
-// hasReminder is false if the status lists no reminder of that occurrence. If it lists only newer ones, the due time has
-// moved since: hasReminder is then true, and remindedDue is zero, so that it matches no real one.
+// hasReminder is false if the status lists no reminder of that occurrence. If all listed reminders are newer than the link,
+// the due time has moved since the link was sent. In that case hasReminder is true and remindedDue is zero, which equals no
+// due time of the item.
 func findRemindedDueTime(item *v1alpha1.WorkItem, link actor) (remindedDue time.Time, hasReminder bool) {
 	for _, notification := range item.Status.Notifications {
 		_, due, isReminder := intent.ParseReminder(&notification)

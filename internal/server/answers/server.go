@@ -74,7 +74,7 @@ func (s *Server) Start(ctx context.Context) error {
 		s.Log.Error(err, "Failed to load link signing keys; links that depend on them cannot be verified")
 	}
 	for _, outcome := range []string{outcomeShown, outcomeAnswered, outcomeRefused, outcomeUnavailable} {
-		metrics.AnswerRequestObserver(outcome) // Initialize the series, or rate() would miss its first request.
+		metrics.AnswerRequestObserver(outcome) // Export the series at zero, or rate() in Prometheus misses the first request.
 	}
 	listener, err := (&net.ListenConfig{}).Listen(ctx, "tcp", s.Address)
 	if err != nil {
@@ -106,6 +106,6 @@ func Serve(ctx context.Context, listener net.Listener, handler http.Handler) err
 	if err := server.Serve(listener); !errors.Is(err, http.ErrServerClosed) {
 		return fmt.Errorf("serving on %s: %w", listener.Addr(), err)
 	}
-	<-stopped // server.Serve returns as soon as the shutdown begins.
+	<-stopped // server.Serve returns when the shutdown begins, so wait here for the running requests.
 	return nil
 }

@@ -41,16 +41,16 @@ func (s snoozeOption) endTime(item *v1alpha1.WorkItem, now time.Time, zone *time
 	return s.until(now.In(zone)).UTC().Truncate(time.Minute)
 }
 
-// listSnoozes returns the buttons for the snooze options that would have an effect. late has those that would postpone
-// an upcoming due time, which the page shows under their own heading, and ordinary has the others.
+// listSnoozes returns the buttons for the snooze options that would have an effect, in two groups. A late snooze ends after
+// a due time that is still ahead, and the page lists such snoozes under their own heading. All other snoozes are ordinary.
 func listSnoozes(item *v1alpha1.WorkItem, now time.Time) (ordinary, late []ui.Snooze) {
 	for _, option := range snoozeOptions {
 		until := option.endTime(item, now, time.Local)
 		if !lifecycle.CanSnooze(item, until, now) {
 			continue
 		}
-		// "Until it is due" is offered only as an alternative to snoozing past the due time. It is the last option, so
-		// late is complete by then.
+		// Offer "Until it is due" only as an alternative to a late snooze. This option comes last in snoozeOptions, so all
+		// late snoozes have been collected at this point.
 		if option.value == snoozeUntilDue && len(late) == 0 {
 			continue
 		}

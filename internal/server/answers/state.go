@@ -21,11 +21,12 @@ type itemState struct {
 	isAcknowledged bool
 }
 
-// observeState evaluates the item with the controller's rules, because its status may not be up to date.
+// observeState returns the state of an item at the time now. It applies the controller's rules to the item, because the
+// controller may not have updated the status yet.
 func observeState(item *v1alpha1.WorkItem, now time.Time) itemState {
 	decision := lifecycle.Evaluate(item, nil, now)
-	// The controller's clock may be ahead of this server's. If the controller has seen the current spec and reports no
-	// acknowledgement, the acknowledgement has ended, even if it is still valid by this clock.
+	// The controller's clock may be ahead of this server's clock, so an acknowledgement can expire there first. If the
+	// status is for the current spec and shows no acknowledgement, believe the status.
 	isStatusCurrent := item.Status.ObservedGeneration == item.Generation
 	isEndedByController := isStatusCurrent && !intent.IsAcknowledged(item)
 	return itemState{
@@ -42,7 +43,9 @@ func canRelease(item *v1alpha1.WorkItem, who actor, now time.Time) bool {
 		return false
 	}
 	if apiutil.IsSnoozedAt(item, now) {
-		return false // The acknowledgement only holds the snooze's note. A release would not end the snooze.
+		// A snooze stores its note in an acknowledgement. Releasing that acknowledgement would not resume the
+		// notifications, because the snooze would remain.
+		return false
 	}
 	return who.canUndoActionBy(item.Spec.Acknowledgement.By)
 }

@@ -11,9 +11,11 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
-// canUndoCompletion reports whether an actor can reopen an item. A signed-in user can undo any completion or
-// cancellation, and a renewal that is still reversible. A link can undo only a completion or renewal that was made with
-// a link, and for the due time that it was sent for. The caller checks that the link has not expired.
+// canUndoCompletion reports whether an actor can reopen an item. A signed-in user can undo any completion or cancellation.
+// A link can undo only a completion that was made with a link, and only for the due time that the link was sent for. Both
+// can undo a renewal only while lifecycle.CanUndoRenewal allows it.
+//
+// The caller must check that the link has not expired.
 func canUndoCompletion(item *v1alpha1.WorkItem, who actor, now time.Time) bool {
 	if !who.hasGrantFor(item) {
 		return false
@@ -43,7 +45,8 @@ func canUndoSnooze(item *v1alpha1.WorkItem, who actor, now time.Time) bool {
 	if who.isUser() {
 		return true
 	}
-	// A link can end only a snooze that a link has set. spec.snoozedUntil has no author, so spec.lastAction has to name one.
+	// A link can end only a snooze that was set with a link. spec.snoozedUntil does not record who set it, so take the
+	// author from spec.lastAction, provided that the last action has the same end as the snooze.
 	last := item.Spec.LastAction
 	isAboutThisSnooze := last != nil && last.Until.Equal(item.Spec.SnoozedUntil)
 	return isAboutThisSnooze && who.canUndoActionBy(last.By)
@@ -59,8 +62,8 @@ func undo(item *v1alpha1.WorkItem, who actor, change lifecycle.Action) {
 	change.Attribute(item, v1alpha1.ActionReopened)
 }
 
-// endSnooze removes the snooze of an item. A snooze with a note has also written an acknowledgement with the same end.
-// endSnooze releases that too, because it could keep the reminders paused.
+// endSnooze removes the snooze of an item. A snooze with a note stores the note in an acknowledgement that ends when the
+// snooze does. endSnooze releases that acknowledgement too, or the reminders could stay paused.
 func endSnooze(item *v1alpha1.WorkItem, who actor, change lifecycle.Action) {
 	ack := item.Spec.Acknowledgement
 	belongsToSnooze := ack != nil && ack.Until.Equal(item.Spec.SnoozedUntil)
@@ -70,8 +73,9 @@ func endSnooze(item *v1alpha1.WorkItem, who actor, change lifecycle.Action) {
 	item.Spec.SnoozedUntil = nil
 }
 
-// release ends the item's acknowledgement. A link moves its end into the past, because the admission policy does not let
-// a link remove it. A signed-in user removes it, because the board may not edit one that was written elsewhere.
+// release ends the item's acknowledgement, in the way that the actor's admission policy permits. The answer page may not
+// remove an acknowledgement, so a link moves the acknowledgement's end into the past. The board may not edit an
+// acknowledgement that was written elsewhere, so a signed-in user removes it.
 func release(item *v1alpha1.WorkItem, who actor, change lifecycle.Action) {
 	if who.isLink() {
 		item.Spec.Acknowledgement.Until = apiutil.Timestamp(change.Time.Add(-maxClockSkew))

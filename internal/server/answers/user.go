@@ -44,7 +44,8 @@ func NewUserPages(options Options, key []byte) *UserPages {
 // Handle returns the page of an item. For a POST request, it first writes the submitted action. The caller must have
 // checked that the user may read the item.
 func (p *UserPages) Handle(w http.ResponseWriter, req *http.Request, item *v1alpha1.WorkItem, user *User) (status int, page ui.Page) {
-	// The user's name takes the place of the provider, so that the form is not valid for another user.
+	// The grant is part of the form's signature. With the user's name in the field Provider, the form is valid only for
+	// this user.
 	grant := signedlink.Grant{Namespace: item.Namespace, Name: item.Name, UID: string(item.UID), Provider: user.Name}
 	who := actor{Grant: grant, keys: p.keys, user: user}
 	resp := p.handler.handleActor(w, req, who, user.Name)

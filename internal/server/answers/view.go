@@ -100,7 +100,7 @@ var deliveryProblems = map[v1alpha1.NotificationPhase]string{
 // listHistory returns the item's latest notifications, newest first. It omits follow-ups and superseded notifications.
 func listHistory(item *v1alpha1.WorkItem) []ui.Event {
 	var events []ui.Event
-	// Go backward, so that the stable sort puts the later entry first if two have the same time.
+	// Iterate backward, so that of two notifications with the same time, the one that was recorded later is listed first.
 	for _, notification := range slices.Backward(item.Status.Notifications) {
 		label, isListed := transitionLabels[notification.Transition]
 		if !isListed || notification.Phase == v1alpha1.NotificationSuperseded {
@@ -120,8 +120,9 @@ func listHistory(item *v1alpha1.WorkItem) []ui.Event {
 	return events[:min(len(events), maxHistory)]
 }
 
-// listUpcoming lists what follows if no user acts: the next notification of any kind, and after it only the overdue
-// notification and the escalations. If the item repeats its notifications, a last entry gives the interval.
+// listUpcoming lists the notifications that follow if no user acts. The first entry is the next notification, whatever its
+// kind. After that entry, the list has only the overdue notification and the escalations, and omits reminders and repeats.
+// If the item repeats its notifications, a last entry gives the interval.
 func listUpcoming(item *v1alpha1.WorkItem, now time.Time) []ui.Event {
 	var events []ui.Event
 	for upcoming := range lifecycle.Forecast(item, nil, now) {
@@ -135,7 +136,7 @@ func listUpcoming(item *v1alpha1.WorkItem, now time.Time) []ui.Event {
 	}
 	repeatEvery, err := datetime.ParsePeriod(item.Spec.RepeatEvery)
 	if err != nil {
-		return events // The field is empty if the item does not repeat.
+		return events // The item does not repeat: an empty repeatEvery fails to parse.
 	}
 	interval := strings.TrimPrefix(datetime.DescribePeriod(repeatEvery), "1 ") // "every day", not "every 1 day".
 	return append(events, ui.Event{Description: "The latest notification repeats every " + interval + "."})

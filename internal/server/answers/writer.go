@@ -79,12 +79,12 @@ func (w itemWriter) getItem(ctx context.Context, who actor) (*v1alpha1.WorkItem,
 	return item, nil
 }
 
-// writeAction writes an action at most once, and retries temporary failures until writeTimeout. It returns the item as
-// last read or written. That is nil if the item does not exist, the read was rejected, or the time ran out.
+// writeAction writes an action at most once, and retries temporary failures until writeTimeout. It returns the item as last
+// read or written. The item is nil if it does not exist, if the API server rejected the read, or after the timeout.
 func (w itemWriter) writeAction(ctx context.Context, a action) (*v1alpha1.WorkItem, result) {
 	ctx, cancel := context.WithTimeout(ctx, writeTimeout)
 	defer cancel()
-	resultOnTimeout := resultReadFailed
+	resultOnTimeout := resultReadFailed // Until a patch may have been applied, a timeout means that nothing was saved.
 	for {
 		item, res, err := w.attemptWrite(ctx, a)
 		if err == nil {
@@ -98,7 +98,9 @@ func (w itemWriter) writeAction(ctx context.Context, a action) (*v1alpha1.WorkIt
 			return item, classifyRejection(err)
 		}
 		if res == resultUnknown {
-			resultOnTimeout = resultUnknown // The patch may have been applied, even if all later attempts fail to read the item.
+			// The patch failed without a clear response, so it may have been applied. Later attempts cannot rule that out
+			// if they fail too.
+			resultOnTimeout = resultUnknown
 		}
 		w.log.V(1).Info("Failed to apply the action, retrying", "cause", err.Error())
 		if !kube.Sleep(w.clock, retryInterval, ctx.Done()) || ctx.Err() != nil {
@@ -107,9 +109,9 @@ func (w itemWriter) writeAction(ctx context.Context, a action) (*v1alpha1.WorkIt
 	}
 }
 
-// attemptWrite reads the item, checks the action and sends the patch. Every attempt checks again, because an earlier
-// patch may have succeeded although its response was lost. With an error, the result shows which request failed:
-// resultReadFailed for the read, and resultUnknown for the patch.
+// attemptWrite reads the item, checks the action and sends the patch. Every attempt repeats the check, because the patch of
+// an earlier attempt may have succeeded although its response was lost. If attemptWrite returns an error, the result is
+// resultReadFailed for a failed read, and resultUnknown for a failed patch.
 func (w itemWriter) attemptWrite(ctx context.Context, a action) (*v1alpha1.WorkItem, result, error) {
 	item, err := w.getItem(ctx, a.actor)
 	if err != nil {

@@ -32,8 +32,8 @@ type Key struct {
 // Keys is a list of signing keys, oldest first.
 type Keys []Key
 
-// secretAt returns the secret that signs a link issued at issuedAt: that of the newest key in effect at that time.
-// Adding a key with a future date therefore changes no existing signature.
+// secretAt returns the secret of the newest key that was in effect at issuedAt. Adding a key with a future date therefore
+// does not change the signature of an existing link. k must not be empty.
 func (k Keys) secretAt(issuedAt time.Time) []byte {
 	for _, key := range slices.Backward(k) { // Newest first.
 		if !issuedAt.Before(key.From) {
@@ -43,9 +43,9 @@ func (k Keys) secretAt(issuedAt time.Time) []byte {
 	return k[0].Secret // No key was in effect yet, so the oldest one applies.
 }
 
-// ReadKeys reads the keys from a directory such as a mounted Secret. The initial key is named "key", and each later one
-// after the date on which it takes effect, such as 2027-03-01. If some keys are invalid, ReadKeys returns the valid
-// ones together with an error that names the others.
+// ReadKeys reads the keys from a directory such as a mounted Secret. The file of the initial key is named "key". The name
+// of every other file is the date on which its key takes effect, such as 2027-03-01. If some keys are invalid, ReadKeys
+// returns the valid ones together with an error that names the invalid ones.
 func ReadKeys(dir fs.FS) (Keys, error) {
 	entries, err := fs.ReadDir(dir, ".")
 	if err != nil {

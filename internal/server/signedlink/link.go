@@ -50,8 +50,9 @@ type Grant struct {
 	Since time.Time
 }
 
-// IsExpired reports whether Lifetime has passed both since the link was issued and since the due time that it was sent
-// for. The link of an early reminder thus still works when the item is due. If due is unknown, pass the zero time.
+// IsExpired reports whether the link's Lifetime is over. The lifetime starts when the link is issued or at due, whichever
+// is later, so the link of an early reminder still works when the item is due. due is the due time that the link was sent
+// for, or zero if that time is unknown.
 func (g Grant) IsExpired(due, now time.Time) bool {
 	start := g.Since
 	if due.After(start) {
@@ -111,8 +112,9 @@ func (g Grant) Sign(body []byte, keys Keys) []byte {
 	return bytes.ReplaceAll(body, unsigned, []byte(g.Token(keys)))
 }
 
-// Redact hides each of the grant's tokens in text, such as a receiver's response that echoes the message. It searches
-// for the encoded grant, so it also finds a token whose signature was cut short.
+// Redact hides this grant's tokens in text, such as a receiver's response that echoes the message. A token is the encoded
+// grant followed by a signature. Redact searches only for the encoded grant and removes any signature characters after it,
+// so a token with a truncated signature is hidden too.
 func (g Grant) Redact(text string) string {
 	before, after, found := strings.Cut(text, g.encode())
 	if !found {
@@ -143,8 +145,8 @@ func Verify(token string, keys Keys) (Grant, error) {
 	if err != nil {
 		return Grant{}, err
 	}
-	// The signature is computed from the decoded grant, so it would also match another spelling, such as 01 for the
-	// occurrence 1. Accept only the spelling that was issued.
+	// Different tokens can decode to the same grant, for example with "1" and "01" as the occurrence. The signature would
+	// match both, because it is computed from the decoded grant. Accept only the form that encode produces.
 	if grant.encode() != encodedGrant {
 		return Grant{}, ErrInvalid
 	}
@@ -164,8 +166,8 @@ func TokenFromPath(urlPath string) string {
 	return urlPath[prefixStart+len(pathPrefix):]
 }
 
-// Seal returns a signature for data that is valid only with this grant, such as the state of a form on the link's page.
-// Its input has another prefix than that of a token, so a seal cannot serve as a token's signature.
+// Seal signs data, such as the state of a form on the link's page. The signature is valid only together with this grant.
+// The signed text starts with "seal/" instead of "token/", so the result cannot serve as the signature of a token.
 func (g Grant) Seal(data string, keys Keys) string {
 	return keys.sign(g.Since, "seal/"+g.encode()+"/"+data)
 }
@@ -190,8 +192,8 @@ func GrantForIntent(item *v1alpha1.WorkItem, intent *v1alpha1.Intent) (g Grant, 
 	}, true
 }
 
-// GrantForOutbox returns the same grant as GrantForIntent does for the outbox's intent, so that Sign finds the link in
-// the rendered message. ok is false if the outbox has no transition time.
+// GrantForOutbox returns the grant for an outbox. It must equal the result of GrantForIntent for the outbox's intent, or
+// Sign would not find the link in the rendered message. ok is false if the outbox has no transition time.
 func GrantForOutbox(outbox *v1alpha1.NotificationOutbox) (g Grant, ok bool) {
 	if outbox.Spec.TransitionTime == nil {
 		return Grant{}, false

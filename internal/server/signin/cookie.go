@@ -23,8 +23,8 @@ const (
 	maxParts      = 2
 )
 
-// writeCookie stores value in a cookie, as an encrypted JWT. The cookie's name is the audience of the JWT, so that a login
-// cookie is not accepted as a session cookie.
+// writeCookie stores value in a cookie, as an encrypted JWT. The JWT's audience claim holds the cookie's name, and
+// readCookie checks that claim. A client therefore cannot present a login cookie as a session cookie.
 func (s *Server) writeCookie(w http.ResponseWriter, name string, value any, lifetime time.Duration) error {
 	recipient := jose.Recipient{Algorithm: jose.DIRECT, Key: s.key[:]}
 	encrypter, err := jose.NewEncrypter(jose.A256GCM, recipient, &jose.EncrypterOptions{Compression: jose.DEFLATE})
@@ -44,8 +44,8 @@ func (s *Server) writeCookie(w http.ResponseWriter, name string, value any, life
 	return nil
 }
 
-// setCookie splits text into maxParts cookies. It deletes the parts that stay empty, because readCookie would otherwise
-// append what is left of an earlier, longer text.
+// setCookie stores text in up to maxParts cookies, and tells the browser to delete the parts that text does not need.
+// Otherwise a part of an earlier, longer text would remain, and readCookie would append that part to the new text.
 func (s *Server) setCookie(w http.ResponseWriter, name, text string, lifetime time.Duration) {
 	const deleteNow = -1
 	remaining := text
@@ -90,8 +90,8 @@ func (s *Server) readCookie(req *http.Request, name string, value any) error {
 	return claims.ValidateWithLeeway(expected, noLeeway)
 }
 
-// formatCookieName returns the name of one part of a cookie, such as "__Host-workitem-session-0". The prefix keeps other
-// hosts of the domain from setting the cookie, but browsers accept it only over HTTPS.
+// formatCookieName returns the name of one part of a cookie, such as "__Host-workitem-session-0". The prefix "__Host-"
+// keeps other hosts of the domain from setting the cookie. Browsers accept that prefix only over HTTPS.
 func (s *Server) formatCookieName(name string, part int) string {
 	if s.isHTTPS() {
 		name = "__Host-" + name

@@ -57,8 +57,8 @@ func newInvalidTokenError(cause error) *loginError {
 		"check the board's log.", cause}
 }
 
-// discover returns the identity provider and the OAuth 2.0 configuration for it. It requests the provider's metadata
-// until that has succeeded once.
+// discover returns the identity provider and the OAuth 2.0 configuration for it. The provider's metadata is cached after
+// the first successful request.
 func (s *Server) discover(ctx context.Context) (*oidc.Provider, *oauth2.Config, error) {
 	provider := s.provider.Load()
 	if provider == nil {
@@ -79,8 +79,8 @@ func (s *Server) discover(ctx context.Context) (*oidc.Provider, *oauth2.Config, 
 	return provider, config, nil
 }
 
-// selectScopes returns the scopes to request. It adds "groups" only if the identity provider advertises that scope,
-// because some providers send no groups without it, and others reject it.
+// selectScopes returns the scopes to request. Some identity providers send the user's groups only with the scope "groups",
+// and others reject that scope. It is therefore requested only if the provider advertises it.
 func selectScopes(provider *oidc.Provider) []string {
 	scopes := []string{oidc.ScopeOpenID, "email", "profile"}
 	var metadata struct {
@@ -108,8 +108,9 @@ func (s *Server) startLogin(w http.ResponseWriter, req *http.Request) {
 	http.Redirect(w, req, providerURL, http.StatusFound)
 }
 
-// readReturnPath returns the path to open after the sign-in, or "/" if the request has no acceptable one. The path is
-// appended to the site's URL, so it must start with a slash: ".example.org" would redirect the user to another host.
+// readReturnPath returns the path to open after the sign-in, or "/" if the request has no acceptable one. The path must
+// start with a slash, because finishLogin appends it to the site's URL. Otherwise the path ".evil.example" would turn
+// https://board.example.com into https://board.example.com.evil.example.
 func readReturnPath(req *http.Request) string {
 	const maxLength = 2000
 	path := req.URL.Query().Get("next")
@@ -119,8 +120,8 @@ func readReturnPath(req *http.Request) string {
 	return path
 }
 
-// finishLogin handles the identity provider's redirect back to the site. If it belongs to the sign-in that this browser
-// started, the user gets a session and returns to the page that they asked for.
+// finishLogin handles the identity provider's redirect back to the site. The redirect must belong to the sign-in that this
+// browser started. On success, the user gets a session and returns to the page that they asked for.
 func (s *Server) finishLogin(w http.ResponseWriter, req *http.Request) {
 	var pending login
 	err := s.readCookie(req, loginCookie, &pending)
@@ -168,8 +169,9 @@ func (s *Server) authenticate(req *http.Request, pending login) (*User, *loginEr
 	return s.readUser(claims)
 }
 
-// redactExchangeError makes the error of a token request safe to log. The error for a rejected request can include the
-// response body, which may echo the client secret, so only its error code or HTTP status is kept.
+// redactExchangeError makes the error of a token request safe to log. If the identity provider rejects the request, the
+// error can include the response body, and the body may echo the client secret. The result then has only the OAuth error
+// code or the HTTP status.
 func redactExchangeError(err error) error {
 	rejection, isRejection := errors.AsType[*oauth2.RetrieveError](err)
 	if !isRejection {
@@ -181,7 +183,7 @@ func redactExchangeError(err error) error {
 // verifyIDToken returns the claims of the ID token in a token response. It fails unless the ID token is valid for this
 // client and has the nonce of this sign-in.
 func (s *Server) verifyIDToken(ctx context.Context, provider *oidc.Provider, token *oauth2.Token, nonce string) (map[string]any, error) {
-	rawIDToken, _ := token.Extra("id_token").(string) // Verify rejects an empty one.
+	rawIDToken, _ := token.Extra("id_token").(string) // A missing ID token becomes "", which Verify rejects.
 	verifier := provider.Verifier(&oidc.Config{ClientID: s.ClientID, Now: s.Clock.Now})
 	idToken, err := verifier.Verify(ctx, rawIDToken)
 	if err != nil {

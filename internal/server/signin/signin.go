@@ -82,8 +82,9 @@ func (o *Options) validate() error {
 	if o.ClientID == "" || o.ClientSecret == "" || o.UsernameClaim == "" {
 		return errors.New("the client ID, the client secret and the username claim must not be empty")
 	}
-	// A prefixed name must not pass for a Kubernetes system account or an answer link. With the prefix "sys", for example,
-	// the group "tem:masters" would become "system:masters". An empty prefix overlaps with both.
+	// Every user and group name gets o.Prefix. The result must never look like a Kubernetes system account or the actor of
+	// an answer link. With the prefix "sys", for example, the group "tem:masters" would become "system:masters". This check
+	// also rejects an empty prefix, which overlaps with every string.
 	if overlaps(o.Prefix, systemPrefix) || overlaps(o.Prefix, apiutil.LinkActorPrefix) {
 		return fmt.Errorf("invalid prefix %q: it must not be empty, or overlap with %q or %q",
 			o.Prefix, systemPrefix, apiutil.LinkActorPrefix)
@@ -108,8 +109,8 @@ func newProviderClient(caPEM []byte) (*http.Client, error) {
 	return &http.Client{Transport: transport, Timeout: providerTimeout}, nil
 }
 
-// parseSecureURL parses a base URL, which has no credentials, query or fragment. It must use https, or http on the
-// loopback interface. For any other text, the result is nil.
+// parseSecureURL parses a base URL, and returns nil if the URL is not acceptable. The URL must use https, or http on the
+// loopback interface. It must not have credentials, a query or a fragment.
 func parseSecureURL(text string) *url.URL {
 	u, err := url.Parse(text)
 	if err != nil || u.Hostname() == "" {
@@ -153,8 +154,9 @@ func (s *Server) logout(w http.ResponseWriter, req *http.Request) {
 	http.Redirect(w, req, "/", http.StatusSeeOther)
 }
 
-// askToSignIn responds to a request that has no valid session. It shows a link instead of redirecting to the identity
-// provider, because the Content-Security-Policy would silently block that redirect after a form was submitted.
+// askToSignIn responds to a request that has no valid session. It shows a sign-in link and does not redirect. The request
+// may come from a form, and the page's Content-Security-Policy (form-action 'self') makes the browser silently block a
+// form's redirect to the identity provider.
 func askToSignIn(w http.ResponseWriter, req *http.Request) {
 	var notice ui.Notice
 	if req.Method == http.MethodPost {

@@ -19,14 +19,14 @@ const (
 
 // User is a signed-in user.
 type User struct {
-	// Name and Groups have the prefix, and are the subjects of role bindings.
+	// Name and Groups start with Options.Prefix. Role bindings refer to the user by these names.
 	Name   string   `json:"name"`
 	Groups []string `json:"groups,omitempty"`
-	// Aliases are the other names under which items may be assigned to the user. They grant nothing.
+	// Aliases are the other names under which items may be assigned to the user. They grant no permissions.
 	Aliases []string `json:"aliases,omitempty"`
 }
 
-// StartSession signs a user in. It fails if the user does not fit into the cookies.
+// StartSession signs a user in. It fails if the user's name, groups and aliases do not fit into the cookies.
 func (s *Server) StartSession(w http.ResponseWriter, user *User) error {
 	return s.writeCookie(w, sessionCookie, user, sessionLifetime)
 }
@@ -56,7 +56,7 @@ func isEmailUnverified(claims map[string]any) bool {
 	return fmt.Sprint(verified) != "true" // Some send a string instead of a boolean.
 }
 
-// readGroups returns the user's groups, each with the prefix. The claim can be a list or a single name.
+// readGroups returns the user's groups, each with s.Prefix in front. The groups claim can be a list or a single name.
 func (s *Server) readGroups(claims map[string]any) []string {
 	values, isList := claims[s.GroupsClaim].([]any)
 	if !isList {

@@ -46,8 +46,8 @@ type listKey struct {
 	resource, namespace string
 }
 
-// isAllowed asks the API server whether a user may apply a verb to an object. If the key has no name, the question is about the
-// whole namespace. If it has no namespace either, the question is about all namespaces.
+// isAllowed asks the API server whether a user may apply a verb, such as patch, to the object that key names. A key without a
+// name stands for all objects in its namespace, and an empty key for all objects in the cluster. A denial is not an error.
 func (a *authorizer) isAllowed(
 	ctx context.Context, user *signin.User, verb, resource string, key client.ObjectKey,
 ) (bool, error) {
@@ -75,11 +75,12 @@ func (a *authorizer) canList(ctx context.Context, user *signin.User, key listKey
 	return isAllowed, nil
 }
 
-// filterNamespaces returns those of the given namespaces in which a user may list a resource. A user with a cluster-wide
-// permission needs one access review. Any other user needs another one for each namespace.
+// filterNamespaces returns the subset of namespaces in which a user may list a resource. It checks the cluster-wide permission
+// first, because that can save one access review for each namespace.
 func (a *authorizer) filterNamespaces(
 	ctx context.Context, user *signin.User, resource string, namespaces map[string]bool,
 ) (map[string]bool, error) {
+	// Permissions depend on the groups as well as the name, so the cache key covers both.
 	userHash := sha256.Sum256(fmt.Appendf(nil, "%q%q", user.Name, user.Groups))
 	canListAll, err := a.canList(ctx, user, listKey{user: userHash, resource: resource, namespace: metav1.NamespaceAll})
 	if err != nil {

@@ -69,7 +69,8 @@ func (t *teamBoard) sendDownload(
 	return nil
 }
 
-// export returns the content of a download. It first waits until no other export is running, which limits the memory in use.
+// export returns the content of a download: the items that the viewer may see and that match the filters of v. An export holds
+// the histories of its items in memory, so it first waits until no other export is running.
 func (t *teamBoard) export(ctx context.Context, file download, inv *inventory, viewer *viewer, v *view) (*bytes.Buffer, error) {
 	ctx, stop := context.WithTimeout(ctx, exportTimeout)
 	defer stop()
@@ -94,7 +95,8 @@ func (t *teamBoard) export(ctx context.Context, file download, inv *inventory, v
 	// The items come from the API server, because the mirror omits their histories.
 	namespaces := viewer.itemNamespaces
 	if len(namespaces) > maxListsByNamespace {
-		namespaces = map[string]bool{metav1.NamespaceAll: true} // The Filter above drops what the user may not see.
+		// List the whole cluster once instead of each namespace. The Filter above drops the items that the viewer may not see.
+		namespaces = map[string]bool{metav1.NamespaceAll: true}
 	}
 	for namespace := range namespaces {
 		if err := lister.ForEach(ctx, t.Client, &v1alpha1.WorkItemList{}, out.AddItem, client.InNamespace(namespace)); err != nil {
@@ -102,11 +104,12 @@ func (t *teamBoard) export(ctx context.Context, file download, inv *inventory, v
 		}
 	}
 
+	// If the cached schedules are out of date, the calendar warns that scheduled work may be missing.
 	if _, cause := t.schedules.StaleSince(); cause != nil {
 		out.MarkUpcomingIncomplete()
 	}
 	for _, f := range inv.schedules {
-		out.CheckRetention(f.schedule)
+		out.CheckRetention(f.schedule) // Adds a warning if the schedule's keepFinished may have deleted items.
 		if file.path != calendarPath {
 			continue // Only the calendar includes scheduled work.
 		}
@@ -120,8 +123,8 @@ func (t *teamBoard) export(ctx context.Context, file download, inv *inventory, v
 	return &content, err
 }
 
-// describeSelection names the filters of a download, so that its reader knows what it omits. An example is "items visible to
-// ada, status unfinished, priority High".
+// describeSelection returns the description of the filters that is printed in a download, so that a reader knows that the file is
+// only a selection. An example is "items visible to ada, status unfinished, priority High".
 func describeSelection(viewer *viewer, v *view) string {
 	status := cmp.Or(v.params.Get(itemquery.ParamPhase), "unfinished")
 	parts := []string{"items visible to " + viewer.Name, "status " + status}
@@ -130,7 +133,7 @@ func describeSelection(viewer *viewer, v *view) string {
 	}
 	for _, param := range slices.Sorted(maps.Keys(v.params)) {
 		if param == itemquery.ParamPhase {
-			continue // It is already named, as the status.
+			continue // parts already has the phase, under the name "status".
 		}
 		if slices.Contains(itemquery.FilterParams, param) {
 			parts = append(parts, param+" "+v.params.Get(param))

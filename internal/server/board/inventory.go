@@ -14,19 +14,20 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 )
 
-// inventory is all work at one point in time: the existing items, and the scheduled work, which is the items that schedules have
-// yet to create. Requests share it and must not modify it.
+// inventory is all work at one point in time: the existing items and the scheduled work. Scheduled work means the items that
+// schedules have yet to create. Requests share one inventory and must not modify it.
 type inventory struct {
 	now time.Time
-	// entries are the items and the next work of each schedule, sorted by urgency.
+	// entries are the existing items and the next item that each schedule will create, sorted by urgency.
 	entries []itemquery.Entry
-	// later is the rest of the scheduled work.
+	// later holds the items that schedules will create after those in entries.
 	later []itemquery.Entry
 	// schedules are sorted by namespace and name.
 	schedules []*forecast
 }
 
-// loadInventory returns the inventory, which is rebuilt at most once per minRefreshInterval.
+// loadInventory returns all items and scheduled work from the mirrors. Requests within minRefreshInterval share one result, so
+// that the items are not evaluated and sorted again for each request.
 func (b *server) loadInventory() *inventory {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -82,7 +83,7 @@ func (inv *inventory) listIdleSchedules() (idle []ui.IdleSchedule) {
 // listAll returns the items and all scheduled work.
 func (inv *inventory) listAll() []itemquery.Entry { return slices.Concat(inv.entries, inv.later) }
 
-// count returns the number of entries for which isCounted is true. It ignores inv.later.
+// count returns the number of inv.entries for which isCounted is true. The scheduled work in inv.later is not counted.
 func (inv *inventory) count(isCounted func(itemquery.Entry) bool) (n int) {
 	for _, entry := range inv.entries {
 		if isCounted(entry) {

@@ -56,13 +56,13 @@ const (
 // overviewLink is the relative link from an item page to the overview.
 const overviewLink = "../../"
 
-// serveItem returns the page of one item and refreshes it if it is stale.
+// serveItem returns the local board's page of one item. Pages are cached, and a stale page is first rebuilt from the API server.
 func (b *server) serveItem(ctx context.Context, key client.ObjectKey) (int, ui.Page) {
 	entry := b.ensureItemPage(key)
 	entry.mu.Lock()
 	defer entry.mu.Unlock()
 	if b.isStale(entry, key) {
-		// The result is shared with other requests, so the read must not be cancelled with this one.
+		// Other requests use the cached result too, so the read must continue even if this client disconnects.
 		ctx, stop := context.WithTimeout(context.WithoutCancel(ctx), readTimeout)
 		defer stop()
 		entry.err = b.refreshItem(ctx, entry, key)
@@ -84,8 +84,8 @@ func (b *server) ensureItemPage(key client.ObjectKey) *itemPage {
 	return entry
 }
 
-// evictItemPages removes the pages that have not been refreshed for a minute, which means that no user is viewing them. The
-// caller holds b.mu.
+// evictItemPages removes the cached pages whose last read attempt was over a minute ago. A visible page polls the board, which
+// causes a read about every idleRefreshInterval or sooner, so no user is viewing these pages. The caller holds b.mu.
 func (b *server) evictItemPages() {
 	now := b.Clock.Now()
 	for key, entry := range b.itemPages {
@@ -99,8 +99,8 @@ func (b *server) evictItemPages() {
 	}
 }
 
-// cachedResponse returns the cached page of an item. If the last read failed, it adds a warning to that page. It returns an error
-// page instead if the item does not exist or has never been read.
+// cachedResponse returns the status and the page for the last attempt to read an item. If that attempt failed but an earlier one
+// succeeded, the user gets the earlier page with a warning. A deleted item always gets an error page.
 func (b *server) cachedResponse(entry *itemPage, key client.ObjectKey) (int, ui.Page) {
 	switch {
 	case entry.err == nil:
@@ -111,7 +111,7 @@ func (b *server) cachedResponse(entry *itemPage, key client.ObjectKey) (int, ui.
 			Message:  ui.Sentence{Before: key.String() + " does not exist. It may have been deleted."},
 			BoardURL: overviewLink,
 		}
-	case entry.readTime.IsZero():
+	case entry.readTime.IsZero(): // No read has succeeded, so there is no earlier page.
 		message, _ := apierror.Describe(entry.err, b.APIServer)
 		return http.StatusBadGateway, ui.LiveNotice{
 			Title:    "Cannot load this work item",
@@ -124,15 +124,17 @@ func (b *server) cachedResponse(entry *itemPage, key client.ObjectKey) (int, ui.
 	return http.StatusOK, stale
 }
 
-// isStale reports whether the cached page of an item must be refreshed. A new entry is always stale.
+// isStale reports whether the cached page of an item must be rebuilt. The more likely the page is to have changed, the sooner it
+// becomes stale. A new entry has a zero readTime, so it is always stale.
 func (b *server) isStale(entry *itemPage, key client.ObjectKey) bool {
 	if entry.err != nil {
-		return b.Clock.Since(entry.attemptTime) >= pendingRefreshInterval
+		return b.Clock.Since(entry.attemptTime) >= pendingRefreshInterval // Retry the failed read.
 	}
 	age := b.Clock.Since(entry.readTime)
 	mirrored := lookup[*v1alpha1.WorkItem](b.items, key)
 	if mirrored == nil || mirrored.ResourceVersion != entry.resourceVersion {
-		return age >= minRefreshInterval // The item has changed, or the mirror does not have it.
+		// The item has changed, or the mirror cannot show whether it has, as for an item outside the board's label selector.
+		return age >= minRefreshInterval
 	}
 	if entry.hasPending {
 		return age >= pendingRefreshInterval // A delivery attempt can change the outbox without changing the item.
@@ -140,7 +142,8 @@ func (b *server) isStale(entry *itemPage, key client.ObjectKey) bool {
 	return age >= idleRefreshInterval
 }
 
-// refreshItem reads an item and its related objects, and stores the new page in entry. If it fails, entry keeps its old page.
+// refreshItem reads an item and its related objects from the API server, and stores the new page in entry. After an error, entry
+// keeps its old page.
 func (b *server) refreshItem(ctx context.Context, entry *itemPage, key client.ObjectKey) error {
 	item := &v1alpha1.WorkItem{}
 	if err := b.Client.Get(ctx, key, item); err != nil {
@@ -170,7 +173,7 @@ func (b *server) buildItemPage(ctx context.Context, key client.ObjectKey, loader
 		Title:       item.Spec.Title,
 		Name:        key.String(),
 		Facts:       b.buildFacts(item),
-		Advice:      *diagram.NewAdvice(&explanation.Findings[0]), // The first finding is about the item itself.
+		Advice:      *diagram.NewAdvice(&explanation.Findings[0]), // Findings always starts with the item as a whole.
 		Description: item.Spec.Description,
 		History:     buildHistory(item, b.Clock.Now()),
 	}
@@ -233,8 +236,8 @@ func buildHistory(item *v1alpha1.WorkItem, now time.Time) ui.History {
 			Due:     apiutil.TimeOf(action.DueTime).Local(),
 		})
 	}
-	// Unlike a descending sort, this also reverses the records with the same time. Of two actions in one second,
-	// the later one comes first.
+	// Sort oldest first and then reverse, instead of sorting newest first. Two actions in the same second have equal times, and
+	// reversing puts the one that was recorded later on top.
 	slices.SortStableFunc(out.Records, func(a, b ui.Record) int { return a.At.Compare(b.At) })
 	slices.Reverse(out.Records)
 	return out

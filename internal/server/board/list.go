@@ -31,8 +31,8 @@ const providerReadTimeout = 2 * time.Second
 
 // buildList returns the requested page of the matching entries.
 func (b *server) buildList(ctx context.Context, inv *inventory, v *view) *ui.List {
-	// A daily schedule would bury all other work. So only the next work of each schedule is listed, unless the user filters by
-	// due time.
+	// By default, only the next item of each schedule is listed, because one daily schedule would fill several pages. A user who
+	// filters by due time sees the later items too.
 	entries := inv.entries
 	if v.query.HasDueRange() {
 		entries = inv.listAll()
@@ -46,7 +46,7 @@ func (b *server) buildList(ctx context.Context, inv *inventory, v *view) *ui.Lis
 	}
 
 	pageCount := (len(entries) + pageSize - 1) / pageSize
-	page := min(v.page, pageCount) // The list may have become shorter while the last page was open.
+	page := min(v.page, pageCount) // The URL may ask for page 3 after the list has shrunk to two pages.
 	first := (page - 1) * pageSize
 	end := min(first+pageSize, len(entries))
 	caption := apiutil.Pluralize(len(entries), "item", "items")
@@ -77,7 +77,8 @@ func addPageLinks(list *ui.List, v *view) {
 	}
 }
 
-// buildRows returns a row for each entry. The rows share one timeout for reading providers.
+// buildRows returns a row for each entry. Building a row may read the item's providers from the API server. All rows share one
+// timeout, so that an unavailable API server delays the page only once.
 func (b *server) buildRows(ctx context.Context, entries []itemquery.Entry, now time.Time) (rows []ui.Row) {
 	b.mu.Lock() // Guards b.forecaster.
 	defer b.mu.Unlock()
@@ -101,8 +102,8 @@ func listColumns(v *view) []ui.Column {
 	}
 }
 
-// buildColumn returns a heading with a link that sorts the list by key in ascending order. If the list is already in that order,
-// the link reverses it.
+// buildColumn returns a column heading. Order is set if the list is currently sorted by key. The link of the heading sorts by key
+// in ascending order, or in descending order if the list is already ascending by key.
 func buildColumn(v *view, label string, key itemquery.SortKey) ui.Column {
 	ascendingURL := v.buildURL(listPath, map[string]string{itemquery.ParamSortBy: string(key)})
 	sortedBy := cmp.Or(v.query.SortBy, itemquery.SortByUrgency)
@@ -116,7 +117,7 @@ func buildColumn(v *view, label string, key itemquery.SortKey) ui.Column {
 	return ui.Column{Label: label, URL: descendingURL, Order: "ascending"}
 }
 
-// buildRow returns the row of an item or of scheduled work. The caller holds b.mu.
+// buildRow returns the row of an existing item, or of an item that a schedule has yet to create. The caller holds b.mu.
 func (b *server) buildRow(ctx context.Context, entry itemquery.Entry, now time.Time) ui.Row {
 	item := entry.Item
 	out := ui.Row{
@@ -131,7 +132,7 @@ func (b *server) buildRow(ctx context.Context, entry itemquery.Entry, now time.T
 	if isScheduled(entry) {
 		out.Name = "From schedule " + b.formatName(item.Namespace, item.Labels[v1alpha1.LabelSchedule])
 		if eachEntry := item.Labels[v1alpha1.LabelEntry]; eachEntry != "" {
-			out.Name += ", for " + eachEntry // The schedule creates an item for every entry of its spec.each.
+			out.Name += ", for " + eachEntry // Distinguishes the items of a schedule with spec.each, which share a due time.
 		}
 		out.Due = display.RelativeTime(&metav1.Time{Time: entry.Due}, now)
 		out.DeliveryStatus = "Item not created yet"
@@ -152,19 +153,22 @@ func (b *server) buildRow(ctx context.Context, entry itemquery.Entry, now time.T
 	return out
 }
 
-// addNotifications adds an item's next notification and its delivery status to a row. The team board reads neither outboxes nor
-// providers, so it derives both from the item alone. The caller holds b.mu.
+// addNotifications adds an item's next notification and its delivery status to a row. The local board takes the item's outboxes
+// and providers into account. The team board may not read those objects, so it uses only the item. The caller holds b.mu, which
+// guards b.forecaster.
 func (b *server) addNotifications(ctx context.Context, row *ui.Row, item *v1alpha1.WorkItem, now time.Time) {
 	findOutbox := func(string) *v1alpha1.NotificationOutbox { return nil }
 	if b.hasOutboxes() {
 		findOutbox = func(name string) *v1alpha1.NotificationOutbox {
 			return lookup[*v1alpha1.NotificationOutbox](b.outboxes, client.ObjectKey{Namespace: item.Namespace, Name: name})
 		}
+		// Load caches the item's providers for the calls of Next and Notified below. Providers define the quiet hours.
 		err := b.forecaster.Load(ctx, b.Client, item, findOutbox, now)
 		b.Warn("the next reminder may ignore quiet hours", err)
 	}
 
 	next := b.forecaster.Next(item, now)
+	// The Overdue notification has no label, because the row already shows the due time.
 	if label := display.TransitionLabels[next.Transition]; label != "" {
 		row.Next = "Next " + label + " " + display.RelativeTime(&metav1.Time{Time: next.At}, now)
 	}
@@ -183,20 +187,24 @@ var problemNotices = []diagnosis.Notice{
 	diagnosis.NoticeRetrying,
 }
 
-// describeDelivery returns the text for an item's delivery state. It returns "" if no notification is due yet.
+// describeDelivery returns the text for an item's delivery state, or "" if no notification is due yet. It uses the standard texts
+// in diagnosis.Notices, except where a standard text would mislead.
 func (b *server) describeDelivery(item *v1alpha1.WorkItem, notice diagnosis.Notice) string {
 	if notice == diagnosis.NoticeNotDue {
 		return ""
 	}
 	if notice == diagnosis.NoticeNobody && lifecycle.IsActive(item) {
-		return "No providers to notify" // The general text also mentions items that have ended.
+		// The standard text adds "or the item ended before it was due", which cannot apply to an active item.
+		return "No providers to notify"
 	}
 	if notice == diagnosis.NoticePending && !b.hasOutboxes() {
-		return "Not delivered yet" // "In progress" could be wrong: only the outbox shows whether delivery is blocked.
+		// The standard text is "delivery is in progress". Without the outbox, the team board cannot rule out that delivery is
+		// blocked.
+		return "Not delivered yet"
 	}
-	for _, general := range diagnosis.Notices {
-		if general.Notice == notice {
-			return apiutil.Capitalize(general.Means)
+	for _, standard := range diagnosis.Notices {
+		if standard.Notice == notice {
+			return apiutil.Capitalize(standard.Means)
 		}
 	}
 	return ""

@@ -69,8 +69,8 @@ func ServeLocal(ctx context.Context, o LocalOptions) error {
 	return ctx.Err()
 }
 
-// startOutboxMirror starts caching the unfinished outboxes. If it cannot list them, it only warns: the board still works, with a
-// less exact delivery status.
+// startOutboxMirror starts caching the unfinished outboxes. A failure to list them causes only a warning, because the board still
+// works without them. The delivery status in the list is then less exact.
 func (b *server) startOutboxMirror(ctx context.Context, namespace string) {
 	outboxes := &lister.ListWatcher{
 		Client:  lister.SelectorFallbackClient{WithWatch: b.Client},
@@ -78,7 +78,7 @@ func (b *server) startOutboxMirror(ctx context.Context, namespace string) {
 		Options: &client.ListOptions{Namespace: namespace, FieldSelector: inspect.UnfinishedOutboxes},
 	}
 	b.outboxes = newMirror(outboxes, &v1alpha1.NotificationOutbox{}, b.Clock, func(ob *v1alpha1.NotificationOutbox) {
-		ob.Spec.Payload = v1alpha1.Payload{Format: ob.Spec.Payload.Format} // A payload can be 20 kB.
+		ob.Spec.Payload = v1alpha1.Payload{Format: ob.Spec.Payload.Format} // Drop the message, which can be 20 kB.
 	})
 	b.Warn(inspect.IncompleteStatusWarning, b.outboxes.Start(ctx))
 }
@@ -89,7 +89,8 @@ func (b *server) ServeHTTP(w http.ResponseWriter, req *http.Request) {
 	_ = ui.Respond(w, status, ui.LivePolicy, content) // Respond has reported any error to the client, and there is no log.
 }
 
-// route returns the status and the page for a request to the local board. Every path must start with the board's token.
+// route returns the status and the page for a request to the local board. Every path must start with the board's random token, so
+// that other users of this machine cannot read the pages.
 func (b *server) route(req *http.Request) (int, ui.Page) {
 	if !isLoopbackHost(req.Host) {
 		return http.StatusMisdirectedRequest, ui.Notice{
@@ -123,8 +124,8 @@ func (b *server) route(req *http.Request) (int, ui.Page) {
 	}
 }
 
-// isLoopbackHost reports whether a Host header is 127.0.0.1 or localhost. Rejecting other names prevents DNS rebinding,
-// by which another site could read the board.
+// isLoopbackHost reports whether a Host header is 127.0.0.1 or localhost. Rejecting other names prevents DNS rebinding, in which
+// a website points its own host name at 127.0.0.1 to read the board through the user's browser.
 func isLoopbackHost(host string) bool {
 	if name, _, err := net.SplitHostPort(host); err == nil {
 		host = name

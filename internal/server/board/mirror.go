@@ -40,15 +40,16 @@ type mirror struct {
 	cause error
 }
 
-// newMirror returns a mirror of the objects that source selects, which have the type of example. To save memory, it drops their
-// managed fields and then calls trim, which can drop other fields.
+// newMirror returns a mirror of the objects that source selects. example is an empty object of their type. To save memory, the
+// mirror removes the managed fields from each object, and then calls trim to remove any other fields that the board does not
+// need.
 func newMirror[T client.Object](source *lister.ListWatcher, example T, clk clock.PassiveClock, trim func(T)) *mirror {
 	m := &mirror{source: source, clock: clk, firstList: make(chan error, 1)}
 	m.ListWatch = &cache.ListWatch{ListWithContextFunc: m.listPage, WatchFuncWithContext: m.startWatch}
 	m.informer = cache.NewSharedIndexInformer(m, example, 0, cache.Indexers{})
 
 	// The two setters below fail only after the informer has started.
-	ignoreError := func(context.Context, *cache.Reflector, error) {} // The default handler logs errors that the pages show.
+	ignoreError := func(context.Context, *cache.Reflector, error) {} // The pages show these errors, so do not log them.
 	_ = m.informer.SetWatchErrorHandlerWithContext(ignoreError)
 	_ = m.informer.SetTransform(func(obj any) (any, error) {
 		if typed, ok := obj.(T); ok {
@@ -60,11 +61,12 @@ func newMirror[T client.Object](source *lister.ListWatcher, example T, clk clock
 	return m
 }
 
-// listPage reads one page of objects for the informer, and records whether that succeeded.
+// listPage reads one page of objects for the informer, and records whether the request succeeded. When the first list has reached
+// its last page or has failed, listPage passes the result to Start, which is waiting for it.
 func (m *mirror) listPage(ctx context.Context, raw metav1.ListOptions) (runtime.Object, error) {
 	options := *m.source.Options
 	options.Raw = &raw
-	// The client overwrites these two fields of Raw with its own.
+	// The client overwrites Raw.Limit and Raw.Continue with options.Limit and options.Continue, so copy the values there.
 	options.Limit = raw.Limit
 	options.Continue = raw.Continue
 
@@ -85,8 +87,8 @@ func (m *mirror) startWatch(ctx context.Context, raw metav1.ListOptions) (watch.
 	return w, err
 }
 
-// Start runs the mirror in the background until ctx ends, and waits until it is filled. If the first list fails, Start returns
-// that error, but the mirror keeps retrying.
+// Start runs the mirror in the background until ctx ends. Start returns when the mirror holds all objects, or when the first list
+// fails. After such a failure, the mirror keeps retrying in the background.
 func (m *mirror) Start(ctx context.Context) error {
 	go m.informer.RunWithContext(klog.NewContext(ctx, logr.Discard()))
 	select {
@@ -97,7 +99,8 @@ func (m *mirror) Start(ctx context.Context) error {
 			return err
 		}
 	}
-	cache.WaitForCacheSync(ctx.Done(), m.informer.HasSynced) // The informer has yet to store the listed objects.
+	// The list has been read, but the informer may not have stored its objects yet.
+	cache.WaitForCacheSync(ctx.Done(), m.informer.HasSynced)
 	return ctx.Err()
 }
 
@@ -117,7 +120,7 @@ func (m *mirror) recordResult(err error) {
 	}
 }
 
-// StaleSince returns since when and why the mirror is out of date. The time is zero if it is current.
+// StaleSince returns when requests to the API server began to fail, and the latest error. Both are zero if the mirror is current.
 func (m *mirror) StaleSince() (since time.Time, cause error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()

@@ -58,28 +58,33 @@ func buildMonths(inv *inventory, v *view) *ui.Months {
 	return out
 }
 
-// findPeriodIndex returns the index of the row of listPeriods that contains a due time.
+// findPeriodIndex returns the row for a due time, as an index into the result of listPeriods: 0 for the current month, 1 for the
+// next month, and so on.
 func findPeriodIndex(due, now time.Time) int {
 	due = due.In(now.Location())
 	monthsAhead := (due.Year()-now.Year())*12 + int(due.Month()-now.Month())
 	if monthsAhead < 0 {
-		return 0 // Past work that a schedule has failed to create counts in the current month.
+		// A schedule should have created this item in an earlier month, but has not. The item cannot be overdue before it exists,
+		// so it counts in the current month.
+		return 0
 	}
 	return min(monthsAhead, monthCount) // The last row is "Later".
 }
 
-// listPeriods returns a row for each month and a last row, "Later", without their counts. Each row links to the list of the work
-// that is due in it.
+// listPeriods returns a row for each month and a last row, "Later". The caller fills in the counts. Each row links to the list
+// view, filtered to the dates of that row.
 func listPeriods(now time.Time, v *view) []ui.Period {
 	periods := make([]ui.Period, monthCount+1)
 	for i := range periods {
 		isCurrentMonth := i == 0
 		isLater := i == monthCount
-		// Unlike midnight, noon exists on every day in every time zone.
+		// Use noon, because daylight saving time skips midnight in some time zones.
 		firstDay := time.Date(now.Year(), now.Month()+time.Month(i), 1, 12, 0, 0, 0, now.Location())
 
 		filters := map[string]string{itemquery.ParamPhase: string(v1alpha1.PhaseOpen + "," + itemquery.PhaseScheduled)}
-		if !isCurrentMonth { // The current month also has the past work that a schedule has failed to create.
+		// The current month has no start date, because its row also counts the items that a schedule should have created in
+		// earlier months.
+		if !isCurrentMonth {
 			filters[itemquery.ParamDueFrom] = firstDay.Format(time.DateOnly)
 		}
 		if isLater {

@@ -18,8 +18,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 )
 
-// serveOverview returns the overview page, with the list or the months as path selects. If the URL is invalid, the page has the
-// form and an alert, but no results.
+// serveOverview returns the overview page. path selects whether the page shows the list of items or the counts by month. If the
+// URL parameters are invalid, the page shows the filter form and the error, but no results.
 func (b *server) serveOverview(ctx context.Context, inv *inventory, path, rawQuery string) (int, ui.Board) {
 	v, err := parseView(path, rawQuery, inv.now)
 	out := ui.Board{
@@ -101,7 +101,8 @@ func listAlerts(inv *inventory, v *view) (alerts []ui.Note) {
 	return alerts
 }
 
-// noteUndatedItems returns a note if matching open items have no due time, because the months do not count them.
+// noteUndatedItems returns a note for the months view, which cannot count items without a due time. The note gives the number of
+// such items that are open and match the filters. The result is nil if there are none.
 func noteUndatedItems(inv *inventory, v *view) []ui.Note {
 	open := v.query
 	open.Phases = []v1alpha1.WorkItemPhase{v1alpha1.PhaseOpen}
@@ -109,6 +110,7 @@ func noteUndatedItems(inv *inventory, v *view) []ui.Note {
 	if n == 0 {
 		return nil
 	}
+	// The link sorts by due time in descending order, which puts the items without a due time first.
 	return []ui.Note{{
 		ID:       "undated",
 		Text:     "Not counted: " + apiutil.Pluralize(n, "item", "items") + " without a due time.",
@@ -117,10 +119,11 @@ func noteUndatedItems(inv *inventory, v *view) []ui.Note {
 	}}
 }
 
-// noteFinishedItems returns a note if completed or cancelled items match the filters, because the list omits them by default.
+// noteFinishedItems returns a note for the list view, which omits completed and cancelled items by default. The note gives the
+// number of such items that match the filters. The result is nil if there are none.
 func noteFinishedItems(inv *inventory, v *view) []ui.Note {
 	if v.params.Has(itemquery.ParamPhase) {
-		return nil // The user has chosen the phases.
+		return nil // The user has chosen which phases to list, so the default does not apply.
 	}
 	finished := v.query
 	finished.Phases = []v1alpha1.WorkItemPhase{v1alpha1.PhaseCompleted, v1alpha1.PhaseCancelled}
@@ -136,7 +139,8 @@ func noteFinishedItems(inv *inventory, v *view) []ui.Note {
 	}}
 }
 
-// listScheduleNotes returns notes on the scheduled work that the page omits, so that the user does not take it to be complete.
+// listScheduleNotes returns notes that explain which scheduled work is missing from the page. Scheduled work means the items that
+// schedules have yet to create. Without the notes, a user could assume that the page shows all of them.
 func (b *server) listScheduleNotes(inv *inventory, v *view) (notes []ui.Note) {
 	if !slices.Contains(v.query.Phases, itemquery.PhaseScheduled) {
 		return nil // The user has filtered out scheduled work.
@@ -154,6 +158,8 @@ func (b *server) listScheduleNotes(inv *inventory, v *view) (notes []ui.Note) {
 			Text: "Only the next due time of each schedule is listed. Filter by due time to see more.",
 		})
 	}
+	// The months view, and a list that is filtered by due time, use the whole forecast of each schedule. A forecast ends with the
+	// final month, or earlier if it reaches maxScheduledItems.
 	finalMonth := endOfFinalMonth(inv.now).Format(monthLayout)
 	notes = append(notes, ui.Note{
 		ID:   "later",
@@ -161,7 +167,7 @@ func (b *server) listScheduleNotes(inv *inventory, v *view) (notes []ui.Note) {
 	})
 	for i, f := range inv.schedules {
 		if f.OmittedFrom.IsZero() {
-			continue // The schedule's work is within maxScheduledItems.
+			continue // This forecast was not cut off at maxScheduledItems.
 		}
 		name := b.formatName(f.schedule.Namespace, f.schedule.Name)
 		from := f.OmittedFrom.UTC().Format(time.RFC3339)

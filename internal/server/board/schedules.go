@@ -40,12 +40,13 @@ type forecast struct {
 
 // isCurrent reports whether the forecast can be reused for s, the schedule that the mirror has now.
 func (f *forecast) isCurrent(s *v1alpha1.WorkItemSchedule, now time.Time) bool {
-	isUnchanged := f.schedule == s // The mirror replaces an object that changes; it never modifies one.
+	// Comparing pointers is enough, because the mirror stores a new object whenever a schedule changes.
+	isUnchanged := f.schedule == s
 	return isUnchanged && now.Before(f.expires)
 }
 
-// addScheduledWork adds all schedules and their work to the inventory. It reuses the forecasts that are still current. The caller
-// holds b.mu.
+// addScheduledWork adds all schedules to the inventory, with the items that they have yet to create. Each schedule's forecast of
+// those items is cached in b.forecasts until the schedule changes or the forecast expires. The caller holds b.mu.
 func (b *server) addScheduledWork(inv *inventory) {
 	forecasts := map[client.ObjectKey]*forecast{}
 	for _, obj := range b.schedules.Objects() {
@@ -67,10 +68,11 @@ func (b *server) addScheduledWork(inv *inventory) {
 	})
 }
 
-// addForecast adds one schedule's work to the inventory. The next work goes to inv.entries, and the rest to inv.later. A schedule
-// with spec.each has next work for each entry of that list.
+// addForecast adds the items that one schedule has yet to create to the inventory. The earliest item goes to inv.entries, and the
+// others go to inv.later. If spec.each lists ada and bob, the schedule creates separate items for them, and the earliest item of
+// each goes to inv.entries.
 func (b *server) addForecast(inv *inventory, f *forecast) {
-	// scheduleOf returns the schedule that created an item. It returns "" if no schedule did, or if the item does not exist.
+	// scheduleOf returns the name of the schedule that created an item, or "" if the item is missing or has no schedule.
 	scheduleOf := func(itemName string) string {
 		item := lookup[*v1alpha1.WorkItem](b.items, client.ObjectKey{Namespace: f.schedule.Namespace, Name: itemName})
 		if item == nil {
@@ -78,29 +80,34 @@ func (b *server) addForecast(inv *inventory, f *forecast) {
 		}
 		return item.Labels[v1alpha1.LabelSchedule]
 	}
-	// f.Work is sorted by due time, and all work for one entry of spec.each has the same Template pointer.
-	hasNext := map[*v1alpha1.WorkItem]bool{}
+	// f.Work is sorted by due time, so the first work seen for an entry of spec.each is its earliest. All work for one entry
+	// shares a Template pointer, so that pointer identifies the entry.
+	seenTemplates := map[*v1alpha1.WorkItem]bool{}
 	for _, work := range f.Work {
+		// Choose returns the name that the item has or will get. Another schedule may have taken the usual name.
 		itemName := work.Names.Choose(scheduleOf)
 		if scheduleOf(itemName) != "" {
-			continue // The planner has created the item, but has not recorded that in the schedule's status yet.
+			continue // The item already exists and has its own entry. The schedule's status does not record the item yet.
 		}
 		entry := itemquery.Entry{Item: work.Template, Phase: itemquery.PhaseScheduled, Due: work.Due}
-		if hasNext[work.Template] {
+		if seenTemplates[work.Template] {
 			inv.later = append(inv.later, entry)
 			continue
 		}
-		hasNext[work.Template] = true
+		seenTemplates[work.Template] = true
 		inv.entries = append(inv.entries, entry)
 	}
 }
 
-// buildForecast returns a schedule's work up to the end of the final month that the board shows. It includes the next due time
-// even if that is later.
+// buildForecast returns the items that a schedule will create, up to the end of the last month in the months view. The schedule's
+// next due time is always included, even if it is years away. If the schedule is not creating items, the forecast has the reason
+// instead.
 func (b *server) buildForecast(s *v1alpha1.WorkItemSchedule, now time.Time) *forecast {
 	f := &forecast{schedule: s, expires: now.Add(forecastTTL)}
 	if !recurrence.HasSelectedWork(s, b.selector) {
-		return f // The board would show none of its items, so it does not report the schedule as idle either.
+		// The schedule creates only digests, or items that the board's label selector excludes. The board ignores such a
+		// schedule, even if it is suspended or stalled.
+		return f
 	}
 	window := recurrence.Window{Selector: b.selector, To: endOfFinalMonth(now), HasNext: true, Limit: maxScheduledItems}
 	work, err := recurrence.ForecastWork(s, window, now)
@@ -111,12 +118,13 @@ func (b *server) buildForecast(s *v1alpha1.WorkItemSchedule, now time.Time) *for
 		return f
 	}
 	f.Forecast = work
+	// The forecast becomes outdated when the planner creates the next items, at work.Expires.
 	f.expires = apiutil.Earlier(f.expires, work.Expires)
 	return f
 }
 
-// describeIdleSchedule returns why a schedule cannot be expected to create items, or nil if it can. specErr is the error
-// from forecasting its work, which means that its spec is invalid.
+// describeIdleSchedule returns why a schedule is not creating items, or nil if the schedule is working. specErr is the error from
+// recurrence.ForecastWork, which fails if the schedule's spec is invalid.
 func describeIdleSchedule(s *v1alpha1.WorkItemSchedule, specErr error) *ui.IdleSchedule {
 	ready := meta.FindStatusCondition(s.Status.Conditions, v1alpha1.ConditionReady)
 	switch {

@@ -52,17 +52,18 @@ type server struct {
 	forecaster inspect.Forecaster
 }
 
-// startMirrors starts caching the items and the schedules, and waits for their first lists. It fails if it cannot list the items.
-// The board is still useful without the schedules.
+// startMirrors starts the caches (mirrors) of the items and the schedules, and waits until each has loaded or failed. A failure
+// to list the items is an error. A failure to list the schedules is not, because the board is useful without them.
 func (b *server) startMirrors(ctx context.Context, options *client.ListOptions) error {
 	b.selector = options.LabelSelector
 
 	items := &lister.ListWatcher{Client: b.Client, List: &v1alpha1.WorkItemList{}, Options: options}
 	b.items = newMirror(items, &v1alpha1.WorkItem{}, b.Clock, func(item *v1alpha1.WorkItem) {
-		item.Status.History = nil // Only item pages and downloads show it, and they read it from the API server.
+		item.Status.History = nil // Saves memory. Item pages and downloads read the history from the API server.
 	})
 
-	// Schedules are listed without the selector. It applies to the labels of their items, not to their own.
+	// The label selector is meant for items, so all schedules are listed. buildForecast applies the selector to the items that
+	// each schedule will create.
 	schedules := &lister.ListWatcher{
 		Client: b.Client, List: &v1alpha1.WorkItemScheduleList{}, Options: &client.ListOptions{Namespace: options.Namespace},
 	}
@@ -71,7 +72,7 @@ func (b *server) startMirrors(ctx context.Context, options *client.ListOptions) 
 	if err := b.items.Start(ctx); err != nil {
 		return err
 	}
-	_ = b.schedules.Start(ctx) // The page reports the error for as long as it lasts.
+	_ = b.schedules.Start(ctx) // The mirror keeps retrying, and the overview shows the error meanwhile.
 	return ctx.Err()
 }
 

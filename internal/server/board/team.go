@@ -43,7 +43,7 @@ type TeamOptions struct {
 	Log      logr.Logger
 }
 
-// ServeTeam lists the items of all namespaces, and then serves the team board until ctx is done.
+// ServeTeam loads the items of all namespaces into a cache, and then serves the team board until ctx is done.
 func ServeTeam(ctx context.Context, o TeamOptions) error {
 	t := &teamBoard{
 		server: &server{Options: o.Options, scope: "Work items", allNamespaces: true},
@@ -72,8 +72,8 @@ func ServeTeam(ctx context.Context, o TeamOptions) error {
 	return answers.Serve(ctx, listener, mux)
 }
 
-// teamBoard is the board for signed-in users. It reads and writes as its own service account, after it has checked that the
-// user has the permission.
+// teamBoard is the board for signed-in users. It reads and writes with its own service account, so it must check the permissions
+// of the user first.
 type teamBoard struct {
 	*server
 
@@ -100,15 +100,15 @@ func (t *teamBoard) serveUser(w http.ResponseWriter, req *http.Request, user *si
 		}
 	}
 	if page == nil {
-		return // A download has been sent.
+		return // The request was for a download, which routeUser has already sent.
 	}
 	if err := ui.Respond(w, status, ui.LivePolicy, page); err != nil {
 		t.log.Error(err, "Failed to render a page", "path", req.URL.Path)
 	}
 }
 
-// isWithinRateLimit counts a request against the user's rate limit, and reports whether it is allowed. Signing in needs no role,
-// so without a limit any user could flood the API server with access reviews.
+// isWithinRateLimit counts a request against the user's rate limit, and reports whether the request is allowed. Even a user
+// without any role can sign in, and requests cause access reviews. Without a limit, such a user could flood the API server.
 func (t *teamBoard) isWithinRateLimit(user *signin.User) bool {
 	const (
 		perSecond = 5
@@ -119,11 +119,13 @@ func (t *teamBoard) isWithinRateLimit(user *signin.User) bool {
 	if !ok {
 		limiter = rate.NewLimiter(perSecond, burst)
 	}
-	t.limiters.Set(user.Name, limiter, time.Minute) // Each request renews the entry, so only those of idle users expire.
+	// The limiter is stored again on every request, so it expires only after the user has been idle for a minute.
+	t.limiters.Set(user.Name, limiter, time.Minute)
 	return limiter.AllowN(t.Clock.Now(), 1)
 }
 
-// routeUser returns the status and the page for a request. It returns no page if it has sent a file.
+// routeUser returns the status and the page for a request to the team board. For a download, routeUser writes the file to w
+// itself and returns a nil page.
 func (t *teamBoard) routeUser(w http.ResponseWriter, req *http.Request, user *signin.User) (int, ui.Page, error) {
 	if !t.isWithinRateLimit(user) {
 		return http.StatusTooManyRequests, ui.Notice{
@@ -155,7 +157,9 @@ func (t *teamBoard) routeUser(w http.ResponseWriter, req *http.Request, user *si
 	inv = inv.filterFor(viewer)
 
 	if isDownload {
-		path = listPath // A download has the filters of the list. If they are invalid, the list is shown with the error.
+		// A download takes the same filters as the list, so parse its URL as that of the list. If the filters are invalid, the
+		// user gets the list page with the error instead of a file.
+		path = listPath
 	}
 	v, parseErr := parseView(path, req.URL.RawQuery, inv.now)
 	if isDownload && parseErr == nil {
@@ -166,8 +170,8 @@ func (t *teamBoard) routeUser(w http.ResponseWriter, req *http.Request, user *si
 	return status, page, nil
 }
 
-// serveUserItem returns the page of an item, with the actions that the user's roles allow. For a POST request, it first applies
-// the submitted action.
+// serveUserItem returns the page of an item, with the actions that the user's roles allow. A POST request submits one of those
+// actions, which is applied before the page is built.
 func (t *teamBoard) serveUserItem(
 	w http.ResponseWriter, req *http.Request, user *signin.User, key client.ObjectKey,
 ) (int, ui.Page, error) {
@@ -178,7 +182,7 @@ func (t *teamBoard) serveUserItem(
 	}
 	item := lookup[*v1alpha1.WorkItem](t.items, key)
 	if item == nil || !readable[key.Namespace] {
-		// Both cases get the same response, so that it does not reveal which items exist.
+		// A missing item and a forbidden item get the same response, so that the user cannot find out which items exist.
 		return http.StatusNotFound, ui.Notice{
 			Title:    "Work item not found",
 			Message:  ui.Sentence{Before: "This work item does not exist, or your roles do not let you see it."},
@@ -187,7 +191,8 @@ func (t *teamBoard) serveUserItem(
 		}, nil
 	}
 
-	// The role workitem-responder allows patch, but not update. So update identifies the users who may also assign items.
+	// The verb patch lets a user act on the item, for example acknowledge it. Changing the assignee needs the verb update, which
+	// the role workitem-editor has and workitem-responder lacks.
 	canAct, err := t.access.isAllowed(ctx, user, "patch", itemsResource, key)
 	if err != nil {
 		return 0, nil, err
@@ -201,12 +206,14 @@ func (t *teamBoard) serveUserItem(
 	return status, page, nil
 }
 
-// decorateItem adds the history to the page of an item, and a warning if a new assignee would not last.
+// decorateItem adds the history to the page of an item. If the page lets the user change the assignee, decorateItem also warns
+// when a manifest would revert that change, or when later items would not inherit it.
 func (t *teamBoard) decorateItem(item *v1alpha1.WorkItem, page *ui.Item) {
 	page.Records = new(buildHistory(item, t.Clock.Now()))
 	if page.Form == nil || page.Form.Assignment == nil {
 		return
 	}
+	// Check whether kubectl apply, Helm, Flux or Argo CD last wrote spec.assignee.
 	write, _ := snapshot.LastWrite(item, "spec", "assignee")
 	if snapshot.IsManifestManager(write.Manager) {
 		page.Form.Assignment.Warning = "set by a manifest, whose next sync reverts a change here"

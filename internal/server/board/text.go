@@ -30,7 +30,8 @@ func (b *server) formatName(namespace, name string) string {
 	return name
 }
 
-// describeState returns the phase, or "Snoozed" during a snooze, which the answer page and the report show too.
+// describeState returns the status label of an item: "Snoozed" during a snooze, and otherwise the phase. The answer page and the
+// report show "Snoozed" too.
 func describeState(item *v1alpha1.WorkItem, phase v1alpha1.WorkItemPhase, now time.Time) string {
 	if apiutil.IsSnoozedAt(item, now) {
 		return "Snoozed"

@@ -32,7 +32,7 @@ var (
 	// activePhases are listed unless the user selects others.
 	activePhases = []v1alpha1.WorkItemPhase{v1alpha1.PhaseOverdue, v1alpha1.PhaseOpen, itemquery.PhaseScheduled}
 	allPhases    = append(slices.Clone(activePhases), v1alpha1.PhaseCompleted, v1alpha1.PhaseCancelled)
-	// listOnlyParams do not apply to the months, which divide the work by phase and due time themselves.
+	// listOnlyParams are ignored by the months view, whose rows already divide the work by phase and due time.
 	listOnlyParams = []string{itemquery.ParamPhase, itemquery.ParamDueFrom, itemquery.ParamDueTo, itemquery.ParamSortBy}
 )
 
@@ -46,8 +46,8 @@ type view struct {
 	page   int
 }
 
-// parseView reads the URL of a request. It returns a view even with an error, because the error page has the links and the
-// form too.
+// parseView returns the view that a URL selects. If the URL is invalid, parseView returns a partly filled view with the error,
+// because the error page still shows the navigation links and the filter form.
 func parseView(path, rawQuery string, now time.Time) (*view, error) {
 	v := &view{path: path, params: url.Values{}, page: 1}
 	params, err := url.ParseQuery(rawQuery) // After an error, params still has the well-formed parameters.
@@ -78,8 +78,8 @@ func (v *view) isApplicable(param string) bool {
 	return v.path == listPath || !slices.Contains(listOnlyParams, param)
 }
 
-// buildURL returns a link to path that keeps the view's parameters, except for the page number. changes overrides parameters,
-// and an empty value removes one.
+// buildURL returns a link to path with the view's current URL parameters. The page number is dropped, so that a changed list
+// starts on its first page. Each entry of changes then sets a parameter, or removes the parameter if the value is empty.
 func (v *view) buildURL(path string, changes map[string]string) string {
 	params := maps.Clone(v.params)
 	params.Del(paramPage)
@@ -107,6 +107,7 @@ func (v *view) buildResetURL() string {
 
 // buildReloadToggleURL returns a link that turns automatic reloading on or off, and stays on the same page of the list.
 func (v *view) buildReloadToggleURL() string {
+	// buildURL drops the page number unless changes sets it.
 	changes := map[string]string{paramPage: v.params.Get(paramPage)}
 	if v.params.Has(paramReload) {
 		changes[paramReload] = ""
@@ -118,8 +119,8 @@ func (v *view) buildReloadToggleURL() string {
 
 func (v *view) hasFilters() bool { return slices.ContainsFunc(itemquery.FilterParams, v.params.Has) }
 
-// buildForm returns the filter form with the values from the URL. If parseErr is about one of them, it marks that field as
-// invalid.
+// buildForm returns the filter form, filled in with the values from the URL. parseErr is the error from parseView, or nil. If
+// parseErr names a URL parameter, the field for that parameter is marked as invalid.
 func (v *view) buildForm(parseErr error) ui.FilterForm {
 	phases := append(slices.Clone(allPhases), itemquery.AllPhases)
 	fields := []ui.Field{
@@ -142,10 +143,10 @@ func (v *view) buildForm(parseErr error) ui.FilterForm {
 		}
 	}
 
-	// Submitting the form replaces all URL parameters. Hidden fields keep the sort order and "My items". An invalid order is
-	// dropped, because the user could not correct it in a hidden field.
+	// Submitting the form replaces all URL parameters, so hidden fields must carry over the sort order and "My items". An invalid
+	// sort order is not carried over, because the user cannot correct a hidden field.
 	order := v.params.Get(itemquery.ParamSortBy)
-	isOrderValid := v.query.SortBy != ""
+	isOrderValid := v.query.SortBy != "" // Parsing leaves SortBy empty for an unknown sort key.
 	if order != "" && isOrderValid {
 		form.Fields = append(form.Fields, ui.Field{Name: itemquery.ParamSortBy, Type: "hidden", Value: order})
 	}
@@ -167,13 +168,14 @@ func listChoices[T ~string](unsetLabel string, values []T) []ui.Choice {
 	return choices
 }
 
-// fillField returns the field with a value from the URL. If the control cannot show that value, fillField adapts the control.
-// Otherwise the user would not see the filter, and submitting the form would drop it.
+// fillField returns the field with its value set from the URL. A URL can hold values that a date picker or a select element
+// cannot show, so fillField changes the field to fit the value. Otherwise the user would not see the filter, and submitting the
+// form would drop the filter.
 func fillField(field ui.Field, value string) ui.Field {
 	field.Value = value
 	if field.Type == "date" && value != "" {
 		if _, err := time.Parse(time.DateOnly, value); err != nil {
-			field.Type = "text" // A date picker cannot show a value such as 30d.
+			field.Type = "text" // A date picker cannot show a relative time such as 30d.
 		}
 	}
 	if field.Choices == nil {
@@ -185,7 +187,7 @@ func fillField(field ui.Field, value string) ui.Field {
 			return field
 		}
 	}
-	// No option has the value, as with the two phases in Completed,Cancelled. Add one.
+	// No option matches the value, for example because the URL lists two phases: Completed,Cancelled. Add an option for it.
 	label := strings.ReplaceAll(value, ",", ", ")
 	field.Choices = append(field.Choices, ui.Choice{Label: label, Value: value, IsSelected: true})
 	return field

@@ -17,13 +17,15 @@ import (
 // viewer is a signed-in user of the team board's overview.
 type viewer struct {
 	*signin.User
-	// itemNamespaces and scheduleNamespaces are the namespaces that have such objects and in which the user may list them.
+	// itemNamespaces are the namespaces that contain items and in which the user may list items. scheduleNamespaces is the same
+	// for schedules.
 	itemNamespaces, scheduleNamespaces map[string]bool
 	// isMineOnly is true if the user has chosen "My items".
 	isMineOnly bool
 }
 
-// authorize checks in which of the inventory's namespaces a user may list items and schedules.
+// authorize returns the user as a viewer, with the namespaces in which the user may list items and schedules. Each check can cost
+// an access review, so only the namespaces that occur in the inventory are checked.
 func (t *teamBoard) authorize(ctx context.Context, user *signin.User, inv *inventory) (*viewer, error) {
 	withItems := map[string]bool{}
 	for _, entry := range inv.entries {
@@ -45,13 +47,14 @@ func (t *teamBoard) authorize(ctx context.Context, user *signin.User, inv *inven
 	return &viewer{User: user, itemNamespaces: itemNamespaces, scheduleNamespaces: scheduleNamespaces}, nil
 }
 
-// isListed reports whether the user may see an entry. Under "My items", the entry must also be assigned to the user.
+// isListed reports whether an entry belongs on the user's overview. The user must be allowed to see the entry and, if "My items"
+// is selected, must be its assignee.
 func (user *viewer) isListed(e itemquery.Entry) bool {
 	if !user.itemNamespaces[e.Item.Namespace] {
 		return false
 	}
 	if isScheduled(e) && !user.scheduleNamespaces[e.Item.Namespace] {
-		return false // Scheduled work would reveal a schedule that the user may not list.
+		return false // The entry previews a future item, so it would reveal a schedule that the user may not list.
 	}
 	if !user.isMineOnly {
 		return true
@@ -60,7 +63,8 @@ func (user *viewer) isListed(e itemquery.Entry) bool {
 	return isAssignee(user.Name) || slices.ContainsFunc(user.Aliases, isAssignee)
 }
 
-// personalize adds what only the team board has to an overview: the user's name, "My items", the downloads and their notes.
+// personalize extends the overview that both boards share with the parts for a signed-in user: the user's name, the "My items"
+// link, the download links, and notes that explain why items may be missing.
 func (user *viewer) personalize(page *ui.Board, v *view) {
 	page.User = user.Name
 	page.Views = user.listViews(v)
@@ -68,7 +72,7 @@ func (user *viewer) personalize(page *ui.Board, v *view) {
 		user.addDownloads(page, v)
 	}
 	if len(user.itemNamespaces) == 0 {
-		// Either there are no items, or the user lacks a role.
+		// The user sees no items. Either none exist, or the user lacks a role.
 		page.Notes = append(page.Notes, ui.Note{
 			ID: "access",
 			Text: "If you expect items here, ask your cluster administrator to grant " + user.Name +
@@ -78,7 +82,8 @@ func (user *viewer) personalize(page *ui.Board, v *view) {
 	}
 	if user.isMineOnly {
 		page.Scope += ", assigned to you"
-		// The page was built from the user's items only, so the alert "No item is assigned to bob" could be wrong.
+		// Under "My items", the page was built without the items of other users. If ada also filters by the assignee bob, the
+		// page has the alert "No item is assigned to bob" even if bob has items. Remove that alert.
 		page.Alerts = slices.DeleteFunc(page.Alerts, func(alert ui.Note) bool { return alert.ID == "assignee" })
 		page.Notes = append(page.Notes, ui.Note{
 			ID:   "mine",

@@ -83,11 +83,11 @@ func (h *handler) ServeHTTP(w http.ResponseWriter, req *http.Request) {
 	}
 }
 
-// serveTrigger processes a request to Path and writes the response.
-//
-// Processing can outlast the server's write timeout, at which HTTP/2 would reset the stream. The write deadline is
-// therefore lifted until the response is ready. Setting it fails only without a connection, as in tests.
+// serveTrigger processes the due items for a POST request to Path, and writes the result or the error as JSON.
 func (h *handler) serveTrigger(w http.ResponseWriter, req *http.Request) {
+	// Processing can take longer than the server's write timeout, and HTTP/2 resets the stream when that timeout expires. So
+	// remove the write deadline during processing, and set a new one for sending the response. The errors are ignored, because
+	// SetWriteDeadline fails only if w has no connection, as in tests.
 	var noDeadline time.Time
 	controller := http.NewResponseController(w)
 	_ = controller.SetWriteDeadline(noDeadline)
@@ -111,8 +111,9 @@ func serveOpenAPISpec(w http.ResponseWriter, req *http.Request) {
 	_, _ = w.Write(OpenAPISpec)
 }
 
-// process checks a request and, if it passes, processes the due items. The rate limit applies before authentication,
-// because that needs the API server. Authorization comes last, because it needs the namespace parameter.
+// process checks a request and, if all checks pass, processes the due items. The order of the checks matters. The rate limit
+// comes before authentication, because authentication sends a request to the API server. Authorization comes after parsing,
+// because the required permission depends on the namespace parameter.
 func (h *handler) process(w http.ResponseWriter, req *http.Request) (*Result, *problem) {
 	if req.Method != http.MethodPost {
 		w.Header().Set("Allow", http.MethodPost)
@@ -156,7 +157,8 @@ func (h *handler) runProcessor(req *http.Request, user authenticationv1.UserInfo
 	return &result, nil
 }
 
-// authenticationProblem converts an authentication error into a response.
+// authenticationProblem returns the response for an authentication error: 401 if the token is missing or invalid, and 503 if the
+// API server could not check the token.
 func (h *handler) authenticationProblem(w http.ResponseWriter, err error) *problem {
 	if errors.Is(err, auth.ErrUnauthenticated) {
 		w.Header().Set("WWW-Authenticate", "Bearer")
@@ -166,14 +168,15 @@ func (h *handler) authenticationProblem(w http.ResponseWriter, err error) *probl
 	return h.reviewProblem(err)
 }
 
-// reviewProblem logs that the API server could not authenticate or authorize a caller, and returns the response for that.
+// reviewProblem logs the error of a TokenReview or SubjectAccessReview that could not be completed, and returns a 503 response.
 func (h *handler) reviewProblem(err error) *problem {
 	h.log.Info("Failed to authenticate or authorize a trigger request", "cause", err.Error())
 	return newProblem(http.StatusServiceUnavailable, "the API server is unavailable to authenticate or authorize the request: retry later")
 }
 
-// authorize checks that the user may process items in the requested namespace. A request without a namespace needs that
-// permission in every watched namespace, or cluster-wide if the operator watches all namespaces.
+// authorize checks that the user may process items in the requested namespace. A request without a namespace processes all
+// namespaces that the operator watches, so the user needs the permission in each of them. An empty h.watched means that the
+// operator watches the whole cluster.
 func (h *handler) authorize(ctx context.Context, user authenticationv1.UserInfo, requested string) *problem {
 	if requested != "" {
 		return h.authorizeNamespace(ctx, user, requested)

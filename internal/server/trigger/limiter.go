@@ -11,8 +11,8 @@ import (
 )
 
 const (
-	// maxRate (requests per second) and maxBurst are the rate limit of one replica. Items that are already processed
-	// cost little. The expensive part is reviewing each caller with the API server.
+	// maxRate (requests per second) and maxBurst are the rate limit of one replica. The limit is mainly for the API server, which
+	// authenticates and authorizes each caller. Processing the same items again costs little.
 	maxRate  = 50
 	maxBurst = 400
 	// maxInFlight limits concurrent requests per replica, including those waiting for notifications.
@@ -30,7 +30,8 @@ func newLimiter(clk clock.PassiveClock) *limiter {
 	return &limiter{clock: clk, bucket: rate.NewLimiter(maxRate, maxBurst), inFlight: make(chan struct{}, maxInFlight)}
 }
 
-// acquire admits a request or rejects it with 429. If it is admitted, the caller must call release when done.
+// acquire admits a request, or returns a 429 response if requests arrive too fast or too many are running. The caller must call
+// release when an admitted request has finished.
 func (l *limiter) acquire(w http.ResponseWriter) (release func(), prob *problem) {
 	if !l.bucket.AllowN(l.clock.Now(), 1) {
 		w.Header().Set("Retry-After", "1")

@@ -31,7 +31,8 @@ type requestParams struct {
 	wait time.Duration
 }
 
-// parseRequest validates the query and body of req. watched lists the watched namespaces; empty means all.
+// parseRequest returns the query parameters of req, and checks that the body is empty. watched lists the namespaces that the
+// operator watches. An empty list means all namespaces.
 func parseRequest(w http.ResponseWriter, req *http.Request, watched []string) (requestParams, *problem) {
 	query, err := url.ParseQuery(req.URL.RawQuery)
 	if err != nil {
@@ -58,7 +59,8 @@ func parseRequest(w http.ResponseWriter, req *http.Request, watched []string) (r
 	return params, checkEmptyBody(w, req)
 }
 
-// parseNamespace accepts a valid namespace name that the operator watches. If watched is empty, it watches all.
+// parseNamespace checks that value is a valid namespace name and is in watched, the namespaces that the operator watches. An
+// empty list means all namespaces.
 func parseNamespace(value string, watched []string) (string, *problem) {
 	if problems := validation.IsDNS1123Label(value); len(problems) > 0 {
 		return "", newProblem(http.StatusBadRequest, fmt.Sprintf("invalid namespace %q: %s", value, strings.Join(problems, ", ")))
@@ -79,8 +81,8 @@ func parseWait(value string) (time.Duration, *problem) {
 	return wait, nil
 }
 
-// checkEmptyBody checks that the request body is absent, blank or "{}". Parameters in a body would be ignored, so a caller
-// who sent a namespace there would process all namespaces.
+// checkEmptyBody checks that the request body is absent, blank or "{}". The server reads parameters only from the query. If it
+// ignored a body such as {"namespace": "ops"}, the caller would process all namespaces by mistake.
 func checkEmptyBody(w http.ResponseWriter, req *http.Request) *problem {
 	body, err := io.ReadAll(http.MaxBytesReader(w, req.Body, maxBodyBytes))
 	if _, isTooLarge := errors.AsType[*http.MaxBytesError](err); isTooLarge {

@@ -29,7 +29,7 @@ const (
 	maxHeaderBytes = 64 << 10
 	// drainTimeout is how long running requests may continue when the server stops.
 	drainTimeout = 3 * time.Second
-	// stopTimeout is how long they then have to respond that they were cancelled.
+	// stopTimeout is how long the requests that are cancelled after drainTimeout have to send their error response.
 	stopTimeout = 5 * time.Second
 )
 
@@ -76,7 +76,8 @@ func (s *Server) Start(ctx context.Context) error {
 
 type listenFunc func(ctx context.Context, network, address string) (net.Listener, error)
 
-// serve is Start with a configurable listener and drain timeout.
+// serve runs the HTTPS server until ctx ends and the shutdown has finished. listen and drain are parameters so that tests can
+// replace them. drain is how long running requests may continue after ctx ends.
 func (s *Server) serve(ctx context.Context, listen listenFunc, drain time.Duration) error {
 	tlsConfig, err := s.loadTLSConfig(ctx)
 	if err != nil {
@@ -88,7 +89,7 @@ func (s *Server) serve(ctx context.Context, listen listenFunc, drain time.Durati
 	}
 	s.listening.Store(true)
 
-	// Requests do not end with ctx, so that they can still finish during the shutdown.
+	// Requests get a separate context, so that they can finish after ctx ends. shutDown cancels that context later.
 	requestCtx, cancelRequests := context.WithCancel(context.WithoutCancel(ctx))
 	defer cancelRequests()
 	server := &http.Server{
@@ -113,24 +114,25 @@ func (s *Server) serve(ctx context.Context, listen listenFunc, drain time.Durati
 	if err := server.ServeTLS(listener, "", ""); !errors.Is(err, http.ErrServerClosed) {
 		return fmt.Errorf("serving the trigger API: %w", err)
 	}
-	<-stopped // ServeTLS returns as soon as the shutdown begins.
+	<-stopped // ServeTLS returns as soon as the shutdown begins, so wait for the running requests here.
 	return nil
 }
 
-// shutDown stops the server in two steps. It first lets running requests continue for gracePeriod. It then cancels those
-// that remain, and waits up to stopTimeout for their responses.
+// shutDown stops the server in two steps. First, running requests may continue for gracePeriod. Then the remaining requests are
+// cancelled, and have stopTimeout to send their responses.
 func shutDown(ctx context.Context, server *http.Server, gracePeriod time.Duration, cancelRequests context.CancelFunc) {
 	drainTimer := time.AfterFunc(gracePeriod, cancelRequests)
 	defer drainTimer.Stop()
+	// ctx has already ended, so the timeout must not inherit its cancellation.
 	shutdownCtx, cancel := context.WithTimeout(context.WithoutCancel(ctx), gracePeriod+stopTimeout)
 	defer cancel()
 	_ = server.Shutdown(shutdownCtx)
 }
 
-// loadTLSConfig returns a TLS configuration with the certificate from CertDir, which it reloads on every change until ctx
-// ends. Without CertDir, it generates a self-signed certificate.
+// loadTLSConfig returns a TLS configuration with the certificate from CertDir. The certificate is reloaded whenever its files
+// change, until ctx ends. If CertDir is empty, loadTLSConfig generates a self-signed certificate instead.
 func (s *Server) loadTLSConfig(ctx context.Context) (*tls.Config, error) {
-	// Prefer HTTP/1.1. net/http appends HTTP/2 for clients that support nothing else.
+	// Listing only HTTP/1.1 makes it the preferred protocol, but does not disable HTTP/2: net/http appends HTTP/2 to the list.
 	config := &tls.Config{MinVersion: tls.VersionTLS12, NextProtos: []string{"http/1.1"}}
 	if s.CertDir == "" {
 		s.Log.Info("Trigger API uses a self-signed certificate that clients cannot verify. Set --trigger-cert-dir to provide a certificate")

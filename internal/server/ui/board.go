@@ -13,8 +13,8 @@ import (
 var (
 	//go:embed board.css
 	boardStyle string
-	// boardScript never replaces the form, because the user may be typing in it. It must have no comments: html/template
-	// removes them, and the hash in LivePolicy would not match.
+	// boardScript refreshes a page in place. It leaves the filter form alone, because the user may be typing there. The script
+	// must have no comments: html/template would remove them, and the script would no longer match its hash in LivePolicy.
 	//
 	//go:embed board.js
 	boardScript string
@@ -23,13 +23,15 @@ var (
 	//go:embed delivery.html
 	deliveryPage string
 
-	// liveRefreshBlocks keeps a page up to date: in place with JavaScript, and otherwise by reloading it.
+	// liveRefreshBlocks defines the templates that keep a page up to date. "live" refreshes the page in place with JavaScript.
+	// "reload" reloads the whole page in a browser without JavaScript.
 	liveRefreshBlocks = `{{define "reload"}}<noscript><meta http-equiv="refresh" content="10"></noscript>{{end}}
 {{define "style"}}<style>` + boardStyle + `</style>{{end}}
 {{define "live"}}<p class="news bad" id="ended" role="alert" hidden>` +
 		`The board is not responding, so this page may be out of date. If you started it with kubectl, run that command again.</p>
 <script>` + boardScript + `</script>{{end}}`
-	// alwaysReloadBlock turns that reloading on. It is for the pages without a form, which have no typed text to lose.
+	// alwaysReloadBlock adds "reload" to a page unconditionally. A reload discards typed text, so only pages without a form use
+	// it.
 	alwaysReloadBlock = `{{define "head"}}{{template "reload"}}{{template "style"}}{{end}}`
 
 	boardTemplate      = NewTemplate(liveRefreshBlocks + boardPage)
@@ -65,8 +67,8 @@ type Board struct {
 	Months *Months
 	// IdleSchedules are the schedules whose upcoming work is not shown.
 	IdleSchedules []IdleSchedule
-	// IsReloading makes the page reload itself in a browser without JavaScript. A reload discards typed text, so the user turns
-	// it on and off with ReloadURL.
+	// IsReloading makes the page reload itself in a browser without JavaScript. A reload discards typed text, so reloading is
+	// optional. ReloadURL is the link that turns it on or off.
 	IsReloading bool
 	ReloadURL   string
 }
@@ -153,7 +155,8 @@ type Months struct {
 type Period struct {
 	// URL lists the work that is counted.
 	Label, URL string
-	// Total includes Important, the work with a high or critical priority, and Scheduled, the work without an item.
+	// Total counts all work in the period. Important counts the part with a high or critical priority, and Scheduled the part
+	// whose items a schedule has yet to create.
 	Total, Important, Scheduled int
 	IsOverdue                   bool
 }

@@ -98,8 +98,9 @@ type Assignment struct {
 type NextDate struct {
 	// Value is a date such as 2027-03-01, or empty.
 	Value string
-	// Default is the time that Value suggests, and Due is the current due time, both in RFC 3339. They are empty if the user
-	// entered Value. The page's script shows Default with the UTC offset of Due, whose time of day it keeps.
+	// Default is the suggested next due time, of which Value is the date. Due is the current due time. Both are in RFC 3339, and
+	// are empty if the user entered Value. The date can differ in the browser's time zone, so zone.js recomputes Value from
+	// Default, with the browser's UTC offset at Due.
 	Default, Due string
 }
 

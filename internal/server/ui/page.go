@@ -50,11 +50,12 @@ func cspHash(text string) string {
 	return "'sha256-" + base64.StdEncoding.EncodeToString(sum[:]) + "'"
 }
 
-// NewTemplate returns the template of a page within the shared layout. page must define the templates "title" and "main", and
-// must not call methods. It can use the templates "sentence", "facts", "events" and "description", and these functions:
+// NewTemplate combines the shared layout with page, which is the template text of one page. The text must define the templates
+// "title" and "main", and must not call methods of its data. It can use the layout's templates "sentence", "facts", "events"
+// and "description", and these functions:
 //
 //   - time formats a time in full: Monday, 2 January 2006, 15:04 MST.
-//   - day abbreviates that: Mon 2 Jan 2006, 15:04 MST.
+//   - day abbreviates the weekday and the month: Mon 2 Jan 2006, 15:04 MST.
 //   - when omits the weekday and the year: 2 Jan, 15:04 MST.
 //   - clock shows only the time of day: 15:04:05 MST.
 //   - dated formats the timestamps within a sentence.
@@ -70,6 +71,7 @@ func NewTemplate(page string) *template.Template {
 		"known": func(t time.Time) bool { return !t.IsZero() },
 		"lines": func(s string) []string { return strings.Split(s, "\n") },
 	})
+	// layout.html has placeholders for the style sheet and the script, which are inlined so that a page loads no other files.
 	inlined := strings.NewReplacer("/*style*/", style, "/*script*/", script).Replace(layout)
 	t = template.Must(t.Parse(inlined))
 	return template.Must(t.Parse(page))
@@ -78,8 +80,8 @@ func NewTemplate(page string) *template.Template {
 // FormatTime formats t as pages show it without JavaScript.
 func FormatTime(t time.Time) string { return t.Format("Monday, 2 January 2006, 15:04 MST") }
 
-// timeElement returns a <time> element that shows text. In a browser with JavaScript, zone.js replaces the text with the time in
-// the user's time zone, in the format that class names.
+// timeElement returns a <time> element for t. A browser without JavaScript shows text. In other browsers, the script zone.js
+// replaces text with t in the user's time zone. class selects one of the script's formats, such as "day" or "clock".
 func timeElement(t time.Time, class, text string) template.HTML {
 	classAttribute := ""
 	if class != "" {
@@ -93,7 +95,8 @@ func timeElement(t time.Time, class, text string) template.HTML {
 // timestampPattern matches the UTC timestamps in messages that are shared with terminal output.
 var timestampPattern = regexp.MustCompile(`\b\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ`)
 
-// renderTimestamps escapes a sentence and turns its timestamps into <time> elements.
+// renderTimestamps returns a sentence as escaped HTML. Each timestamp, such as 2026-12-01T12:00:00Z, becomes a <time> element, so
+// that the browser can show it in the user's time zone.
 func renderTimestamps(sentence string) template.HTML {
 	var b strings.Builder
 	written := 0 // The length of the part of the sentence that is already in b.

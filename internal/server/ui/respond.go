@@ -13,8 +13,8 @@ import (
 // Page is an HTML document.
 type Page interface{ Write(w io.Writer) error }
 
-// Respond sends a page with a Content-Security-Policy. If the page cannot be rendered, it sends an error response and returns
-// the cause.
+// Respond sends a page with security headers. policy is the value of the Content-Security-Policy header. If the page cannot be
+// rendered, Respond sends status 500 and returns the error.
 func Respond(w http.ResponseWriter, status int, policy string, page Page) error {
 	header := w.Header()
 	header.Set("Content-Type", "text/html; charset=utf-8")

@@ -15,7 +15,9 @@ import (
 
 var dueHeaderPattern = regexp.MustCompile(`due|deadline|expir|enddate|valid(until|to)`)
 
-// warnOfHiddenColumns warns if a column that decides about notifications is hidden, unless the user has chosen it.
+// warnOfHiddenColumns warns if the due date, the status or the date of completion is read from a hidden column. These values
+// decide whether an item notifies, and the user does not see them in the workbook. A column chosen with --column needs no
+// warning.
 func (p *parser) warnOfHiddenColumns(table *spreadsheet.Table) {
 	for _, field := range []Field{FieldDue, FieldStatus, FieldCompletedAt} {
 		column, isUsed := p.columns.index[field]
@@ -27,11 +29,13 @@ func (p *parser) warnOfHiddenColumns(table *spreadsheet.Table) {
 	}
 }
 
-// checkOtherDateColumns reports the ignored, visible columns that may have the due dates that the user means. If the due column
-// is hidden, any such column with dates is an error. Otherwise, one with a header such as "Expiry" gives a warning.
+// checkOtherDateColumns guards against reading the due dates from the wrong column. It looks for dates in the visible columns
+// that the import ignores:
+//   - If the due column is hidden, every such column is an error.
+//   - If the due column is visible, a column with a header such as "Expiry" gives a warning.
 func (p *parser) checkOtherDateColumns(table *spreadsheet.Table) error {
 	if p.Mapping.isSpecified(FieldDue) {
-		return nil
+		return nil // The user has decided with --column.
 	}
 	due := p.columns.index[FieldDue]
 	for column, header := range table.Header.Cells {
@@ -50,7 +54,8 @@ func (p *parser) checkOtherDateColumns(table *spreadsheet.Table) error {
 	return nil
 }
 
-// hasDates reports whether any row has a date in a column. A plain number such as 46000 does not count.
+// hasDates reports whether any row has a date in a column. A number such as 46000 does not count: a workbook can store a date
+// that way, but the number could also be an amount.
 func hasDates(rows []spreadsheet.Row, column int) bool {
 	return slices.ContainsFunc(rows, func(row spreadsheet.Row) bool {
 		cell := row.Cell(column)
@@ -58,8 +63,9 @@ func hasDates(rows []spreadsheet.Row, column int) bool {
 	})
 }
 
-// checkQuotes warns about cells that contain rows of the table. Two stray quotes are valid CSV, and make one cell of the lines
-// between them. Such a line counts as a row if it has a date in the position of the due column.
+// checkQuotes warns about rows that are lost because of stray quotes in a CSV file. If line 3 opens a quote and line 6 closes it,
+// the lines between them become the text of one cell. A line in such a cell counts as a lost row if it has a date in the position
+// of the due column.
 func (p *parser) checkQuotes(table *spreadsheet.Table) {
 	if !p.columns.has(FieldDue) {
 		return
@@ -77,9 +83,12 @@ func (p *parser) checkQuotes(table *spreadsheet.Table) {
 	}
 }
 
-// checkConvertedDates warns if a spreadsheet program seems to have swapped day and month. A program that expects the month first
-// converts 03/04/2027 to 2027-03-04, but leaves 13/04/2027 as text. So a column with both kinds of cells is suspect. Correct dates
-// in the column do not disprove that, because the wrong ones may have been pasted below them.
+// checkConvertedDates warns if a spreadsheet program seems to have swapped day and month before the file was saved.
+//
+// Suppose that a user enters 03/04/2027 and 13/04/2027, both in April. A program that expects the month first converts the first
+// cell to 2027-03-04. It leaves the second as text, because there is no month 13. So the warning appears if the due column has
+// both kinds of cells. A correct date such as 2027-04-20 does not prevent the warning, because the user may have pasted the other
+// dates later.
 func (p *parser) checkConvertedDates() {
 	var converted []*Entry
 	hasUnconverted := false
@@ -105,7 +114,8 @@ func (p *parser) checkConvertedDates() {
 		"2027-03-01", spreadsheet.FormatRows(rows), example[:len(time.DateOnly)], swapDayAndMonth(example)))
 }
 
-// isLeftAsText reports whether a row's due cell is like 13/04/2027: it has only numbers, and its day cannot be a month.
+// isLeftAsText reports whether a row's due cell is like 13/04/2027: it has only numbers, and its day is above 12. A spreadsheet
+// program that takes the 13 for a month cannot convert such a cell to a date.
 func (e *Entry) isLeftAsText() bool {
 	if !e.dueCell.isOrderDependent() || e.dueCell.hasMonthName() {
 		return false
@@ -114,8 +124,8 @@ func (e *Entry) isLeftAsText() bool {
 	return due.Day() > monthsPerYear
 }
 
-// canBeSwapped reports whether a row's due cell is like 2027-03-04: it has the form of a converted date, and its day could be the
-// month.
+// canBeSwapped reports whether a row's due cell is like 2027-03-04: the year comes first, as in a date that a spreadsheet program
+// has converted, and swapping day and month gives another valid date.
 func (e *Entry) canBeSwapped() bool {
 	isConverted := !e.dueCell.isOrderDependent() && isYearFirst(e.dueCell.text)
 	return isConverted && swapDayAndMonth(e.localDue) != ""

@@ -22,7 +22,8 @@ type columns struct {
 	isOptional map[Field]bool
 }
 
-// mapColumns assigns the columns of a table to fields. It fails if a choice is ambiguous, or the title or the due date is missing.
+// mapColumns finds the column of each field, by the user's --column flags and by the known headers. It fails if several columns
+// compete for a field, if a chosen column does not exist, or if there is no column for the title or the due date.
 func (m Mapping) mapColumns(table *spreadsheet.Table) (columns, error) {
 	header := table.Header
 	mapped := columns{header: header, index: map[Field]int{}, parts: map[Field][]int{}, isOptional: map[Field]bool{}}
@@ -54,7 +55,7 @@ func (m Mapping) mapColumns(table *spreadsheet.Table) (columns, error) {
 	if !mapped.has(FieldTitle) {
 		return mapped, mapped.newMissingError(FieldTitle)
 	}
-	// Without due dates, an import would succeed and never notify, so that needs an explicit --column due=.
+	// Items without due dates never notify. A user who wants such items must confirm that with an empty --column due=.
 	if !mapped.has(FieldDue) && !m.isSpecified(FieldDue) {
 		return mapped, mapped.newMissingError(FieldDue)
 	}
@@ -64,9 +65,9 @@ func (m Mapping) mapColumns(table *spreadsheet.Table) (columns, error) {
 // useDomainAsTitle takes the title from a column "Domain" or "Domain name", as in the export of a registrar. It is the fallback
 // for a table that has neither a title nor a name column.
 //
-// These headers are not in knownHeaders, which is also used to find the header row and to choose the sheet. A row of data that
-// contains "Domain" could then be mistaken for the header. And in a workbook with a sheet of tasks and a sheet of domains, an
-// import that has always read the tasks could find two candidates and fail.
+// Do not move these headers to knownHeaders, because that list is also used to find the header row and the sheet. A row of data
+// with the value "Domain" could be mistaken for the header row. A workbook with a sheet of tasks and a sheet of domains could
+// have two tables to import, which is an error.
 func (c columns) useDomainAsTitle() {
 	column := slices.IndexFunc(c.header.Cells, func(cell spreadsheet.Cell) bool {
 		name := extractHeaderName(cell.Text)
@@ -87,8 +88,8 @@ func preferVisible(table *spreadsheet.Table, candidates []int) []int {
 	return visible
 }
 
-// assign gives a field its column. found has the columns whose header matches the field. More than one is an error, unless the
-// column is optional.
+// assign stores the column of a field in c. found has the columns whose header matches the field, from left to right. Several
+// matches are an error in general, but never for an optional column such as "Issue key" (see Mapping.isOptional).
 func (c columns) assign(field Field, found []int, mapping Mapping) error {
 	if len(found) == 0 {
 		if chosen := mapping[field]; chosen != "" {
@@ -102,7 +103,8 @@ func (c columns) assign(field Field, found []int, mapping Mapping) error {
 		if !isOptional {
 			return c.newConflictError(field, found[0], found[1])
 		}
-		// Competing optional columns are all ignored. Only the first ID column is used, because existing items may have its IDs.
+		// It is unclear which column is meant, so the field gets none. The ID is the exception and gets the first column, because
+		// an earlier import may have identified its items by that column.
 		if field != FieldID {
 			return nil
 		}
@@ -124,7 +126,8 @@ func (c columns) newConflictError(field Field, first, second int) error {
 // findParts returns the columns that a choice such as "App+Key" names. It returns nil unless each part names exactly one column.
 func findParts(chosen string, header spreadsheet.Row) (parts []int) {
 	for name := range strings.SplitSeq(chosen, "+") {
-		// A part is matched like any header that the user chooses. The field makes no difference.
+		// To reuse the matching of findCandidates, treat the part as if the user had passed --column id=PART. Any other field
+		// would give the same result.
 		single := Mapping{FieldID: strings.TrimSpace(name)}
 		found := single.findCandidates(header)[FieldID]
 		if len(found) != 1 {
@@ -149,10 +152,11 @@ func (c columns) canSet(field Field) bool {
 	return c.has(field) || (field == FieldStatus && c.has(FieldCompletedAt))
 }
 
-// readCell returns a row's cell for a field. It is empty if the table lacks the field.
+// readCell returns a row's cell for a field. The cell is empty if the table has no column for the field.
 //
-// If the user chose several columns for the field, it combines their cells. The parts of an ID or a header are joined with spaces.
-// A due date may be in only one of the columns, so a second one gives the cell a Problem.
+// The user can choose several columns for the ID or the due date:
+//   - With --column id=App+Key, the cells "shop" and "7" give "shop 7". The cells of the header row are always joined like this.
+//   - With --column due=A+B, the result is the cell that has a value. If both have one, the result has a Problem.
 func (c columns) readCell(row spreadsheet.Row, field Field) spreadsheet.Cell {
 	if !c.has(field) {
 		return spreadsheet.Cell{}
@@ -197,7 +201,8 @@ func (c columns) findColumn(row spreadsheet.Row, field Field) int {
 // readHeader returns the header of a field, or "" if the table lacks the field.
 func (c columns) readHeader(field Field) string { return c.readCell(c.header, field).Text }
 
-// findKeyField returns the field that identifies the items, unless a row's ID is unusable.
+// findKeyField returns the field whose cell links a row to its item: the ID, or else the name, or else the title.
+// replaceUnusableIDs can later choose another field for a row whose ID is empty or repeated.
 func (c columns) findKeyField() Field {
 	switch {
 	case c.has(FieldID):
@@ -213,7 +218,7 @@ func (c columns) listUsedFields() []Field {
 	used := make([]Field, 0, len(Fields))
 	for _, field := range Fields {
 		if field == FieldName && c.has(FieldID) {
-			continue // The ID names the item.
+			continue // The item's name comes from the ID, so the name column is not needed.
 		}
 		if c.has(field) {
 			used = append(used, field)

@@ -30,12 +30,15 @@ const (
 // expires 2027-03-01", the completion starts that period, and the deadline is still open.
 var expiryHeaderPattern = regexp.MustCompile(`expir|valid|notafter|renew|rotation|secretend|certificateend|^eol$|endoflife`)
 
-// classifyCompletionDate returns the state of a row that has a date of completion and no status. The result does not depend on
-// the current time, so that an unchanged row keeps its state.
+// classifyCompletionDate returns the state of a row that has a date of completion and no status. The date completes the row,
+// unless it may mean something else. In that case, the row stays unfinished and the user gets a warning.
+//
+// The date is compared with the due date and never with today, so that an unchanged row has the same state in every import.
 func (p *parser) classifyCompletionDate(entry *Entry) v1alpha1.WorkItemState {
 	if p.Mapping[FieldCompletedAt] != "" {
 		return v1alpha1.StateCompleted // With --column, the user has confirmed that the column ends the task.
 	}
+	// In "Training, completed 2026-03-01, expires 2027-03-01", the expiry is still an open deadline.
 	if p.hasExpiryHeader() {
 		p.markUncertain(entry, startOfValidity)
 		return notFinished
@@ -49,6 +52,7 @@ func (p *parser) classifyCompletionDate(entry *Entry) v1alpha1.WorkItemState {
 	if !isAnyLongBefore(dates, entry.Item.Spec.DueTime) {
 		return v1alpha1.StateCompleted
 	}
+	// The date may belong to a previous deadline, such as last year's fire drill.
 	if len(dates) > 1 {
 		p.markUncertain(entry, "day and month of the date of completion are ambiguous, so the row counts as not finished; "+
 			"use --date-format")
@@ -60,8 +64,10 @@ func (p *parser) classifyCompletionDate(entry *Entry) v1alpha1.WorkItemState {
 	return notFinished
 }
 
-// classifyDoneStatus returns the state of a row whose status means done. Below a header such as "Completed", the status can be a
-// date. The row is not finished if that date is invalid, or seems to start a validity period.
+// classifyDoneStatus returns the state of a row whose status cell means done. For a word such as "done", the state is Completed.
+//
+// If the status column has a header such as "Completed", the cell can be a date instead. Two kinds of dates leave the row
+// unfinished: an invalid one, and one that seems to start a validity period, as in "completed 2026-03-01, expires 2027-03-01".
 func (p *parser) classifyDoneStatus(entry *Entry) v1alpha1.WorkItemState {
 	if startsWithInvalidDate(p.columns.readCell(entry.cells, FieldStatus)) {
 		p.markUncertain(entry, invalidCompletion)
@@ -74,13 +80,14 @@ func (p *parser) classifyDoneStatus(entry *Entry) v1alpha1.WorkItemState {
 	if !isAnyLongBefore(dates, entry.Item.Spec.DueTime) {
 		return v1alpha1.StateCompleted
 	}
-	// The date is long before the due date. Beside a header such as "Due", the work may really have been done that early.
+	// The date is more than maxDaysEarly days before the due date. If the due column is an ordinary deadline, the work may really
+	// have been done that early. So the row counts as done, and the flag leads to a warning in the preview.
 	if !p.hasExpiryHeader() {
 		entry.isStatusDoubtful = true
 		return v1alpha1.StateCompleted
 	}
 	if len(dates) == 1 {
-		entry.tooEarlyDone = &dates[0]
+		entry.tooEarlyDone = &dates[0] // The date can still complete the item's previous deadline.
 	}
 	p.markUncertain(entry, startOfValidity)
 	return notFinished
@@ -108,8 +115,11 @@ func (p *parser) hasExpiryHeader() bool {
 	return expiryHeaderPattern.MatchString(header)
 }
 
-// findPlannedDates returns a row's date of completion as a local time if it was entered in advance. A date such as 03/04/2027 can
-// give several. The item's record keeps them, because a planned day that has passed does not show that the work was done.
+// findPlannedDates returns a row's date of completion, as a local time, if the user entered the date in advance. An ambiguous
+// cell such as 03/04/2027 can give several results.
+//
+// A date that is in the future in one import stays planned in later imports, because the item's record remembers it. Otherwise,
+// the row would count as done as soon as the day has passed, whether or not the work was done.
 func (p *parser) findPlannedDates(entry *Entry) []string {
 	var planned []string
 	for _, date := range p.listDoneDates(entry, FieldCompletedAt) {
@@ -122,8 +132,8 @@ func (p *parser) findPlannedDates(entry *Entry) []string {
 	return planned
 }
 
-// listDoneDates returns the dates that a row's status or date of completion can mean. That is usually one. There are several if
-// the order of day and month is unknown, and none if the cell is not a valid date.
+// listDoneDates returns the dates that a row's cell can mean. field is FieldStatus or FieldCompletedAt. The result is usually one
+// date. It has several if the order of day and month is unknown, and none if the cell is not a valid date.
 func (p *parser) listDoneDates(entry *Entry, field Field) []parsedDate {
 	column := p.doneColumns[field]
 	cell := newDateCell(p.columns.readCell(entry.cells, field))
@@ -134,7 +144,7 @@ func (p *parser) listDoneDates(entry *Entry, field Field) []parsedDate {
 	if err == nil {
 		return []parsedDate{date}
 	}
-	// The cell is ambiguous or does not fit the column, so try each order that is still possible.
+	// The column gave no usable order for this cell. Try each order that the other dates have not ruled out.
 	var dates []parsedDate
 	for _, order := range column.listPossibleOrders(cell.style) {
 		date, err := p.parseDate(column, cell, order)
@@ -142,7 +152,8 @@ func (p *parser) listDoneDates(entry *Entry, field Field) []parsedDate {
 			continue
 		}
 		if date.local == entry.lastImport.LocalDone {
-			return []parsedDate{date} // An earlier run knew the order, for example from --date-format.
+			// The last import read the cell as this date. It knew the order, for example from --date-format.
+			return []parsedDate{date}
 		}
 		dates = append(dates, date)
 	}

@@ -31,11 +31,13 @@ type dateColumn struct {
 	zone *time.Location
 }
 
-// newDateColumn returns a column with the given cells. flagOrder is the value of --date-format, or unknownOrder.
+// newDateColumn finds out which orders of day, month and year fit the cells of a column. Each style, such as 03/04/2027 or
+// 03.04.2027, is examined separately. flagOrder is the value of --date-format, or unknownOrder.
 func newDateColumn(cells []dateCell, flagOrder DateOrder, now time.Time) *dateColumn {
 	cellsByStyle := map[string][]dateCell{}
 	for _, cell := range cells {
-		if len(cell.readings) > 0 { // The other cells need no order or fit none, so they prove nothing.
+		// A cell without readings, such as 2027-04-03 or the impossible 31/02/2027, says nothing about the order.
+		if len(cell.readings) > 0 {
 			cellsByStyle[cell.style] = append(cellsByStyle[cell.style], cell)
 		}
 	}
@@ -55,8 +57,8 @@ func findFittingOrders(cells []dateCell, now time.Time) []DateOrder {
 			fitting = append(fitting, order)
 		}
 	}
-	// Every day of a month is also a two-digit year: 13/04/27 can be 2013-04-27. So YearFirst fits almost any such column. It is
-	// ruled out if it gives an implausible date and another order gives none.
+	// YearFirst fits almost any column with two-digit years: 13/04/27 can be read as 2013-04-27. Such columns would always be
+	// ambiguous. So drop YearFirst if it gives a deadline many years ago, while another order gives only plausible dates.
 	isPlausible := func(order DateOrder) bool { return !hasImplausibleDate(cells, order, now) }
 	if !isPlausible(YearFirst) && slices.ContainsFunc(fitting, isPlausible) {
 		return slices.DeleteFunc(fitting, func(order DateOrder) bool { return order == YearFirst })
@@ -77,11 +79,14 @@ func hasImplausibleDate(cells []dateCell, order DateOrder, now time.Time) bool {
 	})
 }
 
-// resolve decides what a cell such as 03/04/2027 means, and returns it in a form with one meaning, such as 2027-04-03. It also
-// returns the order that it used, if that is certain.
+// resolve rewrites a cell such as 03/04/2027 to a text with one meaning, such as 2027-04-03. It also returns the order of day and
+// month that it used, or unknownOrder if the order is not needed or not certain.
 //
-// The first known order applies: the user's choice, rowOrder, which an earlier run used for the cell's row, and the order of the
-// column in earlier runs. Without any, the other dates of the column decide.
+// The order comes from the first of these sources that has one:
+//  1. The header or --date-format.
+//  2. rowOrder, in which an earlier import read this row.
+//  3. The order in which earlier imports read the column.
+//  4. The other dates of the column.
 func (c *dateColumn) resolve(cell dateCell, rowOrder DateOrder) (string, DateOrder, error) {
 	if !cell.isOrderDependent() {
 		return cell.text, unknownOrder, nil
@@ -103,7 +108,8 @@ func (c *dateColumn) resolve(cell dateCell, rowOrder DateOrder) (string, DateOrd
 		"--date-format if all dates have another order", order)
 }
 
-// inferDate resolves a cell by the other dates of its column. Beside 13/04/2027, the cell 03/04/2027 means 3 April.
+// inferDate is the last step of resolve, and has the same results. It infers the order from the other dates of the column: if one
+// of them is 13/04/2027, the day comes first, so 03/04/2027 means 3 April.
 func (c *dateColumn) inferDate(cell dateCell) (string, DateOrder, error) {
 	possibleOrders := c.listPossibleOrders(cell.style)
 	dates, descriptions := cell.listReadings(possibleOrders)
@@ -112,6 +118,7 @@ func (c *dateColumn) inferDate(cell dateCell) (string, DateOrder, error) {
 	}
 	order := possibleOrders[0]
 
+	// If the cell alone would be ambiguous, remember the order, so that the preview can show what was assumed.
 	datesInAnyOrder, _ := cell.listReadings(dateOrders)
 	isDecidedByOtherRows := len(datesInAnyOrder) > 1
 	if isDecidedByOtherRows && !slices.Contains(c.inferredOrders, order) {
@@ -132,8 +139,8 @@ func (c *dateColumn) listPossibleOrders(style string) []DateOrder {
 	return c.fittingOrders[style]
 }
 
-// listReadings returns the distinct dates that a cell means in the given orders. Each has a description for the user, such as
-// DMY for "2027-04-03".
+// listReadings returns the distinct dates that a cell means in the given orders. For each date, it also returns a description for
+// an error message, such as `DMY for "2027-04-03"`.
 func (d dateCell) listReadings(orders []DateOrder) (dates, descriptions []string) {
 	for _, order := range orders {
 		if text := d.readings[order]; text != "" && !slices.Contains(dates, text) {

@@ -27,7 +27,9 @@ func (p *parser) prepareDates() error {
 	return nil
 }
 
-// prepareDueColumn decides how the due dates are read, and reports a header that cannot be applied.
+// prepareDueColumn sets p.dueColumn, which knows the date order and the time zone of the due dates. It fails if the header states
+// another order than --date-format. It warns if the header has a remark such as "(Pacific)", which may be a time zone but is not
+// recognized.
 func (p *parser) prepareDueColumn(cells []dateCell) error {
 	header := p.columns.readHeader(FieldDue)
 	column, zoneName := p.newColumnWithHeader(header, cells)
@@ -39,7 +41,7 @@ func (p *parser) prepareDueColumn(cells []dateCell) error {
 	p.dueColumn = column
 	p.HeaderZone = zoneName
 
-	// A day is the same in most time zones, so only times of day need the warning.
+	// Warn only if a cell has a time of day. For a date without a time, the zone makes little difference.
 	mayNameUnknownZone := zoneName == "" && hasUnknownRemark(header)
 	if mayNameUnknownZone && slices.ContainsFunc(cells, dateCell.hasTimeOfDay) {
 		p.Warnings = append(p.Warnings, fmt.Sprintf("the remark in the header %s is ignored; if it is a time zone, write UTC or a name "+
@@ -48,8 +50,10 @@ func (p *parser) prepareDueColumn(cells []dateCell) error {
 	return nil
 }
 
-// newDoneColumn decides how the dates of completion in a field's column are read. Unless its header says otherwise, they are read
-// like the due dates. The due dates also help to tell day from month here, but not the other way round.
+// newDoneColumn returns the date order and the time zone for a column that can have dates of completion. field is FieldStatus or
+// FieldCompletedAt. What the column's header does not state is taken from the due column.
+//
+// dueCells are extra evidence for the order: the due date 13/04/2027 shows that the day comes first in this column too.
 func (p *parser) newDoneColumn(field Field, dueCells []dateCell) *dateColumn {
 	cells := slices.Clone(dueCells)
 	for i := range p.Entries {
@@ -60,7 +64,7 @@ func (p *parser) newDoneColumn(field Field, dueCells []dateCell) *dateColumn {
 	column.chosen = cmp.Or(column.chosen, p.dueColumn.chosen)
 	column.zone = cmp.Or(column.zone, p.dueColumn.zone)
 
-	// The records have only the order of the due dates. If it does not fit this column, earlier runs did not use it here.
+	// The items record only the order of their due dates. Reuse that order only if it fits the dates of this column too.
 	column.earlierOrders = map[string]DateOrder{}
 	for style, order := range p.dueColumn.earlierOrders {
 		if slices.Contains(column.fittingOrders[style], order) {
@@ -70,8 +74,9 @@ func (p *parser) newDoneColumn(field Field, dueCells []dateCell) *dateColumn {
 	return column
 }
 
-// newColumnWithHeader returns a column with the date order and the time zone that its header states, and the name of that zone.
-// The header takes precedence over --date-format, because it describes this very column.
+// newColumnWithHeader returns a column with the date order and the time zone that its header states, as in "Due (dd/mm/yyyy)" or
+// "Due (UTC)". zoneName is empty if the header states no zone. The header takes precedence over --date-format, because the flag
+// applies to the whole file.
 func (p *parser) newColumnWithHeader(header string, cells []dateCell) (column *dateColumn, zoneName string) {
 	column = newDateColumn(cells, p.DateOrder, p.Now)
 	if order := findHeaderOrder(header); order != unknownOrder {
@@ -82,11 +87,14 @@ func (p *parser) newColumnWithHeader(header string, cells []dateCell) (column *d
 	return column, zoneName
 }
 
-// findEarlierOrders returns, for each dateCell.style, the order of day and month in which earlier runs read most due dates. New
-// rows are then read like the old ones, even if the row that proved the order is gone.
+// findEarlierOrders returns the order of day and month in which earlier imports read most due dates. The map has one entry for
+// each dateCell.style.
+//
+// Suppose that only the row with 13/04/2027 showed that the day comes first, and the user has deleted that row. A new row with
+// 03/04/2027 then still means 3 April.
 func (p *parser) findEarlierOrders() map[string]DateOrder {
 	recorded := orderVotes{}
-	inferred := orderVotes{}
+	inferred := orderVotes{} // For old records, which have the due date but not its order.
 	for i := range p.Entries {
 		entry := &p.Entries[i]
 		recorded.add(entry.lastImport.DateStyle, entry.lastImport.DateOrder)

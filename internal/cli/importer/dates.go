@@ -78,14 +78,15 @@ func newDateCell(cell spreadsheet.Cell) dateCell {
 	if placeholderPattern.MatchString(text) {
 		return dateCell{}
 	}
-	// Spreadsheets store a day as its midnight, and many exports write it so.
+	// Many exports write a plain day as "2027-04-03 00:00". Remove that time, so that the default time of day applies.
 	text = midnightPattern.ReplaceAllString(text, "")
 	style, readings := findReadings(text)
 	return dateCell{text: text, style: style, readings: readings, isMidnight: midnightPattern.MatchString(cell.Text)}
 }
 
-// findReadings returns the style of a date such as 03/04/27, and its meaning in each order that gives a valid date. Both are empty
-// if the text does not depend on an order.
+// findReadings returns the meanings of a date such as 03/04/2027: 2027-04-03 for DayFirst, and 2027-03-04 for MonthFirst. It
+// omits an order that gives no valid date. style names the notation with placeholders, such as "1/1" for this date or "1-Jan" for
+// 03-Apr-27. Both results are empty if the text needs no order, like 2027-04-03.
 func findReadings(text string) (style string, readings map[DateOrder]string) {
 	match := shortDatePattern.FindStringSubmatch(text)
 	if match == nil {
@@ -138,8 +139,8 @@ func isPlainNumber(cell spreadsheet.Cell) bool {
 	return cell.Date != "" && plainNumberPattern.MatchString(cell.Text)
 }
 
-// isUsable reports whether a cell is meant as a date. That includes an ambiguous or impossible one such as 31/02/2027, so that
-// --skip-undated does not skip it, and the user gets an error.
+// isUsable reports whether --skip-undated keeps the row of a due cell. It is true for every cell that has the form of a date,
+// even an impossible one such as 31/02/2027. The user then gets an error for the typo, instead of losing the row.
 func (d dateCell) isUsable() bool {
 	if d.isOrderDependent() {
 		return true
@@ -151,8 +152,9 @@ func (d dateCell) isUsable() bool {
 	return !errors.Is(err, errNumber) && !errors.Is(err, errNotADate)
 }
 
-// findOrders returns the orders in which a cell means the same day as a local time. For the cell 03/04/2027 and the time
-// "2027-04-03 09:00:00", that is DayFirst. A cell with one meaning gives all orders or none.
+// findOrders returns the orders in which a cell means the day of localTime. For the cell 03/04/2027 and the time "2027-04-03
+// 09:00:00", the result is DayFirst. A cell such as 2027-04-03 means the same in every order, so it gives all orders if the day
+// matches, and otherwise none.
 func (d dateCell) findOrders(localTime string) []DateOrder {
 	var orders []DateOrder
 	for _, order := range dateOrders {
@@ -212,8 +214,8 @@ var (
 	errNotADate = errors.New("the value is not a date; use a date such as 2027-03-01 or 2027-03-01 09:00, or --skip-undated")
 )
 
-// parseDue parses a date that has one meaning. zone and timeOfDay apply if the text lacks them. Unlike a flag, a cell cannot be
-// relative, such as "monday" or 14d, because each run would move it.
+// parseDue parses a date whose order is clear, such as 2027-04-03 or "3 Apr 2027 14:00". zone and timeOfDay are the defaults for
+// a text that lacks them. Relative dates such as "monday" or 14d are rejected, because every import would move the deadline.
 func parseDue(text string, zone *time.Location, timeOfDay time.Duration) (time.Time, error) {
 	at, _, err := datetime.Parse(text, zone)
 	if numberPattern.MatchString(text) {
@@ -225,6 +227,7 @@ func parseDue(text string, zone *time.Location, timeOfDay time.Duration) (time.T
 	if err != nil {
 		return at, err
 	}
-	// Parse has rejected the relative dates, which ParseFrom would accept. Only ParseFrom applies timeOfDay.
+	// The text is parsed twice, because Parse rejects relative dates, but only ParseFrom applies timeOfDay. The second argument
+	// only supplies the time zone here.
 	return datetime.ParseFrom(text, at.In(zone), timeOfDay)
 }

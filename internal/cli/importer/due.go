@@ -30,7 +30,7 @@ type parsedDate struct {
 	isDay bool
 }
 
-// setDue sets the due time of an entry from its due cell, unless that has no date.
+// setDue sets the due time of an entry from its due cell. It does nothing if the cell is empty or has a placeholder such as n/a.
 func (p *parser) setDue(entry *Entry, cell spreadsheet.Cell) error {
 	if entry.dueCell.text == "" {
 		return nil
@@ -63,8 +63,8 @@ func (p *parser) warnOfUnlikelyDue(entry *Entry, cell spreadsheet.Cell, due pars
 	}
 }
 
-// parseDate converts a cell of a column to a time. rowOrder is the order of day and month to use unless the header or
-// --date-format states one. It may be unknownOrder.
+// parseDate converts a cell to a time, with the date order and the time zone of its column. rowOrder is the order of day and
+// month to use if neither the header nor --date-format states one. rowOrder may be unknownOrder.
 func (p *parser) parseDate(column *dateColumn, cell dateCell, rowOrder DateOrder) (parsedDate, error) {
 	text, order, err := column.resolve(cell, rowOrder)
 	if err != nil {
@@ -72,8 +72,9 @@ func (p *parser) parseDate(column *dateColumn, cell dateCell, rowOrder DateOrder
 	}
 	hasHeaderZone := column.zone != nil
 	timeOfDay := p.TimeOfDay
+	// A cell with 00:00 usually means only the day, and gets the default time. If the header names a zone, 00:00 is a real time.
 	if hasHeaderZone && cell.isMidnight {
-		timeOfDay = 0 // Below a header such as "Due (UTC)", 00:00 means midnight, and not just the day.
+		timeOfDay = 0
 	}
 	at, err := parseDue(text, cmp.Or(column.zone, p.Zone), timeOfDay)
 	if err != nil {
@@ -92,12 +93,13 @@ func (p *parser) parseDate(column *dateColumn, cell dateCell, rowOrder DateOrder
 	}, nil
 }
 
-// formatLocalTime returns a valid date in the form "2027-04-03 09:00:00". It reads the date in UTC, so that the result does not
-// depend on the import's time zone.
+// formatLocalTime normalizes a valid date to the form "2027-04-03 09:00:00". The next import compares this text to find out
+// whether the cell has changed. The date is read in UTC, so that the result is the same in every time zone.
 func formatLocalTime(text string, timeOfDay time.Duration) string {
 	at, err := parseDue(text, time.UTC, timeOfDay)
 	if err != nil {
-		return text // It has an abbreviation that only the import's zone defines. The text identifies the time just as well.
+		// The text has a zone abbreviation that only the import's time zone defines. The raw text can be compared just as well.
+		return text
 	}
 	return at.UTC().Format(time.DateTime)
 }

@@ -13,8 +13,9 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
-// CountNotifications predicts how many notifications of each transition the controller records as soon as it sees the created and
-// updated items. It omits those to missingProviders, which cannot be sent.
+// CountNotifications predicts how many notifications the operator sends right after the import, for example because a new item is
+// already overdue. It counts them by transition. missingProviders names the providers that do not exist, whose notifications are
+// not counted.
 func (p *Plan) CountNotifications(
 	providers lifecycle.Providers, missingProviders []string, now time.Time,
 ) map[v1alpha1.Transition]int {
@@ -42,7 +43,8 @@ func (p *Plan) CountNotifications(
 }
 
 // changeChecks lists the cases in which a row's notifications may differ from what the user expects, each with its warning. In
-// a change, Entry.Item is what the row says, and After is the item that results from the merge.
+// the checks, c.Entry.Item has the values of the row, c.Before is the item in the cluster, and c.After is the item after the
+// import.
 var changeChecks = []struct {
 	applies func(c *Change) bool
 	warning string
@@ -149,7 +151,8 @@ func (c *Change) IsReopening() bool {
 	return c.Before != nil && !lifecycle.IsActive(c.Before) && lifecycle.IsActive(c.After)
 }
 
-// IsRenewal reports whether a row is done and has a later due date than its item had. The item is then active for that date.
+// IsRenewal reports whether a row is marked as done and also moves its item to a later due date. "Done" then refers to the
+// previous deadline, and the item is active for the new one.
 func (c *Change) IsRenewal() bool {
 	if c.Entry.Item.Spec.State != v1alpha1.StateCompleted || c.Before == nil {
 		return false

@@ -49,7 +49,7 @@ var specFields = []itemField{
 	{name: stateName, column: FieldStatus, format: formatState, set: setState},
 }
 
-// listFields returns the fields that an import merges: specFields, and one for each label of the given item.
+// listFields returns the fields that an import merges: specFields, and one field for each label of the given item.
 func listFields(item *v1alpha1.WorkItem) []itemField {
 	fields := slices.Clone(specFields)
 	for _, key := range slices.Sorted(maps.Keys(item.Labels)) {

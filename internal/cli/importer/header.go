@@ -34,8 +34,8 @@ func findHeaderOrder(header string) DateOrder {
 	return order
 }
 
-// findLayoutOrder returns the order that the parts of a layout such as dd/mm/yyyy state, or unknownOrder. The month is m in every
-// supported language, but the letters for day and year vary.
+// findLayoutOrder returns the order that the three parts of a layout such as dd/mm/yyyy state, or unknownOrder. The layout can be
+// translated, as in the French jj/mm/aaaa or the German tt.mm.jjjj. The month is always m, but the letters for day and year vary.
 func findLayoutOrder(first, second, third string) DateOrder {
 	if strings.HasPrefix(first, "m") {
 		return MonthFirst
@@ -43,7 +43,8 @@ func findLayoutOrder(first, second, third string) DateOrder {
 	if !strings.HasPrefix(second, "m") {
 		return unknownOrder // No order in use ends with the month.
 	}
-	// The first letter alone does not decide: j is the day in jj/mm/aaaa, but the year in JJJJ-MM-TT and JJ.MM.TT.
+	// The month is in the middle, so the layout starts with the day or the year. The letter j can be either: the French day or
+	// the German year. A part with four letters is a year, and a last part with d or t (German "Tag") is a day.
 	startsWithYear := len(first) == len("yyyy") || strings.HasPrefix(first, "y")
 	endsWithDay := strings.ContainsAny(third, "dt")
 	if startsWithYear || endsWithDay {
@@ -66,8 +67,10 @@ var (
 
 const offsetSuffix = `(?: ?[-+] ?\d\d?(?:[:.]?\d+)?)?`
 
-// findHeaderZone returns the time zone that a header such as "Due (UTC)" states, and its name. zone is nil if there is none. A full
-// name such as Europe/Berlin takes precedence. An abbreviation that importZone uses in the given year means that zone.
+// findHeaderZone returns the time zone that a header such as "Due (UTC)" states, and its name. zone is nil if the header states
+// none. A full name such as Europe/Berlin takes precedence over an offset or an abbreviation.
+//
+// importZone and year resolve abbreviations. If importZone is Europe/Berlin, "CET" means that zone, including its summer time.
 func findHeaderZone(header string, importZone *time.Location, year int) (zone *time.Location, name string) {
 	header = strings.ReplaceAll(header, "\u2212", "-") // An offset may have a typographic minus sign.
 	for _, name := range zoneNamePattern.FindAllString(header, -1) {

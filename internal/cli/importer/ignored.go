@@ -12,8 +12,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 )
 
-// checkIgnoredColumns warns about two kinds of columns that are not read, although they affect a deadline: a time zone, and an
-// outcome. The CSV report of "export" has both.
+// checkIgnoredColumns warns about columns with a time zone or an outcome. The import does not read them, but the user may expect
+// that it does, for example when importing the CSV report of the command "export".
 func (p *parser) checkIgnoredColumns() {
 	for column, cell := range p.columns.header.Cells {
 		if p.columns.isUsed(column) {
@@ -28,7 +28,8 @@ func (p *parser) checkIgnoredColumns() {
 	}
 }
 
-// checkZoneColumn warns about the rows that may have another due time if an ignored column with time zones were read.
+// checkZoneColumn warns about a column such as "Time zone", which the import ignores. The warning lists the rows whose due time
+// may be wrong as a result.
 func (p *parser) checkZoneColumn(column int) {
 	appliedZone := p.Zone.String()
 	if p.Zone == time.Local {
@@ -49,8 +50,8 @@ func (p *parser) checkZoneColumn(column int) {
 	}
 }
 
-// isDueSameIn reports whether a row would have the same due time in another time zone, for example because its cell names
-// its own zone.
+// isDueSameIn reports whether reading a row's due cell in the named time zone gives the due time that the row already has. That
+// is the case if the import uses the same zone, or if the cell names its own. It returns false for an unknown zone.
 func (p *parser) isDueSameIn(entry *Entry, zoneName string) bool {
 	zone, ok := datetime.LoadZone(zoneName)
 	if !ok {

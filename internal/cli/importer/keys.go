@@ -23,15 +23,17 @@ func (p *parser) setKey(entry *Entry, field Field) {
 
 func hasText(cell spreadsheet.Cell) bool { return cell.Text != "" && cell.Problem == "" }
 
-// replaceUnusableIDs handles empty or repeated cells in an optional ID column, such as "Issue key". The name or the title then
-// identifies the affected rows, or all rows if the whole column is ignored.
+// replaceUnusableIDs identifies rows by their name or title if their ID is empty or repeated. It applies only to an optional ID
+// column, such as "Issue key". Depending on the table, it replaces only the unusable IDs, or ignores the whole column.
+//
+// skipped has the rows that are not imported. They need keys too, so that their items do not count as missing.
 func (p *parser) replaceUnusableIDs(skipped []Entry) {
 	if !p.columns.isOptional[FieldID] {
-		return // In a column "ID", or one that the user chose, such cells are errors.
+		return // In a column "ID", or one chosen with --column, an empty or repeated ID is an error.
 	}
 	unusableRows := p.findRowsWithUnusableIDs()
-	// Such a column is probably a mere reference, like the ticket of a renewal. It can be ignored if the titles are enough to
-	// tell the rows apart, and no existing item depends on it.
+	// A column with empty or repeated values is probably not meant as an ID. For example, it may name the ticket for a renewal.
+	// Ignore the whole column if the titles can tell the rows apart, and no earlier import has used the IDs.
 	isColumnIgnored := len(unusableRows) > 0 && p.hasUniqueTitles() && !p.hasItemsWithIDs()
 
 	for i := range p.Entries {
@@ -59,7 +61,7 @@ func (p *parser) reportUnusableIDs(rows []int, affected string) {
 	column := p.columns.describe(p.columns.index[FieldID])
 	p.Notes = append(p.Notes, fmt.Sprintf("%s: %s is empty or repeated, so the name or title identifies %s",
 		spreadsheet.FormatRows(rows), column, affected))
-	// Without the existing items, a row whose key changes cannot find the item that it had before.
+	// With --dry-run=client, the import cannot look up the existing items, so a row with a new key gets a second item.
 	if p.IsOffline {
 		p.Warnings = append(p.Warnings, fmt.Sprintf("the generated names change while %s is empty or repeated in any row, so applying "+
 			"the manifests can duplicate items; complete the column, or always ignore it with --column id=", column))
@@ -118,7 +120,8 @@ func (p *parser) hasUniqueTitles() bool {
 	return len(keys) == len(p.Entries)
 }
 
-// hasItemsWithIDs reports whether an earlier import has identified any of the rows by an ID. The ID column must then stay in use.
+// hasItemsWithIDs reports whether an earlier import has identified any of the rows by its ID. If so, the ID column must stay in
+// use, because the rows would otherwise lose their items.
 func (p *parser) hasItemsWithIDs() bool {
 	rowByID := map[string]*Entry{}
 	rowByTitle := map[string]*Entry{}
@@ -132,13 +135,15 @@ func (p *parser) hasItemsWithIDs() bool {
 		key := findKey(item)
 		isInImport := item.Labels[v1alpha1.LabelImport] == p.Name
 
-		// The item's key is the ID of a row. If the file was renamed, the item is in another import, so the title must match too.
+		// The item's key is the ID of a row. That is enough for an item of this import. An item outside it may come from the same
+		// file under an earlier file name, or from an unrelated list with the same IDs. So its title must match too.
 		if row := rowByID[key]; row != nil {
 			if isInImport || hasTitle(item, p.readTitle(row)) {
 				return true
 			}
 		}
-		// The item has the title of a row, but not the key that this title gives. So its key is an ID that the row had before.
+		// The item has the title of a row, but its key does not come from that title. For example, the item "VPN" has the key
+		// ops-1. So the row had the ID OPS-1 in an earlier import.
 		if row := rowByTitle[item.Spec.Title]; row != nil {
 			if isInImport && key != p.deriveTitleKey(row) {
 				return true
@@ -153,7 +158,8 @@ func (p *parser) readTitle(entry *Entry) string {
 	return collapseWhitespace(p.columns.readCell(entry.cells, FieldTitle).Text)
 }
 
-// hasTitle reports whether an item has a title, or had it in the file before a user edited it in the cluster.
+// hasTitle reports whether an item has the given title now, or had it in the last import. The two differ if a user has edited the
+// title in the cluster.
 func hasTitle(item *v1alpha1.WorkItem, title string) bool {
 	return item.Spec.Title == title || readRecord(item).Cells[titleName] == hashText(title)
 }

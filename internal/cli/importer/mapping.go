@@ -121,12 +121,12 @@ func (m Mapping) isSpecified(field Field) bool {
 	return ok
 }
 
-// ParseMapping parses values such as due=Ablauf.
+// ParseMapping parses the values of --column. They have the form FIELD=HEADER, such as due=Ablauf.
 func ParseMapping(texts []string) (Mapping, error) {
 	mapping := Mapping{}
 	for _, text := range texts {
 		name, header, hasHeader := strings.Cut(text, "=")
-		// Any known header names its field, so deadline=Ablauf is the same as due=Ablauf.
+		// FIELD can be any of the known headers of a field, so deadline=Ablauf is the same as due=Ablauf.
 		name = normalizeHeader(name)
 		index := slices.IndexFunc(Fields, func(f Field) bool { return slices.Contains(listKnownHeaders(f), name) })
 		if !hasHeader || index < 0 {
@@ -137,20 +137,22 @@ func ParseMapping(texts []string) (Mapping, error) {
 	return mapping, nil
 }
 
-// ScoreHeader returns the number of fields for which a row has a header. The reader of the file uses it to find the header row.
+// ScoreHeader rates how much a row looks like the header row: the score is the number of fields whose header the row has.
+// spreadsheet.Read takes the row with the highest score as the header. It rejects a file in which another row looks like the
+// header of a second table, which needs a score of at least 2.
 func (m Mapping) ScoreHeader(row spreadsheet.Row) int {
 	found := m.findCandidates(row)
 	lacksDueHeader := found[FieldDue] == nil
-	// A row of data such as "2027-03-01, User, Closed" seems to have two headers. It gets a low score, so that it does not count as
-	// the start of a second table.
+	// In a row of data such as "2027-03-01, User, Closed", two values happen to be known headers. The date shows that the row is
+	// data, so keep its score below 2.
 	if len(found) > 1 && lacksDueHeader && slices.ContainsFunc(row.Cells, isDate) {
 		return 1
 	}
 	return len(found)
 }
 
-// findCandidates returns the columns that match each field. The user's choices come first. The other fields get the remaining
-// columns by their known headers.
+// findCandidates returns, for each field, the columns whose header matches the field. A column that the user chose with --column
+// belongs to the chosen field. The remaining columns are matched with the known headers of the remaining fields.
 func (m Mapping) findCandidates(header spreadsheet.Row) map[Field][]int {
 	found := map[Field][]int{}
 	remainingByHeader := map[string][]int{}
@@ -168,7 +170,7 @@ func (m Mapping) findCandidates(header spreadsheet.Row) map[Field][]int {
 		if m.isSpecified(field) {
 			continue
 		}
-		hasNameColumn := found[FieldName] != nil // In Fields, the name precedes the title, which needs this.
+		hasNameColumn := found[FieldName] != nil // Only the title needs this, and Fields lists the name before the title.
 		groups := m.listHeaders(field, hasNameColumn)
 		if matches := takeKnownColumns(groups, remainingByHeader); matches != nil {
 			found[field] = matches
@@ -177,7 +179,8 @@ func (m Mapping) findCandidates(header spreadsheet.Row) map[Field][]int {
 	return found
 }
 
-// listFieldsChosenFor returns the fields for which the user chose a header. Case and punctuation do not matter.
+// listFieldsChosenFor returns the fields for which the user chose the given header with --column. Case and punctuation do not
+// matter.
 func (m Mapping) listFieldsChosenFor(header string) (fields []Field) {
 	normalized := normalizeHeader(header)
 	for field, chosen := range m {
@@ -193,20 +196,24 @@ func (m Mapping) listFieldsChosenFor(header string) (fields []Field) {
 	return fields
 }
 
-// listHeaders returns the groups of headers by which a field is recognized, best first. With two exceptions, they end with the
+// listHeaders returns the groups of headers by which a field is recognized, best first: its knownHeaders, and usually its
 // lastResortHeaders.
 func (m Mapping) listHeaders(field Field, hasNameColumn bool) []string {
 	if field == FieldTitle && hasNameColumn {
-		return knownHeaders[field] // The name is a better title than a column such as "User".
+		// Omit the last resorts such as "User". The name column is a better fallback for the title.
+		return knownHeaders[field]
 	}
 	if field == FieldCompletedAt && m.isSpecified(FieldStatus) {
-		return knownHeaders[field] // With --column status=, a column "Done" must not finish rows as a date of completion.
+		// Omit the last resorts "Done" and "Completed". The user has chosen another status column or none, so these columns must
+		// not finish rows in the role of a date of completion.
+		return knownHeaders[field]
 	}
 	return slices.Concat(knownHeaders[field], lastResortHeaders[field])
 }
 
-// takeKnownColumns returns the columns of the first group of headers that the table has. It removes them from byHeader, so that a
-// column such as "Done" is not both the status and the date of completion.
+// takeKnownColumns returns the columns that match the first group of headers with any match. Each group is a list of headers with
+// spaces between them. The returned columns are removed from byHeader, so that a column such as "Done" cannot be both the status
+// and the date of completion.
 func takeKnownColumns(groups []string, byHeader map[string][]int) (matches []int) {
 	for _, group := range groups {
 		for name := range strings.FieldsSeq(group) {

@@ -14,8 +14,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
-// ParseRenames parses the values of --rename, which have the form ITEM=NEW. NEW is the new title or ID of the item's row, or the
-// key that it gives.
+// ParseRenames parses the values of --rename, which have the form ITEM=NEW. ITEM names an existing item, and NEW is the new title
+// or ID of its row. Both are converted to keys, so "vpn=VPN certificate" maps vpn to vpn-certificate.
 func ParseRenames(texts []string) (map[string]string, error) {
 	renames := map[string]string{}
 	for _, text := range texts {
@@ -73,8 +73,9 @@ func newMatcher(p *parser) *matcher {
 	return m
 }
 
-// matchItems gives each entry the name of its existing item, or a new name. The items that remain have no row, and are stored in
-// p.missing. The skipped rows claim their items too, so that those do not count as missing.
+// matchItems links each row to its existing item, or else chooses the name of a new item. The import's items that no row claims
+// are stored in p.missing. skipped has the rows that are not imported. They claim their items too, so that --cancel-missing does
+// not cancel those items.
 func (p *parser) matchItems(skipped []Entry) error {
 	m := newMatcher(p)
 	for _, nameOrKey := range slices.Sorted(maps.Keys(p.Renames)) {
@@ -83,8 +84,8 @@ func (p *parser) matchItems(skipped []Entry) error {
 			return fmt.Errorf("--rename %s=%s: %w", nameOrKey, newKey, err)
 		}
 	}
-	// Each step sees only the items that the earlier ones have left. claimCopies comes first, because the key of a copied row
-	// would claim the item of the original.
+	// An item can be claimed only once, so the order matters. claimCopies must precede claimByKey: a row whose ID was copied from
+	// another row would otherwise get the item of that other row.
 	m.claimCopies(p.Entries)
 	m.claimByKey(p.Entries)
 	m.claimByKey(skipped)
@@ -122,8 +123,10 @@ func (m *matcher) claim(entry *Entry, key string) {
 	}
 }
 
-// claimByKey links each row to the item that has its key. If two rows have unusable IDs and the same title, they have the same
-// key. They are left to claimByTitle, because the first could take the item of the second.
+// claimByKey links each row to the item that has the row's key.
+//
+// A row with an empty or repeated ID gets its key from its name or title, so two such rows can have the same key. claimByKey
+// skips them, because the first row could take the item of the second. claimByTitle later tells them apart by their dates.
 func (m *matcher) claimByKey(entries []Entry) {
 	rowsWithKey := map[string]int{}
 	for i := range entries {
@@ -138,8 +141,11 @@ func (m *matcher) claimByKey(entries []Entry) {
 	}
 }
 
-// applyRename applies one value of --rename: it gives an item a new key, so that the row with that key claims it. The user can
-// refer to the item by its name or by its current key. They differ after a rename: with --rename a=b, the item a gets the key b.
+// applyRename applies one value of --rename. It moves an item to newKey in m.unclaimed, so that the row with newKey claims the
+// item.
+//
+// nameOrKey is the item's name or its current key. The two differ after an earlier rename: --rename a=b leaves the name a, and
+// changes the key to b.
 func (m *matcher) applyRename(nameOrKey, newKey string) error {
 	item := cmp.Or(m.unclaimed[nameOrKey], m.byName[nameOrKey])
 	if m.isRenameApplied(item, newKey) {
@@ -165,22 +171,23 @@ func (m *matcher) applyRename(nameOrKey, newKey string) error {
 	return nil
 }
 
-// isRenameApplied reports whether an earlier run seems to have given an item its new key. item is nil if no item has the name or
-// key that the user gave.
+// isRenameApplied reports whether an earlier import seems to have applied a --rename already. item is the item that the flag
+// refers to, or nil if there is no such item.
 func (m *matcher) isRenameApplied(item *v1alpha1.WorkItem, newKey string) bool {
-	holder := m.unclaimed[newKey]
-	if holder == nil {
+	itemWithNewKey := m.unclaimed[newKey]
+	if itemWithNewKey == nil {
 		return false
 	}
 	if item != nil {
-		return item == holder
+		return item == itemWithNewKey
 	}
-	// After a=b and then b=c, the item a has the key c. If b=c is repeated, b refers to nothing, and the only trace of the rename
-	// is that the item's name is not its key. A mistyped old name looks the same, so it is accepted too, and changes nothing.
-	return holder.Name != newKey
+	// The flag refers to no item. That is expected if the user runs --rename a=b, then b=c, and then b=c again: the item has the
+	// name a and the key c, and b is forgotten. So accept the flag if the item with newKey looks renamed, because its name
+	// differs from its key. This also accepts a typo in the flag, which then has no effect.
+	return itemWithNewKey.Name != newKey
 }
 
-// hasDateOf reports whether a row's due cell can mean the day with which the unclaimed item with a key was last imported.
+// hasDateOf reports whether a row's due cell can mean the same day as the last imported due date of the item m.unclaimed[key].
 func (m *matcher) hasDateOf(entry *Entry, key string) bool {
 	lastImport := readRecord(m.unclaimed[key])
 	return len(entry.dueCell.findOrders(lastImport.LocalDue)) > 0
@@ -189,12 +196,13 @@ func (m *matcher) hasDateOf(entry *Entry, key string) bool {
 // listFormerKeys returns the keys that a row may have had in an earlier import, in the order in which they are tried.
 func (m *matcher) listFormerKeys(entry *Entry) []string {
 	if entry.isIDReplaced {
-		return []string{entry.id} // The ID was the key until another row repeated it.
+		return []string{entry.id} // The ID may have been the key until another row got the same ID.
 	}
 	if entry.keyField != FieldID {
-		return nil
+		return nil // The table has no ID column, so the row's cells give no other key.
 	}
-	// An earlier file may have had a long ID in a rounded form such as 1.209E+15, or no ID column at all.
+	// The row has an ID now. An earlier file may have had that ID in a rounded form such as 1.209E+15. Or the file had no ID
+	// column, so the name or the title gave the key.
 	formerTexts := []string{
 		m.columns.readCell(entry.cells, FieldID).Rounded,
 		m.columns.readCell(entry.cells, FieldName).Text,
@@ -209,8 +217,8 @@ func (m *matcher) listFormerKeys(entry *Entry) []string {
 	return keys
 }
 
-// claimByFormerKey links each remaining row to the item that it had under another key. For example, a row keeps the item of its
-// title when the file gets an ID column.
+// claimByFormerKey links each row that has no item yet to an item that the row had under another key. For example, the row "VPN"
+// keeps the item vpn when the file gets an ID column and the row's key becomes ops-1.
 func (m *matcher) claimByFormerKey(entries []Entry) {
 	candidatesByKey := map[string][]*Entry{}
 	for i := range entries {
@@ -226,7 +234,8 @@ func (m *matcher) claimByFormerKey(entries []Entry) {
 		}
 	}
 	for key, candidates := range candidatesByKey {
-		// The key alone proves too little if several rows had it, or if it is an ID that another row has too.
+		// If several rows could own the item, the due date must match too. That applies if several rows have this former key, or
+		// if the key is an ID that several rows have.
 		needsSameDate := len(candidates) > 1 || candidates[0].isIDReplaced
 		if needsSameDate {
 			candidates = slices.DeleteFunc(candidates, func(entry *Entry) bool { return !m.hasDateOf(entry, key) })
@@ -237,8 +246,9 @@ func (m *matcher) claimByFormerKey(entries []Entry) {
 	}
 }
 
-// nameItem names the item of a row that has claimed none. If that name belongs to an item outside the import, the row takes over
-// its record, because it may adopt the item.
+// nameItem chooses the item name for a row that has no item in this import. An item outside the import may already have that
+// name, and --adopt can add it to the import. The row then needs that item's record, for example to read its date in the same
+// order.
 func (m *matcher) nameItem(entry *Entry) {
 	entry.Item.Name = m.chooseName(entry)
 	if adopted := m.byName[entry.Item.Name]; adopted != nil {
@@ -246,31 +256,34 @@ func (m *matcher) nameItem(entry *Entry) {
 	}
 }
 
-// chooseName returns the name for a row that has no item of this import. That is usually its key. If an item outside the import
-// seems to be the same task, it returns that item's name, and NewPlan then rejects the row or adopts the item.
+// chooseName returns the item name for a row that has no item in this import. The name is usually the row's key.
+//
+// If an item outside the import seems to be the same task, chooseName returns the name of that item, to avoid a duplicate.
+// NewPlan then rejects the row, or adopts the item if --adopt is set.
 func (m *matcher) chooseName(entry *Entry) string {
 	for _, item := range m.foreign[entry.key] {
 		if hasTitle(item, m.readTitle(entry)) {
 			return item.Name // Another import has an item with the same key and title.
 		}
 	}
-	holder := m.byName[entry.key]
-	if holder == nil {
+	existing := m.byName[entry.key]
+	if existing == nil {
 		return entry.key
 	}
-	if holder.Labels[v1alpha1.LabelImport] == m.Name {
+	if existing.Labels[v1alpha1.LabelImport] == m.Name {
 		return m.generateName(entry.key) // The item belongs to another row, for example after --rename.
 	}
-	// The same name or title shows that the task is the same. An ID such as 1 does not, because every list has it.
-	isSameTask := entry.keyField != FieldID || m.ShouldAdopt || hasTitle(holder, m.readTitle(entry))
+	// An item outside the import has the row's key as its name. If the key comes from a name or a title, assume the same task. An
+	// ID such as 1 occurs in many lists, so it also needs the same title, or --adopt.
+	isSameTask := entry.keyField != FieldID || m.ShouldAdopt || hasTitle(existing, m.readTitle(entry))
 	if isSameTask {
-		return holder.Name
+		return existing.Name
 	}
 	return m.generateName(entry.key)
 }
 
-// generateName reserves a name for a row whose key is the name of another task's item. The name starts with that of the import,
-// and ends with a number if it would be taken too.
+// generateName returns and reserves a free name for a row whose key is already the name of another item. For the import "certs"
+// and the key 1, it tries certs-1, then certs-1-2, and so on.
 func (m *matcher) generateName(key string) string {
 	name := makeSlug(m.Name + " " + key)
 	for number := 2; m.byName[name] != nil || m.rowKeys[name]; number++ {

@@ -3,8 +3,10 @@
 
 package importer
 
-// claimCopies handles an ID that was repeated and is unique again. Suppose that row A had the ID OPS-1, and row B got a copy of it.
-// If A is deleted, B must keep its own item, although its ID is now the key of A's item.
+// claimCopies keeps a row with its own item after a repeated ID has become unique. For example:
+//  1. Row A has the ID OPS-1, so its item has the key ops-1.
+//  2. The user copies A to a new row B, including the ID. B gets its own item, whose record has ops-1 as CopiedID.
+//  3. The user deletes A. B is now the only row with OPS-1, but must not take over the item of A.
 func (m *matcher) claimCopies(entries []Entry) {
 	keysByCopiedID := map[string][]string{}
 	for key, item := range m.unclaimed {
@@ -20,8 +22,8 @@ func (m *matcher) claimCopies(entries []Entry) {
 	}
 }
 
-// claimCopy links a row to its own item if its ID was a copy. copyKeys has the keys of the items whose rows had a copy of that
-// ID. The title shows which of them is the row's.
+// claimCopy links a row to its item if the row once got its ID by copying another row (see claimCopies). copyKeys has the keys of
+// the items that were created for such copies. The row claims the one with its title, if there is exactly one.
 func (m *matcher) claimCopy(entry *Entry, copyKeys []string) {
 	title := m.readTitle(entry)
 	original := m.unclaimed[entry.id]
@@ -40,7 +42,8 @@ func (m *matcher) claimCopy(entry *Entry, copyKeys []string) {
 	itemKey := keysWithTitle[0]
 	m.claim(entry, itemKey)
 
-	// No two items may have the same key, so the row gets the first one that is free: its ID, its item's key, or its title.
+	// Choose the key that the item records from now on. It must be unique, so the row can use its ID only if the original item is
+	// gone. Otherwise, the item keeps its key. If another row has that key, the title gives a new one.
 	switch {
 	case original == nil:
 		entry.key = entry.id
@@ -72,9 +75,9 @@ func (m *matcher) indexTitles() titleIndex {
 	return index
 }
 
-// claimByTitle links each row whose ID is unusable to the item with its title. Several items can have that title, so it tries
-// three rules. All rows try one rule before any tries the next, so that the title alone cannot take an item whose date fits
-// another row.
+// claimByTitle links each row whose ID is empty or repeated to the item with the row's title. Several items can have the same
+// title, so there are three rules, from the strictest to the loosest. Each rule runs for all rows before the next one starts.
+// Otherwise, a row that matches only the title could take an item from a row that matches the date too.
 func (m *matcher) claimByTitle(entries []Entry) {
 	index := m.indexTitles()
 

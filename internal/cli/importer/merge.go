@@ -12,20 +12,25 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
-// merge applies to an item what has changed in its row since the last import, and updates the item's record. It returns the
-// names of the fields that differ from the row because they were edited in the cluster.
+// merge updates an item from its row with a three-way merge, as kubectl apply does. The base is the item's record of the last
+// import. Only the values that have changed in the file since then are written, so other edits in the cluster survive. merge also
+// updates the record.
+//
+// kept names the fields that still differ from the row because a user edited them in the cluster.
 func (im *Import) merge(item *v1alpha1.WorkItem, entry *Entry) (kept []string) {
 	base := readRecord(item)
 	if item.Labels[v1alpha1.LabelImport] == "" {
-		// The item is new or adopted. A record that remains after a user removed the label does not count.
+		// The item is new or is being adopted, so start with an empty record. The item can still have an old record if a user
+		// removed the import label.
 		base = record{Cells: map[string]string{}, Flags: map[string]string{}}
 	}
 	if base.isCancelledAsMissing(item) {
-		item.Spec.State = v1alpha1.StateActive // Its row has returned.
+		item.Spec.State = v1alpha1.StateActive // --cancel-missing cancelled the item, and its row is back in the file.
 	}
 	base.IsMissing = false
 
-	// The order matters: shouldApplyZone needs the item before it is completed, and mergeCompletion before its due time moves.
+	// Keep the order of these steps. shouldApplyZone checks whether the item is active, which mergeCompletion can change.
+	// mergeCompletion needs the old due time, which mergeFields replaces.
 	isDueUnchanged := entry.localDue == base.LocalDue && !im.shouldApplyZone(item, &base)
 	base.mergeCompletion(item, entry)
 	kept = im.mergeFields(item, entry, &base, isDueUnchanged)
@@ -43,8 +48,11 @@ func (im *Import) merge(item *v1alpha1.WorkItem, entry *Entry) (kept []string) {
 	return kept
 }
 
-// mergeFields copies each field whose cell or flag has a new value to an item, and records that value in base. The other fields
-// stay as they are. It returns the names of those that were edited in the cluster.
+// mergeFields compares each value of a row with the hash that base has from the last import. It copies a changed value to the
+// item, even if a user has edited the field in the cluster, and updates base. kept names the fields whose value is unchanged in
+// the file, and which keep a user's edit.
+//
+// isDueUnchanged means that the due cell is the same as in the last import, and that no new time zone is to be applied.
 func (im *Import) mergeFields(item *v1alpha1.WorkItem, entry *Entry, base *record, isDueUnchanged bool) (kept []string) {
 	wanted := entry.Item.DeepCopy()
 	for _, field := range listFields(wanted) {
@@ -53,6 +61,7 @@ func (im *Import) mergeFields(item *v1alpha1.WorkItem, entry *Entry, base *recor
 
 		value := field.format(wanted)
 		if value == "" {
+			// An emptied cell clears the field, but does not erase a value that a user has set in the cluster.
 			if im.shouldClear(field, base) {
 				delete(base.Cells, field.name)
 				if !isEditedInCluster {
@@ -63,7 +72,7 @@ func (im *Import) mergeFields(item *v1alpha1.WorkItem, entry *Entry, base *recor
 		}
 
 		hash := hashText(value)
-		// The hash of a due time also changes with the time zone, so the cell itself is compared too.
+		// In another time zone, the same due cell gives another time and another hash. That alone must not move the deadline.
 		isUnchanged := hash == lastHash || (field.name == dueTimeName && isDueUnchanged)
 		if isUnchanged {
 			if isEditedInCluster {
@@ -82,8 +91,8 @@ func (im *Import) mergeFields(item *v1alpha1.WorkItem, entry *Entry, base *recor
 	return kept
 }
 
-// shouldClear reports whether a field for which a row has no value is cleared. That needs a cell that had a value in the last
-// import: an omitted flag or column changes nothing.
+// shouldClear reports whether a field is cleared when the row has no value for it. That is the case only if the user has emptied
+// the cell since the last import. Omitting a flag or a whole column clears nothing.
 func (im *Import) shouldClear(field itemField, base *record) bool {
 	if field.name == dueTimeName {
 		return false // Without a due time, the item would never notify.
@@ -92,11 +101,12 @@ func (im *Import) shouldClear(field itemField, base *record) bool {
 	return hadCellValue && im.columns.canSet(field.column)
 }
 
-// shouldApplyZone reports whether the import's time zone may move an item whose due cell is unchanged. In another time zone, the
-// same cell gives another time. That moves a deadline only if the user asks for it, with --time-zone or a new zone in the header.
+// shouldApplyZone reports whether an item's due time is recalculated in the import's time zone although the due cell is
+// unchanged. The user must ask for that, with --time-zone or with a new zone in the header. Running the same import on a machine
+// in another zone must not move any deadline.
 func (im *Import) shouldApplyZone(item *v1alpha1.WorkItem, base *record) bool {
 	if !lifecycle.IsActive(item) || item.IsRescheduled() {
-		return false // A time zone is never a reason to reopen an item or to override a renewal.
+		return false // A new spec.dueTime could reopen a completed item, or override the date of a renewal.
 	}
 	if im.HeaderZone != "" {
 		return im.HeaderZone != base.HeaderZone

@@ -10,8 +10,10 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
-// mergeCompletion applies a row's completion to the deadline that the item has now. It must run before mergeFields moves that
-// deadline, because a row that is done and has a later date was renewed: the work was done for the previous deadline.
+// mergeCompletion handles the cases in which a row's "done" or its date of completion needs more than copying the state. The main
+// case is a renewal: the row is done and has a later due date, so the work was done for the previous deadline.
+//
+// mergeCompletion must run before mergeFields, while the item still has that previous deadline.
 func (r *record) mergeCompletion(item *v1alpha1.WorkItem, entry *Entry) {
 	if entry.isCompletionUncertain {
 		r.keepPreviousCompletion(item, entry)
@@ -28,8 +30,8 @@ func (r *record) mergeCompletion(item *v1alpha1.WorkItem, entry *Entry) {
 	}
 }
 
-// updateCompletionTime applies a date of completion that was added or corrected after an import had finished the item. It leaves
-// a user's completion alone.
+// updateCompletionTime copies a row's new date of completion to an item that an earlier import has completed. It does not change
+// a completion that a user made in the cluster.
 func updateCompletionTime(item *v1alpha1.WorkItem, entry *Entry) {
 	completion := item.Spec.Completion
 	hasImportedCompletion := completion != nil && completion.Note == completionNote
@@ -38,29 +40,36 @@ func updateCompletionTime(item *v1alpha1.WorkItem, entry *Entry) {
 	}
 }
 
-// applyDoneToPreviousDeadline handles a row that is done and has a later due date than before. If "due 2026-11-20" becomes
-// "due 2027-11-20, done", the deadline of 2026 is completed, and the item is active for that of 2027. A needless reminder is
-// better than a silenced one. isDateNew reports whether the row's date of completion has changed.
+// applyDoneToPreviousDeadline handles a row that is done and has a later due date than before. If "due 2026-11-20" becomes "due
+// 2027-11-20, done", it completes the deadline of 2026, and the item is active for the deadline of 2027. The user might have
+// meant 2027, but a needless reminder does less harm than a missed deadline.
+//
+// isDateNew reports whether the row's date of completion has changed since the last import.
 func (r *record) applyDoneToPreviousDeadline(item *v1alpha1.WorkItem, entry *Entry, isDateNew bool) {
-	// The two differ if a user has already moved the item to the row's new date.
-	isCellMoved := r.LocalDue != "" && entry.localDue > r.LocalDue
-	isItemMoved := r.isMovedLater(item, entry)
-	if !isCellMoved && !isItemMoved {
+	// The new date is compared with the last import and with the item. If a user has already moved the item to the new date in
+	// the cluster, only the first comparison shows a move.
+	isLaterThanLastImport := r.LocalDue != "" && entry.localDue > r.LocalDue
+	isLaterThanItem := r.isMovedLater(item, entry)
+	if !isLaterThanLastImport && !isLaterThanItem {
 		return
 	}
-	// A "done" that the last import saw too is left over from an earlier renewal, and completes nothing.
+	// The user may have left "done" in the row since an earlier renewal. So complete a deadline only if the status or the date of
+	// completion is new.
 	doneHash := hashText(formatState(entry.Item))
 	isNewlyDone := isDateNew || r.Cells[stateName] != doneHash
-	if isItemMoved && isNewlyDone && !isRenewedPast(item, item.Spec.DueTime) {
+	if isLaterThanItem && isNewlyDone && !isRenewedPast(item, item.Spec.DueTime) {
 		setState(item, entry.Item)
 	}
-	// mergeFields then sees an unchanged status, and does not apply it to the new deadline.
+	// Record the status as imported. Otherwise, mergeFields would see a new "done" and complete the new deadline too.
 	r.rememberCell(stateName, doneHash)
 }
 
-// keepPreviousCompletion handles a row that was done in the last import and is now uncertain. To mergeFields, that looks like an
-// emptied status cell, so it reopens the item and erases its completion. If the completion belongs to a previous deadline, this
-// function prevents that by forgetting that the row was done.
+// keepPreviousCompletion handles a row that was done in the last import, but whose date of completion no longer finishes it. For
+// example, the user has moved the due date by a year and left the old date of completion in the row.
+//
+// mergeFields would treat this like an emptied status cell, and erase the item's completion. If the item has moved on to a next
+// deadline, or does so now, the completion of the previous deadline is still true. Removing the state from the record keeps
+// mergeFields from erasing it.
 func (r *record) keepPreviousCompletion(item *v1alpha1.WorkItem, entry *Entry) {
 	wasDone := r.Cells[stateName] == hashText(string(v1alpha1.StateCompleted))
 	hasNextDeadline := lifecycle.IsActive(item) || r.isMovedLater(item, entry)
@@ -69,8 +78,9 @@ func (r *record) keepPreviousCompletion(item *v1alpha1.WorkItem, entry *Entry) {
 	}
 }
 
-// applyTooEarlyDate handles a row that is renewed with a date of completion. If "due 2026-11-20" becomes "due 2027-11-20,
-// completed 2026-11-18", the date is too early for the new deadline, but completes the previous one.
+// applyTooEarlyDate completes an item's previous deadline with a date of completion that is too early for the row's new one. For
+// example, "due 2026-11-20" becomes "due 2027-11-20, completed 2026-11-18". The date is more than maxDaysEarly days before the
+// deadline of 2027, so it completes only the deadline of 2026.
 func (r *record) applyTooEarlyDate(item *v1alpha1.WorkItem, entry *Entry) {
 	done := entry.tooEarlyDone
 	if done == nil || !r.isMovedLater(item, entry) {
@@ -102,7 +112,8 @@ func formatState(item *v1alpha1.WorkItem) string {
 	return string(item.Spec.State)
 }
 
-// setState applies the state of a row to its item. It finishes an active item for its current due time, or reopens a finished one.
+// setState applies the state of a row to its item. row is the WorkItem that was built from the row's cells. A finished row
+// cancels an active item, or completes it for its current due time. An unfinished row reopens the item.
 func setState(item, row *v1alpha1.WorkItem) {
 	if row.Spec.State == notFinished {
 		if isCompletedByUser(item) {
@@ -113,7 +124,7 @@ func setState(item, row *v1alpha1.WorkItem) {
 		return
 	}
 	if !lifecycle.IsActive(item) {
-		return // The item keeps the way in which it was finished.
+		return // A completed item is not changed to cancelled, nor the reverse.
 	}
 	if row.Spec.State == v1alpha1.StateCancelled {
 		item.Spec.State = v1alpha1.StateCancelled
@@ -141,8 +152,8 @@ func complete(item *v1alpha1.WorkItem, at *metav1.Time) {
 	item.Spec.Completion.Time = at
 }
 
-// isRenewedPast reports whether a user has renewed an item in the cluster, and so completed it for a due time or a later one. A
-// row that still has that due time is behind the item.
+// isRenewedPast reports whether a user has already completed the given due time, or a later one, and renewed the item in the
+// cluster. A row that still has that due time is then out of date.
 func isRenewedPast(item *v1alpha1.WorkItem, due *metav1.Time) bool {
 	isRenewed := item.IsRescheduled() && item.Spec.Completion != nil
 	return isRenewed && !isLater(due, item.Spec.Completion.DueTime)

@@ -19,7 +19,8 @@ type rowMessage struct {
 	rows         []int
 }
 
-// add adds a row to the message with the same format, or starts a new message with the examples of this row.
+// add records a message for a row. If an earlier row had the same format, add only appends the row number to that message. So
+// examples, which are the arguments of the format, are shown only for the first row.
 func (m *rowMessages) add(row int, format string, examples ...any) {
 	i := slices.IndexFunc(*m, func(message rowMessage) bool { return message.format == format })
 	if i < 0 {

@@ -16,8 +16,10 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 )
 
-// deriveName converts the ID, name or title of a row to a valid item name, which is the row's key. It depends on nothing but the
-// text, so that other rows cannot change it. A change to this function makes the next import duplicate existing items.
+// deriveName converts the ID, name or title of a row to a valid item name, such as ops-1 for OPS-1. The result is the row's key.
+// It depends only on the text, so adding or removing other rows cannot change it.
+//
+// Do not change the conversion: rows would get new keys, and the next import would duplicate their items.
 func deriveName(text string) string {
 	if lower := strings.ToLower(text); len(validation.IsDNS1123Subdomain(lower)) == 0 {
 		return lower
@@ -25,8 +27,10 @@ func deriveName(text string) string {
 	return makeSlug(text)
 }
 
-// makeSlug converts text to a DNS label, such as vpn-certificate for "VPN certificate". If that loses something that can distinguish
-// two texts, it appends a hash. That applies to other scripts, symbols such as the * in *.example.com, and the end of a long text.
+// makeSlug converts text to a DNS label, such as vpn-certificate for "VPN certificate".
+//
+// The conversion drops non-Latin letters, symbols and the end of a long text. In these cases, makeSlug appends a hash of the
+// text, so that "*.example.com" and "example.com" get different labels.
 func makeSlug(text string) string {
 	// Each of these characters counts as a space and needs no hash: "a.b" and "a b" both become a-b.
 	const punctuation = ` -–—_.,:;/()[]'’‘"“”!?&@`

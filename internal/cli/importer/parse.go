@@ -133,14 +133,15 @@ func Parse(table *spreadsheet.Table, options Options) (*Import, []error) {
 	if len(p.Entries) == 0 {
 		return nil, []error{fmt.Errorf("the table has no data below the header in row %d", table.Header.Number)}
 	}
-	p.replaceUnusableIDs(skipped) // This can drop the ID column, so the columns are described afterwards.
+	// replaceUnusableIDs can drop the ID column, so it must run before describeColumns.
+	p.replaceUnusableIDs(skipped)
 	p.describeColumns(table.Rows)
 	p.warnOfHiddenColumns(table)
 	if err := p.checkOtherDateColumns(table); err != nil {
 		return nil, []error{err}
 	}
 
-	// Items are matched before dates are read, because an item records whether its 03/04/2027 meant 3 April or 4 March.
+	// Match the items before reading the dates. An item's record shows whether its row's 03/04/2027 meant 3 April or 4 March.
 	if err := p.matchItems(skipped); err != nil {
 		return nil, []error{err}
 	}
@@ -179,8 +180,11 @@ func (p *parser) collectMessages(table *spreadsheet.Table) {
 	p.checkQuotes(table)
 }
 
-// selectRows adds an entry for each row that is imported. It returns the skipped rows that can still identify an item. Such an
-// item stays as it is, and does not count as missing.
+// selectRows adds an entry to p.Entries for each row that is imported. It leaves out blank rows and, with --skip-undated, rows
+// without a date.
+//
+// skipped has the omitted rows that may have an item from an earlier import. Because the row is still in the file,
+// --cancel-missing must not cancel that item.
 func (p *parser) selectRows(rows []spreadsheet.Row) (skipped []Entry) {
 	var blankRows []int
 	for _, row := range rows {
@@ -190,7 +194,7 @@ func (p *parser) selectRows(rows []spreadsheet.Row) (skipped []Entry) {
 		switch {
 		case p.columns.isBlank(row):
 			blankRows = append(blankRows, row.Number)
-			if entry.id != "" {
+			if entry.id != "" { // A blank row can still have a value in an optional ID column.
 				skipped = append(skipped, entry)
 			}
 		case p.ShouldSkipUndated && !entry.dueCell.isUsable():
@@ -236,7 +240,8 @@ func (p *parser) parseRow(entry *Entry) {
 	}
 	p.setStatus(entry)
 	p.checkKey(entry)
-	// An invalid cell leaves its field unset, which the schema could report a second time.
+	// Validate only a row without errors. An invalid cell leaves its field unset, so the schema could report the same mistake
+	// again.
 	if len(p.errs) == errorsBefore {
 		p.validateRow(entry)
 	}
@@ -250,7 +255,7 @@ func (p *parser) checkKey(entry *Entry) {
 		p.rowOfKey[entry.key] = entry.Row
 		return
 	}
-	// If the title only stands in for an unusable ID, the user should correct the ID.
+	// The key comes from the name or title only because the ID is empty or repeated. So report the error at the ID cell.
 	if entry.isIDReplaced && p.columns.has(FieldID) {
 		err := fmt.Errorf("the ID is empty or repeated, and row %d has the same %s; give each row its own ID", earlierRow, entry.keyField)
 		p.addError(entry.cells, FieldID, err)

@@ -88,8 +88,8 @@ func (im *Import) NewPlan() (*Plan, []error) {
 	return plan, nil
 }
 
-// PlanChange returns the effect of a row on its item. If existing is nil, the item is created. If entry is nil, the item has no
-// row and is cancelled.
+// PlanChange returns the effect of a row on its item. existing is nil if the row has no item yet, which plans a creation. entry
+// is nil if the item has no row any more, which plans a cancellation.
 func (im *Import) PlanChange(entry *Entry, existing *v1alpha1.WorkItem) (Change, error) {
 	if entry == nil {
 		return im.planCancellation(existing), nil
@@ -123,10 +123,11 @@ func (im *Import) planUpdate(entry *Entry, existing *v1alpha1.WorkItem) (Change,
 	return Change{Entry: entry, Operation: operation, Before: existing, After: after, Kept: kept, now: metav1.NewTime(im.Now)}, nil
 }
 
-// planCancellation cancels an item without a row. It records the reason, so that the item becomes active again if the row returns.
+// planCancellation cancels an item whose row was removed from the file. It sets IsMissing in the item's record, so that a later
+// import reopens the item if the row returns.
 func (im *Import) planCancellation(item *v1alpha1.WorkItem) Change {
-	// After a write conflict, the change is planned again for the latest version of the item. By then, a user may have finished
-	// it, or another import may have adopted it.
+	// After a write conflict, the command calls PlanChange with the latest version of the item. By then, a user may have finished
+	// the item, or another import may have adopted it.
 	if !lifecycle.IsActive(item) || item.Labels[v1alpha1.LabelImport] != im.Name {
 		return Change{Operation: Unchanged, Before: item, After: item}
 	}
@@ -138,8 +139,8 @@ func (im *Import) planCancellation(item *v1alpha1.WorkItem) Change {
 	return Change{Operation: Cancelled, Before: item, After: after}
 }
 
-// checkOwner returns an error if the import may not update an item. The message continues a sentence that starts with the
-// item's name.
+// checkOwner returns an error if the import may not update an item. The message has no subject, because the caller puts "work
+// item NAME" before it.
 func (im *Import) checkOwner(item *v1alpha1.WorkItem) error {
 	if schedule := item.Labels[v1alpha1.LabelSchedule]; schedule != "" {
 		return fmt.Errorf("belongs to the WorkItemSchedule %s; rename or delete the row", schedule)
@@ -167,9 +168,10 @@ func (c *Change) ListDifferences() []Difference {
 	for _, field := range listFields(c.After) {
 		before, after := field.format(c.Before), field.format(c.After)
 		if field.column == FieldStatus {
-			// A later due time reopens an item although spec.state stays Completed.
+			// Compare the effective states. A later due time makes a completed item active, but spec.state stays Completed.
 			before, after = string(c.Before.Wanted()), string(c.After.Wanted())
 		}
+		// An empty priority means Normal, so a change between the two is not a difference.
 		if field.column == FieldPriority {
 			before = cmp.Or(before, string(v1alpha1.PriorityNormal))
 			after = cmp.Or(after, string(v1alpha1.PriorityNormal))

@@ -47,8 +47,9 @@ func (r *record) findOrder(cell dateCell) DateOrder {
 	return r.DateOrder
 }
 
-// inferOrder deduces the order of day and month for the records of version 3b38408, which lack DateOrder. If the cell is
-// 03/04/2027 and the record has 2027-04-03, the day came first. It returns unknownOrder unless exactly one order fits.
+// inferOrder deduces the order of day and month in which the last import read a cell. It is needed for records without DateOrder,
+// such as those that version 3b38408 wrote. If the cell is 03/04/2027 and the record has 2027-04-03, the day came first. The
+// result is unknownOrder if the cell is not ambiguous, or if no single order gives the recorded day.
 func (r *record) inferOrder(cell dateCell) DateOrder {
 	isAmbiguous := len(cell.readings) > 1
 	if !isAmbiguous || r.LocalDue == "" {
@@ -70,7 +71,9 @@ func (r *record) writeTo(item *v1alpha1.WorkItem) {
 	metav1.SetMetaDataAnnotation(&item.ObjectMeta, v1alpha1.AnnotationLastImported, string(encoded))
 }
 
-// rememberKey records how a row identifies its item. It omits a key that is the item's name, and an ID that is the key.
+// rememberKey records how the next import finds the item of a row. Usually the row's ID, its key and the item's name are all the
+// same, and nothing is recorded. The key differs from the name after --rename, for example. The ID differs from the key if
+// another row has or had the same ID.
 func (r *record) rememberKey(entry *Entry) {
 	r.Key = ""
 	if entry.key != entry.Item.Name {
@@ -123,8 +126,8 @@ func (r *record) rememberFlag(name, hash string) {
 	delete(r.Cells, name)
 }
 
-// FindTimeZone returns the name of the time zone that a user chose in an earlier run of an import, or "". If the items differ,
-// the most common zone wins.
+// FindTimeZone returns the time zone that a user chose with --time-zone in an earlier run of an import, or "". Each item records
+// the zone. If the items disagree, the most common zone wins.
 func FindTimeZone(importName string, items []v1alpha1.WorkItem) string {
 	counts := map[string]int{}
 	mostCommon := ""

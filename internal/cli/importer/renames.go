@@ -28,6 +28,8 @@ type lookalikes struct {
 
 type dateAndTitle struct{ localDue, title string }
 
+// indexLookalikes indexes the items that a new row may duplicate: the import's items that have lost their row, and all items
+// outside the import.
 func (im *Import) indexLookalikes() *lookalikes {
 	index := &lookalikes{
 		byDate:  map[string][]*v1alpha1.WorkItem{},
@@ -37,7 +39,7 @@ func (im *Import) indexLookalikes() *lookalikes {
 	for _, item := range im.missing {
 		lastImport := readRecord(item)
 		if lastImport.isCancelledAsMissing(item) {
-			continue // Its row was already gone in an earlier run.
+			continue // The row was already gone in an earlier import, so it was not renamed in this one.
 		}
 		if lastImport.LocalDue != "" {
 			index.byDate[lastImport.LocalDue] = append(index.byDate[lastImport.LocalDue], item)
@@ -50,7 +52,7 @@ func (im *Import) indexLookalikes() *lookalikes {
 			index.finished = append(index.finished, item)
 		}
 	}
-	// Finished items accumulate, and only the first maxCandidates are compared. So those with the latest due times come first.
+	// An import can have many finished items, and listSimilar compares only the first maxCandidates. Put the latest ones first.
 	slices.SortStableFunc(index.finished, func(a, b *v1alpha1.WorkItem) int {
 		return apiutil.TimeOf(b.CurrentDueTime()).Compare(apiutil.TimeOf(a.CurrentDueTime()))
 	})
@@ -62,8 +64,9 @@ func (im *Import) indexLookalikes() *lookalikes {
 	return index
 }
 
-// findPredecessor returns the item that a new row may have had before its title or ID changed, or nil. It prefers an item with the
-// same date or title to one with only a similar title.
+// findPredecessor looks for the item that a seemingly new row had before the user changed its title or ID. The candidates are the
+// import's items that have lost their row. An item with the same date or the same title is preferred to one with a similar title.
+// The result is nil if no item fits.
 func (l *lookalikes) findPredecessor(entry *Entry) *v1alpha1.WorkItem {
 	title := entry.Item.Spec.Title
 	withSameDate := l.byDate[entry.localDue]
@@ -72,10 +75,13 @@ func (l *lookalikes) findPredecessor(entry *Entry) *v1alpha1.WorkItem {
 		return item
 	}
 	if entry.keyField == FieldID {
-		return nil // With another ID and another date, a similar title is another task, such as the rotation of another secret.
+		// The ID, the date and the title all differ. A similar title is too weak a sign: "Rotate key A" and "Rotate key B" are
+		// different tasks.
+		return nil
 	}
 	similarActive := listSimilar(title, l.active)
-	// A finished item that was due over a month before the row is left out, because the row's date would reopen it anyway.
+	// A finished item matters because the new item would notify about work that is already done. If the row is due over a month
+	// later, it is a new deadline and should notify, so leave such items out.
 	monthBeforeRow := apiutil.TimeOf(entry.Item.CurrentDueTime()).AddDate(0, -1, 0)
 	similarFinished := slices.DeleteFunc(listSimilar(title, l.finished), func(item *v1alpha1.WorkItem) bool {
 		return apiutil.TimeOf(item.CurrentDueTime()).Before(monthBeforeRow)
@@ -105,11 +111,12 @@ func listSimilar(title string, items []*v1alpha1.WorkItem) []*v1alpha1.WorkItem 
 	return similar
 }
 
-// listRenameWarnings warns about the new rows that may already have an item. The import does not link them by itself: a row for a
-// rotated secret also looks like a renamed row, but needs its own item and notifications.
+// listRenameWarnings warns about the new rows that may already have an item, for example because the user has corrected a title.
+// The user decides with --rename whether to keep that item. The import cannot decide: the row for a rotated secret looks like a
+// renamed row too, but needs its own item and notifications.
 func (im *Import) listRenameWarnings(changes []Change) (warnings []string) {
 	index := im.indexLookalikes()
-	var furtherRows []int // These share one warning.
+	var furtherRows []int // After maxErrors warnings, the remaining rows share one.
 	for i := range changes {
 		if changes[i].Operation != Created {
 			continue
@@ -162,7 +169,8 @@ func findClosest(title string, lists ...[]*v1alpha1.WorkItem) *v1alpha1.WorkItem
 	})
 }
 
-// countCommon returns the length of the common prefix plus that of the common suffix of two texts, in bytes. The two do not overlap.
+// countCommon measures how similar two texts are. It returns the number of equal bytes at their start plus the number at their
+// end, and counts no byte twice. For "Renew cert" and "Renew TLS cert", the result is 10.
 func countCommon(a, b string) int {
 	limit := min(len(a), len(b))
 	prefix := 0

@@ -23,9 +23,11 @@ const (
 // an item that an earlier import has finished.
 const notFinished v1alpha1.WorkItemState = ""
 
-// setStatus sets the state of an entry from its status and its date of completion. In case of doubt, the item stays active.
+// setStatus sets the state of an entry from its status and its date of completion. If it is unclear whether the work is finished,
+// the row counts as unfinished, so that the item still notifies.
 func (p *parser) setStatus(entry *Entry) {
-	entry.filled = append(entry.filled, FieldStatus) // The state never comes from a flag.
+	// mergeFields treats a field that is not in filled as the value of a flag. No flag sets the state, so always list it.
+	entry.filled = append(entry.filled, FieldStatus)
 	entry.plannedDone = p.findPlannedDates(entry)
 	entry.Item.Spec.State = p.decideState(entry)
 	if entry.Item.Spec.State == v1alpha1.StateCompleted {
@@ -33,8 +35,8 @@ func (p *parser) setStatus(entry *Entry) {
 	}
 }
 
-// setCompletion gives a row that is done its completion. The time comes from the date of completion, or else from a date in the
-// status column. It stays unknown if neither cell has a valid date with one meaning.
+// setCompletion sets spec.completion for a row that is done. The time of completion comes from the completed-at column, or else
+// from a date in the status column. The time stays unset if neither cell has a valid, unambiguous date.
 func (p *parser) setCompletion(entry *Entry) {
 	entry.Item.Spec.Completion = &v1alpha1.Completion{Note: completionNote, DueTime: entry.Item.Spec.DueTime}
 	for _, field := range []Field{FieldCompletedAt, FieldStatus} {
@@ -46,7 +48,8 @@ func (p *parser) setCompletion(entry *Entry) {
 	}
 }
 
-// decideState returns the state of a row. The status takes precedence over the date of completion.
+// decideState returns the state of a row: Completed, Cancelled or notFinished. A status that is not empty always decides. The
+// date of completion can finish only a row without a status.
 func (p *parser) decideState(entry *Entry) v1alpha1.WorkItemState {
 	status := p.columns.readCell(entry.cells, FieldStatus)
 	state, isStatusKnown := parseStatus(status, p.columns.readHeader(FieldStatus))
@@ -57,7 +60,7 @@ func (p *parser) decideState(entry *Entry) v1alpha1.WorkItemState {
 		return state
 	}
 
-	// The status does not finish the row, so only the date of completion can.
+	// The status is empty, unknown or a word such as "open". A date of completion that was entered in advance proves nothing.
 	if len(entry.plannedDone) > 0 {
 		p.markUncertain(entry, "the date of completion is in the future or was entered in advance, so the row counts as not "+
 			`finished; when the work is done, change the date, add a status or use "complete"`)
@@ -67,7 +70,8 @@ func (p *parser) decideState(entry *Entry) v1alpha1.WorkItemState {
 		}
 		return notFinished
 	}
-	// Whatever its header is, the cell is read like a status below "Completed", where a date or a check mark means done.
+	// parseStatus accepts a date or a check mark as done only in a column with a header such as "Completed". Pass that header,
+	// because the real one can be any text.
 	completedAt := p.columns.readCell(entry.cells, FieldCompletedAt)
 	impliedState, isCompletedAtKnown := parseStatus(completedAt, "completed")
 	if impliedState == notFinished {
@@ -89,11 +93,12 @@ func (p *parser) decideState(entry *Entry) v1alpha1.WorkItemState {
 	return p.classifyCompletionDate(entry)
 }
 
-// setCompletionTime records when the work was done. It omits a time that is implausible: in the future or before 1970.
+// setCompletionTime records when the work was done. It leaves the time unset if the date is in the future or before 1970.
 func (p *parser) setCompletionTime(entry *Entry, done parsedDate) {
 	at := done.at
 	due := entry.Item.CurrentDueTime()
-	// If the work was due at 08:00 and the cell has only that day, the default time of day must not make it late.
+	// A date without a time gets the default time of day, such as 09:00. Work that was due at 08:00 on the same day would then
+	// seem late, so use the due time instead.
 	isDoneOnDueDay := done.isDay && strings.HasPrefix(entry.localDue, extractDay(done.local))
 	if isDoneOnDueDay && isLater(at, due) {
 		at = due
@@ -102,7 +107,8 @@ func (p *parser) setCompletionTime(entry *Entry, done parsedDate) {
 		p.warn(entry.Row, "counts as done, although the date of completion is in the future; if the work is only planned, clear that cell")
 		return
 	}
-	// Today's date can be slightly in the future, for example 09:00 in an import at 08:00. That needs no warning.
+	// A time up to maxZoneOffset ahead is left unset too, but without a warning. It is probably just today's date, which means
+	// 09:00 even in an import at 08:00.
 	if at.Unix() >= 0 && !at.After(p.Now) {
 		entry.Item.Spec.Completion.Time = at
 	}

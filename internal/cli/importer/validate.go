@@ -28,7 +28,8 @@ func validateItem(item *v1alpha1.WorkItem) field.ErrorList {
 	obj := &unstructured.Unstructured{Object: content}
 	obj.SetGroupVersionKind(v1alpha1.GroupVersion.WithKind(v1alpha1.KindWorkItem))
 	errs := schema.Validate(obj)
-	// Prefer the errors with a path such as spec.title. Beside them, one without a path only says that the CEL rules were skipped.
+	// If a field such as spec.title is invalid, the validator adds an error without a path, which only says that the CEL rules
+	// were skipped. Drop that error. Errors without a path are returned only if there are no others.
 	var withField field.ErrorList
 	for _, err := range errs {
 		if strings.Contains(err.Field, ".") {
@@ -41,7 +42,8 @@ func validateItem(item *v1alpha1.WorkItem) field.ErrorList {
 	return errs
 }
 
-// validateDefaults checks the flags on their own, so that a mistake in them is not reported for every row.
+// validateDefaults checks the values that the flags give to every item. It runs before the rows are read, so that a mistake in a
+// flag is reported once, and not for each row.
 func validateDefaults(options Options) (errs []error) {
 	item := options.Defaults.DeepCopy()
 	// These values stand in for the cells of a row.
@@ -54,27 +56,29 @@ func validateDefaults(options Options) (errs []error) {
 	return errs
 }
 
-// validateRow checks a row's item against the schema, and records each error at the cell that caused it. An invalid cell of an
-// optional column is not an error: its field gets the default instead.
+// validateRow checks a row's item against the WorkItem schema, and records each error at the cell that caused it. An invalid cell
+// in an optional column, such as "Card URL", gives only a note, and its field gets the default.
 func (p *parser) validateRow(entry *Entry) {
 	for _, violation := range validateItem(entry.Item) {
 		if strings.HasPrefix(violation.Field, "spec.completion") {
 			continue // The completion has a copy of the due time, whose error is reported for spec.dueTime.
 		}
 		cause := describeViolation(violation)
-		invalid, hasColumn := findFieldWithColumn(violation.Field)
+		invalidField, hasColumn := findFieldWithColumn(violation.Field)
 		if !hasColumn {
-			p.addError(entry.cells, entry.keyField, errors.New(cause)) // The cell that identifies the row stands for all of it.
+			// No single cell caused the error, so report it at the cell that identifies the row.
+			p.addError(entry.cells, entry.keyField, errors.New(cause))
 			continue
 		}
-		isOptionalCell := p.columns.isOptional[invalid.column] && slices.Contains(entry.filled, invalid.column)
+		isOptionalCell := p.columns.isOptional[invalidField.column] && slices.Contains(entry.filled, invalidField.column)
 		if !isOptionalCell {
-			p.addError(entry.cells, invalid.column, errors.New(cause))
+			p.addError(entry.cells, invalidField.column, errors.New(cause))
 			continue
 		}
-		p.ignoreCell(entry.Row, invalid.column, cause)
-		p.resetField(entry, invalid)
-		// Start again with the corrected item, because this violation may have kept the CEL rules from running.
+		p.ignoreCell(entry.Row, invalidField.column, cause)
+		p.resetField(entry, invalidField)
+		// Validate the corrected item again. The validator can skip the CEL rules for an invalid item, so there may be more
+		// errors.
 		p.validateRow(entry)
 		return
 	}

@@ -63,8 +63,11 @@ var (
 	doneHeaderPattern = regexp.MustCompile(`^(is|due|date)?(done|completed?|completion|closed|finished|resolved)(at|on|date)?(time)?$`)
 )
 
-// parseStatus returns the state that a status cell means below a header. An unknown word, such as "renewed", never finishes an
-// item, because that would silence the deadline. isKnown is false for such a word.
+// parseStatus returns the state that a status cell means. header is the header of the cell's column: "x" or a date means done
+// only in a column such as "Done".
+//
+// For an unknown word such as "renewed", isKnown is false and the state is notFinished. Finishing the item by mistake would stop
+// its notifications.
 func parseStatus(cell spreadsheet.Cell, header string) (state v1alpha1.WorkItemState, isKnown bool) {
 	text := strings.ReplaceAll(strings.ToLower(cell.Text), "’", "'")
 	switch {
@@ -82,7 +85,7 @@ func isChecked(cell spreadsheet.Cell, header string) bool {
 		return false
 	}
 	if cell.Text == "1" && strings.Contains(header, "%") {
-		return false // Below "% Complete", this may be one percent.
+		return false // In a column "% Complete", 1 may mean one percent.
 	}
 	return checkMarkPattern.MatchString(strings.ToLower(cell.Text)) || looksLikeDate(cell)
 }
@@ -99,8 +102,8 @@ var (
 	surnameFirstPattern = regexp.MustCompile(`^\p{Lu}[^\s,;]*, \p{Lu}[^\s,;]*( \p{Lu}\.?)?$`)
 )
 
-// isSingleAssignee reports whether a cell is one name or one plain address, which a provider can route. "Ada; Bob" is a list, but
-// "Rossi, Ada" is one name.
+// isSingleAssignee reports whether a cell has one name or one plain email address. A provider can look up a recipient only for
+// such a value. "Ada; Bob" is a list, but "Rossi, Ada" is one name.
 func isSingleAssignee(text string) bool {
 	if addressPattern.MatchString(text) {
 		address, _ := apiutil.ParsePlainAddress(text)
@@ -111,7 +114,8 @@ func isSingleAssignee(text string) bool {
 
 // parseLinks parses URLs that are separated by whitespace, or uses the cell's hyperlink target. The schema validates them.
 func parseLinks(cell spreadsheet.Cell) []v1alpha1.Link {
-	// A visible URL takes precedence, because editing the text of a cell can leave its previous target.
+	// Use the hyperlink only if the text is a label such as "Runbook". A URL in the text takes precedence, because a user who
+	// edits the text can leave the old hyperlink behind.
 	if cell.Link != "" && !strings.Contains(cell.Text, "://") {
 		return []v1alpha1.Link{{URL: cell.Link}}
 	}

@@ -11,7 +11,10 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/spreadsheet"
 )
 
-// setKey derives a row's key from its cell in the given field.
+// setKey derives a row's key, which links the row to its item, from its cell in the given field.
+//
+// A key from a usable ID cell is also stored in entry.id. If the ID proves to be repeated, a second call replaces the key with
+// one from the name or title. entry.id then remains, so that the row can still find an item that was imported under its ID.
 func (p *parser) setKey(entry *Entry, field Field) {
 	cell := p.columns.readCell(entry.cells, field)
 	entry.keyField = field

@@ -136,7 +136,7 @@ func numberEscalations(
 	withoutNumber = targets
 	for offset := int32(0); offset < maxEscalationNumber && len(withoutNumber) > 0; offset++ {
 		number := (stepNumber-1+offset)%maxEscalationNumber + 1 // After the highest number, the search continues with 1.
-		numbered := omitUsersOfNumber(d, item, number, withoutNumber)
+		numbered := findTargetsWithFreeNumber(d, item, number, withoutNumber)
 		if len(numbered) > 0 {
 			firings = append(firings, Firing{Transition: v1alpha1.TransitionEscalated, Level: number, Notify: numbered})
 			withoutNumber = omitTargets(withoutNumber, numbered)
@@ -145,11 +145,13 @@ func numberEscalations(
 	return firings, withoutNumber
 }
 
-// omitUsersOfNumber returns the targets that have no escalation with this number, in the status or in the decision.
-func omitUsersOfNumber(
+// findTargetsWithFreeNumber returns the targets whose provider has not yet used this escalation number in the occurrence.
+// Reusing a number would repeat an idempotency key. Intents store the number as EscalationLevel, and firings as Level.
+func findTargetsWithFreeNumber(
 	d *Decision, item *v1alpha1.WorkItem, number int32, targets []v1alpha1.NotifyTarget,
 ) []v1alpha1.NotifyTarget {
 	targets = omitNotified(d, item, targets, func(in *v1alpha1.Intent) bool { return in.EscalationLevel == number })
+	// An earlier step of this decision may have used the number too. Its intents are not in the status yet.
 	for _, firing := range slices.Concat(d.Fired, d.Added) {
 		if firing.Level == number {
 			targets = omitTargets(targets, firing.Notify)

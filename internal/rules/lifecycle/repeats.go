@@ -196,7 +196,11 @@ func isLapsedStep(in *v1alpha1.Intent) bool {
 	return intent.IsStep(in.Transition) && in.Reason == v1alpha1.ReasonLapsed
 }
 
-// appendRepeat fires a repeat with the next sequence number. Unlike fireRepeat, it omits none of the targets.
+// appendRepeat adds a repeat for all the targets to d.Fired. To skip providers that are about to get another notification,
+// call fireRepeat instead.
+//
+// The repeat's number is one more than the highest that the status lists for the occurrence. It is part of the idempotency
+// key, and distinguishes the repeat from earlier ones to the same provider.
 func appendRepeat(d *Decision, item *v1alpha1.WorkItem, cause v1alpha1.RepeatCause, targets []v1alpha1.NotifyTarget) {
 	if len(targets) == 0 {
 		return

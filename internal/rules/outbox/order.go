@@ -164,9 +164,13 @@ func (s sibling) isReplacedBy(later sibling) bool {
 
 // sortQueue returns siblings in the order of delivery, which is usually oldest first.
 //
-// A replaceable sibling moves to the end if it is delayed, or if a later step became ready at the same time. For example,
-// the Overdue notification to a chat has failed, and an escalation follows. The escalation is tried first, and its delivery
-// supersedes the Overdue notification. The siblings that were moved are ordered newest first.
+// The exception is a message that a newer one can replace, as in a chat (see isReplaceable). It moves to the end of the
+// queue, as a fallback, in two cases:
+//   - It is delayed. For example, the Overdue notification has failed, and an escalation follows.
+//   - It became ready together with a later escalation, for example because the item was created long after its due time.
+//
+// In both examples, the escalation is tried first, and its delivery supersedes the older message. The fallbacks are ordered
+// newest first, so that the delivery of one can likewise supersede those behind it.
 func sortQueue(f Facts, siblings []sibling) []sibling {
 	var inOrder, fallbacks []sibling
 	for i, s := range siblings {

@@ -39,7 +39,11 @@ func finish(
 	st.ExcusedSince = nil
 }
 
-// RecordFinish returns the status of an outbox that finishes without an attempt.
+// RecordFinish returns the status of an outbox that finishes without a new attempt, for example because its item was
+// completed or its retry deadline has passed.
+//
+// A replica may have crashed during an earlier attempt. That attempt may have delivered the notification, so it is recorded
+// first. See RecordLostAttempt for the meaning of lost, which may be nil.
 func RecordFinish(
 	ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, lost *LostAttempt, d Decision, now time.Time,
 ) v1alpha1.NotificationOutboxStatus {

@@ -46,8 +46,9 @@ func dropPayload(ob *v1alpha1.NotificationOutbox) {
 	ob.Spec.Payload.Entry = nil
 }
 
-// summarizeSent returns the status of a Sent outbox, reduced to what the item's status and later notifications need. Of the
-// attempts, only the recipient remains.
+// summarizeSent returns the status of a Sent outbox, reduced to what the item's status and later notifications need. The
+// number of attempts remains, but History and LastAttempt keep only a recipient each. Both are omitted for the provider's
+// default recipient, which is "".
 func summarizeSent(ob *v1alpha1.NotificationOutbox) v1alpha1.NotificationOutboxStatus {
 	st := &ob.Status
 	delivered := apiutil.DeliveredCondition(&ob.Status)
@@ -56,9 +57,11 @@ func summarizeSent(ob *v1alpha1.NotificationOutbox) v1alpha1.NotificationOutboxS
 		Conditions: []metav1.Condition{delivered}, Phase: st.Phase, Attempts: st.Attempts, Recipients: st.Recipients,
 		SentTime: st.SentTime, Receipt: st.Receipt, FinishedTime: st.FinishedTime, Decision: st.Decision,
 	}
+	// DeliveredTo reads History, and must give the same result for the summary: follow-ups go to that recipient.
 	if to := DeliveredTo(ob); to != "" {
 		summary.History = []v1alpha1.Attempt{{Recipient: to}}
 	}
+	// The delivery record in the item's status.history takes its recipient from LastAttempt.
 	if last := st.LastAttempt; last != nil && last.Recipient != "" {
 		summary.LastAttempt = &v1alpha1.Attempt{Recipient: last.Recipient}
 	}

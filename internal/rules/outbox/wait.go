@@ -55,12 +55,12 @@ func recordCause(f Facts, d Decision) v1alpha1.NotificationOutboxStatus {
 	return *f.Outbox.Status.DeepCopy()
 }
 
-// shouldResumeDeadline reports whether a wait counts towards the retry deadline. If an earlier block has paused the
-// deadline, the caller must then resume it.
+// shouldResumeDeadline reports whether a wait with this cause ends any pause of the retry deadline. A block, such as a
+// suspended provider, pauses the deadline. The pause ends once the outbox only waits for its turn, as in a backoff.
 func shouldResumeDeadline(st *v1alpha1.NotificationOutboxStatus, cause Cause) bool {
 	if cause == CauseSlot && st.RetryStartTime == nil {
-		// The deadline has not started, so resuming it can wait. When a suspended provider is resumed, its whole backlog
-		// waits for free request slots, and each of those outboxes would cost a status write.
+		// When a provider is no longer suspended, its whole backlog waits for free request slots. Ending the pause now would
+		// cost a status write for each outbox. This outbox's deadline has not started, so its next attempt can end the pause.
 		return false
 	}
 	return cause.AwaitsOnlyAttempt()

@@ -53,6 +53,7 @@ func canUndoSnooze(item *v1alpha1.WorkItem, who actor, now time.Time) bool {
 }
 
 // undo ends the snooze of an item. If the item is not snoozed, it undoes the completion, renewal or cancellation.
+// It records the actor in spec.lastAction. The action type Reopened stands for any undo, including that of a snooze.
 func undo(item *v1alpha1.WorkItem, who actor, change lifecycle.Action) {
 	if apiutil.IsSnoozedAt(item, change.Time) {
 		endSnooze(item, who, change)

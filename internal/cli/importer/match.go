@@ -246,9 +246,10 @@ func (m *matcher) claimByFormerKey(entries []Entry) {
 	}
 }
 
-// nameItem chooses the item name for a row that has no item in this import. An item outside the import may already have that
-// name, and --adopt can add it to the import. The row then needs that item's record, for example to read its date in the same
-// order.
+// nameItem chooses the item name for a row that has no item in this import.
+//
+// The name may be that of an item outside the import, which --adopt can take over. If another import wrote that item, the row
+// gets the record of what it wrote. The record shows, for example, whether 03/04/2027 was read as 3 April or as 4 March.
 func (m *matcher) nameItem(entry *Entry) {
 	entry.Item.Name = m.chooseName(entry)
 	if adopted := m.byName[entry.Item.Name]; adopted != nil {

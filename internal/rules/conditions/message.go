@@ -52,7 +52,8 @@ func (m Message) Append(suffix Message) Message {
 	return out
 }
 
-// Truncate shortens every wording to limit bytes.
+// Truncate shortens the current wording and those of earlier versions to limit bytes. The earlier ones are shortened too,
+// so that Choose still recognizes a stored text that was truncated.
 func (m Message) Truncate(limit int) Message {
 	out := make(Message, len(m))
 	for i, text := range m {

@@ -79,8 +79,9 @@ func listKeptData(spec *v1alpha1.WorkItemSourceSpec) [][]string {
 	return paths
 }
 
-// isKept reports whether an expression can find anything at a path. That is so if the path is one of keptPaths, or is above or
-// below one. For example, if metadata.labels is kept, then metadata and metadata.labels.team count as kept too.
+// isKept reports whether an object can still have a value at path after the planner has discarded all fields except keptPaths.
+// That is so if path is one of keptPaths, or is above or below one. For example, if metadata.labels is kept, then metadata and
+// metadata.labels.team count as kept too.
 func isKept(path []string, keptPaths [][]string) bool {
 	return slices.ContainsFunc(keptPaths, func(kept []string) bool {
 		depth := min(len(path), len(kept))

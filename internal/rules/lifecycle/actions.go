@@ -157,7 +157,8 @@ func PostponesDueTime(item *v1alpha1.WorkItem, until, now time.Time) bool {
 // may own that field.
 //
 // If the action has a note, Snooze also acknowledges the item until the snooze ends. The acknowledgement shows other
-// recipients who is working on the item.
+// recipients who is working on the item. seen is the period that the item was in when the user acted. Only the
+// acknowledgement uses it.
 func (a Action) Snooze(item *v1alpha1.WorkItem, seen Period, until *metav1.Time) {
 	item.Spec.SnoozedUntil = until
 	a.Attribute(item, v1alpha1.ActionSnoozed)
@@ -165,7 +166,8 @@ func (a Action) Snooze(item *v1alpha1.WorkItem, seen Period, until *metav1.Time)
 		return
 	}
 	if seen.Phase == v1alpha1.PhaseOverdue {
-		// The snooze ends this occurrence, so the acknowledgement is for the time before the next one.
+		// The snooze ends this occurrence, so an acknowledgement of it would not apply. If the user saw occurrence 2, the
+		// acknowledgement is for the Open period before occurrence 3. PeriodOf adds the 1.
 		seen = PeriodOf(v1alpha1.PhaseOpen, seen.Occurrence)
 	}
 	a.Acknowledge(item, seen, until)

@@ -60,10 +60,13 @@ func simulateReconcile(item *v1alpha1.WorkItem, providers Providers, now time.Ti
 	d := Evaluate(item, providers, now)
 	endsAcknowledgement := intent.IsAcknowledged(item) && !d.IsAcknowledged
 	if endsAcknowledgement {
+		// The steps that the acknowledgement suppressed are sent now. They fired earlier, so d.Fired does not list them.
 		fired = findDeferredSteps(item)
 	}
 	fired = append(fired, d.Fired...)
 
+	// The next simulated reconcile reads this status. It must record what starts or stops notifications, or that would happen
+	// again. A stale status is replaced too, or the rules for a new edit or an operator upgrade would apply at every step.
 	isStatusStale := item.Status.ObservedGeneration != item.Generation || isFromOlderVersion(&item.Status)
 	if d.IsUrgent(item) || isStatusStale {
 		item.Status = buildStatus(Facts{Item: item, Now: now, Providers: providers}, d, withoutOutboxes)

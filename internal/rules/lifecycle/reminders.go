@@ -115,8 +115,10 @@ func findDueReminders(d *Decision, item *v1alpha1.WorkItem, providers Providers,
 
 // findEarliestReminderTime returns the time before which no reminder may fire, or zero if there is no such limit.
 //
-// When the due time moves, the status write may add a Cleared for the reminders of the previous due time. That Cleared
-// would also cover a new reminder in the same write. The new reminder therefore waits until one second after the move.
+// For example, a chat was reminded of Friday, and a user moves the item to Tuesday. The status write that records the move
+// may add a Cleared, which applies to all of the chat's reminders that precede it in status.notifications. A reminder of
+// Tuesday in the same write would precede it too, because follow-ups are appended last. That reminder therefore waits for a
+// later write. It waits one second, because the time of the move is stored in whole seconds.
 func findEarliestReminderTime(d *Decision, item *v1alpha1.WorkItem) time.Time {
 	remindedDue, latest := intent.LatestReminders(item.Status.Notifications)
 	wasRemindedOfPrevious := len(latest) > 0 && remindedDue.Equal(apiutil.TimeOf(d.ReminderPreviousDueTime))

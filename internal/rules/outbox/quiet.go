@@ -183,6 +183,8 @@ func ForecastSendTime(
 	if quiet[notification.ProviderName] == nil {
 		return committed, true
 	}
+	// The notification may have to wait beyond its provider's quiet hours. If quiet hours delayed the previous escalation step
+	// until 07:00, a step that fired two hours later for another provider is not sent before 09:00.
 	steps := scheduleSteps(item, notification.Occurrence, quiet)
 	earliest := findSendTime(steps, notification.ProviderName, committed)
 	return findQuietEnd(quiet[notification.ProviderName], datetime.Later(committed, earliest))

@@ -103,17 +103,19 @@ func isLinkedDueTime(item *v1alpha1.WorkItem, link actor, now time.Time) bool {
 		return false
 	}
 
-	// If the status does not record when the item became overdue, assume that the link was sent at that time.
+	// link.Since is when the link was sent. If the status does not record when the item became overdue, assume that both
+	// happened at the same time.
 	overdueSince := link.Since
 	if item.Status.OccurrenceTime != nil {
 		overdueSince = item.Status.OccurrenceTime.Time
 	}
 	wasSentWhileOverdue := isOfLatestOccurrence && !link.Since.Before(overdueSince)
 	if wasSentWhileOverdue {
-		// The link's due time cannot be later than the time when the item became overdue. If the current due time is later,
-		// it was moved after the link was sent.
+		// The link was sent for a due time that had passed by overdueSince. For example, the item became overdue in January.
+		// If it is now due in July, the due time has moved and the link is not for July.
 		return !due.After(overdueSince)
 	}
+	// The link was sent before its occurrence began, so it comes from a reminder.
 	return isDueTimeOfReminderLink(item, link, now)
 }
 

@@ -16,7 +16,8 @@ type Term struct {
 	Duration time.Duration
 }
 
-// NewTerm returns the term for a request sent at start.
+// NewTerm returns the term that a holder gets by acquiring or renewing a Lease for the duration d, with a request sent at start.
+// A Lease stores whole seconds, so d is rounded up here exactly as it is in the Lease: 1.5s becomes 2s.
 func NewTerm(start time.Time, d time.Duration) Term {
 	return Term{Start: start, Duration: time.Duration(Seconds(d)) * time.Second}
 }

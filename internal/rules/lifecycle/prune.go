@@ -125,11 +125,13 @@ func isSameSeries(a, b *v1alpha1.Intent) bool {
 	return a.Transition == b.Transition && isSameProviderAndOccurrence(a, b)
 }
 
-// isObsolete reports whether later incidents have made the record of a reminder or a repeat unnecessary.
+// isObsolete reports whether the status no longer needs the reminder or repeat that opened inc, because of the notifications
+// that followed it. An overdue notification or an escalation is never obsolete. Here, a plain message counts as an incident too.
 func (inc *incident) isObsolete(d Decision, later incidents) bool {
 	if _, _, isReminder := intent.ParseReminder(inc.trigger); isReminder {
-		// A reminder belongs to the upcoming occurrence. Its desired state is resolved if, for example, the due time has
-		// moved.
+		// A reminder has the number of the occurrence that it announces, which is ahead of d.Occurrence until the item becomes
+		// overdue. Only until then can the reminder become obsolete, and only if it is no longer accurate, which makes its
+		// desired state resolved. For example, it announced Friday, and a user has moved the item to Tuesday.
 		noLongerApplies := inc.trigger.Occurrence > d.Occurrence && inc.desired == resolved
 		return noLongerApplies && canForgetReminder(inc.trigger, later)
 	}

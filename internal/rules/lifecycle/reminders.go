@@ -296,10 +296,13 @@ func findResendNumber(item *v1alpha1.WorkItem, d *Decision, r reminder, provider
 		return 0, true
 	}
 	if !isEdited(item) {
-		// A resend waits for an edit. An older operator version may have skipped the resend, and upgrading the operator must
-		// not send notifications.
+		// Only the reconcile that first sees a change of the spec, such as the reopening, may resend. Otherwise an upgrade
+		// would send the resends that an older operator version has skipped.
 		return 0, false
 	}
+	// Look at the reminders since the item was last overdue: they have the number of the upcoming occurrence. The new resend
+	// number exceeds that of all of them, whatever their provider. Only this provider's last reminder decides whether a
+	// resend is needed.
 	isLastWithdrawn := false
 	for _, in := range item.Status.Notifications {
 		isUpcomingReminder := in.Transition == v1alpha1.TransitionReminder && in.Occurrence > d.Occurrence
@@ -307,7 +310,8 @@ func findResendNumber(item *v1alpha1.WorkItem, d *Decision, r reminder, provider
 			continue
 		}
 		number = max(number, intent.ResendNumber(in.IdempotencyKey)+1)
-		if in.ProviderName == provider { // The provider's last reminder decides.
+		if in.ProviderName == provider {
+			// IsCleared ignores a Cleared that was superseded. isWithdrawn ignores one that only announces the latest move.
 			isLastWithdrawn = intent.IsCleared(item.Status.Notifications, &in) && isWithdrawn(item, d, &in)
 		}
 	}

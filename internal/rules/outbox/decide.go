@@ -109,8 +109,9 @@ func decideIgnoringOrder(f Facts) Decision {
 	if f.Outbox.DeletionTimestamp != nil {
 		return Decision{Action: Ignore}
 	}
-	// A revival makes a superseded outbox pending again. If the revival is due, it comes before a user's manual decision.
-	// If it is not due yet, the manual decision is applied first.
+	// A revival makes a superseded outbox pending again. If the revival is due, it comes before a user's manual decision,
+	// such as Abandon: ValidateDecision rejects that decision for a superseded outbox, but accepts it for a pending one.
+	// A revival that is not due yet does not delay the decision, so the wait for it comes further down.
 	isRevivable := canRevive(f)
 	if isRevivable && !f.Now.Before(earliestRevival(f.Outbox)) {
 		return Decision{Action: Revive}
@@ -119,7 +120,7 @@ func decideIgnoringOrder(f Facts) Decision {
 		return Decision{Action: ApplyDecision}
 	}
 	if IsDeletionResolve(f.Outbox) {
-		return decideDeletionResolve(f)
+		return decideDeletionResolve(f) // It has no intent and outlives its item, so it has its own rules.
 	}
 	if isRevivable {
 		return WaitFor(CauseRevival, earliestRevival(f.Outbox))

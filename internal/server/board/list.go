@@ -156,6 +156,8 @@ func (b *server) buildRow(ctx context.Context, entry itemquery.Entry, now time.T
 // addNotifications adds an item's next notification and its delivery status to a row. The local board takes the item's outboxes
 // and providers into account. The team board may not read those objects, so it uses only the item. The caller holds b.mu, which
 // guards b.forecaster.
+//
+// now is the time of the cached inventory, which the rest of the row uses too. It can be slightly behind b.Clock.
 func (b *server) addNotifications(ctx context.Context, row *ui.Row, item *v1alpha1.WorkItem, now time.Time) {
 	findOutbox := func(string) *v1alpha1.NotificationOutbox { return nil }
 	if b.hasOutboxes() {
@@ -164,7 +166,7 @@ func (b *server) addNotifications(ctx context.Context, row *ui.Row, item *v1alph
 		}
 		// Load caches the item's providers for the calls of Next and Notified below. Providers define the quiet hours.
 		err := b.forecaster.Load(ctx, b.Client, item, findOutbox, now)
-		b.Warn("the next reminder may ignore quiet hours", err)
+		b.Warn("the next reminder may ignore quiet hours", err) // Warn does nothing if err is nil.
 	}
 
 	next := b.forecaster.Next(item, now)

@@ -35,7 +35,7 @@ func (m Mapping) mapColumns(table *spreadsheet.Table) (columns, error) {
 		}
 		if parts := findParts(m[field], header); parts != nil {
 			mapped.parts[field] = parts
-			candidates[field] = parts[:1]
+			candidates[field] = parts[:1] // Pass on only the first, because assign treats several candidates as a conflict.
 		}
 	}
 	for _, field := range Fields {
@@ -45,6 +45,8 @@ func (m Mapping) mapColumns(table *spreadsheet.Table) (columns, error) {
 		}
 	}
 
+	// Without a title column, the name column provides the title. The last resort is a column "Domain", as in a registrar's list
+	// of domain names, unless the user has ruled out title columns with an empty --column title=.
 	if !mapped.has(FieldTitle) {
 		if mapped.has(FieldName) {
 			mapped.index[FieldTitle] = mapped.index[FieldName]

@@ -13,8 +13,8 @@ import (
 )
 
 // merge updates an item from its row with a three-way merge, as kubectl apply does. The base is the item's record of the last
-// import. Only the values that have changed in the file since then are written, so other edits in the cluster survive. merge also
-// updates the record.
+// import. Only the values that have changed in the file since then are written, so other edits in the cluster survive. Each step
+// also updates base, which is finally stored in the item as the record for the next import.
 //
 // kept names the fields that still differ from the row because a user edited them in the cluster.
 func (im *Import) merge(item *v1alpha1.WorkItem, entry *Entry) (kept []string) {
@@ -29,19 +29,23 @@ func (im *Import) merge(item *v1alpha1.WorkItem, entry *Entry) (kept []string) {
 	}
 	base.IsMissing = false
 
-	// Keep the order of these steps. shouldApplyZone checks whether the item is active, which mergeCompletion can change.
-	// mergeCompletion needs the old due time, which mergeFields replaces.
+	// An unchanged due cell leaves the due time alone, unless the user asks to read the cell in another time zone. Decide this
+	// first: a zone applies only to an active item, and mergeCompletion may complete the item.
 	isDueUnchanged := entry.localDue == base.LocalDue && !im.shouldApplyZone(item, &base)
+	// A row that is done and has a later due date completes the old due time. Handle that before mergeFields replaces that time.
 	base.mergeCompletion(item, entry)
 	kept = im.mergeFields(item, entry, &base, isDueUnchanged)
 
 	base.rememberKey(entry)
 	base.rememberDue(entry)
 	if im.columns.has(FieldCompletedAt) {
+		// Remember a date of completion that was entered in advance, so that the row does not count as done once that day has
+		// passed. A file without the column leaves the remembered dates alone.
 		base.PlannedDone = entry.plannedDone
 	}
 	base.HeaderZone = im.HeaderZone
-	if im.Zone != time.Local { // time.Local means that no run has chosen a zone.
+	// Later imports reuse a zone that a user chose with --time-zone. Zone is time.Local if no user has chosen one.
+	if im.Zone != time.Local {
 		base.TimeZone = im.Zone.String()
 	}
 	base.writeTo(item)

@@ -142,7 +142,7 @@ func listDeclarations(item *v1alpha1.WorkItem, observed *v1alpha1.ObservedSpec) 
 
 // declareLastAction returns the declaration for spec.lastAction. That field has no effect itself, and only describes an
 // edit of other fields. The action therefore counts as applied only if the spec shows the edit: Cancelled, for example,
-// requires that spec.state is Cancelled.
+// requires that spec.state is Cancelled. observed has the due time as of the last status write.
 func declareLastAction(item *v1alpha1.WorkItem, observed *v1alpha1.ObservedSpec) declaration {
 	spec := &item.Spec
 	last := spec.LastAction
@@ -158,11 +158,14 @@ func declareLastAction(item *v1alpha1.WorkItem, observed *v1alpha1.ObservedSpec)
 	case v1alpha1.ActionSnoozed:
 		isApplied = last.Until != nil && last.Until.Equal(spec.SnoozedUntil)
 	case v1alpha1.ActionReopened:
+		// Wanted is spec.state, except that an item that was completed for an earlier due time counts as active.
 		// Reopening can also snooze the item. Without a snooze both times are nil, which counts as equal.
 		isApplied = item.Wanted() == v1alpha1.StateActive && last.Until.Equal(spec.SnoozedUntil)
 	case v1alpha1.ActionAssigned:
 		isApplied = last.Assignee == spec.Assignee
 	case v1alpha1.ActionRescheduled:
+		// The item must have the due time that lastAction names, and must have just moved to it. Otherwise, an edit of only
+		// the note in lastAction would be recorded as a move from a date to the same date.
 		isApplied = last.DueTime.Equal(due) && !due.Equal(observed.DueTime)
 		// The record has the old due time in DueTime and the new one in NewDueTime. lastAction has only the new one.
 		record.DueTime = observed.DueTime

@@ -45,10 +45,12 @@ func WasNeverSent(in *v1alpha1.Intent) bool {
 		return true // The item is a restored copy. Only the original can have sent the notification.
 	}
 	if in.Phase != v1alpha1.NotificationSuperseded {
-		return false
+		return false // The notification was sent, is still pending, or has failed and can be replayed.
 	}
 	if in.Reason == v1alpha1.ReasonGivenUp || in.Outcome != "" {
-		return false // Both values record an ambiguous attempt, which may have arrived.
+		// The notification was superseded after an attempt that may have arrived, such as a timeout. GivenUp records this to
+		// prevent a revival. Outcome, which is either Ambiguous or empty, records it for the trigger of an incident.
+		return false
 	}
 	// PreviousKey marks a notification that was restored from a backup. It may have been sent after the backup was taken.
 	return in.PreviousKey == ""

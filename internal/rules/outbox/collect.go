@@ -151,7 +151,7 @@ func decideCollection(f Facts) Decision {
 	if f.Now.Before(expiry) {
 		return WaitFor(CauseRetention, apiutil.Earlier(expiry, nextCheck))
 	}
-	return requireLiveItem(f, Decision{Action: Collect, At: expiry})
+	return requireUncachedItem(f, Decision{Action: Collect, At: expiry})
 }
 
 // DefaultTTL is how long a finished outbox is kept if its provider does not exist.

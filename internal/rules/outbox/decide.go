@@ -153,7 +153,7 @@ func checkIntent(f Facts) (Decision, bool) {
 		return blockWith(CauseNotRequested, conditions.NotRequested), true
 	}
 	if f.Item == nil {
-		return requireLiveItem(f, finishAs(v1alpha1.OutboxSuperseded, v1alpha1.ReasonWorkItemGone)), true
+		return requireUncachedItem(f, finishAs(v1alpha1.OutboxSuperseded, v1alpha1.ReasonWorkItemGone)), true
 	}
 	if hasCountedAttempt(&f.Outbox.Status) || f.Outbox.Status.Decision != nil {
 		// A retry or a replay is not checked. The item removes the intents of earlier occurrences, so a valid outbox may
@@ -381,9 +381,9 @@ func NextAttempt(f Facts) time.Time {
 	return datetime.Later(at, pause.Until.Time)
 }
 
-// requireLiveItem returns the decision only if the item was read from the API server. If the item came from the cache,
+// requireUncachedItem returns the decision only if the item was read from the API server. If the item came from the cache,
 // which may be stale, it returns Confirm. The dispatcher then reads the item from the API server and decides again.
-func requireLiveItem(f Facts, decision Decision) Decision {
+func requireUncachedItem(f Facts, decision Decision) Decision {
 	if !f.IsItemLive {
 		return Decision{Action: Confirm}
 	}

@@ -87,7 +87,7 @@ func decideWhileItemExists(f Facts, incident intent.Incident) Decision {
 	// After an edit or a restore, the state of the incident is not certain until the controller has updated the status.
 	isStatusCurrent := f.Item.Status.ObservedGeneration == f.Item.Generation && !intent.IsRestored(f.Item)
 	if isStatusCurrent && !incident.NeedsDeletionResolve {
-		return requireLiveItem(f, Decision{Action: Collect})
+		return requireUncachedItem(f, Decision{Action: Collect})
 	}
 	if st.Decision != nil && st.Decision.Action != v1alpha1.DecisionReplay {
 		// A user has abandoned the outbox or marked it as sent. It is kept, or the controller would create it again.
@@ -104,7 +104,7 @@ func decideWhileItemExists(f Facts, incident intent.Incident) Decision {
 func decideAfterRestore(f Facts) Decision {
 	st := &f.Outbox.Status
 	if st.Attempts == 0 && !apiutil.IsFinished(st) {
-		return requireLiveItem(f, WaitFor(CauseDormant, time.Time{})) // Nothing was sent, so this outbox can be reused.
+		return requireUncachedItem(f, WaitFor(CauseDormant, time.Time{})) // Nothing was sent, so this outbox can be reused.
 	}
 	if intent.IsRestored(f.Item) {
 		// The WorkItem controller has not processed the restored item yet. Keep the outbox, because it shows the controller
@@ -112,7 +112,7 @@ func decideAfterRestore(f Facts) Decision {
 		return Decision{Action: Ignore}
 	}
 	// Once this outbox is deleted, the WorkItem controller creates a dormant one.
-	return requireLiveItem(f, Decision{Action: Collect})
+	return requireUncachedItem(f, Decision{Action: Collect})
 }
 
 // decideAfterDeletion returns the next step for a deletion resolve whose item is gone. A dormant outbox is first activated,
@@ -125,10 +125,10 @@ func decideAfterDeletion(f Facts) Decision {
 	hasProvider := f.Provider != nil && f.Provider.Spec.Type == f.Outbox.Spec.Payload.Format
 	if hasProvider && !sendsResolved(f.Provider) && st.Decision == nil {
 		// The provider does not have onEnd: Tell, and no user has replayed the outbox, so the resolve is not wanted.
-		return requireLiveItem(f, Decision{Action: Collect})
+		return requireUncachedItem(f, Decision{Action: Collect})
 	}
 	if IsDormant(f.Outbox) {
-		return requireLiveItem(f, WaitFor(CauseActivation, activationEnd(f)))
+		return requireUncachedItem(f, WaitFor(CauseActivation, activationEnd(f)))
 	}
 	return runChecks(f, checkProvider, checkAttribution, checkAmbiguous, checkDeadline, checkBackoff)
 }

@@ -82,7 +82,8 @@ func parseExclusion(entry v1alpha1.ExcludedDate) (parsed exclusion, ok bool) {
 	return exclusion{text: entry, first: first, last: last, isYearly: isYearly}, true
 }
 
-// findExclusion returns the first exclusion that covers the calendar day of wall, which is a local time in the schedule's zone.
+// findExclusion returns the first exclusion that covers the calendar day of wall. wall is a wall-clock time: 09:00 in the
+// schedule's zone is given as 09:00 UTC.
 func findExclusion(exclusions []exclusion, wall time.Time) (found exclusion, ok bool) {
 	year, month, day := wall.Date()
 	date := time.Date(year, month, day, 0, 0, 0, 0, time.UTC)
@@ -112,7 +113,8 @@ func (e exclusion) contains(date time.Time) bool {
 	return !date.Before(e.first) && !date.After(e.last)
 }
 
-// computeEndOfDay returns the last second of the day of a wall-clock time.
+// computeEndOfDay returns the last second of the day of a wall-clock time. Like every wall-clock time, the result is given as
+// if the schedule's zone were UTC. A search that continues after it skips the remaining matches of that day.
 func computeEndOfDay(wall time.Time) time.Time {
 	return time.Date(wall.Year(), wall.Month(), wall.Day(), 23, 59, 59, 0, time.UTC)
 }

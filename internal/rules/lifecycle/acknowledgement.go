@@ -60,7 +60,9 @@ func isForOccurrence(d *Decision, item *v1alpha1.WorkItem, ack *v1alpha1.Acknowl
 	if ack.UID != "" && !intent.HasUID(item, ack.UID) {
 		return false // The acknowledgement came with a spec that was copied from another item.
 	}
+	// For an open item, PeriodOf returns the upcoming occurrence, which is d.Occurrence+1.
 	occurrence := PeriodOf(d.Phase, d.Occurrence).Occurrence
+	// The numbers must be equal, unless a WorkItemSource has withdrawn and resumed the item, which starts a new occurrence.
 	if !intent.IsSameOverduePeriod(item, ack.Occurrence, occurrence) {
 		return false
 	}

@@ -19,7 +19,8 @@ type Period struct {
 	Occurrence int32
 }
 
-// PeriodOf returns the period of an active item with this phase and occurrence.
+// PeriodOf returns the period of an active item with this phase and latest occurrence. An item that is not overdue is in the
+// Open period before its next occurrence, so the result then has occurrence+1.
 func PeriodOf(phase v1alpha1.WorkItemPhase, occurrence int32) Period {
 	if phase == v1alpha1.PhaseOverdue {
 		return Period{v1alpha1.PhaseOverdue, occurrence}
@@ -70,7 +71,8 @@ func (a Action) CompleteFor(item *v1alpha1.WorkItem, due *metav1.Time) {
 	}
 
 	// A snooze of the completed due time is removed, because it would silence the next due time (guarantee I13). A snooze
-	// that a user set for the next due time stays.
+	// that a user set for the next due time stays. Despite the state Completed, IsActive is true if the item has a due time
+	// later than the completed one.
 	keepsSnooze := IsActive(item) && isLaterDueTimeSnoozed(item, due)
 	if !keepsSnooze {
 		item.Spec.SnoozedUntil = nil
@@ -104,6 +106,7 @@ func (a Action) Assign(item *v1alpha1.WorkItem, assignee string) {
 			spec.Acknowledgement = nil
 		}
 	}
+	// DueAt is the later of the due time and the end of the snooze.
 	postponesDueTime := !item.DueAt().Equal(item.CurrentDueTime())
 	onlyPausesReminders := apiutil.IsSnoozedAt(item, a.Time) && !postponesDueTime
 	if assignee != "" && onlyPausesReminders {
@@ -119,7 +122,7 @@ func (a Action) Attribute(item *v1alpha1.WorkItem, actionType v1alpha1.ActionTyp
 		Time: apiutil.Timestamp(a.Time), DueTime: item.CurrentDueTime(),
 	}
 	if actionType == v1alpha1.ActionSnoozed || actionType == v1alpha1.ActionReopened {
-		last.Until = item.Spec.SnoozedUntil
+		last.Until = item.Spec.SnoozedUntil // One action can reopen an item and snooze it.
 	}
 	if actionType == v1alpha1.ActionAssigned {
 		last.Assignee = item.Spec.Assignee

@@ -191,6 +191,8 @@ func CountsAsNotified(st *v1alpha1.WorkItemStatus, in *v1alpha1.Intent) bool {
 	if intent.IsDeferredByAcknowledgement(st, in) {
 		return true // The notification is still needed, and is sent when the acknowledgement ends.
 	}
+	// Outdated means that a later notification replaced this one. Lapsed means that it stopped applying, for example because
+	// a user acknowledged the item.
 	isUnnecessary := in.Reason == v1alpha1.ReasonNoLongerNotified ||
 		in.Reason == v1alpha1.ReasonOutdated ||
 		in.Reason == v1alpha1.ReasonLapsed

@@ -71,8 +71,9 @@ func detachCopy(item *v1alpha1.WorkItem) []v1alpha1.Intent {
 		}
 		switch {
 		case intent.IsPending(in.Phase):
-			in.Phase = v1alpha1.NotificationRecorded
+			in.Phase = v1alpha1.NotificationRecorded // The copy has no outbox for it yet.
 		case in.Phase == v1alpha1.NotificationSent:
+			// With the reason Copied, intent.WasNeverSent is true, so the copy sends no follow-up for this notification.
 			in.Reason = v1alpha1.ReasonCopied
 		case !intent.WasNeverSent(&in):
 			// The notification failed or may have arrived. A user can replay it on the original only.

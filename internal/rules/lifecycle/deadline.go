@@ -50,7 +50,7 @@ func FindUncompletedDueTime(item *v1alpha1.WorkItem) *metav1.Time {
 	var completed []*metav1.Time
 	for _, action := range item.Status.History.Actions {
 		if action.Type == v1alpha1.ActionRescheduled {
-			previous = action.DueTime
+			previous = action.DueTime // The record of a move has the old due time here, and the new one in NewDueTime.
 		}
 		if action.Type == v1alpha1.ActionCompleted {
 			completed = append(completed, action.DueTime)

@@ -110,10 +110,12 @@ func CountSurplusEscalations(intents []v1alpha1.Intent, occurrence int32, steps 
 		if in.Occurrence != occurrence || in.Transition != v1alpha1.TransitionEscalated {
 			continue
 		}
-		isDelivered := in.Phase == v1alpha1.NotificationSent || in.Phase == v1alpha1.NotificationHeld
+		// A held escalation counts like a sent one, because it is usually held after an attempt that may have arrived.
+		isSentOrHeld := in.Phase == v1alpha1.NotificationSent || in.Phase == v1alpha1.NotificationHeld
 		isReplaced := in.Reason == v1alpha1.ReasonOutdated
+		// A pending intent with a reason is suppressed.
 		isQueued := intent.IsPending(in.Phase) && in.Reason == ""
-		if isDelivered || isReplaced || isQueued { // A dead-lettered escalation, for example, does not count.
+		if isSentOrHeld || isReplaced || isQueued { // A dead-lettered escalation, for example, does not count.
 			surplus[in.ProviderName]++
 		}
 	}

@@ -96,8 +96,8 @@ func Evaluate(item *v1alpha1.WorkItem, providers Providers, now time.Time) Decis
 	}
 	keepAcknowledgedPhase(&d, item)
 
-	wanted := item.Wanted()
-	due := item.DueAt()
+	wanted := item.Wanted() // This is spec.state, but Active if the item was completed only for an earlier due time.
+	due := item.DueAt()     // This is the due time, or the end of a snooze if that is later.
 	switch {
 	case wanted == v1alpha1.StateCompleted:
 		d.Phase = v1alpha1.PhaseCompleted
@@ -124,6 +124,7 @@ func Evaluate(item *v1alpha1.WorkItem, providers Providers, now time.Time) Decis
 // ongoing, and fires the escalations and repeats that are due.
 func becomeOverdue(d *Decision, item *v1alpha1.WorkItem, providers Providers, now time.Time) {
 	d.Phase = v1alpha1.PhaseOverdue
+	// Occurrences start at 1. A manually edited status can have the phase Overdue and no occurrence.
 	hasOngoingOccurrence := item.Status.Phase == v1alpha1.PhaseOverdue && item.Status.Occurrence >= 1
 	if !hasOngoingOccurrence || isOverdueAgain(item) {
 		startOccurrence(d, item)
@@ -145,7 +146,7 @@ func becomeOverdue(d *Decision, item *v1alpha1.WorkItem, providers Providers, no
 
 // startOccurrence discards the progress of the previous occurrence, and fires the Overdue transition of the next one.
 func startOccurrence(d *Decision, item *v1alpha1.WorkItem) {
-	if d.Occurrence < math.MaxInt32 {
+	if d.Occurrence < math.MaxInt32 { // The counter must not overflow.
 		d.Occurrence++
 	}
 	d.Level = 0

@@ -109,6 +109,7 @@ func (v incidents) needsCleared(item *v1alpha1.WorkItem, d Decision, inc *incide
 // announced a snooze, and the item is then completed or cancelled. Without a second message, the recipients would expect
 // the item to become overdue again.
 func (v incidents) needsSecondCleared(item *v1alpha1.WorkItem, d Decision, inc *incident) bool {
+	// A snoozed item has the phase Open. The committed status still shows that phase when the spec is already finished.
 	finishesNow := item.Status.Phase == v1alpha1.PhaseOpen && !IsActive(item)
 	if !finishesNow {
 		return false
@@ -226,7 +227,9 @@ func clearReason(item *v1alpha1.WorkItem, d Decision) v1alpha1.ClearReason {
 		return v1alpha1.ClearCancelled
 	}
 	// The item is still active, so it was either snoozed or rescheduled.
+	// An overdue item was snoozed. This counts as a snooze even if the due time was also moved past the end of the snooze.
 	snoozeEndsOccurrence := intent.IsSnoozed(item) && item.Status.Phase == v1alpha1.PhaseOverdue
+	// The snooze lasts until the due time or longer. This also covers an item that is not overdue and has had only reminders.
 	snoozePostponesDueTime := item.Spec.SnoozedUntil != nil && item.Spec.SnoozedUntil.Equal(item.DueAt())
 	if snoozeEndsOccurrence || snoozePostponesDueTime {
 		return v1alpha1.ClearSnoozed

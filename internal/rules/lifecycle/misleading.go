@@ -36,6 +36,7 @@ func CheckItemReminders(item *v1alpha1.WorkItem, created time.Time) conditions.M
 	if !IsActive(item) {
 		return nil
 	}
+	// Without a due time, notice is negative, so there is no warning.
 	notice := apiutil.TimeOf(item.CurrentDueTime()).Sub(created)
 	return CheckReminderUnits(item.Spec.Reminders, notice)
 }
@@ -65,7 +66,7 @@ func misleadingCondition(item *v1alpha1.WorkItem) condition {
 		}
 	}
 	if warning := CheckItemReminders(item, item.CreationTimestamp.Time); warning != nil {
-		return trueCondition(v1alpha1.ConditionMisleading, warning)
+		return trueCondition(v1alpha1.ConditionMisleading, warning) // The condition's type also serves as the reason.
 	}
 	return absentCondition()
 }

@@ -157,6 +157,7 @@ func (inc *incident) canForgetRepeat(later incidents) bool {
 // hasLastReceipt reports whether an incident's trigger has the latest receipt of its provider and occurrence. Later
 // notifications need that receipt to update the ticket or message.
 func (inc *incident) hasLastReceipt(later incidents) bool {
+	// The receipt of a provider that opens incidents identifies a routing key, not a ticket or message.
 	if inc.trigger.Receipt == "" || inc.provider.OpensIncidents {
 		return false
 	}

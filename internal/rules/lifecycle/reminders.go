@@ -97,7 +97,7 @@ func findDueReminders(d *Decision, item *v1alpha1.WorkItem, providers Providers,
 			firing.Detail = intent.ResentReminderDetail(r.before, d.ReminderDueTime.Time, highestResend)
 			candidate := firing.newIntent(item, *d, target, now)
 			result := intent.Evaluate(facts, &candidate)
-			d.checkAgainAt(result.Until)
+			d.checkAgainAt(result.Until) // Until is the end of the snooze that delays the reminder, or zero.
 			if result.Action == intent.Send {
 				firing.Notify = append(firing.Notify, target)
 			}
@@ -272,6 +272,8 @@ func wasRemindedOfSimilarTime(item *v1alpha1.WorkItem, d *Decision, r reminder, 
 			return false
 		}
 		before, _, _ := intent.ParseReminder(in)
+		// r.lead.Before returns r's lead time as a duration. It is computed for the reminded due time, because months differ
+		// in length.
 		return before <= r.lead.Before(remindedDue)
 	})
 }

@@ -39,6 +39,7 @@ func DefaultNextDueTime(item *v1alpha1.WorkItem, now time.Time) *metav1.Time {
 	}
 	due := item.CurrentDueTime()
 	zone := now.Location()
+	// findMultiple can return its lower bound. Both cases below add a second to that bound, to get a strictly later time.
 	if item.Spec.Renewal.From == v1alpha1.RenewFromCompletion {
 		today := datetime.AtTimeOfDay(now, due.In(zone))
 		return apiutil.Timestamp(findMultiple(today, every, now.Add(time.Second)))
@@ -64,7 +65,7 @@ func findAnchor(item *v1alpha1.WorkItem, every datetime.Interval, zone *time.Loc
 	}
 	for _, candidate := range candidates {
 		if !candidate.Before(due) {
-			continue
+			continue // The candidate is nil, or is not a former due time.
 		}
 		// The anchor has the candidate's day and the current due time's time of day. The two times of day can differ if a
 		// user in another time zone renewed the item across a change of daylight saving time.
@@ -95,6 +96,7 @@ func findMultiple(start time.Time, every datetime.Interval, notBefore time.Time)
 // due time.
 func (a Action) Renew(item *v1alpha1.WorkItem, next *metav1.Time) {
 	completion := item.Spec.Completion
+	// A completion that names no due time would apply to next as well, so a.Complete below replaces it.
 	namesDueTime := completion != nil && completion.DueTime != nil
 	if item.Wanted() == v1alpha1.StateCompleted && namesDueTime {
 		// The item is already completed. That completion is kept, and the action is recorded as a rescheduling.
@@ -178,7 +180,7 @@ func (a Action) Reopen(item *v1alpha1.WorkItem) {
 	undoesRenewal := CanUndoRenewal(item, a.Time)
 	wantedDue := item.CurrentDueTime()
 	if undoesRenewal {
-		wantedDue = spec.Completion.DueTime
+		wantedDue = spec.Completion.DueTime // This is the only case in which reopening moves the due time.
 	}
 	// If the item was renewed from January to July and the user reopens July, January stays completed.
 	hasEarlierCompletion := item.IsRescheduled() && spec.Rescheduled.Follows(spec.Completion)

@@ -119,6 +119,7 @@ func findGivenUpTargets(d *Decision, item *v1alpha1.WorkItem, targets []v1alpha1
 			continue
 		}
 		isGivenUpStep := in.Reason == v1alpha1.ReasonGivenUp && intent.IsStep(in.Transition)
+		// A step that fired after RepeatTime was not waiting when the acknowledgement ended, so no repeat was skipped for it.
 		firedAfterRepeat := d.RepeatTime.Before(in.TransitionTime)
 		isGivenUp[in.ProviderName] = isGivenUpStep && !firedAfterRepeat // The provider's last notification decides.
 	}

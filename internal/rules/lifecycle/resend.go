@@ -20,7 +20,7 @@ const maxRequestedResends = 24
 // reassignment has given the provider a new recipient. A provider that gets another reminder in this decision needs no
 // resend.
 func resendReminders(d *Decision, item *v1alpha1.WorkItem, providers Providers, now time.Time) {
-	reminded, number := listResendable(item)
+	reminded, resendNumber := listResendable(item)
 	snoozeEnd := item.Spec.SnoozedUntil
 	isSnoozed := apiutil.IsSnoozedAt(item, now)
 	needsResendForSnooze := isSnoozed || isSnoozeUnhandled(item)
@@ -54,7 +54,7 @@ func resendReminders(d *Decision, item *v1alpha1.WorkItem, providers Providers, 
 		before, due, _ := intent.ParseReminder(in)
 		d.Fired = append(d.Fired, Firing{
 			Transition: v1alpha1.TransitionReminder,
-			Detail:     intent.ResentReminderDetail(before, due, number),
+			Detail:     intent.ResentReminderDetail(before, due, resendNumber),
 			Notify:     []v1alpha1.NotifyTarget{target},
 		})
 	}

@@ -16,7 +16,8 @@ import (
 // maxPreviousUIDs is the schema's limit for status.previousUIDs.
 const maxPreviousUIDs = 8
 
-// listPreviousUIDs returns the desired status.previousUIDs.
+// listPreviousUIDs returns the desired status.previousUIDs: the UIDs that the item had before its restores, oldest first.
+// They keep an acknowledgement that names one of them valid; see intent.HasUID.
 func listPreviousUIDs(item *v1alpha1.WorkItem) []types.UID {
 	uids := slices.Clone(item.Status.PreviousUIDs)
 	if intent.IsRestored(item) {
@@ -39,7 +40,7 @@ func rekeyRestored(item *v1alpha1.WorkItem, intents []v1alpha1.Intent) {
 			continue
 		}
 		id := intent.IdentityIn(item, in)
-		renameTrigger(intents[i+1:], in.OutboxName, id.Name())
+		renameTrigger(intents[i+1:], in.OutboxName, id.Name()) // Follow-ups always come after their trigger.
 		// PreviousKey records that the notification may have been sent under its old key after the backup was taken. An
 		// intent that the backup shows as superseded was not waiting to be sent, so it gets no PreviousKey when it is
 		// revived.

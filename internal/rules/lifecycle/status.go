@@ -184,7 +184,7 @@ func buildStatus(f Facts, d Decision, syncOutboxes bool) v1alpha1.WorkItemStatus
 	}
 	for _, fired := range d.Fired {
 		if fired.Transition == v1alpha1.TransitionOverdue {
-			st.OccurrenceTime = st.TransitionTime
+			st.OccurrenceTime = st.TransitionTime // A new occurrence sets d.HasChanged, so this is the current time.
 		}
 	}
 	st.Notifications = buildIntents(f, d, syncOutboxes)
@@ -199,6 +199,7 @@ func buildStatus(f Facts, d Decision, syncOutboxes bool) v1alpha1.WorkItemStatus
 // are therefore committed in one write (I2).
 func buildIntents(f Facts, d Decision, syncOutboxes bool) []v1alpha1.Intent {
 	var intents []v1alpha1.Intent
+	// A copy is detached only once, in the write that adopts its status. After that write, IsRestored is false.
 	if f.IsCopy && intent.IsRestored(f.Item) {
 		intents = detachCopy(f.Item)
 	} else {
@@ -304,6 +305,7 @@ func findSuppressionReason(item *v1alpha1.WorkItem, d Decision, in *v1alpha1.Int
 		// suppressed even if a user reopens the item.
 		return in.Reason
 	}
+	// Facts.Now is left out, because suppression does not depend on the time.
 	facts := intent.Facts{Item: item, Occurrence: d.Occurrence, IsAcknowledged: d.IsAcknowledged}
 	return intent.Evaluate(facts, in).Reason
 }
@@ -325,6 +327,7 @@ func syncWithOutbox(f Facts, d Decision, in *v1alpha1.Intent, ob *v1alpha1.Notif
 		copyReceipt(in, ob, findCapabilities(f, in))
 	}
 	copyPhase(in, ob)
+	// IsGivenUp reads only these two fields, to see whether the occurrence is still ongoing after this decision.
 	nextStatus := &v1alpha1.WorkItemStatus{Phase: d.Phase, Occurrence: d.Occurrence}
 	if intent.IsGivenUp(nextStatus, in, ob) {
 		// The outbox was superseded after an attempt that may have arrived. GivenUp prevents a revival, which could send a

@@ -42,6 +42,7 @@ func UnresolvedReason(ob *v1alpha1.NotificationOutbox) string {
 		return reason
 	}
 	// A resolve that is being retried or replayed is reported until it succeeds. Otherwise a replay would hide the failure.
+	// A first attempt that is still in flight has no outcome yet, and is not reported.
 	hasLastAttemptEnded := st.LastAttempt != nil && st.LastAttempt.Outcome != ""
 	hasManualDecision := st.Decision != nil
 	if st.Attempts > 1 || hasLastAttemptEnded || hasManualDecision {

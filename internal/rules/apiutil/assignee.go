@@ -60,7 +60,7 @@ func (r Routing) FindEntry(assignee string) v1alpha1.Recipient {
 		return to
 	}
 	if strings.TrimSpace(assignee) == "" {
-		return ""
+		return "" // An unassigned item must not match a key that consists of spaces.
 	}
 	// Several keys can match, such as "ada" and "Ada". Sorting makes every replica choose the same one.
 	for _, key := range slices.Sorted(maps.Keys(r.Recipients)) {

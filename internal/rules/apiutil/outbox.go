@@ -33,7 +33,8 @@ func MayHaveArrived(ob *v1alpha1.NotificationOutbox) bool {
 	return slices.ContainsFunc(st.History, func(a v1alpha1.Attempt) bool { return a.Outcome != v1alpha1.OutcomeRejected })
 }
 
-// IsFinished reports whether an outbox is in a terminal phase. It is not sent again unless it is replayed or revived.
+// IsFinished reports whether an outbox is Sent, DeadLettered, Held or Superseded. It is not sent again unless it is
+// replayed or revived. An empty phase means Pending.
 func IsFinished(st *v1alpha1.NotificationOutboxStatus) bool {
 	return st.Phase != "" && st.Phase != v1alpha1.OutboxPending
 }

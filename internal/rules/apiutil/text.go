@@ -18,7 +18,7 @@ func Truncate(s string, limit int) string {
 	if len(s) <= limit {
 		return s
 	}
-	return strings.ToValidUTF8(s[:limit], "")
+	return strings.ToValidUTF8(s[:limit], "") // Drop the first bytes of a character that the cut has split.
 }
 
 // Shorten truncates s to at most limit characters, including an ellipsis that marks the cut.

@@ -77,7 +77,8 @@ func Decide(f Facts) Step {
 		return Step{Action: Renew}
 	}
 	// The claim expires when this process has seen the Lease unchanged for its whole duration. The Lease's renewTime is
-	// not used, because it may come from another machine's clock.
+	// not used, because it may come from another machine's clock. Without CanRenew, the process also waits for its own
+	// claim to expire, because its earlier request may still take effect.
 	unchangedFor := f.Now.Sub(f.ObservedAt)
 	if left := DurationOf(f.Lease, f.Duration) - unchangedFor; left > 0 {
 		return Step{Action: Wait, After: left}
@@ -165,8 +166,8 @@ func setHolder(
 	if lease.Labels == nil {
 		lease.Labels = map[string]string{}
 	}
-	lease.Labels[v1alpha1.LabelClaim] = v1alpha1.LabelClaimValue
-	lease.Labels[v1alpha1.LabelNoBackup] = v1alpha1.LabelNoBackupValue
+	lease.Labels[v1alpha1.LabelClaim] = v1alpha1.LabelClaimValue       // The Lease caches select on this label.
+	lease.Labels[v1alpha1.LabelNoBackup] = v1alpha1.LabelNoBackupValue // A restore would invalidate the owner's UID.
 	lease.OwnerReferences = []metav1.OwnerReference{{
 		APIVersion: v1alpha1.GroupVersion.String(),
 		Kind:       v1alpha1.KindNotificationOutbox,

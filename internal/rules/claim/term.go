@@ -35,5 +35,6 @@ func (t Term) IsTrusted(now time.Time) bool { return now.Before(t.TrustedUntil()
 // RenewInterval returns the renewal interval during a delivery attempt: a third of the duration.
 func (t Term) RenewInterval() time.Duration { return t.Duration / 3 }
 
-// RenewRetryDelay returns the delay before retrying a failed renewal.
+// RenewRetryDelay returns the delay before retrying a failed renewal. A twelfth of the duration leaves time for several
+// retries between the first renewal, at a third, and TrustedUntil, at four fifths.
 func (t Term) RenewRetryDelay() time.Duration { return t.Duration / 12 }

@@ -130,7 +130,7 @@ var (
 func SharingHint(namespace string, lacksNamespaceAccess bool, providers ...string) Message {
 	isCrossNamespace := func(name string) bool { return apiutil.IsCrossNamespace(namespace, name) }
 	if !slices.ContainsFunc(providers, isCrossNamespace) {
-		return Message{""}
+		return Message{""} // This is one empty wording. Appending a Message without any wording would erase the text.
 	}
 	if lacksNamespaceAccess {
 		return cannotReadNamespaces

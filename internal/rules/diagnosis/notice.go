@@ -68,8 +68,8 @@ var noticesBySeverity = []Notice{
 }
 
 // Notified summarizes an item's notifications in one word: the most severe of their notices. It returns "" if the item has
-// not been reconciled yet. If no notification is pending or has failed, the result agrees with the item's Notified
-// condition. The lookup may return nil for an object that it cannot read.
+// not been reconciled yet. If the item is not Open and no notification is pending or has failed, the result agrees with the
+// item's Notified condition. The lookup may return nil for an object that it cannot read.
 func Notified(item *v1alpha1.WorkItem, lookup Lookup, now time.Time) Notice {
 	if item.Status.Phase == "" {
 		return ""
@@ -80,12 +80,12 @@ func Notified(item *v1alpha1.WorkItem, lookup Lookup, now time.Time) Notice {
 	for i := range item.Status.Notifications {
 		in := &item.Status.Notifications[i]
 		notice := noticeOf(item, in, lookup, now)
-		// A pending or failed notification always counts. A sent or superseded notification counts only if it also counts
-		// for the Notified condition. For example, a snoozed item is Open, and must not show Sent for a notification from
-		// before the snooze.
+		// A pending or failed notification always counts. A sent or superseded notification counts only if it counts for
+		// the Notified condition and the item is not Open. For example, a snoozed item is Open, and must not show Sent for a
+		// notification from before the snooze.
 		isDone := notice == NoticeSent || notice == NoticeSuperseded
-		isCovered := item.Status.Phase != v1alpha1.PhaseOpen && lifecycle.CountsAsNotified(&item.Status, in)
-		if !isDone || isCovered {
+		countsWhenDone := item.Status.Phase != v1alpha1.PhaseOpen && lifecycle.CountsAsNotified(&item.Status, in)
+		if !isDone || countsWhenDone {
 			worstRank = min(worstRank, slices.Index(noticesBySeverity, notice))
 		}
 	}
@@ -94,6 +94,7 @@ func Notified(item *v1alpha1.WorkItem, lookup Lookup, now time.Time) Notice {
 	}
 	// No notification counts, so the notice depends on whether one can still become due.
 	isActive := item.Status.Phase == v1alpha1.PhaseOpen || item.Status.Phase == v1alpha1.PhaseOverdue
+	// As in the Notified condition, providers that only a reminder names do not count.
 	hasTargets := len(item.Spec.Notify) > 0 || len(item.Spec.Escalations) > 0
 	if isActive && hasTargets {
 		return NoticeNotDue

@@ -88,6 +88,7 @@ func Diagnose(item *v1alpha1.WorkItem, lookup Lookup, now time.Time) Report {
 	if item.DeletionTimestamp != nil {
 		return Report{}
 	}
+	// Without spec.notify, no provider is notified at the due time, so none waits for the controller.
 	if since, isUnrecorded := lifecycle.UnrecordedSince(item, now); isUnrecorded && len(item.Spec.Notify) > 0 {
 		return reportUnrecorded(item, since)
 	}
@@ -98,7 +99,7 @@ func Diagnose(item *v1alpha1.WorkItem, lookup Lookup, now time.Time) Report {
 	for i := range item.Status.Notifications {
 		in := &item.Status.Notifications[i]
 		if in.Phase == v1alpha1.NotificationSuperseded {
-			continue
+			continue // It was not sent, so it must not hide an earlier failure in lastByProvider.
 		}
 		obstacle, since := findObstacle(item, in, lookup, now)
 		if isWaiting := !since.IsZero(); isWaiting {
@@ -108,6 +109,7 @@ func Diagnose(item *v1alpha1.WorkItem, lookup Lookup, now time.Time) Report {
 			lastByProvider[in.ProviderName] = obstacle
 		}
 	}
+	// IsActive reads the spec, which shows a completion or cancellation before the phase does.
 	isOverdue := item.Status.Phase == v1alpha1.PhaseOverdue && lifecycle.IsActive(item)
 	if isOverdue && !intent.IsAcknowledged(item) {
 		report.Undelivered = findWorstObstacle(lastByProvider)
@@ -145,6 +147,7 @@ func findWorstObstacle(byProvider map[string]Obstacle) Obstacle {
 //   - A dead-lettered or held notification has an obstacle and the zero time, because the operator no longer retries it.
 //   - Any other notification needs no delivery now, and both results are zero.
 func findObstacle(item *v1alpha1.WorkItem, in *v1alpha1.Intent, lookup Lookup, now time.Time) (obstacle Obstacle, since time.Time) {
+	// Sent is final. For any other phase the outbox decides, because it may have finished or been replayed since.
 	if in.Phase == v1alpha1.NotificationSent {
 		return "", time.Time{}
 	}
@@ -229,6 +232,8 @@ func isNotReady(provider *v1alpha1.NotificationProvider) bool {
 // are missing.
 func NewFacts(item *v1alpha1.WorkItem, ob *v1alpha1.NotificationOutbox, lookup Lookup, now time.Time) outbox.Facts {
 	provider := lookup.Provider(ob.Spec.ProviderName)
+	// IsItemLive claims that the item did not come from a cache. Otherwise Decide could ask for another read of the item
+	// instead of deciding.
 	f := outbox.Facts{Outbox: ob, Item: item, IsItemLive: true, Provider: provider, Now: now, FindOutbox: lookup.Outbox}
 	f.Quiet = outbox.QuietHours(item, provider, lookup.Provider)
 	if provider != nil && providerhealth.IsPauseInForce(provider.Status.Pause, provider, now) {
@@ -276,6 +281,7 @@ func isWaitingForGroup(f outbox.Facts) bool {
 	if wait == 0 {
 		return false
 	}
+	// Looking back by wait is enough: if quiet hours ended before that, the wait that followed them is over.
 	readySince := datetime.Later(outbox.EnqueueTime(f.Outbox).Time, FindQuietHoursEnd(f, wait))
 	return f.Now.Before(readySince.Add(wait))
 }

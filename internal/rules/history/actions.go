@@ -32,11 +32,13 @@ type declaration struct {
 // recordActions adds the user actions since the last status write to a history. It finds them by comparing the spec with
 // h.Observed, and then updates h.Observed for the next comparison.
 func recordActions(h *v1alpha1.History, item *v1alpha1.WorkItem, now time.Time) {
-	observed := v1alpha1.ObservedSpec{DueTime: item.CurrentDueTime(), SnoozedUntil: item.Spec.SnoozedUntil}
+	nextObserved := v1alpha1.ObservedSpec{DueTime: item.CurrentDueTime(), SnoozedUntil: item.Spec.SnoozedUntil}
 	// First add the declarations: the actions that spec.acknowledgement, spec.completion and spec.lastAction describe.
 	var added []v1alpha1.ActionRecord
 	for _, declared := range listDeclarations(item, &h.Observed) {
-		observed.Recorded = append(observed.Recorded, declared.id)
+		// A declaration is marked as observed even if it has not taken effect. If it stays in the spec, a later change is
+		// then not attributed to its user.
+		nextObserved.Recorded = append(nextObserved.Recorded, declared.id)
 		wasObserved := slices.Contains(h.Observed.Recorded, declared.id)
 		if wasObserved || !declared.isApplied {
 			continue
@@ -56,7 +58,7 @@ func recordActions(h *v1alpha1.History, item *v1alpha1.WorkItem, now time.Time) 
 		}
 	}
 	appendActions(h, added, item, now)
-	h.Observed = observed
+	h.Observed = nextObserved
 }
 
 // appendActions fills in the remaining fields of new actions, and appends them to a history, oldest first. If the history
@@ -67,7 +69,7 @@ func appendActions(h *v1alpha1.History, actions []v1alpha1.ActionRecord, item *v
 		action.RecordedTime = apiutil.Timestamp(now)
 		action.Note = apiutil.ShortenBytes(action.Note, maxNoteBytes)
 		if action.Type == v1alpha1.ActionAssigned && hasObservedAssignee(item) {
-			action.PreviousAssignee = new(item.Status.Assignee)
+			action.PreviousAssignee = new(item.Status.Assignee) // The status still has the assignee from before the edit.
 		}
 	}
 	slices.SortStableFunc(actions, func(a, b v1alpha1.ActionRecord) int { return TimeOf(&a).Compare(TimeOf(&b).Time) })
@@ -198,10 +200,10 @@ func listChanges(item *v1alpha1.WorkItem, observed *v1alpha1.ObservedSpec, now t
 	return changes
 }
 
-// findStateChange returns Completed, Cancelled or Reopened, or "" if the item's state is unchanged. Removing a snooze
-// before it ends counts as Reopened.
+// findStateChange returns Completed, Cancelled or Reopened, or "" if the item's state is unchanged. The previous state is
+// read from status.phase, which does not show the edit yet. Removing a snooze before it ends counts as Reopened.
 func findStateChange(item *v1alpha1.WorkItem, wasSnoozedUntil *metav1.Time, now time.Time) v1alpha1.ActionType {
-	state := item.Wanted()
+	state := item.Wanted() // Unlike spec.state, this is Active if the completion was for an earlier due time.
 	wasCompleted := item.Status.Phase == v1alpha1.PhaseCompleted
 	wasCancelled := item.Status.Phase == v1alpha1.PhaseCancelled
 	if state == v1alpha1.StateCompleted && !wasCompleted {

@@ -62,6 +62,7 @@ func addRecipients(record v1alpha1.DeliveryRecord, ob *v1alpha1.NotificationOutb
 		}
 	}
 	if len(accepted) > 0 && len(others) > 0 {
+		// record keeps the outbox's result and reason, which describe the failure for the others.
 		sent := record
 		sent.Result = v1alpha1.NotificationSent
 		sent.Reason = ""

@@ -47,6 +47,8 @@ type Incident struct {
 // open. The intents are read oldest first, because a trigger that comes after a resolve opens the incident again.
 func FindIncident(item *v1alpha1.WorkItem, key string) Incident {
 	var triggers []*v1alpha1.Intent
+	// Both flags are needed. Once the item is completed, for example, a sent trigger no longer sets mayBeOpen. Its Cleared
+	// then sets awaitsResolve until it is delivered.
 	var mayBeOpen, awaitsResolve bool
 	for i := range item.Status.Notifications {
 		in := &item.Status.Notifications[i]

@@ -143,7 +143,8 @@ func IsSuppressed(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
 	return Evaluate(NewFacts(item, time.Time{}), in).Action == Suppress
 }
 
-// checkActive suppresses the notifications of an item that is completed or cancelled.
+// checkActive suppresses the notifications of an item that is completed or cancelled. It uses Wanted instead of
+// spec.state, because an item that was completed for an earlier due time is active again.
 func checkActive(f Facts, _ *v1alpha1.Intent) string {
 	switch f.Item.Wanted() {
 	case v1alpha1.StateCompleted:
@@ -204,7 +205,7 @@ func checkOccurrence(f Facts, in *v1alpha1.Intent) string {
 		return in.Reason
 	}
 	if IsSnoozed(f.Item) {
-		return v1alpha1.ReasonSnoozed
+		return v1alpha1.ReasonSnoozed // Unlike the end of an occurrence, a snooze also stops replays and webhook events.
 	}
 	hasEnded := !IsOngoing(st, in.Occurrence)
 	if hasEnded && f.MustBeCurrent {
@@ -246,6 +247,7 @@ func hasPermanentReason(st *v1alpha1.WorkItemStatus, in *v1alpha1.Intent) bool {
 // (see IsSameOverduePeriod). Resuming starts a new occurrence, but the recipients already know that the item is overdue.
 // For them the notification would be a repeat, and an acknowledgement stops repeats.
 func checkResumed(f Facts, in *v1alpha1.Intent) string {
+	// The period must reach from the occurrence before the notification's own up to the latest one.
 	previous := in.Occurrence - 1
 	if f.IsAcknowledged && IsSameOverduePeriod(f.Item, previous, f.Item.Status.Occurrence) {
 		return v1alpha1.ReasonLapsed
@@ -260,6 +262,7 @@ func checkUnacknowledged(f Facts, in *v1alpha1.Intent) string {
 	if isHandover(in) && ack != nil && !IsByAssignee(f.Item, ack) {
 		return "" // For example, Ada has acknowledged the item, and Bob is the new assignee.
 	}
+	// A webhook may still get an escalation of an earlier occurrence. The acknowledgement does not stop that one.
 	if f.IsAcknowledged && in.Occurrence == f.Item.Status.Occurrence {
 		return v1alpha1.ReasonLapsed
 	}
@@ -312,6 +315,7 @@ func IsReplaced(intents []v1alpha1.Intent, in *v1alpha1.Intent) bool {
 			// for example, is stopped by any user's acknowledgement, so the new assignee might never be notified.
 			return false
 		}
+		// A follow-up only updates earlier notifications, and a superseded notification is not sent, so neither is a substitute.
 		return !IsFollowUp(later.Transition) && later.Phase != v1alpha1.NotificationSuperseded
 	})
 }

@@ -19,7 +19,8 @@ func MayLeaveIncidentOpen(in *v1alpha1.Intent) bool {
 	if in.Phase == v1alpha1.NotificationSent || in.Phase == v1alpha1.NotificationSuperseded {
 		return false
 	}
-	// An email that reached only some of its recipients is dead-lettered, but counts as delivered here.
+	// An email that reached only some of its recipients is dead-lettered, but counts as delivered here. Email opens no
+	// incident, so one failing address need not prevent the deletion of the item.
 	return in.Reason != outcome.ReasonPartiallyDelivered
 }
 

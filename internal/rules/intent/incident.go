@@ -19,7 +19,7 @@ func IncidentKey(trigger *v1alpha1.Intent) string {
 // IsRetrigger reports whether a notification triggers the incident of an earlier notification again. An incident has the
 // key of the notification that opened it.
 func IsRetrigger(in *v1alpha1.Intent) bool {
-	ownKey := cmp.Or(in.PreviousKey, in.IdempotencyKey)
+	ownKey := cmp.Or(in.PreviousKey, in.IdempotencyKey) // After a restore, PreviousKey has the original key.
 	return IncidentKey(in) != ownKey
 }
 

@@ -21,6 +21,7 @@ func ReminderDueTime(item *v1alpha1.WorkItem) *metav1.Time {
 	if due == nil {
 		return nil
 	}
+	// DueAt is the later of the due time and the end of the snooze.
 	if isSnoozedPastDue := !due.Equal(item.DueAt()); isSnoozedPastDue {
 		return nil // The user who snoozed the item needs no reminder. It becomes overdue when the snooze ends.
 	}
@@ -101,7 +102,7 @@ func isReminderTarget(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
 			return false
 		}
 		// The intent stores its lead time in seconds. The spec can give it in months, whose length depends on the due
-		// time.
+		// time. Before returns that length as a duration.
 		isSameLeadTime := leadTime.Before(due) == intentLeadTime
 		return isSameLeadTime && hasTarget(ReminderTargets(item, &reminder), in.ProviderName)
 	})
@@ -177,7 +178,7 @@ func CoversStep(item *v1alpha1.WorkItem, in *v1alpha1.Intent, index int) bool {
 	}
 	committed := apiutil.TimeOf(in.TransitionTime)
 	due := apiutil.TimeOf(item.DueAt())
-	if hasStepLevel := int(in.EscalationLevel) == index+1; !hasStepLevel {
+	if hasStepLevel := int(in.EscalationLevel) == index+1; !hasStepLevel { // Levels are counted from 1.
 		return !committed.Before(due.Add(step.After.Duration))
 	}
 	// The level matches, so the intent was probably committed for this step. The comparison is more lenient here, so that

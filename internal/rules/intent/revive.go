@@ -10,7 +10,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 )
 
-// IsReversible reports whether a notification that was suppressed for this reason can be sent later.
+// IsReversible reports whether a notification that was suppressed for this reason can be sent later. That is the
+// case if the cause can end: for example, the user adds the provider again, or the acknowledgement expires (Lapsed).
 func IsReversible(reason string) bool {
 	switch reason {
 	case v1alpha1.ReasonSnoozed, v1alpha1.ReasonNoLongerNotified, v1alpha1.ReasonLapsed:
@@ -32,6 +33,8 @@ func CanRevive(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
 		// of an acknowledged item, so during a rolling update it would undo the revival.
 		return false
 	}
+	// IsSuppressed alone is too lenient for a revival. For example, it lets the overdue notification of an ended
+	// occurrence pass, because a webhook may still get it.
 	if !Applies(item, in) || !IsTargeted(item, in) {
 		return false
 	}
@@ -66,7 +69,7 @@ func isFormerReminder(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
 	}
 	_, latest := LatestReminders(item.Status.Notifications)
 	if len(latest) == 0 {
-		return false
+		return false // The status lists no reminder, so none has followed this one.
 	}
 	return !slices.ContainsFunc(latest, func(other *v1alpha1.Intent) bool { return other.OutboxName == in.OutboxName })
 }
@@ -81,7 +84,7 @@ func IsGivenUp(st *v1alpha1.WorkItemStatus, in *v1alpha1.Intent, ob *v1alpha1.No
 		return false
 	}
 	if in.Phase != v1alpha1.NotificationSuperseded || !IsReversible(in.Reason) {
-		return false
+		return false // GivenUp only replaces a reason that would allow a revival.
 	}
 	if IsTerminalReason(in.Reason) && !IsOngoing(st, in.Occurrence) {
 		// A completion or cancellation has ended the occurrence. Reopening the item starts a new occurrence, so this

@@ -42,5 +42,6 @@ func IsRestored(item *v1alpha1.WorkItem) bool { return StatusUID(item) != item.U
 
 // HasUID reports whether an item has this UID, or had it before it was restored with its status.
 func HasUID(item *v1alpha1.WorkItem, uid types.UID) bool {
+	// StatusUID has the old UID until the controller adopts the restored status. PreviousUIDs has it from then on.
 	return uid == item.UID || uid == StatusUID(item) || slices.Contains(item.Status.PreviousUIDs, uid)
 }

@@ -21,7 +21,8 @@ func HealthOf(res Result) Health {
 	case ReasonCancelled, ReasonAddressForbidden, ReasonKeyGone, ReasonInvalidMessage:
 		return Inconclusive // The operator itself stopped the request, or never sent it.
 	case ReasonRequestInProgress:
-		return Reachable // The provider has responded that it is still processing an earlier attempt.
+		// The outcome is Ambiguous, but the provider works: it has responded that it is still processing an earlier attempt.
+		return Reachable
 	}
 	if res.Reason == ReasonUnavailable && res.Class == Rejected {
 		// For example, a 503 with Retry-After. The provider has specified when to retry, so the circuit breaker need not

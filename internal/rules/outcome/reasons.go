@@ -43,7 +43,8 @@ const (
 	// ReasonRecipientsDeferred means that the server accepted the message for some recipients and reported a temporary failure for
 	// others.
 	ReasonRecipientsDeferred = "RecipientsDeferred"
-	// ReasonPartiallyDelivered means that the message was delivered to some recipients and failed permanently for the others.
+	// ReasonPartiallyDelivered means that the message was delivered to some recipients and that the operator has stopped
+	// trying the others, for example because they were rejected permanently or the retry deadline passed.
 	ReasonPartiallyDelivered = "PartiallyDelivered"
 	// ReasonTokenExpired means that the receiver rejected a cached OAuth2 token. The next attempt
 	// uses a new one.

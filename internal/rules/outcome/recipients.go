@@ -40,5 +40,6 @@ func IsPartial(reason string) bool {
 	return reason == ReasonRecipientsDeferred || reason == ReasonPartiallyDelivered
 }
 
-// IsComplete reports whether the message has now been accepted for every recipient.
+// IsComplete reports whether the message has now been accepted for every recipient. The class alone does not show
+// that, because a message that reached only some recipients is Accepted too.
 func (r Result) IsComplete() bool { return r.Class == Accepted && !IsPartial(r.Reason) }

@@ -44,7 +44,8 @@ type LostAttempt struct {
 }
 
 // BeginAttempt returns a new attempt and the status that counts it. The caller must write that status before it sends the
-// request (I8). Only the first attempt skips the write, because the creation of the Lease already records it.
+// request (I8). The caller also fills in the attempt's Recipient and Group. The dispatcher skips BeginAttempt if the outbox
+// is in StateNew and it has just created the Lease, because that Lease already records the first attempt.
 //
 // If an earlier attempt was lost, it is recorded first; see RecordLostAttempt.
 func BeginAttempt(
@@ -76,6 +77,7 @@ func RecordLostAttempt(ob *v1alpha1.NotificationOutbox, lost *LostAttempt) v1alp
 	case state == StateInFlight:
 		attempt = *st.LastAttempt
 	case state == StateNew && lost != nil:
+		// The holder comes from the Lease, and the outbox's CRD allows only 253 characters.
 		attempt = v1alpha1.Attempt{Number: 1, Holder: apiutil.Truncate(lost.Holder, 253), Recipient: lost.Recipient, StartTime: lost.Since}
 		countLostFirstAttempt(&st, lost.Since)
 	default:
@@ -131,6 +133,7 @@ func RecordOutcome(
 	res = stopIfProgressIsLost(&st, res)
 	recordProgress(&st, res, isCrossNamespace)
 	countAttempt(&st, start)
+	// IsFixedSinceAttempt compares with this time to detect a later configuration change, which skips the backoff.
 	st.ObservedCorrectionTime = providerhealth.LastConfigChange(provider)
 	// The guarantee is computed for the time of the response, not for the start of the attempt. A slow request can reach
 	// the receiver after the idempotency window has ended, when the receiver has forgotten the key.
@@ -147,7 +150,7 @@ func RecordOutcome(
 	}
 
 	reason := res.Reason
-	mayBeDuplicated := res.Class == outcome.Ambiguous && !res.IsIdempotent
+	mayBeDuplicated := res.Class == outcome.Ambiguous && !res.IsIdempotent // The update of a ticket is idempotent.
 	// After a permanent rejection, such as HTTP 400, FollowRetry does not mean a retry yet. It means that it is still
 	// unknown whether the notification or the provider is at fault.
 	awaitsAttribution := res.Follow == outcome.FollowRetry && providerhealth.IsPermanentRejection(res.Reason)
@@ -157,6 +160,7 @@ func RecordOutcome(
 		st.Phase = v1alpha1.OutboxPending
 		message += rejectionAdvice(ob, res)
 	case res.Follow == outcome.FollowHold:
+		// The sender requires a user's decision, whatever onAmbiguous is. For example, a tracker has returned no ticket ID.
 		finish(&ob.Spec, &st, v1alpha1.OutboxHeld, provider, now)
 	case res.Follow == outcome.FollowDeadLetter:
 		finish(&ob.Spec, &st, v1alpha1.OutboxDeadLettered, provider, now)
@@ -203,7 +207,7 @@ func RecordAbort(
 	res := outcome.NotSent(outcome.ReasonCancelled, "the attempt was cancelled before the request was sent")
 	st := *ob.Status.DeepCopy()
 	if st.Attempts > 0 {
-		st = RecordOutcome(ob, provider, start, res, now, now)
+		st = RecordOutcome(ob, provider, start, res, now, now) // claimEnds matters only for an ambiguous outcome.
 	}
 	st.Phase = v1alpha1.OutboxPending
 	st.NextAttemptTime = apiutil.Timestamp(now) // The receiver has not failed, so there is no backoff.
@@ -211,7 +215,7 @@ func RecordAbort(
 	return st
 }
 
-// attemptOf returns the history entry for a completed attempt.
+// attemptOf returns the history entry for a completed attempt. The reason and the message are cut to the CRD's limits.
 func attemptOf(start RunningAttempt, res outcome.Result, now time.Time) v1alpha1.Attempt {
 	attempt := v1alpha1.Attempt{
 		Number: start.Number, Holder: start.Holder, Recipient: start.Recipient, Group: start.Group,

@@ -161,6 +161,7 @@ func CurrentCause(f Facts) Cause {
 	}
 	if isConfigurationProblem(string(recorded)) {
 		ready := meta.FindStatusCondition(f.Provider.Status.Conditions, v1alpha1.ConditionReady)
+		// ExcusedSince is when the block began, because such a block pauses the retry deadline.
 		isReadyOlderThanBlock := ready == nil || ready.LastTransitionTime.Before(f.Outbox.Status.ExcusedSince)
 		if isReadyOlderThanBlock {
 			return recorded // The dispatcher can find a missing Secret before the provider's status reports it.
@@ -169,6 +170,7 @@ func CurrentCause(f Facts) Cause {
 	if recorded == CauseFailingSibling || causes[recorded].effect == recordsOnly {
 		return recorded // Another outbox, a missing intent or a denied claim blocks the outbox, regardless of the provider.
 	}
+	// Any other block comes from the provider or its quiet hours, so these two checks show whether one applies now.
 	if decision := runChecks(f, checkProvider, checkQuietHours); decision.Cause != "" {
 		return decision.Cause
 	}

@@ -26,6 +26,7 @@ func awaitsRevival(f Facts) bool {
 	if notification == nil || notification.Phase != v1alpha1.NotificationSuperseded {
 		return false
 	}
+	// Applies is true while the message is still accurate, for example while the item is overdue in the same occurrence.
 	return intent.IsReversible(notification.Reason) && intent.Applies(f.Item, notification)
 }
 
@@ -111,6 +112,7 @@ func countLaterRepeats(f Facts) int {
 // compareRepeats orders repeats from oldest to newest. It uses the occurrence and the sequence number, which do not depend on
 // any clock.
 func compareRepeats(a, b *v1alpha1.NotificationOutbox) int {
+	// The sequence number is stored only in the idempotency key, from which SequenceNumber parses it.
 	number := func(ob *v1alpha1.NotificationOutbox) int {
 		return intent.SequenceNumber(&v1alpha1.Intent{IdempotencyKey: ob.Spec.IdempotencyKey, Transition: ob.Spec.Transition})
 	}
@@ -142,6 +144,7 @@ func decideCollection(f Facts) Decision {
 	}
 	if f.Item != nil && !isReported(f.Item, f.Outbox) {
 		// The item has not copied the result yet. If the outbox were deleted, the WorkItem controller would create it again.
+		// No timer is needed, because the update of the item enqueues its outboxes.
 		return Decision{Action: Ignore}
 	}
 	if awaitsClearing(f) || awaitsRevival(f) {
@@ -151,6 +154,7 @@ func decideCollection(f Facts) Decision {
 	if f.Now.Before(expiry) {
 		return WaitFor(CauseRetention, apiutil.Earlier(expiry, nextCheck))
 	}
+	// A deletion cannot be undone, and a stale cache could hide that the item still needs the outbox.
 	return requireUncachedItem(f, Decision{Action: Collect, At: expiry})
 }
 

@@ -79,7 +79,8 @@ type Facts struct {
 type Decision struct {
 	// Action is the next step.
 	Action Action
-	// At is the time for the actions that have one. Zero means never. RecordWait may requeue an outbox sooner.
+	// At is when a Wait ends, or zero if only an event can end it. RecordWait may requeue an outbox sooner. For Collect, it
+	// is when the TTL expired, if a TTL applies.
 	At time.Time
 	// Cause is set for Wait.
 	Cause Cause
@@ -153,11 +154,12 @@ func checkIntent(f Facts) (Decision, bool) {
 		return blockWith(CauseNotRequested, conditions.NotRequested), true
 	}
 	if f.Item == nil {
+		// The cache may not show a new item yet, so only the API server can prove that the item is gone.
 		return requireUncachedItem(f, finishAs(v1alpha1.OutboxSuperseded, v1alpha1.ReasonWorkItemGone)), true
 	}
 	if hasCountedAttempt(&f.Outbox.Status) || f.Outbox.Status.Decision != nil {
 		// A retry or a replay is not checked. The item removes the intents of earlier occurrences, so a valid outbox may
-		// have none by now.
+		// have none by now. A decision on an unfinished outbox is always a replay, because the others finish it.
 		return Decision{}, false
 	}
 	notification := f.Item.Status.Notification(f.Outbox.Name)
@@ -263,7 +265,7 @@ func checkPause(f Facts) (Decision, bool) {
 	if IsReplayedSincePause(f.Outbox, pause) {
 		return Decision{}, false // The replay tests whether the provider works again.
 	}
-	until := apiutil.TimeOf(pause.Until)
+	until := apiutil.TimeOf(pause.Until) // It is zero if only a change of the configuration ends the pause.
 	if isPausedByOwnAttempt(&f.Outbox.Status) {
 		// This outbox's own attempt caused the pause, and its status already shows why. CauseProbe keeps that status.
 		return WaitFor(CauseProbe, until), true
@@ -316,6 +318,7 @@ func checkAttribution(f Facts) (Decision, bool) {
 	if f.RejectsAll {
 		return Decision{}, false // The provider may be at fault, so the notification is retried.
 	}
+	// Keep the message that RecordOutcome wrote, which has the receiver's response and any advice.
 	rejection := conditions.Message{apiutil.DeliveredCondition(st).Message}
 	return finishAs(v1alpha1.OutboxDeadLettered, st.LastAttempt.Reason).WithMessage(rejection), true
 }

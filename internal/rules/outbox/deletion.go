@@ -74,6 +74,7 @@ func decideDeletionResolve(f Facts) Decision {
 	}
 	incident := intent.FindIncident(f.Item, f.ResolvedIncident)
 	tracksIncident := len(incident.Triggers) > 0
+	// id.WorkItemUID is the UID that the item had when it opened the incident. HasUID also accepts a UID from before a restore.
 	if !tracksIncident && !intent.HasUID(f.Item, id.WorkItemUID) {
 		return decideAfterDeletion(f) // An unrelated item has taken the name.
 	}
@@ -122,6 +123,7 @@ func decideAfterDeletion(f Facts) Decision {
 	if apiutil.IsFinished(st) {
 		return decideCollectionWithoutItem(f)
 	}
+	// A provider that is missing or has another type may be restored, so the outbox is kept; checkProvider then blocks it.
 	hasProvider := f.Provider != nil && f.Provider.Spec.Type == f.Outbox.Spec.Payload.Format
 	if hasProvider && !sendsResolved(f.Provider) && st.Decision == nil {
 		// The provider does not have onEnd: Tell, and no user has replayed the outbox, so the resolve is not wanted.
@@ -130,6 +132,7 @@ func decideAfterDeletion(f Facts) Decision {
 	if IsDormant(f.Outbox) {
 		return requireUncachedItem(f, WaitFor(CauseActivation, activationEnd(f)))
 	}
+	// The other checks do not apply: a deletion resolve has no intent and no previous key, and quiet hours delay no follow-up.
 	return runChecks(f, checkProvider, checkAttribution, checkAmbiguous, checkDeadline, checkBackoff)
 }
 
@@ -177,7 +180,8 @@ func recordActivation(f Facts, firstAttempt time.Time) v1alpha1.NotificationOutb
 	return st
 }
 
-// findTriggerReceipt returns the receipt of the notification that opened the incident, or "" if there is none yet.
+// findTriggerReceipt returns the receipt of the notification that opened the incident, or "" if there is none yet. For
+// PagerDuty, the receipt identifies the routing key that the resolve must use.
 func findTriggerReceipt(f Facts) string {
 	if f.Item == nil {
 		return ""

@@ -37,7 +37,8 @@ func WindowEnd(st *v1alpha1.NotificationOutboxStatus, provider *v1alpha1.Notific
 	return st.FirstAttemptTime.Add(provider.Spec.Idempotency.Window.Duration), true
 }
 
-// ProviderGuarantee returns the guarantee of a first attempt at a provider.
+// ProviderGuarantee returns the guarantee of a first attempt at a provider. It passes an empty outbox to GuaranteeNow. The
+// idempotency window of that outbox has not started, so the time does not matter.
 func ProviderGuarantee(provider *v1alpha1.NotificationProvider) v1alpha1.Guarantee {
 	return GuaranteeNow(&v1alpha1.NotificationOutboxSpec{}, &v1alpha1.NotificationOutboxStatus{}, provider, time.Time{})
 }

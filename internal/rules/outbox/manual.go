@@ -26,7 +26,8 @@ const (
 )
 
 // ReadDecision returns the manual decision that a user has requested through an outbox's annotations, without
-// validating it. If the user gave no name, By is the field manager of the annotation.
+// validating it. If the user gave no name, By is the field manager of the annotation. The reason and the name are cut
+// to the CRD's limits.
 func ReadDecision(ob *v1alpha1.NotificationOutbox) v1alpha1.Decision {
 	requested := v1alpha1.Decision{
 		Action: v1alpha1.DecisionAction(ob.Annotations[v1alpha1.AnnotationDecision]),
@@ -39,7 +40,8 @@ func ReadDecision(ob *v1alpha1.NotificationOutbox) v1alpha1.Decision {
 	return requested
 }
 
-// findDecisionManager returns the field manager that set the decision annotation.
+// findDecisionManager returns the field manager that set the decision annotation, or "unknown". In managedFields, each
+// manager lists its fields as JSON keys with the prefix "f:".
 func findDecisionManager(ob *v1alpha1.NotificationOutbox) string {
 	for _, entry := range ob.ManagedFields {
 		if entry.FieldsV1 != nil && strings.Contains(entry.FieldsV1.String(), `"f:`+v1alpha1.AnnotationDecision+`"`) {
@@ -60,6 +62,7 @@ func ValidateDecision(ob *v1alpha1.NotificationOutbox, requested v1alpha1.Decisi
 	case v1alpha1.DecisionReplay:
 		return validateReplay(ob, requested)
 	case v1alpha1.DecisionMarkSent, v1alpha1.DecisionAbandon:
+		// Held and DeadLettered are finished too, but they are the phases that wait for such a decision.
 		isFinal := phase == v1alpha1.OutboxSent || phase == v1alpha1.OutboxSuperseded
 		if !isFinal {
 			return DecisionValid, ""
@@ -84,6 +87,7 @@ func validateReplay(ob *v1alpha1.NotificationOutbox, requested v1alpha1.Decision
 	if isApplied(ob, requested) && (isFinished || StateOf(ob) == StateReplayed) {
 		return DecisionApplied, ""
 	}
+	// An outbox that a paused provider blocks may be replayed even before its first attempt; see IsReplayedSincePause.
 	awaitsRetry := hasCountedAttempt(st) || apiutil.DeliveredCondition(st).Reason == v1alpha1.ReasonProviderNotReady
 	if !isFinished && awaitsRetry {
 		return DecisionValid, ""
@@ -112,7 +116,8 @@ func isApplied(ob *v1alpha1.NotificationOutbox, requested v1alpha1.Decision) boo
 	return recorded != nil && recorded.Action == requested.Action && recorded.Reason == requested.Reason
 }
 
-// RecordDecision returns the status after applying a manual decision.
+// RecordDecision returns the status after applying a manual decision. An earlier attempt that was lost may have delivered
+// the notification, so it is recorded first; see RecordLostAttempt.
 func RecordDecision(
 	ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, lost *LostAttempt,
 	requested v1alpha1.Decision, now time.Time,

@@ -32,7 +32,7 @@ const (
 // sibling is a notification of the outbox's item to the outbox's provider.
 type sibling struct {
 	*v1alpha1.Intent
-	// outbox is nil if it does not exist, or if the intent has its final result.
+	// outbox is nil if none is known. listSiblings also leaves it nil if the intent has its final result.
 	outbox *v1alpha1.NotificationOutbox
 }
 
@@ -98,14 +98,16 @@ func (s sibling) result() (v1alpha1.NotificationPhase, string) {
 		return s.Phase, s.Reason
 	}
 	st := &s.outbox.Status
-	phase := cmp.Or(st.Phase, v1alpha1.OutboxPending)
+	phase := cmp.Or(st.Phase, v1alpha1.OutboxPending) // A new outbox has no phase yet.
 	return v1alpha1.NotificationPhase(phase), apiutil.DeliveredCondition(st).Reason
 }
 
+// isReplayed reports whether a user has replayed a sibling. It is also true after MarkSent or Abandon, but the sibling has
+// then finished.
 func (s sibling) isReplayed() bool { return s.outbox != nil && s.outbox.Status.Decision != nil }
 
 // isDelivered reports whether a sibling counts as delivered. A Held sibling counts too, because it may have arrived and its
-// provider wants no duplicates.
+// provider wants no duplicates. So does one that was dead-lettered after it had reached some of its recipients.
 func (s sibling) isDelivered() bool {
 	phase, reason := s.result()
 	return phase == v1alpha1.NotificationSent || phase == v1alpha1.NotificationHeld || reason == outcome.ReasonPartiallyDelivered
@@ -212,6 +214,7 @@ func haveAwaitedProvider(provider *v1alpha1.NotificationProvider, earlier, later
 		// An outbox is only created while its provider exists. So the provider existed earlier, and has been recreated.
 		return false
 	}
+	// If the later sibling fired before the provider existed, so did the earlier one.
 	return later.TransitionTime.Before(&provider.CreationTimestamp)
 }
 

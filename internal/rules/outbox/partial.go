@@ -24,13 +24,14 @@ func ReadProgress(st *v1alpha1.NotificationOutboxStatus) []outcome.Recipient {
 	return recipients
 }
 
-// recordProgress stores the state of each recipient, so that a retry goes only to the remaining ones.
+// recordProgress stores the state of each recipient, so that a retry goes only to the remaining ones. The texts are cut to the
+// CRD's limits.
 func recordProgress(st *v1alpha1.NotificationOutboxStatus, res outcome.Result, isCrossNamespace bool) {
 	if res.Recipients == nil {
-		return
+		return // The delivery is not partial, or this attempt has no result per recipient. Any stored progress still holds.
 	}
 	st.Recipients = nil
-	st.Receipt = apiutil.Truncate(res.Receipt, 1024)
+	st.Receipt = apiutil.Truncate(res.Receipt, 1024) // The retry needs it to use the same email thread.
 	for _, r := range res.Recipients {
 		stored := v1alpha1.RecipientStatus{ID: r.ID, State: v1alpha1.RecipientState(r.State)}
 		// An outbox must not reveal the addresses of a provider in another namespace.

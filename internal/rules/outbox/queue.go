@@ -13,7 +13,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-// PendingSince returns when an outbox's transition was committed, or its EnqueueTime if that is unknown.
+// PendingSince returns when an outbox's transition was recorded in its item, or its EnqueueTime if that is unknown.
 func PendingSince(ob *v1alpha1.NotificationOutbox) time.Time {
 	if at, ok := TransitionTime(ob); ok {
 		return at
@@ -45,6 +45,7 @@ func wasRejected(attempt *v1alpha1.Attempt) bool {
 
 // ChooseProbe returns the outbox whose attempt tests whether a paused provider works again, or nil if none is due. The outboxes
 // take turns, so that one faulty notification cannot keep the provider paused. The least recently attempted one is next.
+// shouldSkip lets the caller exclude outboxes, such as those that wait for a sibling.
 func ChooseProbe(
 	outboxes []v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, now time.Time,
 	shouldSkip func(*v1alpha1.NotificationOutbox) bool,
@@ -58,6 +59,7 @@ func ChooseProbe(
 		if shouldSkip(ob) {
 			continue
 		}
+		// The facts omit Pause, so that only the outbox's own backoff counts.
 		if due := NextAttempt(Facts{Outbox: ob, Provider: provider, Now: now}); due.After(now) {
 			continue // The outbox is still in its backoff.
 		}
@@ -97,5 +99,5 @@ func DueTime(item *v1alpha1.WorkItem, ob *v1alpha1.NotificationOutbox) (at time.
 	if !ob.Spec.TransitionTime.Equal(item.Status.OccurrenceTime) {
 		return time.Time{}, false // The provider was added after the item became overdue.
 	}
-	return intent.DueSince(item, item.Status.OverdueTime.Time), true
+	return intent.DueSince(item, item.Status.OverdueTime.Time), true // An item that was created overdue counts from its creation.
 }

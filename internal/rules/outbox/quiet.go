@@ -64,12 +64,14 @@ func checkQuietHours(f Facts) (Decision, bool) {
 	if !until.After(nextAttempt) {
 		return Decision{}, false // Quiet hours add no delay.
 	}
+	// The message is stored in the status. With UTC, its text does not depend on any replica's time zone.
 	message := conditions.QuietUntil.With(until.UTC().Format(time.RFC3339))
 	return WaitFor(CauseQuietHours, until).WithMessage(message), true
 }
 
 // isRetryOfPossibleDelivery reports whether the next attempt repeats one that may have arrived. Such a retry is sent even
-// during quiet hours. If the provider uses idempotency keys, the result is false once the idempotency window has ended.
+// during quiet hours, because a receiver with idempotency keys recognizes it as a duplicate only within the idempotency
+// window. Once that window has ended, the result is false. For a provider without idempotency keys, there is no such limit.
 func isRetryOfPossibleDelivery(f Facts) bool {
 	last := f.Outbox.Status.LastAttempt
 	if last == nil || last.Outcome == v1alpha1.OutcomeRejected {
@@ -137,6 +139,7 @@ func scheduleSteps(item *v1alpha1.WorkItem, occurrence int32, quiet map[string]*
 		steps = append(steps, scheduledStep{
 			providerName: notification.ProviderName, committed: committed, quietEnd: quietEnd, sendTime: sendTime,
 		})
+		// Earlier ignores a zero time, so the level's first step sets both times.
 		current.committed = apiutil.Earlier(current.committed, committed)
 		current.sendTime = apiutil.Earlier(current.sendTime, sendTime)
 	}

@@ -15,6 +15,7 @@ import (
 
 // CurrentRecipient returns the recipient of an attempt that is made now. "" means the provider's default recipient.
 func CurrentRecipient(f Facts) v1alpha1.Recipient {
+	// Only a delivery to the default recipients can be partial, because any other recipient is a single address.
 	if HasPartialDelivery(&f.Outbox.Status) {
 		return "" // Finish the delivery to the default recipients, even if the assignee has changed.
 	}

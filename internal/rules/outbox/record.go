@@ -36,7 +36,7 @@ func finish(
 	}
 	st.FinishedTime = apiutil.Timestamp(now)
 	st.NextAttemptTime = nil
-	st.ExcusedSince = nil
+	st.ExcusedSince = nil // The length of the pause is not needed: a replay or a revival restarts the retry deadline.
 }
 
 // RecordFinish returns the status of an outbox that finishes without a new attempt, for example because its item was

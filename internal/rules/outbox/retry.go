@@ -35,7 +35,7 @@ func scheduleRetry(
 	switch {
 	case providerhealth.IsTimeout(res):
 		delay = max(delay, timeoutBackoff(policy, st.History))
-		if res.Follow == outcome.FollowPause {
+		if res.Follow == outcome.FollowPause { // Timeouts of several notifications in a row have paused the provider.
 			st.ExcusedSince = apiutil.Timestamp(now)
 		}
 	case res.Follow == outcome.FollowPause:
@@ -45,13 +45,13 @@ func scheduleRetry(
 		st.ExcusedSince = apiutil.Timestamp(now)
 		return // No attempt is scheduled until the provider's configuration changes.
 	case res.RetryAfter > 0 && res.Class == outcome.Rejected:
-		delay = max(delay, ratelimit.RetryAfter(policy, res.RetryAfter))
+		delay = max(delay, ratelimit.RetryAfter(policy, res.RetryAfter)) // RetryAfter caps the requested delay at maxBackoff.
 	}
 	at := now.Add(delay)
 	if res.Class == outcome.Ambiguous && at.Before(claimEnds) {
 		at = claimEnds // The request may still be in progress at the receiver, so wait until its claim has expired.
 	}
-	st.NextAttemptTime = apiutil.TimestampRoundedUp(at)
+	st.NextAttemptTime = apiutil.TimestampRoundedUp(at) // The API stores whole seconds, and the retry must not be early.
 }
 
 // timeoutBackoff returns the minimum delay after a timeout. The history must end with the attempt that timed out. The delay
@@ -101,7 +101,7 @@ func RetryDeadline(st *v1alpha1.NotificationOutboxStatus, policy v1alpha1.RetryP
 	seconds := min(max(st.ExcusedSeconds, 0), maxPausedSeconds)
 	excused := time.Duration(seconds) * time.Second
 	if st.ExcusedSince != nil {
-		excused += max(now.Sub(st.ExcusedSince.Time), 0)
+		excused += max(now.Sub(st.ExcusedSince.Time), 0) // A replica whose clock is ahead may have written ExcusedSince.
 	}
 	return st.RetryStartTime.Add(policy.Deadline.Duration + excused), true
 }
@@ -117,13 +117,13 @@ func runRetryDeadline(st *v1alpha1.NotificationOutboxStatus, now time.Time) {
 }
 
 // resumeRetryDeadline ends the pause of the retry deadline, if there is one, and adds the length of the pause to
-// excusedSeconds.
+// excusedSeconds, rounded down.
 //
 // The length is added even if the deadline has not started. A lost first attempt may be discovered later, and the deadline
 // then starts at that attempt, before the pause.
 func resumeRetryDeadline(st *v1alpha1.NotificationOutboxStatus, now time.Time) {
 	if st.ExcusedSince != nil {
-		paused := max(now.Sub(st.ExcusedSince.Time), 0)
+		paused := max(now.Sub(st.ExcusedSince.Time), 0) // A replica whose clock is ahead may have written ExcusedSince.
 		st.ExcusedSeconds += int64(paused / time.Second)
 	}
 	st.ExcusedSince = nil

@@ -69,6 +69,7 @@ func listTicketSiblings(f Facts) []sibling {
 // would create two tickets. It is stricter than the usual order: no notification overtakes another, and replays wait too.
 func checkTicketCreation(f Facts) (Decision, bool) {
 	siblings := listTicketSiblings(f)
+	// ownIndex is -1 if the item no longer lists the outbox. No sibling then counts as older.
 	ownIndex := slices.IndexFunc(siblings, func(s sibling) bool { return s.outbox == f.Outbox })
 	for i, other := range siblings {
 		if i == ownIndex {
@@ -82,6 +83,7 @@ func checkTicketCreation(f Facts) (Decision, bool) {
 		}
 		isOlder := i < ownIndex
 		if until, isAwaited := shouldYieldCreation(f, other, isOlder); isAwaited {
+			// isNewer is always false: even a newer sibling is awaited for its ticket, and not because it may replace f.Outbox.
 			cause := classifySiblingWait(f, other, false)
 			return WaitFor(cause, until).WithMessage(conditions.AwaitingOtherOutbox.With(other.OutboxName)), true
 		}
@@ -95,7 +97,7 @@ func checkTicketCreation(f Facts) (Decision, bool) {
 func shouldYieldCreation(f Facts, other sibling, isOlder bool) (until time.Time, isAwaited bool) {
 	if other.outbox == nil {
 		if !isOlder {
-			return time.Time{}, false
+			return time.Time{}, false // Without an outbox, the sibling has no rank, so only its age decides.
 		}
 		return shouldWaitFor(f, other)
 	}

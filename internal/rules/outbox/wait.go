@@ -29,10 +29,12 @@ func RecordWait(f Facts, d Decision) (st v1alpha1.NotificationOutboxStatus, next
 	// The status must show the guarantee that another attempt would have (I11). That includes a Held outbox, which a user
 	// may replay.
 	mayBeAttempted := !apiutil.IsFinished(&st) || st.Phase == v1alpha1.OutboxHeld
+	// An empty guarantee stays empty here. The first attempt or block sets it.
 	if !mayBeAttempted || st.Guarantee == "" || f.Provider == nil {
 		return st, d.At
 	}
 	st.Guarantee = GuaranteeNow(&f.Outbox.Spec, &st, f.Provider, f.Now)
+	// windowEnd is zero if there is no window. Earlier treats a zero d.At as never.
 	if windowEnd, _ := WindowEnd(&st, f.Provider); f.Now.Before(windowEnd) {
 		return st, apiutil.Earlier(d.At, windowEnd) // The guarantee changes when the idempotency window ends.
 	}
@@ -79,7 +81,7 @@ func RecordBlocked(
 		if causes[d.Cause].effect == pausesDeadline {
 			st.ExcusedSince = cmp.Or(st.ExcusedSince, apiutil.Timestamp(now))
 		} else {
-			resumeRetryDeadline(&st, now)
+			resumeRetryDeadline(&st, now) // The deadline runs while a claim is denied, so end the pause of any earlier block.
 		}
 	}
 	// Another version of the operator may have stored the same message in other words. Choose keeps the stored text in that
@@ -127,5 +129,6 @@ func blockWith(cause Cause, message conditions.Message) Decision {
 // outbox is dead-lettered on time.
 func WaitForAttempt(f Facts, cause Cause, at time.Time) Decision {
 	deadline, _ := RetryDeadline(&f.Outbox.Status, f.Provider.Spec.Retry, f.Now)
+	// A deadline that has not started is zero, which Earlier ignores.
 	return WaitFor(cause, apiutil.Earlier(at, deadline))
 }

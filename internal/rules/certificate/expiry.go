@@ -36,7 +36,7 @@ func FindExpiry(data []byte) (time.Time, error) {
 	if err != nil {
 		return time.Time{}, err
 	}
-	current := dropReplaced(bundle, bundle)
+	current := dropReplaced(bundle, bundle) // This is never empty, because the certificate that expires last has no successor.
 	return slices.MinFunc(current, compareExpiry).expiry, nil
 }
 
@@ -64,6 +64,7 @@ func ListChainExpiries(chainData, caData []byte) ([]Expiry, error) {
 		findEndOfChain(chain).isLeaf = true
 	}
 	separateCAs, caErr := readBundle(caData)
+	// readBundle also returns an error for blank data, but caData is optional.
 	hasUnreadableCAs := caErr != nil && len(bytes.TrimSpace(caData)) > 0
 	if err == nil && hasUnreadableCAs {
 		err = fmt.Errorf("only the chain is tracked, not all of its CAs, such as those in ca.crt: %w", caErr)
@@ -74,7 +75,7 @@ func ListChainExpiries(chainData, caData []byte) ([]Expiry, error) {
 	leaves, chainCAs := splitLeaves(dropReplaced(chain, chain))
 	separateCAs = dropReplaced(separateCAs, slices.Concat(chain, separateCAs))
 
-	lastLeaf := slices.MaxFunc(leaves, compareExpiry)
+	lastLeaf := slices.MaxFunc(leaves, compareExpiry) // The chain has a leaf by now, and dropReplaced keeps every leaf.
 	outlastsLeaves := func(ca *summary) bool { return !ca.expiry.Before(lastLeaf.expiry) }
 	cas := slices.DeleteFunc(slices.Concat(chainCAs, separateCAs), outlastsLeaves)
 	return nameExpiries(leaves, cas), err
@@ -169,8 +170,8 @@ func splitLeaves(certificates []*summary) (leaves, cas []*summary) {
 // nameExpiries turns certificates into a list of at most maxExpiries named expiries: first the leaves and then the CAs, each
 // earliest first. It sorts both arguments in place.
 //
-// Certificates that expire at the same time share one Expiry, which is named after the first of them. A repeated name gets a
-// number, as in "certificate shop (2)".
+// Certificates that expire at the same time share one Expiry, because a source has one item for each date. The Expiry is named
+// after the first of them. A repeated name gets a number, as in "certificate shop (2)".
 func nameExpiries(leaves, cas []*summary) []Expiry {
 	slices.SortStableFunc(leaves, compareExpiry)
 	slices.SortStableFunc(cas, compareExpiry)

@@ -143,6 +143,7 @@ func (expiryCost) CallCost(function, _ string, args []ref.Val, _ ref.Val) *uint6
 	cost := uint64(1)
 	for _, arg := range args {
 		text, _ := unwrapText(arg)
+		// decodeBundle rejects a larger argument without parsing it, so the excess is not charged.
 		cost += uint64(min(len(text), maxBundleBytes)) / bytesPerCostUnit
 	}
 	return &cost

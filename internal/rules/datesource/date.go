@@ -17,6 +17,7 @@ const dueAtLayout = "15:04"
 
 // Date is the date of an object: either an instant or a calendar day.
 type Date struct {
+	// at is in UTC. For a calendar day, it is midnight UTC of that day, whatever the source's time zone.
 	at    time.Time
 	isDay bool
 }

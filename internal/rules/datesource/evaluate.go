@@ -72,8 +72,8 @@ func (s *Source) Evaluate(o *Object) (*Task, error) {
 }
 
 // evaluateTexts sets the title, description and assignee of a task. Each field gets the result of its expression. If the
-// expression is unset, fails or returns no text, the field gets the template's value. The error names the expressions that
-// failed.
+// expression is unset, fails or returns no text, the field gets the template's value. The API requires a title, so a title that is
+// still blank gets a default. The error names the expressions that failed.
 func (s *Source) evaluateTexts(o *Object, task *Task) error {
 	task.textErrors = map[string]error{}
 	var failures []error
@@ -89,6 +89,7 @@ func (s *Source) evaluateTexts(o *Object, task *Task) error {
 		}
 		return sanitizeText(text, limit, isMultiline)
 	}
+	// The API accepts line breaks in a title and a description, but not in an assignee.
 	title := evaluateField(fieldTitle, s.title, maxTitle, multiline)
 	description := evaluateField(fieldDescription, s.description, maxDescription, multiline)
 	assignee := evaluateField(fieldAssignee, s.assignee, maxAssignee, singleLine)
@@ -143,7 +144,7 @@ const (
 func sanitizeText(text string, limit int, isMultiline bool) string {
 	text = strings.Map(func(r rune) rune {
 		switch {
-		case r == utf8.RuneError:
+		case r == utf8.RuneError: // strings.Map passes U+FFFD for invalid UTF-8. The API rejects a literal U+FFFD too.
 			return -1
 		case isMultiline && strings.ContainsRune("\t\n\r", r):
 			return r

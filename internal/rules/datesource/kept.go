@@ -19,6 +19,7 @@ import (
 // spec.certificates. The planner keeps only this metadata and the certificates, so that it stores no private keys.
 //
 // Only two annotations are kept, because tools such as kubectl and kapp copy a whole Secret, with its key, into an annotation.
+// The presets read these two: one sets the assignee, and the other identifies the Secrets that cert-manager manages.
 func ListKeptMetadata() [][]string {
 	paths := [][]string{{"apiVersion"}, {"kind"}, {"type"}}
 	for _, field := range []string{"name", "namespace", "uid", "resourceVersion", "creationTimestamp", "deletionTimestamp", "labels"} {

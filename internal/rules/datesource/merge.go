@@ -41,7 +41,8 @@ func writeLastApplied(item *v1alpha1.WorkItem, applied lastApplied) {
 	item.Annotations[v1alpha1.AnnotationLastApplied] = string(encoded)
 }
 
-// ListAppliedAnnotations returns the keys of the annotations that a source's template has set on an item.
+// ListAppliedAnnotations returns the keys of the annotations that a source's template has set on an item. The cache keeps
+// these annotations, because mergeFields would take a missing one for a user's edit.
 func ListAppliedAnnotations(item *v1alpha1.WorkItem) (keys []string) {
 	applied, _ := readLastApplied(item)
 	for path := range applied.Fields {
@@ -122,7 +123,7 @@ func (s *Source) recordResults(applied *lastApplied, task *Task, desired *v1alph
 func hasEditedFields(item *v1alpha1.WorkItem) bool {
 	applied, isRecorded := readLastApplied(item)
 	if !isRecorded {
-		return false
+		return false // Without the record of what the source wrote, there is nothing to compare with.
 	}
 	noTemplate := &v1alpha1.WorkItem{} // With an empty item, listFields lists only the labels and annotations in applied.Fields.
 	for path, field := range listFields(noTemplate, applied.Fields) {

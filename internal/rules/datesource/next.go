@@ -116,7 +116,7 @@ func (steps *Steps) addChange(item, desired *v1alpha1.WorkItem) {
 func (s *Source) planDeletion(steps *Steps, item *v1alpha1.WorkItem, o *Object, now time.Time) {
 	deleteAt, isKnown := s.deletionTime(item, o)
 	if !isKnown {
-		return // The retention starts only after the cancellation and its notifications have been processed.
+		return // The item stays until its cancellation is recorded and its notifications have finished.
 	}
 	wait := deleteAt.Sub(now)
 	if wait <= 0 {

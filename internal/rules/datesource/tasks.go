@@ -17,7 +17,8 @@ import (
 const maxUpcoming = 10
 
 // selectTasks returns the tasks that should have an item. It selects all tasks that are already due, and the first maxUpcoming
-// future tasks. A future task beyond that limit is selected only if it already has an item.
+// future tasks. A future task beyond that limit is selected only if it already has an item. Tasks count in the order given,
+// which for certificates is the leaves and then the CAs, each earliest first.
 //
 // If a task is omitted, requeueAfter is the time until the next future task becomes due, because one more task then fits within
 // the limit. Otherwise requeueAfter is zero.

@@ -29,6 +29,8 @@ func (s *Source) updateItem(item *v1alpha1.WorkItem, o *Object, task *Task) (upd
 	// Follow the date, and reopen the item if it was withdrawn.
 	previousDate := getItemDate(item)
 	hasMoved := previousDate != getItemDate(updated)
+	// Record the previous date, because a user who now finishes the item may mean that date (see isFinishedForPreviousDate).
+	// It is empty if an earlier release withdrew the item without recording its date.
 	if hasMoved && previousDate != "" {
 		updated.Annotations[v1alpha1.AnnotationPreviousDate] = previousDate
 	}
@@ -84,6 +86,7 @@ func isFinishedForPreviousDate(item *v1alpha1.WorkItem) bool {
 // A lower generation shows that the item was created again.
 func hasLostStatus(item *v1alpha1.WorkItem) bool {
 	isCopy := item.Generation <= 1
+	// IsRestored is true only until the WorkItem controller adopts the status. After that, PreviousUIDs shows the restore.
 	hasRestoredStatus := intent.IsRestored(item) || len(item.Status.PreviousUIDs) > 0
 	return isCopy && !hasRestoredStatus
 }

@@ -63,5 +63,6 @@ func (o *Object) hasItem(item *v1alpha1.WorkItem) bool {
 	if lifecycle.IsActive(item) {
 		return true // An open item counts even if it was created for a deleted object with the same name.
 	}
+	// The UID must match for a finished item, so that a new object with the same name does not inherit its date.
 	return item.Labels[v1alpha1.LabelObjectUID] == o.UID
 }

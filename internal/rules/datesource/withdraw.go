@@ -36,6 +36,7 @@ func isFinishedByUser(item *v1alpha1.WorkItem) bool {
 }
 
 // wasWithdrawn reports whether the source has withdrawn an item. It stays true if a user reopens or completes the item afterwards.
+// The missing date identifies an item that an earlier release withdrew without setting AnnotationWithdrawnDate.
 func wasWithdrawn(item *v1alpha1.WorkItem) bool {
 	return !hasDate(item) || item.Annotations[v1alpha1.AnnotationWithdrawnDate] != ""
 }
@@ -45,12 +46,13 @@ func wasWithdrawn(item *v1alpha1.WorkItem) bool {
 // source does not withdraw the item a second time.
 func releaseToUser(item *v1alpha1.WorkItem) *v1alpha1.WorkItem {
 	released := item.DeepCopy()
-	if date := getItemDate(item); date != "" {
+	if date := getItemDate(item); date != "" { // An earlier release did not record the date of a withdrawn item.
 		released.Annotations[v1alpha1.AnnotationObjectDate] = date
 	}
 	return released
 }
 
+// hasDate reports whether an item has AnnotationObjectDate, which a withdrawal removes. It does not check spec.dueTime.
 func hasDate(item *v1alpha1.WorkItem) bool {
 	return item.Annotations[v1alpha1.AnnotationObjectDate] != ""
 }
@@ -98,6 +100,7 @@ func (s *Source) deletionTime(item *v1alpha1.WorkItem, o *Object) (deleteAt time
 	if !isCancellationRecorded || !lifecycle.IsFullyDelivered(status) {
 		return time.Time{}, false
 	}
+	// The retention counts from TransitionTime, which is when the WorkItem controller recorded the cancellation.
 	if status.TransitionTime == nil || !s.shouldRetain(item, o) {
 		return time.Time{}, true
 	}

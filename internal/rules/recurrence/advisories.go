@@ -39,6 +39,7 @@ func ListAdvisories(spec *v1alpha1.WorkItemScheduleSpec, now time.Time) []string
 	if spec.Digest != nil && onlyMinutes.MatchString(spec.Digest.Within) {
 		warnings = append(warnings, "spec.digest.within "+spec.Digest.Within+" is in minutes, not months; use days, such as 90d")
 	}
+	// A reminder such as 3m is taken for a mistyped 3mo only if the due times are at least a week apart.
 	next := rule.Next(now)
 	timeBetweenItems := rule.Next(next).Sub(next)
 	if warning := lifecycle.CheckReminderUnits(spec.Template.Spec.Reminders, timeBetweenItems); warning != nil {
@@ -117,7 +118,8 @@ func (r Rule) listSkipWarnings(now time.Time) []string {
 	)
 	searchEnd := now.AddDate(maxCheckedYears, 0, 0)
 	var previous time.Time
-	// Start a month ago, so that the loop also sees the deadline before the first future one.
+	// Start a month ago, so that the loop also sees the deadline before the first future one. The pattern takes wall-clock
+	// times, so with now in UTC the start is approximate. The loop converts a match before it compares the match with now.
 	match := r.pattern.Next(now.UTC().Add(-minMonthlyGap))
 	for range maxCheckedMatches {
 		if match.IsZero() || !match.Before(searchEnd) {

@@ -38,6 +38,7 @@ func buildPlan(s *v1alpha1.WorkItemSchedule, rule Rule, lead time.Duration, now 
 	// Find out when the rule took effect.
 	recordedStart := findStartTime(&s.Status)
 	isNew := s.Status.ObservedGeneration <= 0
+	// The schedule is unchanged if it was active with the same rule when its status was last written.
 	isUnchanged := !recordedStart.IsZero() && s.Status.ObservedSchedule == p.ObservedSchedule
 	switch {
 	case isNew:
@@ -103,6 +104,7 @@ func (p *planBuilder) restart(status *v1alpha1.WorkItemScheduleStatus, previousS
 // For example, a user excludes Tuesday at noon on Monday. Tuesday's deadline moves to Monday morning, which is before start, and
 // would otherwise get no items.
 func (p *planBuilder) addMovedToPast(previous Rule, start time.Time) {
+	// moved is zero if there is no such deadline. A time up to p.Last has been handled already.
 	if moved := p.rule.findMovedToPast(previous, start); moved.After(p.Last) {
 		p.Due = append(p.Due, moved)
 		p.Last = moved

@@ -85,6 +85,7 @@ func parseCron(path, text string) (cronExpression, error) {
 	}
 	e.Location = time.UTC // Rule applies the schedule's time zone.
 	// The parser accepts a lone comma as a field with no values. Check for that first, because Next would search for decades.
+	// Only the minute and the hour need the check: Next skips whole days or months if one of the other fields is empty.
 	hasEmptyField := e.Minute == 0 || e.Hour == 0
 	if hasEmptyField || e.Next(searchStart).IsZero() {
 		return cronExpression{}, fmt.Errorf(

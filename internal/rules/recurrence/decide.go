@@ -125,6 +125,7 @@ func hasTooManyDueTimes(rule Rule, from, until time.Time) bool {
 }
 
 // UpcomingDueTime returns the next due time that needs items, or zero if there is none. It treats a suspended schedule as resumed.
+// The result is in the past if the planner has yet to catch up on a due time.
 func UpcomingDueTime(s *v1alpha1.WorkItemSchedule, now time.Time) (time.Time, error) {
 	resumed := s.DeepCopy()
 	resumed.Spec.Suspend = false

@@ -32,7 +32,7 @@ const (
 // AddScheduledWork adds the future items of schedules to the work that a digest reports. These items are due within the digest's
 // period, but do not exist yet. A schedule that is invalid or has too many items is recorded in work.Omissions.
 func AddScheduledWork(work *digest.Work, q *digest.Query, schedules []v1alpha1.WorkItemSchedule, existing ItemIndex, now time.Time) {
-	maxItems := len(work.Items) + maxScheduledItems
+	maxItems := len(work.Items) + maxScheduledItems // The items that work already has do not count toward the limit.
 	for i := range schedules {
 		remaining := maxItems - len(work.Items)
 		window := Window{Selector: q.Selector, To: q.Horizon(now), Limit: min(maxScheduleItems, remaining)}
@@ -93,6 +93,7 @@ func classifyDigest(item *v1alpha1.WorkItem, isLatest bool) DigestState {
 	if !isLatest {
 		return DigestReplaced
 	}
+	// NotAllSent covers a notification that finished without being sent, and Ready=False covers one that cannot get its outbox.
 	if reason == v1alpha1.ReasonNotAllSent || meta.IsStatusConditionFalse(item.Status.Conditions, v1alpha1.ConditionReady) {
 		return DigestFailed
 	}

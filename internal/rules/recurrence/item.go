@@ -124,7 +124,7 @@ func PendingEntries(s *v1alpha1.WorkItemSchedule, due time.Time) []v1alpha1.Sche
 }
 
 // NewItem builds a schedule's item for a due time and an entry of spec.each. The item has no owner reference, because it must
-// remain as a record of the work after the schedule is deleted.
+// remain as a record of the work after the schedule is deleted. Argo CD would prune such an item, so annotations protect it.
 func NewItem(s *v1alpha1.WorkItemSchedule, entry v1alpha1.ScheduledFor, due time.Time) *v1alpha1.WorkItem {
 	template := s.Spec.Template.DeepCopy()
 	meta := template.Metadata.ObjectMeta()
@@ -184,7 +184,8 @@ func cutDueTimeSuffix(itemName string) (prefix string, ok bool) {
 }
 
 // ListOutdatedItems returns the sorted names of the items whose future due time is no longer in the schedule, because a user
-// edited the schedule after the items were created. It omits cancelled items.
+// edited the schedule after the items were created. The planner asks the user to cancel these items, so those that are
+// already cancelled are omitted.
 //
 // items is keyed by name, and must contain only items for which BelongsToSchedule is true.
 func ListOutdatedItems(s *v1alpha1.WorkItemSchedule, items map[string]*v1alpha1.WorkItem, now time.Time) (names []string) {
@@ -204,7 +205,7 @@ func ListOutdatedItems(s *v1alpha1.WorkItemSchedule, items map[string]*v1alpha1.
 }
 
 // ExpiryTime returns when a schedule's item may be deleted, or zero if it must be kept. An item expires only after it is
-// finished and its notifications are delivered.
+// completed or cancelled, and its notifications have finished.
 func ExpiryTime(s *v1alpha1.WorkItemSchedule, item *v1alpha1.WorkItem) time.Time {
 	keep, err := datetime.ParsePeriod(s.Spec.KeepFinished)
 	if err != nil {
@@ -220,6 +221,7 @@ func ExpiryTime(s *v1alpha1.WorkItemSchedule, item *v1alpha1.WorkItem) time.Time
 	if !lifecycle.IsFullyDelivered(&item.Status) {
 		return time.Time{}
 	}
+	// The last transition of a finished item is its completion or cancellation.
 	finishTime := cmp.Or(item.Status.TransitionTime, &item.CreationTimestamp)
 	return finishTime.Add(keep)
 }

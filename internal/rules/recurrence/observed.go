@@ -31,6 +31,7 @@ func formatRecurrence(r *v1alpha1.Recurrence) string {
 		sum := sha256.Sum256(fmt.Append(nil, r.Exclude))
 		text += fmt.Sprintf(" with exclusions %x", sum[:8])
 	}
+	// Skip is the default and adds no text, so that writing it out does not count as an edit.
 	if _, isMoving := moves[r.OnExcluded]; isMoving {
 		text += " moved to " + string(r.OnExcluded)
 	}
@@ -40,8 +41,8 @@ func formatRecurrence(r *v1alpha1.Recurrence) string {
 // parseObservedRule returns the rule that was in effect when a status was written.
 //
 // It returns the zero Rule, which is never due, if the status records no rule, or if an older operator version has dropped
-// status.observedRecurrence. The planner then cannot know which due times already had items, and may recreate an item that a user
-// deleted.
+// status.observedRecurrence for a rule with an interval or exclusions. The planner then cannot know which due times already had
+// items, and may recreate an item that a user deleted.
 func parseObservedRule(status *v1alpha1.WorkItemScheduleStatus) Rule {
 	lastSpace := strings.LastIndex(status.ObservedSchedule, " ") // The last word is the time zone.
 	if lastSpace < 0 {

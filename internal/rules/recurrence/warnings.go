@@ -104,7 +104,7 @@ func suggestInterval(position, step int) string {
 		return every(step, "d")
 	case position == monthField:
 		return every(step, "mo")
-	case position == weekdayField:
+	case position == weekdayField: // A step such as MON/2 is taken to mean every second week.
 		return every(step, "w")
 	case position == hourField && step%size == 0: // 48 hours are 2d.
 		return every(step/size, "d")

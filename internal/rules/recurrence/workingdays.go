@@ -102,7 +102,7 @@ func (r Rule) findNextMoved(after time.Time) (due, match time.Time) {
 // at 09:00. A search forward from noon would never find the deadline.
 func (r Rule) findMovedToPast(previous Rule, now time.Time) time.Time {
 	if !r.shouldMove() && !previous.shouldMove() {
-		return time.Time{}
+		return time.Time{} // Neither rule moves deadlines to working days.
 	}
 	next := previous.Next(now)
 	if next.IsZero() {
@@ -114,7 +114,7 @@ func (r Rule) findMovedToPast(previous Rule, now time.Time) time.Time {
 	} else {
 		match = previous.toWallClock(next)
 	}
-	newRuleMatch := r.pattern.Next(match.Add(-time.Second))
+	newRuleMatch := r.pattern.Next(match.Add(-time.Second)) // Start a second early, so that Next can return match itself.
 	if !newRuleMatch.Equal(match) {
 		return time.Time{} // The edit has removed the deadline, not moved it.
 	}

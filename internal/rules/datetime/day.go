@@ -53,6 +53,7 @@ func matchDayLayouts(text string) (time.Time, error) {
 	for _, layout := range dayLayouts {
 		day, err := time.Parse(layout, text)
 		if err != nil {
+			// For example, 30 February. Package time has no error value for this case, so the text is compared.
 			if strings.HasSuffix(err.Error(), "day out of range") {
 				isOutOfRange = true
 			}
@@ -110,7 +111,8 @@ func StartOfDay(day time.Time, zone *time.Location) time.Time {
 	return toInstant(calendarDay(day), zone)
 }
 
-// calendarDay returns the local day of t as midnight UTC.
+// calendarDay returns the date that t has in its own zone, as midnight UTC. UTC has no DST, so adding a time of day to the
+// result gives a wall-clock time for toInstant.
 func calendarDay(t time.Time) time.Time {
 	return time.Date(t.Year(), t.Month(), t.Day(), 0, 0, 0, 0, time.UTC)
 }

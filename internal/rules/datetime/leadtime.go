@@ -53,7 +53,7 @@ func (l LeadTime) Longest() time.Duration {
 	years := l.months / monthsPerYear
 	months := l.months % monthsPerYear
 	days := years*longestYear + months*longestMonth
-	return l.length + time.Duration(days)*dayLength
+	return l.length + time.Duration(days)*dayLength // A lead time has a length or months, so one of the terms is 0.
 }
 
 // AddMonths is like AddDate, but uses the last day of a month that is too short instead of overflowing into the next.

@@ -20,7 +20,8 @@ const maxLength = 128
 var ErrFormat = errors.New("unknown format")
 
 // Parse parses an absolute date, which is in defaultZone unless the text names a time zone. If the text is only a
-// calendar day, isDay is true and at is midnight UTC of that day.
+// calendar day, isDay is true and at is midnight UTC of that day, so that the caller can choose the time of day and the
+// zone. A day with a time zone, such as "2027-03-01 CET", means the start of that day in that zone, and isDay is false.
 func Parse(text string, defaultZone *time.Location) (at time.Time, isDay bool, err error) {
 	date, err := splitText(text)
 	if err != nil {
@@ -52,7 +53,7 @@ func ParseFrom(text string, now time.Time, defaultClock time.Duration) (time.Tim
 	if !date.hasClock {
 		date.clock = defaultClock
 	}
-	day, dayErr := parseDay(date.day)
+	day, dayErr := parseDay(date.day) // The error is returned only if the day is not a relative one either.
 	// parseZone needs a day, because a zone's abbreviation changes with DST. But a relative day such as "tomorrow" cannot
 	// be resolved without the zone. parseDay returns the zero time for such a day, and today is used instead.
 	approximateDay := cmp.Or(day, calendarDay(now))
@@ -82,6 +83,7 @@ func resolveRelativeDate(date parts, now time.Time, zone *time.Location) (at tim
 	if at.After(now) {
 		return at, true
 	}
+	// The time has passed. For "today", daysToNext is 0, so the result stays in the past.
 	nextDay := day.AddDate(0, 0, daysToNext)
 	return toInstant(nextDay.Add(date.clock), zone), true
 }
@@ -179,7 +181,7 @@ func expandUnixTime(text string) (string, error) {
 	if asDate, err := time.Parse("2006010215", text); err == nil && asDate.Year()/100 == 20 {
 		return "", fmt.Errorf("the number is ambiguous; use %s or %s", at.Format(time.RFC3339), asDate.Format("2006-01-02 15:04"))
 	}
-	return at.Format(time.DateTime + " MST"), nil
+	return at.Format(time.DateTime + " MST"), nil // In a layout, MST stands for the zone's name, which is UTC here.
 }
 
 // parseClock returns the time since midnight. meridiem is AM, PM or empty.

@@ -29,7 +29,7 @@ var (
 // suggests a fix, but does not quote the input.
 func ParsePeriod(text string) (time.Duration, error) {
 	parts := periodPattern.FindStringSubmatch(text)
-	if text == "" || parts == nil {
+	if text == "" || parts == nil { // Every unit is optional, so the pattern also matches the empty text.
 		return 0, errors.New(explainPeriodSyntax(text))
 	}
 	var length time.Duration
@@ -83,6 +83,7 @@ func FormatPeriod(d time.Duration) string {
 	if d > 0 && d%dayLength == 0 {
 		return fmt.Sprintf("%dd", d/dayLength)
 	}
+	// Drop the trailing zero units that String writes, as in "36h0m0s" and "1h30m0s".
 	return strings.NewReplacer("h0m0s", "h", "m0s", "m").Replace(d.String())
 }
 

@@ -26,8 +26,8 @@ var abbreviationHours = map[string]int{
 	"EDT": -4, "EST": -5, "CDT": -5, "MDT": -6, "MST": -7, "PDT": -7, "PST": -8,
 }
 
-// isZone reports whether a word has the form of a UTC offset or of a time zone's name. Words such as SAT and OCT have
-// the form of an abbreviation, but belong to the day.
+// isZone reports whether a word has the form of a UTC offset or of a time zone's name. Any word of two to four letters
+// that ends in T looks like an abbreviation, so words such as SAT and OCT, which belong to the day, are excluded.
 func isZone(word string) bool {
 	isLookalike := slices.Contains([]string{"SAT", "SEPT", "OCT", "NEXT", "LAST", "AT"}, strings.ToUpper(word))
 	return !isLookalike && (offsetPattern.MatchString(word) || zoneNamePattern.MatchString(word))
@@ -37,8 +37,10 @@ func isZone(word string) bool {
 // or winter abbreviation of the zone local, the result is local itself, with its DST rules. For example, if local is
 // Europe/Berlin, "CET" means Europe/Berlin in summer too, and not the fixed offset +01:00.
 func ParseZone(word string, local *time.Location, year int) (*time.Location, error) {
+	// One of July and January is in summer and the other in winter, in either hemisphere.
 	july := time.Date(year, time.July, 1, 0, 0, 0, 0, time.UTC)
 	zone, _ := parseZone([]string{word}, july, local) // The call for January reports an invalid word.
+	// parseZone returns local itself if the word is its abbreviation, so the pointers can be compared.
 	if isLocalInJuly := zone == local; isLocalInJuly {
 		return local, nil
 	}

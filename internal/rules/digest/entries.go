@@ -21,7 +21,7 @@ import (
 // selects the unassigned items. If isFiltered is false, the digest lists the items of all assignees.
 func (q *Query) assigneeFilter(entry v1alpha1.ScheduledFor) (assignee string, isFiltered bool) {
 	if entry.Name == unassignedEntry {
-		return "", true
+		return "", true // ListOtherAssignees generated this entry. It must not fall back to the template's assignee.
 	}
 	assignee = cmp.Or(entry.Assignee, q.schedule.Spec.Template.Spec.Assignee)
 	// The entry has no name if the schedule has no spec.each. The schedule's only digest then lists the items of all
@@ -79,7 +79,7 @@ var (
 // nameEntry returns the name of an assignee's generated entry: a readable prefix, and a hash that separates assignees with
 // the same prefix. The name depends only on the assignee, so that all replicas create the same digest item.
 func nameEntry(assignee string) string {
-	const maxPrefix = 31
+	const maxPrefix = 31 // With the hyphen and 8 hash digits, the name has at most the 40 characters that an entry allows.
 	assignee = strings.ToLower(strings.TrimSpace(assignee))
 	prefix := invalidNameChars.ReplaceAllString(cmp.Or(assignee, "unassigned"), "-")
 	prefix = prefix[:min(len(prefix), maxPrefix)]

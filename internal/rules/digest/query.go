@@ -66,6 +66,7 @@ func NewQuery(schedule *v1alpha1.WorkItemSchedule) (*Query, error) {
 }
 
 func parseSelector(field string, from *v1alpha1.Selector) (labels.Selector, error) {
+	// Unbounded converts the API's own selector type, which has size limits, to a metav1.LabelSelector.
 	selector, err := metav1.LabelSelectorAsSelector(from.Unbounded())
 	if err != nil {
 		return nil, fmt.Errorf("digest.%s is not a valid label selector: %w", field, err)

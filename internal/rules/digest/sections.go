@@ -73,6 +73,7 @@ func compareItems(a, b *v1alpha1.WorkItem) int {
 
 // rankPriority returns 0 for a critical item, and higher numbers for lower priorities.
 func rankPriority(item *v1alpha1.WorkItem) int {
+	// Entry.Priority treats an empty priority as Normal.
 	return slices.Index(itemquery.Priorities, itemquery.Entry{Item: item}.Priority())
 }
 
@@ -119,7 +120,7 @@ func selectLines(sections []section, limit int, formatLine lineFormatter) map[*v
 		line := formatLine(c.item, c.section) + "\n"
 		room -= weightedLength(line)
 		if room < 0 {
-			break
+			break // A later, shorter line might still fit, but it would be shown in place of one that ranks higher.
 		}
 		lines[c.item] = line
 	}

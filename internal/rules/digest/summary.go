@@ -94,6 +94,7 @@ func (q *Query) formatDescription(sections []section, omissions []error, showAss
 	return introduction + list + footer
 }
 
+// isOverdue reports whether both the due time and any snooze have passed. The item must have a due time.
 func isOverdue(item *v1alpha1.WorkItem, now time.Time) bool { return !item.DueAt().After(now) }
 
 // isSnoozed reports whether an item has a running snooze that lasts beyond its due time.
@@ -166,7 +167,7 @@ func (q *Query) formatLine(item *v1alpha1.WorkItem, s *section, showAssignee boo
 		details = append(details, "acknowledged")
 	}
 	if item.Status.Phase == itemquery.PhaseScheduled {
-		details = append(details, "scheduled")
+		details = append(details, "scheduled") // The item is only a preview of one that its schedule will create.
 	}
 	title := cmp.Or(toLine(item.Spec.Title, maxItemTitle), "Untitled")
 	return message.Bullet + title + " (" + strings.Join(details, ", ") + ")"
@@ -207,7 +208,8 @@ const maxWeightedLength = 4096
 
 // weightedLength returns the length of text, in which an ASCII character counts 1 and any other UTF-16 unit counts 3. For
 // example, "ä" counts 3 and an emoji 6. The API server limits only the number of characters, but Slack may count six bytes
-// for each such unit. A message that is too long for Slack loses its end, including the line "… and 12 more".
+// for each such unit. A weight of 3 is enough, because a Slack message has room for more than twice maxWeightedLength.
+// A message that is too long for Slack loses its end, including the line "… and 12 more".
 func weightedLength(text string) int {
 	weight := 0
 	for _, r := range text {
@@ -220,8 +222,9 @@ func weightedLength(text string) int {
 	return weight
 }
 
-// toLine reduces text to one line of at most limit characters. It removes invalid UTF-8 and control characters, so that the
-// API server accepts the text. It also removes text direction marks, which would reorder the rest of the line.
+// toLine reduces text to one line of at most limit characters. It removes invalid UTF-8 and turns control characters into
+// spaces, so that the API server accepts the text. It also removes text direction marks, which would reorder the rest of the
+// line.
 func toLine(text string, limit int) string {
 	text = strings.Map(func(r rune) rune {
 		switch {

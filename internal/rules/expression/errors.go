@@ -65,6 +65,7 @@ func simplifyMessage(issue *common.Error) string {
 // NewEvalError converts an evaluation error to an error with its location and a suggested fix.
 func NewEvalError(ast *cel.Ast, err error) error {
 	var location common.Location = common.NoLocation
+	// An evaluation error has no location of its own, only the ID of the syntax node that failed. The ID is 0 if unknown.
 	if celErr, ok := errors.AsType[*types.Err](err); ok && celErr.NodeID() != 0 {
 		location = ast.NativeRep().SourceInfo().GetStartLocation(celErr.NodeID())
 	}

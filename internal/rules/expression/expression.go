@@ -97,7 +97,7 @@ func (p *Program) Evaluate(event message.Event) (any, error) {
 		}
 		return string(text), nil
 	}
-	if p.want == Text {
+	if p.want == Text { // The expression has the type dyn, so Compile could not check its result.
 		return nil, p.want.newTypeError(out.Type().TypeName())
 	}
 	return toDocument(out, p.want)
@@ -105,6 +105,7 @@ func (p *Program) Evaluate(event message.Event) (any, error) {
 
 // toDocument converts a CEL map, list or object to a Go map or slice that encodes as JSON. Any other value is an error.
 func toDocument(out ref.Val, want Result) (any, error) {
+	// structpb.Value is protobuf's type for any JSON value, so converting to it also converts all nested values.
 	value, err := out.ConvertToNative(reflect.TypeFor[*structpb.Value]())
 	if err != nil {
 		return nil, fmt.Errorf("the result cannot be encoded as JSON: %w", err)

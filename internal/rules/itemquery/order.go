@@ -83,7 +83,7 @@ func compareUrgency(a, b Entry) int {
 	return cmp.Or(CompareDue(a, b), comparePriority(a, b))
 }
 
-// RankPhase returns the sort order of a phase: overdue, then upcoming, then completed or cancelled.
+// RankPhase returns the sort order of a phase: overdue, then open or scheduled, then completed or cancelled.
 func RankPhase(phase v1alpha1.WorkItemPhase) int {
 	switch phase {
 	case v1alpha1.PhaseOverdue:

@@ -101,7 +101,7 @@ func (p *parser) parseAssignee() *string {
 	switch strings.ToLower(assignee) {
 	case "":
 		return nil
-	case "none", "<none>":
+	case "none", "<none>": // The plugin shows a missing value as <none>.
 		return new("")
 	}
 	return &assignee

@@ -32,7 +32,7 @@ var (
 type Entry struct {
 	Item  *v1alpha1.WorkItem
 	Phase v1alpha1.WorkItemPhase
-	// Due is the due time or the end of a snooze, or zero if there is none.
+	// Due is the later of the due time and the end of a snooze. It is zero if the item has no due time.
 	Due            time.Time
 	IsAcknowledged bool
 }
@@ -40,7 +40,7 @@ type Entry struct {
 // NewEntry evaluates an item at now. It computes the phase instead of reading the status, so that a filter for overdue
 // items also finds them while the operator is down.
 func NewEntry(item *v1alpha1.WorkItem, now time.Time) Entry {
-	decision := lifecycle.Evaluate(item, nil, now)
+	decision := lifecycle.Evaluate(item, nil, now) // No providers are passed, because they affect only repeats and reminders.
 	phase := decision.Phase
 	switch {
 	case item.Status.Phase == PhaseScheduled:

@@ -45,7 +45,7 @@ func encodeTruncated(e Event, limit int, encode func(Event) string) string {
 		return body
 	}
 	fits := func(candidate Event) bool { return len(encode(candidate)) <= limit }
-	if e.isDigest() {
+	if e.isDigest() { // Cut the list between lines first. truncateField would cut it in the middle of an item.
 		e = truncateList(e, fits)
 		body = encode(e)
 	}

@@ -46,7 +46,7 @@ func (e Event) describeState() string {
 	case TypeTest:
 		return "Test"
 	case TypeCleared:
-		return e.Data.Reason
+		return e.Data.Reason // A word such as "Completed" or "Snoozed".
 	case TypeAcknowledged:
 		return e.describeAcknowledgement()
 	case TypeReminder:
@@ -61,7 +61,7 @@ func (e Event) describeState() string {
 // describeOverdue returns the state of an overdue item, such as "Escalation 2, 3 days overdue".
 func (e Event) describeOverdue() string {
 	lateness := e.describeLateness()
-	overdue := strings.TrimSpace(lateness + " overdue")
+	overdue := strings.TrimSpace(lateness + " overdue") // lateness is empty in the first two minutes.
 	switch e.Type {
 	case TypeEscalated:
 		return fmt.Sprintf("Escalation %d, %s", e.Data.EscalationLevel, overdue)

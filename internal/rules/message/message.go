@@ -141,7 +141,7 @@ func NewEvent(item *v1alpha1.WorkItem, notification *v1alpha1.Intent) Event {
 		SpecVersion:     "1.0",
 		ID:              notification.IdempotencyKey,
 		Source:          "/namespaces/" + item.Namespace + "/workitems/" + item.Name,
-		Type:            TypeOverdue,
+		Type:            TypeOverdue, // applyTransition replaces it for the other transitions.
 		Subject:         item.Name,
 		Time:            apiutil.FormatTimestamp(notification.TransitionTime),
 		DataContentType: "application/json",
@@ -181,7 +181,7 @@ func findCorrectedDueTime(item *v1alpha1.WorkItem) string {
 	if occurrenceStart == nil || occurrenceStart.Before(due) {
 		return "" // No occurrence has started since the current due time.
 	}
-	return apiutil.FormatTimestamp(due)
+	return apiutil.FormatTimestamp(due) // Usually nothing was changed, and this equals Data.DueTime.
 }
 
 // ShortID returns a hash of an idempotency key as 24 hexadecimal digits. The length fits Discord's limit of 25 characters.
@@ -209,7 +209,7 @@ func applyTransition(e *Event, item *v1alpha1.WorkItem, notification *v1alpha1.I
 		}
 	case v1alpha1.TransitionCleared:
 		if notification.Cleared == nil {
-			return
+			return // The old operator version fcd4b56 drops this field. The event then keeps TypeOverdue.
 		}
 		e.Type = TypeCleared
 		e.Data.Reason = string(notification.Cleared.Reason)
@@ -302,6 +302,7 @@ func findReportedTimes(item *v1alpha1.WorkItem, notification *v1alpha1.Intent) (
 	if notification.Transition != v1alpha1.TransitionCleared {
 		return findMissedDueTime(item, notification.Occurrence)
 	}
+	// A Cleared event reports the item's new state, such as the date to which it was rescheduled.
 	if notification.Cleared != nil && notification.Cleared.Reason == v1alpha1.ClearSnoozed {
 		return item.CurrentDueTime(), item.Spec.SnoozedUntil
 	}

@@ -95,7 +95,8 @@ func (e Event) newCustomNotice() Notice {
 	}
 }
 
-// newBaseNotice returns a notice that has only the headline and its parts.
+// newBaseNotice returns a notice that has only the headline and its parts. Data.Headline takes precedence over the default
+// headline, because it may have been customized or truncated.
 func (e Event) newBaseNotice() Notice {
 	return Notice{
 		Headline: cmp.Or(collapseSpace(e.Data.Headline), e.defaultHeadline()),
@@ -157,7 +158,7 @@ func (e Event) newFollowUpNotice() Notice {
 	if !e.ReplacesMessage {
 		return n
 	}
-	n.Description += "\n\n" + e.Data.Description
+	n.Description += "\n\n" + e.Data.Description // If either part is empty, Event.Notice trims the line breaks.
 	n.Links = e.links()
 	n.AnswerURL = e.Data.AnswerURL
 	if e.Type == TypeAcknowledged { // An acknowledged item still has to be done.

@@ -66,9 +66,10 @@ func appendAdvice(cause, advice string, provider *v1alpha1.NotificationProvider)
 	if advice != "" {
 		advice = "; " + advice
 	}
+	// PauseNextSteps is the first half of a sentence: ". Pending notifications are sent when ".
 	message := apiutil.Truncate(cause, maxCauseBytes) + advice + conditions.PauseNextSteps.String() +
 		"the provider or one of its Secrets changes. If you fixed only the receiver, run: " + retryNowCommand(provider)
-	return apiutil.Truncate(message, 2048)
+	return apiutil.Truncate(message, 2048) // The API server's limit for status.pause.message.
 }
 
 // retryNowCommand returns the command that makes the operator send all notifications that wait for a provider.

@@ -21,7 +21,7 @@ import (
 const AttributionDelay = 5 * time.Second
 
 // isPendingAfterRejection reports whether the last attempt of an unfinished outbox was rejected. It is false while the
-// outbox's retry deadline is paused (ExcusedSince), for example because the provider is suspended.
+// outbox's retry deadline is paused (ExcusedSince), for example because that rejection has already paused the provider.
 func isPendingAfterRejection(status *v1alpha1.NotificationOutboxStatus) bool {
 	if apiutil.IsFinished(status) || status.ExcusedSince != nil {
 		return false
@@ -180,6 +180,8 @@ func (s *State) attributeStreak(failures streak, o Observation) outcome.Follow {
 		if class == classRejected && mayBeProviderFault {
 			return outcome.FollowRetryRejection // Retry the notification after a backoff instead of dead-lettering it.
 		}
+		// After a permanent rejection, the outbox waits for AttributionDelay, and is then dead-lettered unless RejectsAll
+		// has become true. Any other failure, such as a 401, is retried.
 		return outcome.FollowRetry
 	}
 	if hasReachedThreshold || s.isFailedProbe(class) {
@@ -215,7 +217,7 @@ func (s *State) affectsOneTenant(failures streak, provider *v1alpha1.Notificatio
 func (s *State) isFailedProbe(class failureClass) bool {
 	reason := policies[class].reason
 	if s.Pause == nil || s.Pause.Reason != reason {
-		return false
+		return false // classMisconfigured and classGone always end here, because their policies have no reason.
 	}
 	if class == classRejected {
 		return true
@@ -248,6 +250,7 @@ func ObservePeer(
 	if !shouldCount {
 		return s
 	}
+	// The other replica has already chosen the outbox's next step, so the result of observeRejection is not needed.
 	observation := Observation{Provider: provider, Outbox: ob, Attempt: last.Number, Result: toRejection(last), Now: now}
 	return s.update(provider, func(s *State) { s.observeRejection(observation) })
 }
@@ -266,6 +269,7 @@ func isAttributableRejection(status *v1alpha1.NotificationOutboxStatus, provider
 }
 
 // toRejection rebuilds the result of a request from the rejected attempt that an outbox stores.
+// An attempt does not store Follow, so Follow is derived from the reason.
 func toRejection(attempt *v1alpha1.Attempt) outcome.Result {
 	follow := outcome.FollowDeadLetter
 	if NeedsFixReason(attempt.Reason) {

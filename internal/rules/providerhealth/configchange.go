@@ -13,7 +13,8 @@ import (
 )
 
 // LastConfigChange returns the time of a provider's last configuration change, or nil if the provider was never stored.
-// The creation counts as a change, because a user may fix a provider by deleting and recreating it.
+// The provider controller records each change in status.correction. The creation counts as a change too, because a user
+// may fix a provider by deleting and recreating it.
 //
 // Each attempt and each pause stores this time. A later result of LastConfigChange then shows a change, without
 // comparing the clocks of different replicas.
@@ -33,7 +34,7 @@ func LastConfigChange(provider *v1alpha1.NotificationProvider) *metav1.Time {
 func NextConfigChange(provider *v1alpha1.NotificationProvider, now time.Time) *metav1.Time {
 	at := apiutil.TimestampRoundedUp(now)
 	if last := LastConfigChange(provider); last != nil && !last.Before(at) {
-		at = apiutil.Timestamp(last.Add(time.Second))
+		at = apiutil.Timestamp(last.Add(time.Second)) // The API stores whole seconds, so this is the next possible time.
 	}
 	return at
 }

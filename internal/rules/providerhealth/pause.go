@@ -47,7 +47,7 @@ func newPause(class failureClass, o Observation, length time.Duration) *v1alpha1
 		return pause // Without Until, it never expires.
 	}
 	if length == reportOnly {
-		pause.Until = pause.Since
+		pause.Until = pause.Since // The pause has already expired, so it blocks no request.
 	} else {
 		pause.Until = apiutil.TimestampRoundedUp(o.Now.Add(length))
 	}
@@ -56,7 +56,7 @@ func newPause(class failureClass, o Observation, length time.Duration) *v1alpha1
 
 // StrongerPause returns the pause that takes precedence: the one for the newer configuration, then the more severe one,
 // and then the one that ends later. Start times are ignored, because responses can arrive out of order. Either pause may
-// be nil.
+// be nil. If neither takes precedence, the result is a.
 func StrongerPause(a, b *v1alpha1.ProviderPause) *v1alpha1.ProviderPause {
 	if a == nil || b == nil {
 		return cmp.Or(a, b)

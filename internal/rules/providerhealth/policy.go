@@ -94,7 +94,7 @@ func classify(res outcome.Result) failureClass {
 	hasRetryAfter := res.Class == outcome.Rejected && res.Follow == outcome.FollowRetry && res.RetryAfter > 0
 	switch {
 	case res.Reason == outcome.ReasonQuotaExceeded:
-		return classQuota
+		return classQuota // This result also has FollowPause, so it must be checked before the next case.
 	case res.Follow == outcome.FollowPause:
 		return classMisconfigured
 	case res.Follow == outcome.FollowDisable:

@@ -51,7 +51,7 @@ func (c config) compare(other config) int {
 }
 
 // Sync returns the state for the provider's current configuration. After a configuration change, all counters start at
-// zero, because the earlier failures may be fixed.
+// zero, because the earlier failures may be fixed. The pause is kept; IsPauseInForce ignores it if it is outdated.
 //
 // Pass the latest version of the provider: Sync treats any difference as a change, even a change time that has moved
 // back. The time moves back when a replica of the old operator version fcd4b56 drops status.correction.
@@ -149,6 +149,7 @@ func (s *State) observeResponse(o Observation) outcome.Follow {
 	case classQuota, classMisconfigured, classGone:
 		s.pause(class, o)
 	case classNone, classRejected, classTimeout, classUnreachable:
+		// These results cannot pause the provider without a signature.
 	}
 	return res.Follow
 }
@@ -175,7 +176,7 @@ func (s *State) observeAccepted(o Observation) {
 		return
 	}
 	s.streak = streak{}
-	s.lastAccepted = datetime.Later(s.lastAccepted, o.Started)
+	s.lastAccepted = datetime.Later(s.lastAccepted, o.Started) // Responses can arrive out of order.
 	if ClearsPause(s.Pause, o.Started) {
 		s.Pause = nil
 	}
@@ -222,6 +223,7 @@ func (s *State) lastPauseLength(reason string) time.Duration {
 }
 
 // IsBreakerOpen reports whether the circuit breaker is open or waits for the result of its probe.
+// The end of a break does not close the breaker; only a Reachable result or a configuration change does.
 func (s State) IsBreakerOpen() bool { return s.failures >= policies[classUnreachable].threshold }
 
 // LastAccepted returns the start of the last accepted request that proved the provider to work.

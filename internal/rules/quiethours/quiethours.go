@@ -130,11 +130,12 @@ func parseDateRange(text string) (dateRange, error) {
 		return dateRange{}, fmt.Errorf(
 			"dates has the invalid entry %s: use a date such as 2026-12-25, or a range such as 2026-12-24/2027-01-01", text)
 	}
+	// time.Parse has read both dates as UTC, which is how this package represents wall-clock times.
 	return dateRange{from: from.Unix(), to: to.Unix() + day}, nil
 }
 
 // At reports whether now is within quiet hours. If so, until is the end of the quiet period, or zero if it never ends.
-// Adjacent and overlapping periods are merged.
+// Otherwise, until is now, rounded down to seconds. Adjacent and overlapping periods are merged.
 func (h Hours) At(now time.Time) (until time.Time, quiet bool) {
 	if h.zone == nil {
 		return time.Time{}, false
@@ -163,6 +164,7 @@ func (h Hours) At(now time.Time) (until time.Time, quiet bool) {
 }
 
 // FindStart returns the start of the quiet period that contains at, or earliest if the period started before that.
+// at must be within quiet hours.
 func (h Hours) FindStart(at, earliest time.Time) time.Time {
 	end, _ := h.At(at)
 	// A second belongs to the same quiet period as at if At returns the same end for both. Search for the first one.

@@ -106,7 +106,7 @@ func (p *Adaptive) rate(at time.Time) float64 {
 	if p.isEstimate {
 		// An estimate may be far too low, so the rate rises quickly. x goes from 0 to 1 in initialRampUp, which doubles it.
 		x := at.Sub(p.since).Seconds() / initialRampUp.Seconds()
-		minRate := 1 / initialRampUp.Seconds()
+		minRate := 1 / initialRampUp.Seconds() // However low the estimate is, one request is sent in each initialRampUp.
 		return max(p.ceiling*startFraction*(1+x*x*x), minRate)
 	}
 	// x starts at -1, which gives startFraction of the ceiling, and is 0 after steadyRampUp, which gives the ceiling.
@@ -148,7 +148,7 @@ func (p *Adaptive) RecordResponse(start, now time.Time, accepted bool) {
 	p.updateCeiling()
 	p.throttle = nil
 	p.since = now
-	p.next = start.Add(p.Spacing(now))
+	p.next = start.Add(p.Spacing(now)) // The probe counts as the first request at the new rate.
 }
 
 // isProbe reports whether the request that began at start is the probe after the current pause. A request that began
@@ -166,6 +166,7 @@ func (p *Adaptive) updateCeiling() {
 		return
 	}
 	// A provider needs up to reactionTime to notice too many requests, and the rate rises meanwhile. Use the earlier rate.
+	// The rate's curve begins at p.since, so go back no further than that.
 	exceededAt := datetime.Later(p.throttle.at.Add(-reactionTime), p.since)
 	p.ceiling = p.rate(exceededAt)
 	p.isEstimate = false
@@ -206,7 +207,8 @@ func (p *Adaptive) RecordThrottle(start, now time.Time, hold time.Duration) {
 	p.startHold(now, hold)
 }
 
-// RecordPeerThrottle records that another process got a 429. If this process has no limit yet, it pauses too.
+// RecordPeerThrottle records that another process got a 429. If this process has no limit yet, it pauses too. A process
+// that has a limit ignores the call, and adjusts the limit only after its own 429 responses.
 func (p *Adaptive) RecordPeerThrottle(now, until time.Time) {
 	if !p.IsLimited() && now.Before(until) {
 		p.startHold(now, until.Sub(now))

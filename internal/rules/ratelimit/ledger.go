@@ -40,10 +40,12 @@ type Ledger struct {
 	limit     v1alpha1.RateLimit
 	// refilled is when the token bucket is full again.
 	refilled time.Time
-	latest   time.Time
+	// latest is the time of the newest reservation.
+	latest time.Time
 }
 
-// Observe counts a reservation of another process, and forgets those that are older than Retention.
+// Observe counts a reservation that was made at the given time. It forgets the unscheduled reservations that are more than
+// Retention older than the newest. For a reservation of this process, call Reserve, which also returns the time to send.
 func (l *Ledger) Observe(at time.Time) {
 	position, _ := slices.BinarySearchFunc(l.observed, at, time.Time.Compare)
 	l.observed = slices.Insert(l.observed, position, at)
@@ -59,11 +61,12 @@ func (l *Ledger) Observe(at time.Time) {
 // and all ledgers must agree.
 func (l *Ledger) Reserve(limit v1alpha1.RateLimit, now time.Time) (at time.Time, ok bool) {
 	at = datetime.Later(now, l.Next(limit))
-	l.Observe(now)
+	l.Observe(now) // The ledger stores when the reservation was made. The following call of Next schedules its request.
 	return at, at.Sub(now) <= MaxWait
 }
 
 // Next returns the earliest time for another request, after those of all known reservations. It may be in the past.
+// Next reserves nothing, but it does update the ledger: it applies limit and schedules the observed reservations.
 func (l *Ledger) Next(limit v1alpha1.RateLimit) time.Time {
 	if limit != l.limit {
 		l.changeLimit(limit)
@@ -124,7 +127,7 @@ func (l *Ledger) schedule(at time.Time) {
 	l.refilled = at.Add(min(timeUntilFull, l.refillTime()))
 }
 
-// refillTime returns how long an empty bucket takes to fill.
+// refillTime returns how long an empty bucket takes to fill. The bucket holds Burst tokens, or Requests if Burst is unset.
 func (l *Ledger) refillTime() time.Duration {
 	return time.Duration(cmp.Or(l.limit.Burst, l.limit.Requests)) * Interval(l.limit)
 }

@@ -118,13 +118,14 @@ func (a action) applyTo(item *v1alpha1.WorkItem) {
 	case actionRelease:
 		release(item, a.actor, change)
 		// A signed-in user's release deletes the acknowledgement and leaves no trace, so record the user in
-		// spec.lastAction.
+		// spec.lastAction. The action type Reopened stands for any undo. The admission policy does not let a link record
+		// a release there.
 		if a.actor.isUser() {
 			change.Attribute(item, v1alpha1.ActionReopened)
 		}
 	case actionAssign:
 		change.Assign(item, a.assignee)
-		change.Attribute(item, v1alpha1.ActionAssigned)
+		change.Attribute(item, v1alpha1.ActionAssigned) // Assign does not record who made the change.
 	}
 }
 

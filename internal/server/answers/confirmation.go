@@ -23,6 +23,8 @@ func (a action) buildConfirmation(item *v1alpha1.WorkItem) ui.Confirmation {
 		Note:   a.rawNote,
 		Zone:   a.zone.String(),
 	}
+	// Only an item with a due time needs a confirmation. The page gets its times in the server's time zone, and its script
+	// converts them to the browser's.
 	due := item.CurrentDueTime().Local()
 	snoozeEnd, isSnooze := a.findSnoozeEnd(item)
 	switch {

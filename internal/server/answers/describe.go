@@ -25,7 +25,8 @@ func (a action) describeSuccess(item *v1alpha1.WorkItem) ui.Sentence {
 
 	case a.kind == actionComplete && !isActive:
 		return ui.Sentence{Before: "Marked as done. Reminders and escalation have stopped."}
-	// The item is still active after the completion, so it was renewed.
+	// The item is still active after the completion, so it was renewed. A link gets this message only if the completed due
+	// time is the one that the link was sent for.
 	case a.kind == actionComplete && (a.actor.isUser() || isLinkedRenewal(item, a.actor)):
 		return ui.Sentence{Before: "Marked as done. The item is next due on", At: due.Time, After: "."}
 
@@ -54,12 +55,14 @@ func (a action) describeAcknowledgement(item *v1alpha1.WorkItem) ui.Sentence {
 	if !observeState(item, a.receivedAt).isAcknowledged {
 		return ui.Sentence{Before: "Your acknowledgement was saved, but it has since ended."}
 	}
-	if item.DueAt() == nil {
+	overdueAt := item.DueAt() // The due time, or the end of a snooze if that is later.
+	if overdueAt == nil {
 		return ui.Sentence{Before: "Acknowledged. Mark the item as done when you finish."}
 	}
 	if a.pageState.phase == v1alpha1.PhaseOpen {
+		// The item was acknowledged before it became overdue, and such an acknowledgement ends when it does.
 		return ui.Sentence{
-			Before: "Acknowledged. If the item is not done by", At: item.DueAt().Time, After: ", overdue notifications are still sent.",
+			Before: "Acknowledged. If the item is not done by", At: overdueAt.Time, After: ", overdue notifications are still sent.",
 		}
 	}
 	return ui.Sentence{Before: "Acknowledged. Escalation is paused. Mark the item as done when you finish."}

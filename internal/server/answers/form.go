@@ -84,7 +84,7 @@ func verifySeal(seal string, who actor) (payload string, ok bool) {
 // parseTimeZone returns the time zone that the browser sent, or the server's time zone if the name is missing or invalid.
 func parseTimeZone(name string) *time.Location {
 	const maxLength = 64
-	if name == "" || len(name) > maxLength {
+	if name == "" || len(name) > maxLength { // LoadLocation would return UTC for an empty name.
 		return time.Local
 	}
 	zone, err := time.LoadLocation(name)

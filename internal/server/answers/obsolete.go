@@ -32,6 +32,7 @@ func explainObsoleteLink(item *v1alpha1.WorkItem, who actor, now time.Time) ui.N
 	notice := ui.Notice{Title: item.Spec.Title, IsNeutral: true}
 	overdueAt := item.DueAt()
 	isPostponedBySnooze := item.CurrentDueTime().Before(item.Spec.SnoozedUntil)
+	// Wanted is spec.state, except that a renewed item counts as active although its spec.state is Completed.
 	switch {
 	case item.Wanted() == v1alpha1.StateCompleted:
 		notice.IsSuccess = true

@@ -31,7 +31,7 @@ func (a action) checkPreconditions(item *v1alpha1.WorkItem) result {
 	}
 
 	if !actorScope.canSubmit(a.kind) {
-		return resultLinkObsolete
+		return resultLinkObsolete // A missing item always ends here or earlier, so item is not nil below.
 	}
 	if item.Generation != a.pageState.generation {
 		return resultItemChanged
@@ -84,7 +84,7 @@ func (a action) isUndoOfCompletion(item *v1alpha1.WorkItem) bool {
 // snooze ends after the due time, because that delays the overdue notification.
 func (a action) checkSnooze(item *v1alpha1.WorkItem, until time.Time) result {
 	if !lifecycle.CanSnooze(item, until, a.receivedAt) {
-		return resultItemChanged
+		return resultItemChanged // The item may be unchanged. describeConflict then explains that the snooze is too short.
 	}
 	if a.shouldConfirm && lifecycle.PostponesDueTime(item, until, a.receivedAt) {
 		return resultUnconfirmed

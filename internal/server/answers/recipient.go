@@ -50,6 +50,7 @@ func describeReassignment(item *v1alpha1.WorkItem, link actor, now time.Time) *u
 // wasReassignedSince reports whether the item has another assignee now than it had at the given time. The result is false
 // for an item that went from Ada to Bob and back to Ada.
 func wasReassignedSince(item *v1alpha1.WorkItem, since, now time.Time) bool {
+	// history.Of includes a reassignment that the controller has not recorded yet, and gives it now as its RecordedTime.
 	for _, record := range history.Of(item, now).Actions { // Oldest first.
 		if record.Type != v1alpha1.ActionAssigned || !record.RecordedTime.After(since) {
 			continue

@@ -43,7 +43,7 @@ func buildNextDateField(item *v1alpha1.WorkItem, now time.Time) *ui.NextDate {
 
 // findDefaultNextDueTime returns the next due time according to spec.renewal. It returns nil if there is none, or if that
 // time is not after the current due time. For example, an item that is renewed 30 days after its completion gets no default
-// if the user completes it 40 days early.
+// if the user completes it 40 days early. Days are counted in the time zone of now.
 func findDefaultNextDueTime(item *v1alpha1.WorkItem, now time.Time) *metav1.Time {
 	nextDue := lifecycle.DefaultNextDueTime(item, now)
 	if nextDue == nil || !item.CurrentDueTime().Before(nextDue) {

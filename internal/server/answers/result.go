@@ -67,7 +67,7 @@ func (a action) buildSuccessNotice(item *v1alpha1.WorkItem) ui.Notice {
 		IsNeutral:   obsoletePage.IsNeutral,
 		IsSuccess:   true,
 		Message:     a.describeSuccess(item),
-		Name:        a.rawName,
+		Name:        a.rawName, // The undo button submits the name again, in a hidden field.
 	}
 	// The undo has made the item overdue again. That starts a new occurrence, and this link belongs to the old one.
 	if a.kind == actionUndo {

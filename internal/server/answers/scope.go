@@ -55,7 +55,7 @@ func findLinkScope(item *v1alpha1.WorkItem, link actor, now time.Time) scope {
 	if !link.hasGrantFor(item) || !isLinkedDueTime(item, link, now) {
 		return findOutdatedLinkScope(item, link, now)
 	}
-	if link.IsExpired(item.CurrentDueTime().Time, now) {
+	if link.IsExpired(item.CurrentDueTime().Time, now) { // isLinkedDueTime has ruled out a missing due time.
 		return scopeExpired
 	}
 	if !lifecycle.IsActive(item) {
@@ -133,6 +133,7 @@ func isDueTimeOfReminderLink(item *v1alpha1.WorkItem, link actor, now time.Time)
 	if movedAt != nil && movedAt.After(link.Since) {
 		return false
 	}
+	// The link has passed hasGrantFor, which accepts another UID only for a restored item.
 	wasRestored := types.UID(link.UID) != item.UID
 	if wasRestored {
 		// The backup can be older than the link and have a due time that the recipient never saw. Accept only a due time

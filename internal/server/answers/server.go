@@ -70,6 +70,7 @@ func newHandler(options Options) *handler {
 
 // Start serves until ctx is done and then shuts down gracefully.
 func (s *Server) Start(ctx context.Context) error {
+	// This read only reports a problem early. Every request reads the keys again, so the server starts without them too.
 	if _, err := s.Keys(); err != nil {
 		s.Log.Error(err, "Failed to load link signing keys; links that depend on them cannot be verified")
 	}
@@ -87,6 +88,8 @@ func (s *Server) Start(ctx context.Context) error {
 // Serve serves HTTP until ctx is done. It then waits up to writeTimeout for running requests, so that an action that is
 // being written can finish.
 func Serve(ctx context.Context, listener net.Listener, handler http.Handler) error {
+	// net/http counts WriteTimeout from the end of the request's headers. It must therefore cover reading the body
+	// (readTimeout) and writing the action to the API server (writeTimeout).
 	server := &http.Server{
 		Handler:           handler,
 		ReadHeaderTimeout: readTimeout,

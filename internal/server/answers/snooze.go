@@ -33,7 +33,8 @@ var snoozeOptions = []snoozeOption{
 	{snoozeUntilDue, "Until it is due", false, nil},
 }
 
-// endTime returns the end of a snooze that starts at now. zone decides when "Tomorrow, 09:00" is.
+// endTime returns the end of a snooze that starts at now. zone decides when "Tomorrow, 09:00" is. Except for
+// snoozeUntilDue, the end is rounded down to the minute: one hour from 10:00:45 ends at 11:00:00.
 func (s snoozeOption) endTime(item *v1alpha1.WorkItem, now time.Time, zone *time.Location) time.Time {
 	if s.value == snoozeUntilDue {
 		return apiutil.TimeOf(item.CurrentDueTime())
@@ -45,6 +46,7 @@ func (s snoozeOption) endTime(item *v1alpha1.WorkItem, now time.Time, zone *time
 // a due time that is still ahead, and the page lists such snoozes under their own heading. All other snoozes are ordinary.
 func listSnoozes(item *v1alpha1.WorkItem, now time.Time) (ordinary, late []ui.Snooze) {
 	for _, option := range snoozeOptions {
+		// The browser sends its time zone only with a submitted form, so the buttons are chosen in the server's time zone.
 		until := option.endTime(item, now, time.Local)
 		if !lifecycle.CanSnooze(item, until, now) {
 			continue

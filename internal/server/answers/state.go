@@ -24,7 +24,7 @@ type itemState struct {
 // observeState returns the state of an item at the time now. It applies the controller's rules to the item, because the
 // controller may not have updated the status yet.
 func observeState(item *v1alpha1.WorkItem, now time.Time) itemState {
-	decision := lifecycle.Evaluate(item, nil, now)
+	decision := lifecycle.Evaluate(item, nil, now) // The providers are nil, because they affect only reminders and repeats.
 	// The controller's clock may be ahead of this server's clock, so an acknowledgement can expire there first. If the
 	// status is for the current spec and shows no acknowledgement, believe the status.
 	isStatusCurrent := item.Status.ObservedGeneration == item.Generation
@@ -32,7 +32,7 @@ func observeState(item *v1alpha1.WorkItem, now time.Time) itemState {
 	return itemState{
 		generation:     item.Generation,
 		phase:          decision.Phase,
-		occurrence:     lifecycle.PeriodOf(decision.Phase, decision.Occurrence).Occurrence,
+		occurrence:     lifecycle.PeriodOf(decision.Phase, decision.Occurrence).Occurrence, // Adds 1 unless the item is overdue.
 		isAcknowledged: decision.IsAcknowledged && !isEndedByController,
 	}
 }

@@ -31,6 +31,7 @@ func canUndoCompletion(item *v1alpha1.WorkItem, who actor, now time.Time) bool {
 	if isLinkedRenewal(item, who) {
 		return lifecycle.CanUndoRenewal(item, now)
 	}
+	// Unlike spec.state, Wanted is not Completed if the item has a due time after the completed one.
 	return item.Wanted() == v1alpha1.StateCompleted && isLinkedDueTime(item, who, now)
 }
 

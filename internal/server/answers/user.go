@@ -16,7 +16,8 @@ import (
 // User is a signed-in user of the board, with the permissions that the caller has checked for one item.
 type User struct {
 	// Name is the user's name in Kubernetes.
-	Name              string
+	Name string
+	// CanAct is true if the user may patch the item, and CanAssign if the user may update it. A reassignment needs both.
 	CanAct, CanAssign bool
 	// Decorate adds what only the board shows to the page of an item.
 	Decorate func(*v1alpha1.WorkItem, *ui.Item)
@@ -42,7 +43,7 @@ func NewUserPages(options Options, key []byte) *UserPages {
 }
 
 // Handle returns the page of an item. For a POST request, it first writes the submitted action. The caller must have
-// checked that the user may read the item.
+// checked that the user may read the item. item only identifies the WorkItem, which Handle reads again from the API server.
 func (p *UserPages) Handle(w http.ResponseWriter, req *http.Request, item *v1alpha1.WorkItem, user *User) (status int, page ui.Page) {
 	// The grant is part of the form's signature. With the user's name in the field Provider, the form is valid only for
 	// this user.
@@ -71,7 +72,8 @@ func addUserControls(page *ui.Item, item *v1alpha1.WorkItem, user *User, now tim
 	user.Decorate(item, page)
 }
 
-// buildAssignmentField returns the field that reassigns an item.
+// buildAssignmentField returns the field that reassigns an item. An acknowledged item gets a warning, because a
+// reassignment removes the acknowledgement unless the new assignee wrote it.
 func buildAssignmentField(item *v1alpha1.WorkItem, isAcknowledged bool) *ui.Assignment {
 	field := &ui.Assignment{Assignee: item.Spec.Assignee}
 	if isAcknowledged {

@@ -73,7 +73,7 @@ func describeState(item *v1alpha1.WorkItem, phase v1alpha1.WorkItemPhase, now ti
 // listFacts returns the optional details of an item that have a value.
 func listFacts(item *v1alpha1.WorkItem, cluster string) []ui.Fact {
 	facts := []ui.Fact{
-		{Name: "Entry", Value: item.Labels[v1alpha1.LabelEntry]},
+		{Name: "Entry", Value: item.Labels[v1alpha1.LabelEntry]}, // The entry of a schedule's spec.each that the item is for.
 		{Name: "Assignee", Value: item.Spec.Assignee},
 		{Name: "Priority", Value: string(item.Spec.Priority)},
 		{Name: "Cluster", Value: cluster},

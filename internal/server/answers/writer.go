@@ -45,11 +45,13 @@ const (
 	resultUnconfirmed
 	// resultInvalidDate means that the next due date cannot be used. Nothing was written.
 	resultInvalidDate
-	// resultLinkObsolete means that the link no longer applies to the item.
+	// resultLinkObsolete means that the link no longer applies to the item. For a signed-in user, it means that the item is
+	// completed, cancelled or deleted.
 	resultLinkObsolete
-	// resultItemChanged means that the item no longer matches what the page showed. Nothing was written.
+	// resultItemChanged means that the item no longer matches what the page showed, or that the action would have no
+	// effect on it. Nothing was written.
 	resultItemChanged
-	// resultRejected means that the API server rejected the write. Nothing was written.
+	// resultRejected means that the API server rejected the read or the patch. Nothing was written.
 	resultRejected
 	// resultOutdatedCRD means that the installed CRD lacks a field of the action. Nothing was written.
 	resultOutdatedCRD
@@ -80,7 +82,8 @@ func (w itemWriter) getItem(ctx context.Context, who actor) (*v1alpha1.WorkItem,
 }
 
 // writeAction writes an action at most once, and retries temporary failures until writeTimeout. It returns the item as last
-// read or written. The item is nil if it does not exist, if the API server rejected the read, or after the timeout.
+// read or written. The item is nil if it does not exist, if the API server rejected the read, or after the timeout. After a
+// rejected patch, the item has the change that was not saved.
 func (w itemWriter) writeAction(ctx context.Context, a action) (*v1alpha1.WorkItem, result) {
 	ctx, cancel := context.WithTimeout(ctx, writeTimeout)
 	defer cancel()
@@ -103,6 +106,7 @@ func (w itemWriter) writeAction(ctx context.Context, a action) (*v1alpha1.WorkIt
 			resultOnTimeout = resultUnknown
 		}
 		w.log.V(1).Info("Failed to apply the action, retrying", "cause", err.Error())
+		// Sleep can return true although ctx is done, if the interval ended at the same time.
 		if !kube.Sleep(w.clock, retryInterval, ctx.Done()) || ctx.Err() != nil {
 			return nil, resultOnTimeout
 		}
@@ -143,6 +147,7 @@ func (w itemWriter) patchItem(ctx context.Context, item *v1alpha1.WorkItem, a ac
 	updated := item.DeepCopy()
 	a.applyTo(updated)
 	patch := client.MergeFromWithOptions(item, client.MergeFromWithOptimisticLock{})
+	// Without kube.Strict, an outdated CRD would make the API server drop unknown fields and report success.
 	err := w.writer.Patch(ctx, updated, patch, client.FieldOwner(FieldManager), kube.Strict)
 	return updated, kube.DetectOutdatedCRD(err, "workitems")
 }

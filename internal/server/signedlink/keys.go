@@ -94,7 +94,7 @@ func readKey(dir fs.FS, fileName string) (Key, error) {
 	return Key{From: from, Secret: secret}, nil
 }
 
-// parseStartDate returns the date in the name of a key file, or zero for the initial key.
+// parseStartDate returns 00:00 UTC on the date in the name of a key file, or zero for the initial key.
 func parseStartDate(fileName string) (time.Time, error) {
 	if fileName == initialKeyName {
 		return time.Time{}, nil

@@ -157,7 +157,8 @@ func Verify(token string, keys Keys) (Grant, error) {
 	return grant, nil
 }
 
-// TokenFromPath returns the token in a URL path, or "" if there is none.
+// TokenFromPath returns the token in a URL path, or "" if there is none. The token follows the last pathPrefix, because the
+// base URL can have a path of its own, as in /duties/items/a/TOKEN.
 func TokenFromPath(urlPath string) string {
 	prefixStart := strings.LastIndex(urlPath, pathPrefix)
 	if prefixStart < 0 {

@@ -27,6 +27,7 @@ const (
 // readCookie checks that claim. A client therefore cannot present a login cookie as a session cookie.
 func (s *Server) writeCookie(w http.ResponseWriter, name string, value any, lifetime time.Duration) error {
 	recipient := jose.Recipient{Algorithm: jose.DIRECT, Key: s.key[:]}
+	// The compression lets a session with many groups fit into the cookies.
 	encrypter, err := jose.NewEncrypter(jose.A256GCM, recipient, &jose.EncrypterOptions{Compression: jose.DEFLATE})
 	if err != nil {
 		return err
@@ -58,6 +59,7 @@ func (s *Server) setCookie(w http.ResponseWriter, name, text string, lifetime ti
 		if value == "" {
 			maxAge = deleteNow
 		}
+		// With SameSite=Strict, the browser would omit the login cookie when the identity provider redirects it back.
 		cookie := &http.Cookie{ //nolint:gosec // Only a site on the loopback interface can use plain HTTP.
 			Name: s.formatCookieName(name, part), Value: value, Path: "/", MaxAge: maxAge,
 			HttpOnly: true, Secure: s.isHTTPS(), SameSite: http.SameSiteLaxMode,

@@ -112,7 +112,7 @@ func (s *Server) startLogin(w http.ResponseWriter, req *http.Request) {
 // start with a slash, because finishLogin appends it to the site's URL. Otherwise the path ".evil.example" would turn
 // https://board.example.com into https://board.example.com.evil.example.
 func readReturnPath(req *http.Request) string {
-	const maxLength = 2000
+	const maxLength = 2000 // The path is stored in the login cookie, whose size is limited.
 	path := req.URL.Query().Get("next")
 	if !strings.HasPrefix(path, "/") || len(path) > maxLength {
 		return "/"

@@ -73,6 +73,7 @@ func New(options Options) (*Server, error) {
 
 // validate rejects options that are incomplete or unsafe.
 func (o *Options) validate() error {
+	// The site must be at the root of its host, because its links and redirects use absolute paths such as /login.
 	if site := parseSecureURL(o.URL); site == nil || site.Path != "" {
 		return fmt.Errorf("invalid board URL %q: use an https URL without a path, such as https://board.example.com", o.URL)
 	}
@@ -149,6 +150,8 @@ func (s *Server) Protect(next func(http.ResponseWriter, *http.Request, *User)) h
 	return protection.Handler(mux)
 }
 
+// logout deletes the browser's session cookie. The server stores no sessions, so a copy of the cookie stays valid until it
+// expires.
 func (s *Server) logout(w http.ResponseWriter, req *http.Request) {
 	s.deleteCookie(w, sessionCookie)
 	http.Redirect(w, req, "/", http.StatusSeeOther)

@@ -73,6 +73,7 @@ func (s *Server) readGroups(claims map[string]any) []string {
 }
 
 // readAliases returns the distinct names under which items may be assigned to the user, such as the email address.
+// Unlike names and groups, aliases get no prefix, because they grant no permissions.
 func (s *Server) readAliases(claims map[string]any) []string {
 	var aliases []string
 	for _, claim := range []string{s.UsernameClaim, "email", "preferred_username", "name"} {

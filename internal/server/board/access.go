@@ -62,7 +62,8 @@ func (a *authorizer) isAllowed(
 	return err == nil, err
 }
 
-// canList reports whether a user may list a resource in a namespace. It caches the decision for accessTTL.
+// canList reports whether a user may list key.resource in key.namespace. It caches the decision, even a denial, for accessTTL.
+// key.user must be the hash of the same user.
 func (a *authorizer) canList(ctx context.Context, user *signin.User, key listKey) (bool, error) {
 	if cached, ok := a.cache.Get(key); ok {
 		return cached == true, nil

@@ -113,6 +113,7 @@ func (t *teamBoard) export(ctx context.Context, file download, inv *inventory, v
 		if file.path != calendarPath {
 			continue // Only the calendar includes scheduled work.
 		}
+		// An error means that some of this schedule's items are missing. The rest of the calendar is still exported.
 		if err := out.AddSchedule(f.schedule); err != nil {
 			out.MarkUpcomingIncomplete()
 		}

@@ -180,7 +180,7 @@ func (b *server) buildItemPage(ctx context.Context, key client.ObjectKey, loader
 	for _, link := range item.Spec.Links {
 		page.Links = append(page.Links, ui.Link{Title: cmp.Or(strings.TrimSpace(link.Title), link.URL), URL: link.URL})
 	}
-	if due := item.DueAt(); !due.IsZero() {
+	if due := item.DueAt(); !due.IsZero() { // DueAt is the end of a snooze, if that is after the due time.
 		page.Due = due.Local()
 		page.RelativeDue = display.RelativeTime(due, b.Clock.Now())
 	}
@@ -200,7 +200,7 @@ func (b *server) buildItemPage(ctx context.Context, key client.ObjectKey, loader
 func (b *server) buildFacts(item *v1alpha1.WorkItem) []ui.Fact {
 	var out []ui.Fact
 	add := func(name, value string) {
-		if value != display.None && value != "" {
+		if value != display.None && value != "" { // AcknowledgedBy returns display.None for an unacknowledged item.
 			out = append(out, ui.Fact{Name: name, Value: value})
 		}
 	}
@@ -225,6 +225,7 @@ func buildHistory(item *v1alpha1.WorkItem, now time.Time) ui.History {
 			Due:     apiutil.TimeOf(delivery.DueTime).Local(),
 		})
 	}
+	// NewAction converts times to UTC. The page finds such timestamps in a summary, and shows them in the user's time zone.
 	formatTime := func(at time.Time) string { return at.Format(time.RFC3339) }
 	for i := range recorded.Actions {
 		action := &recorded.Actions[i]

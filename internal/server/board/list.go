@@ -143,7 +143,7 @@ func (b *server) buildRow(ctx context.Context, entry itemquery.Entry, now time.T
 	out.Name = b.formatName(item.Namespace, item.Name)
 	if entry.Due.IsZero() {
 		out.Due = "No due time"
-	} else if lifecycle.IsActive(item) {
+	} else if lifecycle.IsActive(item) { // A finished item shows only the absolute time, DueTime.
 		out.Due = display.FormatDue(item, now)
 	}
 	if entry.IsAcknowledged {
@@ -189,8 +189,8 @@ var problemNotices = []diagnosis.Notice{
 	diagnosis.NoticeRetrying,
 }
 
-// describeDelivery returns the text for an item's delivery state, or "" if no notification is due yet. It uses the standard texts
-// in diagnosis.Notices, except where a standard text would mislead.
+// describeDelivery returns the text for an item's delivery state, or "" if no notification is due yet or the item has not been
+// reconciled. It uses the standard texts in diagnosis.Notices, except where a standard text would mislead.
 func (b *server) describeDelivery(item *v1alpha1.WorkItem, notice diagnosis.Notice) string {
 	if notice == diagnosis.NoticeNotDue {
 		return ""

@@ -72,15 +72,17 @@ func ServeLocal(ctx context.Context, o LocalOptions) error {
 // startOutboxMirror starts caching the unfinished outboxes. A failure to list them causes only a warning, because the board still
 // works without them. The delivery status in the list is then less exact.
 func (b *server) startOutboxMirror(ctx context.Context, namespace string) {
+	// If the API server does not support the field selector, SelectorFallbackClient lists the finished outboxes too.
 	outboxes := &lister.ListWatcher{
 		Client:  lister.SelectorFallbackClient{WithWatch: b.Client},
 		List:    &v1alpha1.NotificationOutboxList{},
 		Options: &client.ListOptions{Namespace: namespace, FieldSelector: inspect.UnfinishedOutboxes},
 	}
 	b.outboxes = newMirror(outboxes, &v1alpha1.NotificationOutbox{}, b.Clock, func(ob *v1alpha1.NotificationOutbox) {
-		ob.Spec.Payload = v1alpha1.Payload{Format: ob.Spec.Payload.Format} // Drop the message, which can be 20 kB.
+		// Drop the message, which can be 20 kB. The delivery status needs the format, to compare it with the provider's type.
+		ob.Spec.Payload = v1alpha1.Payload{Format: ob.Spec.Payload.Format}
 	})
-	b.Warn(inspect.IncompleteStatusWarning, b.outboxes.Start(ctx))
+	b.Warn(inspect.IncompleteStatusWarning, b.outboxes.Start(ctx)) // Warn does nothing if Start succeeds.
 }
 
 // ServeHTTP implements http.Handler.

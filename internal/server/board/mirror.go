@@ -46,7 +46,7 @@ type mirror struct {
 func newMirror[T client.Object](source *lister.ListWatcher, example T, clk clock.PassiveClock, trim func(T)) *mirror {
 	m := &mirror{source: source, clock: clk, firstList: make(chan error, 1)}
 	m.ListWatch = &cache.ListWatch{ListWithContextFunc: m.listPage, WatchFuncWithContext: m.startWatch}
-	m.informer = cache.NewSharedIndexInformer(m, example, 0, cache.Indexers{})
+	m.informer = cache.NewSharedIndexInformer(m, example, 0, cache.Indexers{}) // 0 disables periodic resyncs.
 
 	// The two setters below fail only after the informer has started.
 	ignoreError := func(context.Context, *cache.Reflector, error) {} // The pages show these errors, so do not log them.
@@ -70,7 +70,7 @@ func (m *mirror) listPage(ctx context.Context, raw metav1.ListOptions) (runtime.
 	options.Limit = raw.Limit
 	options.Continue = raw.Continue
 
-	page := m.source.List.DeepCopyObject().(client.ObjectList)
+	page := m.source.List.DeepCopyObject().(client.ObjectList) // source.List is an empty list of the right type.
 	err := m.source.Client.List(ctx, page, &options)
 	m.recordResult(err)
 	hasListEnded := err != nil || page.GetContinue() == ""
@@ -104,7 +104,8 @@ func (m *mirror) Start(ctx context.Context) error {
 	return ctx.Err()
 }
 
-// IsWatchListSemanticsUnSupported disables streaming lists: the informer does a paginated list and then watches.
+// IsWatchListSemanticsUnSupported disables streaming lists: the informer does a paginated list and then watches. Start
+// depends on this, because it waits for a result from listPage, which a streaming list would not call.
 func (*mirror) IsWatchListSemanticsUnSupported() bool { return true }
 
 // recordResult records whether a request to the API server succeeded. The mirror is stale from the first failure until the next

@@ -52,6 +52,7 @@ func (b *server) serveOverview(ctx context.Context, inv *inventory, path, rawQue
 }
 
 // describeStaleMirrors returns a warning if the cached items or outboxes are out of date, and "" if they are current.
+// listScheduleNotes reports outdated schedules.
 func (b *server) describeStaleMirrors() string {
 	if since, cause := b.items.StaleSince(); !since.IsZero() {
 		return b.describeStaleness(since, cause)
@@ -170,7 +171,7 @@ func (b *server) listScheduleNotes(inv *inventory, v *view) (notes []ui.Note) {
 			continue // This forecast was not cut off at maxScheduledItems.
 		}
 		name := b.formatName(f.schedule.Namespace, f.schedule.Name)
-		from := f.OmittedFrom.UTC().Format(time.RFC3339)
+		from := f.OmittedFrom.UTC().Format(time.RFC3339) // The page shows a UTC timestamp in the user's time zone.
 		notes = append(notes, ui.Note{
 			ID:   "truncated-" + strconv.Itoa(i),
 			Text: "The schedule " + name + " has too many due times to show. Its work is omitted from " + from + ".",

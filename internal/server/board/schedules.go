@@ -110,15 +110,16 @@ func (b *server) buildForecast(s *v1alpha1.WorkItemSchedule, now time.Time) *for
 		return f
 	}
 	window := recurrence.Window{Selector: b.selector, To: endOfFinalMonth(now), HasNext: true, Limit: maxScheduledItems}
-	work, err := recurrence.ForecastWork(s, window, now)
-	f.idle = describeIdleSchedule(s, err)
+	work, specErr := recurrence.ForecastWork(s, window, now)
+	f.idle = describeIdleSchedule(s, specErr)
 	if f.idle != nil {
 		f.idle.Title = s.Spec.Template.Spec.Title
 		f.idle.Name = b.formatName(s.Namespace, s.Name)
 		return f
 	}
 	f.Forecast = work
-	// The forecast becomes outdated when the planner creates the next items, at work.Expires.
+	// The forecast becomes outdated when the planner creates the next items, at work.Expires. If there are no next items,
+	// that time is zero, and Earlier ignores it.
 	f.expires = apiutil.Earlier(f.expires, work.Expires)
 	return f
 }

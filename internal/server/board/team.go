@@ -89,6 +89,7 @@ type teamBoard struct {
 // serveUser responds to the request of a signed-in user.
 func (t *teamBoard) serveUser(w http.ResponseWriter, req *http.Request, user *signin.User) {
 	status, page, err := t.routeUser(w, req, user)
+	// routeUser fails only if an access review or an export fails, so no action has been applied.
 	if err != nil {
 		t.log.Info("Failed to serve a page", "path", req.URL.Path, "cause", err.Error())
 		status = http.StatusServiceUnavailable
@@ -161,6 +162,7 @@ func (t *teamBoard) routeUser(w http.ResponseWriter, req *http.Request, user *si
 		// user gets the list page with the error instead of a file.
 		path = listPath
 	}
+	// serveOverview parses the URL again, and puts any error on the page.
 	v, parseErr := parseView(path, req.URL.RawQuery, inv.now)
 	if isDownload && parseErr == nil {
 		return 0, nil, t.sendDownload(req.Context(), w, file, inv, viewer, v)
@@ -176,10 +178,12 @@ func (t *teamBoard) serveUserItem(
 	w http.ResponseWriter, req *http.Request, user *signin.User, key client.ObjectKey,
 ) (int, ui.Page, error) {
 	ctx := req.Context()
+	// As on the overview, a user may see an item if they may list the items of its namespace.
 	readable, err := t.access.filterNamespaces(ctx, user, itemsResource, map[string]bool{key.Namespace: true})
 	if err != nil {
 		return 0, nil, err
 	}
+	// The cached item only supplies the name and the UID. t.pages reads the current item from the API server.
 	item := lookup[*v1alpha1.WorkItem](t.items, key)
 	if item == nil || !readable[key.Namespace] {
 		// A missing item and a forbidden item get the same response, so that the user cannot find out which items exist.
@@ -213,7 +217,8 @@ func (t *teamBoard) decorateItem(item *v1alpha1.WorkItem, page *ui.Item) {
 	if page.Form == nil || page.Form.Assignment == nil {
 		return
 	}
-	// Check whether kubectl apply, Helm, Flux or Argo CD last wrote spec.assignee.
+	// Check whether kubectl apply, Helm, Flux or Argo CD last wrote spec.assignee. If no manager owns the field,
+	// write.Manager is empty.
 	write, _ := snapshot.LastWrite(item, "spec", "assignee")
 	if snapshot.IsManifestManager(write.Manager) {
 		page.Form.Assignment.Warning = "set by a manifest, whose next sync reverts a change here"

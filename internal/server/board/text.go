@@ -14,7 +14,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/view/display"
 )
 
-// describeStaleness reports when the data on a page was last current, and why it cannot be refreshed.
+// describeStaleness reports when the data on a page was last current, and why it cannot be refreshed. The time is in UTC,
+// because the page finds only UTC timestamps in a text when it converts them to the user's time zone.
 func (b *server) describeStaleness(since time.Time, cause error) string {
 	at := &metav1.Time{Time: since}
 	message, _ := apierror.Describe(cause, b.APIServer)

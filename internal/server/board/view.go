@@ -90,6 +90,7 @@ func (v *view) buildURL(path string, changes map[string]string) string {
 			params.Set(name, value)
 		}
 	}
+	// The link is relative, so that it keeps the token with which every path of the local board starts.
 	if len(params) == 0 {
 		return "./" + path
 	}
@@ -182,7 +183,7 @@ func fillField(field ui.Field, value string) ui.Field {
 		return field
 	}
 	for i, choice := range field.Choices {
-		if strings.EqualFold(choice.Value, value) {
+		if strings.EqualFold(choice.Value, value) { // The filters ignore case, so priority=high selects High.
 			field.Choices[i].IsSelected = true
 			return field
 		}

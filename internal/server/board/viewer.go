@@ -85,6 +85,7 @@ func (user *viewer) personalize(page *ui.Board, v *view) {
 		// Under "My items", the page was built without the items of other users. If ada also filters by the assignee bob, the
 		// page has the alert "No item is assigned to bob" even if bob has items. Remove that alert.
 		page.Alerts = slices.DeleteFunc(page.Alerts, func(alert ui.Note) bool { return alert.ID == "assignee" })
+		// Name is omitted, because Aliases has the same name without the sign-in prefix.
 		page.Notes = append(page.Notes, ui.Note{
 			ID:   "mine",
 			Text: "Your items are those assigned to " + strings.Join(user.Aliases, " or ") + ".",
@@ -103,7 +104,8 @@ func (user *viewer) listViews(v *view) []ui.Choice {
 	}
 }
 
-// addDownloads adds the links that export the list with its current filters.
+// addDownloads adds the links that export the list with its current filters. If the user may see any schedules, the list can
+// include scheduled work, so a note explains which download has it too.
 func (user *viewer) addDownloads(page *ui.Board, v *view) {
 	for _, file := range downloads {
 		page.Downloads = append(page.Downloads, ui.Link{Title: file.label, URL: v.buildURL(file.path, nil)})

@@ -66,7 +66,7 @@ type handler struct {
 	processor Processor
 	reviewer  Reviewer
 	limiter   *limiter
-	watched   []string
+	watched   []string // The namespaces that the operator watches. Empty means all.
 	log       logr.Logger
 	clock     clock.PassiveClock
 }
@@ -101,6 +101,7 @@ func (h *handler) serveTrigger(w http.ResponseWriter, req *http.Request) {
 	writeJSON(w, http.StatusOK, "application/json", result)
 }
 
+// serveOpenAPISpec serves openapi.yaml. It requires no authentication and is not rate limited.
 func serveOpenAPISpec(w http.ResponseWriter, req *http.Request) {
 	if req.Method != http.MethodGet && req.Method != http.MethodHead {
 		w.Header().Set("Allow", "GET, HEAD")

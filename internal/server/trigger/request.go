@@ -84,6 +84,7 @@ func parseWait(value string) (time.Duration, *problem) {
 // checkEmptyBody checks that the request body is absent, blank or "{}". The server reads parameters only from the query. If it
 // ignored a body such as {"namespace": "ops"}, the caller would process all namespaces by mistake.
 func checkEmptyBody(w http.ResponseWriter, req *http.Request) *problem {
+	// MaxBytesReader needs w only to close the connection after a body that is too large.
 	body, err := io.ReadAll(http.MaxBytesReader(w, req.Body, maxBodyBytes))
 	if _, isTooLarge := errors.AsType[*http.MaxBytesError](err); isTooLarge {
 		return newProblem(http.StatusRequestEntityTooLarge, fmt.Sprintf("request body exceeds %d bytes: omit the body", maxBodyBytes))

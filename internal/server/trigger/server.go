@@ -111,6 +111,7 @@ func (s *Server) serve(ctx context.Context, listen listenFunc, drain time.Durati
 		shutDown(ctx, server, drain, cancelRequests)
 	}()
 	s.Log.Info("Serving the trigger API", "address", listener.Addr().String())
+	// The file names are empty, because tlsConfig supplies the certificate.
 	if err := server.ServeTLS(listener, "", ""); !errors.Is(err, http.ErrServerClosed) {
 		return fmt.Errorf("serving the trigger API: %w", err)
 	}
@@ -126,7 +127,7 @@ func shutDown(ctx context.Context, server *http.Server, gracePeriod time.Duratio
 	// ctx has already ended, so the timeout must not inherit its cancellation.
 	shutdownCtx, cancel := context.WithTimeout(context.WithoutCancel(ctx), gracePeriod+stopTimeout)
 	defer cancel()
-	_ = server.Shutdown(shutdownCtx)
+	_ = server.Shutdown(shutdownCtx) // After the timeout, the server stops waiting for any remaining requests.
 }
 
 // loadTLSConfig returns a TLS configuration with the certificate from CertDir. The certificate is reloaded whenever its files

@@ -137,8 +137,8 @@ type Row struct {
 	AcknowledgedBy, Assignee string
 	// Next describes the next scheduled notification, if any.
 	Next string
-	// DeliveryStatus summarizes the item's notifications. HasProblem is true if they need manual action, which turns
-	// the status into a link to the item's page.
+	// DeliveryStatus summarizes the item's notifications. HasProblem is true if one has failed, is blocked or is being retried,
+	// which turns the status into a link to the item's page.
 	DeliveryStatus string
 	HasProblem     bool
 }

@@ -15,7 +15,7 @@ import (
 type Delivery struct {
 	// BoardURL is the URL of the overview page.
 	BoardURL string
-	// State is a short label such as Overdue. IsOverdue is true once the due time has passed.
+	// State is a short label such as Overdue. IsOverdue is true if the item's phase is Overdue.
 	State     string
 	IsOverdue bool
 	// Title is user input. Name is the item's namespace and name.

@@ -14,7 +14,7 @@ type Item struct {
 	Result *ActionResult
 	// Handover is set if the item has a new assignee.
 	Handover *Sentence
-	// State is a short label such as Overdue. IsOverdue is true once the due time has passed.
+	// State is a short label such as Overdue. IsOverdue is true if the item's phase is Overdue.
 	State     string
 	IsOverdue bool
 	Title     string
@@ -52,7 +52,7 @@ type ActionResult struct {
 // Fact is a labelled detail of an item.
 type Fact struct{ Name, Value string }
 
-// Link is a link attached to an item. URL has the scheme http or https.
+// Link is a titled link. URL has the scheme http or https for an item's link, and is relative for a download or a Notice.
 type Link struct{ Title, URL string }
 
 // Acknowledgement describes the acknowledgement of an item.

@@ -51,8 +51,7 @@ func cspHash(text string) string {
 }
 
 // NewTemplate combines the shared layout with page, which is the template text of one page. The text must define the templates
-// "title" and "main", and must not call methods of its data. It can use the layout's templates "sentence", "facts", "events"
-// and "description", and these functions:
+// "title" and "main". It can use the layout's templates "sentence", "facts", "events" and "description", and these functions:
 //
 //   - time formats a time in full: Monday, 2 January 2006, 15:04 MST.
 //   - day abbreviates the weekday and the month: Mon 2 Jan 2006, 15:04 MST.

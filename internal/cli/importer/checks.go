@@ -120,6 +120,7 @@ func (e *Entry) isLeftAsText() bool {
 	if !e.dueCell.isOrderDependent() || e.dueCell.hasMonthName() {
 		return false
 	}
+	// If localDue is raw text (see formatLocalTime), due is the zero time, and the result is false.
 	due, _ := time.Parse(time.DateTime, e.localDue)
 	return due.Day() > monthsPerYear
 }

@@ -215,12 +215,12 @@ func (c columns) findKeyField() Field {
 	return FieldTitle
 }
 
-// listUsedFields returns the fields whose cells are read.
+// listUsedFields returns the fields that parseRow reads, and that the preview lists as used.
 func (c columns) listUsedFields() []Field {
 	used := make([]Field, 0, len(Fields))
 	for _, field := range Fields {
 		if field == FieldName && c.has(FieldID) {
-			continue // The item's name comes from the ID, so the name column is not needed.
+			continue // The ID gives the key. The name is only a fallback, for example for a row whose ID is unusable.
 		}
 		if c.has(field) {
 			used = append(used, field)

@@ -36,7 +36,8 @@ var expiryHeaderPattern = regexp.MustCompile(`expir|valid|notafter|renew|rotatio
 // The date is compared with the due date and never with today, so that an unchanged row has the same state in every import.
 func (p *parser) classifyCompletionDate(entry *Entry) v1alpha1.WorkItemState {
 	if p.Mapping[FieldCompletedAt] != "" {
-		return v1alpha1.StateCompleted // With --column, the user has confirmed that the column ends the task.
+		// With --column, the user has confirmed that the column ends the task. Even an invalid date then completes the row.
+		return v1alpha1.StateCompleted
 	}
 	// In "Training, completed 2026-03-01, expires 2027-03-01", the expiry is still an open deadline.
 	if p.hasExpiryHeader() {
@@ -81,7 +82,7 @@ func (p *parser) classifyDoneStatus(entry *Entry) v1alpha1.WorkItemState {
 		return v1alpha1.StateCompleted
 	}
 	// The date is more than maxDaysEarly days before the due date. If the due column is an ordinary deadline, the work may really
-	// have been done that early. So the row counts as done, and the flag leads to a warning in the preview.
+	// have been done that early. So the row counts as done, and changeChecks warns about it in the preview.
 	if !p.hasExpiryHeader() {
 		entry.isStatusDoubtful = true
 		return v1alpha1.StateCompleted
@@ -123,6 +124,7 @@ func (p *parser) hasExpiryHeader() bool {
 func (p *parser) findPlannedDates(entry *Entry) []string {
 	var planned []string
 	for _, date := range p.listDoneDates(entry, FieldCompletedAt) {
+		// Today's date is not in the future, even if the import runs before the default time of day.
 		isInFuture := date.earliest().After(p.Now)
 		wasInFuture := slices.Contains(entry.lastImport.PlannedDone, date.local)
 		if isInFuture || wasInFuture {
@@ -173,6 +175,7 @@ func (d parsedDate) isLongBefore(due *metav1.Time) bool {
 	if due == nil {
 		return false
 	}
+	// d.day is the start of a day, so it takes one more day to reach the end of the last day that is allowed.
 	endOfLastDay := d.day.AddDate(0, 0, maxDaysEarly+1)
 	return !due.Time.Before(endOfLastDay)
 }

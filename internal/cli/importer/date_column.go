@@ -116,6 +116,7 @@ func (c *dateColumn) inferDate(cell dateCell) (string, DateOrder, error) {
 	if len(dates) > 1 {
 		return "", unknownOrder, fmt.Errorf("the date is ambiguous; use --date-format %s", strings.Join(descriptions, " or "))
 	}
+	// Exactly one date is left. resolve has checked that the cell has a reading, and an order that fits the column fits this cell.
 	order := possibleOrders[0]
 
 	// If the cell alone would be ambiguous, remember the order, so that the preview can show what was assumed.

@@ -72,6 +72,7 @@ type dateCell struct {
 
 // newDateCell normalizes the text of a cell, and finds its meanings if they depend on the order of day, month and year.
 func newDateCell(cell spreadsheet.Cell) dateCell {
+	// Prefer the date that a workbook stores, because the text that it shows can lack a part such as the year.
 	text := cmp.Or(cell.Date, cell.Text)
 	text = strings.TrimPrefix(text, "'") // In a spreadsheet, a leading apostrophe marks a value as text.
 	text = collapseWhitespace(text)
@@ -81,6 +82,7 @@ func newDateCell(cell spreadsheet.Cell) dateCell {
 	// Many exports write a plain day as "2027-04-03 00:00". Remove that time, so that the default time of day applies.
 	text = midnightPattern.ReplaceAllString(text, "")
 	style, readings := findReadings(text)
+	// isMidnight depends on the text that is shown, because a workbook stores a plain day with the time 00:00 too.
 	return dateCell{text: text, style: style, readings: readings, isMidnight: midnightPattern.MatchString(cell.Text)}
 }
 
@@ -177,6 +179,7 @@ func (d dateCell) listDays() []string {
 }
 
 // readDay reads a cell in the given order, and returns its day in the form 2006-01-02. ok is false if that is not a valid date.
+// It uses UTC as formatLocalTime does, so that the day can be compared with the local time in a record.
 func (d dateCell) readDay(order DateOrder) (day string, ok bool) {
 	text := d.text
 	if d.isOrderDependent() {

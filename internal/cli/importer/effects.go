@@ -31,6 +31,7 @@ func (p *Plan) CountNotifications(
 			item.CreationTimestamp.Time = now
 		}
 		decision := lifecycle.Evaluate(&item, providers, now)
+		// Fired has the new transitions. Added has earlier ones, with the providers that the import adds to them.
 		for _, firing := range slices.Concat(decision.Fired, decision.Added) {
 			for _, target := range firing.Notify {
 				if !slices.Contains(missingProviders, target.ProviderName) {
@@ -44,7 +45,7 @@ func (p *Plan) CountNotifications(
 
 // changeChecks lists the cases in which a row's notifications may differ from what the user expects, each with its warning. In
 // the checks, c.Entry.Item has the values of the row, c.Before is the item in the cluster, and c.After is the item after the
-// import.
+// import. Wanted returns an item's effective state, which is Active again if its completion is for an earlier due time.
 var changeChecks = []struct {
 	applies func(c *Change) bool
 	warning string
@@ -171,6 +172,7 @@ func (p *Plan) ListWarnings() []string {
 	warnings := slices.Clone(p.renameWarnings)
 	for i := range p.Changes {
 		change := &p.Changes[i]
+		// This finds a reminder such as 3m, which means minutes but was probably meant as months.
 		if warning := lifecycle.CheckItemReminders(change.After, change.now.Time); warning != nil {
 			warnings = append(warnings, warning.String())
 			break // One warning is enough, because a flag sets the reminders of all rows.

@@ -30,7 +30,7 @@ func findHeaderOrder(header string) DateOrder {
 	if match := layoutPattern.FindStringSubmatch(header); match != nil {
 		return findLayoutOrder(match[1], match[2], match[3])
 	}
-	order, _ := ParseDateOrder(orderPattern.FindString(header)) // The pattern matches only valid orders.
+	order, _ := ParseDateOrder(orderPattern.FindString(header)) // A match is a valid order, and no match gives unknownOrder.
 	return order
 }
 

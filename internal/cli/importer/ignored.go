@@ -71,6 +71,7 @@ func (p *parser) checkOutcomeColumn(column int) {
 		entry := &p.Entries[i]
 		outcome := entry.cells.Cell(column).Text
 		firstWord, _, _ := strings.Cut(outcome, " ") // As in "Completed on time".
+		// Without a header, only a word such as "completed" finishes a row, and a date or a check mark does not.
 		state, _ := parseStatus(spreadsheet.Cell{Text: firstWord}, "")
 		isFinishedOnlyByOutcome := state != notFinished && entry.Item.Spec.State == notFinished
 		if !isFinishedOnlyByOutcome {

@@ -71,7 +71,8 @@ func (p *parser) reportUnusableIDs(rows []int, affected string) {
 	}
 }
 
-// ignoreIDs continues as if the table had no ID column.
+// ignoreIDs continues as if the table had no ID column. It clears each entry.id too, because the matcher would otherwise still
+// look for items with these IDs.
 func (p *parser) ignoreIDs() {
 	delete(p.columns.index, FieldID)
 	for i := range p.Entries {

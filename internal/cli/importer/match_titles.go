@@ -16,6 +16,7 @@ func (m *matcher) claimCopies(entries []Entry) {
 	}
 	for i := range entries {
 		entry := &entries[i]
+		// A row whose ID is still repeated has its key from the name or title, so claimByKey does not confuse it with the original.
 		if !entry.isIDReplaced && keysByCopiedID[entry.id] != nil {
 			m.claimCopy(entry, keysByCopiedID[entry.id])
 		}

@@ -58,18 +58,18 @@ func (im *Import) merge(item *v1alpha1.WorkItem, entry *Entry) (kept []string) {
 //
 // isDueUnchanged means that the due cell is the same as in the last import, and that no new time zone is to be applied.
 func (im *Import) mergeFields(item *v1alpha1.WorkItem, entry *Entry, base *record, isDueUnchanged bool) (kept []string) {
-	wanted := entry.Item.DeepCopy()
-	for _, field := range listFields(wanted) {
+	fromRow := entry.Item.DeepCopy() // field.set would otherwise share pointers and slices between the entry and the item.
+	for _, field := range listFields(fromRow) {
 		lastHash := cmp.Or(base.Cells[field.name], base.Flags[field.name])
 		isEditedInCluster := hashText(field.format(item)) != lastHash
 
-		value := field.format(wanted)
+		value := field.format(fromRow)
 		if value == "" {
 			// An emptied cell clears the field, but does not erase a value that a user has set in the cluster.
 			if im.shouldClear(field, base) {
 				delete(base.Cells, field.name)
 				if !isEditedInCluster {
-					field.set(item, wanted)
+					field.set(item, fromRow)
 				}
 			}
 			continue
@@ -85,7 +85,8 @@ func (im *Import) mergeFields(item *v1alpha1.WorkItem, entry *Entry, base *recor
 			continue
 		}
 
-		field.set(item, wanted)
+		field.set(item, fromRow)
+		// Record where the value came from, because shouldClear clears only a value from a cell.
 		if slices.Contains(entry.filled, field.column) {
 			base.rememberCell(field.name, hash)
 		} else {
@@ -113,6 +114,7 @@ func (im *Import) shouldApplyZone(item *v1alpha1.WorkItem, base *record) bool {
 		return false // A new spec.dueTime could reopen a completed item, or override the date of a renewal.
 	}
 	if im.HeaderZone != "" {
+		// The header's zone replaces that of --time-zone, so the flag does not matter here.
 		return im.HeaderZone != base.HeaderZone
 	}
 	return im.IsZoneChosen

@@ -35,6 +35,7 @@ func (r *record) mergeCompletion(item *v1alpha1.WorkItem, entry *Entry) {
 func updateCompletionTime(item *v1alpha1.WorkItem, entry *Entry) {
 	completion := item.Spec.Completion
 	hasImportedCompletion := completion != nil && completion.Note == completionNote
+	// The completion of an active item keeps its time, because it belongs to an earlier deadline or was undone.
 	if hasImportedCompletion && !lifecycle.IsActive(item) {
 		completion.Time = entry.Item.Spec.Completion.Time
 	}
@@ -47,7 +48,7 @@ func updateCompletionTime(item *v1alpha1.WorkItem, entry *Entry) {
 // isDateNew reports whether the row's date of completion has changed since the last import.
 func (r *record) applyDoneToPreviousDeadline(item *v1alpha1.WorkItem, entry *Entry, isDateNew bool) {
 	// The new date is compared with the last import and with the item. If a user has already moved the item to the new date in
-	// the cluster, only the first comparison shows a move.
+	// the cluster, only the first comparison shows a move. Local times start with the year, so they can be compared as text.
 	isLaterThanLastImport := r.LocalDue != "" && entry.localDue > r.LocalDue
 	isLaterThanItem := r.isMovedLater(item, entry)
 	if !isLaterThanLastImport && !isLaterThanItem {
@@ -57,6 +58,8 @@ func (r *record) applyDoneToPreviousDeadline(item *v1alpha1.WorkItem, entry *Ent
 	// completion is new.
 	doneHash := hashText(formatState(entry.Item))
 	isNewlyDone := isDateNew || r.Cells[stateName] != doneHash
+	// spec.dueTime is still the previous deadline. If a user has completed it and renewed the item in the cluster, setState would
+	// complete the renewed deadline instead.
 	if isLaterThanItem && isNewlyDone && !isRenewedPast(item, item.Spec.DueTime) {
 		setState(item, entry.Item)
 	}
@@ -93,6 +96,7 @@ func (r *record) applyTooEarlyDate(item *v1alpha1.WorkItem, entry *Entry) {
 		return // The date is too early for the previous deadline too.
 	}
 	r.LocalDone = done.local
+	// An item that a user has renewed past spec.dueTime is active too, but for its next deadline.
 	isPreviousDeadlineOpen := lifecycle.IsActive(item) && !isRenewedPast(item, item.Spec.DueTime)
 	if isPreviousDeadlineOpen {
 		complete(item, done.at)

@@ -255,7 +255,8 @@ func (p *parser) checkKey(entry *Entry) {
 		p.rowOfKey[entry.key] = entry.Row
 		return
 	}
-	// The key comes from the name or title only because the ID is empty or repeated. So report the error at the ID cell.
+	// The key comes from the name or title only because the ID is empty or repeated. So report the error at the ID cell,
+	// unless ignoreIDs has dropped that column.
 	if entry.isIDReplaced && p.columns.has(FieldID) {
 		err := fmt.Errorf("the ID is empty or repeated, and row %d has the same %s; give each row its own ID", earlierRow, entry.keyField)
 		p.addError(entry.cells, FieldID, err)

@@ -93,7 +93,7 @@ func (l *lookalikes) findPredecessor(entry *Entry) *v1alpha1.WorkItem {
 // suggests that the file was imported before under another name.
 func (l *lookalikes) findTwin(entry *Entry) *v1alpha1.WorkItem {
 	if entry.localDue == "" {
-		return nil
+		return nil // The row would match an item that was never imported, because its recorded date is empty too.
 	}
 	return l.foreign[dateAndTitle{entry.localDue, entry.Item.Spec.Title}]
 }

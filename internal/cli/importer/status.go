@@ -93,7 +93,8 @@ func (p *parser) decideState(entry *Entry) v1alpha1.WorkItemState {
 	return p.classifyCompletionDate(entry)
 }
 
-// setCompletionTime records when the work was done. It leaves the time unset if the date is in the future or before 1970.
+// setCompletionTime records when the work was done. It leaves the time unset if the date is in the future, or if it is before
+// 1970, which the WorkItem schema rejects.
 func (p *parser) setCompletionTime(entry *Entry, done parsedDate) {
 	at := done.at
 	due := entry.Item.CurrentDueTime()

@@ -118,7 +118,9 @@ func (m *matcher) claim(entry *Entry, key string) {
 	entry.Item.Name = item.Name
 	entry.lastImport = readRecord(item)
 	if entry.isIDReplaced {
-		// The row's ID is unusable for now. The item keeps its key, so that the row finds it again after the ID is corrected.
+		// entry.key comes from the row's name or title, for example because its ID cell was emptied. The import stores entry.key
+		// in the item's record. Use the item's present key instead, such as ops-1, so that the row finds the item again
+		// after the user has restored the ID OPS-1.
 		entry.key = key
 	}
 }

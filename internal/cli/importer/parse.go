@@ -80,7 +80,8 @@ type Entry struct {
 	keyField Field
 	// id is the key that the ID cell gives, or empty.
 	id string
-	// isIDReplaced is set if the name or the title identifies the row although the table has an ID column.
+	// isIDReplaced is set if the name or the title identifies the row although the table has an ID column. That happens if the
+	// row's ID is empty or repeated, or if such IDs in other rows make the import ignore the whole column.
 	isIDReplaced bool
 
 	dueCell dateCell

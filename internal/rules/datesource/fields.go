@@ -60,11 +60,13 @@ func accessSpec[T any](addressIn func(*itemSpec) *T) accessor {
 }
 
 // accessMetadata returns the accessor for one label or annotation. entriesOf returns the labels or the annotations of an item.
+// copy changes that map in place, so the map must not be nil in the item that it copies to.
 func accessMetadata(entriesOf func(*v1alpha1.WorkItem) map[string]string, key string) accessor {
 	return accessor{
 		hash: func(item *v1alpha1.WorkItem) string {
 			if value, ok := entriesOf(item)[key]; ok {
-				return hashValue("=" + value) // The prefix distinguishes an empty value from a missing key.
+				// hashValue returns "" for an empty string. Without the prefix, a label such as team: "" would count as not set.
+				return hashValue("=" + value)
 			}
 			return ""
 		},

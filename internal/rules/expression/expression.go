@@ -29,7 +29,7 @@ type Result int
 const (
 	// Text is a string.
 	Text Result = iota + 1
-	// Document is a string, a map or a list.
+	// Document is a string, a map or a list. An object, such as event or event.data, counts as a map of its fields.
 	Document
 )
 
@@ -70,7 +70,7 @@ func (r Result) allowsType(t *cel.Type) bool {
 	switch t.Kind() { //nolint:exhaustive // All other kinds are rejected.
 	case types.StringKind, types.DynKind:
 		return true
-	case types.MapKind, types.ListKind, types.StructKind:
+	case types.MapKind, types.ListKind, types.StructKind: // StructKind is CEL's kind for an object.
 		return r == Document
 	}
 	return false

@@ -29,18 +29,22 @@ func IsTerminalReason(reason string) bool {
 // Before reviving the notification, the caller must also check that it was never delivered.
 func CanRevive(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
 	if isHandover(in) && IsAcknowledged(item) {
-		// A handover is the repeat that notifies a new assignee. Version 3b38408 of the operator supersedes every repeat
-		// of an acknowledged item, so during a rolling update it would undo the revival.
+		// A handover is the repeat that notifies a new assignee. The checks below let it pass if another user has acknowledged
+		// the item. But the older operator version 3b38408 supersedes every repeat of an acknowledged item, so during a
+		// rolling update it would undo the revival.
 		return false
 	}
-	// IsSuppressed alone is too lenient for a revival. For example, it lets the overdue notification of an ended
-	// occurrence pass, because a webhook may still get it.
+	// The notification must still be accurate (Applies), and the spec must still name its provider (IsTargeted).
+	// IsSuppressed does not always require that. For example, it lets the overdue notification of an ended occurrence
+	// pass, because a webhook may still get it.
 	if !Applies(item, in) || !IsTargeted(item, in) {
 		return false
 	}
 	if IsSuppressed(item, in) {
-		return false
+		return false // For example, the item is still snoozed.
 	}
+	// A notification stays superseded if a newer one has taken its place. That is a reminder of another due time, or a later
+	// escalation to the same provider after a user removed or postponed this escalation's step.
 	return !isFormerReminder(item, in) && !isFormerStep(item, in)
 }
 

@@ -71,7 +71,8 @@ func (p *parser) checkOutcomeColumn(column int) {
 		entry := &p.Entries[i]
 		outcome := entry.cells.Cell(column).Text
 		firstWord, _, _ := strings.Cut(outcome, " ") // As in "Completed on time".
-		// Without a header, only a word such as "completed" finishes a row, and a date or a check mark does not.
+		// parseStatus gets an empty header, so that only a word such as "completed" counts as finished. It needs the header only
+		// to accept a date or a check mark in a column such as "Done".
 		state, _ := parseStatus(spreadsheet.Cell{Text: firstWord}, "")
 		isFinishedOnlyByOutcome := state != notFinished && entry.Item.Spec.State == notFinished
 		if !isFinishedOnlyByOutcome {

@@ -207,9 +207,11 @@ func (q *Query) formatTime(t, now time.Time) string {
 const maxWeightedLength = 4096
 
 // weightedLength returns the length of text, in which an ASCII character counts 1 and any other UTF-16 unit counts 3. For
-// example, "ä" counts 3 and an emoji 6. The API server limits only the number of characters, but Slack may count six bytes
-// for each such unit. A weight of 3 is enough, because a Slack message has room for more than twice maxWeightedLength.
-// A message that is too long for Slack loses its end, including the line "… and 12 more".
+// example, "ä" counts 3 and an emoji 6.
+//
+// The weights make a digest fit in a Slack message, which would otherwise lose its end, including the line "… and 12 more".
+// Slack may count "ä" as the six bytes of its JSON escape, \u00e4, which is twice its weight. A description of weight 4,096
+// can therefore grow to 8,192 bytes in this way, and the Slack provider allows 10,000 for the whole message.
 func weightedLength(text string) int {
 	weight := 0
 	for _, r := range text {

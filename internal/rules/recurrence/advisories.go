@@ -72,6 +72,8 @@ func listQuartzWarnings(path string, e cronExpression) []string {
 	if !looksLikeQuartz {
 		return nil
 	}
+	// For 6L, the warning is: "... has 6L for the day of the week, where 6 is Saturday, not Friday as in Quartz and AWS; write
+	// SAT#L to confirm it, or FRI#L for their meaning".
 	digit := firstNumber[2]
 	return []string{fmt.Sprintf("%s has %s for the day of the week, where %s is %s, not %s as in Quartz and AWS; "+
 		"write %s to confirm it, or %s for their meaning",

@@ -124,7 +124,7 @@ func listTemplates(s *v1alpha1.WorkItemSchedule, selector labels.Selector) map[s
 // time in OmittedFrom instead.
 func (f *Forecast) addWork(s *v1alpha1.WorkItemSchedule, templates map[string]*v1alpha1.WorkItem, due time.Time, limit int) {
 	if len(f.Work) >= limit {
-		f.OmittedFrom = apiutil.Earlier(f.OmittedFrom, due)
+		f.OmittedFrom = apiutil.Earlier(f.OmittedFrom, due) // Earlier returns due if OmittedFrom is still zero.
 		return
 	}
 	for _, entry := range PendingEntries(s, due) {

@@ -25,6 +25,8 @@ func endOfFinalMonth(now time.Time) time.Time {
 
 // buildMonths returns the table that counts the matching work by due time. It has a row for the overdue items, one for each
 // month, and one for all later work.
+//
+// Finished items never match: for this page, parseView ignores the phase parameter and selects activePhases.
 func buildMonths(inv *inventory, v *view) *ui.Months {
 	overdue := ui.Period{
 		Label:     "Overdue",

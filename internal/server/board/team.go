@@ -162,7 +162,8 @@ func (t *teamBoard) routeUser(w http.ResponseWriter, req *http.Request, user *si
 		// user gets the list page with the error instead of a file.
 		path = listPath
 	}
-	// serveOverview parses the URL again, and puts any error on the page.
+	// parseErr only prevents a download. serveOverview parses the URL again, and puts the error on the page. Even after an error,
+	// v is usable for the links that personalize adds to that page.
 	v, parseErr := parseView(path, req.URL.RawQuery, inv.now)
 	if isDownload && parseErr == nil {
 		return 0, nil, t.sendDownload(req.Context(), w, file, inv, viewer, v)

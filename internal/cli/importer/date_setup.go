@@ -33,6 +33,8 @@ func (p *parser) prepareDates() error {
 func (p *parser) prepareDueColumn(cells []dateCell) error {
 	header := p.columns.readHeader(FieldDue)
 	column, zoneName := p.newColumnWithHeader(header, cells)
+	// p.DateOrder is the value of --date-format. column.chosen differs from it only if the header states another order, as in
+	// "Due (dd/mm/yyyy)".
 	if p.DateOrder != unknownOrder && column.chosen != p.DateOrder {
 		return fmt.Errorf("the header %s contradicts --date-format %s; fix the header or omit the flag",
 			spreadsheet.Quote(header), p.DateOrder)

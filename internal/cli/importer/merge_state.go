@@ -96,7 +96,8 @@ func (r *record) applyTooEarlyDate(item *v1alpha1.WorkItem, entry *Entry) {
 		return // The date is too early for the previous deadline too.
 	}
 	r.LocalDone = done.local
-	// An item that a user has renewed past spec.dueTime is active too, but for its next deadline.
+	// The row is not merged yet, so spec.dueTime is still the previous deadline: 2026 in the example. If a user has completed
+	// it and renewed the item in the cluster, the item is active again, and complete would finish the renewed deadline instead.
 	isPreviousDeadlineOpen := lifecycle.IsActive(item) && !isRenewedPast(item, item.Spec.DueTime)
 	if isPreviousDeadlineOpen {
 		complete(item, done.at)
@@ -108,7 +109,8 @@ func (r *record) isMovedLater(item *v1alpha1.WorkItem, entry *Entry) bool {
 	return entry.localDue != r.LocalDue && isLater(entry.Item.CurrentDueTime(), item.CurrentDueTime())
 }
 
-// formatState returns "" for the state Active, so that an active item compares equal to a row that is notFinished.
+// formatState returns the state of an item or a row as the text that the merge compares and hashes. An unfinished item has the
+// state Active, whereas an unfinished row has the empty state notFinished. Both give "", so that they compare equal.
 func formatState(item *v1alpha1.WorkItem) string {
 	if item.Spec.State == v1alpha1.StateActive {
 		return ""

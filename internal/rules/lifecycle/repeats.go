@@ -173,13 +173,14 @@ func fireRepeat(d *Decision, item *v1alpha1.WorkItem, cause v1alpha1.RepeatCause
 }
 
 // findDeferredProviders returns the set of providers that get an overdue notification or an escalation as soon as the
-// item is no longer acknowledged.
+// item is no longer acknowledged. Such a step is deferred: the acknowledgement has suppressed it with the reason Lapsed.
 func findDeferredProviders(d *Decision, item *v1alpha1.WorkItem) map[string]bool {
+	// IsAcknowledged stays false, to find out whether anything else suppresses a step. Now affects only reminders.
 	unacknowledged := intent.Facts{Item: item, Occurrence: d.Occurrence}
 	deferred := map[string]bool{}
-	for _, in := range item.Status.Notifications {
+	for _, in := range item.Status.Notifications { // Oldest first.
 		if in.Phase == v1alpha1.NotificationSent && !intent.IsFollowUp(in.Transition) {
-			// The provider has received a later notification, so the dispatcher will not send its earlier deferred steps.
+			// The provider has received this notification, so the dispatcher will not send the deferred steps that precede it.
 			delete(deferred, in.ProviderName)
 		}
 		if !isLapsedStep(&in) || in.Occurrence != d.Occurrence {

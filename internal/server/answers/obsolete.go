@@ -62,7 +62,8 @@ func explainObsoleteLink(item *v1alpha1.WorkItem, who actor, now time.Time) ui.N
 	return notice
 }
 
-// describeCompletion returns "Completed by NAME on TIME. Note: NOTE", without the parts that the item does not record.
+// describeCompletion returns "Completed by NAME on TIME. Note: NOTE". A missing time or note is omitted, and a missing name
+// becomes "an unknown user".
 func describeCompletion(completion *v1alpha1.Completion) ui.Sentence {
 	if completion == nil {
 		return ui.Sentence{Before: "Completed."}

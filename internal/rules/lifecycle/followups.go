@@ -220,16 +220,20 @@ func newClearing(item *v1alpha1.WorkItem, d Decision, inc *incident) *v1alpha1.C
 
 // clearReason returns why an item's earlier notifications no longer apply.
 func clearReason(item *v1alpha1.WorkItem, d Decision) v1alpha1.ClearReason {
+	// A renewed item stays active, but the user has completed the due time that the notifications were about.
 	if d.Phase == v1alpha1.PhaseCompleted || isNewlyRenewed(item) {
 		return v1alpha1.ClearCompleted
 	}
 	if d.Phase == v1alpha1.PhaseCancelled {
 		return v1alpha1.ClearCancelled
 	}
-	// The item is still active, so it was either snoozed or rescheduled.
-	// An overdue item was snoozed. This counts as a snooze even if the due time was also moved past the end of the snooze.
+
+	// The item is still active. It counts as snoozed in the two cases below, and otherwise as rescheduled.
+	//
+	// First case: the user snoozed the item while it was overdue, even if they also moved the due time past the end of the snooze.
 	snoozeEndsOccurrence := intent.IsSnoozed(item) && item.Status.Phase == v1alpha1.PhaseOverdue
-	// The snooze lasts until the due time or longer. This also covers an item that is not overdue and has had only reminders.
+	// Second case: the snooze ends at or after the due time, so it equals DueAt, which is the later of the two. For example, a
+	// user gets a reminder for Friday, and snoozes the item until the following Monday.
 	snoozePostponesDueTime := item.Spec.SnoozedUntil != nil && item.Spec.SnoozedUntil.Equal(item.DueAt())
 	if snoozeEndsOccurrence || snoozePostponesDueTime {
 		return v1alpha1.ClearSnoozed

@@ -80,21 +80,23 @@ func NextStatus(f Facts, d Decision) Plan {
 }
 
 // findReportTime returns the deadline for writing the notification results that are missing from the status, or zero
-// if there are none.
+// if there are none. It finds them by comparing the phase that the status records for each intent with the current phase,
+// which comes from the intent's outbox.
 func findReportTime(f Facts) (at time.Time) {
 	hasPending := false
 	for i := range f.Item.Status.Notifications {
 		in := &f.Item.Status.Notifications[i]
 		ob := f.Outboxes[in.OutboxName]
-		phase := PhaseOf(in, ob)
-		if intent.IsPending(phase) {
+		currentPhase := PhaseOf(in, ob)
+		if intent.IsPending(currentPhase) {
 			hasPending = true
 		}
-		if intent.IsPending(phase) && intent.IsPending(in.Phase) {
-			continue // The step from Recorded to Pending is not a result.
+		if intent.IsPending(currentPhase) && intent.IsPending(in.Phase) {
+			continue // There is no result yet. A change from Recorded to Pending only means that the outbox now exists.
 		}
-		// An intent whose reason must change to GivenUp needs a write too, although its phase stays Superseded.
-		hasNewResult := phase != in.Phase || intent.IsGivenUp(&f.Item.Status, in, ob)
+		// One result leaves the phase unchanged: the outbox of a superseded intent shows that an attempt may have arrived. The
+		// status must then record the reason GivenUp, so that the intent is not revived and sent twice.
+		hasNewResult := currentPhase != in.Phase || intent.IsGivenUp(&f.Item.Status, in, ob)
 		if hasNewResult {
 			at = apiutil.Earlier(at, reportDeadline(ob, f.Now))
 		}

@@ -66,7 +66,8 @@ func listTicketSiblings(f Facts) []sibling {
 }
 
 // checkTicketCreation lets only one notification at a time try to create the ticket of an occurrence, because two requests
-// would create two tickets. It is stricter than the usual order: no notification overtakes another, and replays wait too.
+// would create two tickets. It replaces the usual order while the ticket does not exist, and makes f.Outbox wait for a sibling
+// that is Held or that goes first according to shouldYieldCreation. Unlike the usual order, it also applies to replays.
 func checkTicketCreation(f Facts) (Decision, bool) {
 	siblings := listTicketSiblings(f)
 	// ownIndex is -1 if the item no longer lists the outbox. No sibling then counts as older.
@@ -75,15 +76,16 @@ func checkTicketCreation(f Facts) (Decision, bool) {
 		if i == ownIndex {
 			continue
 		}
-		// A Held sibling may have created the ticket, so f.Outbox waits for a user's decision. A user who replays f.Outbox
-		// has accepted the risk of a second ticket.
+		// A Held sibling may have created the ticket, so f.Outbox waits for a user's decision on that sibling. A replay of
+		// f.Outbox, which sets Status.Decision, skips only this wait: the user has accepted the risk of a second ticket.
 		isHeld := other.outbox != nil && other.outbox.Status.Phase == v1alpha1.OutboxHeld
 		if isHeld && f.Outbox.Status.Decision == nil {
 			return blockWith(CauseFailingSibling, conditions.AwaitingTicketDecision.With(other.OutboxName)), true
 		}
 		isOlder := i < ownIndex
 		if until, isAwaited := shouldYieldCreation(f, other, isOlder); isAwaited {
-			// isNewer is always false: even a newer sibling is awaited for its ticket, and not because it may replace f.Outbox.
+			// The argument false classifies the sibling as earlier, even if it is newer. CauseLaterSibling would report that
+			// the sibling may replace f.Outbox, but f.Outbox only waits for the ticket.
 			cause := classifySiblingWait(f, other, false)
 			return WaitFor(cause, until).WithMessage(conditions.AwaitingOtherOutbox.With(other.OutboxName)), true
 		}

@@ -62,7 +62,8 @@ func buildPlan(s *v1alpha1.WorkItemSchedule, rule Rule, lead time.Duration, now 
 // startAtCreation sets the start of a new schedule to its creation time. Earlier due times get no items, with one exception.
 //
 // Suppose that a user creates a monthly schedule on Saturday, and PreviousWorkingDay moves its first deadline from Sunday back to
-// Friday. The user expects that deadline, so it gets its items, which are overdue at once.
+// Friday. The user expects that deadline, so it gets its items, which are overdue at once. Otherwise, the schedule would
+// have no deadline for a month.
 func (p *planBuilder) startAtCreation(created time.Time) {
 	p.Start = created
 	movesBackward := p.rule.move < 0
@@ -70,9 +71,10 @@ func (p *planBuilder) startAtCreation(created time.Time) {
 		return
 	}
 	if untilNext := p.rule.Next(created).Sub(created); untilNext < minMonthlyGap {
-		return // Another deadline follows within a month, so the schedule starts with that deadline.
+		return // The next deadline comes soon, as in a daily schedule, so the schedule need not start with overdue items.
 	}
-	// Treat the creation as an edit that has added the exclusions to the bare pattern.
+	// addMovedToPast looks for a deadline that is ahead under one rule, and in the past under p.rule. In the example, the
+	// deadline is still ahead, on Sunday, under the rule without exclusions.
 	withoutExclusions := Rule{pattern: p.rule.pattern, zone: p.rule.zone}
 	p.addMovedToPast(withoutExclusions, created)
 }

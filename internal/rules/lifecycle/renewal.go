@@ -174,21 +174,24 @@ func CanUndoRenewal(item *v1alpha1.WorkItem, now time.Time) bool {
 	return !Evaluate(item, nil, now).IsAcknowledged
 }
 
-// Reopen undoes a completion, a renewal, a cancellation or a snooze.
+// Reopen undoes a completion, a renewal, a cancellation or a snooze. The due time changes only if a renewal is undone: an item
+// that was renewed from January to July is then due in January again.
 func (a Action) Reopen(item *v1alpha1.WorkItem) {
 	spec := &item.Spec
 	undoesRenewal := CanUndoRenewal(item, a.Time)
 	wantedDue := item.CurrentDueTime()
 	if undoesRenewal {
-		wantedDue = spec.Completion.DueTime // This is the only case in which reopening moves the due time.
+		wantedDue = spec.Completion.DueTime
 	}
-	// If the item was renewed from January to July and the user reopens July, January stays completed.
+	// If the renewal can no longer be undone, for example because July has passed, the completion of January is kept.
 	hasEarlierCompletion := item.IsRescheduled() && spec.Rescheduled.Follows(spec.Completion)
 	if undoesRenewal || !hasEarlierCompletion {
 		spec.Completion = nil
 	}
 	spec.State = v1alpha1.StateActive
 	spec.SnoozedUntil = nil
+	// Only an undone renewal can need a move. CurrentDueTime is read again because it depends on spec.completion: if a manifest
+	// has changed spec.dueTime to January since the renewal, removing the completion has already made January current.
 	if !wantedDue.Equal(item.CurrentDueTime()) {
 		a.moveTo(item, wantedDue)
 	}

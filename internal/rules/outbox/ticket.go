@@ -66,8 +66,10 @@ func listTicketSiblings(f Facts) []sibling {
 }
 
 // checkTicketCreation lets only one notification at a time try to create the ticket of an occurrence, because two requests
-// would create two tickets. It replaces the usual order while the ticket does not exist, and makes f.Outbox wait for a sibling
-// that is Held or that goes first according to shouldYieldCreation. Unlike the usual order, it also applies to replays.
+// would create two tickets. The caller must have found that the ticket does not exist yet.
+//
+// The siblings are the item's other notifications to the same provider in the same occurrence. f.Outbox waits for one that is
+// Held, or whose turn comes first, for example because its request is in flight. Even a replay waits for its turn.
 func checkTicketCreation(f Facts) (Decision, bool) {
 	siblings := listTicketSiblings(f)
 	// ownIndex is -1 if the item no longer lists the outbox. No sibling then counts as older.
@@ -84,8 +86,8 @@ func checkTicketCreation(f Facts) (Decision, bool) {
 		}
 		isOlder := i < ownIndex
 		if until, isAwaited := shouldYieldCreation(f, other, isOlder); isAwaited {
-			// The argument false classifies the sibling as earlier, even if it is newer. CauseLaterSibling would report that
-			// the sibling may replace f.Outbox, but f.Outbox only waits for the ticket.
+			// Pass isNewer as false even for a newer sibling. With true, "explain" could report that the sibling will supersede
+			// f.Outbox, although f.Outbox only waits for the ticket.
 			cause := classifySiblingWait(f, other, false)
 			return WaitFor(cause, until).WithMessage(conditions.AwaitingOtherOutbox.With(other.OutboxName)), true
 		}

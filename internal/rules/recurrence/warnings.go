@@ -54,6 +54,8 @@ func listDayFieldWarnings(e cronExpression) []string {
 func suggestSingleDayField(e cronExpression) string {
 	weeksOfMonth := map[string]int{"1-7": 1, "8-14": 2, "15-21": 3, "22-28": 4}
 	week, isOneWeek := weeksOfMonth[e.fields[dayField]]
+	// The field must be a plain weekday, such as MON or 1. That excludes a list (MON,TUE), a range (MON-FRI), a step (1/2), and
+	// a field that already selects a week: MON#2, or 5L or 5l for the last Friday.
 	isOneWeekday := !strings.ContainsAny(e.fields[weekdayField], ",-/#Ll")
 	if !isOneWeek || !isOneWeekday {
 		return "set one of them to *; MON#1 is the first Monday of the month, and FRI#L is the last Friday"

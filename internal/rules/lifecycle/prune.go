@@ -125,14 +125,14 @@ func isSameSeries(a, b *v1alpha1.Intent) bool {
 	return a.Transition == b.Transition && isSameProviderAndOccurrence(a, b)
 }
 
-// isObsolete reports whether the status no longer needs the reminder or repeat that opened inc, because of the notifications
-// that followed it. An overdue notification or an escalation is never obsolete. Here, a plain message counts as an incident too.
+// isObsolete reports whether later notifications have made inc.trigger unnecessary in the status. Only two kinds of trigger
+// can become obsolete: a reminder that no longer applies, and a repeat. Both would otherwise pile up within one occurrence.
 func (inc *incident) isObsolete(d Decision, later incidents) bool {
 	if _, _, isReminder := intent.ParseReminder(inc.trigger); isReminder {
-		// A reminder has the number of the occurrence that it announces, which is ahead of d.Occurrence until the item becomes
-		// overdue. Only until then can the reminder become obsolete, and only if it is no longer accurate, which makes its
-		// desired state resolved. For example, it announced Friday, and a user has moved the item to Tuesday.
-		noLongerApplies := inc.trigger.Occurrence > d.Occurrence && inc.desired == resolved
+		// A reminder has the number of the occurrence that it announces. Once that occurrence has started, it is not obsolete.
+		isBeforeOccurrence := inc.trigger.Occurrence > d.Occurrence
+		// The desired state is resolved if, for example, the reminder announced Friday and a user has moved the item to Tuesday.
+		noLongerApplies := isBeforeOccurrence && inc.desired == resolved
 		return noLongerApplies && canForgetReminder(inc.trigger, later)
 	}
 	return inc.trigger.Transition == v1alpha1.TransitionRepeated && inc.canForgetRepeat(later)

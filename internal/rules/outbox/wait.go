@@ -19,9 +19,13 @@ import (
 // change to an object can end the wait. Recording the same decision twice changes nothing.
 func RecordWait(f Facts, d Decision) (st v1alpha1.NotificationOutboxStatus, next time.Time) {
 	st = recordCause(f, d)
+
+	// An earlier wait may have paused the retry deadline, for example while the provider was suspended. If the outbox now
+	// only waits for its turn, as with a rate limit, the deadline runs again.
 	if shouldResumeDeadline(&st, d.Cause) {
+		// In StateAwaitingFix, the last attempt failed and the retry was waiting for the provider, so the retry is due now.
 		if StateOf(f.Outbox) == StateAwaitingFix {
-			st.NextAttemptTime = apiutil.Timestamp(f.Now) // The attempt was only waiting for the provider, so it is due now.
+			st.NextAttemptTime = apiutil.Timestamp(f.Now)
 		}
 		resumeRetryDeadline(&st, f.Now)
 	}

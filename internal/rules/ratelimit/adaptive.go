@@ -207,8 +207,11 @@ func (p *Adaptive) RecordThrottle(start, now time.Time, hold time.Duration) {
 	p.startHold(now, hold)
 }
 
-// RecordPeerThrottle records that another process got a 429. If this process has no limit yet, it pauses too. A process
-// that has a limit ignores the call, and adjusts the limit only after its own 429 responses.
+// RecordPeerThrottle records that another process got a 429, whose pause ends at until. If this process has no limit yet,
+// it treats the 429 as its own: it pauses, probes and then spaces its requests, instead of resuming at full speed.
+//
+// A process that has a limit keeps it, so that a 429 slows down only the process that got it, which is usually the faster
+// one. The caller must still obey the pause.
 func (p *Adaptive) RecordPeerThrottle(now, until time.Time) {
 	if !p.IsLimited() && now.Before(until) {
 		p.startHold(now, until.Sub(now))

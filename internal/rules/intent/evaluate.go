@@ -201,6 +201,8 @@ func checkReminder(f Facts, reminder *v1alpha1.Intent) string {
 // occurrence is not always such a reason: a webhook may still get the notification, as a record that the item was late.
 func checkOccurrence(f Facts, in *v1alpha1.Intent) string {
 	st := &f.Item.Status
+	// A notification that was suppressed earlier can stay so although the cause is gone. For example, the item was completed
+	// and then reopened, and the new occurrence has its own notifications. A replay skips this check.
 	if hasPermanentReason(st, in) && !f.IsReplayed {
 		return in.Reason
 	}

@@ -279,12 +279,15 @@ func wasRemindedOfSimilarTime(item *v1alpha1.WorkItem, d *Decision, r reminder, 
 }
 
 // isWithdrawn reports whether a Cleared has told the recipients of a reminder to disregard it, for example because the item
-// was completed. The Cleared that announces the latest move of the due time does not withdraw the reminder, because that
-// message gives the recipients the current due time.
+// was completed.
+//
+// The Cleared that announces the latest move of the due time is an exception. For example, a chat was reminded of Friday,
+// and a user moves the item to Thursday. That Cleared gives the chat the current due time, so it still counts as reminded.
 func isWithdrawn(item *v1alpha1.WorkItem, d *Decision, in *v1alpha1.Intent) bool {
 	_, due, _ := intent.ParseReminder(in)
 	isForPreviousDueTime := due.Equal(apiutil.TimeOf(d.ReminderPreviousDueTime))
 	return intent.HasClearing(item.Status.Notifications, in.OutboxName, func(cleared *v1alpha1.Intent) bool {
+		// ReminderStartTime is when the controller recorded the latest move. An older Cleared had another cause.
 		isForLatestMove := isForPreviousDueTime && !cleared.TransitionTime.Before(d.ReminderStartTime)
 		return !isForLatestMove
 	})

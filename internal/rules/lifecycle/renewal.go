@@ -39,13 +39,16 @@ func DefaultNextDueTime(item *v1alpha1.WorkItem, now time.Time) *metav1.Time {
 	}
 	due := item.CurrentDueTime()
 	zone := now.Location()
-	// findMultiple can return its lower bound. Both cases below add a second to that bound, to get a strictly later time.
+	// findMultiple(start, every, notBefore) adds one interval to start, and then more until it reaches notBefore. The result
+	// can equal notBefore, so both cases below add a second to that bound, to get a strictly later time.
 	if item.Spec.Renewal.From == v1alpha1.RenewFromCompletion {
+		// Count from today, but keep the time of day. A weekly item that is due at 09:00 and completed on Tuesday at 15:00
+		// is next due on the following Tuesday at 09:00.
 		today := datetime.AtTimeOfDay(now, due.In(zone))
 		return apiutil.Timestamp(findMultiple(today, every, now.Add(time.Second)))
 	}
-	// The result must be later than both the current due time and now. A late completion thus skips the due times that have
-	// passed.
+	// Count from the anchor, which is the current due time or a former one. The result must be later than both the current
+	// due time and now. A late completion thus skips the due times that have passed.
 	notBefore := datetime.Later(due.Time, now).Add(time.Second)
 	anchor := findAnchor(item, every, zone)
 	return apiutil.Timestamp(findMultiple(anchor, every, notBefore))

@@ -111,12 +111,15 @@ type scheduledStep struct {
 func scheduleSteps(item *v1alpha1.WorkItem, occurrence int32, quiet map[string]*v1alpha1.QuietHours) []scheduledStep {
 	// An escalation level can have several providers. levelTimes holds the earliest times among them.
 	type levelTimes struct{ committed, sendTime time.Time }
+	// current collects the times of the level that the loop is in. previous has those of the last earlier level that
+	// notifies any provider. Each is zero until a step of such a level has been scheduled.
 	var previous, current levelTimes
 	var level int32
 	var steps []scheduledStep
 	for _, notification := range stepsOf(item, occurrence) {
 		if notification.EscalationLevel != level {
-			// The next level begins. Its interval is counted from the last level that notifies any provider.
+			// The next level begins. If the finished level scheduled no step, because its providers are always quiet,
+			// the interval is still counted from the level before it.
 			if !current.sendTime.IsZero() {
 				previous = current
 			}
@@ -129,6 +132,7 @@ func scheduleSteps(item *v1alpha1.WorkItem, occurrence int32, quiet map[string]*
 		sendTime := quietEnd
 		keepsInterval := hours != nil && !previous.sendTime.IsZero() // A provider without quiet hours is never delayed.
 		if ends && keepsInterval {
+			// In the example, interval is 2 hours and earliest is 09:00. That time may be in another quiet period.
 			interval := committed.Sub(previous.committed)
 			earliest := datetime.Later(quietEnd, previous.sendTime.Add(interval))
 			sendTime, ends = findQuietEnd(hours, earliest)

@@ -35,7 +35,7 @@ type Ledger struct {
 	// observed has the sorted times of reservations that are not scheduled yet. Scheduling needs the limit,
 	// which is unknown when a reservation is observed.
 	observed []time.Time
-	// scheduled has the times of the latest requests.
+	// scheduled is the sliding window: the times of the last limit.Requests requests, in the order of scheduling.
 	scheduled []time.Time
 	limit     v1alpha1.RateLimit
 	// refilled is when the token bucket is full again.
@@ -102,11 +102,13 @@ func (l *Ledger) IsExpired(now time.Time) bool { return now.Sub(l.latest) > Rete
 
 // findFreeTime returns when both the token bucket and the sliding window allow another request.
 func (l *Ledger) findFreeTime() time.Time {
-	// The bucket is stored only as the time at which it is full. It gains one token in each interval after it was empty.
+	// The bucket is stored only as the time at which it is full, so count back to its first token. For example, a bucket
+	// of 5 tokens gains one each second. If it is full at second 10, it counts as empty at second 5, and has a token from
+	// second 6.
 	emptyAt := l.refilled.Add(-l.refillTime())
 	tokenAt := emptyAt.Add(Interval(l.limit))
 	if len(l.scheduled) < int(l.limit.Requests) {
-		return tokenAt
+		return tokenAt // The window has room for another request.
 	}
 	// The window is full until its oldest request is one period old. Wait 1% longer, because network latency varies, so
 	// two requests can reach the receiver closer together than they were sent.

@@ -41,12 +41,13 @@ func wasWithdrawn(item *v1alpha1.WorkItem) bool {
 	return !hasDate(item) || item.Annotations[v1alpha1.AnnotationWithdrawnDate] != ""
 }
 
-// releaseToUser handles a withdrawn item that a user has reopened or completed. It returns a copy that has AnnotationObjectDate
-// again, so that a later cancellation by the user does not look like a withdrawal. AnnotationWithdrawnDate stays, so that the
-// source does not withdraw the item a second time.
+// releaseToUser handles a withdrawn item that a user has reopened or completed. It returns a copy in which AnnotationObjectDate
+// is restored from AnnotationWithdrawnDate, so that a later cancellation by the user does not look like a withdrawal.
+// AnnotationWithdrawnDate stays, so that the source does not withdraw the item a second time.
 func releaseToUser(item *v1alpha1.WorkItem) *v1alpha1.WorkItem {
 	released := item.DeepCopy()
-	if date := getItemDate(item); date != "" { // An earlier release did not record the date of a withdrawn item.
+	// An item that an earlier version of the operator withdrew has neither annotation, so there is no date to restore.
+	if date := getItemDate(item); date != "" {
 		released.Annotations[v1alpha1.AnnotationObjectDate] = date
 	}
 	return released

@@ -72,7 +72,9 @@ func (a action) describeAcknowledgement(item *v1alpha1.WorkItem) ui.Sentence {
 func (a action) describeConflict(item *v1alpha1.WorkItem) ui.Sentence {
 	const notSaved = "Your action was not saved: "
 	if until, isSnooze := a.findSnoozeEnd(item); isSnooze && !lifecycle.CanSnooze(item, until, a.receivedAt) {
-		// The snooze is too short to silence anything, such as one hour for an item that is due next week.
+		// The snooze would have no effect. If the item is not due yet, the snooze is too short, such as one hour for an item that
+		// is due next week. Otherwise, the item has no due time or the chosen end has passed, as when the user submits "Until it
+		// is due" after the due time. Those cases get one of the general messages below.
 		if due := apiutil.TimeOf(item.CurrentDueTime()); due.After(a.receivedAt) {
 			return ui.Sentence{Before: notSaved + "the item is not due until", At: due, After: ". Choose a longer snooze."}
 		}

@@ -137,7 +137,8 @@ linters:
         layer-missing:
           list-mode: strict
           files:
-            - ${base-path}/internal/**
+            - $all
+            - "!${base-path}/{api,cmd,config,controllers,hack,test}/**"
             - "!${base-path}/internal/cli/**"
             - "!${base-path}/internal/options/**"
             - "!${base-path}/internal/server/**"
@@ -147,7 +148,10 @@ linters:
             - "!${base-path}/internal/view/**"
             - "!${base-path}/internal/rules/**"
           deny:
-            - {pkg: $gostd, desc: "this package is in no layer; move it into one"}
+            - {pkg: $gostd, desc: &no-layer "this package is in no layer; move it into one"}
+            - {pkg: github.com/, desc: *no-layer}
+            - {pkg: k8s.io/, desc: *no-layer}
+            - {pkg: sigs.k8s.io/, desc: *no-layer}
         # The rule packages are pure: they see API types and the time they are given, nothing else. Two rules
         # express it, because in one strict rule the allowed "net/http" would outweigh the denied "net".
         rules-allow:
@@ -182,6 +186,14 @@ linters:
           files: ["${base-path}/internal/rules/**", "!$test"]
           deny:
             - {pkg: github.com/workitem-operator/workitem-operator/internal/view, desc: "it is in a higher layer"}
+            - *cmd
+            - *controllers
+            - *cli
+            - *options
+            - *server
+            - *notify
+            - *kube
+            - *telemetry
         rules-deny:
           list-mode: lax
           files: *rule-packages
@@ -190,6 +202,10 @@ linters:
             - {pkg: net$, desc: "a rule has no network"}
             - {pkg: net/, desc: "a rule has no network"}
             - {pkg: os, desc: "a rule reads nothing but its arguments"}
+            - {pkg: io/ioutil, desc: "a rule reads nothing but its arguments"}
+            - {pkg: syscall, desc: "a rule reads nothing but its arguments"}
+            - {pkg: path/filepath, desc: "a rule reads nothing but its arguments"}
+            - {pkg: crypto/tls, desc: "a rule has no network"}
             - {pkg: math/rand, desc: "a rule is deterministic; derive jitter from the idempotency key"}
             - {pkg: crypto/rand, desc: "a rule is deterministic"}
             - {pkg: log, desc: "a rule returns a decision; its caller logs"}
@@ -204,6 +220,10 @@ linters:
             - $gostd
             - k8s.io/apimachinery/
             - github.com/workitem-operator/workitem-operator/api/
+          deny:
+            - *cmd
+            - *controllers
+            - {pkg: github.com/workitem-operator/workitem-operator/internal, desc: "it is in a higher layer"}
         controllers:
           list-mode: lax
           files: ["${base-path}/controllers/**", "!$test"]
@@ -214,7 +234,7 @@ linters:
           list-mode: lax
           files:
             - ${base-path}/internal/notify/delivery/**
-            - ${base-path}/internal/notify/provider/*/*.go
+            - ${base-path}/internal/notify/provider/*/**
             - "!${base-path}/internal/notify/provider/*/type.go"
             - "!${base-path}/internal/notify/provider/*/compat.go"
             - "!$test"

@@ -32,6 +32,10 @@ import (
 
 var scheme = controllers.NewScheme()
 
+// gracePeriod is not a round number, so that it never ends at the same instant as a wait for a rate limit. Go fires such
+// timers in any order, and the seed would no longer decide whether the request is sent.
+const gracePeriod = time.Second/2 + time.Nanosecond
+
 // process is one start of the manager. The methods of manager.Manager that it lacks panic.
 type process struct {
 	manager.Manager
@@ -60,7 +64,7 @@ func (w *world) startProcess(ctx context.Context) error {
 	w.processes = append(w.processes, p)
 	p.recordChange(oracle.Start, oracle.StartPeer)
 	err := controllers.Setup(ctx, p, controllers.Settings{
-		Options:  options.Options{Controllers: []string{options.WorkItem, options.Dispatcher}, GracePeriod: time.Second / 2},
+		Options:  options.Options{Controllers: []string{options.WorkItem, options.Dispatcher}, GracePeriod: gracePeriod},
 		Identity: p.identity, Clock: processClock{process: p}, Transport: transport{p},
 	})
 	if err != nil {

@@ -39,6 +39,8 @@ const (
 	ReasonNotRenewed = "NotRenewed"
 	// ReasonDueTimeCompleted means that spec.dueTime changed to a time that was already completed, so spec.rescheduled still applies.
 	ReasonDueTimeCompleted = "DueTimeCompleted"
+	// ReasonDueTimeDropped means that a change of spec.dueTime has replaced the due time of a renewal or rescheduling with another one.
+	ReasonDueTimeDropped = "DueTimeDropped"
 	// ReasonCompletionOutdated means that a rescheduled item was completed for an earlier due time, so it is still active.
 	ReasonCompletionOutdated = "CompletionOutdated"
 	// ReasonProviderNotFound means that a notification waits for its NotificationProvider to be

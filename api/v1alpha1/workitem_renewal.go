@@ -29,6 +29,14 @@ type Renewal struct {
 	// from is DueTime or Completion. Defaults to DueTime.
 	// +optional
 	From RenewalBase `json:"from,omitempty"`
+
+	// timeZone is the IANA time zone in which days and months are counted, for example Europe/Berlin.
+	// Defaults to the time zone of the item's import, or else to that of the user who renews.
+	// +optional
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=64
+	// +kubebuilder:validation:XValidation:rule="self != 'Local' && self.matches('^[A-Za-z0-9_+-]+(/[A-Za-z0-9_+-]+)*$')",message="timeZone must be an IANA time zone name, for example Europe/Berlin or UTC"
+	TimeZone string `json:"timeZone,omitempty"`
 }
 
 // Rescheduled is a due time that a user has set in place of spec.dueTime. Server-side apply replaces

@@ -547,6 +547,13 @@ type Intent struct {
 	// +kubebuilder:validation:Maximum=2147483647
 	Occurrence int32 `json:"occurrence,omitempty"`
 
+	// deadline is the value of status.deadline when the notification was recorded. Follow-ups have that
+	// of the notification that they update. It is omitted if it is unknown.
+	// +optional
+	// +kubebuilder:validation:Minimum=1
+	// +kubebuilder:validation:Maximum=2147483647
+	Deadline int32 `json:"deadline,omitempty"`
+
 	// providerName is the NotificationProvider to notify, as referenced in the item's spec.
 	// +required
 	// +kubebuilder:validation:MinLength=1
@@ -643,6 +650,20 @@ type WorkItemStatus struct {
 	// +kubebuilder:validation:XValidation:rule="self.getFullYear() >= 1970 && self.getFullYear() <= 9999",message="repeatTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z"
 	RepeatTime *metav1.Time `json:"repeatTime,omitempty"`
 
+	// deadline distinguishes the item's current deadline from earlier ones, so that each gets its own
+	// thread and ticket. It increases when the next deadline begins, for example with a renewal. Older
+	// operator versions remove it, and it then starts again at 1.
+	// +optional
+	// +kubebuilder:validation:Minimum=1
+	// +kubebuilder:validation:Maximum=2147483647
+	Deadline int32 `json:"deadline,omitempty"`
+
+	// previousDueTime is the last due time of the previous deadline. If the item returns to it, as when
+	// a renewal is undone, that deadline continues.
+	// +optional
+	// +kubebuilder:validation:XValidation:rule="self.getFullYear() >= 1970 && self.getFullYear() <= 9999",message="previousDueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z"
+	PreviousDueTime *metav1.Time `json:"previousDueTime,omitempty"`
+
 	// occurrence is the number of times that the item has become overdue.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
@@ -680,6 +701,12 @@ type WorkItemStatus struct {
 	// it. It keeps a revert of that change from applying it again.
 	// +optional
 	OverriddenReschedule *Rescheduled `json:"overriddenReschedule,omitempty"`
+
+	// droppedDueTime is spec.rescheduled.dueTime after a change of spec.dueTime has replaced it with
+	// another due time. It is omitted if spec.dueTime has adopted it.
+	// +optional
+	// +kubebuilder:validation:XValidation:rule="self.getFullYear() >= 1970 && self.getFullYear() <= 9999",message="droppedDueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z"
+	DroppedDueTime *metav1.Time `json:"droppedDueTime,omitempty"`
 
 	// completedDueTime is the item's due time when the operator last observed the item as
 	// completed. It is omitted unless the item is completed.
@@ -761,7 +788,7 @@ type WorkItemStatus struct {
 // +kubebuilder:selectablefield:JSONPath=`.spec.priority`
 // +kubebuilder:printcolumn:name="Phase",type=string,JSONPath=`.status.phase`,description="Open, Overdue, Completed or Cancelled"
 // +kubebuilder:printcolumn:name="Priority",type=string,JSONPath=`.spec.priority`
-// +kubebuilder:printcolumn:name="Due",type=string,JSONPath=`.spec.dueTime`,description="When the item becomes overdue"
+// +kubebuilder:printcolumn:name="Due",type=string,JSONPath=`.spec.dueTime`,description="The value of spec.dueTime. Rescheduled takes its place if it is set"
 // +kubebuilder:printcolumn:name="Assignee",type=string,JSONPath=`.spec.assignee`
 // +kubebuilder:printcolumn:name="Notified",type=string,JSONPath=`.status.conditions[?(@.type=="Notified")].status`,description="Whether all notifications of the latest occurrence were sent"
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`

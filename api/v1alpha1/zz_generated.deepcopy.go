@@ -1956,6 +1956,10 @@ func (in *WorkItemStatus) DeepCopyInto(out *WorkItemStatus) {
 		in, out := &in.RepeatTime, &out.RepeatTime
 		*out = (*in).DeepCopy()
 	}
+	if in.PreviousDueTime != nil {
+		in, out := &in.PreviousDueTime, &out.PreviousDueTime
+		*out = (*in).DeepCopy()
+	}
 	if in.ObservedEscalations != nil {
 		in, out := &in.ObservedEscalations, &out.ObservedEscalations
 		*out = make([]StepDelay, len(*in))
@@ -1969,6 +1973,10 @@ func (in *WorkItemStatus) DeepCopyInto(out *WorkItemStatus) {
 		in, out := &in.OverriddenReschedule, &out.OverriddenReschedule
 		*out = new(Rescheduled)
 		(*in).DeepCopyInto(*out)
+	}
+	if in.DroppedDueTime != nil {
+		in, out := &in.DroppedDueTime, &out.DroppedDueTime
+		*out = (*in).DeepCopy()
 	}
 	if in.CompletedDueTime != nil {
 		in, out := &in.CompletedDueTime, &out.CompletedDueTime

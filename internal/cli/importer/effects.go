@@ -10,6 +10,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/spreadsheet"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
@@ -103,7 +104,7 @@ var changeChecks = []struct {
 	{
 		func(c *Change) bool {
 			isCompleting := c.IsFinishing() && c.After.Wanted() == v1alpha1.StateCompleted
-			return isCompleting && lifecycle.HasRenewalInterval(c.After)
+			return isCompleting && deadline.HasRenewalInterval(c.After)
 		},
 		"done, so the item is not renewed although it has a renewal interval; enter its next due date in the file",
 	},

@@ -11,6 +11,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 )
 
 // Period identifies what an acknowledgement applies to: an overdue occurrence, or the time before the next one.
@@ -51,43 +52,7 @@ func (a Action) Complete(item *v1alpha1.WorkItem) { a.CompleteFor(item, item.Cur
 // CompleteFor completes an item for the given due time. If the item has since moved to a later due time, the item stays
 // active.
 func (a Action) CompleteFor(item *v1alpha1.WorkItem, due *metav1.Time) {
-	switch {
-	case !item.IsRescheduled():
-		// spec.dueTime applies. Any spec.rescheduled is a leftover that a change of spec.dueTime has overridden.
-		item.Spec.Rescheduled = nil
-	case due.Before(item.CurrentDueTime()):
-		// The user completes January after the item was rescheduled to July. This is a renewal from January to July. An
-		// item counts as renewed only if spec.rescheduled is not older than the completion, so the time is updated.
-		item.Spec.Rescheduled.Time = apiutil.Timestamp(a.Time)
-	case isOverridden(item):
-		// The item was renewed from January to July. A manifest then changed spec.dueTime to December of the year before.
-		// Such a change normally overrides July, but is ignored as long as spec.completion names January. The code below
-		// replaces that completion, so July is set anew to stay in effect.
-		a.moveTo(item, item.CurrentDueTime())
-	}
-	item.Spec.State = v1alpha1.StateCompleted
-	item.Spec.Completion = &v1alpha1.Completion{
-		By: a.By, LinkUser: a.LinkUser, Note: a.Note, Time: apiutil.Timestamp(a.Time), DueTime: due,
-	}
-
-	// A snooze of the completed due time is removed, because it would silence the next due time (guarantee I13). A snooze
-	// that a user set for the next due time stays. Despite the state Completed, IsActive is true if the item has a due time
-	// later than the completed one.
-	keepsSnooze := IsActive(item) && isLaterDueTimeSnoozed(item, due)
-	if !keepsSnooze {
-		item.Spec.SnoozedUntil = nil
-	}
-}
-
-// isLaterDueTimeSnoozed reports whether the item's snooze was set for a due time after the given one. For example, the item
-// moved from January to July, a user snoozed July, and the given due time is January.
-func isLaterDueTimeSnoozed(item *v1alpha1.WorkItem, due *metav1.Time) bool {
-	last := item.Spec.LastAction
-	if last == nil {
-		return false
-	}
-	isSnoozeFromLastAction := last.Until.Equal(item.Spec.SnoozedUntil)
-	return isSnoozeFromLastAction && due.Before(last.DueTime)
+	deadline.Complete(item, due, deadline.Author(a))
 }
 
 // Assign changes the item's assignee. An empty assignee unassigns the item.
@@ -117,17 +82,7 @@ func (a Action) Assign(item *v1alpha1.WorkItem, assignee string) {
 
 // Attribute records who cancelled, snoozed, reopened, assigned or rescheduled an item. Call it after making that change.
 func (a Action) Attribute(item *v1alpha1.WorkItem, actionType v1alpha1.ActionType) {
-	last := &v1alpha1.LastAction{
-		Type: actionType, By: a.By, LinkUser: a.LinkUser, Note: a.Note,
-		Time: apiutil.Timestamp(a.Time), DueTime: item.CurrentDueTime(),
-	}
-	if actionType == v1alpha1.ActionSnoozed || actionType == v1alpha1.ActionReopened {
-		last.Until = item.Spec.SnoozedUntil // One action can reopen an item and snooze it.
-	}
-	if actionType == v1alpha1.ActionAssigned {
-		last.Assignee = item.Spec.Assignee
-	}
-	item.Spec.LastAction = last
+	deadline.Attribute(item, actionType, deadline.Author(a))
 }
 
 // CanSnooze reports whether snoozing an item until the given time would have an effect. The snooze must either postpone the

@@ -10,6 +10,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/conditions"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 )
 
 // monthLike lists the lead times that a user probably meant as months, although "m" means minutes. Multiples of five, such
@@ -43,30 +44,43 @@ func CheckItemReminders(item *v1alpha1.WorkItem, created time.Time) conditions.M
 
 // misleadingCondition reports the first way in which the spec probably does not do what its author expects.
 func misleadingCondition(item *v1alpha1.WorkItem) condition {
-	spec := &item.Spec
-	if item.Wanted() == v1alpha1.StateCompleted && HasRenewalInterval(item) {
-		// The item has spec.renewal, but was completed without a next due time.
-		command := apiutil.PluginCommand(item.Namespace, "complete "+item.Name+" --next TIME")
-		return trueCondition(v1alpha1.ReasonNotRenewed, conditions.NotRenewed.With(command))
-	}
-	if item.IsRescheduled() && IsActive(item) {
-		due := apiutil.FormatTimestamp(item.CurrentDueTime())
-		if spec.State == v1alpha1.StateCompleted && !apiutil.IsRenewed(item) {
-			// The item was moved from January to July. An older kubectl plugin then completed the item for January, which
-			// leaves the item active. The current plugin would have recorded a renewal instead (see CompleteFor).
-			completed := apiutil.FormatTimestamp(spec.Completion.DueTime)
-			command := apiutil.PluginCommand(item.Namespace, "complete "+item.Name+" --due "+due)
-			return trueCondition(v1alpha1.ReasonCompletionOutdated, conditions.CompletionOutdated.With(completed, due, command))
-		}
-		if isOverridden(item) {
-			// A user changed spec.dueTime to a due time that is already completed. The change is ignored, and
-			// spec.rescheduled still applies.
-			ignored := apiutil.FormatTimestamp(spec.DueTime)
-			return trueCondition(v1alpha1.ReasonDueTimeCompleted, conditions.DueTimeCompleted.With(ignored, due))
-		}
+	if d := deadline.Of(item); d.Warning != deadline.NoWarning {
+		return trueCondition(string(d.Warning), describeWarning(item, d))
 	}
 	if warning := CheckItemReminders(item, item.CreationTimestamp.Time); warning != nil {
 		return trueCondition(v1alpha1.ConditionMisleading, warning) // The condition's type also serves as the reason.
 	}
 	return absentCondition()
+}
+
+// describeWarning returns the message of the Misleading condition for a deadline's warning.
+func describeWarning(item *v1alpha1.WorkItem, d deadline.Deadline) conditions.Message {
+	due := apiutil.FormatTimestamp(d.Due)
+	switch d.Warning {
+	case deadline.DueTimeDropped:
+		return describeDropped(item, d)
+	case deadline.NotRenewed:
+		command := apiutil.PluginCommand(item.Namespace, "complete "+item.Name+" --next TIME")
+		return conditions.NotRenewed.With(command)
+	case deadline.CompletionOutdated:
+		completed := apiutil.FormatTimestamp(d.Previous.DueTime)
+		command := apiutil.PluginCommand(item.Namespace, "complete "+item.Name+" --due "+due)
+		return conditions.CompletionOutdated.With(completed, due, command)
+	case deadline.DueTimeCompleted:
+		return conditions.DueTimeCompleted.With(apiutil.FormatTimestamp(item.Spec.DueTime), due)
+	case deadline.NoWarning:
+	}
+	return nil
+}
+
+// describeDropped names the due time that a change of spec.dueTime has dropped, and the command that brings it back.
+func describeDropped(item *v1alpha1.WorkItem, d deadline.Deadline) conditions.Message {
+	dropped := apiutil.FormatTimestamp(d.Dropped)
+	message := conditions.DueTimeDropped.With(dropped)
+	if d.IsCompleted() || deadline.FindDroppedRenewal(item) != nil {
+		command := apiutil.PluginCommand(item.Namespace, "complete "+item.Name+" --next "+dropped)
+		return message.Append(conditions.RenewAgain.With(command))
+	}
+	command := apiutil.PluginCommand(item.Namespace, "reschedule "+item.Name+" --to TIME")
+	return message.Append(conditions.ChooseDueTime.With(command))
 }

@@ -12,6 +12,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
@@ -40,7 +41,7 @@ func TestDefaultNextDueTime(t *testing.T) {
 		item, now := wrappers.MakeWorkItem("x", "ops").Due(parseDay(t, tc.due).Time).Obj(), parseDay(t, tc.today).Add(3*time.Hour)
 		item.Spec.Renewal = &tc.renewal
 		for want := range strings.FieldsSeq(tc.wanted) {
-			next := lifecycle.DefaultNextDueTime(item, now)
+			next := deadline.DefaultNextDueTime(item, now)
 			if !next.Equal(parseDay(t, want)) {
 				t.Fatalf("%s: got %v, want %s", name, next, want)
 			}
@@ -58,7 +59,7 @@ func TestDefaultNextDueTimeKeepsTheLocalTimeOfDay(t *testing.T) {
 	due := time.Date(2027, time.January, 1, 0, 0, 0, 0, berlin)
 	item := wrappers.MakeWorkItem("x", "ops").Due(due.UTC()).Obj()
 	item.Spec.Renewal = &v1alpha1.Renewal{Every: "6mo"}
-	if got := lifecycle.DefaultNextDueTime(item, due); !got.Time.Equal(due.AddDate(0, 6, 0)) {
+	if got := deadline.DefaultNextDueTime(item, due); !got.Time.Equal(due.AddDate(0, 6, 0)) {
 		t.Errorf("got %s, want midnight on 1 July", got.In(berlin))
 	}
 }
@@ -69,7 +70,7 @@ func TestDefaultNextDueTimeReturnsToTheEndOfTheMonthInAnotherZone(t *testing.T) 
 	item, now := wrappers.MakeWorkItem("x", "ops").Due(parseDay(t, "2027-01-31").Time).Obj(), parseDay(t, "2027-01-01").Time
 	item.Spec.Renewal = &v1alpha1.Renewal{Every: "3mo"}
 	lifecycle.Action{Time: now}.Renew(item, &metav1.Time{Time: parseDay(t, "2027-04-30").Add(-time.Hour)})
-	if got, want := lifecycle.DefaultNextDueTime(item, now), parseDay(t, "2027-07-31").Add(-time.Hour); !got.Time.Equal(want) {
+	if got, want := deadline.DefaultNextDueTime(item, now), parseDay(t, "2027-07-31").Add(-time.Hour); !got.Time.Equal(want) {
 		t.Errorf("got %s, want %s", got, want)
 	}
 }

@@ -11,6 +11,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
@@ -152,7 +153,7 @@ func buildStatus(f Facts, d Decision, syncOutboxes bool) v1alpha1.WorkItemStatus
 	st.Assignee = f.Item.Spec.Assignee
 	st.UID = f.Item.UID
 	st.PreviousUIDs = listPreviousUIDs(f.Item)
-	recordReschedule(&st, f.Item)
+	deadline.RecordReschedule(&st, f.Item)
 
 	st.Phase = d.Phase
 	st.Occurrence = d.Occurrence

@@ -10,6 +10,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
@@ -111,7 +112,7 @@ func (a action) isLikelyMistake(item *v1alpha1.WorkItem, nextDue *metav1.Time) b
 		// Without a next due time, the item stops notifying. The user may not expect that if the item is not due yet, or if
 		// the item is normally renewed.
 		isEarly := apiutil.TimeOf(item.CurrentDueTime()).After(a.receivedAt)
-		return isEarly || lifecycle.HasRenewalInterval(item)
+		return isEarly || deadline.HasRenewalInterval(item)
 	}
 	if !a.hasNextDate() {
 		return false // nextDue comes from spec.renewal, not from the user.

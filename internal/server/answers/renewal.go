@@ -14,6 +14,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 )
@@ -25,7 +26,7 @@ const maxUnconfirmedYears = 10
 // gives a date after the current due time, the field is filled in with it.
 func buildNextDateField(item *v1alpha1.WorkItem, now time.Time) *ui.NextDate {
 	due := item.CurrentDueTime()
-	if due == nil || !lifecycle.CanReschedule(item) {
+	if due == nil || !deadline.CanReschedule(item) {
 		return nil
 	}
 	nextDue := findDefaultNextDueTime(item, now.Local())
@@ -45,7 +46,7 @@ func buildNextDateField(item *v1alpha1.WorkItem, now time.Time) *ui.NextDate {
 // time is not after the current due time. For example, an item that is renewed 30 days after its completion gets no default
 // if the user completes it 40 days early. Days are counted in the time zone of now.
 func findDefaultNextDueTime(item *v1alpha1.WorkItem, now time.Time) *metav1.Time {
-	nextDue := lifecycle.DefaultNextDueTime(item, now)
+	nextDue := deadline.DefaultNextDueTime(item, now)
 	if nextDue == nil || !item.CurrentDueTime().Before(nextDue) {
 		return nil
 	}
@@ -68,7 +69,7 @@ func (a action) findNextDueTime(item *v1alpha1.WorkItem) (*metav1.Time, error) {
 	if due == nil {
 		return nil, errors.New("this item has no due time to renew")
 	}
-	if !lifecycle.CanReschedule(item) {
+	if !deadline.CanReschedule(item) {
 		return nil, errors.New("this item gets its dates from a schedule or a source")
 	}
 	return a.parseNextDate(due.In(a.zone))

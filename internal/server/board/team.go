@@ -20,7 +20,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/kube/auth"
-	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/server/answers"
 	"github.com/workitem-operator/workitem-operator/internal/server/signin"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
@@ -225,7 +225,7 @@ func (t *teamBoard) decorateItem(item *v1alpha1.WorkItem, page *ui.Item) {
 		page.Form.Assignment.Warning = "set by a manifest, whose next sync reverts a change here"
 		return
 	}
-	isFromScheduleOrSource := !lifecycle.CanReschedule(item)
+	isFromScheduleOrSource := !deadline.CanReschedule(item)
 	if isFromScheduleOrSource {
 		page.Form.Assignment.Warning = "for this item only, not for later ones of its schedule or source"
 	}

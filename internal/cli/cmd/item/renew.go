@@ -13,6 +13,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
 	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
@@ -39,13 +40,13 @@ func (o *completeOptions) completeOrRenew(item *v1alpha1.WorkItem) (resource.Cha
 	next := keepTimeOfDay(o.next, o.nextText, item, now)
 	isCurrent := o.deadline.seen == nil || lifecycle.IsCurrentDeadline(item, o.deadline.seen)
 	if next == nil && !o.isFinal && isCurrent && lifecycle.IsActive(item) {
-		next = lifecycle.DefaultNextDueTime(item, now)
+		next = deadline.DefaultNextDueTime(item, now)
 	}
 	isRepeated := o.deadline.seen == nil && lifecycle.IsActive(item) && lifecycle.WasJustRenewed(item, now)
 	switch {
 	case next == nil:
 		return o.complete(item)
-	case !lifecycle.CanReschedule(item):
+	case !deadline.CanReschedule(item):
 		return resource.ChangeResult{}, errGeneratedDueTime
 	case due == nil:
 		return resource.ChangeResult{}, errors.New(`has no due time to complete; use "reschedule" to set one`)

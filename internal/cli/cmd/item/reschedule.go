@@ -17,6 +17,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
@@ -64,7 +65,7 @@ To complete an item and set its next due time, use "complete --next".`,
 
 func reschedule(item *v1alpha1.WorkItem, to *metav1.Time, now time.Time) (resource.ChangeResult, error) {
 	switch {
-	case !lifecycle.CanReschedule(item):
+	case !deadline.CanReschedule(item):
 		return resource.ChangeResult{}, errGeneratedDueTime
 	case item.Wanted() == v1alpha1.StateCompleted:
 		return resource.ChangeResult{}, errors.New(`is Completed; use "complete --next" to set its next due time, or "reopen" first`)

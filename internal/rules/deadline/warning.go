@@ -1,0 +1,112 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package deadline
+
+import (
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+)
+
+// Warning is a way in which a deadline is probably not what its users expect. Its value is the reason of the item's
+// Misleading condition.
+type Warning string
+
+// The warnings about a deadline.
+const (
+	NoWarning Warning = ""
+	// DueTimeDropped means that a change of spec.dueTime has replaced Deadline.Dropped.
+	DueTimeDropped Warning = v1alpha1.ReasonDueTimeDropped
+	// NotRenewed means that an item with a renewal interval was completed without a next due time.
+	NotRenewed Warning = v1alpha1.ReasonNotRenewed
+	// CompletionOutdated means that an older kubectl plugin has completed a moved item for its former due time, which leaves
+	// the item active.
+	CompletionOutdated Warning = v1alpha1.ReasonCompletionOutdated
+	// DueTimeCompleted means that spec.dueTime has changed to a due time that is already completed, and is ignored.
+	DueTimeCompleted Warning = v1alpha1.ReasonDueTimeCompleted
+)
+
+func findWarning(item *v1alpha1.WorkItem, d Deadline) Warning {
+	if d.IsCancelled() {
+		return NoWarning
+	}
+	if d.Dropped != nil {
+		return DueTimeDropped
+	}
+	if d.IsCompleted() {
+		if HasRenewalInterval(item) {
+			return NotRenewed
+		}
+		return NoWarning
+	}
+	if d.Origin == Moved && item.Spec.State == v1alpha1.StateCompleted {
+		return CompletionOutdated
+	}
+	if d.Origin != FromManifest && isOverridden(item) {
+		return DueTimeCompleted
+	}
+	return NoWarning
+}
+
+// findDropped returns the due time in spec.rescheduled if a change of spec.dueTime has replaced it with another one.
+func findDropped(item *v1alpha1.WorkItem) *metav1.Time {
+	rescheduled := item.Spec.Rescheduled
+	if rescheduled == nil || item.IsRescheduled() {
+		return nil
+	}
+	if rescheduled.DueTime.Equal(item.Spec.DueTime) {
+		return nil // The manifest has adopted the user's due time.
+	}
+	if hasManifestMovedOn(item) {
+		return nil
+	}
+	return rescheduled.DueTime
+}
+
+// hasManifestMovedOn reports whether the manifest had adopted the due time in spec.rescheduled before it changed again.
+// For example, a user renews an item to 2027, Git is updated to 2027, and a year later to 2028. Nothing is lost then,
+// although spec.rescheduled still says 2027.
+func hasManifestMovedOn(item *v1alpha1.WorkItem) bool {
+	rescheduled := item.Spec.Rescheduled
+	st := &item.Status
+	wasOverridden := rescheduled.Equal(st.OverriddenReschedule) && st.RescheduledDueTime == nil
+	if !wasOverridden || st.DroppedDueTime != nil {
+		return false
+	}
+	// Version 2d021a5c does not store droppedDueTime. A date near the one that the user replaced has not moved on in any case.
+	return !isNearer(item.Spec.DueTime, rescheduled.Replaces, rescheduled.DueTime)
+}
+
+// isNearer reports whether t is nearer to a than to b. It is false if any of them is nil.
+func isNearer(t, a, b *metav1.Time) bool {
+	if t == nil || a == nil || b == nil {
+		return false
+	}
+	return t.Sub(a.Time).Abs() < t.Sub(b.Time).Abs()
+}
+
+// isOverridden reports whether spec.dueTime has changed since spec.rescheduled was set. The result stays true if a user
+// reverts that change, because status.overriddenReschedule remembers it.
+func isOverridden(item *v1alpha1.WorkItem) bool {
+	rescheduled := item.Spec.Rescheduled
+	if rescheduled == nil {
+		return false
+	}
+	differsNow := !rescheduled.Replaces.Equal(item.Spec.DueTime)
+	differedEarlier := rescheduled.Equal(item.Status.OverriddenReschedule)
+	return differsNow || differedEarlier
+}
+
+// RecordReschedule updates the fields of an item's next status that describe spec.rescheduled.
+func RecordReschedule(st *v1alpha1.WorkItemStatus, item *v1alpha1.WorkItem) {
+	st.DroppedDueTime = findDropped(item)
+	st.RescheduledDueTime = nil
+	st.OverriddenReschedule = nil
+	if item.IsRescheduled() {
+		st.RescheduledDueTime = item.CurrentDueTime()
+	}
+	if isOverridden(item) {
+		st.OverriddenReschedule = item.Spec.Rescheduled.DeepCopy()
+	}
+}

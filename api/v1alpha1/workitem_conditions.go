@@ -29,6 +29,9 @@ const (
 	// ConditionDeletionResolveMissing is True while the operator cannot create the outbox that would resolve an open incident after the
 	// item is deleted. It is absent otherwise, and does not affect Ready.
 	ConditionDeletionResolveMissing = "DeletionResolveMissing"
+	// ConditionDueTimeDropped is True while a change of spec.dueTime has replaced the due time of a renewal or rescheduling
+	// with another one. It is absent otherwise, and does not affect Ready.
+	ConditionDueTimeDropped = "DueTimeDropped"
 )
 
 // The reasons of a WorkItem's conditions.
@@ -39,8 +42,8 @@ const (
 	ReasonNotRenewed = "NotRenewed"
 	// ReasonDueTimeCompleted means that spec.dueTime changed to a time that was already completed, so spec.rescheduled still applies.
 	ReasonDueTimeCompleted = "DueTimeCompleted"
-	// ReasonDueTimeDropped means that a change of spec.dueTime has replaced the due time of a renewal or rescheduling with another one.
-	ReasonDueTimeDropped = "DueTimeDropped"
+	// ReasonDueTimeChanged means that spec.dueTime changed after a user had renewed or rescheduled the item.
+	ReasonDueTimeChanged = "DueTimeChanged"
 	// ReasonCompletionOutdated means that a rescheduled item was completed for an earlier due time, so it is still active.
 	ReasonCompletionOutdated = "CompletionOutdated"
 	// ReasonProviderNotFound means that a notification waits for its NotificationProvider to be

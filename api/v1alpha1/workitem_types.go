@@ -586,8 +586,8 @@ type StepDelay string
 // WorkItemStatus is the observed state of a WorkItem. Only the WorkItem controller writes it.
 type WorkItemStatus struct {
 	// conditions contains the Ready, Overdue and Notified conditions. Acknowledged, Reconciling,
-	// Stalled, ProviderMissing, IncidentUnresolved and DeletionResolveMissing are present only while
-	// they are True.
+	// Stalled, ProviderMissing, IncidentUnresolved, DeletionResolveMissing, DueTimeDropped and
+	// Misleading are present only while they are True.
 	// +optional
 	// +listType=map
 	// +listMapKey=type
@@ -701,12 +701,6 @@ type WorkItemStatus struct {
 	// it. It keeps a revert of that change from applying it again.
 	// +optional
 	OverriddenReschedule *Rescheduled `json:"overriddenReschedule,omitempty"`
-
-	// droppedDueTime is spec.rescheduled.dueTime after a change of spec.dueTime has replaced it with
-	// another due time. It is omitted if spec.dueTime has adopted it.
-	// +optional
-	// +kubebuilder:validation:XValidation:rule="self.getFullYear() >= 1970 && self.getFullYear() <= 9999",message="droppedDueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z"
-	DroppedDueTime *metav1.Time `json:"droppedDueTime,omitempty"`
 
 	// completedDueTime is the item's due time when the operator last observed the item as
 	// completed. It is omitted unless the item is completed.

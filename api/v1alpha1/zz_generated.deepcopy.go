@@ -1974,10 +1974,6 @@ func (in *WorkItemStatus) DeepCopyInto(out *WorkItemStatus) {
 		*out = new(Rescheduled)
 		(*in).DeepCopyInto(*out)
 	}
-	if in.DroppedDueTime != nil {
-		in, out := &in.DroppedDueTime, &out.DroppedDueTime
-		*out = (*in).DeepCopy()
-	}
 	if in.CompletedDueTime != nil {
 		in, out := &in.CompletedDueTime, &out.CompletedDueTime
 		*out = (*in).DeepCopy()

@@ -200,7 +200,7 @@ func (p *reconciliation) reportCommit(ctx context.Context, before *v1alpha1.Work
 	}
 	p.recordAcknowledgementEvent(before, after)
 	p.recordStalledEvent(before, after)
-	p.recordWarningEvents(before, after, v1alpha1.ConditionIncidentUnresolved, v1alpha1.ConditionMisleading)
+	p.recordWarningEvents(before, after, v1alpha1.ConditionIncidentUnresolved, v1alpha1.ConditionMisleading, v1alpha1.ConditionDueTimeDropped)
 	p.recordDeletionResolveEvent(before, after)
 	p.recordMissingProviderEvent(ctx, before, after)
 	p.recordProviderAddedEvent(after, d.Added)

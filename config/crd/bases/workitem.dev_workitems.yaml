@@ -861,8 +861,8 @@ spec:
               conditions:
                 description: |-
                   conditions contains the Ready, Overdue and Notified conditions. Acknowledged, Reconciling,
-                  Stalled, ProviderMissing, IncidentUnresolved and DeletionResolveMissing are present only while
-                  they are True.
+                  Stalled, ProviderMissing, IncidentUnresolved, DeletionResolveMissing, DueTimeDropped and
+                  Misleading are present only while they are True.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -935,15 +935,6 @@ spec:
                 maximum: 2147483647
                 minimum: 1
                 type: integer
-              droppedDueTime:
-                description: |-
-                  droppedDueTime is spec.rescheduled.dueTime after a change of spec.dueTime has replaced it with
-                  another due time. It is omitted if spec.dueTime has adopted it.
-                format: date-time
-                type: string
-                x-kubernetes-validations:
-                - message: droppedDueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
-                  rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
               endedAcknowledgementDigest:
                 description: |-
                   endedAcknowledgementDigest identifies an acknowledgement that no longer applies because the item

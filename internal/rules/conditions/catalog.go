@@ -58,8 +58,12 @@ var (
 	DueTimeCompleted = Message{
 		"spec.dueTime $1 is not after the last completed due time, so the item stays due at $2; update its manifest or spreadsheet",
 	}
+)
+
+// The DueTimeDropped condition of a WorkItem: the dropped time, and one remedy with its command.
+var (
 	DueTimeDropped = Message{"a change of spec.dueTime has dropped the due time $1 that a user set, so that time sends no notification"}
-	RenewAgain     = Message{"; to set it as the next due time again, run `$1`"}
+	RenewAgain     = Message{"; to set the next due time again, run `$1`"}
 	ChooseDueTime  = Message{"; to restore it or to confirm the current due time, run `$1`"}
 )
 

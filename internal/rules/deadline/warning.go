@@ -4,20 +4,21 @@
 package deadline
 
 import (
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
-// Warning is a way in which a deadline is probably not what its users expect. Its value is the reason of the item's
-// Misleading condition.
+// Warning is a way in which a deadline is probably not what its users expect. Its value is the type of the
+// condition that reports it, or else the reason of the Misleading condition.
 type Warning string
 
 // The warnings about a deadline.
 const (
 	NoWarning Warning = ""
 	// DueTimeDropped means that a change of spec.dueTime has replaced Deadline.Dropped.
-	DueTimeDropped Warning = v1alpha1.ReasonDueTimeDropped
+	DueTimeDropped Warning = v1alpha1.ConditionDueTimeDropped
 	// NotRenewed means that an item with a renewal interval was completed without a next due time.
 	NotRenewed Warning = v1alpha1.ReasonNotRenewed
 	// CompletionOutdated means that an older kubectl plugin has completed a moved item for its former due time, which leaves
@@ -71,10 +72,13 @@ func hasManifestMovedOn(item *v1alpha1.WorkItem) bool {
 	rescheduled := item.Spec.Rescheduled
 	st := &item.Status
 	wasOverridden := rescheduled.Equal(st.OverriddenReschedule) && st.RescheduledDueTime == nil
-	if !wasOverridden || st.DroppedDueTime != nil {
+	if !wasOverridden {
+		return false // The controller has not seen the first change yet.
+	}
+	if meta.IsStatusConditionTrue(st.Conditions, v1alpha1.ConditionDueTimeDropped) {
 		return false
 	}
-	// Version 2d021a5c does not store droppedDueTime. A date near the one that the user replaced has not moved on in any case.
+	// Version 2d021a5c does not set that condition. A date near the one that the user replaced has not moved on in any case.
 	return !isNearer(item.Spec.DueTime, rescheduled.Replaces, rescheduled.DueTime)
 }
 
@@ -100,7 +104,6 @@ func isOverridden(item *v1alpha1.WorkItem) bool {
 
 // RecordReschedule updates the fields of an item's next status that describe spec.rescheduled.
 func RecordReschedule(st *v1alpha1.WorkItemStatus, item *v1alpha1.WorkItem) {
-	st.DroppedDueTime = findDropped(item)
 	st.RescheduledDueTime = nil
 	st.OverriddenReschedule = nil
 	if item.IsRescheduled() {

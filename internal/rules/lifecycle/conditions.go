@@ -13,6 +13,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/conditions"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
@@ -61,6 +62,7 @@ func setConditions(st *v1alpha1.WorkItemStatus, f Facts, isAcknowledged bool) {
 	setCondition(st, f, v1alpha1.ConditionIncidentUnresolved, incidentUnresolvedCondition(st, f))
 	setCondition(st, f, v1alpha1.ConditionDeletionResolveMissing, deletionResolveCondition(f))
 	setCondition(st, f, v1alpha1.ConditionMisleading, misleadingCondition(f.Item))
+	setCondition(st, f, v1alpha1.ConditionDueTimeDropped, dueTimeDroppedCondition(f.Item))
 	setCondition(st, f, v1alpha1.ConditionOverdue, overdueCondition(st, f.Item))
 	setCondition(st, f, v1alpha1.ConditionAcknowledged, acknowledgement)
 	setCondition(st, f, v1alpha1.ConditionNotified, notifiedCondition(st, f.Item))
@@ -149,7 +151,7 @@ func describeMissing(message conditions.Message, f Facts, providers []string) co
 }
 
 func overdueCondition(st *v1alpha1.WorkItemStatus, item *v1alpha1.WorkItem) condition {
-	due := item.CurrentDueTime()
+	d := deadline.Of(item)
 	switch {
 	case st.Phase == v1alpha1.PhaseOverdue:
 		return trueCondition(v1alpha1.ReasonDuePassed, conditions.DueAt.With(apiutil.FormatTimestamp(st.OverdueTime)))
@@ -157,14 +159,13 @@ func overdueCondition(st *v1alpha1.WorkItemStatus, item *v1alpha1.WorkItem) cond
 		return falseCondition(v1alpha1.ReasonCompleted, conditions.Completed)
 	case st.Phase == v1alpha1.PhaseCancelled:
 		return falseCondition(v1alpha1.ReasonCancelled, conditions.Cancelled)
-	case due == nil:
+	case d.Due == nil:
 		return falseCondition(v1alpha1.ReasonNoDueTime, conditions.NoDueTime)
-	case due.Equal(item.DueAt()): // No snooze postpones the due time.
-		return falseCondition(v1alpha1.ReasonNotDue, conditions.DueAt.With(apiutil.FormatTimestamp(due)))
-	default:
-		message := conditions.SnoozedUntil.With(apiutil.FormatTimestamp(due), apiutil.FormatTimestamp(item.DueAt()))
+	case d.IsSnoozedPastDue():
+		message := conditions.SnoozedUntil.With(apiutil.FormatTimestamp(d.Due), apiutil.FormatTimestamp(d.SnoozeEnd))
 		return falseCondition(v1alpha1.ReasonNotDue, message)
 	}
+	return falseCondition(v1alpha1.ReasonNotDue, conditions.DueAt.With(apiutil.FormatTimestamp(d.Due)))
 }
 
 func acknowledgedCondition(ack *v1alpha1.Acknowledgement) condition {

@@ -44,8 +44,20 @@ func CheckItemReminders(item *v1alpha1.WorkItem, created time.Time) conditions.M
 
 // misleadingCondition reports the first way in which the spec probably does not do what its author expects.
 func misleadingCondition(item *v1alpha1.WorkItem) condition {
-	if d := deadline.Of(item); d.Warning != deadline.NoWarning {
-		return trueCondition(string(d.Warning), describeWarning(item, d))
+	d := deadline.Of(item)
+	due := apiutil.FormatTimestamp(d.Due)
+	switch d.Warning {
+	case deadline.NotRenewed:
+		command := apiutil.PluginCommand(item.Namespace, "complete "+item.Name+" --next TIME")
+		return trueCondition(v1alpha1.ReasonNotRenewed, conditions.NotRenewed.With(command))
+	case deadline.CompletionOutdated:
+		completed := apiutil.FormatTimestamp(d.Previous.DueTime)
+		command := apiutil.PluginCommand(item.Namespace, "complete "+item.Name+" --due "+due)
+		return trueCondition(v1alpha1.ReasonCompletionOutdated, conditions.CompletionOutdated.With(completed, due, command))
+	case deadline.DueTimeCompleted:
+		ignored := apiutil.FormatTimestamp(item.Spec.DueTime)
+		return trueCondition(v1alpha1.ReasonDueTimeCompleted, conditions.DueTimeCompleted.With(ignored, due))
+	case deadline.DueTimeDropped, deadline.NoWarning:
 	}
 	if warning := CheckItemReminders(item, item.CreationTimestamp.Time); warning != nil {
 		return trueCondition(v1alpha1.ConditionMisleading, warning) // The condition's type also serves as the reason.
@@ -53,34 +65,21 @@ func misleadingCondition(item *v1alpha1.WorkItem) condition {
 	return absentCondition()
 }
 
-// describeWarning returns the message of the Misleading condition for a deadline's warning.
-func describeWarning(item *v1alpha1.WorkItem, d deadline.Deadline) conditions.Message {
-	due := apiutil.FormatTimestamp(d.Due)
-	switch d.Warning {
-	case deadline.DueTimeDropped:
-		return describeDropped(item, d)
-	case deadline.NotRenewed:
-		command := apiutil.PluginCommand(item.Namespace, "complete "+item.Name+" --next TIME")
-		return conditions.NotRenewed.With(command)
-	case deadline.CompletionOutdated:
-		completed := apiutil.FormatTimestamp(d.Previous.DueTime)
-		command := apiutil.PluginCommand(item.Namespace, "complete "+item.Name+" --due "+due)
-		return conditions.CompletionOutdated.With(completed, due, command)
-	case deadline.DueTimeCompleted:
-		return conditions.DueTimeCompleted.With(apiutil.FormatTimestamp(item.Spec.DueTime), due)
-	case deadline.NoWarning:
+// dueTimeDroppedCondition names a due time that a change of spec.dueTime has dropped, and the command that brings it back.
+//
+// This is not a reason of the Misleading condition, because version 2d021a5c would remove that during a rolling update,
+// and this version would add it again, in a loop.
+func dueTimeDroppedCondition(item *v1alpha1.WorkItem) condition {
+	d := deadline.Of(item)
+	if d.Warning != deadline.DueTimeDropped {
+		return absentCondition()
 	}
-	return nil
-}
-
-// describeDropped names the due time that a change of spec.dueTime has dropped, and the command that brings it back.
-func describeDropped(item *v1alpha1.WorkItem, d deadline.Deadline) conditions.Message {
 	dropped := apiutil.FormatTimestamp(d.Dropped)
-	message := conditions.DueTimeDropped.With(dropped)
-	if d.IsCompleted() || deadline.FindDroppedRenewal(item) != nil {
-		command := apiutil.PluginCommand(item.Namespace, "complete "+item.Name+" --next "+dropped)
-		return message.Append(conditions.RenewAgain.With(command))
+	remedy := conditions.ChooseDueTime.With(apiutil.PluginCommand(item.Namespace, "reschedule "+item.Name+" --to TIME"))
+	if d.IsCompleted() {
+		remedy = conditions.RenewAgain.With(apiutil.PluginCommand(item.Namespace, "complete "+item.Name+" --next TIME"))
+	} else if deadline.FindDroppedRenewal(item) != nil {
+		remedy = conditions.RenewAgain.With(apiutil.PluginCommand(item.Namespace, "complete "+item.Name+" --next "+dropped))
 	}
-	command := apiutil.PluginCommand(item.Namespace, "reschedule "+item.Name+" --to TIME")
-	return message.Append(conditions.ChooseDueTime.With(command))
+	return trueCondition(v1alpha1.ReasonDueTimeChanged, conditions.DueTimeDropped.With(dropped).Append(remedy))
 }

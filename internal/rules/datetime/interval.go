@@ -32,10 +32,12 @@ func ParseInterval(text string) (Interval, error) {
 
 // After returns the time n intervals after start. It keeps the time of day in the zone of start.
 func (i Interval) After(start time.Time, n int) time.Time {
-	return AddMonths(start, n*i.months).AddDate(0, 0, n*i.days)
+	day := AddMonths(calendarDay(start), n*i.months).AddDate(0, 0, n*i.days)
+	return AtTimeOfDay(day, start)
 }
 
 // AtTimeOfDay combines two times: it takes the date from day, and the time of day and the time zone from clock.
 func AtTimeOfDay(day, clock time.Time) time.Time {
-	return time.Date(day.Year(), day.Month(), day.Day(), clock.Hour(), clock.Minute(), clock.Second(), 0, clock.Location())
+	wall := time.Date(day.Year(), day.Month(), day.Day(), clock.Hour(), clock.Minute(), clock.Second(), 0, time.UTC)
+	return toInstant(wall, clock.Location())
 }

@@ -4,6 +4,9 @@
 package deadline
 
 import (
+	"cmp"
+	"encoding/json"
+	"slices"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -24,71 +27,159 @@ func HasRenewalInterval(item *v1alpha1.WorkItem) bool {
 	return item.Spec.Renewal != nil && item.CurrentDueTime() != nil && CanReschedule(item)
 }
 
+// Zone returns the time zone in which an item's days and months are counted, so that the next due time does not depend on
+// who renews it. That is spec.renewal.timeZone, or else the zone of the item's import, or else fallback. An unknown name
+// counts as absent.
+func Zone(item *v1alpha1.WorkItem, fallback *time.Location) *time.Location {
+	if renewal := item.Spec.Renewal; renewal != nil {
+		if zone, ok := datetime.LoadZone(renewal.TimeZone); ok {
+			return zone
+		}
+	}
+	return findImportZone(item, fallback)
+}
+
+// findImportZone returns the time zone in which an import read the item's due time, or fallback if none is recorded.
+func findImportZone(item *v1alpha1.WorkItem, fallback *time.Location) *time.Location {
+	// Package importer writes this record.
+	var record struct {
+		TimeZone   string `json:"timeZone"`
+		HeaderZone string `json:"headerZone"`
+	}
+	encoded := item.Annotations[v1alpha1.AnnotationLastImported]
+	if err := json.Unmarshal([]byte(encoded), &record); err != nil {
+		return fallback
+	}
+	zone := fallback
+	if chosen, ok := datetime.LoadZone(record.TimeZone); ok {
+		zone = chosen
+	}
+	// A zone in the header of the due column takes precedence. It can also be an abbreviation or an offset.
+	year := apiutil.TimeOf(item.Spec.DueTime).Year()
+	if inHeader, err := datetime.ParseZone(record.HeaderZone, zone, year); err == nil {
+		return inHeader
+	}
+	return zone
+}
+
 // DefaultNextDueTime returns the next due time that spec.renewal gives if the item is completed now, or nil if there is
-// none. Days are counted in the time zone of now.
+// none. Days are counted in the item's Zone, which defaults to that of now.
 //
 // If the interval counts from the completion, the result can precede the current due time. For example, a monthly item that
 // is completed two months early gets a due time one month before the current one.
 func DefaultNextDueTime(item *v1alpha1.WorkItem, now time.Time) *metav1.Time {
-	if !HasRenewalInterval(item) {
+	every, ok := findInterval(item)
+	if !ok {
 		return nil
 	}
-	every, err := datetime.ParseInterval(item.Spec.Renewal.Every)
-	if err != nil {
-		return nil // Validation rejects such an interval.
-	}
-	due := item.CurrentDueTime()
-	zone := now.Location()
-	// findMultiple(start, every, notBefore) adds one interval to start, and then more until it reaches notBefore. The result
-	// can equal notBefore, so both cases below add a second to that bound, to get a strictly later time.
+	zone := Zone(item, now.Location())
+	due := item.CurrentDueTime().In(zone)
 	if item.Spec.Renewal.From == v1alpha1.RenewFromCompletion {
 		// Count from today, but keep the time of day. A weekly item that is due at 09:00 and completed on Tuesday at 15:00
 		// is next due on the following Tuesday at 09:00.
-		today := datetime.AtTimeOfDay(now, due.In(zone))
-		return apiutil.Timestamp(findMultiple(today, every, now.Add(time.Second)))
+		today := datetime.AtTimeOfDay(now.In(zone), due)
+		return apiutil.Timestamp(findFirstAfter(today, every, now))
 	}
-	// Count from the anchor, which is the current due time or a former one. The result must be later than both the current
-	// due time and now. A late completion thus skips the due times that have passed.
-	notBefore := datetime.Later(due.Time, now).Add(time.Second)
-	anchor := findAnchor(item, every, zone)
-	return apiutil.Timestamp(findMultiple(anchor, every, notBefore))
+	// The result must be later than both the current due time and now. A late completion thus skips the due times that
+	// have passed.
+	anchor := findAnchor(item, every, due)
+	return apiutil.Timestamp(findFirstAfter(anchor, every, datetime.Later(due, now)))
 }
 
-// findAnchor returns the due time from which renewal intervals are counted. It prefers a former due time, so that a short
-// month does not shift all later due times. For example, a monthly item was first due on 31 January and is now due on 28
-// February. Counting from 31 January gives 31 March, whereas counting from 28 February would give 28 March.
-//
-// A former due time qualifies only if whole intervals lead from it to the current due time. If none qualifies, the anchor
-// is the current due time.
-func findAnchor(item *v1alpha1.WorkItem, every datetime.Interval, zone *time.Location) time.Time {
-	due := item.CurrentDueTime()
-	candidates := []*metav1.Time{item.Spec.DueTime}
-	if completion := item.Spec.Completion; completion != nil {
-		candidates = append(candidates, completion.DueTime)
+// MaxSkipped is the largest number of due times that ListSkipped returns.
+const MaxSkipped = 100
+
+// ListSkipped returns the due times that a late renewal to next skips, earliest first and in the item's Zone. They follow
+// the current due time, have passed, and are on a day before next. If there are MaxSkipped, there may be more.
+func ListSkipped(item *v1alpha1.WorkItem, next *metav1.Time, now time.Time) []time.Time {
+	every, ok := findInterval(item)
+	if !ok || next == nil {
+		return nil
 	}
-	for _, candidate := range candidates {
-		if !candidate.Before(due) {
-			continue // The candidate is nil, or is not a former due time.
-		}
-		// The anchor has the candidate's day and the current due time's time of day. The two times of day can differ if a
-		// user in another time zone renewed the item across a change of daylight saving time.
-		anchor := datetime.AtTimeOfDay(candidate.In(zone), due.In(zone))
-		leadsToDueTime := findMultiple(anchor, every, due.Time).Equal(due.Time)
-		if leadsToDueTime {
-			return anchor
-		}
+	if item.Spec.Renewal.From == v1alpha1.RenewFromCompletion {
+		return nil // Such an item has no fixed dates.
 	}
-	return due.In(zone)
+	zone := Zone(item, now.Location())
+	due := item.CurrentDueTime().In(zone)
+	anchor := findAnchor(item, every, due)
+	nextDay := datetime.StartOfDay(next.In(zone), zone)
+	var skipped []time.Time
+	for len(skipped) < MaxSkipped {
+		due = findFirstAfter(anchor, every, due)
+		if due.After(now) || !due.Before(nextDay) {
+			break
+		}
+		skipped = append(skipped, due)
+	}
+	return skipped
 }
 
-// findMultiple returns the first time that is one or more intervals after start, and not before notBefore.
-func findMultiple(start time.Time, every datetime.Interval, notBefore time.Time) time.Time {
-	// tooEarly becomes the largest number of intervals that still ends before notBefore. Months differ in length, so a
+func findInterval(item *v1alpha1.WorkItem) (every datetime.Interval, ok bool) {
+	if !HasRenewalInterval(item) {
+		return datetime.Interval{}, false
+	}
+	every, err := datetime.ParseInterval(item.Spec.Renewal.Every)
+	return every, err == nil // Validation rejects an invalid interval.
+}
+
+// findAnchor returns the due time from which renewal intervals are counted. That is due, the current due time, unless a
+// short month has shifted it. For example, a monthly item was due on 31 January and is now due on 28 February. Counting
+// from 31 January gives 31 March, whereas counting from 28 February would give 28 March.
+func findAnchor(item *v1alpha1.WorkItem, every datetime.Interval, due time.Time) time.Time {
+	anchor := due
+	for _, former := range listFormerDueTimes(item, due) {
+		if !isLastDayOfMonth(anchor) {
+			break // No month has shifted this date. A series that a user moved from the 31st to 30 March stays on the 30th.
+		}
+		// The times of day can differ if a user in another time zone renewed the item across a change of daylight saving time.
+		candidate := datetime.AtTimeOfDay(former, due)
+		leadsToAnchor := findFirstAfter(candidate, every, anchor.Add(-time.Second)).Equal(anchor)
+		if leadsToAnchor {
+			anchor = candidate
+		}
+	}
+	return anchor
+}
+
+// listFormerDueTimes returns the known due times before due, in its time zone and with the latest month first. Within a
+// month, a date comes before the one that it replaced.
+func listFormerDueTimes(item *v1alpha1.WorkItem, due time.Time) []time.Time {
+	var known []*metav1.Time
+	if previous := Of(item).Previous; previous != nil {
+		known = append(known, previous.DueTime)
+	}
+	if history := item.Status.History; history != nil {
+		for _, action := range slices.Backward(history.Actions) {
+			known = append(known, action.DueTime)
+		}
+	}
+	known = append(known, item.Spec.DueTime)
+
+	var former []time.Time
+	for _, at := range known {
+		if at != nil && at.Time.Before(due) {
+			former = append(former, at.In(due.Location()))
+		}
+	}
+	slices.SortStableFunc(former, func(a, b time.Time) int {
+		return cmp.Or(cmp.Compare(b.Year(), a.Year()), cmp.Compare(b.Month(), a.Month()))
+	})
+	return former
+}
+
+func isLastDayOfMonth(t time.Time) bool {
+	nextDay := time.Date(t.Year(), t.Month(), t.Day()+1, 0, 0, 0, 0, time.UTC)
+	return nextDay.Day() == 1
+}
+
+// findFirstAfter returns the first time that is one or more intervals after start, and later than limit.
+func findFirstAfter(start time.Time, every datetime.Interval, limit time.Time) time.Time {
+	// tooEarly becomes the largest number of intervals that does not end after limit. Months differ in length, so a
 	// binary search finds that number instead of a division.
 	const largestStep = 1 << 21 // Together, the steps reach the year 9999 even if the interval is one day.
 	tooEarly := 0
 	for step := largestStep; step > 0; step /= 2 {
-		if every.After(start, tooEarly+step).Before(notBefore) {
+		if !every.After(start, tooEarly+step).After(limit) {
 			tooEarly += step
 		}
 	}

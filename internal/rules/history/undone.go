@@ -1,0 +1,143 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package history
+
+import (
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+)
+
+// Undone is what a Reopened action undid. The API has one action type for all of these.
+type Undone string
+
+// The things that a user can undo.
+const (
+	// UndoneUnknown means that the history does not show what was undone, for example because it has dropped that record.
+	UndoneUnknown         Undone = ""
+	UndoneCompletion      Undone = "Completion"
+	UndoneRenewal         Undone = "Renewal"
+	UndoneCancellation    Undone = "Cancellation"
+	UndoneSnooze          Undone = "Snooze"
+	UndoneAcknowledgement Undone = "Acknowledgement"
+)
+
+// Describe returns the words that views show in place of the action type, such as "Snooze undone".
+func (u Undone) Describe() string {
+	switch u {
+	case UndoneUnknown:
+		return string(v1alpha1.ActionReopened)
+	case UndoneAcknowledgement:
+		return "Acknowledgement released"
+	default:
+		return string(u) + " undone"
+	}
+}
+
+// FindUndone returns what actions[i] undid, or UndoneUnknown if it is not a Reopened action. actions must be all actions of
+// a history, oldest first, because the result is derived from the earlier ones.
+//
+// One action can undo several things, such as a completion and the acknowledgement before it. The result is the one that
+// changes the item most.
+func FindUndone(actions []v1alpha1.ActionRecord, i int) Undone {
+	if actions[i].Type != v1alpha1.ActionReopened {
+		return UndoneUnknown
+	}
+	var state undoable
+	for j := range i {
+		state.apply(&actions[j])
+	}
+	return state.findUndone(&actions[i])
+}
+
+// undoable holds the actions up to some point of a history that a user can still undo.
+type undoable struct {
+	// movedTo is the due time after the latest rescheduling, or nil.
+	movedTo    *metav1.Time
+	completion *v1alpha1.ActionRecord
+	// isRenewed is true if the item has had a later due time than the one that completion names.
+	isRenewed       bool
+	isCancelled     bool
+	snoozeEnd       *metav1.Time
+	acknowledgement *v1alpha1.ActionRecord
+}
+
+func (s *undoable) apply(action *v1alpha1.ActionRecord) {
+	switch action.Type {
+	case v1alpha1.ActionAcknowledged:
+		s.acknowledgement = action
+	case v1alpha1.ActionSnoozed:
+		s.snoozeEnd = action.Until
+	case v1alpha1.ActionCancelled:
+		s.isCancelled = true
+	case v1alpha1.ActionCompleted:
+		s.completion = action
+		// A renewal is a completion and a rescheduling. The rescheduling comes first if the user's clock is ahead.
+		s.isRenewed = action.DueTime.Before(s.movedTo)
+		s.isCancelled = false
+		s.snoozeEnd = nil
+	case v1alpha1.ActionRescheduled:
+		s.applyRescheduled(action)
+	case v1alpha1.ActionReopened:
+		s.applyReopened(action)
+	case v1alpha1.ActionAssigned:
+		// Another assignee ends an acknowledgement, but leaves it in the spec for a user to release.
+	}
+}
+
+func (s *undoable) applyRescheduled(action *v1alpha1.ActionRecord) {
+	s.movedTo = action.NewDueTime
+	isAfterCompletion := s.completion != nil && s.completion.DueTime.Before(action.NewDueTime)
+	if isAfterCompletion {
+		s.isRenewed = true
+	}
+	if action.Time == nil {
+		return // A manifest has moved the due time, or the move is part of a renewal or of undoing one.
+	}
+	// A user's move ends the snooze, and leaves the item active even at a due time that was completed.
+	s.snoozeEnd = nil
+	if !isAfterCompletion {
+		s.completion = nil
+	}
+}
+
+func (s *undoable) applyReopened(action *v1alpha1.ActionRecord) {
+	if s.findUndone(action) == UndoneAcknowledgement {
+		s.acknowledgement = nil // In the other cases it may remain: a page ends a snooze without releasing it.
+	}
+	if s.isCompletedAt(action.DueTime) {
+		s.completion = nil
+	}
+	s.isCancelled = false
+	s.snoozeEnd = action.Until
+}
+
+// isCompletedAt reports whether the latest completion covers a due time. After a renewal it does not cover the next one.
+func (s *undoable) isCompletedAt(due *metav1.Time) bool {
+	return s.completion != nil && !s.completion.DueTime.Before(due)
+}
+
+// findUndone returns what a Reopened action undoes. Its DueTime and Until are the due time and the snooze that it leaves.
+func (s *undoable) findUndone(reopened *v1alpha1.ActionRecord) Undone {
+	if s.isCancelled {
+		return UndoneCancellation
+	}
+	if s.isCompletedAt(reopened.DueTime) {
+		if s.isRenewed {
+			return UndoneRenewal
+		}
+		return UndoneCompletion
+	}
+	wasSnoozed := TimeOf(reopened).Before(s.snoozeEnd)
+	if wasSnoozed && !reopened.Until.Equal(s.snoozeEnd) {
+		return UndoneSnooze
+	}
+	if reopened.Time == nil {
+		return UndoneUnknown // An edit that only removes an acknowledgement is not recorded, so this was something else.
+	}
+	if s.acknowledgement != nil && s.acknowledgement.DueTime.Equal(reopened.DueTime) {
+		return UndoneAcknowledgement
+	}
+	return UndoneUnknown
+}

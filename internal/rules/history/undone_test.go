@@ -1,0 +1,81 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package history_test
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/history"
+)
+
+func TestReopenedActionsNameWhatTheyUndid(t *testing.T) {
+	type record = v1alpha1.ActionRecord
+	day := func(n int) *metav1.Time { return new(metav1.Date(2026, time.December, n, 9, 0, 0, 0, time.UTC)) }
+	today, due, next := day(2), day(10), day(20)
+	byUser := func(actionType v1alpha1.ActionType, due, until *metav1.Time) record {
+		return record{Type: actionType, Time: today, RecordedTime: today, DueTime: due, Until: until}
+	}
+	var (
+		acknowledge = byUser(v1alpha1.ActionAcknowledged, due, nil)
+		complete    = byUser(v1alpha1.ActionCompleted, due, nil)
+		cancel      = byUser(v1alpha1.ActionCancelled, due, nil)
+		snooze      = byUser(v1alpha1.ActionSnoozed, due, day(12))
+		reopen      = byUser(v1alpha1.ActionReopened, due, nil)
+		reopenNext  = byUser(v1alpha1.ActionReopened, next, nil)
+		moveOn      = record{Type: v1alpha1.ActionRescheduled, RecordedTime: today, DueTime: due, NewDueTime: next}
+		moveBack    = record{Type: v1alpha1.ActionRescheduled, RecordedTime: today, DueTime: next, NewDueTime: due}
+		reschedule  = record{Type: v1alpha1.ActionRescheduled, Time: today, RecordedTime: today, DueTime: next, NewDueTime: due}
+		edit        = record{Type: v1alpha1.ActionReopened, RecordedTime: today, DueTime: due}
+	)
+	const released = "Acknowledgement released"
+	for name, c := range map[string]struct {
+		actions []record
+		want    []string
+	}{
+		"completion":               {[]record{acknowledge, snooze, complete, reopen}, []string{"Completion undone"}},
+		"completion by a manifest": {[]record{complete, edit}, []string{"Completion undone"}},
+		"cancellation":             {[]record{complete, cancel, reopen, reopen}, []string{"Cancellation undone", "Reopened"}},
+		"renewal":                  {[]record{complete, moveOn, reopen, moveBack}, []string{"Renewal undone"}},
+		"renewal, clock ahead":     {[]record{moveOn, complete, moveBack, reopen}, []string{"Renewal undone"}},
+		"completion after an undone renewal": {
+			[]record{complete, moveOn, reopen, moveBack, complete, reopen}, []string{"Renewal undone", "Completion undone"},
+		},
+		"snooze of the next due time, then renewal": {
+			[]record{complete, moveOn, byUser(v1alpha1.ActionSnoozed, next, day(25)), reopenNext, reopen},
+			[]string{"Snooze undone", "Renewal undone"},
+		},
+		"snooze, then acknowledgement": {[]record{acknowledge, snooze, reopen, reopen}, []string{"Snooze undone", released}},
+		"acknowledgement during a snooze": {
+			[]record{snooze, acknowledge, byUser(v1alpha1.ActionReopened, due, day(12)), reopen}, []string{released, "Snooze undone"},
+		},
+		"snooze that came with reopening": {
+			[]record{complete, byUser(v1alpha1.ActionReopened, due, day(12)), reopen}, []string{"Completion undone", "Snooze undone"},
+		},
+		"acknowledgement after an ended snooze": {[]record{byUser(v1alpha1.ActionSnoozed, due, day(1)), acknowledge, reopen}, []string{released}},
+		"acknowledgement after a move back":     {[]record{complete, moveOn, reschedule, acknowledge, reopen}, []string{released}},
+		"acknowledgement of another due time":   {[]record{acknowledge, moveOn, reopenNext}, []string{"Reopened"}},
+		"edit after an acknowledgement":         {[]record{acknowledge, edit}, []string{"Reopened"}},
+		"no earlier record":                     {[]record{reopen}, []string{"Reopened"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			var got []string
+			for i, action := range c.actions {
+				undone := history.FindUndone(c.actions, i)
+				if action.Type == v1alpha1.ActionReopened {
+					got = append(got, undone.Describe())
+				} else if undone != history.UndoneUnknown {
+					t.Errorf("%s undid %s, want nothing", action.Type, undone)
+				}
+			}
+			if !slices.Equal(got, c.want) {
+				t.Errorf("got %q, want %q", got, c.want)
+			}
+		})
+	}
+}

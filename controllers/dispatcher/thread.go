@@ -10,10 +10,11 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
-// findThread returns the receipt of the provider's first message about the same occurrence of the item, so that this
+// findThread returns the receipt of the provider's first message about the same deadline and occurrence, so that this
 // message joins its thread. It is empty if there was none or the cache does not show it yet; then the message is sent
 // on its own. The first message to the same recipient is preferred, because another recipient's thread may be
 // elsewhere.
@@ -27,10 +28,11 @@ func (r *Reconciler) findThread(ctx context.Context, f outbox.Facts, to v1alpha1
 	if replyTo := f.Outbox.Spec.Payload.ReplyTo; replyTo != "" || f.Item == nil {
 		return replyTo
 	}
+	own := outbox.FindIntent(f)
 	first := ""
 	for i := range f.Item.Status.Notifications {
 		in := &f.Item.Status.Notifications[i]
-		if in.OutboxName == f.Outbox.Name || in.Occurrence != f.Outbox.Spec.Occurrence || in.ProviderName != f.Outbox.Spec.ProviderName {
+		if in.OutboxName == f.Outbox.Name || !intent.IsSameThread(in, own) {
 			continue
 		}
 		earlier := &v1alpha1.NotificationOutbox{}

@@ -20,11 +20,13 @@ func TestThread_IsTheReceiptOfTheFirstMessage(t *testing.T) {
 	for name, tc := range map[string]struct {
 		receipt    string
 		occurrence int32
+		deadline   int32
 		want       string
 	}{
-		"the same occurrence": {"C1/1.2", 1, "C1/1.2"},
-		"no receipt":          {"", 1, ""},
-		"the next occurrence": {"C1/1.2", 2, ""},
+		"the same occurrence": {"C1/1.2", 1, 0, "C1/1.2"},
+		"no receipt":          {"", 1, 0, ""},
+		"the next occurrence": {"C1/1.2", 2, 0, ""},
+		"the next deadline":   {"C1/1.2", 1, 2, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -44,6 +46,7 @@ func TestThread_IsTheReceiptOfTheFirstMessage(t *testing.T) {
 				WorkItemName: f.Item.Name, WorkItemUID: f.Item.UID, Transition: v1alpha1.TransitionEscalated, Level: 1,
 				Occurrence: tc.occurrence, Provider: "ops",
 			}, time.Now())
+			in.Deadline = tc.deadline
 			f.Item.Status.Notifications = append(f.Item.Status.Notifications, in)
 			f.Outbox = wrappers.Desired(f.Item, &in, f.Provider)
 			if got := r.findThread(t.Context(), f, ""); got != tc.want {

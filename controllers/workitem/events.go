@@ -18,6 +18,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
@@ -188,21 +189,15 @@ func (p *reconciliation) recordDueTimeMovedEvent(before, after *v1alpha1.WorkIte
 
 // recordSnoozedDueTimeEvent warns that the snooze of an earlier due time silences a new one.
 func (p *reconciliation) recordSnoozedDueTimeEvent(before, after *v1alpha1.WorkItem) {
-	due := after.CurrentDueTime()
-	history := before.Status.History
-	hasMoved := history != nil && !due.Equal(history.Observed.DueTime)
-	if !hasMoved || !lifecycle.IsActive(after) {
-		return
-	}
-	until := after.Spec.SnoozedUntil
-	isSilenced := due.Before(until) && until.After(p.now)
-	if !isSilenced {
+	d := deadline.Of(after)
+	isSilenced := d.IsSnoozedAt(p.now) && d.IsSnoozedPastDue()
+	if !isSilenced || !deadline.FindEdit(before).HasMoved {
 		return
 	}
 	p.events.Eventf(after, nil, corev1.EventTypeWarning, reasonDueMoved, actionTransition,
 		"dueTime changed to %s, but the item is snoozed and sends no notifications until %s. "+
 			"To end the snooze and any acknowledgement, run `%s`",
-		due.UTC().Format(time.RFC3339), until.UTC().Format(time.RFC3339), apiutil.PluginCommand(after.Namespace, "reopen "+after.Name))
+		apiutil.FormatTimestamp(d.Due), apiutil.FormatTimestamp(d.SnoozeEnd), apiutil.PluginCommand(after.Namespace, "reopen "+after.Name))
 }
 
 // recordStepRescheduledEvent warns about the steps that an edit repeats.
@@ -270,8 +265,8 @@ const maxNoteRunes = 150
 
 // describeCompletion returns who completed the item and their note. Reopening the item removes both from it.
 func describeCompletion(item *v1alpha1.WorkItem) string {
-	completion := item.Spec.Completion
-	if completion == nil || item.Status.Phase != v1alpha1.PhaseCompleted {
+	completion := deadline.Of(item).Completion
+	if completion == nil {
 		return ""
 	}
 	text := ""

@@ -684,18 +684,52 @@ mutations:
     mechanism: a pending notification for a completed item is superseded
     change: a pending notification for a completed item is sent
     file: internal/rules/intent/evaluate.go
-    old: 'return v1alpha1.ReasonWorkItemCompleted'
-    new: 'return ""'
+    old: |-
+      case v1alpha1.StateCompleted:
+      		return v1alpha1.ReasonWorkItemCompleted
+    new: |-
+      case v1alpha1.StateCompleted:
+      		return ""
     package: ./internal/rules/outbox
     tests: ^TestDecide$
+
+  - name: ended-deadline-notifies
+    protects: [I9]
+    mechanism: a pending notification is superseded when the next deadline begins
+    change: an overdue notification is sent after a renewal
+    file: internal/rules/intent/evaluate.go
+    old: 'if f.IsReplayed || !HasDeadlineEnded(f.Item, f.Deadline, in) {'
+    new: 'if true {'
+    package: ./internal/rules/lifecycle
+    tests: ^TestEndedDeadlineSendsNoWaitingNotification$
+
+  - name: deadlines-share-a-thread
+    protects: [I13]
+    mechanism: each deadline has its own thread and ticket
+    change: next year's reminder reopens last year's ticket
+    file: internal/rules/intent/thread.go
+    old: ' && a.Deadline == b.Deadline'
+    new: ''
+    package: ./internal/rules/lifecycle
+    tests: ^TestEachDeadlineHasItsOwnThread$
+
+  - name: early-snooze-keeps-the-incident
+    protects: [I14]
+    mechanism: a snooze before the due time resolves the incident of a reminder
+    change: the incident stays triggered during the snooze
+    file: internal/rules/lifecycle/incident.go
+    old: ' || inc.isWithdrawnBySnooze(f, d)'
+    new: ''
+    package: ./internal/rules/lifecycle
+    tests: ^TestSnoozeBeforeTheDueTimeResolvesTheIncident$
 
   - name: snoozed-item-notifies
     protects: [I9]
     mechanism: snoozing an overdue item suppresses its notifications
     change: a snooze suppresses no notifications
     file: internal/rules/intent/item.go
-    old: return until != nil && began != nil && until.After(began.Time)
-    new: return until != nil && began != nil && until.After(began.Time) && false
+    old: return item.Status.OccurrenceTime.Before(deadline.Of(item).SnoozeEnd)
+    new: return item.Status.OccurrenceTime.Before(deadline.Of(item).SnoozeEnd) && false
     package: ./internal/rules/lifecycle
     tests: ^TestSnoozeSuppressesNotifications$
 
@@ -1332,8 +1366,8 @@ mutations:
     change: that intent is pruned like any other
     file: internal/rules/lifecycle/prune.go
     old: |2-
-       || inc.hasLastReceipt(later)
+       || (canContinue && inc.hasLastReceipt(later))
     new: |2-
-       || false
+       || (canContinue && false)
     package: ./internal/rules/lifecycle
     tests: ^TestPruningKeepsTheLastReceiptOfATicket$

@@ -2923,7 +2923,8 @@ spec:
     - jsonPath: .spec.priority
       name: Priority
       type: string
-    - description: When the item becomes overdue
+    - description: The value of spec.dueTime. Rescheduled takes its place if it is
+        set
       jsonPath: .spec.dueTime
       name: Due
       type: string
@@ -3565,6 +3566,17 @@ spec:
                     - DueTime
                     - Completion
                     type: string
+                  timeZone:
+                    description: |-
+                      timeZone is the IANA time zone in which days and months are counted, for example Europe/Berlin.
+                      Defaults to the time zone of the item's import, or else to that of the user who renews.
+                    maxLength: 64
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: timeZone must be an IANA time zone name, for example
+                        Europe/Berlin or UTC
+                      rule: self != 'Local' && self.matches('^[A-Za-z0-9_+-]+(/[A-Za-z0-9_+-]+)*$')
                 required:
                 - every
                 type: object
@@ -3746,8 +3758,8 @@ spec:
               conditions:
                 description: |-
                   conditions contains the Ready, Overdue and Notified conditions. Acknowledged, Reconciling,
-                  Stalled, ProviderMissing, IncidentUnresolved and DeletionResolveMissing are present only while
-                  they are True.
+                  Stalled, ProviderMissing, IncidentUnresolved, DeletionResolveMissing, DueTimeDropped and
+                  Misleading are present only while they are True.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -3811,6 +3823,15 @@ spec:
                 - message: lastTransitionTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
                   rule: self.all(c, c.lastTransitionTime.getFullYear() >= 1970 &&
                     c.lastTransitionTime.getFullYear() <= 9999)
+              deadline:
+                description: |-
+                  deadline distinguishes the item's current deadline from earlier ones, so that each gets its own
+                  thread and ticket. It increases when the next deadline begins, for example with a renewal. Older
+                  operator versions remove it, and it then starts again at 1.
+                format: int32
+                maximum: 2147483647
+                minimum: 1
+                type: integer
               endedAcknowledgementDigest:
                 description: |-
                   endedAcknowledgementDigest identifies an acknowledgement that no longer applies because the item
@@ -4139,6 +4160,14 @@ spec:
                       required:
                       - reason
                       type: object
+                    deadline:
+                      description: |-
+                        deadline is the value of status.deadline when the notification was recorded. Follow-ups have that
+                        of the notification that they update. It is omitted if it is unknown.
+                      format: int32
+                      maximum: 2147483647
+                      minimum: 1
+                      type: integer
                     escalationLevel:
                       description: |-
                         escalationLevel is the number of the escalation step that fired, starting at 1, or the provider's next unused number
@@ -4369,6 +4398,15 @@ spec:
                 - Completed
                 - Cancelled
                 type: string
+              previousDueTime:
+                description: |-
+                  previousDueTime is the last due time of the previous deadline. If the item returns to it, as when
+                  a renewal is undone, that deadline continues.
+                format: date-time
+                type: string
+                x-kubernetes-validations:
+                - message: previousDueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
+                  rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
               previousUIDs:
                 description: |-
                   previousUIDs lists the UIDs that the item had before its last 8 restores, oldest first.

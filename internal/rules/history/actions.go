@@ -5,7 +5,6 @@ package history
 
 import (
 	"cmp"
-	"encoding/json"
 	"slices"
 	"time"
 
@@ -13,6 +12,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
@@ -32,7 +32,8 @@ type declaration struct {
 // recordActions adds the user actions since the last status write to a history. It finds them by comparing the spec with
 // h.Observed, and then updates h.Observed for the next comparison.
 func recordActions(h *v1alpha1.History, item *v1alpha1.WorkItem, now time.Time) {
-	nextObserved := v1alpha1.ObservedSpec{DueTime: item.CurrentDueTime(), SnoozedUntil: item.Spec.SnoozedUntil}
+	current := deadline.Of(item)
+	nextObserved := v1alpha1.ObservedSpec{DueTime: current.Due, SnoozedUntil: current.SnoozeEnd}
 	// First add the declarations: the actions that spec.acknowledgement, spec.completion and spec.lastAction describe.
 	var added []v1alpha1.ActionRecord
 	for _, declared := range listDeclarations(item, &h.Observed) {
@@ -125,16 +126,16 @@ func listDeclarations(item *v1alpha1.WorkItem, observed *v1alpha1.ObservedSpec) 
 			Type: v1alpha1.ActionAcknowledged, By: ack.By, LinkUser: ack.LinkUser, Note: ack.Note, Time: ack.Time,
 			DueTime: cmp.Or(ack.DueTime, due), Until: ack.Until,
 		}
-		declarations = append(declarations, declaration{id: identify(ack), isApplied: !isCopied, action: record})
+		declarations = append(declarations, declaration{id: deadline.Digest(ack), isApplied: !isCopied, action: record})
 	}
-	if completion := spec.Completion; completion != nil {
+	if completion := deadline.LastCompletion(item); completion != nil {
 		// A completion of an earlier due time counts in any state: the user did complete the item for that date.
-		isApplied := spec.State == v1alpha1.StateCompleted || completion.DueTime.Before(due)
+		isApplied := spec.State == v1alpha1.StateCompleted || deadline.Of(item).Previous != nil
 		record := v1alpha1.ActionRecord{
 			Type: v1alpha1.ActionCompleted, By: completion.By, LinkUser: completion.LinkUser, Note: completion.Note,
 			Time: completion.Time, DueTime: cmp.Or(completion.DueTime, due),
 		}
-		declarations = append(declarations, declaration{id: identify(completion), isApplied: isApplied, action: record})
+		declarations = append(declarations, declaration{id: deadline.Digest(completion), isApplied: isApplied, action: record})
 	}
 	if spec.LastAction != nil {
 		declarations = append(declarations, declareLastAction(item, observed))
@@ -148,7 +149,8 @@ func listDeclarations(item *v1alpha1.WorkItem, observed *v1alpha1.ObservedSpec) 
 func declareLastAction(item *v1alpha1.WorkItem, observed *v1alpha1.ObservedSpec) declaration {
 	spec := &item.Spec
 	last := spec.LastAction
-	due := item.CurrentDueTime()
+	current := deadline.Of(item)
+	due := current.Due
 	record := v1alpha1.ActionRecord{
 		Type: last.Type, By: last.By, LinkUser: last.LinkUser, Note: last.Note, Time: last.Time,
 		DueTime: cmp.Or(last.DueTime, due), Until: last.Until, Assignee: last.Assignee,
@@ -158,11 +160,10 @@ func declareLastAction(item *v1alpha1.WorkItem, observed *v1alpha1.ObservedSpec)
 	case v1alpha1.ActionCancelled:
 		isApplied = spec.State == v1alpha1.StateCancelled
 	case v1alpha1.ActionSnoozed:
-		isApplied = last.Until != nil && last.Until.Equal(spec.SnoozedUntil)
+		isApplied = last.Until != nil && last.Until.Equal(current.SnoozeEnd)
 	case v1alpha1.ActionReopened:
-		// Wanted is spec.state, except that an item that was completed for an earlier due time counts as active.
 		// Reopening can also snooze the item. Without a snooze both times are nil, which counts as equal.
-		isApplied = item.Wanted() == v1alpha1.StateActive && last.Until.Equal(spec.SnoozedUntil)
+		isApplied = current.IsActive() && last.Until.Equal(current.SnoozeEnd)
 	case v1alpha1.ActionAssigned:
 		isApplied = last.Assignee == spec.Assignee
 	case v1alpha1.ActionRescheduled:
@@ -175,7 +176,7 @@ func declareLastAction(item *v1alpha1.WorkItem, observed *v1alpha1.ObservedSpec)
 	case v1alpha1.ActionAcknowledged, v1alpha1.ActionCompleted:
 		// listDeclarations reads these from spec.acknowledgement and spec.completion instead.
 	}
-	return declaration{id: identify(last), isApplied: isApplied, action: record}
+	return declaration{id: deadline.Digest(last), isApplied: isApplied, action: record}
 }
 
 // listChanges returns a record, without a user, for each difference between the spec and what the operator last observed.
@@ -194,8 +195,8 @@ func listChanges(item *v1alpha1.WorkItem, observed *v1alpha1.ObservedSpec, now t
 	if actionType := findStateChange(item, observed.SnoozedUntil, now); actionType != "" {
 		changes = append(changes, v1alpha1.ActionRecord{Type: actionType, DueTime: due})
 	}
-	if spec.SnoozedUntil != nil && !spec.SnoozedUntil.Equal(observed.SnoozedUntil) {
-		changes = append(changes, v1alpha1.ActionRecord{Type: v1alpha1.ActionSnoozed, DueTime: due, Until: spec.SnoozedUntil})
+	if until := deadline.Of(item).SnoozeEnd; until != nil && !until.Equal(observed.SnoozedUntil) {
+		changes = append(changes, v1alpha1.ActionRecord{Type: v1alpha1.ActionSnoozed, DueTime: due, Until: until})
 	}
 	return changes
 }
@@ -217,16 +218,9 @@ func findStateChange(item *v1alpha1.WorkItem, wasSnoozedUntil *metav1.Time, now 
 		// Completed, and that is not a reopening.
 		return ""
 	}
-	isSnoozeRemoved := item.Spec.SnoozedUntil == nil && apiutil.TimeOf(wasSnoozedUntil).After(now)
+	isSnoozeRemoved := deadline.Of(item).SnoozeEnd == nil && apiutil.TimeOf(wasSnoozedUntil).After(now)
 	if wasCompleted || wasCancelled || isSnoozeRemoved {
 		return v1alpha1.ActionReopened
 	}
 	return ""
-}
-
-// identify returns a short hash of a field of the spec. The history stores the hash to recognize a field that it has seen.
-func identify[T v1alpha1.Acknowledgement | v1alpha1.Completion | v1alpha1.LastAction](field *T) v1alpha1.ActionDigest {
-	const length = len("sha256:") + 16
-	encoded, _ := json.Marshal(field) // Marshaling these types cannot fail.
-	return v1alpha1.ActionDigest(apiutil.Hash(string(encoded))[:length])
 }

@@ -3,8 +3,8 @@
 
 // Package history maintains the bounded record of an item's user actions and notifications.
 //
-// No decision depends on the history, and it never causes a write: it is updated only when the status is written for
-// another reason.
+// No notification depends on these records, and they never cause a write: they are updated only when the status is written
+// for another reason. History.Observed is updated with them, and deadline.FindEdit compares the spec with it.
 package history
 
 import (
@@ -16,6 +16,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
@@ -32,7 +33,7 @@ func Of(item *v1alpha1.WorkItem, now time.Time) *v1alpha1.History {
 	if h == nil {
 		h = &v1alpha1.History{StartTime: apiutil.Timestamp(now), Observed: v1alpha1.ObservedSpec{DueTime: item.CurrentDueTime()}}
 		// Mark an expired snooze as already observed. recordActions would otherwise record it as a new snooze.
-		if until := item.Spec.SnoozedUntil; apiutil.TimeOf(until).Before(now) {
+		if until := deadline.Of(item).SnoozeEnd; apiutil.TimeOf(until).Before(now) {
 			h.Observed.SnoozedUntil = until
 		}
 	}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 )
 
 // MaxOccurrencesBehind is the number of later occurrences after which an unsent notification is suppressed. It bounds
@@ -30,6 +31,8 @@ type Capabilities struct {
 	Routing apiutil.Routing
 	// Quiet is the provider's spec.quiet.
 	Quiet *v1alpha1.QuietHours
+	// HasTickets is true if a notification creates or updates a ticket.
+	HasTickets bool
 	// WasResolvedByDeletion is true if the item was deleted and has just been restored, and the deletion may have
 	// resolved an incident at this provider that the item still needs.
 	WasResolvedByDeletion bool
@@ -49,6 +52,7 @@ func CapabilitiesOf(provider *v1alpha1.NotificationProvider) Capabilities {
 		UpdatesInPlace:    traits.HasTickets || editsMessages,
 		SendsResolved:     followsUpByDefault,
 		SendsAcknowledged: followsUpByDefault,
+		HasTickets:        traits.HasTickets,
 		Routing:           apiutil.RoutingOf(provider),
 		Quiet:             provider.Spec.Quiet,
 	}
@@ -65,7 +69,8 @@ func CapabilitiesOf(provider *v1alpha1.NotificationProvider) Capabilities {
 type Facts struct {
 	Item *v1alpha1.WorkItem
 	Now  time.Time
-	// Occurrence and IsAcknowledged come from the item's status, or from a status that is about to be committed.
+	// Deadline, Occurrence and IsAcknowledged come from the item's status, or from a status that is about to be committed.
+	Deadline       int32
 	Occurrence     int32
 	IsAcknowledged bool
 
@@ -81,7 +86,12 @@ type Facts struct {
 
 // NewFacts returns the facts of an item's committed status.
 func NewFacts(item *v1alpha1.WorkItem, now time.Time) Facts {
-	return Facts{Item: item, Now: now, Occurrence: item.Status.Occurrence, IsAcknowledged: IsAcknowledged(item)}
+	st := &item.Status
+	f := Facts{Item: item, Now: now, Deadline: st.Deadline, Occurrence: st.Occurrence, IsAcknowledged: IsAcknowledged(item)}
+	if deadline.FindEdit(item).IsRenewal {
+		f.Deadline++ // Like a completion, a renewal stops notifications before the controller has seen it.
+	}
+	return f
 }
 
 // Action is what to do with a notification that has not been delivered.
@@ -109,9 +119,9 @@ type check func(Facts, *v1alpha1.Intent) string
 // checks lists what suppresses the notifications of each transition. The first reason is reported.
 var checks = map[v1alpha1.Transition][]check{
 	v1alpha1.TransitionReminder:     {checkActive, checkReminder, checkOvertaken},
-	v1alpha1.TransitionOverdue:      {checkActive, checkOccurrence, checkResumed, checkOvertaken},
-	v1alpha1.TransitionEscalated:    {checkActive, checkOccurrence, checkUnacknowledged, checkOvertaken},
-	v1alpha1.TransitionRepeated:     {checkActive, checkOccurrence, checkUnacknowledged, checkRepeat, checkOvertaken},
+	v1alpha1.TransitionOverdue:      {checkActive, checkDeadline, checkOccurrence, checkResumed, checkOvertaken},
+	v1alpha1.TransitionEscalated:    {checkActive, checkDeadline, checkOccurrence, checkUnacknowledged, checkOvertaken},
+	v1alpha1.TransitionRepeated:     {checkActive, checkDeadline, checkOccurrence, checkUnacknowledged, checkRepeat, checkOvertaken},
 	v1alpha1.TransitionAcknowledged: {checkActive, checkAcknowledged, checkOvertaken},
 	v1alpha1.TransitionCleared:      {}, // No checks: suppressing a Cleared would leave its incident open.
 }
@@ -129,10 +139,9 @@ func Evaluate(f Facts, in *v1alpha1.Intent) Result {
 	}
 	// A reminder waits until the item's snooze ends. This only concerns a snooze that ends by the due time: with a longer
 	// snooze, checkReminder has already suppressed the reminder.
-	until := f.Item.Spec.SnoozedUntil
-	isSnoozed := until != nil && f.Now.Before(until.Time)
-	if in.Transition == v1alpha1.TransitionReminder && isSnoozed {
-		return Result{Action: Wait, Until: until.Time}
+	current := deadline.Of(f.Item)
+	if in.Transition == v1alpha1.TransitionReminder && current.IsSnoozedAt(f.Now) {
+		return Result{Action: Wait, Until: current.SnoozeEnd.Time}
 	}
 	return Result{Action: Send}
 }
@@ -154,6 +163,17 @@ func checkActive(f Facts, _ *v1alpha1.Intent) string {
 	case v1alpha1.StateActive:
 	}
 	return ""
+}
+
+// checkDeadline suppresses a notification whose deadline the next one has replaced, unless a user replays it.
+func checkDeadline(f Facts, in *v1alpha1.Intent) string {
+	if f.IsReplayed || !HasDeadlineEnded(f.Item, f.Deadline, in) {
+		return ""
+	}
+	if deadline.Of(f.Item).Origin == deadline.Renewed {
+		return v1alpha1.ReasonWorkItemCompleted
+	}
+	return v1alpha1.ReasonNotOverdue
 }
 
 // checkOvertaken suppresses a notification that is MaxOccurrencesBehind or more occurrences old.

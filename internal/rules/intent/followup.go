@@ -69,8 +69,8 @@ func RefersTo(followUp, trigger *v1alpha1.Intent) bool {
 	if IsResolve(followUp) {
 		return followUp.Cleared.OutboxName == trigger.OutboxName
 	}
-	// A provider without incidents, such as Slack, gets one Cleared for all its notifications of the occurrence.
-	return true
+	// A provider without incidents, such as Slack, gets one Cleared for all notifications in the thread.
+	return IsSameThread(followUp, trigger)
 }
 
 // HasClearing reports whether the trigger with this outbox name is followed by a Cleared that refers to it and satisfies

@@ -13,19 +13,16 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 )
 
 // ReminderDueTime returns the due time that reminders refer to, or nil if the item gets no reminders.
 func ReminderDueTime(item *v1alpha1.WorkItem) *metav1.Time {
-	due := item.CurrentDueTime()
-	if due == nil {
-		return nil
-	}
-	// DueAt is the later of the due time and the end of the snooze.
-	if isSnoozedPastDue := !due.Equal(item.DueAt()); isSnoozedPastDue {
+	d := deadline.Of(item)
+	if d.IsSnoozedPastDue() {
 		return nil // The user who snoozed the item needs no reminder. It becomes overdue when the snooze ends.
 	}
-	return due
+	return d.Due
 }
 
 // ReminderTargets returns the providers that a reminder notifies.
@@ -117,9 +114,7 @@ func IsOngoing(st *v1alpha1.WorkItemStatus, occurrence int32) bool {
 // of the occurrence. The current time is not used, so all replicas agree. The result therefore stays true after the snooze
 // has ended, until the controller starts the next occurrence.
 func IsSnoozed(item *v1alpha1.WorkItem) bool {
-	until := item.Spec.SnoozedUntil
-	began := item.Status.OccurrenceTime
-	return until != nil && began != nil && until.After(began.Time)
+	return item.Status.OccurrenceTime.Before(deadline.Of(item).SnoozeEnd)
 }
 
 // IsTargeted reports whether the spec still names an intent's provider for its transition.

@@ -110,6 +110,12 @@ func omitNewFields(desired *v1alpha1.WorkItemStatus, item *v1alpha1.WorkItem) {
 	if item.Status.ObservedEscalations == nil { // Versions up to 3b38408 do not store this field.
 		desired.ObservedEscalations = nil
 	}
+	if item.Status.Deadline == 0 { // Versions up to 2d021a5c do not store this field.
+		desired.Deadline = 0
+		for i := range desired.Notifications {
+			desired.Notifications[i].Deadline = 0
+		}
+	}
 	// Some items need status.uid at once. Without it, the status counts as that of an older version, and the controller
 	// ignores a reassignment and the end of an acknowledgement. That matters for an overdue or acknowledged item. A
 	// restored item adopts its status by writing its own UID.

@@ -12,6 +12,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
@@ -35,6 +36,11 @@ type Decision struct {
 	Phase v1alpha1.WorkItemPhase
 	// Occurrence and Level are the desired status.occurrence and status.escalationLevel.
 	Occurrence, Level int32
+	// Deadline and PreviousDueTime are the desired status.deadline and status.previousDueTime.
+	Deadline        int32
+	PreviousDueTime *metav1.Time
+	// Edit is the change of the deadline that the decision responds to.
+	Edit deadline.Edit
 	// OverdueTime is the due time that started the latest occurrence, or nil if there was none.
 	OverdueTime *metav1.Time
 	// IsAcknowledged is true if the item has a valid acknowledgement.
@@ -67,6 +73,11 @@ func (d *Decision) checkAgainAt(t time.Time) { d.NextCheck = apiutil.Earlier(d.N
 // is false only for an occurrence that an older operator version started, which did not set NotifyOccurrence.
 func (d *Decision) followsSpecEdits() bool { return d.NotifyOccurrence == d.Occurrence }
 
+// appliesTo reports whether a notification is still accurate after the decision.
+func (d *Decision) appliesTo(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
+	return intent.AppliesIn(item, d.Phase, d.Occurrence, in) && !intent.HasDeadlineEnded(item, d.Deadline, in)
+}
+
 // IsUrgent reports whether the decision must be committed before any other work, because it starts or stops
 // notifications.
 func (d *Decision) IsUrgent(item *v1alpha1.WorkItem) bool {
@@ -93,21 +104,22 @@ func Evaluate(item *v1alpha1.WorkItem, providers Providers, now time.Time) Decis
 		NotifyOccurrence:           st.NotifyOccurrence,
 		RepeatTime:                 st.RepeatTime,
 		EndedAcknowledgementDigest: findEndedAcknowledgement(item),
+		Edit:                       deadline.FindEdit(item),
 	}
+	applyDeadlineNumber(&d, item, now)
 	keepAcknowledgedPhase(&d, item)
 
-	wanted := item.Wanted() // This is spec.state, but Active if the item was completed only for an earlier due time.
-	due := item.DueAt()     // This is the due time, or the end of a snooze if that is later.
+	current := deadline.Of(item)
 	switch {
-	case wanted == v1alpha1.StateCompleted:
+	case current.IsCompleted():
 		d.Phase = v1alpha1.PhaseCompleted
-	case wanted == v1alpha1.StateCancelled:
+	case current.IsCancelled():
 		d.Phase = v1alpha1.PhaseCancelled
-	case due == nil:
+	case current.AlertTime == nil:
 		d.Phase = v1alpha1.PhaseOpen
-	case now.Before(due.Time) && !isOverdueCommitted(item):
+	case now.Before(current.AlertTime.Time) && !isOverdueCommitted(item):
 		d.Phase = v1alpha1.PhaseOpen
-		d.NextCheck = due.Time
+		d.NextCheck = current.AlertTime.Time
 	default:
 		becomeOverdue(&d, item, providers, now)
 	}

@@ -167,7 +167,7 @@ func TestEvaluate(t *testing.T) {
 			obj := tc.item.Obj()
 			before := obj.DeepCopy()
 			got := lifecycle.Evaluate(obj, nil, noon)
-			if diff := cmp.Diff(tc.want, got, cmpopts.EquateEmpty(), cmpopts.IgnoreFields(got, "NotifyOccurrence")); diff != "" {
+			if diff := cmp.Diff(tc.want, got, cmpopts.EquateEmpty(), cmpopts.IgnoreFields(got, "NotifyOccurrence", "Deadline", "Edit")); diff != "" {
 				t.Errorf("decision (-want +got):\n%s", diff)
 			}
 			if diff := cmp.Diff(before, obj); diff != "" {

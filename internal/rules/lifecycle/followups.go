@@ -8,6 +8,7 @@ import (
 	"strconv"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
@@ -106,12 +107,12 @@ func (v incidents) needsCleared(item *v1alpha1.WorkItem, d Decision, inc *incide
 }
 
 // needsSecondCleared reports whether a message that already has a Cleared needs another. This happens if the first Cleared
-// announced a snooze, and the item is then completed or cancelled. Without a second message, the recipients would expect
-// the item to become overdue again.
+// announced a snooze, and the deadline then ends. Without a second message, the recipients would expect to be notified
+// when the snooze ends.
 func (v incidents) needsSecondCleared(item *v1alpha1.WorkItem, d Decision, inc *incident) bool {
-	// A snoozed item has the phase Open. The committed status still shows that phase when the spec is already finished.
-	finishesNow := item.Status.Phase == v1alpha1.PhaseOpen && !IsActive(item)
-	if !finishesNow {
+	st := &item.Status
+	endsNow := isFinished(d.Phase) || d.Deadline != committedDeadline(st)
+	if !endsNow || isFinished(st.Phase) {
 		return false
 	}
 	if inc.trigger.Occurrence < d.Occurrence {
@@ -183,6 +184,7 @@ func newFollowUp(f Facts, d Decision, transition v1alpha1.Transition, inc *incid
 		WorkItemName: f.Item.Name, WorkItemUID: f.Item.UID, Transition: transition, Detail: strconv.Itoa(number),
 		Occurrence: inc.trigger.Occurrence, Provider: inc.trigger.ProviderName,
 	}, f.Now)
+	followUp.Deadline = inc.trigger.Deadline
 	if transition == v1alpha1.TransitionAcknowledged {
 		followUp.Acknowledges = inc.trigger.OutboxName
 	} else {
@@ -206,12 +208,16 @@ func nextFollowUpNumber(intents []v1alpha1.Intent, transition v1alpha1.Transitio
 
 // newClearing returns why an incident is cleared, and which notifications its Cleared covers.
 func newClearing(item *v1alpha1.WorkItem, d Decision, inc *incident) *v1alpha1.Clearing {
-	if intent.AppliesIn(item, d.Phase, d.Occurrence, inc.trigger) {
-		// The item is still overdue, so the incident is resolved only because a repeat has opened a new one.
+	stillApplies := d.appliesTo(item, inc.trigger)
+	if stillApplies && d.Phase == v1alpha1.PhaseOverdue {
+		// The incident is resolved only because a repeat has opened a new one.
 		return &v1alpha1.Clearing{Reason: v1alpha1.ClearReplaced, OutboxName: inc.trigger.OutboxName}
 	}
-	// A Cleared that names no outbox covers all of the provider's notifications in the occurrence, so one message is enough.
+	// A Cleared that names no outbox covers all notifications in the thread, so one message is enough.
 	clearing := &v1alpha1.Clearing{Reason: clearReason(item, d)}
+	if stillApplies {
+		clearing.Reason = v1alpha1.ClearSnoozed // Only a snooze withdraws a reminder of the current due time.
+	}
 	if inc.provider.OpensIncidents {
 		clearing.OutboxName = inc.trigger.OutboxName // Each incident needs its own resolve.
 	}
@@ -221,7 +227,7 @@ func newClearing(item *v1alpha1.WorkItem, d Decision, inc *incident) *v1alpha1.C
 // clearReason returns why an item's earlier notifications no longer apply.
 func clearReason(item *v1alpha1.WorkItem, d Decision) v1alpha1.ClearReason {
 	// A renewed item stays active, but the user has completed the due time that the notifications were about.
-	if d.Phase == v1alpha1.PhaseCompleted || isNewlyRenewed(item) {
+	if d.Phase == v1alpha1.PhaseCompleted || d.Edit.IsRenewal {
 		return v1alpha1.ClearCompleted
 	}
 	if d.Phase == v1alpha1.PhaseCancelled {
@@ -232,9 +238,10 @@ func clearReason(item *v1alpha1.WorkItem, d Decision) v1alpha1.ClearReason {
 	//
 	// First case: the user snoozed the item while it was overdue, even if they also moved the due time past the end of the snooze.
 	snoozeEndsOccurrence := intent.IsSnoozed(item) && item.Status.Phase == v1alpha1.PhaseOverdue
-	// Second case: the snooze ends at or after the due time, so it equals DueAt, which is the later of the two. For example, a
-	// user gets a reminder for Friday, and snoozes the item until the following Monday.
-	snoozePostponesDueTime := item.Spec.SnoozedUntil != nil && item.Spec.SnoozedUntil.Equal(item.DueAt())
+	// Second case: the snooze ends at or after the due time. For example, a user gets a reminder for Friday, and snoozes the
+	// item until the following Monday.
+	current := deadline.Of(item)
+	snoozePostponesDueTime := current.SnoozeEnd != nil && current.SnoozeEnd.Equal(current.AlertTime)
 	if snoozeEndsOccurrence || snoozePostponesDueTime {
 		return v1alpha1.ClearSnoozed
 	}

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
@@ -69,7 +70,9 @@ func simulateReconcile(item *v1alpha1.WorkItem, providers Providers, now time.Ti
 	// again. A stale status is replaced too, or the rules for a new edit or an operator upgrade would apply at every step.
 	isStatusStale := item.Status.ObservedGeneration != item.Generation || isFromOlderVersion(&item.Status)
 	if d.IsUrgent(item) || isStatusStale {
+		observed := history.Of(item, now)
 		item.Status = buildStatus(Facts{Item: item, Now: now, Providers: providers}, d, withoutOutboxes)
+		item.Status.History = observed
 	}
 	simulateDelivery(item)
 

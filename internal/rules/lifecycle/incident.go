@@ -8,6 +8,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
@@ -166,21 +167,40 @@ func newIncidents(f Facts, d Decision, intents []v1alpha1.Intent) incidents {
 		})
 	}
 	for i, inc := range view {
-		inc.desired = inc.findDesiredState(f.Item, d, view[i+1:])
+		inc.desired = inc.findDesiredState(f, d, view[i+1:])
 	}
 	return view
 }
 
 // findDesiredState returns the state that an incident should have after a decision.
-func (inc *incident) findDesiredState(item *v1alpha1.WorkItem, d Decision, later incidents) incidentState {
+func (inc *incident) findDesiredState(f Facts, d Decision, later incidents) incidentState {
 	isReplaced := slices.ContainsFunc(later, func(other *incident) bool { return other.replaces(inc) })
 	switch {
-	case isReplaced || !intent.AppliesIn(item, d.Phase, d.Occurrence, inc.trigger):
+	case isReplaced || !d.appliesTo(f.Item, inc.trigger) || inc.isWithdrawnBySnooze(f, d):
 		return resolved
 	case d.IsAcknowledged:
 		return acknowledged
 	}
 	return triggered
+}
+
+// isWithdrawnBySnooze reports whether a new snooze ends the incident of a reminder (guarantee I14). resendReminders sends the
+// reminder again when the snooze ends. A snooze that an older version has observed is not new, so an upgrade sends nothing.
+func (inc *incident) isWithdrawnBySnooze(f Facts, d Decision) bool {
+	if !d.Edit.HasNewSnooze || d.Phase != v1alpha1.PhaseOpen {
+		return false
+	}
+	if inc.provider.HasTickets {
+		return false // A Cleared would close the ticket while the work is open.
+	}
+	current := deadline.Of(f.Item)
+	if current.IsSnoozedAt(f.Now) {
+		return true
+	}
+	// The snooze began and ended while no controller was running. There is nothing to announce, but the reminder is sent
+	// again, and its new incident replaces this one.
+	isFromBeforeSnoozeEnd := inc.trigger.TransitionTime.Before(current.SnoozeEnd)
+	return inc.provider.OpensIncidents && isFromBeforeSnoozeEnd && isSnoozeUnhandled(f.Item)
 }
 
 // findCapabilities returns the capabilities that decide which follow-ups a trigger gets. They are usually its provider's.
@@ -218,6 +238,9 @@ func (v incidents) findOpenedBefore(in *v1alpha1.Intent) *incident {
 // and every trigger applies while its occurrence is overdue. Unlike intent.Applies, appliedToStatus does not read the spec,
 // which may have changed since.
 func appliedToStatus(st *v1alpha1.WorkItemStatus, trigger *v1alpha1.Intent) bool {
+	if trigger.Deadline != committedDeadline(st) {
+		return false
+	}
 	_, due, isReminder := intent.ParseReminder(trigger)
 	if isReminder && st.Phase == v1alpha1.PhaseOpen {
 		isUpcoming := trigger.Occurrence == st.Occurrence+1

@@ -65,6 +65,7 @@ type model struct {
 	remindedOf  int  // The due time that reminders are for.
 	armed       int  // Reminders up to this minute are skipped.
 	resumeAt    int  // The end of a snooze, at which the latest reminder is sent again.
+	seenSnooze  int  // The end of the snooze at the previous evaluation.
 	isCloser    bool // The due time last moved earlier.
 	previousDue int
 	isEdited    bool     // Since the previous evaluation.
@@ -139,6 +140,7 @@ func (p *model) evaluate(now int) {
 	p.acknowledge(now)
 	p.sendDelayed(now, dueAt)
 	p.isEdited = false
+	p.seenSnooze = p.snoozed
 }
 
 // sendDelayed sends the delayed notification once quiet hours end, if it still applies.
@@ -284,13 +286,18 @@ func (p *model) remind(now int) {
 // resume sends each provider its latest reminder again after a snooze. It omits those with a record from the index fresh on.
 func (p *model) resume(now, resumeAt, fresh int) {
 	isWanted := now < p.snoozed || (resumeAt != 0 && resumeAt == p.snoozed)
-	if !isWanted || now < p.snoozed || p.isAcked(now) {
+	if now < p.snoozed || p.isAcked(now) {
 		if isWanted {
 			p.resumeAt = p.snoozed
 		}
 		return
 	}
 	for _, name := range p.notify {
+		// If a user undoes the snooze, only the pager needs the reminder again, because its incident was resolved.
+		wasResolved := name == pager && resumeAt != 0 && len(p.incidents) == 0
+		if !isWanted && !wasResolved {
+			continue
+		}
 		latest := -1
 		for i, r := range p.reminded {
 			if r.provider == name && r.due == p.due && r.occurrence > p.occurrence {
@@ -344,7 +351,8 @@ func (p *model) clear(now int, overdue, begins bool, dueAt int) {
 	for _, in := range p.incidents {
 		current := in.occurrence == p.occurrence && overdue && !begins
 		toCome := in.occurrence == p.occurrence+1 && !p.done && (begins || (in.due == p.due && dueAt == p.due))
-		if current || toCome {
+		isSnoozedAnew := now < p.snoozed && p.snoozed != p.seenSnooze
+		if current || (toCome && !isSnoozedAnew) {
 			open = append(open, in)
 			continue
 		}

@@ -66,7 +66,9 @@ func (inc *incident) isCurrent(d Decision, later incidents) bool {
 	if inc.trigger.Occurrence < d.Occurrence {
 		return false
 	}
-	return !inc.isObsolete(d, later) || inc.hasLastReceipt(later)
+	// An item can return only to its previous deadline, so the tickets of earlier ones get no further update.
+	canContinue := inc.trigger.Deadline >= d.Deadline-1
+	return !inc.isObsolete(d, later) || (canContinue && inc.hasLastReceipt(later))
 }
 
 // hasUnreported reports whether the committed status lacks the result of an incident's trigger, retriggers or Cleared.
@@ -154,15 +156,15 @@ func (inc *incident) canForgetRepeat(later incidents) bool {
 	})
 }
 
-// hasLastReceipt reports whether an incident's trigger has the latest receipt of its provider and occurrence. Later
-// notifications need that receipt to update the ticket or message.
+// hasLastReceipt reports whether an incident's trigger has the latest receipt of its thread. Later notifications
+// need that receipt to update the ticket or message.
 func (inc *incident) hasLastReceipt(later incidents) bool {
 	// The receipt of a provider that opens incidents identifies a routing key, not a ticket or message.
 	if inc.trigger.Receipt == "" || inc.provider.OpensIncidents {
 		return false
 	}
 	return !slices.ContainsFunc(later, func(other *incident) bool {
-		return other.trigger.Receipt != "" && isSameProviderAndOccurrence(other.trigger, inc.trigger)
+		return other.trigger.Receipt != "" && intent.IsSameThread(other.trigger, inc.trigger)
 	})
 }
 

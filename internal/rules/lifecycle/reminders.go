@@ -67,7 +67,7 @@ func applyReminders(d *Decision, item *v1alpha1.WorkItem, providers Providers, n
 // A reminder that would be suppressed or delayed, for example during an acknowledgement or a snooze, is not returned. It
 // then gets no intent, and can still fire later.
 func findDueReminders(d *Decision, item *v1alpha1.WorkItem, providers Providers, now time.Time) (fired []Firing) {
-	facts := intent.Facts{Item: item, Now: now, Occurrence: d.Occurrence, IsAcknowledged: d.IsAcknowledged}
+	facts := intent.Facts{Item: item, Now: now, Deadline: d.Deadline, Occurrence: d.Occurrence, IsAcknowledged: d.IsAcknowledged}
 	notBefore := findEarliestReminderTime(d, item)
 	hasDueReminder := map[string]bool{} // By provider.
 	for _, r := range listReminders(item, d.ReminderDueTime.Time) {

@@ -68,13 +68,3 @@ func (a Action) Reopen(item *v1alpha1.WorkItem) {
 	}
 	deadline.Reopen(item, a.Time)
 }
-
-// isNewlyRenewed reports whether an item was renewed since its status was committed.
-func isNewlyRenewed(item *v1alpha1.WorkItem) bool {
-	if !apiutil.IsRenewed(item) {
-		return false
-	}
-	// A status that records the renewal has a due time after the completed one.
-	isRecorded := item.Spec.Completion.DueTime.Before(item.Status.RescheduledDueTime)
-	return !isRecorded
-}

@@ -176,7 +176,7 @@ func fireRepeat(d *Decision, item *v1alpha1.WorkItem, cause v1alpha1.RepeatCause
 // item is no longer acknowledged. Such a step is deferred: the acknowledgement has suppressed it with the reason Lapsed.
 func findDeferredProviders(d *Decision, item *v1alpha1.WorkItem) map[string]bool {
 	// IsAcknowledged stays false, to find out whether anything else suppresses a step. Now affects only reminders.
-	unacknowledged := intent.Facts{Item: item, Occurrence: d.Occurrence}
+	unacknowledged := intent.Facts{Item: item, Deadline: d.Deadline, Occurrence: d.Occurrence}
 	deferred := map[string]bool{}
 	for _, in := range item.Status.Notifications { // Oldest first.
 		if in.Phase == v1alpha1.NotificationSent && !intent.IsFollowUp(in.Transition) {

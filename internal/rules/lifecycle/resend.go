@@ -9,6 +9,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
@@ -21,8 +22,9 @@ const maxRequestedResends = 24
 // resend.
 func resendReminders(d *Decision, item *v1alpha1.WorkItem, providers Providers, now time.Time) {
 	reminded, resendNumber := listResendable(item)
-	snoozeEnd := item.Spec.SnoozedUntil
-	isSnoozed := apiutil.IsSnoozedAt(item, now)
+	current := deadline.Of(item)
+	snoozeEnd := current.SnoozeEnd
+	isSnoozed := current.IsSnoozedAt(now)
 	needsResendForSnooze := isSnoozed || isSnoozeUnhandled(item)
 	if isSnoozed || d.IsAcknowledged {
 		// Nothing is sent now. The status records the snooze, so that the resend follows later.
@@ -36,7 +38,8 @@ func resendReminders(d *Decision, item *v1alpha1.WorkItem, providers Providers, 
 	}
 
 	for _, in := range reminded {
-		if in.Phase == v1alpha1.NotificationSuperseded && intent.IsReversible(in.Reason) {
+		isCleared := intent.IsCleared(item.Status.Notifications, in)
+		if in.Phase == v1alpha1.NotificationSuperseded && intent.IsReversible(in.Reason) && !isCleared {
 			continue // The superseded reminder can be revived, so it needs no resend.
 		}
 		target := v1alpha1.NotifyTarget{ProviderName: in.ProviderName}
@@ -47,6 +50,9 @@ func resendReminders(d *Decision, item *v1alpha1.WorkItem, providers Providers, 
 		// The end of a snooze needs no resend if the latest reminder fired after the snooze, or is still pending.
 		isFromBeforeSnoozeEnd := in.TransitionTime.Before(snoozeEnd) && !intent.IsPending(in.Phase)
 		isDueAfterSnooze := needsResendForSnooze && isFromBeforeSnoozeEnd
+		if isCleared && item.Status.ReminderResumeTime != nil {
+			isDueAfterSnooze = true // The snooze has withdrawn the reminder, so it is needed even if a user undid the snooze.
+		}
 		provider := providers[in.ProviderName]
 		if !isDueAfterSnooze && !mayBeRerouted(item, &provider) {
 			continue
@@ -62,7 +68,7 @@ func resendReminders(d *Decision, item *v1alpha1.WorkItem, providers Providers, 
 
 // isSnoozeUnhandled reports whether the item has a snooze whose end has not caused a resend of the reminders yet.
 func isSnoozeUnhandled(item *v1alpha1.WorkItem) bool {
-	until := item.Spec.SnoozedUntil
+	until := deadline.Of(item).SnoozeEnd
 	if until == nil {
 		return false
 	}

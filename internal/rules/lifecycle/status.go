@@ -156,6 +156,8 @@ func buildStatus(f Facts, d Decision, syncOutboxes bool) v1alpha1.WorkItemStatus
 	deadline.RecordReschedule(&st, f.Item)
 
 	st.Phase = d.Phase
+	st.Deadline = d.Deadline
+	st.PreviousDueTime = d.PreviousDueTime
 	st.Occurrence = d.Occurrence
 	st.EscalationLevel = d.Level
 	st.OverdueTime = d.OverdueTime
@@ -209,6 +211,7 @@ func buildIntents(f Facts, d Decision, syncOutboxes bool) []v1alpha1.Intent {
 		intents = slices.Clone(f.Item.Status.Notifications)
 	}
 	rekeyRestored(f.Item, intents)
+	adoptIntents(f.Item, d, intents)
 
 	firstNew := len(intents)
 	intents = appendFired(f, d, intents)
@@ -229,11 +232,27 @@ func buildIntents(f Facts, d Decision, syncOutboxes bool) []v1alpha1.Intent {
 	markReplaced(intents)
 
 	intents = reconcileFollowUps(f, d, intents)
+	orderEndedDeadlineFirst(d, intents[firstNew:])
+	markWithdrawn(intents)
 	rekeyRestored(f.Item, intents) // An intent that was revived above may still have its key from before a restore.
 	if syncOutboxes {
 		intents = prune(f, d, intents)
 	}
 	return intents
+}
+
+// orderEndedDeadlineFirst moves the new follow-ups of an ended deadline before the new intents of the current one. Otherwise a
+// chat could get "Overdue" and then "Completed", and an older version would apply the Cleared to both deadlines.
+func orderEndedDeadlineFirst(d Decision, added []v1alpha1.Intent) {
+	var ended, current []v1alpha1.Intent
+	for _, in := range added {
+		if in.Deadline == d.Deadline {
+			current = append(current, in)
+		} else {
+			ended = append(ended, in)
+		}
+	}
+	copy(added, slices.Concat(ended, current))
 }
 
 // appendFired appends an intent for each provider of each transition that fires now.
@@ -261,6 +280,7 @@ func (f Firing) newIntent(item *v1alpha1.WorkItem, d Decision, target v1alpha1.N
 		WorkItemName: item.Name, WorkItemUID: item.UID, Transition: f.Transition, Level: f.Level, Detail: f.Detail,
 		Occurrence: occurrence, Provider: target.ProviderName,
 	}, now)
+	in.Deadline = d.Deadline
 	in.Cause = f.Cause
 	return in
 }
@@ -273,6 +293,17 @@ func markReplaced(intents []v1alpha1.Intent) {
 		isQueued := intent.IsPending(in.Phase) && in.Reason == ""
 		if isQueued && intent.IsReplaced(intents, in) {
 			in.Reason = v1alpha1.ReasonOutdated
+		}
+	}
+}
+
+// markWithdrawn gives a pending reminder the reason Lapsed if the current write adds a Cleared for it, as a snooze does.
+func markWithdrawn(intents []v1alpha1.Intent) {
+	for i := range intents {
+		in := &intents[i]
+		isPendingReminder := in.Transition == v1alpha1.TransitionReminder && intent.IsPending(in.Phase)
+		if isPendingReminder && !intent.IsTerminalReason(in.Reason) && intent.IsCleared(intents, in) {
+			in.Reason = v1alpha1.ReasonLapsed
 		}
 	}
 }
@@ -309,7 +340,7 @@ func findSuppressionReason(item *v1alpha1.WorkItem, d Decision, in *v1alpha1.Int
 		return in.Reason
 	}
 	// Facts.Now is left out, because suppression does not depend on the time.
-	facts := intent.Facts{Item: item, Occurrence: d.Occurrence, IsAcknowledged: d.IsAcknowledged}
+	facts := intent.Facts{Item: item, Deadline: d.Deadline, Occurrence: d.Occurrence, IsAcknowledged: d.IsAcknowledged}
 	return intent.Evaluate(facts, in).Reason
 }
 

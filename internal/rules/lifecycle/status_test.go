@@ -68,7 +68,9 @@ func TestI2_TransitionAndIntentsInOneStatus(t *testing.T) {
 		if x.level > 0 {
 			transition = v1alpha1.TransitionEscalated
 		}
-		want = append(want, intentOf(obj, transition, x.level, 1, x.provider, v1alpha1.NotificationRecorded))
+		in := intentOf(obj, transition, x.level, 1, x.provider, v1alpha1.NotificationRecorded)
+		in.Deadline = 1
+		want = append(want, in)
 	}
 	if diff := cmp.Diff(want, st.Notifications); diff != "" {
 		t.Errorf("intents (-want +got):\n%s", diff)

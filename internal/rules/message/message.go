@@ -9,6 +9,7 @@ package message
 
 import (
 	"bytes"
+	"cmp"
 	"crypto/sha256"
 	"encoding/hex"
 	"encoding/json"
@@ -20,6 +21,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
@@ -213,10 +215,11 @@ func applyTransition(e *Event, item *v1alpha1.WorkItem, notification *v1alpha1.I
 		}
 		e.Type = TypeCleared
 		e.Data.Reason = string(notification.Cleared.Reason)
-		if notification.Cleared.Reason == v1alpha1.ClearCompleted && isCurrentCompletion(item) {
-			e.Data.CompletedBy = toValidUTF8(item.Spec.Completion.By)
-			e.Data.CompletionNote = toValidUTF8(item.Spec.Completion.Note)
-			e.isRenewed = apiutil.IsRenewed(item)
+		completion := findCurrentCompletion(item)
+		if notification.Cleared.Reason == v1alpha1.ClearCompleted && completion != nil {
+			e.Data.CompletedBy = toValidUTF8(completion.By)
+			e.Data.CompletionNote = toValidUTF8(completion.Note)
+			e.isRenewed = deadline.Of(item).Origin == deadline.Renewed
 		}
 	case v1alpha1.TransitionOverdue:
 	}
@@ -234,20 +237,20 @@ func findIncidentKey(item *v1alpha1.WorkItem, notification *v1alpha1.Intent) str
 	return ""
 }
 
-// isCurrentCompletion reports whether a message may name the author and the note of spec.completion. The field stays
-// set when an item becomes active again, so it may describe an earlier completion.
-func isCurrentCompletion(item *v1alpha1.WorkItem) bool {
-	completion := item.Spec.Completion
+// findCurrentCompletion returns the completion whose author and note a message may name, or nil.
+func findCurrentCompletion(item *v1alpha1.WorkItem) *v1alpha1.Completion {
+	d := deadline.Of(item)
+	completion := cmp.Or(d.Completion, d.Reverted)
+	if d.Origin == deadline.Renewed {
+		completion = d.Previous // Without a renewal, it may be from long ago.
+	}
 	if completion == nil {
-		return false
+		return nil
 	}
-	if completion.DueTime.Before(item.CurrentDueTime()) && !apiutil.IsRenewed(item) {
-		// The completion was for an earlier due time. Only a renewal, which completes the item and sets the next due time
-		// in one step, is still current then.
-		return false
+	if isOverdueAgain := completion.Time.Before(item.Status.OccurrenceTime); isOverdueAgain {
+		return nil
 	}
-	isOverdueAgain := completion.Time.Before(item.Status.OccurrenceTime)
-	return !isOverdueAgain
+	return completion
 }
 
 // IsFollowUp reports whether the event only updates earlier ones and needs no action.
@@ -304,7 +307,7 @@ func findReportedTimes(item *v1alpha1.WorkItem, notification *v1alpha1.Intent) (
 	}
 	// A Cleared event reports the item's new state, such as the date to which it was rescheduled.
 	if notification.Cleared != nil && notification.Cleared.Reason == v1alpha1.ClearSnoozed {
-		return item.CurrentDueTime(), item.Spec.SnoozedUntil
+		return item.CurrentDueTime(), deadline.Of(item).SnoozeEnd
 	}
 	return item.CurrentDueTime(), nil
 }
@@ -317,7 +320,7 @@ func findMissedDueTime(item *v1alpha1.WorkItem, occurrence int32) (due, snoozedU
 	if occurrence != item.Status.Occurrence || overdueTime == nil {
 		return due, nil // The status describes only the latest occurrence.
 	}
-	if due != nil && due.Before(overdueTime) && overdueTime.Equal(item.Spec.SnoozedUntil) {
+	if due != nil && due.Before(overdueTime) && overdueTime.Equal(deadline.Of(item).SnoozeEnd) {
 		return due, overdueTime // The item became overdue when its snooze ended.
 	}
 	return overdueTime, nil

@@ -183,14 +183,21 @@ func hasCountedAttempt(st *v1alpha1.NotificationOutboxStatus) bool {
 	return st.Attempts > 1 || (st.Attempts == 1 && apiutil.LastAttemptReason(st) != v1alpha1.ReasonHolderLost)
 }
 
+// FindIntent returns the intent of an outbox whose item exists. checkIntent lets a retry or a replay pass after its intent
+// was pruned. The intent is then rebuilt from the outbox, and is assumed to be about the current deadline.
+func FindIntent(f Facts) *v1alpha1.Intent {
+	if listed := f.Item.Status.Notification(f.Outbox.Name); listed != nil {
+		return listed
+	}
+	rebuilt := intent.New(intent.IdentityOf(f.Outbox), f.Now)
+	rebuilt.Deadline = f.Item.Status.Deadline
+	return &rebuilt
+}
+
 // checkSuppression supersedes a notification that the item no longer needs, for example because it was completed. It also
 // delays a reminder during a snooze. intent.Evaluate has the rules.
 func checkSuppression(f Facts) (Decision, bool) {
-	notification := f.Item.Status.Notification(f.Outbox.Name)
-	if notification == nil {
-		// checkIntent lets a retry or a replay pass after its intent was pruned. Rebuild the intent from the outbox.
-		notification = new(intent.New(intent.IdentityOf(f.Outbox), f.Now))
-	}
+	notification := FindIntent(f)
 	facts := intent.NewFacts(f.Item, f.Now)
 	facts.Provider.SendsResolved = sendsResolved(f.Provider)
 	facts.IsReplayed = f.Outbox.Status.Decision != nil

@@ -45,9 +45,10 @@ func listSiblings(f Facts) (siblings []sibling, ownIndex int) {
 	if f.Item == nil {
 		return nil, -1
 	}
+	own := FindIntent(f)
 	for i := range f.Item.Status.Notifications {
 		notification := &f.Item.Status.Notifications[i]
-		if !sharesQueue(f.Outbox, notification) {
+		if !sharesQueue(f.Outbox, own, notification) {
 			continue
 		}
 		s := sibling{Intent: notification}
@@ -65,18 +66,18 @@ func listSiblings(f Facts) (siblings []sibling, ownIndex int) {
 	return siblings, ownIndex
 }
 
-// sharesQueue reports whether a notification of the same item is in the same queue as an outbox. An item usually has one
-// queue for each provider. Incidents and tickets are the exceptions.
-func sharesQueue(ob *v1alpha1.NotificationOutbox, notification *v1alpha1.Intent) bool {
+// sharesQueue reports whether a notification of the same item is in the same queue as an outbox, whose intent is own. An
+// item usually has one queue for each provider. Incidents and tickets are the exceptions.
+func sharesQueue(ob *v1alpha1.NotificationOutbox, own, notification *v1alpha1.Intent) bool {
 	if notification.ProviderName != ob.Spec.ProviderName {
 		return false
 	}
 	if apiutil.HasIncident(ob) && intent.IsFollowUp(notification.Transition) {
 		return false // A follow-up affects only its own incident, so it needs no place in the queue.
 	}
-	// Each occurrence has its own ticket, and so its own queue. In a shared queue, the notification that opens the next
-	// ticket would supersede the one that closes the previous ticket.
-	isOtherTicket := HasTicket(ob) && notification.Occurrence != ob.Spec.Occurrence
+	// Each ticket has its own queue. In a shared queue, the notification that opens the next ticket would supersede the one
+	// that closes the previous ticket.
+	isOtherTicket := HasTicket(ob) && !intent.IsSameThread(notification, own)
 	return !isOtherTicket
 }
 

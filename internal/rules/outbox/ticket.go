@@ -47,10 +47,11 @@ func listTicketSiblings(f Facts) []sibling {
 	if f.Item == nil {
 		return nil
 	}
+	own := FindIntent(f)
 	var siblings []sibling
 	for i := range f.Item.Status.Notifications {
 		notification := &f.Item.Status.Notifications[i]
-		if notification.ProviderName != f.Outbox.Spec.ProviderName || notification.Occurrence != f.Outbox.Spec.Occurrence {
+		if !intent.IsSameThread(notification, own) {
 			continue
 		}
 		ob := f.Outbox
@@ -68,7 +69,7 @@ func listTicketSiblings(f Facts) []sibling {
 // checkTicketCreation lets only one notification at a time try to create the ticket of an occurrence, because two requests
 // would create two tickets. The caller must have found that the ticket does not exist yet.
 //
-// The siblings are the item's other notifications to the same provider in the same occurrence. f.Outbox waits for one that is
+// The siblings are the item's other notifications in the same thread. f.Outbox waits for one that is
 // Held, or whose turn comes first, for example because its request is in flight. Even a replay waits for its turn.
 func checkTicketCreation(f Facts) (Decision, bool) {
 	siblings := listTicketSiblings(f)

@@ -13,6 +13,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 	"sync"
 	"time"
 
@@ -43,6 +44,9 @@ type line struct {
 	Action   *v1alpha1.ActionRecord   `json:"action,omitempty"`
 	Delivery *v1alpha1.DeliveryRecord `json:"delivery,omitempty"`
 	Deletion *deletion                `json:"deletion,omitempty"`
+
+	// Undone is what a Reopened action undid, if the history shows that.
+	Undone history.Undone `json:"undone,omitempty"`
 }
 
 // deletion is the last state of a deleted item.
@@ -78,12 +82,26 @@ func (l *Log) RecordHistory(item *v1alpha1.WorkItem, next *v1alpha1.History, now
 		// history, so that an equal action at a later time gets another ID.
 		content := a
 		content.RecordedTime = nil
-		err = errors.Join(err, l.write(item, line{Action: &a}, now, stored.StartTime, history.CountActions(stored), content))
+		entry := line{Action: &a}
+		if a.Type == v1alpha1.ActionReopened {
+			entry.Undone = findLastUndone(next.Actions) // One update adds at most one such action.
+		}
+		err = errors.Join(err, l.write(item, entry, now, stored.StartTime, history.CountActions(stored), content))
 	}
 	for _, d := range deliveries {
 		err = errors.Join(err, l.write(item, line{Delivery: &d}, now, d))
 	}
 	return err
+}
+
+// findLastUndone returns what the last Reopened action undid.
+func findLastUndone(actions []v1alpha1.ActionRecord) history.Undone {
+	for i, a := range slices.Backward(actions) {
+		if a.Type == v1alpha1.ActionReopened {
+			return history.FindUndone(actions, i)
+		}
+	}
+	return history.UndoneUnknown
 }
 
 // RecordDeletion writes the deletion of an item, after the actions that no status write has recorded.

@@ -13,8 +13,8 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
-	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/test/util/channels"
 )
 
@@ -132,8 +132,8 @@ func checkProgress(items []v1alpha1.WorkItem) (notifications int, done bool) {
 		for _, step := range item.Spec.Escalations {
 			wanted += len(step.Notify)
 		}
-		if !lifecycle.IsActive(item) {
-			if string(item.Status.Phase) != string(item.Spec.State) {
+		if !deadline.Of(item).IsActive() {
+			if string(item.Status.Phase) != string(item.Wanted()) {
 				done = false // The controller has not committed the state yet.
 			}
 			wanted = len(item.Status.Notifications)

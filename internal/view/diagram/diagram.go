@@ -136,7 +136,8 @@ func (s *strip) addFact(f *timeline.Fact) {
 		if f.GuaranteeReason != "" && len(s.attempts) > 1 { // Only a retry can create a duplicate.
 			s.notes = append(s.notes, f.GuaranteeReason+".")
 		}
-	case timeline.Created, timeline.Due, timeline.Snoozed, timeline.Done, timeline.Intent, timeline.Outbox:
+	case timeline.Created, timeline.Due, timeline.Snoozed, timeline.SnoozeEnd, timeline.Done, timeline.Dropped,
+		timeline.Intent, timeline.Outbox:
 	default:
 		if f.Source.Kind != snapshot.KindEvent {
 			s.result = f.What

@@ -7,21 +7,21 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
-// FormatDue returns the due time, or the end of a snooze, relative to now. It returns None for a completed or
-// cancelled item.
+// FormatDue returns the due time relative to now, and marks a snooze, as in "13d ago, snoozed". It returns None if the item
+// is completed, cancelled or undated.
 func FormatDue(item *v1alpha1.WorkItem, now time.Time) string {
-	if !lifecycle.IsActive(item) {
+	d := deadline.Of(item)
+	if !d.IsActive() || d.Due == nil {
 		return None
 	}
-	at := item.DueAt()
-	if at != nil && apiutil.IsSnoozedAt(item, now) {
-		return RelativeTime(at, now) + ", snoozed"
+	if d.IsSnoozedAt(now) {
+		return RelativeTime(d.Due, now) + ", snoozed"
 	}
-	return RelativeTime(at, now)
+	return RelativeTime(d.Due, now)
 }
 
 // TransitionLabels names upcoming notifications. Overdue has no label, because the due time is shown anyway.

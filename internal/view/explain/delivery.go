@@ -117,6 +117,7 @@ func (e explainer) explainFinished(f outbox.Facts) Finding {
 	name := ob.Spec.ProviderName
 	finding := Finding{State: State(st.Phase), Next: "Nothing.", Command: e.timelineCommand()}
 	reason, message := readDeliveredCondition(ob)
+	message = e.DescribeResult(reason, message)
 	if last := st.LastAttempt; last != nil && last.Reason == reason && last.Message != "" {
 		message = last.Message // Unlike the condition, this omits the advice, which goes into Do.
 	}

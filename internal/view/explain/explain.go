@@ -32,7 +32,7 @@ type State string
 const (
 	// NotDue means that the due time is in the future.
 	NotDue State = "NotDue"
-	// Snoozed means that the item is not due because it was snoozed.
+	// Snoozed means that a snooze pauses the notifications. The due time may have passed.
 	Snoozed = State(outbox.FindingSnoozed)
 	// NoDueTime means that the item never becomes overdue.
 	NoDueTime State = "NoDueTime"
@@ -117,7 +117,7 @@ type explainer struct{ *snapshot.Snapshot }
 func Build(d *snapshot.Snapshot) Explanation {
 	e := explainer{d}
 	findings := []Finding{e.explainItem()}
-	findings[0].Why += e.describeUnroutedAssignee()
+	findings[0].Why += e.describePreviousDeadline() + e.describeWarnings() + e.describeUnroutedAssignee()
 	unresolved := lifecycle.ListUnresolved(&d.Item.Status, d.Outbox, e.isProviderMissing)
 	hasIntent := map[string]bool{}
 	for i := range d.Item.Status.Notifications {

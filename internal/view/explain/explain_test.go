@@ -116,22 +116,13 @@ func TestEachStateIsExplained(t *testing.T) {
 		},
 		"due time postponed while overdue": {
 			stage: newOverdueStage(makeWebhookProvider().Obj()).UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.DueTime = &metav1.Time{Time: noon.Add(time.Hour)} }).Reconcile(),
-			want:  explain.Snoozed, at: time.Hour, contains: "moved to 2026-12-01T13:00:00Z",
+			want:  explain.NotDue, at: time.Hour, contains: "is due at 2026-12-01T13:00:00Z",
 		},
 		"renewed while overdue": {
 			stage: newOverdueStage(makeWebhookProvider().Obj()).UpdateSpec(func(item *v1alpha1.WorkItem) {
 				rules.Action{By: "ada", Time: noon}.Renew(item, &metav1.Time{Time: noon.Add(time.Hour)})
 			}).Reconcile(),
 			want: explain.NotDue, at: time.Hour, contains: "is due at 2026-12-01T13:00:00Z",
-		},
-		"snoozed by an earlier version of the plugin": {
-			stage: func() *stage.Stage {
-				s := stage.New(noon.Add(-time.Hour), makeItem().Obj(), makeWebhookProvider().Obj()).Reconcile().AdvanceTime(time.Minute)
-				s.UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.DueTime = &metav1.Time{Time: noon.Add(time.Hour)} })
-				s.RecordWrite(s.Item, "kubectl-workitem", "", `{"f:spec":{"f:dueTime":{}}}`)
-				return s.Reconcile()
-			}(),
-			want: explain.Snoozed, at: time.Hour, contains: "moved to 2026-12-01T13:00:00Z",
 		},
 		"snoozed": {
 			stage: newOverdueStage(makeWebhookProvider().Obj()).UpdateSpec(snoozeItem).Reconcile(),

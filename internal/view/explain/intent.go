@@ -126,11 +126,14 @@ func (e explainer) findExpressionError(provider string) string {
 // explainSuppressed returns the finding for an intent that gets no outbox in the item's current state.
 func (e explainer) explainSuppressed(in *v1alpha1.Intent) Finding {
 	finding := Finding{
-		State: State(v1alpha1.NotificationSuperseded), Why: "The item was completed or cancelled before the outbox was created.",
-		Next: "The operator marks the notification as Superseded and does not send it.",
+		State: State(v1alpha1.NotificationSuperseded),
+		Next:  "The operator marks the notification as Superseded and does not send it.",
 	}
 	switch reason := intent.Evaluate(intent.NewFacts(e.Item, e.Now), in).Reason; reason {
-	case v1alpha1.ReasonWorkItemCompleted, v1alpha1.ReasonWorkItemCancelled:
+	case v1alpha1.ReasonWorkItemCompleted:
+		finding.Why = "Before the outbox was created, " + e.DescribeResult(reason, "the item was completed") + "."
+	case v1alpha1.ReasonWorkItemCancelled:
+		finding.Why = "The item was cancelled before the outbox was created."
 	case v1alpha1.ReasonSnoozed:
 		finding.Why = "The item was snoozed before the outbox was created."
 	case v1alpha1.ReasonNoLongerNotified:

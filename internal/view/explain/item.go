@@ -10,11 +10,10 @@ import (
 	"strings"
 	"time"
 
-	"k8s.io/apimachinery/pkg/api/meta"
-
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/rules/quiethours"
@@ -33,15 +32,15 @@ func (e explainer) explainItem() Finding {
 			Command: e.kubectlCommand("get " + workItemsResource + " " + item.Name + " -o yaml"),
 		}
 	}
-	if deadline := apiutil.RestoreDeadline(item, item.Status.ObservedGeneration); e.Now.Before(deadline) {
+	if until := apiutil.RestoreDeadline(item, item.Status.ObservedGeneration); e.Now.Before(until) {
 		return Finding{
 			State: AwaitingRestore,
 			Why:   "The restore " + item.Labels[v1alpha1.LabelRestoreName] + " created the item, and has not written its status yet.",
-			Next:  "The operator waits for the status until " + e.formatTime(deadline) + ". Without one, it treats the item as new.",
-		}.withTime(deadline)
+			Next:  "The operator waits for the status until " + e.formatTime(until) + ". Without one, it treats the item as new.",
+		}.withTime(until)
 	}
 	decision := lifecycle.Evaluate(item, nil, e.Now)
-	if decision.HasChanged || item.Status.ObservedGeneration != item.Generation || intent.IsRestored(item) {
+	if e.needsReconciliation(decision) {
 		return e.explainUnreconciled()
 	}
 	if apiutil.IsDigest(item) && item.Status.Phase != v1alpha1.PhaseOpen {
@@ -51,7 +50,7 @@ func (e explainer) explainItem() Finding {
 	case v1alpha1.PhaseOpen:
 		return e.addEndedAcknowledgement(e.explainOpen(decision.IsAcknowledged))
 	case v1alpha1.PhaseOverdue:
-		return e.addEndedAcknowledgement(e.explainOverdue(decision))
+		return e.addEndedAcknowledgement(e.explainOverdue(decision.IsAcknowledged))
 	case v1alpha1.PhaseCompleted, v1alpha1.PhaseCancelled:
 	}
 	if intent.IsWithdrawnBySource(item) {
@@ -66,25 +65,22 @@ func (e explainer) explainItem() Finding {
 	}
 	return Finding{
 		State: State(item.Status.Phase),
-		Why: "The item is " + strings.ToLower(string(item.Status.Phase)) + ", so no more overdue notifications are sent." +
-			e.describeMisleadingSetting(),
-		Next: "Nothing.", Do: "If this was a mistake, reopen the item and snooze it for a day.", Command: e.reopenCommand(),
+		Why:   "The item is " + strings.ToLower(string(item.Status.Phase)) + ", so no more overdue notifications are sent.",
+		Next:  "Nothing.", Do: "If this was a mistake, reopen the item and snooze it for a day.", Command: e.reopenCommand(),
 	}
 }
 
-// describeMisleadingSetting returns the item's Misleading condition as a further sentence, or "".
-func (e explainer) describeMisleadingSetting() string {
-	if c := meta.FindStatusCondition(e.Item.Status.Conditions, v1alpha1.ConditionMisleading); c != nil {
-		return " Warning: " + c.Message + "."
-	}
-	return ""
+// needsReconciliation reports whether the item's status is behind its spec or the time.
+func (e explainer) needsReconciliation(decision lifecycle.Decision) bool {
+	return decision.HasChanged || e.Item.Status.ObservedGeneration != e.Item.Generation || intent.IsRestored(e.Item)
 }
 
 // explainUnreconciled returns the finding for an item that is waiting to be reconciled. It already reports misspelled
 // provider names.
 func (e explainer) explainUnreconciled() Finding {
 	finding := e.explainAwaitingOperator("The item has been waiting to be reconciled", e.unreconciledSince())
-	if !lifecycle.IsActive(e.Item) {
+	finding.Why += " " + e.describeDeadline()
+	if !deadline.Of(e.Item).IsActive() {
 		return finding
 	}
 	hinted := e.addMissingProviderHints(finding, e.Item.Spec.Notify, e.Item.Spec.Escalations)
@@ -109,11 +105,11 @@ func (e explainer) unreconciledSince() time.Time {
 	return written
 }
 
-// explainOpen returns the finding for an item that is not yet due.
+// explainOpen returns the finding for an item that is undated, not yet due or snoozed.
 func (e explainer) explainOpen(isAcknowledged bool) Finding {
-	due := e.Item.DueAt()
-	if due == nil {
-		finding := Finding{State: NoDueTime, Why: "The item has no due time, so it never becomes overdue.", Next: "Nothing."}
+	d := deadline.Of(e.Item)
+	if d.Due == nil {
+		finding := Finding{State: NoDueTime, Why: e.describeDeadline(), Next: "Nothing."}
 		finding = e.addMissingProviderHints(finding, e.Item.Spec.Notify, e.Item.Spec.Escalations)
 		finding.Do = "Set a due time. Snoozing the item sets one."
 		finding.Command = e.snoozeCommand()
@@ -121,7 +117,7 @@ func (e explainer) explainOpen(isAcknowledged bool) Finding {
 	}
 	finding := Finding{
 		State: NotDue,
-		Why:   "The item is due at " + e.formatTime(due.Time) + ".",
+		Why:   e.describeDeadline(),
 		Do:    "Complete the item when the work is done.", Command: e.completeCommand(),
 	}
 	next := lifecycle.NextNotification(e.Item, e.capabilities(), e.Now)
@@ -131,24 +127,20 @@ func (e explainer) explainOpen(isAcknowledged bool) Finding {
 		finding.Next = "The next reminder is at " + e.formatTime(at) + "; " + e.describeTargets(next.Notify, at) + ". "
 		when = "at its due time"
 	}
-	finding.Next += "The item becomes overdue " + when + "; " + e.describeTargets(e.Item.Spec.Notify, due.Time) + "." +
-		describeEscalations(e.Item.Spec.Escalations)
-	isPostponedBySnooze := e.Item.CurrentDueTime().Before(e.Item.Spec.SnoozedUntil)
-	switch {
-	case isPostponedBySnooze, apiutil.IsSnoozedAt(e.Item, e.Now):
+	if d.IsSnoozedAt(e.Now) {
 		finding.State = Snoozed
-		finding.Why = "The due time is " + e.Item.CurrentDueTime().UTC().Format(time.RFC3339) +
-			". The item is snoozed until " + e.formatTime(e.Item.Spec.SnoozedUntil.Time) + "."
 		finding.Do = "Complete the item when the work is done, or reopen it to end the snooze."
-	case e.isSnoozedByDueTime():
-		finding.State = Snoozed
-		finding.Why = "The item was postponed: its due time was moved to " + e.formatTime(due.Time) + "."
+		when = "at its due time"
 	}
+	if d.IsSnoozedPastDue() {
+		when = "when the snooze ends"
+	}
+	finding.Next += "The item becomes overdue " + when + "; " + e.describeTargets(e.Item.Spec.Notify, d.AlertTime.Time) + "." +
+		describeEscalations(e.Item.Spec.Escalations)
 	if isAcknowledged {
 		finding.State = State(v1alpha1.ConditionAcknowledged)
 		finding.Why += " " + e.describeAcknowledgement() + ", so reminders are paused."
 	}
-	finding.Why += e.describeMisleadingSetting()
 	targets := slices.Clone(e.Item.Spec.Notify)
 	for _, reminder := range e.Item.Spec.Reminders {
 		targets = append(targets, reminder.Notify...)
@@ -225,15 +217,16 @@ func (e explainer) listMissingProviders(targets []v1alpha1.NotifyTarget) []strin
 }
 
 // explainOverdue returns the finding for an overdue item. Its notifications have their own findings.
-func (e explainer) explainOverdue(d lifecycle.Decision) Finding {
+func (e explainer) explainOverdue(isAcknowledged bool) Finding {
 	st := &e.Item.Status
-	missed := "it was due at "
-	if st.OverdueTime.Equal(e.Item.Spec.SnoozedUntil) {
-		missed = "its snooze ended at "
+	d := deadline.Of(e.Item)
+	missed := "it was due at " + e.formatTime(d.Due.Time)
+	if d.IsSnoozedPastDue() {
+		missed += ", and its snooze ended at " + e.formatTime(d.SnoozeEnd.Time)
 	}
 	finding := Finding{
 		State: State(v1alpha1.PhaseOverdue),
-		Why:   "The item is overdue for the " + formatOrdinal(st.Occurrence) + " time: " + missed + e.formatTime(st.OverdueTime.Time) + ".",
+		Why:   "The item is overdue for the " + formatOrdinal(st.Occurrence) + " time: " + missed + ".",
 		Next:  "No escalation steps remain.", Do: "Complete or snooze the item.", Command: e.completeCommand(),
 	}
 	if len(st.Notifications) == 0 {
@@ -242,7 +235,7 @@ func (e explainer) explainOverdue(d lifecycle.Decision) Finding {
 	if len(e.Item.Spec.Escalations) == 0 {
 		finding.Next = "No more notifications are scheduled."
 	}
-	if d.IsAcknowledged {
+	if isAcknowledged {
 		finding.State = State(v1alpha1.ConditionAcknowledged)
 		finding.Do = "Complete the item when the work is done."
 		finding.Why += " " + e.describeAcknowledgement() + ", so repeats and escalations are paused."

@@ -14,6 +14,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/claim"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/diagnosis"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
@@ -101,7 +102,7 @@ func (e explainer) readySince(f outbox.Facts) time.Time {
 	}
 	advanceTo(snapshot.LastSpecWriteTime(e.Item))
 	advanceTo(apiutil.TimeOf(f.Outbox.Status.NextAttemptTime))
-	advanceTo(apiutil.TimeOf(e.Item.Spec.SnoozedUntil))
+	advanceTo(apiutil.TimeOf(deadline.Of(e.Item).SnoozeEnd))
 	advanceTo(diagnosis.FindQuietHoursEnd(f, reconcileGracePeriod))
 	if p := f.Provider; p != nil {
 		advanceTo(snapshot.LastSpecWriteTime(p))

@@ -5,6 +5,7 @@ package snapshot
 
 import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
@@ -45,3 +46,15 @@ func (d *Snapshot) IsFromBackup(in *v1alpha1.Intent) bool {
 	uid := intent.UIDOfKey(in.IdempotencyKey)
 	return intent.IsCopied(in) || (uid != d.Item.UID && intent.HasUID(d.Item, uid))
 }
+
+// DescribeResult returns the message to show for the reason and the stored message of a notification's Delivered condition.
+func (d *Snapshot) DescribeResult(reason, message string) string {
+	if reason == v1alpha1.ReasonWorkItemCompleted && !deadline.Of(d.Item).IsCompleted() {
+		// The stored message calls the item completed, but it has been renewed or reopened.
+		return "the work was completed for the due time that the notification is about"
+	}
+	return message
+}
+
+// RevertedCompletionClause describes a completion in Deadline.Reverted.
+const RevertedCompletionClause = "no longer applies, because spec.state was set to Active"

@@ -5,46 +5,50 @@ package timeline
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 )
 
-// listDatedActions returns the actions in the history whose time is known, except the current completion and
-// acknowledgement, which are read from the spec.
-func (t *builder) listDatedActions() []v1alpha1.ActionRecord {
-	done := t.Item.Spec.Completion
-	ack := t.Item.Spec.Acknowledgement
-	return slices.DeleteFunc(history.Of(t.Item, t.Now).Actions, func(a v1alpha1.ActionRecord) bool {
-		if a.Time == nil {
-			return true
-		}
-		if a.Type == v1alpha1.ActionCompleted && done != nil {
-			return a.Time.Equal(done.Time) && a.By == done.By
-		}
-		if a.Type == v1alpha1.ActionAcknowledged && ack != nil {
-			return a.Time.Equal(ack.Time) && a.By == ack.By
-		}
-		return false
-	})
+// isInSpec reports whether an action is the item's latest completion or acknowledgement, which are read from the spec.
+func (t *builder) isInSpec(a *v1alpha1.ActionRecord) bool {
+	if done := deadline.LastCompletion(t.Item); a.Type == v1alpha1.ActionCompleted && done != nil {
+		return a.Time.Equal(done.Time) && a.By == done.By
+	}
+	if ack := t.Item.Spec.Acknowledgement; a.Type == v1alpha1.ActionAcknowledged && ack != nil {
+		return a.Time.Equal(ack.Time) && a.By == ack.By
+	}
+	return false
 }
 
-// addHistory adds the user actions that the spec no longer shows, or shows without a user.
+// addHistory adds the user actions that the spec no longer shows, or shows without a user. It omits those whose time is
+// unknown.
 func (t *builder) addHistory() {
-	for _, a := range t.listDatedActions() {
+	actions := history.Of(t.Item, t.Now).Actions
+	for i := range actions {
+		a := &actions[i]
+		if a.Time == nil || t.isInSpec(a) {
+			continue
+		}
 		f := Fact{
 			Time: *a.Time, What: FactType(a.Type), Source: t.itemSource("status.history"), By: a.By,
 			Detail: describeNote(a.By, a.LinkUser, a.Note),
 		}
 		if a.Type == v1alpha1.ActionCompleted {
 			f.What = Done
-			if a.DueTime.Before(t.Item.CurrentDueTime()) {
+			if a.DueTime.Before(t.deadline.Due) {
 				f.Detail = joinDetails("for the due time "+formatTime(a.DueTime.Time), f.Detail)
 			}
 		}
 		if a.Until != nil {
-			f.Detail = joinDetails("until "+formatTime(a.Until.Time), f.Detail)
+			until := "until " + formatTime(a.Until.Time)
+			if a.Type == v1alpha1.ActionReopened {
+				until = "snoozed " + until
+			}
+			f.Detail = joinDetails(until, f.Detail)
 		}
 		if a.NewDueTime != nil {
 			f.Detail = joinDetails("to "+formatTime(a.NewDueTime.Time), f.Detail)
@@ -52,14 +56,28 @@ func (t *builder) addHistory() {
 		if a.Assignee != "" {
 			f.Detail = joinDetails("to "+a.Assignee, f.Detail)
 		}
-		t.addFact(f)
+		t.addFact(withUndone(f, history.FindUndone(actions, i)))
 	}
+}
+
+// withUndone adds what an action undid to its fact.
+func withUndone(f Fact, undone history.Undone) Fact {
+	if undone == history.UndoneUnknown {
+		return f
+	}
+	f.Undone = undone
+	f.Detail = joinDetails(strings.ToLower(undone.Describe()), f.Detail)
+	wasFinished := undone == history.UndoneCompletion || undone == history.UndoneCancellation
+	if !wasFinished {
+		f.Label = "Undone" // The item was active all along, so it was not reopened.
+	}
+	return f
 }
 
 // isSnoozeInHistory reports whether addHistory adds the current snooze.
 func (t *builder) isSnoozeInHistory() bool {
-	return slices.ContainsFunc(t.listDatedActions(), func(a v1alpha1.ActionRecord) bool {
-		return a.Type == v1alpha1.ActionSnoozed && a.Until.Equal(t.Item.Spec.SnoozedUntil)
+	return slices.ContainsFunc(history.Of(t.Item, t.Now).Actions, func(a v1alpha1.ActionRecord) bool {
+		return a.Type == v1alpha1.ActionSnoozed && a.Time != nil && a.Until.Equal(t.deadline.SnoozeEnd)
 	})
 }
 

@@ -14,7 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/duration"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/view/snapshot"
 )
@@ -43,82 +43,38 @@ func (t *builder) addItemLifecycle() {
 		created.Detail = "restored from a backup"
 	}
 	t.addFact(created)
-	if missed := item.Status.OverdueTime; missed != nil && !missed.Equal(item.CurrentDueTime()) {
-		f := Fact{
-			Time: *missed, What: Due, Source: t.itemSource("status.overdueTime"),
-			Detail: "an earlier due time, or the end of an earlier snooze",
-		}
-		if missed.Equal(item.Spec.SnoozedUntil) {
-			f.Source = t.itemSource("spec.snoozedUntil")
-			f.Detail = "the snooze ended"
-		}
-		t.addFact(f)
-	}
+	t.addEarlierDueTime()
 	t.addDueTime()
+	t.addSnoozeEnd()
+	t.addDroppedDueTime()
 	t.addUserActions()
 	t.addHistory()
 	t.addPhase()
 }
 
-// addDueTime adds the past or future due time. If a snooze extends beyond a future due time, only the end of the snooze
-// is added.
-func (t *builder) addDueTime() {
-	due := t.Item.CurrentDueTime()
-	end := t.Item.Spec.SnoozedUntil
-	isPostponedBySnooze := due.Before(end) // False if either is nil.
-	if isPostponedBySnooze && end.After(t.Now) && lifecycle.IsActive(t.Item) {
-		f := Fact{Time: *end, What: Due, Source: t.itemSource("spec.snoozedUntil"), Detail: "upcoming: the snooze ends"}
-		if _, known := t.findSnoozeWrite(); !known && !t.isSnoozeInHistory() {
-			f.Detail = joinDetails(f.Detail, t.describeSpecChange("snoozedUntil"))
-		}
-		t.addFact(f)
-		if due.After(t.Now) {
-			return
-		}
-	}
-	if due != nil && !t.wasFinishedBefore(due.Time) {
-		f := Fact{Time: *due, What: Due, Source: t.itemSource("spec.dueTime"), Detail: "the due time passed"}
-		if due.After(t.Now) {
-			f.Detail = "upcoming"
-		}
-		if t.Item.IsRescheduled() {
-			f.Source = t.itemSource("spec.rescheduled")
-		} else {
-			f.Detail = joinDetails(f.Detail, t.describeSpecChange("dueTime"))
-		}
-		t.addFact(f)
-	}
-}
-
-// wasFinishedBefore reports whether the item was completed or cancelled before at. That happened no later than the last
-// spec write, and no later than the phase transition.
-func (t *builder) wasFinishedBefore(at time.Time) bool {
-	if lifecycle.IsActive(t.Item) {
-		return false
-	}
-	if at.After(snapshot.LastSpecWriteTime(t.Item)) {
-		return true
-	}
-	since := t.Item.Status.TransitionTime
-	isCommitted := since != nil && string(t.Item.Status.Phase) == string(t.Item.Spec.State)
-	return isCommitted && at.After(since.Time)
-}
-
 // addUserActions adds the snooze and the completion.
 func (t *builder) addUserActions() {
-	spec := &t.Item.Spec
 	if w, ok := t.findSnoozeWrite(); ok && !t.isSnoozeInHistory() {
 		t.addFact(Fact{
 			Time: toFactTime(w.Time), What: Snoozed, Source: t.itemSource("spec.snoozedUntil"), By: w.Manager,
-			Detail: "until " + formatTime(spec.SnoozedUntil.Time),
+			Detail: "until " + formatTime(t.deadline.SnoozeEnd.Time),
 		})
 	}
-	if done := spec.Completion; done != nil && done.Time != nil {
-		t.addFact(Fact{
-			Time: *done.Time, What: Done, Source: t.itemSource("spec.completion"), By: done.By,
-			Detail: describeNote(done.By, done.LinkUser, done.Note),
-		})
+	done := deadline.LastCompletion(t.Item)
+	if done == nil || done.Time == nil {
+		return
 	}
+	f := Fact{
+		Time: *done.Time, What: Done, Source: t.itemSource("spec.completion"), By: done.By,
+		Detail: describeNote(done.By, done.LinkUser, done.Note),
+	}
+	if t.deadline.Previous != nil {
+		f.Detail = joinDetails("for the due time "+formatTime(done.DueTime.Time), f.Detail)
+	}
+	if t.deadline.Reverted != nil {
+		f.Detail = joinDetails(snapshot.RevertedCompletionClause, f.Detail)
+	}
+	t.addFact(f)
 }
 
 // findSnoozeWrite returns the write that snoozed the item. ok is false if its time is unknown.
@@ -126,7 +82,7 @@ func (t *builder) addUserActions() {
 // managedFields has one timestamp per manager, covering all fields that it owns or has removed. The timestamp may
 // therefore be that of a later write to another field.
 func (t *builder) findSnoozeWrite() (w snapshot.Write, ok bool) {
-	until := t.Item.Spec.SnoozedUntil
+	until := t.deadline.SnoozeEnd
 	if until == nil {
 		return w, false
 	}
@@ -134,8 +90,8 @@ func (t *builder) findSnoozeWrite() (w snapshot.Write, ok bool) {
 	if !ok {
 		return w, false
 	}
-	if t.wasReopenedBySnooze() && isNear(toFactTime(w.Time), *t.Item.Status.TransitionTime) {
-		return w, true // A snooze that reopened an overdue item was written just before that transition.
+	if t.wasSnoozedWhileOverdue() && isNear(toFactTime(w.Time), *t.Item.Status.TransitionTime) {
+		return w, true // The snooze of an overdue item was written just before that transition.
 	}
 	if w.Time.After(until.Time) {
 		return w, false // No snooze is written after its own end.
@@ -150,14 +106,14 @@ func (t *builder) findSnoozeWrite() (w snapshot.Write, ok bool) {
 	return w, true
 }
 
-// wasReopenedBySnooze reports whether a snooze returned the item to Open after its due time had passed.
-func (t *builder) wasReopenedBySnooze() bool {
+// wasSnoozedWhileOverdue reports whether a snooze returned the item to Open after its due time had passed.
+func (t *builder) wasSnoozedWhileOverdue() bool {
 	st := &t.Item.Status
 	wasOverdue := st.Occurrence > 0
 	if st.Phase != v1alpha1.PhaseOpen || !wasOverdue {
 		return false
 	}
-	due := t.Item.CurrentDueTime()
+	due := t.deadline.Due
 	if due == nil || st.TransitionTime == nil {
 		return false
 	}
@@ -178,9 +134,9 @@ func (t *builder) describeSpecChange(field string) string {
 // controller has not applied yet.
 func (t *builder) addPhase() {
 	st := &t.Item.Status
-	if !lifecycle.IsActive(t.Item) && string(st.Phase) != string(t.Item.Spec.State) {
+	if !t.isStateApplied() {
 		t.addFact(Fact{
-			Time: toFactTime(snapshot.LastSpecWriteTime(t.Item)), What: FactType(t.Item.Spec.State), Source: t.itemSource("spec.state"),
+			Time: toFactTime(snapshot.LastSpecWriteTime(t.Item)), What: FactType(t.Item.Wanted()), Source: t.itemSource("spec.state"),
 			Detail: "requested, not yet applied by the operator",
 		})
 	}
@@ -192,13 +148,13 @@ func (t *builder) addPhase() {
 	switch {
 	case st.Phase != v1alpha1.PhaseOpen:
 		f.Detail = "overdue notifications stopped"
-		if done := t.Item.Spec.Completion; done == nil || done.Time == nil { // Otherwise the Done fact has the author and time.
+		if done := t.deadline.Completion; done == nil || done.Time == nil { // Otherwise the Done fact has the author and time.
 			f.Detail = joinDetails(f.Detail, t.describeSpecChange("state"))
 		}
-	case t.wasReopenedBySnooze():
-		f.Detail = "reopened and snoozed"
+	case t.wasSnoozedWhileOverdue():
+		f.Detail = "snoozed after the due time"
 	case st.Occurrence > 0:
-		f.Detail = "reopened"
+		f.Detail = "open again" // It was reopened, renewed or rescheduled.
 	default:
 		f.Detail = "first reconciled by the operator"
 	}
@@ -291,8 +247,12 @@ func (t *builder) newTransitionFact(s step, at metav1.Time, source Source) Fact 
 	}
 	f.By = t.findStatusWriter(field, string(f.What), at)
 	if s.level == 0 && s.occurrence == st.Occurrence && st.OverdueTime != nil {
+		cause := "the due time"
+		if t.wasOverdueAtSnoozeEnd() {
+			cause = "the snooze ended"
+		}
 		if late := at.Sub(st.OverdueTime.Time); late >= time.Second {
-			f.Detail += ", recorded " + duration.HumanDuration(late) + " after the due time"
+			f.Detail += ", recorded " + duration.HumanDuration(late) + " after " + cause
 		}
 	}
 	return f

@@ -119,7 +119,7 @@ func (t *builder) addResult(ob *v1alpha1.NotificationOutbox, label string) {
 		f.What = FactType(st.Phase)
 		f.Detail = describeAttemptCount(st.Attempts)
 		if c.Reason != "" && c.Reason != v1alpha1.ReasonSent {
-			f.Detail += ", " + c.Reason + ": " + c.Message
+			f.Detail += ", " + c.Reason + ": " + t.DescribeResult(c.Reason, c.Message)
 		}
 		t.addFact(f)
 		return

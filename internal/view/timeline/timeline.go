@@ -17,6 +17,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
+	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 	"github.com/workitem-operator/workitem-operator/internal/view/snapshot"
 )
 
@@ -29,7 +31,9 @@ const (
 	Created   FactType = "Created"
 	Due       FactType = "Due"
 	Snoozed   FactType = "Snoozed"
+	SnoozeEnd FactType = "SnoozeEnd"
 	Done      FactType = "Done"
+	Dropped   FactType = v1alpha1.ConditionDueTimeDropped
 	Intent    FactType = "Intent"
 	Outbox    FactType = "Outbox"
 	Claimed   FactType = "Claimed"
@@ -41,7 +45,7 @@ const (
 // tieBreakOrder orders facts within the same second, since most timestamps have no finer resolution. Unlisted types,
 // such as delivery results, sort after attempts.
 var tieBreakOrder = []FactType{
-	Created, Due, Snoozed, Done, FactType(v1alpha1.ActionReopened), FactType(v1alpha1.ActionAssigned),
+	Created, Due, SnoozeEnd, Snoozed, Done, Dropped, FactType(v1alpha1.ActionReopened), FactType(v1alpha1.ActionAssigned),
 	FactType(v1alpha1.TransitionReminder), FactType(v1alpha1.PhaseOpen), FactType(v1alpha1.TransitionOverdue),
 	FactType(v1alpha1.TransitionEscalated), FactType(v1alpha1.TransitionRepeated), FactType(v1alpha1.TransitionAcknowledged),
 	FactType(v1alpha1.PhaseCompleted), FactType(v1alpha1.PhaseCancelled),
@@ -63,6 +67,8 @@ type Fact struct {
 	Until *metav1.Time `json:"until,omitempty"`
 	// What is the type of the fact.
 	What FactType `json:"what"`
+	// Undone is what a Reopened fact undid, if the history shows that.
+	Undone history.Undone `json:"undone,omitempty"`
 	// Notification is the label of the notification, such as ops-webhook/overdue-1. It is empty for facts about the
 	// item itself.
 	Notification string `json:"notification,omitempty"`
@@ -75,6 +81,9 @@ type Fact struct {
 	// Source is where the fact was read from.
 	Source Source `json:"source"`
 
+	// Label replaces What in a table, if it is set. Scripts rely on the values of What, some of which are too general: Reopened
+	// also stands for a released acknowledgement.
+	Label string `json:"-"`
 	// AttemptSummary is the Detail of a fact with an Attempt, without the attempt's number, such as "is in flight".
 	AttemptSummary string `json:"-"`
 	// GuaranteeReason is the Detail of a Guarantee fact, without the guarantee's name.
@@ -98,12 +107,13 @@ type Timeline struct {
 // builder collects facts.
 type builder struct {
 	*snapshot.Snapshot
-	facts []Fact
+	deadline deadline.Deadline
+	facts    []Fact
 }
 
 // Build builds the timeline of an item.
 func Build(d *snapshot.Snapshot) Timeline {
-	t := &builder{Snapshot: d}
+	t := &builder{Snapshot: d, deadline: deadline.Of(d.Item)}
 	t.addItemLifecycle()
 	t.addAcknowledgement()
 	t.addTransitions()

@@ -367,18 +367,19 @@ func TestActiveSnoozeIsShown(t *testing.T) {
 	}
 	expectTimeline(t, snooze(newOverdueStage().AdvanceTime(5*time.Minute)), `
 11:00:00 Created  []  (WorkItem)
-12:00:00 Due  [] the due time passed (WorkItem)
+12:00:00 Due  [] the due time passed; 5m late and snoozed (WorkItem)
 12:00:00 Overdue  [workitem-operator] occurrence 1 (WorkItem)
 12:00:00 Intent hook/overdue-1 [] recorded with the transition; key work-item:UID:status:Overdue:1:hook (WorkItem)
 12:00:00/12:05:00 Superseded hook/overdue-1 [] Snoozed; the outbox and its attempt history were garbage-collected (WorkItem)
 12:05:00 Snoozed  [kubectl-workitem] until 2026-12-01T13:00:00Z (WorkItem)
-12:05:00 Open  [workitem-operator] reopened and snoozed (WorkItem)
+12:05:00 Open  [workitem-operator] snoozed after the due time (WorkItem)
 13:00:00 Due  [] upcoming: the snooze ends (WorkItem)
 `)
 	early := stage.New(noon.Add(-time.Hour), wrappers.MakeWorkItem("renew", "ops").Due(noon).Notify("hook").Obj()).Reconcile().AdvanceTime(5 * time.Minute)
 	expectTimeline(t, snooze(early), `
 11:00:00 Created  []  (WorkItem)
 11:00:00 Open  [workitem-operator] first reconciled by the operator (WorkItem)
+12:00:00 Due  [] upcoming (WorkItem)
 13:00:00 Due  [] upcoming: the snooze ends (WorkItem)
 `)
 }

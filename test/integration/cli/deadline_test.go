@@ -74,7 +74,7 @@ func TestIndefiniteAcknowledgementIsVisible(t *testing.T) {
 	term.Item("renew")
 	term.awaitObserved("renew")
 	term.expect("kubectl workitem ack renew", 0, "does not expire", "--for", "workitem.workitem.dev/renew acknowledged\n")
-	if output, _ := term.run("kubectl workitem list"); !regexp.MustCompile(`ACK EXPIRES\n.* never\n`).MatchString(output) {
+	if output, _ := term.run("kubectl workitem list"); !regexp.MustCompile(`ACK EXPIRES .*\n.* never `).MatchString(output) {
 		t.Errorf("list does not show that the acknowledgement never expires:\n%s", output)
 	}
 }

@@ -93,6 +93,8 @@ func TestExplain_ReportsWhyAnItemIsNotOverdue(t *testing.T) {
 	env.Item("late")
 	u.awaitFinding("late", "", explain.State(v1alpha1.PhaseOverdue))
 	env.ChangeItem("late", wrappers.DueIn(time.Hour))
+	u.awaitFinding("late", "", explain.NotDue)
+	env.ChangeItem("late", func(item *v1alpha1.WorkItem) { item.Spec.SnoozedUntil = item.Spec.DueTime })
 	u.awaitFinding("late", "", explain.Snoozed)
 }
 

@@ -25,22 +25,31 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
 	"github.com/workitem-operator/workitem-operator/internal/notify/inspect"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/diagnosis"
 	"github.com/workitem-operator/workitem-operator/internal/rules/itemquery"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/view/display"
+	"github.com/workitem-operator/workitem-operator/internal/view/explain"
 )
 
 const listHelp = `List work items. Overdue items come first, then open items, then completed and cancelled items. Each group is
 sorted by due time. --sort-by selects another order; urgency puts the overdue items with the highest priority first.
 
-An item must match every filter. --phase Overdue includes items whose due time has passed even if the operator has
-not recorded that yet. With --watch, the change after which an item no longer matches is also printed.
+An item must match every filter. With --watch, the change after which an item no longer matches is also printed.
 
-PHASE shows Digest instead of Overdue for a schedule's digest that is being sent. It is listed with the open items.
-With --scheduled, it shows Scheduled for an item that does not exist yet.
+PHASE and --phase reflect the latest edit and the current time, even if the operator has not recorded them yet.
+PHASE is <none> until the operator first sees the item. It shows Digest instead of Overdue for a schedule's digest
+that is being sent, which is listed with the open items. With --scheduled, it shows Scheduled for an item that does
+not exist yet.
 
-NEXT shows the next scheduled notification (reminder, due, escalation step or repeat) and the time remaining.
+DUE shows when the work is due. A snooze does not change it: a late item is Open until the time in SNOOZED UNTIL.
+
+NEXT shows the next scheduled notification (reminder, escalation step or repeat) and the time remaining. "due" is
+the overdue notification, which is sent at the due time, or at the end of a snooze if that is later.
+
+PROBLEM shows what prevents a notification, such as ProviderNotFound, and settings that are probably mistakes, such
+as DueTimeDropped. "explain" gives the details. On a narrow terminal, TITLE is shortened or omitted.
 
 HAS IT shows who acknowledged the item. For an acknowledgement through an answer link, it shows link:PROVIDER;
 "explain" shows the name that the user entered. ACK EXPIRES shows when the acknowledgement expires, or "never".
@@ -173,10 +182,17 @@ func itemTable(f *cmdutil.Factory, pending *inspect.PendingOutboxes, forecaster 
 			{Name: "Escalations", Priority: 1},
 			{Name: "Title", Priority: 1},
 			{Name: "Ack expires"},
+			// Scripts rely on the positions above, so two columns of -o wide are repeated here instead of moved.
+			{Name: "Snoozed until"},
+			{Name: "Problem"},
+			{Name: "Title"},
 		},
-		Droppable: []string{"Age", "Priority", "Assignee", "Next", "Has it", "Ack expires"},
+		Droppable:   []string{"Age", "Priority", "Title", "Assignee", "Next", "Has it", "Ack expires", "Snoozed until", "Problem"},
+		Shortenable: "Title",
 		Cells: printers.CellsOf(func(item *v1alpha1.WorkItem) []any {
 			now := f.Clock.Now()
+			d := deadline.Of(item)
+			title := display.Sanitize(item.Spec.Title)
 			notified := diagnosis.NoticeNotDue
 			if item.Status.Phase != itemquery.PhaseScheduled {
 				notified = forecaster.Notified(item, pending.ForItem(item), now)
@@ -187,15 +203,18 @@ func itemTable(f *cmdutil.Factory, pending *inspect.PendingOutboxes, forecaster 
 				printers.OrNone(item.Spec.Priority),
 				display.FormatDue(item, now),
 				formatNext(forecaster.Next(item, now), now),
-				printers.OrNone(item.Spec.Assignee),
+				printers.OrNone(display.Sanitize(item.Spec.Assignee)),
 				display.AcknowledgedBy(item, now),
 				printers.OrNone(notified),
 				printers.Age(item.CreationTimestamp, now),
-				printers.Timestamp(item.CurrentDueTime()),
-				printers.Timestamp(item.Spec.SnoozedUntil),
+				printers.Timestamp(d.Due),
+				printers.Timestamp(d.SnoozeEnd),
 				fmt.Sprintf("%d/%d", item.Status.EscalationLevel, len(item.Spec.Escalations)),
-				item.Spec.Title,
+				title,
 				formatAcknowledgementExpiry(item, now),
+				formatSnoozeEnd(d, now),
+				printers.OrNone(strings.Join(explain.ListProblems(item, now), ",")),
+				title,
 			}
 		}),
 	}
@@ -206,15 +225,28 @@ func formatPhase(item *v1alpha1.WorkItem, now time.Time) string {
 	if now.Before(apiutil.RestoreDeadline(item, item.Status.ObservedGeneration)) {
 		return v1alpha1.ReasonAwaitingRestore
 	}
-	return printers.OrNone(displayPhase(item))
+	return printers.OrNone(displayPhase(itemquery.NewEntry(item, now)))
 }
 
-// displayPhase returns the item's phase, except that a digest is never overdue: it has that phase while it is being sent.
-func displayPhase(item *v1alpha1.WorkItem) v1alpha1.WorkItemPhase {
-	if item.Status.Phase == v1alpha1.PhaseOverdue && apiutil.IsDigest(item) {
+// displayPhase returns the phase to show for an item. The filters and the board use the entry's phase as well.
+func displayPhase(entry itemquery.Entry) v1alpha1.WorkItemPhase {
+	item := entry.Item
+	isDigestBeingSent := apiutil.IsDigest(item) && item.Status.Phase == v1alpha1.PhaseOverdue && deadline.Of(item).IsActive()
+	if isDigestBeingSent {
 		return "Digest"
 	}
-	return item.Status.Phase
+	if item.Status.ObservedGeneration == 0 {
+		return item.Status.Phase // A missing phase shows the user that no operator has seen the item.
+	}
+	return entry.Phase
+}
+
+// formatSnoozeEnd returns the SNOOZED UNTIL column. Unlike the one of -o wide, it omits a snooze that has ended.
+func formatSnoozeEnd(d deadline.Deadline, now time.Time) string {
+	if !d.IsSnoozedAt(now) {
+		return display.None
+	}
+	return printers.Timestamp(d.SnoozeEnd)
 }
 
 // formatNext returns the NEXT column.
@@ -238,9 +270,9 @@ func formatAcknowledgementExpiry(item *v1alpha1.WorkItem, now time.Time) string 
 	}
 	end := item.Spec.Acknowledgement.Until
 	if d.Phase == v1alpha1.PhaseOpen {
-		// The acknowledgement of an item that is not due yet ends at the due time at the latest.
-		if due := item.DueAt(); end == nil || due.Before(end) {
-			end = due
+		// The acknowledgement of an open item ends, at the latest, when the item becomes overdue.
+		if alert := deadline.Of(item).AlertTime; end == nil || alert.Before(end) {
+			end = alert
 		}
 	}
 	if end == nil {

@@ -40,12 +40,12 @@ func TestList_SortsOverdueFirstAndCompletedLast(t *testing.T) {
 func TestList_ShowsRelativeDueTime(t *testing.T) {
 	t.Parallel()
 	out, errOut, code := clitest.NewShell(t, interceptor.Funcs{}, clitest.SampleItems()...).Run("list")
-	want := `NAME          PHASE       PRIORITY   DUE        NEXT     ASSIGNEE   HAS IT   NOTIFIED   AGE         ACK EXPIRES
-d-very-late   Overdue     Normal     120m ago   <none>   <none>     <none>   Nobody     <unknown>   <none>
-c-late        Overdue     Normal     60m ago    <none>   <none>     <none>   Nobody     <unknown>   <none>
-e-soon        Open        Normal     in 60s     due      <none>     <none>   Nobody     <unknown>   <none>
-b-later       Open        Normal     in 3h      due      <none>     <none>   Nobody     <unknown>   <none>
-a-done        Completed   Normal     2d ago     <none>   <none>     <none>   Nobody     <unknown>   <none>
+	want := `NAME          PHASE       PRIORITY   DUE        NEXT     ASSIGNEE   HAS IT   NOTIFIED   AGE         ACK EXPIRES   SNOOZED UNTIL   PROBLEM   TITLE
+d-very-late   Overdue     Normal     120m ago   <none>   <none>     <none>   Nobody     <unknown>   <none>        <none>          <none>    Title of d-very-late
+c-late        Overdue     Normal     60m ago    <none>   <none>     <none>   Nobody     <unknown>   <none>        <none>          <none>    Title of c-late
+e-soon        Open        Normal     in 60s     due      <none>     <none>   Nobody     <unknown>   <none>        <none>          <none>    Title of e-soon
+b-later       Open        Normal     in 3h      due      <none>     <none>   Nobody     <unknown>   <none>        <none>          <none>    Title of b-later
+a-done        Completed   Normal     2d ago     <none>   <none>     <none>   Nobody     <unknown>   <none>        <none>          <none>    Title of a-done
 `
 	if code != cmdutil.ExitOK || errOut != "" || out != want {
 		t.Errorf("exit code %d, %s\n%s", code, errOut, cmp.Diff(want, out))
@@ -74,9 +74,9 @@ func TestList_MarksSnoozedItems(t *testing.T) {
 		item.Spec.SnoozedUntil = clitest.MetaTime(clitest.Now.Add(until))
 		return item
 	}
-	out, errOut, code := clitest.NewShell(t, interceptor.Funcs{}, makeSnoozedItem("off", 2*time.Hour), makeSnoozedItem("over", -time.Minute)).Run("list --no-headers")
-	want := `over   Open   Normal   60s ago            <none>   <none>   <none>   Nobody   <unknown>   <none>
-off    Open   Normal   in 120m, snoozed   due      <none>   <none>   Nobody   <unknown>   <none>
+	out, errOut, code := clitest.NewShell(t, interceptor.Funcs{}, makeSnoozedItem("off", 2*time.Hour), makeSnoozedItem("ended", -time.Minute)).Run("list --no-headers")
+	want := `ended   Open   Normal   60m ago            <none>   <none>   <none>   Nobody   <unknown>   <none>   <none>                 <none>   Title of ended
+off     Open   Normal   60m ago, snoozed   due      <none>   <none>   Nobody   <unknown>   <none>   2026-12-01T11:00:00Z   <none>   Title of off
 `
 	if code != cmdutil.ExitOK || errOut != "" || out != want {
 		t.Errorf("exit code %d, %s\n%s", code, errOut, cmp.Diff(want, out))
@@ -120,7 +120,8 @@ func TestList_ShowsWhenAnAcknowledgementExpires(t *testing.T) {
 	} {
 		s := clitest.NewShell(t, clitest.FakeOperator(nil), makeMovedItem(tc.due))
 		s.Run("ack x " + tc.flag)
-		if out, errOut, _ := s.Run("list"); !strings.HasSuffix(out, "   "+tc.want+"\n") {
+		out, errOut, _ := s.Run("list --no-headers")
+		if !strings.HasSuffix(out, "   "+tc.want+"   <none>   <none>   Title of x\n") {
 			t.Errorf("%+v:\n%s%s", tc, out, errOut)
 		}
 	}

@@ -145,7 +145,7 @@ func (q *listQuery) sortAndLimit(f *cmdutil.Factory, list *v1alpha1.WorkItemList
 // compareByPhaseAndDue is the default order: by the phase that the table shows, then by due time, namespace and name.
 func compareByPhaseAndDue(a, b itemquery.Entry) int {
 	return cmp.Or(
-		itemquery.RankPhase(displayPhase(a.Item))-itemquery.RankPhase(displayPhase(b.Item)),
+		itemquery.RankPhase(displayPhase(a))-itemquery.RankPhase(displayPhase(b)),
 		itemquery.CompareDue(a, b),
 		strings.Compare(a.Item.Namespace, b.Item.Namespace),
 		strings.Compare(a.Item.Name, b.Item.Name),

@@ -15,7 +15,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/internal/kube/lister"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
-	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
+	"github.com/workitem-operator/workitem-operator/internal/rules/itemquery"
 )
 
 // itemSelector selects active items. An empty field selects all.
@@ -44,10 +45,11 @@ func listActiveNames(ctx context.Context, f *cmdutil.Factory, s itemSelector) (m
 		if s.assignee != "" && !apiutil.IsSameAssignee(item.Spec.Assignee, s.assignee) {
 			return
 		}
-		if s.isOverdueOnly && displayPhase(item) != v1alpha1.PhaseOverdue {
+		entry := itemquery.NewEntry(item, f.Clock.Now())
+		if s.isOverdueOnly && displayPhase(entry) != v1alpha1.PhaseOverdue {
 			return
 		}
-		if lifecycle.IsActive(item) {
+		if deadline.Of(item).IsActive() {
 			names[item.Namespace] = append(names[item.Namespace], item.Name)
 		}
 	}

@@ -83,7 +83,7 @@ func printTimeline(w io.Writer, history timeline.Timeline, width int) error {
 		}
 		lines = append(lines, []string{
 			formatTimeRange(fact),
-			display.Sanitize(string(fact.What)),
+			display.Sanitize(cmp.Or(fact.Label, string(fact.What))),
 			cmp.Or(fact.Notification, "-"),
 			kindShortNames[fact.Source.Kind],
 			detail,

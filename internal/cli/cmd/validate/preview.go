@@ -120,7 +120,7 @@ func (v *validator) forecastItem(item *v1alpha1.WorkItem, created time.Time) (ou
 			Time:            at.In(v.now.Location()),
 			Namespace:       item.Namespace,
 			Item:            cmp.Or(item.Name, item.GenerateName),
-			DueTime:         item.DueAt().In(v.now.Location()),
+			DueTime:         item.CurrentDueTime().In(v.now.Location()),
 			Transition:      in.Transition,
 			EscalationLevel: in.EscalationLevel,
 			Provider:        in.ProviderName,

@@ -65,7 +65,7 @@ func (v *validator) checkItem(o object, item *v1alpha1.WorkItem) {
 	}
 	v.checkReminderUnits(o, "spec", lifecycle.CheckItemReminders(item, v.now))
 	v.collectReferences(o, "spec", &item.Spec)
-	if item.DueAt() != nil {
+	if item.CurrentDueTime() != nil {
 		v.checkTargets(o, "spec", item)
 		return
 	}

@@ -1,0 +1,72 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package explain
+
+import (
+	"cmp"
+	"strings"
+	"time"
+
+	"k8s.io/apimachinery/pkg/util/duration"
+
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/view/snapshot"
+)
+
+// describeDeadline states when the work is due, and any snooze. It reads the spec, so it also holds for an edit that the
+// controller has not seen yet.
+func (e explainer) describeDeadline() string {
+	d := deadline.Of(e.Item)
+	state := d.StateAt(e.Now)
+	if !d.IsActive() {
+		return "The item is " + strings.ToLower(string(state)) + "."
+	}
+	if state == deadline.Undated {
+		return "The item has no due time, so it never becomes overdue."
+	}
+	if d.IsSnoozedAt(e.Now) {
+		return e.describeSnoozedDeadline(d)
+	}
+	if state == deadline.Missed {
+		return "The item was due at " + e.formatTime(d.Due.Time) + "."
+	}
+	return "The item is due at " + e.formatTime(d.Due.Time) + "."
+}
+
+func (e explainer) describeSnoozedDeadline(d deadline.Deadline) string {
+	text := "The due time is " + apiutil.FormatTimestamp(d.Due) + ". The item is snoozed until " + e.formatTime(d.SnoozeEnd.Time) + "."
+	if late := e.Now.Sub(d.Due.Time); late >= time.Second {
+		text += " The work is " + duration.HumanDuration(late) + " late."
+	}
+	return text
+}
+
+// describePreviousDeadline returns a further sentence about the deadline before the current one, or "".
+func (e explainer) describePreviousDeadline() string {
+	previous := deadline.Of(e.Item).Previous
+	if previous == nil {
+		return ""
+	}
+	text := " The previous due time, " + apiutil.FormatTimestamp(previous.DueTime) + ", was completed"
+	if user := apiutil.DescribeUser(previous.By, previous.LinkUser); user != "" {
+		text += " by " + user
+	}
+	return text + "."
+}
+
+// describeWarnings returns a further sentence for each way in which the item is probably not what its users expect.
+func (e explainer) describeWarnings() string {
+	var text strings.Builder
+	for _, warning := range lifecycle.ListWarnings(e.Item) {
+		text.WriteString(" Warning: " + warning.Message + ".")
+	}
+	if reverted := deadline.Of(e.Item).Reverted; reverted != nil {
+		user := cmp.Or(apiutil.DescribeUser(reverted.By, reverted.LinkUser), "an unknown user")
+		text.WriteString(" Warning: the completion by " + user + " " + snapshot.RevertedCompletionClause +
+			". If a manifest sets spec.state, remove that field from it, and complete the item again.")
+	}
+	return text.String()
+}

@@ -45,7 +45,8 @@ func ListProblems(item *v1alpha1.WorkItem, now time.Time) []string {
 
 // isNoLongerWatched reports whether the operator has reconciled the item before, and is now late.
 func (e explainer) isNoLongerWatched() bool {
-	if e.Item.Status.ObservedGeneration == 0 || e.Item.DeletionTimestamp != nil {
+	wasReconciled := e.Item.Status.ObservedGeneration > 0 // The API server sets -1 for a new item.
+	if !wasReconciled || e.Item.DeletionTimestamp != nil {
 		return false
 	}
 	if !e.needsReconciliation(lifecycle.Evaluate(e.Item, nil, e.Now)) {

@@ -235,7 +235,8 @@ func displayPhase(entry itemquery.Entry) v1alpha1.WorkItemPhase {
 	if isDigestBeingSent {
 		return "Digest"
 	}
-	if item.Status.ObservedGeneration == 0 {
+	wasReconciled := item.Status.ObservedGeneration > 0 // The API server sets -1 for a new item.
+	if !wasReconciled {
 		return item.Status.Phase // A missing phase shows the user that no operator has seen the item.
 	}
 	return entry.Phase

@@ -18,7 +18,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
-	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 )
 
 // defaultWithin is the API server's default for spec.digest.within.
@@ -81,10 +81,11 @@ func (q *Query) Matches(item *v1alpha1.WorkItem, now time.Time) bool {
 		return false
 	}
 	// Compare the due time, not the end of a snooze. Otherwise, a snooze beyond the horizon would hide the item.
-	if due := item.CurrentDueTime(); due == nil || due.After(q.Horizon(now)) {
+	d := deadline.Of(item)
+	if d.Due == nil || d.Due.After(q.Horizon(now)) {
 		return false
 	}
-	isOpenTask := lifecycle.IsActive(item) && item.DeletionTimestamp == nil && !apiutil.IsDigest(item)
+	isOpenTask := d.IsActive() && item.DeletionTimestamp == nil && !apiutil.IsDigest(item)
 	return isOpenTask && q.Selector.Matches(labels.Set(item.Labels))
 }
 

@@ -15,6 +15,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/itemquery"
 	"github.com/workitem-operator/workitem-operator/internal/rules/message"
@@ -95,12 +96,14 @@ func (q *Query) formatDescription(sections []section, omissions []error, showAss
 }
 
 // isOverdue reports whether both the due time and any snooze have passed. The item must have a due time.
-func isOverdue(item *v1alpha1.WorkItem, now time.Time) bool { return !item.DueAt().After(now) }
+func isOverdue(item *v1alpha1.WorkItem, now time.Time) bool {
+	return !deadline.Of(item).AlertTime.After(now)
+}
 
 // isSnoozed reports whether an item has a running snooze that lasts beyond its due time.
 func isSnoozed(item *v1alpha1.WorkItem, now time.Time) bool {
-	overdueAt := item.DueAt() // The later of the due time and the end of the snooze.
-	return overdueAt.After(item.CurrentDueTime().Time) && overdueAt.After(now)
+	d := deadline.Of(item)
+	return d.IsSnoozedAt(now) && d.IsSnoozedPastDue()
 }
 
 // formatTitle returns a title such as "Weekly review (Ada): 2 overdue, 5 due within 30 days". If that is too long, only the
@@ -156,12 +159,13 @@ func (q *Query) formatLine(item *v1alpha1.WorkItem, s *section, showAssignee boo
 	if s.isCritical && isOverdue(item, now) { // In the other sections, the heading shows whether an item is overdue.
 		dueLabel = "overdue since "
 	}
-	details = append(details, dueLabel+q.formatTime(item.CurrentDueTime().Time, now))
+	d := deadline.Of(item)
+	details = append(details, dueLabel+q.formatTime(d.Due.Time, now))
 	if assignee := toLine(item.Spec.Assignee, maxAssignee); showAssignee && assignee != "" {
 		details = append(details, assignee)
 	}
 	if isSnoozed(item, now) {
-		details = append(details, "snoozed until "+q.formatTime(item.Spec.SnoozedUntil.Time, now))
+		details = append(details, "snoozed until "+q.formatTime(d.SnoozeEnd.Time, now))
 	}
 	if intent.IsAcknowledged(item) {
 		details = append(details, "acknowledged")

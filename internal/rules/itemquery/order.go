@@ -16,8 +16,8 @@ import (
 type SortKey string
 
 const (
-	// SortByUrgency starts with overdue items, by priority and then unacknowledged first. Upcoming work follows by due
-	// time, and finished items come last.
+	// SortByUrgency starts with overdue items, by priority and then unacknowledged first. Open work follows by due time,
+	// which puts snoozed items that are past due first. Finished items come last.
 	SortByUrgency SortKey = "urgency"
 	// SortByDue starts with the earliest due time and ends with the items that have none.
 	SortByDue SortKey = "due"

@@ -57,7 +57,7 @@ func Parse(params map[string][]string, validPhases []v1alpha1.WorkItemPhase, now
 		Phases:       p.parsePhases(validPhases),
 		Priorities:   parseChoices(p, ParamPriority, Priorities),
 		DueFrom:      p.parseTime(ParamDueFrom, now, startOfDay),
-		DueTo:        p.parseTime(ParamDueTo, now, endOfDay),
+		DueTo:        includeRepeatedHour(p.parseTime(ParamDueTo, now, endOfDay)),
 		Assignee:     p.parseAssignee(),
 		Acknowledged: p.parseAcknowledged(),
 	}
@@ -66,6 +66,17 @@ func Parse(params map[string][]string, validPhases []v1alpha1.WorkItemPhase, now
 	}
 	q.SortBy, q.IsDescending = p.parseOrder()
 	return q, p.err
+}
+
+// includeRepeatedHour moves the end of a day to its second occurrence, if it has one. In Santiago, daylight saving time ends
+// at midnight, so 23:00 follows the first 23:59:59 of that day.
+func includeRepeatedHour(end time.Time) time.Time {
+	const lastSecond = "23:59:59"
+	again := end.Add(time.Hour)
+	if end.Format(time.TimeOnly) == lastSecond && again.Format(time.TimeOnly) == lastSecond {
+		return again
+	}
+	return end
 }
 
 // parser reads parameters and keeps the first error.

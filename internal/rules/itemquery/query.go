@@ -14,6 +14,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
@@ -32,7 +33,7 @@ var (
 type Entry struct {
 	Item  *v1alpha1.WorkItem
 	Phase v1alpha1.WorkItemPhase
-	// Due is the later of the due time and the end of a snooze. It is zero if the item has no due time.
+	// Due is zero if the item has no due time. A snooze does not change it, so an entry can be Open and past due.
 	Due            time.Time
 	IsAcknowledged bool
 }
@@ -48,7 +49,7 @@ func NewEntry(item *v1alpha1.WorkItem, now time.Time) Entry {
 	case phase == v1alpha1.PhaseOverdue && apiutil.IsDigest(item):
 		phase = v1alpha1.PhaseOpen // A digest becomes overdue only to trigger its notification. It is not late work.
 	}
-	return Entry{Item: item, Phase: phase, Due: apiutil.TimeOf(item.DueAt()), IsAcknowledged: decision.IsAcknowledged}
+	return Entry{Item: item, Phase: phase, Due: apiutil.TimeOf(deadline.Of(item).Due), IsAcknowledged: decision.IsAcknowledged}
 }
 
 // Priority returns the item's priority, or the default for an item that the API server has not defaulted.

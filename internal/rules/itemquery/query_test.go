@@ -76,10 +76,10 @@ func TestSelectFiltersAndSorts(t *testing.T) {
 		"due-from=today&due-to=today":      "new snoozed",
 		"due-to=2026-12-01&phase=open":     "snoozed",
 		"due-from=2026-12-02":              "midnight",
-		"due-from=-2d&due-to=now":          "new old",
-		"due-from=now&due-to=1d":           "snoozed midnight",
-		"sort-by=due":                      "done acked old new snoozed midnight undated",
-		"sort-by=-.spec.dueTime":           "undated midnight snoozed new old acked done",
+		"due-from=-2d&due-to=now":          "new old snoozed",
+		"due-from=now&due-to=1d":           "midnight",
+		"sort-by=due":                      "done acked old snoozed new midnight undated",
+		"sort-by=-.spec.dueTime":           "undated midnight new snoozed old acked done",
 		"sort-by=priority":                 "new midnight undated old acked done snoozed",
 		"sort-by=name":                     "acked done midnight new old snoozed undated",
 		"sort-by=title":                    "acked done midnight old new snoozed undated",
@@ -97,6 +97,27 @@ func TestSelectFiltersAndSorts(t *testing.T) {
 		}
 		if got := strings.Join(names, " "); got != want {
 			t.Errorf("%s: got %q, want %q", text, got, want)
+		}
+	}
+}
+
+func TestDateFiltersUseTheDueTimeOfASnoozedItem(t *testing.T) {
+	t.Parallel()
+	lastSecond := time.Date(2026, 11, 18, 23, 59, 59, 0, now.Location())
+	item := wrappers.MakeWorkItem("late", "ops").Due(lastSecond).Obj()
+	item.Spec.SnoozedUntil = &metav1.Time{Time: now.AddDate(0, 0, 7)}
+	entry := itemquery.NewEntry(item, now)
+	for text, want := range map[string]bool{
+		"due-from=2026-11-18&due-to=2026-11-18": true,
+		"due-to=now":                            true,
+		"due-from=2026-11-19":                   false,
+		"due-from=now&due-to=30d":               false,
+		"phase=Open":                            true,
+		"phase=Overdue":                         false,
+	} {
+		q, err := parse(t, text)
+		if got := q.IsMatch(entry); got != want || err != nil {
+			t.Errorf("%s: got %t and %v, want %t", text, got, err, want)
 		}
 	}
 }

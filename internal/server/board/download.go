@@ -5,13 +5,9 @@ package board
 
 import (
 	"bytes"
-	"cmp"
 	"context"
 	"io"
-	"maps"
 	"net/http"
-	"slices"
-	"strings"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -20,7 +16,6 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/kube/lister"
-	"github.com/workitem-operator/workitem-operator/internal/rules/itemquery"
 	"github.com/workitem-operator/workitem-operator/internal/view/report"
 )
 
@@ -69,8 +64,8 @@ func (t *teamBoard) sendDownload(
 	return nil
 }
 
-// export returns the content of a download: the items that the viewer may see and that match the filters of v. An export holds
-// the histories of its items in memory, so it first waits until no other export is running.
+// export returns the content of a download: the deadlines that the viewer may see and that match the filters of v. An export
+// holds the histories of its items in memory, so it first waits until no other export is running.
 func (t *teamBoard) export(ctx context.Context, file download, inv *inventory, viewer *viewer, v *view) (*bytes.Buffer, error) {
 	ctx, stop := context.WithTimeout(ctx, exportTimeout)
 	defer stop()
@@ -81,15 +76,14 @@ func (t *teamBoard) export(ctx context.Context, file download, inv *inventory, v
 		return nil, ctx.Err()
 	}
 
+	selected := newSelection(viewer, v, inv.now)
 	out := report.New(report.Options{
 		Now:      inv.now,
 		TimeZone: report.FindZoneName(inv.now),
 		Selector: labels.Everything(),
-		Scope:    describeSelection(viewer, v),
-		Filter: func(item *v1alpha1.WorkItem) bool {
-			entry := itemquery.NewEntry(item, inv.now)
-			return viewer.isListed(entry) && v.query.IsMatch(entry)
-		},
+		Period:   selected.period,
+		Scope:    selected.describe(),
+		Filter:   selected.isMatch,
 	})
 
 	// The items come from the API server, because the mirror omits their histories.
@@ -122,23 +116,4 @@ func (t *teamBoard) export(ctx context.Context, file download, inv *inventory, v
 	var content bytes.Buffer
 	err := file.write(out, &content)
 	return &content, err
-}
-
-// describeSelection returns the description of the filters that is printed in a download, so that a reader knows that the file is
-// only a selection. An example is "items visible to ada, status unfinished, priority High".
-func describeSelection(viewer *viewer, v *view) string {
-	status := cmp.Or(v.params.Get(itemquery.ParamPhase), "unfinished")
-	parts := []string{"items visible to " + viewer.Name, "status " + status}
-	if viewer.isMineOnly {
-		parts = append(parts, "assigned to that user")
-	}
-	for _, param := range slices.Sorted(maps.Keys(v.params)) {
-		if param == itemquery.ParamPhase {
-			continue // parts already has the phase, under the name "status".
-		}
-		if slices.Contains(itemquery.FilterParams, param) {
-			parts = append(parts, param+" "+v.params.Get(param))
-		}
-	}
-	return strings.Join(parts, ", ")
 }

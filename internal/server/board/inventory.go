@@ -6,10 +6,12 @@ package board
 import (
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/itemquery"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 )
@@ -95,17 +97,25 @@ func (inv *inventory) count(isCounted func(itemquery.Entry) bool) (n int) {
 
 // summarize returns the heading of the board.
 func (inv *inventory) summarize() string {
-	overdue := inv.count(isOverdue)
-	unacknowledged := inv.count(func(e itemquery.Entry) bool { return isOverdue(e) && !e.IsAcknowledged })
-	switch {
-	case len(inv.entries) == 0:
+	if len(inv.entries) == 0 {
 		return "No work items"
-	case overdue == 0:
-		return "No overdue items"
-	case unacknowledged == 0:
-		return strconv.Itoa(overdue) + " overdue"
 	}
-	return strconv.Itoa(overdue) + " overdue, " + strconv.Itoa(unacknowledged) + " unacknowledged"
+	var parts []string
+	add := func(label string, isCounted func(itemquery.Entry) bool) {
+		if n := inv.count(isCounted); n > 0 {
+			parts = append(parts, strconv.Itoa(n)+" "+label)
+		}
+	}
+	add("overdue", isOverdue)
+	add("unacknowledged", func(e itemquery.Entry) bool { return isOverdue(e) && !e.IsAcknowledged })
+	add("past due and snoozed", func(e itemquery.Entry) bool {
+		d := deadline.Of(e.Item)
+		return d.StateAt(inv.now) == deadline.Missed && d.IsSnoozedAt(inv.now)
+	})
+	if len(parts) == 0 {
+		return "No overdue items"
+	}
+	return strings.Join(parts, ", ")
 }
 
 func isOverdue(e itemquery.Entry) bool { return e.Phase == v1alpha1.PhaseOverdue }

@@ -19,6 +19,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/kube/apierror"
 	"github.com/workitem-operator/workitem-operator/internal/notify/inspect"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
@@ -168,7 +169,7 @@ func (b *server) buildItemPage(ctx context.Context, key client.ObjectKey, loader
 	explanation := loader.Explain(ctx)
 	page := ui.Delivery{
 		BoardURL:    overviewLink,
-		State:       cmp.Or(describeState(item, item.Status.Phase, b.Clock.Now()), "Not reconciled yet"),
+		State:       cmp.Or(string(item.Status.Phase), "Not reconciled yet"),
 		IsOverdue:   item.Status.Phase == v1alpha1.PhaseOverdue,
 		Title:       item.Spec.Title,
 		Name:        key.String(),
@@ -180,9 +181,14 @@ func (b *server) buildItemPage(ctx context.Context, key client.ObjectKey, loader
 	for _, link := range item.Spec.Links {
 		page.Links = append(page.Links, ui.Link{Title: cmp.Or(strings.TrimSpace(link.Title), link.URL), URL: link.URL})
 	}
-	if due := item.DueAt(); !due.IsZero() { // DueAt is the end of a snooze, if that is after the due time.
-		page.Due = due.Local()
-		page.RelativeDue = display.RelativeTime(due, b.Clock.Now())
+	d := deadline.Of(item)
+	if d.Due != nil {
+		page.Due = d.Due.Local()
+		page.RelativeDue = display.RelativeTime(d.Due, b.Clock.Now())
+	}
+	if d.IsSnoozedAt(b.Clock.Now()) {
+		page.State = snoozedLabel
+		page.SnoozeEnd = d.SnoozeEnd.Local()
 	}
 	for _, unread := range loader.Snapshot.Unread {
 		page.ReadErrors = append(page.ReadErrors, "Could not read "+unread.Kind+" objects. "+apiutil.Capitalize(unread.Cause)+".")
@@ -229,7 +235,7 @@ func buildHistory(item *v1alpha1.WorkItem, now time.Time) ui.History {
 	formatTime := func(at time.Time) string { return at.Format(time.RFC3339) }
 	for i := range recorded.Actions {
 		action := &recorded.Actions[i]
-		reported := report.NewAction(action)
+		reported := report.NewAction(recorded.Actions, i)
 		out.Records = append(out.Records, ui.Record{
 			At:      apiutil.TimeOf(history.TimeOf(action)).Local(),
 			Summary: reported.Summarize(formatTime),

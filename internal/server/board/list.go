@@ -16,9 +16,9 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/diagnosis"
 	"github.com/workitem-operator/workitem-operator/internal/rules/itemquery"
-	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 	"github.com/workitem-operator/workitem-operator/internal/view/display"
 )
@@ -122,7 +122,7 @@ func (b *server) buildRow(ctx context.Context, entry itemquery.Entry, now time.T
 	item := entry.Item
 	out := ui.Row{
 		Title:       item.Spec.Title,
-		Phase:       describeState(item, entry.Phase, now),
+		Phase:       string(entry.Phase),
 		IsOverdue:   isOverdue(entry),
 		DueTime:     entry.Due.Local(),
 		Priority:    string(entry.Priority()),
@@ -141,11 +141,18 @@ func (b *server) buildRow(ctx context.Context, entry itemquery.Entry, now time.T
 
 	out.Link = "items/" + item.Namespace + "/" + item.Name
 	out.Name = b.formatName(item.Namespace, item.Name)
-	if entry.Due.IsZero() {
+	d := deadline.Of(item)
+	if d.Due == nil {
 		out.Due = "No due time"
-	} else if lifecycle.IsActive(item) { // A finished item shows only the absolute time, DueTime.
-		out.Due = display.FormatDue(item, now)
+	} else if d.IsActive() { // A finished item shows only the absolute time, DueTime.
+		out.Due = display.RelativeTime(d.Due, now)
 	}
+	out.IsPastDue = d.StateAt(now) == deadline.Missed
+	if d.IsSnoozedAt(now) {
+		out.Phase = snoozedLabel
+		out.SnoozeEnd = d.SnoozeEnd.Local()
+	}
+	out.Warning = describeWarning(d)
 	if entry.IsAcknowledged {
 		out.AcknowledgedBy = display.AcknowledgedBy(item, now)
 	}
@@ -195,7 +202,7 @@ func (b *server) describeDelivery(item *v1alpha1.WorkItem, notice diagnosis.Noti
 	if notice == diagnosis.NoticeNotDue {
 		return ""
 	}
-	if notice == diagnosis.NoticeNobody && lifecycle.IsActive(item) {
+	if notice == diagnosis.NoticeNobody && deadline.Of(item).IsActive() {
 		// The standard text adds "or the item ended before it was due", which cannot apply to an active item.
 		return "No providers to notify"
 	}

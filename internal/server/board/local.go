@@ -115,7 +115,9 @@ func (b *server) route(req *http.Request) (int, ui.Page) {
 		}
 	}
 	if path == listPath || path == monthsPath {
-		return b.serveOverview(req.Context(), b.loadInventory(), path, req.URL.RawQuery)
+		inv := b.loadInventory()
+		v, parseErr := parseView(path, req.URL.RawQuery, inv.now)
+		return b.serveOverview(req.Context(), inv, v, parseErr)
 	}
 	if key, ok := parseItemPath(path); ok {
 		return b.serveItem(req.Context(), key)

@@ -23,8 +23,8 @@ func endOfFinalMonth(now time.Time) time.Time {
 	return startOfNext.Add(-time.Second)
 }
 
-// buildMonths returns the table that counts the matching work by due time. It has a row for the overdue items, one for each
-// month, and one for all later work.
+// buildMonths returns the table that counts the matching work by due time. It has a row for the overdue items, one for any
+// other work that is past due, one for each month, and one for all later work.
 //
 // Finished items never match: for this page, parseView ignores the phase parameter and selects activePhases.
 func buildMonths(inv *inventory, v *view) *ui.Months {
@@ -33,13 +33,26 @@ func buildMonths(inv *inventory, v *view) *ui.Months {
 		IsOverdue: true,
 		URL:       v.buildURL(listPath, map[string]string{itemquery.ParamPhase: string(v1alpha1.PhaseOverdue)}),
 	}
+	// This work is not overdue, because it is snoozed or a schedule has failed to create its item.
+	pastDue := ui.Period{
+		Label: "Past due, snoozed or scheduled",
+		URL: v.buildURL(listPath, map[string]string{
+			itemquery.ParamPhase: string(v1alpha1.PhaseOpen + "," + itemquery.PhaseScheduled),
+			itemquery.ParamDueTo: "now",
+		}),
+	}
 	upcoming := listPeriods(inv.now, v)
 	for _, entry := range inv.listAll() {
 		if entry.Due.IsZero() || !v.query.IsMatch(entry) {
 			continue
 		}
-		period := &overdue
-		if !isOverdue(entry) {
+		var period *ui.Period
+		switch {
+		case isOverdue(entry):
+			period = &overdue
+		case !entry.Due.After(inv.now):
+			period = &pastDue
+		default:
 			period = &upcoming[findPeriodIndex(entry.Due, inv.now)]
 		}
 		period.Total++
@@ -52,24 +65,23 @@ func buildMonths(inv *inventory, v *view) *ui.Months {
 	}
 	out := &ui.Months{
 		Caption: "Unfinished work by month, in the board's time zone (" + inv.now.Format("MST") + ")",
-		Periods: append([]ui.Period{overdue}, upcoming...),
+		Periods: []ui.Period{overdue},
 	}
+	if pastDue.Total > 0 {
+		out.Periods = append(out.Periods, pastDue)
+	}
+	out.Periods = append(out.Periods, upcoming...)
 	for _, period := range out.Periods {
 		out.Largest = max(out.Largest, period.Total)
 	}
 	return out
 }
 
-// findPeriodIndex returns the row for a due time, as an index into the result of listPeriods: 0 for the current month, 1 for the
-// next month, and so on.
+// findPeriodIndex returns the row for a future due time, as an index into the result of listPeriods: 0 for the current month,
+// 1 for the next month, and so on.
 func findPeriodIndex(due, now time.Time) int {
 	due = due.In(now.Location())
 	monthsAhead := (due.Year()-now.Year())*12 + int(due.Month()-now.Month())
-	if monthsAhead < 0 {
-		// A schedule should have created this item in an earlier month, but has not. The item cannot be overdue before it exists,
-		// so it counts in the current month.
-		return 0
-	}
 	return min(monthsAhead, monthCount) // The last row is "Later".
 }
 
@@ -83,11 +95,10 @@ func listPeriods(now time.Time, v *view) []ui.Period {
 		// Use noon, because daylight saving time skips midnight in some time zones.
 		firstDay := time.Date(now.Year(), now.Month()+time.Month(i), 1, 12, 0, 0, 0, now.Location())
 
-		filters := map[string]string{itemquery.ParamPhase: string(v1alpha1.PhaseOpen + "," + itemquery.PhaseScheduled)}
-		// The current month has no start date, because its row also counts the items that a schedule should have created in
-		// earlier months.
-		if !isCurrentMonth {
-			filters[itemquery.ParamDueFrom] = firstDay.Format(time.DateOnly)
+		// The link sets no phase, so that a download from the list has the month's finished deadlines too.
+		filters := map[string]string{itemquery.ParamDueFrom: firstDay.Format(time.DateOnly)}
+		if isCurrentMonth {
+			filters[itemquery.ParamDueFrom] = "now" // Other rows count the work that is past due.
 		}
 		if isLater {
 			periods[i].Label = "Later"

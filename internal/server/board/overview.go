@@ -18,27 +18,26 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 )
 
-// serveOverview returns the overview page. path selects whether the page shows the list of items or the counts by month. If the
-// URL parameters are invalid, the page shows the filter form and the error, but no results.
-func (b *server) serveOverview(ctx context.Context, inv *inventory, path, rawQuery string) (int, ui.Board) {
-	v, err := parseView(path, rawQuery, inv.now)
+// serveOverview returns the overview page, with the list of items or the counts by month. v and parseErr are the results of
+// parseView. After an error, the page shows the filter form and the error, but no results.
+func (b *server) serveOverview(ctx context.Context, inv *inventory, v *view, parseErr error) (int, ui.Board) {
 	out := ui.Board{
 		Scope:   b.scope,
 		Summary: inv.summarize(),
 		Warning: b.describeStaleMirrors(),
-		Form:    v.buildForm(err),
+		Form:    v.buildForm(parseErr),
 		Views: []ui.Choice{
-			{Label: "Items", Value: v.buildURL(listPath, nil), IsSelected: path == listPath},
-			{Label: "Months", Value: v.buildURL(monthsPath, nil), IsSelected: path == monthsPath},
+			{Label: "Items", Value: v.buildURL(listPath, nil), IsSelected: v.path == listPath},
+			{Label: "Months", Value: v.buildURL(monthsPath, nil), IsSelected: v.path == monthsPath},
 		},
 		IsReloading: v.params.Has(paramReload),
 		ReloadURL:   v.buildReloadToggleURL(),
 	}
-	if err != nil {
-		out.Alerts = []ui.Note{{ID: "invalid", Text: apiutil.Capitalize(err.Error()) + ".", LinkText: "Show all items", URL: "./"}}
+	if parseErr != nil {
+		out.Alerts = []ui.Note{{ID: "invalid", Text: apiutil.Capitalize(parseErr.Error()) + ".", LinkText: "Show all items", URL: "./"}}
 		return http.StatusBadRequest, out
 	}
-	if path == monthsPath {
+	if v.path == monthsPath {
 		out.Months = buildMonths(inv, v)
 		out.Notes = noteUndatedItems(inv, v)
 	} else {

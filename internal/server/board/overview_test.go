@@ -24,6 +24,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/clitest"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/recurrence"
 	"github.com/workitem-operator/workitem-operator/internal/server/board"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
@@ -218,4 +219,41 @@ func TestBoard_ShowsASnoozedItemAsSnoozed(t *testing.T) {
 	item := clitest.MakeOverdueItem("late").Obj()
 	item.Spec.SnoozedUntil = clitest.MetaTime(clitest.Now.Add(time.Hour))
 	assertPage(t, newBoard(t, interceptor.Funcs{}, item), "", 1, "Snoozed")
+}
+
+func makeSnoozedItem(name string, dueInDays, snoozeDays int) *v1alpha1.WorkItem {
+	item := wrappers.MakeWorkItem(name, "ops").Title(name).Due(clitest.Now.AddDate(0, 0, dueInDays)).Obj()
+	item.Spec.SnoozedUntil = clitest.MetaTime(clitest.Now.AddDate(0, 0, snoozeDays))
+	return item
+}
+
+func TestBoard_ShowsTheDueTimeAndTheSnoozeSeparately(t *testing.T) {
+	t.Parallel()
+	b := newBoard(t, interceptor.Funcs{}, makeSnoozedItem("late", -13, 7))
+	assertPage(t, b, "", 1, "<h1>1 past due and snoozed</h1>", "Snoozed", "until", "2026-12-08T09:00:00Z", "13d ago", "2026-11-18T09:00:00Z")
+	assertPage(t, b, "items/ops/late", 0, "Due", "2026-11-18T09:00:00Z", "13d ago", "Snoozed until", "2026-12-08T09:00:00Z")
+	assertPage(t, b, "?due-to=2026-11-30", 1)
+	assertPage(t, b, "?due-from=2026-12-01", 0)
+	assertPage(t, b, "?phase=Overdue", 0)
+
+	b = newBoard(t, interceptor.Funcs{}, append(sampleItems(), makeSnoozedItem("late", -13, 7), makeSnoozedItem("early", 3, 7))...)
+	assertPage(t, b, "", 6, "<h1>2 overdue, 2 unacknowledged, 1 past due and snoozed</h1>")
+}
+
+func TestBoard_CountsSnoozedItemsByTheirDueTime(t *testing.T) {
+	t.Parallel()
+	b := newBoard(t, interceptor.Funcs{}, makeSnoozedItem("late", -13, 7), makeSnoozedItem("early", 3, 45), makeSnoozedItem("ended", -9, -1))
+	months := assertPage(t, b, "months", 16,
+		"Overdue", "<td>1</td>", "Past due", "<td>1</td>", "December 2026", "<td>1</td>", "January 2027</th>\n<td>0</td>")
+	assertPage(t, b, findLink(t, months, "Overdue"), 1, "items/ops/ended")
+	assertPage(t, b, findLink(t, months, "Past due[^<]*"), 1, "items/ops/late")
+	assertPage(t, b, findLink(t, months, "December 2026"), 1, "items/ops/early")
+}
+
+func TestBoard_RowNamesADueTimeThatAManifestDropped(t *testing.T) {
+	t.Parallel()
+	item := wrappers.MakeWorkItem("contract", "ops").Due(clitest.Now).Obj()
+	deadline.Renew(item, clitest.MetaTime(clitest.Now.AddDate(1, 0, 0)), deadline.Author{Time: clitest.Now})
+	item.Spec.DueTime = clitest.MetaTime(clitest.Now.AddDate(0, 0, 2))
+	assertPage(t, newBoard(t, interceptor.Funcs{}, item), "", 1, "2026-12-03T09:00:00Z", "replaced", "2027-12-01T09:00:00Z")
 }

@@ -45,19 +45,7 @@ type TeamOptions struct {
 
 // ServeTeam loads the items of all namespaces into a cache, and then serves the team board until ctx is done.
 func ServeTeam(ctx context.Context, o TeamOptions) error {
-	t := &teamBoard{
-		server: &server{Options: o.Options, scope: "Work items", allNamespaces: true},
-		access: &authorizer{reviewer: o.Reviewer, cache: cache.NewExpiringWithClock(o.Clock)},
-		pages: answers.NewUserPages(answers.Options{
-			Reader: o.Client, Writer: o.Client, ClusterName: o.ClusterName, Clock: clock.RealClock{}, Log: o.Log,
-		}, o.SessionKey),
-		log:       o.Log,
-		exporting: make(chan struct{}, 1),
-		limiters:  cache.NewExpiringWithClock(o.Clock),
-	}
-	if o.ClusterName != "" {
-		t.scope += " in " + o.ClusterName
-	}
+	t := newTeamBoard(o)
 	if err := t.startMirrors(ctx, &client.ListOptions{LabelSelector: labels.Everything()}); err != nil {
 		return err
 	}
@@ -84,6 +72,23 @@ type teamBoard struct {
 	exporting chan struct{}
 	// limiters maps the name of each active user to a rate limiter.
 	limiters *cache.Expiring
+}
+
+func newTeamBoard(o TeamOptions) *teamBoard {
+	t := &teamBoard{
+		server: &server{Options: o.Options, scope: "Work items", allNamespaces: true},
+		access: &authorizer{reviewer: o.Reviewer, cache: cache.NewExpiringWithClock(o.Clock)},
+		pages: answers.NewUserPages(answers.Options{
+			Reader: o.Client, Writer: o.Client, ClusterName: o.ClusterName, Clock: clock.RealClock{}, Log: o.Log,
+		}, o.SessionKey),
+		log:       o.Log,
+		exporting: make(chan struct{}, 1),
+		limiters:  cache.NewExpiringWithClock(o.Clock),
+	}
+	if o.ClusterName != "" {
+		t.scope += " in " + o.ClusterName
+	}
+	return t
 }
 
 // serveUser responds to the request of a signed-in user.
@@ -162,13 +167,11 @@ func (t *teamBoard) routeUser(w http.ResponseWriter, req *http.Request, user *si
 		// user gets the list page with the error instead of a file.
 		path = listPath
 	}
-	// parseErr only prevents a download. serveOverview parses the URL again, and puts the error on the page. Even after an error,
-	// v is usable for the links that personalize adds to that page.
 	v, parseErr := parseView(path, req.URL.RawQuery, inv.now)
 	if isDownload && parseErr == nil {
 		return 0, nil, t.sendDownload(req.Context(), w, file, inv, viewer, v)
 	}
-	status, page := t.serveOverview(req.Context(), inv, path, req.URL.RawQuery)
+	status, page := t.serveOverview(req.Context(), inv, v, parseErr)
 	viewer.personalize(&page, v)
 	return status, page, nil
 }
@@ -218,15 +221,25 @@ func (t *teamBoard) decorateItem(item *v1alpha1.WorkItem, page *ui.Item) {
 	if page.Form == nil || page.Form.Assignment == nil {
 		return
 	}
+	field := page.Form.Assignment
+	limit := describeAssignmentLimit(item)
+	if field.Warning != "" && limit != "" {
+		field.Warning += "; "
+	}
+	field.Warning += limit
+}
+
+// describeAssignmentLimit returns why a new assignee would not last, or "".
+func describeAssignmentLimit(item *v1alpha1.WorkItem) string {
 	// Check whether kubectl apply, Helm, Flux or Argo CD last wrote spec.assignee. If no manager owns the field,
 	// write.Manager is empty.
 	write, _ := snapshot.LastWrite(item, "spec", "assignee")
 	if snapshot.IsManifestManager(write.Manager) {
-		page.Form.Assignment.Warning = "set by a manifest, whose next sync reverts a change here"
-		return
+		return "set by a manifest, whose next sync reverts a change here"
 	}
 	isFromScheduleOrSource := !deadline.CanReschedule(item)
 	if isFromScheduleOrSource {
-		page.Form.Assignment.Warning = "for this item only, not for later ones of its schedule or source"
+		return "for this item only, not for later ones of its schedule or source"
 	}
+	return ""
 }

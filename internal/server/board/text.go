@@ -8,9 +8,9 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/kube/apierror"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/view/display"
 )
 
@@ -31,11 +31,21 @@ func (b *server) formatName(namespace, name string) string {
 	return name
 }
 
-// describeState returns the status label of an item: "Snoozed" during a snooze, and otherwise the phase. The answer page and the
-// report show "Snoozed" too.
-func describeState(item *v1alpha1.WorkItem, phase v1alpha1.WorkItemPhase, now time.Time) string {
-	if apiutil.IsSnoozedAt(item, now) {
-		return "Snoozed"
+// snoozedLabel is shown in place of the phase during a snooze, as on the answer page.
+const snoozedLabel = "Snoozed"
+
+// describeWarning returns a deadline's warning as a sentence that fits into a row, or "" if it has none.
+func describeWarning(d deadline.Deadline) string {
+	switch d.Warning {
+	case deadline.DueTimeDropped:
+		return "A manifest or an import replaced the due time " + d.Dropped.UTC().Format(time.RFC3339) + ", which a user had set."
+	case deadline.NotRenewed:
+		return "Completed without a next due time, although it has a renewal interval."
+	case deadline.CompletionOutdated:
+		return "Still active, because it was completed for an earlier due time."
+	case deadline.DueTimeCompleted:
+		return "The due time in its manifest is ignored, because it was already completed."
+	case deadline.NoWarning:
 	}
-	return string(phase)
+	return ""
 }

@@ -68,7 +68,7 @@ func (user *viewer) isListed(e itemquery.Entry) bool {
 func (user *viewer) personalize(page *ui.Board, v *view) {
 	page.User = user.Name
 	page.Views = user.listViews(v)
-	if page.List != nil && len(page.List.Rows) > 0 {
+	if page.List != nil {
 		user.addDownloads(page, v)
 	}
 	if len(user.itemNamespaces) == 0 {
@@ -107,6 +107,15 @@ func (user *viewer) listViews(v *view) []ui.Choice {
 // addDownloads adds the links that export the list with its current filters. If the user may see any schedules, the list can
 // include scheduled work, so a note explains which download has it too.
 func (user *viewer) addDownloads(page *ui.Board, v *view) {
+	switch {
+	case v.query.HasDueRange():
+		// The period can have deadlines even if the list is empty, as when all its items were renewed.
+		page.DownloadLabel = "Download the deadlines of this period"
+	case len(page.List.Rows) > 0:
+		page.DownloadLabel = "Download these items"
+	default:
+		return
+	}
 	for _, file := range downloads {
 		page.Downloads = append(page.Downloads, ui.Link{Title: file.label, URL: v.buildURL(file.path, nil)})
 	}

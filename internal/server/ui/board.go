@@ -49,8 +49,9 @@ var LivePolicy = strings.NewReplacer(
 type Board struct {
 	// User is the name of the signed-in user, if any.
 	User string
-	// Downloads link to exports of the results.
-	Downloads []Link
+	// Downloads link to exports of the results, and DownloadLabel introduces them.
+	Downloads     []Link
+	DownloadLabel string
 	// Scope describes which items the board shows, such as "Namespace ops".
 	Scope string
 	// Summary is a short status summary, which the filters do not affect.
@@ -130,9 +131,14 @@ type Row struct {
 	Priority    string
 	IsImportant bool
 	// Due is the due time relative to now, and DueTime the absolute time. Both may be unset.
-	Due       string
-	DueTime   time.Time
-	IsOverdue bool
+	Due     string
+	DueTime time.Time
+	// IsOverdue is true in the phase Overdue. IsPastDue is also true during a snooze.
+	IsOverdue, IsPastDue bool
+	// SnoozeEnd is zero unless the item is snoozed.
+	SnoozeEnd time.Time
+	// Warning is a sentence about the deadline, or empty. Its timestamps are in UTC.
+	Warning string
 	// AcknowledgedBy is empty if the item is unacknowledged, and Assignee if it is unassigned.
 	AcknowledgedBy, Assignee string
 	// Next describes the next scheduled notification, if any.

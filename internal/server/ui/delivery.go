@@ -25,6 +25,8 @@ type Delivery struct {
 	// Due is the due time, or zero if there is none. RelativeDue is the same time relative to now.
 	Due         time.Time
 	RelativeDue string
+	// SnoozeEnd is zero unless the item is snoozed.
+	SnoozeEnd time.Time
 	// Facts are additional details of the item.
 	Facts []Fact
 	// Description and Links are user input.

@@ -103,6 +103,7 @@ func (r *Report) describeEvent(item *Item) string {
 	for i := range item.Deadlines {
 		d := &item.Deadlines[i]
 		heading := "Due " + r.formatDueTime(d.DueTime) + " (" + r.TimeZone + "): " + d.Outcome.Label()
+		heading += prefixIfSet(", snoozed until ", r.formatTime(d.SnoozedUntil, minuteLayout))
 		lines := append([]string{heading}, r.describeActions(d)...)
 		paragraphs = append(paragraphs, strings.Join(lines, "\n"))
 	}

@@ -14,12 +14,18 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
+	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 )
 
 // listDeadlines divides an item's history by the due time that each entry refers to, and decides the outcome of each.
 func listDeadlines(item *v1alpha1.WorkItem, h *v1alpha1.History, now time.Time) []Deadline {
-	current := toUTC(item.CurrentDueTime())
+	present := deadline.Of(item)
+	current := toUTC(present.Due)
 	actions := listActions(item, h)
+	if h.DroppedActions > 0 {
+		actions = restoreCompletion(actions, present)
+	}
 	var deadlines []Deadline
 	findOrAdd := func(due time.Time) *Deadline {
 		i := slices.IndexFunc(deadlines, func(d Deadline) bool { return d.DueTime.Equal(due) })
@@ -40,9 +46,14 @@ func listDeadlines(item *v1alpha1.WorkItem, h *v1alpha1.History, now time.Time) 
 		d := findOrAdd(due)
 		d.Notifications = append(d.Notifications, NewNotification(&n))
 	}
+	if present.Origin == deadline.Moved && present.Previous == nil && item.Spec.DueTime != nil {
+		findOrAdd(toUTC(item.Spec.DueTime)) // A user has moved this due time, even if the history no longer shows it.
+	}
 	deadlines[0].decideCurrent(item, actions, now)
 	for i := 1; i < len(deadlines); i++ {
-		deadlines[i].decideEarlier(toUTC(h.StartTime))
+		d := &deadlines[i]
+		isRenewed := present.Origin == deadline.Renewed && d.DueTime.Equal(toUTC(present.Previous.DueTime))
+		d.decideEarlier(toUTC(h.StartTime), isRenewed)
 	}
 	for i := range deadlines {
 		deadlines[i].decideAssignee(item, actions)
@@ -59,11 +70,12 @@ func NewNotification(n *v1alpha1.DeliveryRecord) Notification {
 	}
 }
 
-// NewAction converts a record of an item's history, without its recorded time.
-func NewAction(a *v1alpha1.ActionRecord) Action {
+// NewAction converts actions[i] of an item's history, without its recorded time.
+func NewAction(actions []v1alpha1.ActionRecord, i int) Action {
+	a := &actions[i]
 	return Action{
 		Type: a.Type, By: a.By, LinkUser: a.LinkUser, Note: apiutil.OmitLinkName(a.Note, a.LinkUser),
-		Time: toUTC(a.Time), Until: toUTC(a.Until), Assignee: a.Assignee,
+		Time: toUTC(a.Time), Until: toUTC(a.Until), Assignee: a.Assignee, Undone: history.FindUndone(actions, i),
 		NewDueTime: toUTC(a.NewDueTime), dueTime: toUTC(a.DueTime), previousAssignee: a.PreviousAssignee,
 	}
 }
@@ -77,8 +89,8 @@ func listActions(item *v1alpha1.WorkItem, h *v1alpha1.History) []Action {
 	}
 	actions := make([]Action, len(h.Actions))
 	for i, a := range h.Actions {
-		actions[i] = NewAction(&a)
-		actions[i].Note = expandNote(a.Note, &item.Spec)
+		actions[i] = NewAction(h.Actions, i)
+		actions[i].Note = expandNote(a.Note, item)
 		if i < stored { // The others carry the time of the export, although they may be years old.
 			actions[i].RecordedTime = toUTC(a.RecordedTime)
 		}
@@ -86,16 +98,36 @@ func listActions(item *v1alpha1.WorkItem, h *v1alpha1.History) []Action {
 	return actions
 }
 
+// restoreCompletion adds the completion that the spec still has, if the history has dropped its record. It is then older
+// than all other actions.
+func restoreCompletion(actions []Action, d deadline.Deadline) []Action {
+	c := cmp.Or(d.Completion, d.Previous)
+	if c == nil {
+		return actions
+	}
+	due := toUTC(cmp.Or(c.DueTime, d.Due))
+	isItsRecord := func(a Action) bool {
+		return a.Type == v1alpha1.ActionCompleted && (a.dueTime.Equal(due) || c.DueTime == nil)
+	}
+	if slices.ContainsFunc(actions, isItsRecord) {
+		return actions
+	}
+	restored := Action{Type: v1alpha1.ActionCompleted, By: c.By, LinkUser: c.LinkUser, Note: c.Note, Time: toUTC(c.Time), dueTime: due}
+	return slices.Insert(actions, 0, restored)
+}
+
 // expandNote returns the complete text of a note that the history has truncated, if the spec still has it.
-func expandNote(note string, spec *v1alpha1.WorkItemSpec) string {
+func expandNote(note string, item *v1alpha1.WorkItem) string {
 	start, isTruncated := strings.CutSuffix(note, "…")
 	const minTruncatedBytes = 1000 // A shorter note ends with the user's own ellipsis.
 	if !isTruncated || len(start) < minTruncatedBytes {
 		return note
 	}
+	spec := &item.Spec
+	completion := deadline.LastCompletion(item)
 	switch {
-	case spec.Completion != nil && strings.HasPrefix(spec.Completion.Note, start):
-		return spec.Completion.Note
+	case completion != nil && strings.HasPrefix(completion.Note, start):
+		return completion.Note
 	case spec.LastAction != nil && strings.HasPrefix(spec.LastAction.Note, start):
 		return spec.LastAction.Note
 	case spec.Acknowledgement != nil && strings.HasPrefix(spec.Acknowledgement.Note, start):
@@ -120,18 +152,20 @@ func findDueTimeAt(actions []Action, at, current time.Time) time.Time {
 
 // decideCurrent takes the outcome from the spec, which is right even if the history has gaps.
 func (d *Deadline) decideCurrent(item *v1alpha1.WorkItem, actions []Action, now time.Time) {
-	state := item.Wanted()
-	if state == v1alpha1.StateActive {
+	d.IsCurrent = true
+	present := deadline.Of(item)
+	if present.IsActive() {
 		d.Outcome = OutcomeOpen
-		if !d.DueTime.IsZero() && !now.Before(d.DueTime) {
+		if present.StateAt(now) == deadline.Missed {
 			d.Outcome = OutcomeOverdue
 			d.OverdueSeconds = now.Unix() - d.DueTime.Unix()
 		}
-		if apiutil.IsSnoozedAt(item, now) {
-			d.SnoozedUntil = toUTC(item.Spec.SnoozedUntil)
+		if present.IsSnoozedAt(now) {
+			d.SnoozedUntil = toUTC(present.SnoozeEnd)
 		}
 		return
 	}
+	state := item.Wanted()
 	// The action may belong to an earlier deadline: a finished item can stay finished when its due time moves.
 	last := Action{Type: v1alpha1.ActionType(state)}
 	for _, a := range actions {
@@ -150,7 +184,10 @@ func (d *Deadline) decideCurrent(item *v1alpha1.WorkItem, actions []Action, now 
 
 // decideEarlier takes the outcome from the last completion or cancellation that was not undone. Without one, the
 // deadline ended when it was moved.
-func (d *Deadline) decideEarlier(historyStart time.Time) {
+//
+// isRenewed is true if the spec shows that the deadline's completion still stands. The order of the actions can suggest
+// otherwise, as when a user undoes a snooze and renews the item within one second.
+func (d *Deadline) decideEarlier(historyStart time.Time, isRenewed bool) {
 	var finished Action
 	moved := Action{Type: v1alpha1.ActionRescheduled}
 	for _, a := range d.Actions {
@@ -158,7 +195,10 @@ func (d *Deadline) decideEarlier(historyStart time.Time) {
 		case v1alpha1.ActionCompleted, v1alpha1.ActionCancelled:
 			finished = a
 		case v1alpha1.ActionReopened:
-			finished = Action{}
+			isOnlySilence := a.Undone == history.UndoneSnooze || a.Undone == history.UndoneAcknowledgement
+			if !isOnlySilence && !isRenewed {
+				finished = Action{}
+			}
 		case v1alpha1.ActionRescheduled:
 			moved = a
 		case v1alpha1.ActionAcknowledged, v1alpha1.ActionSnoozed, v1alpha1.ActionAssigned:

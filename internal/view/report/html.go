@@ -27,7 +27,6 @@ func (r *Report) WriteHTML(w io.Writer) error {
 		"formatDueTime": r.formatDueTime,
 		"formatSeconds": func(seconds int64) string { return duration.HumanDuration(time.Duration(seconds) * time.Second) },
 		"describeUser":  apiutil.DescribeUser,
-		"findStatus":    findStatus,
 		"listEntries":   r.listEntries,
 		"describeGaps":  r.describeGaps,
 		"lower":         func(o Outcome) string { return strings.ToLower(string(o)) },
@@ -36,24 +35,15 @@ func (r *Report) WriteHTML(w io.Writer) error {
 		return err
 	}
 	rows := r.listRows()
-	counts := map[Outcome]int{}
+	snoozed := 0
 	for _, row := range rows {
-		counts[findStatus(row.Deadline)]++
+		if !row.Deadline.SnoozedUntil.IsZero() {
+			snoozed++
+		}
 	}
 	return page.Execute(w, map[string]any{
-		"Report": r, "Scope": r.describeScope(), "Period": r.describePeriod(), "Rows": rows,
-		"Statuses": append(slices.Clone(outcomes), statusSnoozed), "Counts": counts,
+		"Report": r, "Scope": r.describeScope(), "Period": r.describePeriod(), "Rows": rows, "Outcomes": outcomes, "Snoozed": snoozed,
 	})
-}
-
-// statusSnoozed is what the board and the answer page show too. CSV and JSON keep the outcome, on which scripts depend.
-const statusSnoozed Outcome = "Snoozed"
-
-func findStatus(d *Deadline) Outcome {
-	if d.SnoozedUntil.IsZero() {
-		return d.Outcome
-	}
-	return statusSnoozed
 }
 
 // entry is a line in the history of a deadline.

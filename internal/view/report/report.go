@@ -35,8 +35,8 @@ type Options struct {
 	// Namespace and Selector are those of the list request. An empty Namespace means all.
 	Namespace string
 	Selector  labels.Selector
-	// Filter, if set, selects the items, and Scope then describes the selection.
-	Filter func(*v1alpha1.WorkItem) bool
+	// Filter, if set, selects among the deadlines of the period, and Scope then describes the selection.
+	Filter func(*v1alpha1.WorkItem, *Deadline) bool
 	Scope  string
 }
 
@@ -65,14 +65,13 @@ func New(o Options) *Report {
 // AddItem adds an item with those of its deadlines that belong to the period, if there are any.
 func (r *Report) AddItem(source *v1alpha1.WorkItem) {
 	r.existing.Add(source)
-	if apiutil.IsDigest(source) || !r.isSelected(source) {
+	if apiutil.IsDigest(source) {
 		return
 	}
 	h := history.Of(source, r.ExportTime)
 	item := newItem(source)
 	item.History = newCoverage(source, h)
-	deadlines := listDeadlines(source, h, r.ExportTime)
-	item.Deadlines = slices.DeleteFunc(deadlines, func(d Deadline) bool { return !d.isIn(r.options.Period) })
+	item.Deadlines = r.selectDeadlines(source, h)
 	if len(item.Deadlines) == 0 {
 		return
 	}
@@ -87,8 +86,21 @@ func (r *Report) AddItem(source *v1alpha1.WorkItem) {
 	}
 }
 
-func (r *Report) isSelected(item *v1alpha1.WorkItem) bool {
-	return r.options.Filter == nil || r.options.Filter(item)
+// selectDeadlines returns the deadlines of an item that are in the period and pass the filter. It decides for every format, in
+// the plugin and on the board. A caller must not select items by their current due time first, because a renewal moves
+// that out of the period.
+func (r *Report) selectDeadlines(item *v1alpha1.WorkItem, h *v1alpha1.History) []Deadline {
+	var selected []Deadline
+	for _, d := range listDeadlines(item, h, r.ExportTime) {
+		if d.isIn(r.options.Period) && r.passesFilter(item, &d) {
+			selected = append(selected, d)
+		}
+	}
+	return selected
+}
+
+func (r *Report) passesFilter(item *v1alpha1.WorkItem, d *Deadline) bool {
+	return r.options.Filter == nil || r.options.Filter(item, d)
 }
 
 func newItem(source *v1alpha1.WorkItem) Item {

@@ -30,10 +30,11 @@ func (r *Report) AddSchedule(s *v1alpha1.WorkItemSchedule) error {
 	}
 	items, err := r.existing.ListScheduledItems(s, window, r.ExportTime)
 	for i := range items {
-		if !r.isSelected(&items[i]) {
+		item := newItem(&items[i])
+		d := &Deadline{DueTime: item.DueTime, Outcome: OutcomeOpen, Assignee: item.Assignee, IsCurrent: true}
+		if !r.passesFilter(&items[i], d) {
 			continue
 		}
-		item := newItem(&items[i])
 		item.schedule = s.Name
 		r.upcoming = append(r.upcoming, item)
 	}

@@ -13,6 +13,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 )
 
 const (
@@ -123,10 +124,13 @@ func (a Action) Summarize(formatTime func(time.Time) string) string {
 		text += " to " + formatTime(a.NewDueTime)
 	case a.Type == v1alpha1.ActionAssigned:
 		text += " to " + cmp.Or(a.Assignee, "no assignee")
-	case a.Type == v1alpha1.ActionReopened && !a.Until.IsZero():
-		text += " and snoozed"
-	}
-	if !a.Until.IsZero() {
+	case a.Type == v1alpha1.ActionReopened:
+		text = a.Undone.Describe()
+		// Releasing an acknowledgement leaves an earlier snooze in place, and sets none.
+		if !a.Until.IsZero() && a.Undone != history.UndoneAcknowledgement {
+			text += " and snoozed until " + formatTime(a.Until)
+		}
+	case !a.Until.IsZero():
 		text += " until " + formatTime(a.Until)
 	}
 	return text + prefixIfSet(" by ", apiutil.DescribeUser(a.By, a.LinkUser))

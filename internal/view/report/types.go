@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 	"github.com/workitem-operator/workitem-operator/internal/rules/recurrence"
 )
 
@@ -90,6 +91,8 @@ type Deadline struct {
 	SnoozedUntil  time.Time      `json:"snoozedUntil,omitzero"`
 	Actions       []Action       `json:"actions"`
 	Notifications []Notification `json:"notifications"`
+	// IsCurrent is true for the due time that the item has now.
+	IsCurrent bool `json:"-"`
 }
 
 // Action is a user action. It repeats the fields of the API, so that a change there does not change the export.
@@ -103,6 +106,8 @@ type Action struct {
 	Until        time.Time           `json:"until,omitzero"`
 	Assignee     string              `json:"assignee,omitempty"`
 	NewDueTime   time.Time           `json:"newDueTime,omitzero"`
+	// Undone is what a Reopened action undid, if the history shows it.
+	Undone history.Undone `json:"undone,omitempty"`
 
 	dueTime          time.Time
 	previousAssignee *string

@@ -1,0 +1,96 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package board
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/itemquery"
+	"github.com/workitem-operator/workitem-operator/internal/view/report"
+)
+
+// selection is what a download contains. Without a due range, that is the listed items with all their deadlines. A due
+// range is the period of the report, as for "kubectl workitem export", and the other filters then apply to each deadline.
+type selection struct {
+	viewer *viewer
+	view   *view
+	now    time.Time
+	period report.Period
+	// query has the filters of the view, other than the due range.
+	query itemquery.Query
+}
+
+func newSelection(viewer *viewer, v *view, now time.Time) *selection {
+	s := &selection{viewer: viewer, view: v, now: now, query: v.query}
+	if !v.query.HasDueRange() {
+		return s
+	}
+	// Due times are whole seconds. A bound such as "now" is not.
+	s.period.From = v.query.DueFrom.Truncate(time.Second)
+	if !v.query.DueTo.IsZero() {
+		s.period.To = v.query.DueTo.Truncate(time.Second).Add(time.Second) // DueTo is included, and the end of a period is not.
+	}
+	s.query.DueFrom = time.Time{}
+	s.query.DueTo = time.Time{}
+	// The list omits finished items by default, but a report without them would show that nothing was completed.
+	if !v.params.Has(itemquery.ParamPhase) || slices.Equal(v.query.Phases, allPhases) {
+		s.query.Phases = nil
+	}
+	return s
+}
+
+// isMatch reports whether a deadline of the period belongs in the download.
+func (s *selection) isMatch(item *v1alpha1.WorkItem, d *report.Deadline) bool {
+	entry := itemquery.NewEntry(item, s.now)
+	if s.view.query.HasDueRange() && !d.IsCurrent {
+		entry = newEarlierEntry(item, d)
+	}
+	return s.viewer.isListed(entry) && s.query.IsMatch(entry)
+}
+
+// phasesByOutcome has no phase for a due time that was moved, so only a download of all phases includes it.
+var phasesByOutcome = map[report.Outcome]v1alpha1.WorkItemPhase{
+	report.OutcomeCompletedOnTime: v1alpha1.PhaseCompleted,
+	report.OutcomeCompletedLate:   v1alpha1.PhaseCompleted,
+	report.OutcomeCompleted:       v1alpha1.PhaseCompleted,
+	report.OutcomeCancelled:       v1alpha1.PhaseCancelled,
+}
+
+// newEarlierEntry returns an item as it was when an earlier deadline ended. For example, ada has renewed a contract that is
+// now open and assigned to bob. The deadline that she met is completed, and is hers.
+func newEarlierEntry(item *v1alpha1.WorkItem, d *report.Deadline) itemquery.Entry {
+	earlier := *item
+	if !d.IsAssigneeUnknown {
+		earlier.Spec.Assignee = d.Assignee
+	}
+	return itemquery.Entry{Item: &earlier, Phase: phasesByOutcome[d.Outcome], Due: d.DueTime}
+}
+
+// describe returns the description of the filters that is printed in a download, so that a reader knows that the file is
+// only a selection. An example is "items visible to ada, status unfinished, priority High".
+func (s *selection) describe() string {
+	params := s.view.params
+	status := cmp.Or(params.Get(itemquery.ParamPhase), "unfinished")
+	if len(s.query.Phases) == 0 {
+		status = itemquery.AllPhases
+	}
+	parts := []string{"items visible to " + s.viewer.Name, "status " + status}
+	if s.viewer.isMineOnly {
+		parts = append(parts, "assigned to that user")
+	}
+	for _, param := range slices.Sorted(maps.Keys(params)) {
+		if param == itemquery.ParamPhase {
+			continue // parts already has the phase, under the name "status".
+		}
+		if slices.Contains(itemquery.FilterParams, param) {
+			parts = append(parts, param+" "+params.Get(param))
+		}
+	}
+	return strings.Join(parts, ", ")
+}

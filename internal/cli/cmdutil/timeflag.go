@@ -21,7 +21,7 @@ import (
 )
 
 // TimeExamples lists example formats of a future time, for help and error messages.
-const TimeExamples = `17:00, tomorrow, "monday 14:00", 14d, 2027-03-01 or "2027-03-01 09:00"`
+const TimeExamples = `17:00, tomorrow, "monday 14:00", 14d, 3mo, 2027-03-01 or "2027-03-01 09:00"`
 
 // DefaultTimeOfDay is used when a date is given without a time.
 const DefaultTimeOfDay = 9 * time.Hour
@@ -38,7 +38,7 @@ type TimeFlags struct {
 // AddTimeFlags adds the mutually exclusive flags --for and --until.
 func AddTimeFlags(cmd *cobra.Command) *TimeFlags {
 	m := &TimeFlags{flags: cmd.Flags()}
-	cmd.Flags().StringVar(&m.duration, "for", "", "`duration` of the snooze or acknowledgement, such as 90m, 2h, 3d or 1w")
+	cmd.Flags().StringVar(&m.duration, "for", "", "`duration` of the snooze or acknowledgement, such as 90m, 2h, 3d, 1w or 3mo")
 	cmd.Flags().StringVar(&m.until, "until", "",
 		"`time` at which the snooze or acknowledgement ends (local unless a zone is given), such as "+TimeExamples)
 	cmd.MarkFlagsMutuallyExclusive("for", "until")
@@ -54,11 +54,11 @@ func (m *TimeFlags) Resolve(now time.Time) (*metav1.Time, error) {
 		}
 		return ParseFutureFlag("until", m.until, now)
 	}
-	span, err := model.ParseDuration(m.duration)
-	if err != nil || span <= 0 {
+	end, ok := addDuration(m.duration, now)
+	if !ok || !end.After(now) {
 		return nil, UsageErrorf("invalid --for value %q: %s", m.duration, suggestDuration(m.duration, now))
 	}
-	return apiutil.Timestamp(now.Add(time.Duration(span))), nil
+	return apiutil.Timestamp(end), nil
 }
 
 // CheckNotEmpty rejects flags that were set to an empty value, as in --until "$END" with an unset variable.
@@ -130,7 +130,7 @@ func (m *TimeFlags) ConsumeArgs(args []string, now time.Time) []string {
 	// Try the last two arguments, as in "monday 14:00", and then only the last one.
 	for from := max(len(args)-2, 1); from < len(args); from++ {
 		text := strings.Join(args[from:], " ")
-		if _, err := model.ParseDuration(text); err == nil {
+		if _, isDuration := addDuration(text, now); isDuration {
 			m.duration = text
 			return args[:from]
 		}
@@ -154,10 +154,19 @@ func RejoinTimeArg(value *string, args []string) []string {
 
 // parseTime parses a duration from now, or a date in the time zone of now.
 func parseTime(text string, now time.Time) (time.Time, error) {
-	if span, err := model.ParseDuration(text); err == nil && span > 0 {
-		return now.Add(time.Duration(span)), nil
+	if at, ok := addDuration(text, now); ok && at.After(now) {
+		return at, nil
 	}
 	return datetime.ParseFrom(text, now, DefaultTimeOfDay)
+}
+
+// addDuration returns the time at which a duration from now ends. Months and years follow the calendar.
+func addDuration(text string, now time.Time) (end time.Time, ok bool) {
+	if months, ok := datetime.ParseMonths(text); ok {
+		return months.After(now, 1), true
+	}
+	span, err := model.ParseDuration(text)
+	return now.Add(time.Duration(span)), err == nil
 }
 
 var (
@@ -185,7 +194,7 @@ func suggestDuration(text string, now time.Time) string {
 	case isTime:
 		return "this is a time, not a duration; use --until"
 	}
-	return "use a duration such as 90m, 2h, 3d or 1w"
+	return "use a duration such as 90m, 2h, 3d, 1w or 3mo"
 }
 
 // suggestTime returns a hint for an invalid time.

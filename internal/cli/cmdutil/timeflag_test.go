@@ -28,6 +28,10 @@ func TestTimeFlags_ParsesSupportedFormats(t *testing.T) {
 	for text, want := range map[TimeFlags]string{
 		{duration: "90m"}:                    "2026-12-31T17:30:00Z",
 		{duration: "1w"}:                     "2027-01-07T16:00:00Z",
+		{duration: "2mo"}:                    "2027-02-28T16:00:00Z",
+		{duration: "2y"}:                     "2028-12-31T16:00:00Z", // 2028 has 366 days.
+		{until: "3mo"}:                       "2027-03-31T16:00:00Z",
+		{until: "1y6mo"}:                     "2028-06-30T16:00:00Z",
 		{until: "17:30"}:                     "2026-12-31T16:30:00Z",
 		{until: "09:00"}:                     "2027-01-01T08:00:00Z",
 		{until: "2027-01-04 09:00"}:          "2027-01-04T08:00:00Z",
@@ -92,6 +96,8 @@ func TestTimeFlags_ExplainsInvalidValues(t *testing.T) {
 		{duration: "0s"}:            "use a duration such as",
 		{duration: "-2h"}:           "use a duration such as",
 		{duration: "soon"}:          "use a duration such as",
+		{duration: "0mo"}:           "use a duration such as",
+		{until: "3 months"}:         "3mo",
 		{duration: "2"}:             "add a unit, such as 2m, 2h or 2d",
 		{duration: "1.5h"}:          "such as 1h30m",
 		{until: "soon"}:             "use a time such as",
@@ -122,6 +128,7 @@ func TestTimeFlags_ConsumesTrailingTime(t *testing.T) {
 		TimeFlags
 	}{
 		"x 2h":                    {"x", TimeFlags{duration: "2h"}},
+		"x 3mo":                   {"x", TimeFlags{duration: "3mo"}},
 		"x y 3d":                  {"x y", TimeFlags{duration: "3d"}},
 		"x 17:30":                 {"x", TimeFlags{until: "17:30"}},
 		"x 2026-12-02 09:00":      {"x", TimeFlags{until: "2026-12-02 09:00"}},

@@ -176,8 +176,8 @@ func (p *parser) parseOrder() (key SortKey, isDescending bool) {
 	return findChoice(p, ParamSortBy, keyText, SortKeys), isDescending
 }
 
-// parseTime parses a date, "now", or a period from now such as 30d or -7d. timeOfDay applies to a date without a time. The
-// result is zero if the parameter is unset.
+// parseTime parses a date, "now", or a period from now such as 30d, 3mo or -7d. timeOfDay applies to a date without a time.
+// The result is zero if the parameter is unset.
 func (p *parser) parseTime(param string, now time.Time, timeOfDay time.Duration) time.Time {
 	text := p.readText(param)
 	if text == "" {
@@ -186,19 +186,12 @@ func (p *parser) parseTime(param string, now time.Time, timeOfDay time.Duration)
 	if strings.EqualFold(text, "now") {
 		return now
 	}
-	unsigned, isPast := strings.CutPrefix(text, "-")
-	if period, err := datetime.ParsePeriod(unsigned); err == nil {
-		if period < time.Hour { // A user may write 3m for three months. Three minutes would silently match too little.
-			p.reject(param, text, "m means minutes, and the shortest period is 1h; for months, use days such as 90d")
-		}
-		if isPast {
-			period = -period
-		}
-		return now.Add(period)
-	}
-	at, err := datetime.ParseFrom(text, now, timeOfDay)
+	at, err := datetime.ParseRelativeBound(text, now)
 	if errors.Is(err, datetime.ErrFormat) {
-		p.reject(param, text, "use a date such as 2027-03-01, today or now, or a period from now such as 30d or -7d")
+		at, err = datetime.ParseFrom(text, now, timeOfDay)
+	}
+	if errors.Is(err, datetime.ErrFormat) {
+		p.reject(param, text, "use a date such as 2027-03-01, today or now, or a period from now such as 30d, 3mo or -7d")
 	} else if err != nil {
 		p.reject(param, text, err.Error())
 	}

@@ -80,6 +80,8 @@ func TestSelectFiltersAndSorts(t *testing.T) {
 		"due-from=now&due-to=1d":           "midnight",
 		"sort-by=due":                      "done acked old snoozed new midnight undated",
 		"sort-by=-.spec.dueTime":           "undated midnight new snoozed old acked done",
+		"due-from=now&due-to=3mo":          "midnight",
+		"due-from=-1y&due-to=now":          "new old acked snoozed done",
 		"sort-by=priority":                 "new midnight undated old acked done snoozed",
 		"sort-by=name":                     "acked done midnight new old snoozed undated",
 		"sort-by=title":                    "acked done midnight old new snoozed undated",

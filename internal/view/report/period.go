@@ -53,12 +53,15 @@ func newPeriod(year, index, length int, zone *time.Location) Period {
 	return Period{From: datetime.StartOfDay(first, zone), To: datetime.StartOfDay(first.AddDate(0, length, 0), zone)}
 }
 
-// ParseBound parses one end of a period in the time zone of now. A date or "today" gives that whole day. For a time, From
-// equals To.
+// ParseBound parses one end of a period in the time zone of now. A date or "today" gives that whole day. For a time, or
+// a period from now such as 3mo, From equals To.
 func ParseBound(text string, now time.Time) (Period, error) {
 	text = strings.TrimSpace(text)
 	if strings.EqualFold(text, "today") {
 		text = now.Format(time.DateOnly)
+	}
+	if at, err := datetime.ParseRelativeBound(text, now); !errors.Is(err, datetime.ErrFormat) {
+		return Period{From: at, To: at}, err
 	}
 	at, isDay, err := datetime.Parse(text, now.Location())
 	switch {

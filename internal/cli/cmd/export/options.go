@@ -33,7 +33,7 @@ func (o *options) addFlags(flags *pflag.FlagSet) {
 	flags.BoolVarP(&o.allNamespaces, "all-namespaces", "A", false, "export items in all namespaces")
 	flags.StringVarP(&o.selector, "selector", "l", "", "filter by label `selector`, such as team=sre")
 	flags.StringVar(&o.period, "period", "", "calendar `period`, such as "+report.PeriodExamples)
-	flags.StringVar(&o.from, "from", "", "first `date` of the period, such as 2026-10-01 or today, or the time at which it starts")
+	flags.StringVar(&o.from, "from", "", "first `date` of the period, such as 2026-10-01, today or -3mo, or the time at which it starts")
 	flags.StringVar(&o.to, "to", "", "last `date` of the period, which is included, or the time at which it ends")
 	flags.StringVar(&o.timeZone, "time-zone", "", "time `zone` of the period and the report, such as Europe/Berlin; local by default")
 	flags.StringVarP(&o.format, "output", "o", "",

@@ -87,6 +87,7 @@ must name a provider.`,
 			return err
 		}
 		f.WarnAboutTimeRange(o.due)
+		f.WarnAboutMinutes(o.due, item)
 		if due := item.Spec.DueTime; due != nil && due.Before(apiutil.Timestamp(now)) {
 			f.Notef("%s is in the past, so %s is overdue immediately", printers.LocalTime(due, now), name)
 		}

@@ -46,7 +46,7 @@ func addQueryFlags(cmd *cobra.Command) *listQuery {
 	flags.Bool(itemquery.ParamAcknowledged, false, "list only acknowledged items; --acknowledged=false lists the others")
 	flags.String(itemquery.ParamDueFrom, "", "list items due at or after this `time`, such as 2027-03-01, today, now or -7d")
 	flags.String(itemquery.ParamDueTo, "",
-		"list items due at or before this `time`, such as 2027-03-31 or 30d; a date includes the whole day")
+		"list items due at or before this `time`, such as 2027-03-31, 30d or 3mo; a date includes the whole day")
 	flags.String(itemquery.ParamSortBy, "",
 		"sort by `key`: "+itemquery.FormatChoices(itemquery.SortKeys)+"; a leading - reverses the order")
 	flags.BoolVar(&q.hasScheduled, "scheduled", false,

@@ -49,3 +49,20 @@ func TestList_ShowsScheduledWorkOnRequest(t *testing.T) {
 		t.Errorf("after the first item was created:\n%s", out)
 	}
 }
+
+func TestCreate_WarnsAboutADueTimeInMinutesBesideDays(t *testing.T) {
+	t.Parallel()
+	const warning = "Warning: 6m is in minutes, not months; write 6mo for months, or 0h6m to confirm minutes"
+	for flags, want := range map[string]string{
+		"--due 6m --remind 30d":    warning,
+		"--due 6m --remind 1h,1mo": warning,
+		"--due 6m --renew 1y":      warning,
+		"--due 6m --repeat 1d":     warning,
+		"--due 6m":                 "!in minutes",
+		"--due 6m --remind 2m":     "!in minutes",
+		"--due 0h6m --remind 30d":  "!in minutes",
+		"--due 6mo --remind 30d":   "!in minutes|due 2027-06-01T09:00:00Z",
+	} {
+		runImportCases(t, map[string]importCase{flags: {runs: []importRun{{file: "create a --dry-run=client " + flags, output: want}}}})
+	}
+}

@@ -55,6 +55,19 @@ func TestValidate_ExcludesPaths(t *testing.T) {
 	})
 }
 
+func TestValidate_ChecksTheTimeZoneOfARenewal(t *testing.T) {
+	t.Parallel()
+	const flags = "--known-provider mail"
+	runCases(t, map[string]testCase{
+		"known": {formatItem(due + "renewal: {every: 1y, timeZone: Europe/Berlin}, " + notify), flags, 0, "0 errors"},
+		"unknown": {
+			formatItem(due + "renewal: {every: 1y, timeZone: Berlin}, " + notify), flags, 1,
+			`spec.renewal.timeZone: unknown time zone "Berlin"; use Europe/Berlin`,
+		},
+		"completed": {formatItem(due + "state: Completed, renewal: {every: 1y, timeZone: Berlin}"), flags, 1, "unknown time zone"},
+	})
+}
+
 func TestValidate_AdvisoriesDoNotFailStrict(t *testing.T) {
 	t.Parallel()
 	const flags, months = "--strict --known-provider mail", "reminders: [{before: 6m}], "

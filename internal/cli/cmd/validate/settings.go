@@ -56,6 +56,9 @@ func decodeAndCheck[T any](o object, stored *unstructured.Unstructured, check fu
 }
 
 func (v *validator) checkItem(o object, item *v1alpha1.WorkItem) {
+	if renewal := item.Spec.Renewal; renewal != nil {
+		v.checkTimeZone(o, "spec.renewal.timeZone", &renewal.TimeZone)
+	}
 	if !lifecycle.IsActive(item) {
 		return
 	}

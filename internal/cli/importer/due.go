@@ -6,12 +6,16 @@ package importer
 import (
 	"cmp"
 	"errors"
+	"slices"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/internal/cli/spreadsheet"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 )
 
 const monthsPerYear = 12
@@ -44,8 +48,54 @@ func (p *parser) setDue(entry *Entry, cell spreadsheet.Cell) error {
 	entry.Item.Spec.DueTime = due.at
 	entry.localDue = due.local
 	entry.dateOrder = due.order
+	if due.isDay {
+		entry.dueDay = due.day
+	}
+	entry.zoneName = cmdutil.NameZone(due.day)
 	entry.filled = append(entry.filled, FieldDue)
 	return nil
+}
+
+// setZoneName gives an entry the time zone of the due column unless its cell names one, and stores it with the renewal interval.
+func (p *parser) setZoneName(entry *Entry) {
+	if entry.zoneName == "" {
+		entry.zoneName = cmdutil.NameZone(p.Now.In(cmp.Or(p.dueColumn.zone, p.Zone)))
+	}
+	if renewal := entry.Item.Spec.Renewal; renewal != nil {
+		renewal.TimeZone = entry.zoneName
+	}
+}
+
+// isOnDueDay reports whether a row's due cell has no time of day, and names the day of the given time.
+func (e *Entry) isOnDueDay(at *metav1.Time) bool {
+	if e.dueDay.IsZero() || at == nil {
+		return false
+	}
+	zone := e.dueDay.Location()
+	return datetime.StartOfDay(at.In(zone), zone).Equal(e.dueDay)
+}
+
+// resolveDueDay returns the entry with the due time that its cell means for an item. A cell without a time of day names the
+// deadline that the item has completed on that day, or that a user has set for it. If a user has moved the item to 08:00 and
+// completed it, the default of 09:00 would otherwise be a new deadline.
+func (e *Entry) resolveDueDay(item *v1alpha1.WorkItem) *Entry {
+	d := deadline.Of(item)
+	var known []*metav1.Time
+	if completion := cmp.Or(d.Completion, d.Previous); completion != nil {
+		known = append(known, completion.DueTime)
+	}
+	if d.Origin != deadline.FromManifest {
+		known = append(known, d.Due)
+	}
+	known = append(known, d.Dropped)
+	i := slices.IndexFunc(known, e.isOnDueDay)
+	if i < 0 {
+		return e
+	}
+	resolved := *e
+	resolved.Item = e.Item.DeepCopy()
+	resolved.Item.Spec.DueTime = known[i].DeepCopy()
+	return &resolved
 }
 
 // warnOfUnlikelyDue warns about a due date that is valid, but may not be what the user meant.

@@ -110,12 +110,8 @@ var changeChecks = []struct {
 	},
 	{
 		func(c *Change) bool {
-			if !c.isMoved() || !lifecycle.IsActive(c.After) {
-				return false
-			}
-			until := c.After.Spec.SnoozedUntil
-			isSnoozed := isLater(until, &c.now)
-			return isSnoozed && isLater(until, c.After.CurrentDueTime())
+			d := deadline.Of(c.After)
+			return c.isMoved() && d.IsSnoozedAt(c.now.Time) && d.IsSnoozedPastDue()
 		},
 		`the item is snoozed past its new due time, so its notifications wait until the snooze ends; use "reopen" to end it`,
 	},
@@ -141,6 +137,12 @@ func (c *Change) isRetitled() bool {
 // isMoved reports whether a change gives an existing item another due time.
 func (c *Change) isMoved() bool {
 	return c.Before != nil && !c.Before.CurrentDueTime().Equal(c.After.CurrentDueTime())
+}
+
+// IsDueTimeKept reports whether a row has a new date that does not change when its item is due. For example, the file catches
+// up with a renewal, or corrects a date that is already completed.
+func (c *Change) IsDueTimeKept() bool {
+	return c.Before != nil && !c.isMoved() && !c.Before.Spec.DueTime.Equal(c.After.Spec.DueTime)
 }
 
 // IsFinishing reports whether a change completes or cancels an item, or creates one in such a state.
@@ -170,7 +172,7 @@ func hasOpenDeadline(item *v1alpha1.WorkItem) bool {
 
 // ListWarnings describes the rows whose notifications may differ from what the user expects.
 func (p *Plan) ListWarnings() []string {
-	warnings := slices.Clone(p.renameWarnings)
+	warnings := slices.Concat(p.renameWarnings, p.listDroppedWarnings())
 	for i := range p.Changes {
 		change := &p.Changes[i]
 		// This finds a reminder such as 3m, which means minutes but was probably meant as months.

@@ -45,7 +45,7 @@ var specFields = []itemField{
 	newSpecField("reminders", "", func(s *v1alpha1.WorkItemSpec) *[]v1alpha1.Reminder { return &s.Reminders }, formatReminders),
 	newTextField("repeatEvery", "", func(s *v1alpha1.WorkItemSpec) *string { return &s.RepeatEvery }),
 	newSpecField("escalations", "", func(s *v1alpha1.WorkItemSpec) *[]v1alpha1.EscalationStep { return &s.Escalations }, formatEscalations),
-	newSpecField("renewal", "", func(s *v1alpha1.WorkItemSpec) **v1alpha1.Renewal { return &s.Renewal }, formatRenewal),
+	{name: "renewal", format: formatRenewal, set: setRenewal},
 	{name: stateName, column: FieldStatus, format: formatState, set: setState},
 }
 
@@ -108,9 +108,20 @@ func formatEscalations(steps []v1alpha1.EscalationStep) string {
 	})
 }
 
-func formatRenewal(r *v1alpha1.Renewal) string {
+// formatRenewal omits the time zone, so that running an import in another zone or with another version changes no item.
+func formatRenewal(item *v1alpha1.WorkItem) string {
+	r := item.Spec.Renewal
 	if r == nil {
 		return ""
 	}
 	return r.Every + " from " + string(cmp.Or(r.From, v1alpha1.RenewFromDueTime))
+}
+
+// setRenewal copies a renewal interval, but keeps the time zone that an item already has.
+func setRenewal(to, from *v1alpha1.WorkItem) {
+	previous := to.Spec.Renewal
+	to.Spec.Renewal = from.Spec.Renewal
+	if previous != nil && previous.TimeZone != "" {
+		to.Spec.Renewal.TimeZone = previous.TimeZone
+	}
 }

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 )
 
 // merge updates an item from its row with a three-way merge, as kubectl apply does. The base is the item's record of the last
@@ -32,9 +32,11 @@ func (im *Import) merge(item *v1alpha1.WorkItem, entry *Entry) (kept []string) {
 	// An unchanged due cell leaves the due time alone, unless the user asks to read the cell in another time zone. Decide this
 	// first: a zone applies only to an active item, and mergeCompletion may complete the item.
 	isDueUnchanged := entry.localDue == base.LocalDue && !im.shouldApplyZone(item, &base)
+	resolved := entry.resolveDueDay(item)
 	// A row that is done and has a later due date completes the old due time. Handle that before mergeFields replaces that time.
-	base.mergeCompletion(item, entry)
-	kept = im.mergeFields(item, entry, &base, isDueUnchanged)
+	base.mergeCompletion(item, resolved)
+	kept = im.mergeFields(item, entry, resolved.Item, &base, isDueUnchanged)
+	im.updateRenewalZone(item, entry, &base)
 
 	base.rememberKey(entry)
 	base.rememberDue(entry)
@@ -56,14 +58,20 @@ func (im *Import) merge(item *v1alpha1.WorkItem, entry *Entry) (kept []string) {
 // item, even if a user has edited the field in the cluster, and updates base. kept names the fields whose value is unchanged in
 // the file, and which keep a user's edit.
 //
+// The hashes are those of entry, which do not depend on the item. The values are copied from resolved; see resolveDueDay.
 // isDueUnchanged means that the due cell is the same as in the last import, and that no new time zone is to be applied.
-func (im *Import) mergeFields(item *v1alpha1.WorkItem, entry *Entry, base *record, isDueUnchanged bool) (kept []string) {
-	fromRow := entry.Item.DeepCopy() // field.set would otherwise share pointers and slices between the entry and the item.
+func (im *Import) mergeFields(
+	item *v1alpha1.WorkItem, entry *Entry, resolved *v1alpha1.WorkItem, base *record, isDueUnchanged bool,
+) (kept []string) {
+	fromRow := resolved.DeepCopy() // field.set would otherwise share pointers and slices between the entry and the item.
 	for _, field := range listFields(fromRow) {
 		lastHash := cmp.Or(base.Cells[field.name], base.Flags[field.name])
 		isEditedInCluster := hashText(field.format(item)) != lastHash
+		if field.name == dueTimeName && entry.isOnDueDay(item.Spec.DueTime) {
+			isEditedInCluster = false // The item agrees with the cell, whatever its time of day is.
+		}
 
-		value := field.format(fromRow)
+		value := field.format(entry.Item)
 		if value == "" {
 			// An emptied cell clears the field, but does not erase a value that a user has set in the cluster.
 			if im.shouldClear(field, base) {
@@ -110,7 +118,7 @@ func (im *Import) shouldClear(field itemField, base *record) bool {
 // unchanged. The user must ask for that, with --time-zone or with a new zone in the header. Running the same import on a machine
 // in another zone must not move any deadline.
 func (im *Import) shouldApplyZone(item *v1alpha1.WorkItem, base *record) bool {
-	if !lifecycle.IsActive(item) || item.IsRescheduled() {
+	if d := deadline.Of(item); !d.IsActive() || d.Origin != deadline.FromManifest {
 		return false // A new spec.dueTime could reopen a completed item, or override the date of a renewal.
 	}
 	if im.HeaderZone != "" {
@@ -118,4 +126,23 @@ func (im *Import) shouldApplyZone(item *v1alpha1.WorkItem, base *record) bool {
 		return im.HeaderZone != base.HeaderZone
 	}
 	return im.IsZoneChosen
+}
+
+// updateRenewalZone replaces the time zone of an item's renewal interval if the user has given the import another zone.
+func (im *Import) updateRenewalZone(item *v1alpha1.WorkItem, entry *Entry, base *record) {
+	renewal := item.Spec.Renewal
+	if renewal == nil || renewal.TimeZone == "" {
+		return // Without a zone of its own, an interval uses the one in the record.
+	}
+	if im.hasNewZone(base) {
+		renewal.TimeZone = entry.zoneName
+	}
+}
+
+// hasNewZone reports whether the header or --time-zone names another time zone than the last import used.
+func (im *Import) hasNewZone(base *record) bool {
+	if im.HeaderZone != "" {
+		return im.HeaderZone != base.HeaderZone
+	}
+	return im.IsZoneChosen && im.Zone.String() != cmp.Or(base.HeaderZone, base.TimeZone)
 }

@@ -4,9 +4,13 @@
 package importer
 
 import (
+	"time"
+
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
@@ -33,11 +37,10 @@ func (r *record) mergeCompletion(item *v1alpha1.WorkItem, entry *Entry) {
 // updateCompletionTime copies a row's new date of completion to an item that an earlier import has completed. It does not change
 // a completion that a user made in the cluster.
 func updateCompletionTime(item *v1alpha1.WorkItem, entry *Entry) {
-	completion := item.Spec.Completion
-	hasImportedCompletion := completion != nil && completion.Note == completionNote
-	// The completion of an active item keeps its time, because it belongs to an earlier deadline or was undone.
-	if hasImportedCompletion && !lifecycle.IsActive(item) {
-		completion.Time = entry.Item.Spec.Completion.Time
+	// A completion that belongs to an earlier deadline or was undone keeps its time.
+	completion := deadline.Of(item).Completion
+	if completion != nil && completion.Note == completionNote {
+		deadline.Complete(item, completion.DueTime, newAuthor(deadline.LastCompletion(entry.Item).Time))
 	}
 }
 
@@ -122,11 +125,7 @@ func formatState(item *v1alpha1.WorkItem) string {
 // cancels an active item, or completes it for its current due time. An unfinished row reopens the item.
 func setState(item, row *v1alpha1.WorkItem) {
 	if row.Spec.State == notFinished {
-		if isCompletedByUser(item) {
-			return // Clearing the status does not undo a user's completion.
-		}
-		item.Spec.State = v1alpha1.StateActive
-		item.Spec.Completion = nil
+		reopen(item)
 		return
 	}
 	if !lifecycle.IsActive(item) {
@@ -138,31 +137,55 @@ func setState(item, row *v1alpha1.WorkItem) {
 	}
 	// If a user has completed the row's deadline and renewed the item, "done" must not complete the next deadline too.
 	if row.Spec.State == v1alpha1.StateCompleted && !isRenewedPast(item, row.Spec.DueTime) {
-		complete(item, row.Spec.Completion.Time)
+		complete(item, deadline.LastCompletion(row).Time)
 	}
+}
+
+// reopen undoes the completion or the cancellation that an import has made. The due time and a snooze do not change.
+func reopen(item *v1alpha1.WorkItem) {
+	if isCompletedByUser(item) {
+		return // Clearing the status does not undo a user's completion.
+	}
+	d := deadline.Of(item)
+	if d.Origin == deadline.Renewed && d.IsActive() {
+		return // The status was cleared for the next deadline, which is already active.
+	}
+	deadline.Reopen(item, time.Time{})
+	deadline.SetSnooze(item, d.SnoozeEnd)
 }
 
 // isCompletedByUser reports whether an item has a completion that does not come from an import. An import marks its own with
 // completionNote.
 func isCompletedByUser(item *v1alpha1.WorkItem) bool {
-	if item.Spec.Completion == nil {
+	completion := deadline.LastCompletion(item)
+	if completion == nil {
 		return item.Spec.State == v1alpha1.StateCompleted // An import always records a completion, but kubectl patch does not.
 	}
-	return item.Spec.Completion.Note != completionNote
+	return completion.Note != completionNote
 }
 
-// complete completes an item for its current due time. It names no user, because the file does not say who did the work. at is
-// nil if the file does not say when.
+// complete completes an item for its current due time. If a correction of that due time has dropped a renewal, the item is
+// renewed to the dropped date again.
 func complete(item *v1alpha1.WorkItem, at *metav1.Time) {
-	lifecycle.Action{Note: completionNote}.Complete(item)
-	item.Spec.Completion.Time = at
+	if next := deadline.FindDroppedRenewal(item); next != nil {
+		deadline.Renew(item, next, newAuthor(at))
+		return
+	}
+	deadline.Complete(item, item.CurrentDueTime(), newAuthor(at))
+}
+
+// newAuthor returns the author of an imported completion. It names no user, because the file does not say who did the work. at
+// is nil if the file does not say when.
+func newAuthor(at *metav1.Time) deadline.Author {
+	return deadline.Author{Note: completionNote, Time: apiutil.TimeOf(at)}
 }
 
 // isRenewedPast reports whether a user has already completed the given due time, or a later one, and renewed the item in the
 // cluster. A row that still has that due time is then out of date.
 func isRenewedPast(item *v1alpha1.WorkItem, due *metav1.Time) bool {
-	isRenewed := item.IsRescheduled() && item.Spec.Completion != nil
-	return isRenewed && !isLater(due, item.Spec.Completion.DueTime)
+	d := deadline.Of(item)
+	isRenewed := d.Origin != deadline.FromManifest && d.Previous != nil
+	return isRenewed && !isLater(due, d.Previous.DueTime)
 }
 
 // isLater reports whether both times are set, and a is after b.

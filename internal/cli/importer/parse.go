@@ -87,6 +87,10 @@ type Entry struct {
 	dueCell dateCell
 	// dateOrder is the order of day and month in which dueCell was read, if that is certain.
 	dateOrder DateOrder
+	// dueDay is the start of the day in a due cell that has no time of day, and otherwise zero.
+	dueDay time.Time
+	// zoneName is the IANA name of the time zone in which the due cell is read, or empty if that zone has none.
+	zoneName string
 	// localDue and localDone are the due time and the completion time in the form of parsedDate.local, or empty.
 	localDue, localDone string
 
@@ -239,6 +243,7 @@ func (p *parser) parseRow(entry *Entry) {
 			p.addError(entry.cells, field, err)
 		}
 	}
+	p.setZoneName(entry)
 	p.setStatus(entry)
 	p.checkKey(entry)
 	// Validate only a row without errors. An invalid cell leaves its field unset, so the schema could report the same mistake

@@ -11,6 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
@@ -170,6 +171,11 @@ func (c *Change) ListDifferences() []Difference {
 		if field.column == FieldStatus {
 			// Compare the effective states. A later due time makes a completed item active, but spec.state stays Completed.
 			before, after = string(c.Before.Wanted()), string(c.After.Wanted())
+		}
+		if field.name == dueTimeName {
+			// A user may have renewed or rescheduled the item since spec.dueTime was imported.
+			before = apiutil.FormatTimestamp(c.Before.CurrentDueTime())
+			after = apiutil.FormatTimestamp(c.After.CurrentDueTime())
 		}
 		// An empty priority means Normal, so a change between the two is not a difference.
 		if field.column == FieldPriority {

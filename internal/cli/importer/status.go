@@ -7,9 +7,12 @@ import (
 	"strings"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/spreadsheet"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 )
 
 const (
@@ -38,14 +41,15 @@ func (p *parser) setStatus(entry *Entry) {
 // setCompletion sets spec.completion for a row that is done. The time of completion comes from the completed-at column, or else
 // from a date in the status column. The time stays unset if neither cell has a valid, unambiguous date.
 func (p *parser) setCompletion(entry *Entry) {
-	entry.Item.Spec.Completion = &v1alpha1.Completion{Note: completionNote, DueTime: entry.Item.Spec.DueTime}
+	var at *metav1.Time
 	for _, field := range []Field{FieldCompletedAt, FieldStatus} {
 		if dates := p.listDoneDates(entry, field); len(dates) == 1 {
 			entry.localDone = dates[0].local
-			p.setCompletionTime(entry, dates[0])
-			return
+			at = p.findCompletionTime(entry, dates[0])
+			break
 		}
 	}
+	deadline.Complete(entry.Item, entry.Item.Spec.DueTime, newAuthor(at))
 }
 
 // decideState returns the state of a row: Completed, Cancelled or notFinished. A status that is not empty always decides. The
@@ -93,9 +97,9 @@ func (p *parser) decideState(entry *Entry) v1alpha1.WorkItemState {
 	return p.classifyCompletionDate(entry)
 }
 
-// setCompletionTime records when the work was done. It leaves the time unset if the date is in the future, or if it is before
-// 1970, which the WorkItem schema rejects.
-func (p *parser) setCompletionTime(entry *Entry, done parsedDate) {
+// findCompletionTime returns when the work was done. It returns nil if the date is in the future, or if it is before 1970, which
+// the WorkItem schema rejects.
+func (p *parser) findCompletionTime(entry *Entry, done parsedDate) *metav1.Time {
 	at := done.at
 	due := entry.Item.CurrentDueTime()
 	// A date without a time gets the default time of day, such as 09:00. Work that was due at 08:00 on the same day would then
@@ -106,11 +110,12 @@ func (p *parser) setCompletionTime(entry *Entry, done parsedDate) {
 	}
 	if at.After(p.Now.Add(maxZoneOffset)) {
 		p.warn(entry.Row, "counts as done, although the date of completion is in the future; if the work is only planned, clear that cell")
-		return
+		return nil
 	}
 	// A time up to maxZoneOffset ahead is left unset too, but without a warning. It is probably just today's date, which means
 	// 09:00 even in an import at 08:00.
-	if at.Unix() >= 0 && !at.After(p.Now) {
-		entry.Item.Spec.Completion.Time = at
+	if at.Unix() < 0 || at.After(p.Now) {
+		return nil
 	}
+	return at
 }

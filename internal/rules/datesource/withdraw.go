@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
@@ -61,7 +62,7 @@ func hasDate(item *v1alpha1.WorkItem) bool {
 // isDueAfterLastOccurrence reports whether an item's deadline is a new one: the item is due after the time at which it last became
 // overdue, or its status records no such time.
 func isDueAfterLastOccurrence(item *v1alpha1.WorkItem) bool {
-	return item.Status.OccurrenceTime == nil || item.Status.OccurrenceTime.Before(item.DueAt())
+	return item.Status.OccurrenceTime == nil || item.Status.OccurrenceTime.Before(deadline.Of(item).AlertTime)
 }
 
 // carryAcknowledgement keeps a user's acknowledgement valid when a withdrawn item reopens with the same date. An acknowledgement
@@ -117,5 +118,5 @@ func (s *Source) shouldRetain(item *v1alpha1.WorkItem, o *Object) bool {
 		return true // The source was edited. With another spec.resource or spec.certificates, it may no longer see an existing object.
 	}
 	// The object was deleted, and is unlikely to return. Keep the item only if a user has acknowledged, snoozed or edited it.
-	return item.Spec.Acknowledgement != nil || item.Spec.SnoozedUntil != nil || hasEditedFields(item)
+	return item.Spec.Acknowledgement != nil || deadline.Of(item).SnoozeEnd != nil || hasEditedFields(item)
 }

@@ -41,8 +41,9 @@ func Complete(item *v1alpha1.WorkItem, due *metav1.Time, a Author) {
 		moveTo(item, item.CurrentDueTime(), a.Time)
 	}
 	item.Spec.State = v1alpha1.StateCompleted
-	item.Spec.Completion = &v1alpha1.Completion{
-		By: a.By, LinkUser: a.LinkUser, Note: a.Note, Time: apiutil.Timestamp(a.Time), DueTime: due,
+	item.Spec.Completion = &v1alpha1.Completion{By: a.By, LinkUser: a.LinkUser, Note: a.Note, DueTime: due}
+	if isTimeKnown := !a.Time.IsZero(); isTimeKnown { // An imported row may not say when the work was done.
+		item.Spec.Completion.Time = apiutil.Timestamp(a.Time)
 	}
 
 	// A snooze of the completed due time is removed, because it would silence the next due time (guarantee I13). A snooze

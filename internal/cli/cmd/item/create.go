@@ -22,6 +22,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
@@ -117,7 +118,10 @@ func createItem(
 		return err
 	}
 	item.Namespace = namespace
-	err = dry.WrapClient(c).Create(ctx, item)
+	isZoneOmitted, err := writeWithOptionalZone(item, func() error { return dry.WrapClient(c).Create(ctx, item) })
+	if isZoneOmitted {
+		fmt.Fprintln(f.MessageWriter(), zoneOmittedWarning)
+	}
 	if apierrors.IsAlreadyExists(err) {
 		return fmt.Errorf("work item %s already exists; choose another name, or inspect it with: %s", item.Name,
 			apiutil.PluginCommand(item.Namespace, "explain "+item.Name))
@@ -152,7 +156,22 @@ func (o *createOptions) fillItem(item *v1alpha1.WorkItem, now time.Time) (err er
 	}
 	spec.Title = cmp.Or(o.title, titleFromName(item.Name))
 	spec.Description = o.description
-	return o.applyTo(item)
+	if err := o.applyTo(item); err != nil {
+		return err
+	}
+	if spec.Renewal != nil {
+		spec.Renewal.TimeZone = o.nameDueZone(now)
+	}
+	return nil
+}
+
+// nameDueZone returns the IANA time zone that --due names, or else that of the user. It is empty if neither has a name.
+func (o *createOptions) nameDueZone(now time.Time) string {
+	due, err := datetime.ParseFrom(o.due, now, cmdutil.DefaultTimeOfDay)
+	if err != nil {
+		return cmdutil.NameZone(now) // The flag has a duration.
+	}
+	return cmp.Or(cmdutil.NameZone(due), cmdutil.NameZone(now))
 }
 
 // titleFromName derives a title from an object name, for example "Renew ingress certificate".

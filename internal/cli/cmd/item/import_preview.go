@@ -15,6 +15,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/importer"
 	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
 	"github.com/workitem-operator/workitem-operator/internal/cli/spreadsheet"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/view/display"
 )
@@ -96,6 +98,9 @@ func describeDifferences(change *importer.Change) string {
 	for _, d := range change.ListDifferences() {
 		texts = append(texts, fmt.Sprintf("%s %s -> %s", d.Field, quoteValue(d.Before), quoteValue(d.After)))
 	}
+	if change.IsDueTimeKept() {
+		texts = append(texts, "dueTime stays "+quoteValue(apiutil.FormatTimestamp(change.After.CurrentDueTime())))
+	}
 	if len(texts) == 0 {
 		return "no field changes, only how the row is identified or read"
 	}
@@ -108,8 +113,8 @@ func printCancellations(out io.Writer, plan *importer.Plan) {
 		fmt.Fprintf(out, "No longer in the file: %d to cancel\n", len(plan.Cancellations))
 	}
 	for _, change := range plan.Cancellations {
-		spec := &change.After.Spec
-		fmt.Fprintf(out, "  %s: %s, due %s\n", change.After.Name, quoteValue(spec.Title), printers.Timestamp(spec.DueTime))
+		item := change.After
+		fmt.Fprintf(out, "  %s: %s, due %s\n", item.Name, quoteValue(item.Spec.Title), printers.Timestamp(item.CurrentDueTime()))
 	}
 }
 
@@ -156,8 +161,8 @@ func listPlanNotes(plan *importer.Plan) (notes []string) {
 	for i := range plan.Changes {
 		change := &plan.Changes[i]
 		item := change.After
-		if item.IsRescheduled() && lifecycle.IsActive(item) {
-			behind = append(behind, fmt.Sprintf("%s (due %s)", item.Name, printers.Timestamp(item.CurrentDueTime())))
+		if d := deadline.Of(item); d.IsActive() && d.Origin != deadline.FromManifest {
+			behind = append(behind, fmt.Sprintf("%s (due %s)", item.Name, printers.Timestamp(d.Due)))
 		}
 		if len(change.Kept) > 0 {
 			kept = append(kept, fmt.Sprintf("%s (%s)", item.Name, strings.Join(change.Kept, ", ")))

@@ -39,6 +39,9 @@ func (o *importOptions) applyPlan(ctx context.Context, im *importer.Import, plan
 		done = append(done, cancelled...)
 	}
 	stopProgress()
+	if o.isZoneOmitted.Load() {
+		fmt.Fprintln(o.MessageWriter(), zoneOmittedWarning)
+	}
 	printErr := o.printItems(done)
 	err = errors.Join(err, printErr)
 	hasChangedCluster := written.Load() > 0 && !o.dry.IsEnabled()
@@ -94,14 +97,10 @@ func (o *importOptions) writeChange(ctx context.Context, im *importer.Import, ch
 	}
 	var err error
 	for range resource.MaxWriteAttempts {
-		switch change.Operation {
-		case importer.Created:
-			err = c.Create(ctx, change.After)
-		case importer.Updated, importer.Cancelled:
-			patch := client.MergeFromWithOptions(change.Before, client.MergeFromWithOptimisticLock{})
-			err = c.Patch(ctx, change.After, patch)
-		case importer.Unchanged:
-			return nil
+		var isZoneOmitted bool
+		isZoneOmitted, err = writeWithOptionalZone(change.After, func() error { return sendChange(ctx, c, change) })
+		if isZoneOmitted {
+			o.isZoneOmitted.Store(true)
 		}
 		if !apierrors.IsConflict(err) && !apierrors.IsAlreadyExists(err) {
 			break
@@ -123,6 +122,17 @@ func (o *importOptions) writeChange(ctx context.Context, im *importer.Import, ch
 		return fmt.Errorf("%s: %w", where, err)
 	}
 	return nil
+}
+
+func sendChange(ctx context.Context, c client.Client, change *importer.Change) error {
+	if change.Operation == importer.Unchanged {
+		return nil
+	}
+	if change.Operation == importer.Created {
+		return c.Create(ctx, change.After)
+	}
+	patch := client.MergeFromWithOptions(change.Before, client.MergeFromWithOptimisticLock{})
+	return c.Patch(ctx, change.After, patch)
 }
 
 func isNamespaceMissing(err error) bool {

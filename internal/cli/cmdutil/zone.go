@@ -1,0 +1,30 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package cmdutil
+
+import (
+	"strings"
+	"time"
+
+	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
+	"github.com/workitem-operator/workitem-operator/internal/view/report"
+)
+
+// NameZone returns the IANA name of a time's zone, or "" if it has none, as for a UTC offset or the local zone on Windows.
+func NameZone(at time.Time) string {
+	name := report.FindZoneName(at)
+	// The variable TZ can name a file, such as /usr/share/zoneinfo/posix/Europe/Berlin.
+	if _, inDatabase, isFile := strings.Cut(name, "zoneinfo/"); isFile {
+		name = inDatabase
+	}
+	name = strings.TrimPrefix(name, "posix/")
+	zone, ok := datetime.LoadZone(name)
+	if !ok {
+		return ""
+	}
+	if datetime.Offset(zone, at) != datetime.Offset(at.Location(), at) {
+		return "" // For example, a container has the host's zone mounted over the file for UTC.
+	}
+	return name
+}

@@ -11,8 +11,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
-	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/test/simulation/oracle"
 )
 
@@ -45,13 +43,13 @@ func (w *world) apply(ctx context.Context, s step) (err error) {
 		return w.restore(ctx, s)
 	default:
 		for _, name := range s.items {
-			err = errors.Join(err, w.applyToItem(s, name))
+			err = errors.Join(err, w.applyToItem(ctx, s, name))
 		}
 	}
 	return err
 }
 
-func (w *world) applyToItem(s step, name string) error {
+func (w *world) applyToItem(ctx context.Context, s step, name string) error {
 	a := oracle.Action{Kind: s.kind, Subject: name}
 	item, exists := w.store.objects[v1alpha1.KindWorkItem][client.ObjectKey{Namespace: itemNamespace, Name: name}].(*v1alpha1.WorkItem)
 	switch {
@@ -70,7 +68,7 @@ func (w *world) applyToItem(s step, name string) error {
 		w.record(a)
 	default:
 		item = item.DeepCopy()
-		if w.editItem(item, s, &a) {
+		if w.editItem(ctx, item, s, &a) {
 			w.record(a)
 			return w.store.update(w.withTracker(item), false)
 		}
@@ -78,41 +76,50 @@ func (w *world) applyToItem(s step, name string) error {
 	return nil
 }
 
-// editItem changes an item as the plugin or a manifest would, and adds the details to a. It returns false if the step
+// defaultUser runs the commands of a short sequence.
+const defaultUser = "user"
+
+// editItem changes an item with the plugin or as a manifest would, and adds the details to a. It returns false if the step
 // does not apply.
-func (w *world) editItem(item *v1alpha1.WorkItem, s step, a *oracle.Action) bool {
-	spec, at, isActive := &item.Spec, time.Now().Add(s.offset), lifecycle.IsActive(item)
-	user, seen := lifecycle.Action{By: "user", Time: time.Now()}, lifecycle.PeriodOf(item.Status.Phase, item.Status.Occurrence)
+func (w *world) editItem(ctx context.Context, item *v1alpha1.WorkItem, s step, a *oracle.Action) bool {
+	spec := &item.Spec
+	switch s.kind { //nolint:exhaustive // The other actions apply only to an active item.
+	case oracle.Reschedule, syncRenewed, revertManifest:
+		return w.editManifestDate(item, s, a)
+	case oracle.Reassign:
+		a.Assignee = s.assignee
+		spec.Assignee = s.assignee
+		return true
+	case oracle.Reopen:
+		return !isActive(item) && w.runKeepingSnooze(ctx, item, "reopen")
+	}
+	if !isActive(item) {
+		return false
+	}
 	switch s.kind { //nolint:exhaustive // The caller handles the other actions.
-	case oracle.Reschedule, syncRenewed, revertManifest, oracle.Reapply, oracle.Move, oracle.Renew, oracle.UndoRenewal:
-		return w.editDueTime(item, s, a)
+	case oracle.Move, oracle.Renew, oracle.UndoRenewal, oracle.CompletePrevious:
+		return w.editUserDate(ctx, item, s, a)
 	case oracle.Acknowledge:
-		if !s.isVariant {
-			a.Time = at
-		}
-		if seen.Phase == v1alpha1.PhaseOverdue {
-			a.SeenOverdue = item.Status.OverdueTime.Time
-		}
-		if s.count%3 == 1 && spec.Assignee != "" {
-			user.By = spec.Assignee
-		}
-		a.Assignee = user.By
-		user.Acknowledge(item, seen, toTimestamp(a.Time))
+		return w.acknowledge(ctx, item, s, a)
 	case oracle.Unacknowledge:
-		isActive, spec.Acknowledgement = isActive && spec.Acknowledgement != nil, nil
+		wasAcknowledged := spec.Acknowledgement != nil
+		spec.Acknowledgement = nil
+		return wasAcknowledged
 	case oracle.Snooze:
-		// Shortening a snooze could bring back an earlier deadline.
-		a.Time, isActive = at, isActive && at.After(apiutil.TimeOf(spec.SnoozedUntil)) && lifecycle.CanSnooze(item, at, time.Now())
-		user.Snooze(item, seen, toTimestamp(at))
+		a.Time = time.Now().Add(s.offset)
+		if toTimestamp(a.Time).Before(spec.SnoozedUntil) {
+			return false // Shortening a snooze could bring back an earlier deadline.
+		}
+		return w.runCommand(ctx, item, defaultUser, "snooze", "--until", formatTimestamp(a.Time))
+	case oracle.Unsnooze:
+		isSnoozedEarly := toTimestamp(time.Now()).Before(spec.SnoozedUntil) && spec.SnoozedUntil.Before(item.CurrentDueTime())
+		return isSnoozedEarly && w.runCommand(ctx, item, defaultUser, "reopen")
 	case oracle.Complete:
-		snoozed := spec.SnoozedUntil
-		user.Complete(item)
-		spec.SnoozedUntil = snoozed // The oracle assumes that no action moves a deadline into the past.
-	case oracle.CompletePrevious:
-		a.Time = w.findDueTime(item, func(o oracle.Action) bool { return o.Time.Before(item.CurrentDueTime().Time) })
-		hasLaterCompletion := spec.Completion != nil && !spec.Completion.DueTime.Time.Before(a.Time)
-		isActive = isActive && !a.Time.IsZero() && !hasLaterCompletion && item.CurrentDueTime().After(time.Now())
-		user.CompleteFor(item, toTimestamp(a.Time))
+		return w.runKeepingSnooze(ctx, item, "complete", "--due", formatTimestamp(item.CurrentDueTime().Time))
+	case oracle.Cancel:
+		return w.runKeepingSnooze(ctx, item, "cancel")
+	case oracle.Reapply:
+		spec.State = v1alpha1.StateActive
 	case oracle.Prioritize:
 		a.IsCritical = spec.Priority != v1alpha1.PriorityCritical
 		spec.Priority = v1alpha1.PriorityNormal
@@ -122,16 +129,42 @@ func (w *world) editItem(item *v1alpha1.WorkItem, s step, a *oracle.Action) bool
 	case oracle.EditSteps, oracle.EditReminders:
 		a.Policy = editPolicy(readPolicy(spec), s)
 		writePolicy(spec, a.Policy)
-	case oracle.Cancel:
-		spec.State = v1alpha1.StateCancelled
-	case oracle.Reopen:
-		snoozed := spec.SnoozedUntil
-		user.Reopen(item)
-		spec.SnoozedUntil, spec.Acknowledgement = snoozed, nil
-		return !isActive
-	case oracle.Reassign:
-		a.Assignee, spec.Assignee = s.assignee, s.assignee
-		return true
 	}
-	return isActive
+	return true
+}
+
+func isActive(item *v1alpha1.WorkItem) bool { return item.Wanted() == v1alpha1.StateActive }
+
+func (w *world) acknowledge(ctx context.Context, item *v1alpha1.WorkItem, s step, a *oracle.Action) bool {
+	args := []string{"ack", "--take-over"}
+	if !s.isVariant {
+		a.Time = time.Now().Add(s.offset)
+		args = append(args, "--until", formatTimestamp(a.Time))
+	}
+	if item.Status.Phase == v1alpha1.PhaseOverdue {
+		a.SeenOverdue = item.Status.OverdueTime.Time
+	}
+	a.Assignee = defaultUser
+	if s.count%3 == 1 && item.Spec.Assignee != "" {
+		a.Assignee = item.Spec.Assignee
+	}
+	return w.runCommand(ctx, item, a.Assignee, args...)
+}
+
+// runCommand runs the plugin on the stored item, and copies the resulting spec to item. It reports whether that has changed.
+func (w *world) runCommand(ctx context.Context, item *v1alpha1.WorkItem, by string, args ...string) bool {
+	s := w.newSession(user{by, time.UTC})
+	s.runPlugin(ctx, append(args, item.Name)...)
+	result := s.store.objects.findItem(item.Name)
+	item.Spec = result.Spec
+	return result.Generation != item.Generation
+}
+
+// runKeepingSnooze is runCommand, but leaves a snooze in place, as an edit of spec.state does. The oracle assumes that no
+// action moves a deadline into the past.
+func (w *world) runKeepingSnooze(ctx context.Context, item *v1alpha1.WorkItem, args ...string) bool {
+	snoozedUntil := item.Spec.SnoozedUntil
+	hasChanged := w.runCommand(ctx, item, defaultUser, args...)
+	item.Spec.SnoozedUntil = snoozedUntil
+	return hasChanged
 }

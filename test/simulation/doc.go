@@ -14,6 +14,12 @@
 //     random generator picks the step, so a seed always gives the same run. Only watch events and the controllers' own
 //     timers cause reconciles.
 //   - plan.go generates a sequence, actions.go applies it, and run.go judges and shrinks it.
+//   - plugin.go and pages.go run the real commands and pages for a user.
+//
+// Such a sequence lasts minutes. A long sequence follows one item over months or years instead, without failures:
+//
+//   - longplan.go generates it, and longrun.go runs it.
+//   - requests.go makes a user's request through the plugin, a link or the team board, and look.go reads all views.
 //
 // There are no admission policies, leader election, clock skew, schedules or sources.
 package simulation

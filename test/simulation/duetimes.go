@@ -4,35 +4,52 @@
 package simulation
 
 import (
+	"context"
 	"slices"
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
-	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/test/simulation/oracle"
 )
 
-// editDueTime is editItem for the steps that can change the due time.
-func (w *world) editDueTime(item *v1alpha1.WorkItem, s step, a *oracle.Action) bool {
-	before, spec, now := item.DeepCopy(), &item.Spec, time.Now()
-	user, due, isActive := lifecycle.Action{By: "user", Time: now}, item.CurrentDueTime().Time, lifecycle.IsActive(item)
-	a.Time = now.Add(s.offset)
+// editUserDate is editItem for the commands that set or complete another due time than the current one.
+func (w *world) editUserDate(ctx context.Context, item *v1alpha1.WorkItem, s step, a *oracle.Action) bool {
+	due := item.CurrentDueTime().Time
+	completion := item.Spec.Completion
 	switch s.kind { //nolint:exhaustive // The caller handles the other actions.
-	case oracle.Reapply:
-		a.Time, spec.State = time.Time{}, v1alpha1.StateActive
-		return isActive
 	case oracle.Move:
-		user.Reschedule(item, toTimestamp(a.Time))
-		return isActive && w.isUnusedTime(item, a.Time)
+		a.Time = time.Now().Add(s.offset)
+		return w.isUnusedTime(item, a.Time) && w.runCommand(ctx, item, defaultUser, "reschedule", "--to", formatTimestamp(a.Time))
 	case oracle.Renew:
-		user.Renew(item, toTimestamp(a.Time))
-		return isActive && a.Time.After(due) && w.isUnusedTime(item, a.Time)
+		a.Time = time.Now().Add(s.offset)
+		if !a.Time.After(due) || !w.isUnusedTime(item, a.Time) {
+			return false
+		}
+		return w.runCommand(ctx, item, defaultUser, "complete", "--due", formatTimestamp(due), "--next", formatTimestamp(a.Time))
 	case oracle.UndoRenewal:
-		user.Reopen(item)
-		a.Time, spec.Acknowledgement = time.Time{}, nil
-		return lifecycle.CanUndoRenewal(before, now) && canReturnToDueTime(before)
+		if completion == nil || !canReturnToDueTime(item) {
+			return false
+		}
+		return w.runCommand(ctx, item, defaultUser, "reopen") && item.CurrentDueTime().Equal(completion.DueTime)
+	case oracle.CompletePrevious:
+		a.Time = w.findDueTime(item, func(o oracle.Action) bool { return o.Time.Before(due) })
+		hasLaterCompletion := completion != nil && !completion.DueTime.Time.Before(a.Time)
+		if a.Time.IsZero() || hasLaterCompletion || !due.After(time.Now()) {
+			return false
+		}
+		return w.runCommand(ctx, item, defaultUser, "complete", "--due", formatTimestamp(a.Time))
+	}
+	return false
+}
+
+// editManifestDate is editItem for the steps that sync a manifest with another due time.
+func (w *world) editManifestDate(item *v1alpha1.WorkItem, s step, a *oracle.Action) bool {
+	before := item.DeepCopy()
+	spec := &item.Spec
+	due := item.CurrentDueTime().Time
+	a.Time = time.Now().Add(s.offset)
+	switch s.kind { //nolint:exhaustive // Reschedule keeps that time.
 	case syncRenewed:
 		a.Time = due
 		if s.isVariant && spec.Completion != nil {
@@ -61,7 +78,7 @@ func (w *world) editDueTime(item *v1alpha1.WorkItem, s step, a *oracle.Action) b
 // so the manager must have seen the item leave that one.
 func canReturnToDueTime(item *v1alpha1.WorkItem) bool {
 	return isObserved(item) && item.Status.Phase != v1alpha1.PhaseOverdue && item.CurrentDueTime().After(time.Now()) &&
-		apiutil.TimeOf(item.Spec.SnoozedUntil).IsZero()
+		item.Spec.SnoozedUntil == nil
 }
 
 func isObserved(item *v1alpha1.WorkItem) bool {

@@ -82,6 +82,9 @@ var themes = [][]oracle.Kind{
 	{oracle.Backup, migrate, restoreCopy},
 }
 
+// earlySnoozes is a theme that needs an item which is reminded long before its due time.
+var earlySnoozes = []oracle.Kind{oracle.Snooze, oracle.Snooze, oracle.Snooze, oracle.Snooze, oracle.Unsnooze, oracle.Unsnooze, oracle.Renew}
+
 var deliveryFaults = []oracle.Kind{disturb, disturb, oracle.Suspend, oracle.Suspend, oracle.RemoveSecret, oracle.Replay}
 
 // undoneBy has the step that is planned soon after a step of each kind. Otherwise most runs would spend their time with
@@ -144,6 +147,12 @@ func generatePlan(seed uint64) []step {
 	if (slices.Contains(kinds, oracle.EditReminders) || slices.Contains(kinds, oracle.Move) || has(oracle.SetQuietHours)) && g.isOneIn(2) {
 		// Most items are overdue too soon for their reminders to matter.
 		create.isVariant, create.offset, create.policy.Reminders = false, 8*time.Minute, []time.Duration{10 * time.Minute, 3 * time.Minute}
+	}
+	if seed%7 == 3 {
+		kinds = append(kinds, earlySnoozes...)
+		create.isVariant = false
+		create.offset = 20 * time.Minute
+		create.policy.Reminders = []time.Duration{30 * time.Minute, 3 * time.Minute}
 	}
 	plan = append(plan, create)
 	if len(g.items) > 1 {

@@ -113,8 +113,9 @@ func (w *world) receive(e *exchange) *http.Response {
 	if e.provider == oracle.Tracker {
 		return w.receiveTicket(e, next == failAfterProcessing)
 	}
+	receipt := fmt.Sprintf("1.%d", len(w.history.Requests)+1)
 	w.history.Requests = append(w.history.Requests, oracle.Request{
-		At: time.Now(), Provider: e.provider, Body: e.body, IsUnconfirmed: next == failAfterProcessing || e.sender.isDead,
+		At: time.Now(), Provider: e.provider, Body: e.body, Receipt: receipt, IsUnconfirmed: next == failAfterProcessing || e.sender.isDead,
 	})
 	switch {
 	case next == failAfterProcessing:
@@ -126,7 +127,7 @@ func (w *world) receive(e *exchange) *http.Response {
 		if json.Unmarshal(e.body, &posted) != nil {
 			return newResponse(http.StatusBadRequest, "")
 		}
-		return newResponse(http.StatusOK, fmt.Sprintf(`{"ok":true,"channel":%q,"ts":"1.%d"}`, posted.Channel, len(w.history.Requests)))
+		return newResponse(http.StatusOK, fmt.Sprintf(`{"ok":true,"channel":%q,"ts":%q}`, posted.Channel, receipt))
 	}
 	return newResponse(http.StatusAccepted, "")
 }

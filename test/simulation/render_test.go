@@ -135,12 +135,11 @@ func renderItemPage(t *testing.T, sh *clitest.Shell, name string) string {
 // renderAnswerPage opens the link of each notification, and returns the last page that offers actions.
 func renderAnswerPage(t *testing.T, sh *clitest.Shell, item *v1alpha1.WorkItem) (page string) {
 	t.Helper()
-	keys := signedlink.Keys{{Secret: []byte("simulated-signing-key")}}
-	server := answers.Server{Options: answers.Options{Keys: func() (signedlink.Keys, error) { return keys, nil }, Reader: sh.Client, Clock: sh.Clock}}
+	server := answers.Server{Options: answers.Options{Keys: readLinkKeys, Reader: sh.Client, Clock: sh.Clock}}
 	for _, in := range item.Status.Notifications {
 		grant, _ := signedlink.GrantForIntent(item, &in)
 		response := httptest.NewRecorder()
-		link := grant.Sign([]byte(grant.UnsignedURL("http://answers.invalid")), keys)
+		link := grant.Sign([]byte(grant.UnsignedURL("http://answers.invalid")), linkKeys)
 		server.Handler().ServeHTTP(response, httptest.NewRequest(http.MethodGet, string(link), http.NoBody))
 		if response.Code == http.StatusOK {
 			page = response.Body.String()

@@ -21,20 +21,31 @@ import (
 type result struct {
 	oracle.Report
 
-	history oracle.History
+	// listEvents returns the lines of the trace, and layout is the format of their times.
+	listEvents func() []event
+	layout     string
 	// err is set if the run could not be completed.
 	err error
 }
 
-// describeFailure returns the first violated check or the error, or "" if the run passed.
-func (r result) describeFailure() string {
-	switch {
-	case r.err != nil:
-		return r.err.Error()
-	case len(r.Violations) > 0:
-		return string(r.Violations[0].Check)
+// event is a line of a trace.
+type event struct {
+	at   time.Time
+	text string
+}
+
+// listFailures returns the error or the violated checks.
+func (r result) listFailures() []string {
+	if r.err != nil {
+		return []string{r.err.Error()}
 	}
-	return ""
+	var out []string
+	for _, v := range r.Violations {
+		if !slices.Contains(out, string(v.Check)) {
+			out = append(out, string(v.Check))
+		}
+	}
+	return out
 }
 
 // runPlan runs a plan on a fake clock and judges it.
@@ -44,21 +55,32 @@ func runPlan(t *testing.T, plan []step) result {
 }
 
 // inspectPlan is runPlan with a function for world.inspect.
-func inspectPlan(t *testing.T, plan []step, inspect func(*world)) (r result) {
+func inspectPlan(t *testing.T, plan []step, inspect func(*world)) result {
+	t.Helper()
+	history, err := simulate(t, func(ctx context.Context, w *world) error {
+		w.inspect = inspect
+		return w.run(ctx, plan)
+	})
+	r := result{err: err, listEvents: func() []event { return listHistory(history) }, layout: time.TimeOnly}
+	if err == nil {
+		r.Report, r.err = oracle.Judge(history)
+	}
+	return r
+}
+
+// simulate calls run with a new world on a fake clock.
+func simulate(t *testing.T, run func(context.Context, *world) error) (history oracle.History, err error) {
 	t.Helper()
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld()
-		w.inspect = inspect
-		r.err = w.run(t.Context(), plan)
-		r.history, r.history.End = w.history, time.Now()
+		err = run(t.Context(), w)
+		history = w.history
+		history.End = time.Now()
 		w.killProcesses(w.processes)
 		w.goroutines.Wait()
 		time.Sleep(time.Minute) // The clock stops when this function returns, and some goroutines end only after a timeout.
 	})
-	if r.err == nil {
-		r.Report, r.err = oracle.Judge(r.history)
-	}
-	return r
+	return history, err
 }
 
 // run installs the operator, applies a plan, and then repairs everything so that all outstanding work must get done.
@@ -98,48 +120,57 @@ func (w *world) continueAfter(ctx context.Context, s step) error {
 	return w.runSteps(ctx, s.count)
 }
 
-// shrinkPlan removes steps for as long as the plan fails in the same way.
-func shrinkPlan(t *testing.T, plan []step, failed result) result {
-	t.Helper()
+// shrinkPlan removes steps for as long as the plan has a failure, and returns the result of the remaining ones.
+func shrinkPlan[S any](plan []S, failure string, run func([]S) result) result {
 	for size := len(plan) + 1; len(plan) < size; {
 		size = len(plan)
 		for i := size - 1; i >= 0; i-- {
 			shorter := slices.Delete(slices.Clone(plan), i, i+1)
-			if r := runPlan(t, shorter); r.describeFailure() == failed.describeFailure() {
-				plan, failed = shorter, r
+			if slices.Contains(run(shorter).listFailures(), failure) {
+				plan = shorter
 			}
 		}
 	}
-	return failed
+	return run(plan)
 }
 
-// formatTrace lists the actions and requests of a run, up to its first violation.
-func (r result) formatTrace() string {
-	type line struct {
-		at   time.Time
-		text string
+// formatTrace lists the events of a run, up to the first violation of a check if there is one.
+func (r result) formatTrace(check string) string {
+	events := r.listEvents()
+	if i := slices.IndexFunc(r.Violations, func(v oracle.Violation) bool { return string(v.Check) == check }); i >= 0 {
+		v := r.Violations[i]
+		events = slices.DeleteFunc(events, func(e event) bool { return e.at.After(v.At) })
+		events = append(events, event{v.At, "VIOLATION: " + v.Detail})
 	}
-	var lines []line
-	for _, a := range r.history.Actions {
-		lines = append(lines, line{a.At, formatAction(a)})
-	}
-	for _, req := range r.history.Requests {
-		text := "    -> " + req.String()
-		if req.IsUnconfirmed {
-			text += ", unconfirmed"
-		}
-		lines = append(lines, line{req.At, text})
-	}
-	if len(r.Violations) > 0 {
-		v := r.Violations[0]
-		lines = append(slices.DeleteFunc(lines, func(l line) bool { return l.at.After(v.At) }), line{v.At, "VIOLATION: " + v.Detail})
-	}
-	slices.SortStableFunc(lines, func(a, b line) int { return a.at.Compare(b.at) })
+	slices.SortStableFunc(events, func(a, b event) int { return a.at.Compare(b.at) })
 	var out strings.Builder
-	for _, l := range lines {
-		fmt.Fprintf(&out, "%s %s\n", l.at.UTC().Format(time.TimeOnly), l.text)
+	for _, e := range events {
+		fmt.Fprintf(&out, "%s %s\n", e.at.UTC().Format(r.layout), e.text)
 	}
 	return out.String()
+}
+
+func listHistory(h oracle.History) []event {
+	var out []event
+	for _, a := range h.Actions {
+		out = append(out, event{a.At, formatAction(a)})
+	}
+	for _, r := range h.Tickets {
+		out = append(out, event{r.At, "    -> " + r.String()})
+	}
+	return append(out, listRequests(h.Requests)...)
+}
+
+func listRequests(requests []oracle.Request) []event {
+	var out []event
+	for _, r := range requests {
+		text := "    -> " + r.String()
+		if r.IsUnconfirmed {
+			text += ", unconfirmed"
+		}
+		out = append(out, event{r.At, text})
+	}
+	return out
 }
 
 func formatAction(a oracle.Action) string {

@@ -32,29 +32,47 @@ func TestMain(m *testing.M) {
 	m.Run()
 }
 
+// shortPerLong is the number of short sequences for each long one.
+const shortPerLong = 4
+
 func TestRandomActionsKeepTheGuarantees(t *testing.T) {
 	t.Parallel()
-	exercised, failures := map[oracle.Check]int{}, map[string][]uint64{}
-	for seed := *firstSeed; seed < *firstSeed+*sequences; seed++ {
-		plan := generatePlan(seed)
-		r := runPlan(t, plan)
+	search(t, *sequences, oracle.Checks, generatePlan, func(_ uint64, plan []step) result { return runPlan(t, plan) })
+}
+
+func TestLongSequencesMisleadNoUser(t *testing.T) {
+	t.Parallel()
+	count := max(1, *sequences/shortPerLong)
+	search(t, count, oracle.JournalChecks, generateLongPlan, func(seed uint64, plan []longStep) result {
+		return runLongPlan(t, generateLongItem(seed), plan)
+	})
+}
+
+// search runs a number of sequences, and shrinks the first one that has each failure.
+func search[S any](t *testing.T, count uint64, checks []oracle.Check, generate func(uint64) []S, run func(uint64, []S) result) {
+	t.Helper()
+	exercised := map[oracle.Check]int{}
+	failures := map[string][]uint64{}
+	for seed := *firstSeed; seed < *firstSeed+count; seed++ {
+		plan := generate(seed)
+		r := run(seed, plan)
 		for check, n := range r.Exercised {
 			exercised[check] += n
 		}
-		failure := r.describeFailure()
-		if failure == "" {
-			continue
-		}
-		failures[failure] = append(failures[failure], seed)
-		if len(failures[failure]) == 1 {
-			t.Errorf("Seed %d fails: %s\nTo reproduce: go test ./test/simulation -seed %d -sequences 1\n%s",
-				seed, failure, seed, shrinkPlan(t, plan, r).formatTrace())
+		for _, failure := range r.listFailures() {
+			failures[failure] = append(failures[failure], seed)
+			if len(failures[failure]) > 1 {
+				continue
+			}
+			shrunk := shrinkPlan(plan, failure, func(shorter []S) result { return run(seed, shorter) })
+			t.Errorf("Seed %d fails: %s\nTo reproduce: go test ./test/simulation -run %s -seed %d -sequences 1\n%s",
+				seed, failure, t.Name(), seed, shrunk.formatTrace(failure))
 		}
 	}
 	for failure, seeds := range failures {
-		t.Errorf("%d sequences fail, starting with the seeds %v: %s", len(seeds), seeds[:min(len(seeds), 10)], failure)
+		t.Errorf("%d of %d sequences fail, starting with the seeds %v: %s", len(seeds), count, seeds[:min(len(seeds), 10)], failure)
 	}
-	for _, check := range oracle.Checks {
+	for _, check := range checks {
 		t.Logf("%8d  %s", exercised[check], check)
 		if exercised[check] == 0 && *sequences >= sampleSize {
 			t.Errorf("No sequence exercised the check: %s", check)
@@ -64,11 +82,18 @@ func TestRandomActionsKeepTheGuarantees(t *testing.T) {
 
 func TestSeedReproducesItsRun(t *testing.T) {
 	t.Parallel()
-	for seed := *firstSeed; seed <= *firstSeed+*sequences/20; seed++ {
-		first, second := runPlan(t, generatePlan(seed)).formatTrace(), runPlan(t, generatePlan(seed)).formatTrace()
+	compare := func(seed uint64, run func() result) {
+		first := run().formatTrace("")
+		second := run().formatTrace("")
 		if first != second {
 			t.Fatalf("Seed %d gave two different runs:\n%s\n%s", seed, first, second)
 		}
+	}
+	for seed := *firstSeed; seed <= *firstSeed+*sequences/20; seed++ {
+		compare(seed, func() result { return runPlan(t, generatePlan(seed)) })
+	}
+	for seed := *firstSeed; seed <= *firstSeed+*sequences/200; seed++ {
+		compare(seed, func() result { return runLongPlan(t, generateLongItem(seed), generateLongPlan(seed)) })
 	}
 }
 

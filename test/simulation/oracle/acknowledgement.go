@@ -62,7 +62,7 @@ func traceAcknowledgement(specs []spec, limit time.Time, av availability) acknow
 	ack := acknowledgement{certain: span{first.from, limit}, possible: span{first.from, limit}}
 	for i, s := range specs[1:] {
 		kind := s.cause.Kind
-		isReplaced := kind == Acknowledge || kind == Unacknowledge || kind == Reopen || kind == UndoRenewal || !s.due.Equal(first.due)
+		isReplaced := slices.Contains([]Kind{Acknowledge, Unacknowledge, Reopen, UndoRenewal, Unsnooze}, kind) || !s.due.Equal(first.due)
 		isReassigned := normalizeName(s.assignee) != normalizeName(first.assignee)
 		if isReplaced || isReassigned {
 			ack.certain.to = earlier(ack.certain.to, s.from)

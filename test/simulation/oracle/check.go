@@ -25,6 +25,8 @@ const (
 	RenewalNotified     Check = "a renewed or rescheduled item is notified for its new deadline"
 	RecipientNotified   Check = "a new recipient is notified"
 	EndNotified         Check = "a chat is notified of the end of a deadline"
+	SnoozeAnnounced     Check = "a chat that was reminded is notified of a snooze"
+	RenewalAnnounced    Check = "a chat is notified of a renewal during a snooze"
 	RestoreLosesNothing Check = "a restore loses nothing"
 )
 
@@ -34,6 +36,7 @@ const (
 	NoCopies              Check = "only an unconfirmed notification is sent again"
 	NoneWhileSilenced     Check = "nothing is sent while an item is silenced"
 	InOrder               Check = "notifications arrive in order"
+	NewThread             Check = "the next deadline has its own thread"
 	RestoreRepeatsNothing Check = "a restore repeats nothing that was recorded as sent"
 )
 
@@ -55,6 +58,7 @@ const (
 	ResolvedAfterOutage     Check = "an incident is resolved once its provider is back"
 	ResolvedAfterRestore    Check = "an incident from before a restore is resolved"
 	ResolvedOnlyIfReplaced  Check = "a live incident is resolved only after its replacement"
+	NoIncidentWhileSnoozed  Check = "a snooze before the due time has no incident, and one afterwards"
 	IncidentAcknowledged    Check = "incidents are acknowledged with their item, and only then"
 	AlertsAgain             Check = "an acknowledged incident alerts again after the acknowledgement"
 	TriggeredAgain          Check = "a repeat triggers an incident that was resolved by hand"
@@ -62,20 +66,21 @@ const (
 
 // What must happen to tickets.
 const (
-	OneTicket          Check = "an occurrence has one ticket, unless its receipt was lost"
+	OneTicket          Check = "an occurrence of a deadline has one ticket, unless its receipt was lost"
 	OnlyTriggersCreate Check = "no follow-up creates a ticket"
 	OwnTicketUpdated   Check = "a notification updates only the ticket of its occurrence"
+	NewTicket          Check = "the next deadline has its own ticket"
 	TicketClosed       Check = "the ticket of a past occurrence is closed"
 )
 
-// Checks lists all checks.
+// Checks lists the checks of Judge.
 var Checks = []Check{
 	OverdueNotified, SnoozeEnds, AcknowledgementEnds, StepNotified, RepeatNotified, ReminderNotified, RecipientNotified, EndNotified,
 	RestoreLosesNothing, NoneWithoutCause, NoCopies, NoneWhileSilenced, InOrder, RestoreRepeatsNothing, ResolvedWhenFinished,
 	ResolvedWhenRescheduled, ResolvedWhenDeleted, ResolvedAfterOutage, ResolvedAfterRestore, ResolvedOnlyIfReplaced,
 	IncidentAcknowledged, AlertsAgain, TriggeredAgain, HeldUntilReplayed, NoneWhileBlocked, NoneInQuietHours, WithinRateLimit,
 	CriticalFirst, GroupedByKind, EarlySnoozeEnds, RecipientReminded, RenewalNotified, OneTicket, OnlyTriggersCreate, OwnTicketUpdated,
-	TicketClosed,
+	TicketClosed, NewTicket, NewThread, SnoozeAnnounced, RenewalAnnounced, NoIncidentWhileSnoozed,
 }
 
 // Violation is a failed check.
@@ -93,22 +98,27 @@ type Report struct {
 	Exercised map[Check]int
 }
 
+// record adds the result of a check.
+func (r *Report) record(check Check, at time.Time, holds bool, format string, args ...any) {
+	r.Exercised[check]++
+	if !holds {
+		r.Violations = append(r.Violations, Violation{at, check, fmt.Sprintf(format, args...)})
+	}
+}
+
 // Judge checks a history. It returns an error if a request cannot be decoded.
 func Judge(h History) (Report, error) {
 	report := Report{Exercised: map[Check]int{}}
-	var messages []*message
-	for _, r := range h.Requests {
-		decoded, err := decodeRequest(r)
-		if err != nil {
-			return report, err
-		}
-		messages = append(messages, decoded...)
+	messages, err := decodeRequests(h.Requests)
+	if err != nil {
+		return report, err
 	}
 	for _, t := range splitAtRestores(h, messages) {
 		j := &judge{timeline: t, availability: newAvailability(t), report: &report, items: map[string]*item{}}
 		j.run()
 	}
 	checkTickets(h, &report)
+	checkThreads(h, messages, &report)
 	slices.SortStableFunc(report.Violations, func(a, b Violation) int { return a.At.Compare(b.At) })
 	return report, nil
 }
@@ -147,8 +157,5 @@ func (j *judge) verify(check Check, at time.Time, holds bool, format string, arg
 	if at.Before(j.live.from) {
 		return
 	}
-	j.report.Exercised[check]++
-	if !holds {
-		j.report.Violations = append(j.report.Violations, Violation{at, check, fmt.Sprintf(format, args...)})
-	}
+	j.report.record(check, at, holds, format, args...)
 }

@@ -16,4 +16,7 @@
 //
 // A restore discards what happened after its backup, so the run continues as if the manager had crashed at the time of
 // the backup (restore.go).
+//
+// A long sequence has a Journal instead, which also records what the plugin and the pages showed. Its checks ask what
+// a user is left believing: no date is lost (dates.go), all views agree (views.go), and so do the frontends (frontends.go).
 package oracle

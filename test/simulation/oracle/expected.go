@@ -19,6 +19,8 @@ func (j *judge) checkExpected(t *term) {
 	j.expectAcknowledgementEnds(t)
 	j.expectRecipients(t)
 	j.expectEnd(t)
+	j.expectSnoozeAnnounced(t)
+	j.expectRenewalAnnounced(t)
 }
 
 // expect requires that one of the providers gets a matching message about the term's item, if they are all available

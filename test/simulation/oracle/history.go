@@ -48,8 +48,10 @@ const (
 	Acknowledge   Kind = "acknowledge"
 	Unacknowledge Kind = "unacknowledge"
 	Snooze        Kind = "snooze"
-	Complete      Kind = "complete"
-	Cancel        Kind = "cancel"
+	// Unsnooze ends a snooze before the due time, and removes the acknowledgement.
+	Unsnooze Kind = "undo snooze of"
+	Complete Kind = "complete"
+	Cancel   Kind = "cancel"
 	// Reopen also removes the acknowledgement.
 	Reopen   Kind = "reopen"
 	Reassign Kind = "reassign"
@@ -155,6 +157,8 @@ type Request struct {
 	At       time.Time
 	Provider string
 	Body     []byte
+	// Receipt is the ID that Chat has given the message.
+	Receipt string
 	// IsUnconfirmed is true if the operator cannot know that the request was processed.
 	IsUnconfirmed bool
 }

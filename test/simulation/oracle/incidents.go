@@ -43,6 +43,7 @@ func (j *judge) checkIncidents() {
 	}
 	for _, in := range j.incidents {
 		j.expectResolve(in)
+		j.expectSilentSnoozes(in)
 		j.expectAcknowledge(in)
 		j.expectAlertAgain(in)
 	}
@@ -95,6 +96,10 @@ func (j *judge) checkReplacement(old *incident) {
 		if old.trigger.isAlert() && slices.Contains(t.policy.Notify, Pager) {
 			j.expect(ResolvedOnlyIfReplaced, t, t.unsilenced(at), []string{Pager}, isAlertSince(t, gaps[0].to))
 		}
+		return
+	}
+	if replacement == nil && old.wasSnoozed() {
+		j.expectIncidentAfterSnooze(old)
 		return
 	}
 	j.verify(ResolvedOnlyIfReplaced, at, replacement != nil, "resolved without a replacement: %s", old.trigger)

@@ -33,6 +33,8 @@ type message struct {
 	committed, due time.Time
 	// key is PagerDuty's dedup_key, and channel is Slack's.
 	key, channel string
+	// thread is the Receipt of the Slack message to which this one replies, or empty.
+	thread string
 	// entry is the position in a grouped message.
 	entry int
 	// isAfterBackup is true if a restore has made the operator forget the delivery.
@@ -48,6 +50,7 @@ type body struct {
 	} `json:"payload"`
 	Text    string    `json:"text"`
 	Channel string    `json:"channel"`
+	Thread  string    `json:"thread_ts"`
 	Blocks  []element `json:"blocks"`
 	Time    string    `json:"time"`
 	Data    struct {
@@ -75,6 +78,18 @@ func listEntries(elements []element) (out []string) {
 	return out
 }
 
+func decodeRequests(requests []Request) ([]*message, error) {
+	var out []*message
+	for _, r := range requests {
+		decoded, err := decodeRequest(r)
+		if err != nil {
+			return nil, err
+		}
+		out = append(out, decoded...)
+	}
+	return out, nil
+}
+
 // decodeRequest returns one message for each notification in a request.
 func decodeRequest(r Request) ([]*message, error) {
 	var b body
@@ -92,7 +107,7 @@ func decodeRequest(r Request) ([]*message, error) {
 	}
 	out := make([]*message, len(headlines))
 	for i, headline := range headlines {
-		out[i] = &message{Request: r, key: b.Key, channel: b.Channel, entry: i}
+		out[i] = &message{Request: r, key: b.Key, channel: b.Channel, thread: b.Thread, entry: i}
 		if err := out[i].parseHeadline(headline); err != nil {
 			return nil, fmt.Errorf("decoding %s: %w", r.Body, err)
 		}

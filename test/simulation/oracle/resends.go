@@ -44,6 +44,8 @@ func (j *judge) expectResentReminders(t *term) {
 			case !j.wasReminded(t, p, s.from):
 			case s.cause.Kind == Snooze:
 				j.expectReminderAfter(EarlySnoozeEnds, t, s, p, s.snoozed, "")
+			case s.cause.Kind == Unsnooze && j.wasObserved(t.specs[i-1].from, s.from):
+				j.expectReminderAfter(EarlySnoozeEnds, t, s, p, s.from, "")
 			case p == Chat && s.channel() != t.specs[i-1].channel() && j.wasObserved(t.specs[i-1].from, s.from):
 				j.expectReminderAfter(RecipientReminded, t, s, p, later(s.from, s.snoozed), s.channel())
 			}

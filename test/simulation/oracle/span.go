@@ -3,7 +3,10 @@
 
 package oracle
 
-import "time"
+import (
+	"strings"
+	"time"
+)
 
 // span is a period that includes from and excludes to.
 type span struct{ from, to time.Time }
@@ -70,4 +73,7 @@ func later(a, b time.Time) time.Time {
 	return a
 }
 
-func formatTime(t time.Time) string { return t.UTC().Format(time.TimeOnly) }
+// formatTime omits the date on the day on which the fake clock starts, because a short sequence ends on that day.
+func formatTime(t time.Time) string {
+	return strings.TrimPrefix(t.UTC().Format(time.DateTime), "2000-01-01 ")
+}

@@ -76,6 +76,9 @@ func (s spec) channel() string { return cmp.Or(Channels[normalizeName(s.assignee
 func normalizeName(assignee string) string { return strings.ToLower(strings.TrimSpace(assignee)) }
 
 func (s spec) apply(a Action) spec {
+	if s.cause.Kind == Unsnooze {
+		s.snoozed = time.Time{} // It only marked when the snooze ended.
+	}
 	switch a.Kind { //nolint:exhaustive // The other actions change none of these fields.
 	case Create:
 		s = spec{policy: a.Policy, exists: true, created: a.At, dueTimes: dueTimes{due: a.Time, manifest: a.Time}, assignee: a.Assignee}
@@ -112,8 +115,12 @@ func (s spec) apply(a Action) spec {
 		s.complete(s.due)
 	case Cancel:
 		s.isCancelled = true
-	case Reopen:
+	case Reopen, Unsnooze:
 		s.isCancelled, s.completedFor = false, (time.Time{})
+		s.snoozedFor = time.Time{} // The item records only its last action.
+		if a.Kind == Unsnooze {
+			s.snoozed = a.At
+		}
 		if !s.isMoved || !s.isRenewal() {
 			s.done = time.Time{}
 		}

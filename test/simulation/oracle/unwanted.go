@@ -107,6 +107,9 @@ func (j *judge) checkSilence(m *message, t *term) {
 	if m.kind == reminder || m.Provider == Hook {
 		wanted = findLateDelivery(m, t)
 	}
+	if m.kind == reminder {
+		wanted = wanted.without(t.listEarlySnoozes()...)
+	}
 	isHandover := m.kind == repeated && j.hasOccurred(span{t.from, m.committed.Add(1)}, m.item, Reassign) && m.Provider == Chat
 	for _, ack := range t.acks {
 		// An acknowledgement stops further notifications, but not the first one about the missed deadline.
@@ -126,12 +129,14 @@ func (j *judge) checkSilence(m *message, t *term) {
 }
 
 // findLateDelivery returns when a trigger may be delivered that can outlast its term. A reminder applies whenever the
-// item has its due time. A webhook gets the steps of a missed deadline even if the item was rescheduled since.
+// item has its due time. A webhook gets the steps of a missed deadline even if the item was rescheduled since,
+// but not once that deadline is completed.
 func findLateDelivery(m *message, t *term) spans {
 	var out spans
 	for _, s := range t.item.specs {
 		isSameDueTime := m.kind == reminder && s.deadline().Equal(t.deadline)
-		isStep := m.kind == overdue || m.kind == escalated
+		isCompleted := !s.completedFor.Before(t.specs[0].due)
+		isStep := (m.kind == overdue || m.kind == escalated) && !isCompleted
 		if s.isActive() && (t.has(s.from) || isSameDueTime || isStep) {
 			out = out.plus(s.span)
 		}

@@ -1,0 +1,150 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package simulation
+
+import (
+	"math/rand/v2"
+	"time"
+	_ "time/tzdata" // The users' zones must not depend on the machine.
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/test/simulation/oracle"
+)
+
+const day = 24 * time.Hour
+
+// Kinds of steps that only long sequences have.
+const (
+	// repeatCompletion repeats the latest completion, as a retry or a colleague would.
+	repeatCompletion oracle.Kind = "repeat"
+	// correctManifest changes the date in the manifest by longStep.shift.
+	correctManifest oracle.Kind = "correct manifest"
+	// awaitMessage waits for the next reminder or overdue notification.
+	awaitMessage oracle.Kind = "wait for a message"
+)
+
+var users = []user{
+	{"ada", time.UTC}, {"bob", loadZone("Australia/Sydney")}, {"cy", loadZone("America/Los_Angeles")}, {"dee", loadZone("Europe/Berlin")},
+}
+
+func loadZone(name string) *time.Location {
+	zone, err := time.LoadLocation(name)
+	if err != nil {
+		panic(err)
+	}
+	return zone
+}
+
+// longItem is the only item of a long sequence.
+type longItem struct {
+	created, due time.Time
+	// months is the renewal interval, or zero.
+	months int
+	from   v1alpha1.RenewalBase
+	// reminders are lead times.
+	reminders []time.Duration
+}
+
+// nextDate is what a user enters for the next due date.
+type nextDate int
+
+const (
+	// defaultDate omits --next, or leaves the page's field as it is.
+	defaultDate nextDate = iota
+	// enteredDate is the current due time plus longStep.period.
+	enteredDate
+	// noDate is --next none, or an emptied field.
+	noDate
+)
+
+// longStep is an action and the wait after it. As with step, any subset of a plan is a plan.
+type longStep struct {
+	kind oracle.Kind
+	user user
+	via  oracle.Frontend
+	// usesMessage makes the plugin's user copy --due from a message. A link always comes from one.
+	usesMessage bool
+	// messageAge selects the latest message with 0, the one before it with 1, and so on.
+	messageAge int
+	next       nextDate
+	// shift is a small change of a date, and period is the distance to the next deadline.
+	shift, period time.Duration
+	// shouldCompare also tries the request through the other frontends.
+	shouldCompare bool
+	// count selects the month of a report.
+	count int
+	wait  time.Duration
+}
+
+// longKinds lists a kind as often as its weight.
+var longKinds = []oracle.Kind{
+	oracle.Complete, oracle.Complete, oracle.Complete, oracle.Complete, oracle.Complete, repeatCompletion,
+	awaitMessage, awaitMessage, awaitMessage, awaitMessage, oracle.Move, oracle.Move, oracle.Move,
+	correctManifest, correctManifest, syncRenewed, oracle.Reschedule,
+	oracle.Snooze, oracle.Snooze, oracle.Acknowledge, oracle.Reopen, oracle.Reopen, oracle.Cancel, oracle.Look,
+}
+
+// followedBy has the steps that interact with a step. Most of the time, the next step is one of them.
+var followedBy = map[oracle.Kind][]oracle.Kind{
+	awaitMessage:    {oracle.Complete, oracle.Move, oracle.Move, oracle.Snooze},
+	oracle.Complete: {oracle.Complete, repeatCompletion, correctManifest, correctManifest},
+	oracle.Move:     {oracle.Complete, oracle.Complete, oracle.Complete, correctManifest},
+	oracle.Snooze:   {oracle.Complete, oracle.Reopen, oracle.Look},
+	correctManifest: {oracle.Complete, oracle.Complete, awaitMessage},
+}
+
+const actionsPerLongPlan = 12
+
+func generateLongItem(seed uint64) longItem {
+	r := rand.New(rand.NewPCG(seed, 2))
+	created := time.Date(2027, time.January, 1+r.IntN(730), 12, 0, 0, 0, time.UTC)
+	timeOfDay := pick(r, 30*time.Minute, 9*time.Hour, 22*time.Hour)
+	return longItem{
+		created:   created,
+		due:       created.Truncate(day).AddDate(0, 0, 10+r.IntN(50)).Add(timeOfDay),
+		months:    pick(r, 0, 0, 0, 1, 3, 12, 12),
+		from:      pick(r, v1alpha1.RenewFromDueTime, v1alpha1.RenewFromDueTime, v1alpha1.RenewFromCompletion),
+		reminders: pick(r, nil, []time.Duration{14 * day}, []time.Duration{14 * day}, []time.Duration{30 * day, 7 * day}),
+	}
+}
+
+func generateLongPlan(seed uint64) []longStep {
+	r := rand.New(rand.NewPCG(seed, 3))
+	var plan []longStep
+	kinds := pick(r, longKinds, []oracle.Kind{awaitMessage})
+	for range actionsPerLongPlan {
+		s := generateLongStep(r, pick(r, kinds...))
+		kinds = longKinds
+		if related := followedBy[s.kind]; related != nil && r.IntN(4) > 0 {
+			kinds = related
+		}
+		plan = append(plan, s)
+		// Otherwise most runs would spend their time with a finished item.
+		if s.kind == oracle.Cancel || (s.kind == oracle.Complete && s.next == noDate) {
+			plan = append(plan, generateLongStep(r, oracle.Reopen))
+		}
+	}
+	return append(plan, generateLongStep(r, oracle.Look))
+}
+
+func generateLongStep(r *rand.Rand, kind oracle.Kind) longStep {
+	// Dates are at risk mainly if a user moves them earlier, or a manifest moves them later.
+	direction := pick[time.Duration](r, 1, 1, 1, -1)
+	if kind == oracle.Move {
+		direction = -direction
+	}
+	return longStep{
+		kind:          kind,
+		user:          pick(r, users...),
+		via:           pick(r, oracle.Plugin, oracle.Plugin, oracle.Plugin, oracle.Link, oracle.Board),
+		usesMessage:   r.IntN(3) > 0,
+		messageAge:    pick(r, 0, 0, 0, 1, 2),
+		next:          pick(r, defaultDate, defaultDate, defaultDate, defaultDate, enteredDate, enteredDate, enteredDate, noDate),
+		shift:         pick(r, time.Hour, time.Hour, 2*day, 2*day, 10*day, 45*day) * direction,
+		period:        pick(r, 30*day, 365*day, 365*day),
+		shouldCompare: r.IntN(3) == 0,
+		count:         r.IntN(12),
+		wait:          pick(r, 0, 0, 0, time.Hour, day, 3*day, 20*day),
+	}
+}

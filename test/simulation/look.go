@@ -1,0 +1,179 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package simulation
+
+import (
+	"context"
+	"encoding/csv"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"net/http"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/workitem-operator/workitem-operator/test/simulation/oracle"
+)
+
+// viewReader collects what the views show.
+type viewReader struct {
+	*session
+	oracle.Views
+
+	// err has the errors of all views so far.
+	err error
+}
+
+// look reads all views, and the reports for a month in which the item has been due.
+func (l *longRun) look(ctx context.Context, s longStep) error {
+	item := l.readItem()
+	formerDue := l.journal.Entries[s.count%len(l.journal.Entries)].After.Due
+	v := &viewReader{session: l.newSession(s.user)}
+	v.Month = time.Date(formerDue.Year(), formerDue.Month(), 1, 0, 0, 0, 0, time.UTC)
+	v.readList(ctx)
+	v.readExplanation(ctx)
+	v.readTimeline(ctx)
+	v.readCalendar(ctx)
+	v.Export = v.readRows(v.run(ctx, "export"), s.user.zone)
+	v.MonthExport = v.readRows(v.run(ctx, "export", "--time-zone", "UTC", "--period", v.Month.Format("2006-01")), time.UTC)
+	if link := l.findMessage(0).link; link != "" {
+		v.readAnswerPage(ctx, link)
+	}
+	err := v.visitBoard(ctx, func(b browser) error {
+		v.readBoard(b, item.CurrentDueTime().UTC())
+		return nil
+	})
+	if err := errors.Join(v.err, err); err != nil {
+		return err
+	}
+	text := fmt.Sprintf("%s (%s) reads all views, and the reports for %s", s.user.name, s.user.zone, v.Month.Format("2006-01"))
+	return l.commit(ctx, oracle.Entry{Command: oracle.Command{Kind: oracle.Look}, Text: text, Views: &v.Views}, item)
+}
+
+func (v *viewReader) run(ctx context.Context, args ...string) string {
+	out, errOut, ok := v.runPlugin(ctx, args...)
+	if !ok {
+		v.err = errors.Join(v.err, fmt.Errorf("%s fails: %s", args[0], errOut))
+	}
+	return out
+}
+
+func (v *viewReader) get(browse browser, path string) string {
+	p, err := browse(path, nil)
+	if err == nil && p.status != http.StatusOK {
+		err = fmt.Errorf("the board responds with %d", p.status)
+	}
+	v.err = errors.Join(v.err, err)
+	return p.html
+}
+
+var (
+	columnGapPattern = regexp.MustCompile(` {2,}`)
+	timestampPattern = regexp.MustCompile(`\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:Z|[+-]\d\d:\d\d)`)
+	eventPattern     = regexp.MustCompile(`DTSTART:(\w+)`)
+	finishedPattern  = regexp.MustCompile(`(?m)^\S+ +(Completed|Cancelled) `)
+	statePattern     = regexp.MustCompile(`<p class="state[^>]*>([^<]*)`)
+	duePattern       = regexp.MustCompile(`Due <time datetime="([^"]*)"`)
+	rowPattern       = regexp.MustCompile(`(?s)<tbody>(.*?)</tr>`)
+	phasePattern     = regexp.MustCompile(`<span class="phase">([^<]*)`)
+	relativePattern  = regexp.MustCompile(`<span class="relative">([^<]*)`)
+)
+
+func listTimestamps(text string) []time.Time {
+	out := []time.Time{}
+	for _, match := range timestampPattern.FindAllString(text, -1) {
+		out = append(out, parseTimestamp(match))
+	}
+	return out
+}
+
+func (v *viewReader) readList(ctx context.Context) {
+	header, row, _ := strings.Cut(v.run(ctx, "list", "-o", "wide"), "\n")
+	columns := columnGapPattern.Split(header, -1)
+	cells := map[string]string{}
+	for i, cell := range columnGapPattern.Split(row, len(columns)) {
+		cells[columns[i]] = cell
+	}
+	v.Items = append(v.Items, oracle.ItemView{
+		Name: "list", State: cells["PHASE"], Dates: listTimestamps(cells["DUE TIME"]), RelativeDue: cells["DUE"],
+	})
+}
+
+func (v *viewReader) readExplanation(ctx context.Context) {
+	var explanation struct {
+		Findings []map[string]any `json:"answers"`
+	}
+	err := json.Unmarshal([]byte(v.run(ctx, "explain", longItemName, "-o", "json")), &explanation)
+	if err != nil || len(explanation.Findings) == 0 {
+		v.err = errors.Join(v.err, err, errors.New("explain has no finding"))
+		return
+	}
+	finding := explanation.Findings[0]
+	view := oracle.ItemView{Name: "explain", State: fmt.Sprint(finding["state"]), Text: fmt.Sprint(finding)}
+	// The finding for a finished item names no date.
+	if view.State != oracle.Completed && view.State != oracle.Cancelled {
+		view.Dates = listTimestamps(view.Text)
+	}
+	v.Items = append(v.Items, view)
+}
+
+func (v *viewReader) readTimeline(ctx context.Context) {
+	text := v.run(ctx, "timeline", longItemName)
+	view := oracle.ItemView{Name: "timeline", State: findGroup(finishedPattern, text), Text: text}
+	if view.State == "" { // As with explain, a finished item need not have a date.
+		view.Dates = listTimestamps(text)
+	}
+	v.Items = append(v.Items, view)
+}
+
+func (v *viewReader) readCalendar(ctx context.Context) {
+	start, err := time.Parse("20060102T150405Z", findGroup(eventPattern, v.run(ctx, "export", "-o", "ics")))
+	v.err = errors.Join(v.err, err)
+	v.Items = append(v.Items, oracle.ItemView{Name: "the calendar", Dates: []time.Time{start}})
+}
+
+func (v *viewReader) readAnswerPage(ctx context.Context, link string) {
+	p, err := v.browseLinks(ctx)(link, nil)
+	v.err = errors.Join(v.err, err)
+	if p.status == http.StatusOK { // An obsolete link does not show the item.
+		v.readItemPage("the answer page", p.html)
+	}
+}
+
+func (v *viewReader) readItemPage(name, html string) {
+	v.Items = append(v.Items, oracle.ItemView{
+		Name: name, State: findGroup(statePattern, html), Dates: listTimestamps(findGroup(duePattern, html)),
+	})
+}
+
+func (v *viewReader) readBoard(browse browser, due time.Time) {
+	filter := func(first, last time.Time) string {
+		return "?phase=All&due-from=" + first.Format(time.DateOnly) + "&due-to=" + last.Format(time.DateOnly)
+	}
+	v.readItemPage("the board's item page", v.get(browse, boardItemPath))
+	row := findGroup(rowPattern, v.get(browse, "/"+filter(due, due)))
+	v.Items = append(v.Items, oracle.ItemView{
+		Name: "the board's list for the due date", State: findGroup(phasePattern, row), Dates: listTimestamps(row),
+		RelativeDue: findGroup(relativePattern, row),
+	})
+	v.MonthDownload = v.readRows(v.get(browse, "/report.csv"+filter(v.Month, v.Month.AddDate(0, 1, -1))), time.UTC)
+}
+
+// readRows parses a CSV report whose times are in a zone.
+func (v *viewReader) readRows(text string, zone *time.Location) []oracle.Row {
+	records, err := csv.NewReader(strings.NewReader(text)).ReadAll()
+	if err != nil || len(records) == 0 {
+		v.err = errors.Join(v.err, err, errors.New("a report is not CSV"))
+		return nil
+	}
+	dueColumn := slices.Index(records[0], "Due")
+	outcomeColumn := slices.Index(records[0], "Outcome")
+	var rows []oracle.Row
+	for _, record := range records[1:] {
+		rows = append(rows, oracle.Row{Due: record[dueColumn], Zone: zone, Outcome: record[outcomeColumn]})
+	}
+	return rows
+}

@@ -1,0 +1,183 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package oracle
+
+import (
+	"slices"
+	"strings"
+	"time"
+)
+
+const day = 24 * time.Hour
+
+// checkDates checks that an entry loses no date that a user or a manifest has set.
+func (j *journalJudge) checkDates(e Entry, earlier []Entry) {
+	if e.Kind == Reschedule {
+		j.checkSync(e, earlier)
+		return
+	}
+	j.checkEnteredDate(e)
+	if e.Before.State != Active {
+		return
+	}
+	j.checkOldMessage(e)
+	if e.Kind == Complete {
+		j.checkRepeat(e, earlier)
+		j.checkNextDeadline(e, earlier)
+	}
+}
+
+// checkNotified requires an overdue notification if the deadline that an entry has set passes unchanged.
+func (j *journalJudge) checkNotified(e Entry, following []Entry) {
+	// A due time that is corrected within the past continues the occurrence, which was already notified.
+	if e.After.State != Active || !e.After.Due.After(e.At) {
+		return
+	}
+	until := j.End
+	if len(following) > 0 {
+		until = following[0].At
+	}
+	alertTime := later(e.After.Due, e.After.SnoozedUntil)
+	if !alertTime.Before(until) {
+		return
+	}
+	isNotified := slices.ContainsFunc(j.messages, func(m *message) bool {
+		return m.kind == overdue && m.due.Equal(e.After.Due) && span{alertTime, alertTime.Add(Grace)}.has(m.At)
+	})
+	j.record(DateNotified, alertTime, isNotified, "no overdue notification names %s", formatDate(e.After.Due))
+}
+
+func (j *journalJudge) checkEnteredDate(e Entry) {
+	if e.Date.IsZero() || !e.IsOffered {
+		return
+	}
+	applies := e.After.Due.Equal(e.Date)
+	if e.Kind == Complete {
+		applies = e.After.Due.In(e.Date.Location()).Format(time.DateOnly) == e.Date.Format(time.DateOnly)
+	}
+	applies = applies && e.After.State == Active
+	isRefused := e.IsWarned && e.keepsDeadline()
+	j.record(DateApplied, e.At, applies || isRefused, "the user entered %s, but the item is %s", e.Date, e.After)
+}
+
+// checkSync checks a new date in the manifest. Whichever date loses, that one or the user's, a warning must name it.
+func (j *journalJudge) checkSync(e Entry, earlier []Entry) {
+	if e.Before.State != Active {
+		return
+	}
+	if !e.After.Due.Equal(e.Date) {
+		wasCompleted := slices.ContainsFunc(earlier, func(o Entry) bool { return o.completesDeadline() && o.Before.Due.Equal(e.Date) })
+		isNamed := strings.Contains(e.After.Warning, formatDate(e.Date))
+		j.record(DateApplied, e.At, wasCompleted || isNamed, "the manifest's date is ignored without a warning")
+	}
+	if dropsUserDate(e, earlier) {
+		dropped := formatDate(e.Before.Due)
+		j.record(DroppedWithWarning, e.At, strings.Contains(e.After.Warning, dropped), "no warning names %s", dropped)
+	}
+}
+
+// dropsUserDate reports whether a sync has replaced a date that a user had set, and that was still to be notified.
+func dropsUserDate(e Entry, earlier []Entry) bool {
+	if e.Kind != Reschedule || e.After.Due.Equal(e.Before.Due) || !e.Before.Due.After(e.At) {
+		return false
+	}
+	for _, o := range slices.Backward(earlier) {
+		if o.Kind == Create || o.Kind == Reschedule {
+			return !o.Date.Equal(e.Before.Due) // A manifest may replace its own date.
+		}
+	}
+	return false
+}
+
+func (j *journalJudge) checkOldMessage(e Entry) {
+	if e.Named.IsZero() || !e.Named.Before(e.Before.Due) || e.Kind == Reopen {
+		return
+	}
+	if e.Via == Link && !e.Before.Due.After(e.At) {
+		return // The missed date was only corrected, and the page shows the corrected one.
+	}
+	isSilenced := e.After.SnoozedUntil.After(e.Before.SnoozedUntil)
+	j.record(OldMessageHarmless, e.At, e.keepsDeadline() && !isSilenced, "the request was for %s", formatDate(e.Named))
+}
+
+// findLastChange returns the position of the latest entry that changed the deadline or tried to undo that.
+func findLastChange(entries []Entry) int {
+	for i, e := range slices.Backward(entries) {
+		if !e.keepsDeadline() || e.Kind == Reopen {
+			return i
+		}
+	}
+	return 0
+}
+
+// checkRepeat checks a completion that follows a renewal, and that does not name the next deadline.
+func (j *journalJudge) checkRepeat(e Entry, earlier []Entry) {
+	renewal := earlier[findLastChange(earlier)]
+	if !renewal.isRenewal() || e.IsFinal || e.Named.Equal(e.Before.Due) {
+		return
+	}
+	if e.Named.IsZero() && j.mayMeanNextDeadline(e, renewal) {
+		return
+	}
+	if !e.Named.IsZero() && !e.Named.Equal(renewal.Named) {
+		return // It comes from another message, which checkOldMessage covers.
+	}
+	wasAsked := e.Via != Plugin && e.IsWarned
+	j.record(RepeatHarmless, e.At, e.keepsDeadline() || wasAsked, "it ends %s, which no one has named", formatDate(e.Before.Due))
+}
+
+// mayMeanNextDeadline reports whether a message has named the next deadline, or half of the time until then has passed.
+func (j *journalJudge) mayMeanNextDeadline(e, renewal Entry) bool {
+	if e.At.Sub(renewal.At) >= e.Before.Due.Sub(e.At) {
+		return true
+	}
+	return slices.ContainsFunc(j.messages, func(m *message) bool { return m.due.Equal(e.Before.Due) && m.At.Before(e.At) })
+}
+
+// checkNextDeadline checks the due time that follows a completion for which the user has not chosen one.
+func (j *journalJudge) checkNextDeadline(e Entry, earlier []Entry) {
+	if !e.completesDeadline() || e.IsFinal || !e.Date.IsZero() {
+		return
+	}
+	if dropped := findDroppedRenewal(earlier); dropped.After(e.At) {
+		// A page submits only the day, which then gets the corrected time of day.
+		isRestored := e.isRenewal() && e.After.Due.Sub(dropped).Abs() < day
+		j.record(RenewalRestored, e.At, isRestored, "the item should be due %s again", formatDate(dropped))
+		return
+	}
+	if j.RenewalMonths == 0 {
+		return
+	}
+	if !e.isRenewal() {
+		// An interval from the completion can end before the current due time. The page then offers no date, and asks.
+		wasAsked := e.Via != Plugin && e.IsWarned
+		j.record(IntervalRenews, e.At, wasAsked, "the item has no next deadline")
+		return
+	}
+	if slices.ContainsFunc(earlier, func(o Entry) bool { return o.isRenewal() && e.After.Due.Sub(o.After.Due).Abs() < day }) {
+		return // It returns to a date that a user has chosen before.
+	}
+	// The margin allows for time zones, and for a return from the 28th to the 31st.
+	limit := later(e.At, later(e.Before.Due, e.Named)).AddDate(0, j.RenewalMonths, 4)
+	j.record(IntervalRenews, e.At, isBetween(e.After.Due, later(e.At, e.Before.Due), limit), "it is not due one interval later")
+}
+
+// findDroppedRenewal returns the date of a renewal that the latest change has dropped, if that change was a correction
+// of the completed date. Otherwise it returns zero.
+func findDroppedRenewal(entries []Entry) time.Time {
+	i := findLastChange(entries)
+	sync := entries[i]
+	if !dropsUserDate(sync, entries[:i]) {
+		return time.Time{}
+	}
+	renewal := entries[findLastChange(entries[:i])]
+	if !renewal.isRenewal() {
+		return time.Time{}
+	}
+	isCorrection := sync.Date.Sub(renewal.Before.Due).Abs() < sync.Date.Sub(renewal.After.Due).Abs()
+	if !isCorrection {
+		return time.Time{}
+	}
+	return renewal.After.Due
+}

@@ -1,0 +1,35 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package oracle
+
+import (
+	"slices"
+	"time"
+)
+
+// findRenewal returns when a user renewed an item to a due time. ok is false if no renewal has set it.
+func findRenewal(h History, name string, due time.Time) (at time.Time, ok bool) {
+	i := slices.IndexFunc(h.Actions, func(a Action) bool { return a.Kind == Renew && a.Subject == name && a.Time.Equal(due) })
+	if i < 0 {
+		return time.Time{}, false
+	}
+	return h.Actions[i].At, true
+}
+
+// checkThreads checks that no message about a renewed item replies to one from before the renewal.
+func checkThreads(h History, messages []*message, report *Report) {
+	for _, m := range messages {
+		if m.Provider != Chat || !m.isTrigger() {
+			continue
+		}
+		renewed, ok := findRenewal(h, m.item, m.due)
+		if !ok {
+			continue
+		}
+		isOldThread := m.thread != "" && slices.ContainsFunc(messages, func(root *message) bool {
+			return root.Receipt == m.thread && root.committed.Before(renewed)
+		})
+		report.record(NewThread, m.At, !isOldThread, "in the thread of the completed deadline: %s", m)
+	}
+}

@@ -1,0 +1,123 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package oracle
+
+import (
+	"maps"
+	"slices"
+	"strings"
+	"time"
+)
+
+// checkViews compares what a user saw with the item, and with the deadlines that it has had.
+func (j *journalJudge) checkViews(e Entry, earlier []Entry) {
+	for _, view := range e.Views.Items {
+		j.checkItemView(e, view)
+	}
+	outcomes := listOutcomes(e, earlier)
+	month := span{e.Views.Month, e.Views.Month.AddDate(0, 1, 0)}
+	for _, due := range slices.SortedFunc(maps.Keys(outcomes), time.Time.Compare) {
+		j.checkRow(e, "export", e.Views.Export, due, outcomes[due])
+		if month.has(due) {
+			j.checkRow(e, "export --period", e.Views.MonthExport, due, outcomes[due])
+		}
+	}
+	for _, row := range e.Views.Export {
+		if strings.HasPrefix(row.Outcome, Completed) {
+			j.record(ReportComplete, e.At, mayBeCompleted(row, earlier), "export has %q, which no one has completed", row)
+		}
+	}
+	isSame := slices.Equal(e.Views.MonthDownload, e.Views.MonthExport)
+	j.record(DownloadComplete, e.At, isSame, "the board has %q, but export has %q", e.Views.MonthDownload, e.Views.MonthExport)
+}
+
+func (j *journalJudge) checkItemView(e Entry, view ItemView) {
+	item := e.Before
+	check := ViewsAgree
+	if item.State == Active && item.SnoozedUntil.After(item.Due) {
+		check = SnoozeIsSeparate
+	}
+	if view.Dates != nil {
+		hasDue := slices.ContainsFunc(view.Dates, item.Due.Equal)
+		j.record(check, e.At, hasDue, "%s does not show the due time %s. %s", view.Name, formatDate(item.Due), view.Text)
+	}
+	if item.State == Active && item.Due.Before(e.At) {
+		j.record(check, e.At, !strings.HasPrefix(view.RelativeDue, "in "), "%s shows a missed date as due %s", view.Name, view.RelativeDue)
+	}
+	if view.State != "" {
+		j.record(ViewsAgree, e.At, isStateWord(view.State, item, e.At), "%s shows %q for an item that is %s", view.Name, view.State, item)
+	}
+}
+
+// isStateWord reports whether a view's word for an item leaves the user with the right belief.
+func isStateWord(word string, item ItemState, now time.Time) bool {
+	if item.State != Active || word == Completed || word == Cancelled {
+		return word == item.State
+	}
+	isMissed := !item.Due.After(now)
+	if item.SnoozedUntil.After(now) {
+		return word != overdue || isMissed
+	}
+	if word == "Acknowledged" {
+		return true // This is explain's word both before and after the due time.
+	}
+	return word != "Snoozed" && (word == overdue) == isMissed
+}
+
+// anyOutcome stands for a deadline that must be in a report, but whose outcome the journal does not decide.
+const anyOutcome = ""
+
+// listOutcomes returns the due times that a report must have at the time of an entry, with the start of their outcomes.
+func listOutcomes(look Entry, earlier []Entry) map[time.Time]string {
+	outcomes := map[time.Time]string{}
+	var lastCompleted time.Time
+	for _, e := range earlier[1:] { // The first entry creates the item.
+		if e.keepsDeadline() {
+			continue
+		}
+		if e.Before.State == Active && e.Before.Due.Before(e.At) {
+			outcomes[e.Before.Due] = anyOutcome // A date that was missed stays in reports, even if it is moved.
+		}
+		if e.completesDeadline() {
+			lastCompleted = e.Before.Due
+			outcomes[lastCompleted] = Completed
+		}
+		if e.Kind == Reopen {
+			delete(outcomes, lastCompleted)
+		}
+		if e.After.State == Active {
+			delete(outcomes, e.After.Due) // It is open again.
+		}
+	}
+	item := look.Before
+	switch {
+	case item.State != Active:
+		outcomes[item.Due] = item.State
+	case item.Due.After(look.At):
+		outcomes[item.Due] = "Open"
+	default:
+		outcomes[item.Due] = overdue
+	}
+	return outcomes
+}
+
+func (r Row) isDue(due time.Time) bool { return r.Due == due.In(r.Zone).Format(time.DateTime) }
+
+func (j *journalJudge) checkRow(e Entry, name string, rows []Row, due time.Time, outcome string) {
+	hasRow := slices.ContainsFunc(rows, func(r Row) bool { return r.isDue(due) && strings.HasPrefix(r.Outcome, outcome) })
+	j.record(ReportComplete, e.At, hasRow, "%s lacks %s %s: %q", name, formatDate(due), outcome, rows)
+}
+
+// mayBeCompleted reports whether a completion has named the due time of a row, or the item was completed while it had it.
+func mayBeCompleted(row Row, entries []Entry) bool {
+	return slices.ContainsFunc(entries, func(e Entry) bool {
+		if e.After.State == Completed && row.isDue(e.After.Due) {
+			return true
+		}
+		if e.completesDeadline() && row.isDue(e.Before.Due) {
+			return true
+		}
+		return e.Kind == Complete && row.isDue(e.Named)
+	})
+}

@@ -197,10 +197,6 @@ func (u unfinished) isExplainedBy(shown explain.State) bool {
 	if u.action == outbox.Wait && (u.cause.IsBlocking() || !isShared) {
 		return string(shown) == string(u.cause.Names().Finding)
 	}
-	// A released backlog costs no writes, so an outbox behind a rate limit still records the block that has ended.
-	if isShared && string(shown) == apiutil.DeliveredCondition(&u.outbox.Status).Reason {
-		return true
-	}
 	isBlock := outbox.Cause(shown).IsBlocking() && string(shown) != string(u.cause.Names().Finding)
 	return !isBlock && !slices.Contains([]explain.State{"Sent", "Superseded", "Held", "DeadLettered"}, shown)
 }

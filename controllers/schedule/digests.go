@@ -15,7 +15,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
-	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/recurrence"
 )
 
@@ -61,8 +61,9 @@ func (p *reconciliation) finishDigests(ctx context.Context) error {
 		var err error
 		switch state {
 		case recurrence.DigestSent:
-			action := lifecycle.Action{Note: "The digest was sent.", Time: p.now}
-			_, err = p.patchDigest(ctx, name, "be completed", action.Complete)
+			_, err = p.patchDigest(ctx, name, "be completed", func(item *v1alpha1.WorkItem) {
+				deadline.Complete(item, item.CurrentDueTime(), deadline.Author{Note: "The digest was sent.", Time: p.now})
+			})
 		case recurrence.DigestReplaced:
 			err = p.cancelDigest(ctx, name)
 		case recurrence.DigestFailed:

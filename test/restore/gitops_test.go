@@ -16,10 +16,12 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/test/util/flux"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 	"github.com/workitem-operator/workitem-operator/test/util/prerequisite"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
 const (
@@ -172,7 +174,7 @@ func completeAsUser(c *cluster) {
 	for _, tool := range tools {
 		item := c.GetItem(tool + "-done")
 		patch := client.MergeFromWithOptions(item.DeepCopy(), client.MergeFromWithOptimisticLock{})
-		lifecycle.Action{Time: time.Now()}.Complete(item)
+		wrappers.Complete(deadline.Author{Time: time.Now()})(item)
 		c.Await("completing an item", c.Client.Patch(c.T.Context(), item, patch, client.FieldOwner("workitem-cli")))
 	}
 	awaitIdle(c, "")

@@ -19,6 +19,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/action"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/rules/recurrence"
@@ -166,16 +168,16 @@ func takeUserActions(c *cluster) {
 	awaitIdle(c, "paused")
 	for _, item := range c.Items() {
 		c.ChangeItem(item.Name, func(item *v1alpha1.WorkItem) {
-			action := lifecycle.Action{Time: time.Now()}
 			switch name, _, _ := strings.Cut(item.Name, "-"); name {
 			case "acknowledged":
-				action.Acknowledge(item, lifecycle.PeriodOf(item.Status.Phase, item.Status.Occurrence), nil)
+				ack := action.Acknowledge{Period: lifecycle.PeriodOf(item.Status.Phase, item.Status.Occurrence)}
+				item.Spec = *action.Apply(item, action.Request{Action: ack, Actor: action.User{}, Time: time.Now()}).Spec
 				// This step would fire at once if the acknowledgement were lost.
 				wrappers.Escalate(0, "hook")(item)
 			case "snoozed":
 				item.Spec.SnoozedUntil = wrappers.DueTime(time.Now().Add(day))
 			case "completed", "license":
-				action.Complete(item)
+				deadline.Complete(item, item.CurrentDueTime(), deadline.Author{Time: time.Now()})
 			}
 		})
 	}

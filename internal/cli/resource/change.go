@@ -31,11 +31,11 @@ const MaxWriteAttempts = 8
 type ChangeResult struct {
 	// Operation is printed after the item's name, for example "completed".
 	Operation string
-	// Note reports a consequence that the user may not expect. It is printed as "NAME <note>" unless it is empty.
-	Note string
-	// Warning reports that the change may not be what the user intended. It is printed like Note.
-	Warning string
-	// SkipReason is printed instead of Note and Warning if the item is unchanged. It is empty if the reason is obvious.
+	// Notes report consequences that the user may not expect. Each is printed as "NAME <note>".
+	Notes []string
+	// Warnings report that the change may not be what the user intended. They are printed like Notes.
+	Warnings []string
+	// SkipReason is printed instead of Notes and Warnings if the item is unchanged. It is empty if the reason is obvious.
 	SkipReason string
 }
 
@@ -66,11 +66,11 @@ func ChangeItems(f *cmdutil.Factory, cmd *cobra.Command, args []string, flags Ch
 		if err != nil {
 			return nil, "", err
 		}
-		if result.Note != "" {
-			f.Notef("%s %s", name, result.Note)
+		for _, note := range result.Notes {
+			f.Notef("%s %s", name, note)
 		}
-		if result.Warning != "" {
-			fmt.Fprintf(f.MessageWriter(), "Warning: %s %s\n", name, result.Warning)
+		for _, warning := range result.Warnings {
+			fmt.Fprintf(f.MessageWriter(), "Warning: %s %s\n", name, warning)
 		}
 		items = append(items, item)
 		return item, dryRun.FormatOperation(result.Operation), nil
@@ -103,7 +103,11 @@ func changeItem(
 			return nil, ChangeResult{}, fmt.Errorf("work item %s %w", key.Name, err)
 		}
 		if equality.Semantic.DeepEqual(before.Spec, item.Spec) {
-			return item, ChangeResult{Operation: "unchanged", Note: result.SkipReason}, nil
+			unchanged := ChangeResult{Operation: "unchanged"}
+			if result.SkipReason != "" {
+				unchanged.Notes = []string{result.SkipReason}
+			}
+			return item, unchanged, nil
 		}
 		if item.UID != first.UID || item.Generation != first.Generation {
 			return nil, ChangeResult{}, fmt.Errorf("work item %s was modified during the update; review it and try again", key.Name)
@@ -135,7 +139,7 @@ func patchItem(ctx context.Context, c client.Client, before, item *v1alpha1.Work
 		return err // The patch does not change spec.lastAction, so another field was rejected.
 	}
 	item.Spec.LastAction = before.Spec.LastAction
-	result.Warning = cmp.Or(result.Warning, "does not record your user name and note, because the installed CRD or admission policy "+
-		"is outdated; upgrade the operator")
+	result.Warnings = append(result.Warnings, "does not record your user name and note, because the installed CRD or admission "+
+		"policy is outdated; upgrade the operator")
 	return c.Patch(ctx, item, patch)
 }

@@ -95,6 +95,26 @@ func findOrigin(item *v1alpha1.WorkItem) Origin {
 	return Moved
 }
 
+// WasRenewedByUser reports whether a user has set a next due time with or after the item's latest completion. Unlike the origin
+// Renewed, this stays true if a user corrects that due time, or if a manifest adopts it.
+func WasRenewedByUser(item *v1alpha1.WorkItem) bool {
+	return item.Spec.Rescheduled.Follows(Of(item).Previous)
+}
+
+// IsDueTimeFromRenewal reports whether the current due time is the one that the latest renewal set. Unlike the origin Renewed,
+// this stays true if a manifest adopts that due time or sets spec.state.
+func IsDueTimeFromRenewal(item *v1alpha1.WorkItem) bool {
+	d := Of(item)
+	if d.Origin == Renewed {
+		return true
+	}
+	if !WasRenewedByUser(item) {
+		return false
+	}
+	rescheduled := item.Spec.Rescheduled
+	return rescheduled.DueTime.Equal(d.Due) && rescheduled.Time.Equal(d.Previous.Time)
+}
+
 // StateAt returns the state of the deadline at the given time.
 func (d Deadline) StateAt(now time.Time) State {
 	switch {

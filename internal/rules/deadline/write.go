@@ -54,6 +54,9 @@ func Complete(item *v1alpha1.WorkItem, due *metav1.Time, a Author) {
 	}
 }
 
+// SetCompletionNote replaces the note of the item's latest completion, which must exist.
+func SetCompletionNote(item *v1alpha1.WorkItem, note string) { item.Spec.Completion.Note = note }
+
 // isLaterDueTimeSnoozed reports whether the item's snooze was set for a due time after the given one. For example, the item
 // moved from January to July, a user snoozed July, and the given due time is January.
 func isLaterDueTimeSnoozed(item *v1alpha1.WorkItem, due *metav1.Time) bool {
@@ -95,7 +98,14 @@ func Reopen(item *v1alpha1.WorkItem, now time.Time) {
 	if !hasEarlierCompletion {
 		item.Spec.Completion = nil
 	}
+	wasCancelled := item.Spec.State == v1alpha1.StateCancelled
 	activate(item, due, now)
+
+	// Cancelling a renewed item has overwritten the state that marks the renewal. It is restored, so that the renewal can still
+	// be undone. A renewal writes the completion and the next due time at the same time.
+	if wasCancelled && hasEarlierCompletion && item.Spec.Rescheduled.Time.Equal(item.Spec.Completion.Time) {
+		item.Spec.State = v1alpha1.StateCompleted
+	}
 }
 
 // UndoRenewal returns a renewed item to the due time that was completed, and ends any snooze.

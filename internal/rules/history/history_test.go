@@ -15,10 +15,13 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/action"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
 func day(n int) *metav1.Time {
@@ -77,8 +80,8 @@ func (f *fixture) deliverOn(n int, phase v1alpha1.OutboxPhase, recipient v1alpha
 	f.reconcile()
 }
 
-func (f *fixture) as(user, note string) lifecycle.Action {
-	return lifecycle.Action{By: user, Note: note, Time: f.now}
+func (f *fixture) as(user, note string) deadline.Author {
+	return deadline.Author{By: user, Note: note, Time: f.now}
 }
 
 // formatDay returns the day of the month, or 0 for nil.
@@ -104,12 +107,12 @@ func summarizeActions(h *v1alpha1.History) []string {
 func TestActionsAreRecordedOnce(t *testing.T) {
 	type step = func(*fixture, *v1alpha1.WorkItem)
 	complete := func(user string) step {
-		return func(f *fixture, item *v1alpha1.WorkItem) { f.as(user, "done").Complete(item) }
+		return func(f *fixture, item *v1alpha1.WorkItem) { wrappers.Complete(f.as(user, "done"))(item) }
 	}
 	declare := func(actionType v1alpha1.ActionType, change step) step {
 		return func(f *fixture, item *v1alpha1.WorkItem) {
 			change(f, item)
-			f.as("bob", "why").Attribute(item, actionType)
+			deadline.Attribute(item, actionType, f.as("bob", "why"))
 		}
 	}
 	setState := func(state v1alpha1.WorkItemState) step {
@@ -178,7 +181,8 @@ func TestActionsAreRecordedOnce(t *testing.T) {
 		},
 		"a released acknowledgement": {
 			[]step{func(f *fixture, item *v1alpha1.WorkItem) {
-				f.as("ada", "on it").Acknowledge(item, lifecycle.PeriodOf(v1alpha1.PhaseOpen, 0), day(5))
+				ack := action.Acknowledge{Period: lifecycle.PeriodOf(v1alpha1.PhaseOpen, 0), Until: day(5)}
+				item.Spec = *action.Apply(item, action.Request{Action: ack, Actor: action.User{Name: "ada"}, Note: "on it", Time: f.now}).Spec
 			}, func(_ *fixture, item *v1alpha1.WorkItem) { item.Spec.Acknowledgement.Until = day(2) }, assign},
 			[]string{"Acknowledged due=10 ada on it to=2", "Assigned due=10 eve"},
 		},
@@ -214,7 +218,7 @@ func TestDeliveriesOutliveTheirOutboxes(t *testing.T) {
 	f.edit(func(item *v1alpha1.WorkItem) { item.Spec.DueTime = day(30) })
 	f.deliverOn(22, v1alpha1.OutboxSent, "bob@example.com")
 	clear(f.outboxes)
-	f.edit(func(item *v1alpha1.WorkItem) { f.as("bob", "").Complete(item) })
+	f.edit(func(item *v1alpha1.WorkItem) { wrappers.Complete(f.as("bob", ""))(item) })
 
 	var got []string
 	for _, d := range f.item.Status.History.Deliveries {
@@ -241,7 +245,7 @@ func TestHistoryCausesNoWrite(t *testing.T) {
 		t.Errorf("got %d status writes and %d records, want 2 (transition and result) and 1", f.writes, got)
 	}
 
-	f.edit(func(item *v1alpha1.WorkItem) { f.as("ada", "done").Complete(item) })
+	f.edit(func(item *v1alpha1.WorkItem) { wrappers.Complete(f.as("ada", "done"))(item) })
 	f.item.Status.History, f.writes = nil, 0 // An older version removed it.
 	f.reconcile()
 	if f.writes != 0 {
@@ -258,7 +262,7 @@ func TestHistoryIsBounded(t *testing.T) {
 	for n := range rounds {
 		f.edit(func(item *v1alpha1.WorkItem) { item.Spec.State, item.Spec.Completion = v1alpha1.StateActive, nil })
 		f.deliverOn(10+n, v1alpha1.OutboxSent, "")
-		f.edit(func(item *v1alpha1.WorkItem) { f.as("ada", strings.Repeat("🔥", 4096)).Complete(item) })
+		f.edit(func(item *v1alpha1.WorkItem) { wrappers.Complete(f.as("ada", strings.Repeat("🔥", 4096)))(item) })
 	}
 	h := f.item.Status.History
 	got := []int{len(h.Actions), int(h.DroppedActions), len(h.Deliveries), int(h.DroppedDeliveries)}

@@ -13,34 +13,23 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
-// IsCurrentDeadline reports whether a due time that a user saw is still the item's deadline.
-func IsCurrentDeadline(item *v1alpha1.WorkItem, seen *metav1.Time) bool {
-	if seen.Equal(item.CurrentDueTime()) {
-		return true
-	}
-	// If an item became overdue at 09:00, and its due time is then corrected to 08:00, the occurrence continues. A user
-	// who saw 09:00 still means the same deadline.
-	startedOccurrence := seen.Equal(item.Status.OverdueTime)
-	return startedOccurrence && hasBeenOverdue(item)
-}
-
 // HasMovedSinceNotification reports whether an item has notifications, but none for its current due time.
 func HasMovedSinceNotification(item *v1alpha1.WorkItem) bool {
-	return len(item.Status.Notifications) > 0 && hasUnnotifiedDueTime(item)
+	return len(item.Status.Notifications) > 0 && HasUnnotifiedDueTime(item)
 }
 
 // HasUnnotifiedSourceDate reports whether a WorkItemSource has moved an item to a date that no notification has named yet.
 // If so, a user's action that names no due time refers to the previous date. For example, a user renews a certificate,
 // which moves the item to the new expiry date, and only then completes the item.
 func HasUnnotifiedSourceDate(item *v1alpha1.WorkItem) bool {
-	return item.Annotations[v1alpha1.AnnotationPreviousDate] != "" && hasUnnotifiedDueTime(item)
+	return item.Annotations[v1alpha1.AnnotationPreviousDate] != "" && HasUnnotifiedDueTime(item)
 }
 
 // FindUncompletedDueTime returns the previous due time of an item that was postponed without being completed. For example,
 // it returns January for an item that was moved from January to July. A user who completes the item now may still mean
 // January. The result is nil if there is no such due time, or once a notification has named July.
 func FindUncompletedDueTime(item *v1alpha1.WorkItem) *metav1.Time {
-	if item.Status.History == nil || !hasUnnotifiedDueTime(item) {
+	if item.Status.History == nil || !HasUnnotifiedDueTime(item) {
 		return nil
 	}
 	if HasUnnotifiedSourceDate(item) {
@@ -64,10 +53,10 @@ func FindUncompletedDueTime(item *v1alpha1.WorkItem) *metav1.Time {
 	return previous
 }
 
-// hasUnnotifiedDueTime reports whether an item has a due time that neither an overdue notification nor a reminder has
+// HasUnnotifiedDueTime reports whether an item has a due time that neither an overdue notification nor a reminder has
 // named.
-func hasUnnotifiedDueTime(item *v1alpha1.WorkItem) bool {
-	if item.CurrentDueTime() == nil || hasBeenOverdue(item) {
+func HasUnnotifiedDueTime(item *v1alpha1.WorkItem) bool {
+	if item.CurrentDueTime() == nil || HasBeenOverdue(item) {
 		return false
 	}
 	return !slices.ContainsFunc(item.Status.Notifications, func(in v1alpha1.Intent) bool {
@@ -76,9 +65,9 @@ func hasUnnotifiedDueTime(item *v1alpha1.WorkItem) bool {
 	})
 }
 
-// hasBeenOverdue reports whether an item has been overdue for its current due time. This is the case if the latest
+// HasBeenOverdue reports whether an item has been overdue for its current due time. This is the case if the latest
 // occurrence started at or after that due time.
-func hasBeenOverdue(item *v1alpha1.WorkItem) bool {
+func HasBeenOverdue(item *v1alpha1.WorkItem) bool {
 	// Older versions do not record occurrenceTime.
 	started := cmp.Or(item.Status.OccurrenceTime, item.Status.OverdueTime)
 	due := item.CurrentDueTime()

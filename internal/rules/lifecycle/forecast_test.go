@@ -28,7 +28,10 @@ func TestForecastMatchesWhatTheControllerDoes(t *testing.T) {
 		spec.Reminders = []v1alpha1.Reminder{{Before: "90m"}, {Before: "10m"}}
 		spec.RepeatEvery = rapid.SampledFrom([]string{"", "20m", "1h"}).Draw(t, "repeat")
 		if rapid.Bool().Draw(t, "acknowledged") {
-			lifecycle.Action{Time: noon}.Acknowledge(w.item, lifecycle.Period{Phase: v1alpha1.PhaseOverdue, Occurrence: 1}, metaTime(noon.Add(150*time.Minute)))
+			spec.Acknowledgement = &v1alpha1.Acknowledgement{
+				UID: w.item.UID, Phase: v1alpha1.PhaseOverdue, Occurrence: 1, DueTime: w.item.CurrentDueTime(),
+				Time: metaTime(noon), Until: metaTime(noon.Add(150 * time.Minute)),
+			}
 		}
 		got := slices.Collect(lifecycle.Forecast(w.item, w.capabilities, noon))
 

@@ -92,6 +92,19 @@ func mayBeRerouted(item *v1alpha1.WorkItem, p *intent.Capabilities) bool {
 	return p.HasUnknownRecipients || hasNewRecipient(item, p.Routing)
 }
 
+// IsRemindedAfterSnooze reports whether a reminder would be sent when a snooze ends at the given time. The item must have a
+// due time.
+func IsRemindedAfterSnooze(item *v1alpha1.WorkItem, until, now time.Time) bool {
+	if !until.After(now) {
+		return false
+	}
+	if reminded, _ := listResendable(item); len(reminded) > 0 {
+		return true // An earlier reminder is sent again.
+	}
+	isDuringSnooze := func(r reminder) bool { return r.at.After(now) && !r.at.After(until) }
+	return slices.ContainsFunc(listReminders(item, item.CurrentDueTime().Time), isDuringSnooze)
+}
+
 // listResendable returns each provider's latest reminder for the current due time, and the resend number for sending these
 // reminders again. It ignores reminders that were removed from the spec. After maxRequestedResends resends, it returns no
 // reminders.

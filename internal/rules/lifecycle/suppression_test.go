@@ -11,6 +11,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
@@ -389,10 +390,11 @@ func TestI13_CompletingAnEarlierDueTimeEndsItsSnooze(t *testing.T) {
 	t.Parallel()
 	next, until := noon.Add(48*time.Hour), noon.Add(7*24*time.Hour)
 	for snoozedDue, want := range map[time.Time]time.Time{noon: next, next: until} {
-		obj, action := item().Due(snoozedDue).Obj(), lifecycle.Action{By: "ada", Time: noon}
-		action.Snooze(obj, lifecycle.Period{}, metaTime(until))
+		obj, ada := item().Due(snoozedDue).Obj(), deadline.Author{By: "ada", Time: noon}
+		deadline.SetSnooze(obj, metaTime(until))
+		deadline.Attribute(obj, v1alpha1.ActionSnoozed, ada)
 		obj.Spec.DueTime = metaTime(next)
-		action.CompleteFor(obj, metaTime(noon))
+		deadline.Complete(obj, metaTime(noon), ada)
 		if got := lifecycle.NextNotification(obj, nil, noon).At; !got.Equal(want) {
 			t.Errorf("snoozed when it was due at %s: the next notification is at %s, want %s", snoozedDue, got, want)
 		}

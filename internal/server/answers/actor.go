@@ -4,12 +4,12 @@
 package answers
 
 import (
-	"strings"
+	"time"
 
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/action"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/server/signedlink"
 )
@@ -29,13 +29,28 @@ func (who actor) isUser() bool { return who.user != nil }
 
 func (who actor) isLink() bool { return who.user == nil }
 
-// recordedName returns the name under which an item records the actor, for example in spec.completion.by. A link does
-// not identify a person, so it is named after the provider that sent it, as in "link:slack".
-func (who actor) recordedName() string {
+// identify returns the actor as the rules know it.
+func (who actor) identify() action.Actor {
 	if who.isUser() {
-		return who.user.Name
+		return action.User{Name: who.user.Name}
 	}
-	return apiutil.LinkActorPrefix + who.Provider
+	return action.Link{Provider: who.Provider}
+}
+
+// recordedName returns the name under which an item records the actor, for example in spec.completion.by.
+func (who actor) recordedName() string { return who.identify().RecordedName() }
+
+// newRequest returns a request without an action. It names the item's current due time, because that is what a page shows.
+// findScope decides whether a link may act on that due time.
+func (who actor) newRequest(item *v1alpha1.WorkItem, now time.Time) action.Request {
+	return action.Request{Actor: who.identify(), SeenDue: item.CurrentDueTime(), Time: now}
+}
+
+// try returns what an action would do, so that a page offers only actions that work.
+func (who actor) try(item *v1alpha1.WorkItem, a action.Action, now time.Time) action.Result {
+	request := who.newRequest(item, now)
+	request.Action = a
+	return action.Apply(item, request)
 }
 
 // hasGrantFor reports whether item is the object that the actor's grant names. A copy that was restored from a backup with
@@ -46,12 +61,6 @@ func (who actor) hasGrantFor(item *v1alpha1.WorkItem) bool {
 		return false
 	}
 	return intent.HasUID(item, types.UID(who.UID))
-}
-
-// canUndoActionBy reports whether the actor may undo an action that an item records under the name author. A signed-in
-// user may undo any action. A link may undo only what was done with a link.
-func (who actor) canUndoActionBy(author string) bool {
-	return who.isUser() || strings.HasPrefix(author, apiutil.LinkActorPrefix)
 }
 
 // describeInvalidSeal explains why a form was rejected whose seal was not issued to this actor.

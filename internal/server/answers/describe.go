@@ -7,16 +7,19 @@ import (
 	"cmp"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/action"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
-	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
+	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 )
 
 // describeSuccess returns the message for an action that was written. The message also depends on the item's current state,
 // because the item may have changed again before the browser resubmitted the form.
-func (a action) describeSuccess(item *v1alpha1.WorkItem) ui.Sentence {
-	isActive := lifecycle.IsActive(item)
-	due := item.CurrentDueTime()
+func (a submission) describeSuccess(item *v1alpha1.WorkItem, undone history.Undone) ui.Sentence {
+	d := deadline.Of(item)
+	isActive := d.IsActive()
+	due := d.Due
 	switch {
 	case a.kind == actionAssign && a.assignee == "":
 		return ui.Sentence{Before: "Saved. The item has no assignee."}
@@ -31,12 +34,12 @@ func (a action) describeSuccess(item *v1alpha1.WorkItem) ui.Sentence {
 		return ui.Sentence{Before: "Marked as done. The item is next due on", At: due.Time, After: "."}
 
 	case a.kind == actionUndo && due == nil:
-		return ui.Sentence{Before: "Undone."}
+		return ui.Sentence{Before: describeUndone(undone)}
 	case a.kind == actionUndo && isActive:
-		return ui.Sentence{Before: "Undone. Notifications resume for the due time", At: due.Time, After: "."}
+		return ui.Sentence{Before: describeUndone(undone) + " Notifications resume for the due time", At: due.Time, After: "."}
 
 	case a.isSnooze() && isActive:
-		return ui.Sentence{Before: "Snoozed until", At: item.Spec.SnoozedUntil.Time, After: ". " + adviceNotifiedWhenDue}
+		return ui.Sentence{Before: "Snoozed until", At: d.SnoozeEnd.Time, After: ". " + adviceNotifiedWhenDue}
 
 	case findScope(item, a.actor, a.receivedAt) != scopeAll:
 		// A later change has made the action irrelevant. For example, the user acknowledged the item, another user
@@ -50,12 +53,28 @@ func (a action) describeSuccess(item *v1alpha1.WorkItem) ui.Sentence {
 	}
 }
 
+// describeUndone confirms an undo. What was undone is unknown if the form was resubmitted.
+func describeUndone(undone history.Undone) string {
+	switch undone {
+	case history.UndoneSnooze:
+		return "Undone. The snooze has ended."
+	case history.UndoneRenewal:
+		return "Undone. The item is no longer renewed."
+	case history.UndoneCompletion:
+		return "Undone. The item is no longer marked as done."
+	case history.UndoneCancellation:
+		return "Undone. The item is no longer cancelled."
+	default:
+		return "Undone."
+	}
+}
+
 // describeAcknowledgement confirms an acknowledgement, and tells the user what happens next.
-func (a action) describeAcknowledgement(item *v1alpha1.WorkItem) ui.Sentence {
+func (a submission) describeAcknowledgement(item *v1alpha1.WorkItem) ui.Sentence {
 	if !observeState(item, a.receivedAt).isAcknowledged {
 		return ui.Sentence{Before: "Your acknowledgement was saved, but it has since ended."}
 	}
-	overdueAt := item.DueAt() // The due time, or the end of a snooze if that is later.
+	overdueAt := deadline.Of(item).AlertTime
 	if overdueAt == nil {
 		return ui.Sentence{Before: "Acknowledged. Mark the item as done when you finish."}
 	}
@@ -69,12 +88,12 @@ func (a action) describeAcknowledgement(item *v1alpha1.WorkItem) ui.Sentence {
 }
 
 // describeConflict explains why an action does not apply to the current state of the item.
-func (a action) describeConflict(item *v1alpha1.WorkItem) ui.Sentence {
+func (a submission) describeConflict(item *v1alpha1.WorkItem, refusal action.Refusal) ui.Sentence {
 	const notSaved = "Your action was not saved: "
-	if until, isSnooze := a.findSnoozeEnd(item); isSnooze && !lifecycle.CanSnooze(item, until, a.receivedAt) {
+	if refusal == action.NoEffect {
 		// The snooze would have no effect. If the item is not due yet, the snooze is too short, such as one hour for an item that
-		// is due next week. Otherwise, the item has no due time or the chosen end has passed, as when the user submits "Until it
-		// is due" after the due time. Those cases get one of the general messages below.
+		// is due next week. Otherwise, the chosen end has passed, as when the user submits "Until it is due" after the due
+		// time. That case gets one of the general messages below.
 		if due := apiutil.TimeOf(item.CurrentDueTime()); due.After(a.receivedAt) {
 			return ui.Sentence{Before: notSaved + "the item is not due until", At: due, After: ". Choose a longer snooze."}
 		}

@@ -105,7 +105,7 @@ func (h *handler) buildForm(item *v1alpha1.WorkItem, now time.Time, who actor) *
 	if findScope(item, who, now) == scopeAll { // No other scope permits acknowledging, releasing or snoozing.
 		form.AcknowledgeFor = describeAcknowledgementPeriod(h.acknowledgeFor)
 		form.CanRelease = canRelease(item, who, now)
-		form.Snoozes, form.LateSnoozes = listSnoozes(item, now)
+		form.Snoozes, form.LateSnoozes = listSnoozes(item, who, now)
 	}
 	return form
 }

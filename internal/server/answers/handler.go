@@ -23,6 +23,7 @@ const (
 	titleUnavailable = "Temporarily unavailable"
 
 	adviceRetry           = "Nothing was changed. Try again in a minute."
+	adviceOmitState       = "To prevent that, remove spec.state from the manifest."
 	adviceUseLatestLink   = "Open the link in the latest notification."
 	adviceNotifiedWhenDue = "Notifications resume at that time unless the item is done."
 )
@@ -197,7 +198,7 @@ func (h *handler) handlePost(req *http.Request, parseErr error, who actor) respo
 		return notSavedResponse(http.StatusForbidden, who.describeInvalidSeal(), who.describeRestart())
 	}
 
-	a := h.readAction(req.PostForm, who, pageState, openedAt)
+	a := h.readSubmission(req.PostForm, who, pageState, openedAt)
 	if rejection, isRejected := a.validate(); isRejected {
 		return rejection
 	}
@@ -205,13 +206,13 @@ func (h *handler) handlePost(req *http.Request, parseErr error, who actor) respo
 		return notSavedResponse(http.StatusForbidden, "Your roles do not permit this action.",
 			"Acting on an item requires the workitem-responder role, and reassigning it the workitem-editor role.")
 	}
-	item, res := h.writeAction(req.Context(), a)
-	return h.buildResultResponse(a, item, res)
+	item, d := h.writeAction(req.Context(), a)
+	return h.buildResultResponse(a, item, d)
 }
 
-// readAction converts the fields of a form to an action. pageState and openedAt come from the form's verified seal.
-func (h *handler) readAction(form url.Values, who actor, pageState itemState, openedAt time.Time) action {
-	a := action{
+// readSubmission converts the fields of a form to a submission. pageState and openedAt come from the form's verified seal.
+func (h *handler) readSubmission(form url.Values, who actor, pageState itemState, openedAt time.Time) submission {
+	a := submission{
 		actor:          who,
 		kind:           form.Get("answer"),
 		name:           sanitizeName(form.Get("name")),
@@ -233,7 +234,7 @@ func (h *handler) readAction(form url.Values, who actor, pageState itemState, op
 }
 
 // validate checks the lengths of the fields and the kind of the action. If a check fails, it returns the response that explains why.
-func (a action) validate() (rejection response, isRejected bool) {
+func (a submission) validate() (rejection response, isRejected bool) {
 	if isTooLong(a.name, maxNameLength) || isTooLong(sanitizeNote(a.rawNote), maxNoteLength) {
 		return notSavedResponse(http.StatusBadRequest, "The name or the note is too long.", "Go back and shorten it."), true
 	}

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 )
 
@@ -30,33 +31,33 @@ func explainObsoleteLink(item *v1alpha1.WorkItem, who actor, now time.Time) ui.N
 	}
 	const adviceNoAction = "No further action is needed."
 	notice := ui.Notice{Title: item.Spec.Title, IsNeutral: true}
-	overdueAt := item.DueAt()
-	isPostponedBySnooze := item.CurrentDueTime().Before(item.Spec.SnoozedUntil)
-	// Wanted is spec.state, except that a renewed item counts as active although its spec.state is Completed.
+	notice.Warnings = listItemWarnings(item)
+	d := deadline.Of(item)
 	switch {
-	case item.Wanted() == v1alpha1.StateCompleted:
+	case d.IsCompleted():
 		notice.IsSuccess = true
-		notice.Message = describeCompletion(item.Spec.Completion)
+		notice.Message = describeCompletion(d.Completion)
 		notice.Advice = adviceNoAction
 		notice.UndoCommand = "kubectl workitem reopen " + item.Name + " -n " + item.Namespace
 	case isLinkedRenewal(item, who):
 		notice.IsSuccess = true
-		notice.Message = describeCompletion(item.Spec.Completion)
-		notice.Detail = &ui.Sentence{Before: "The item is next due on", At: item.CurrentDueTime().Time, After: "."}
-	case item.Wanted() == v1alpha1.StateCancelled:
+		notice.Message = describeCompletion(d.Previous)
+		notice.Detail = &ui.Sentence{Before: "The item is next due on", At: d.Due.Time, After: "."}
+	case d.IsCancelled():
 		notice.Message = ui.Sentence{Before: "This work item was cancelled."}
 		notice.Advice = adviceNoAction
-	case overdueAt == nil:
+	case d.Due == nil:
 		notice.Message = ui.Sentence{Before: "This work item no longer has a due time."}
 		notice.Advice = adviceNoAction
 	case observeState(item, now).phase == v1alpha1.PhaseOverdue:
 		notice.Message = ui.Sentence{Before: "This link is from an earlier notification and no longer applies. The item is overdue."}
 		notice.Advice = adviceUseLatestLink
-	case isPostponedBySnooze:
-		notice.Message = ui.Sentence{Before: "This work item is snoozed until", At: overdueAt.Time, After: "."}
+	case d.IsSnoozedPastDue():
+		notice.Message = ui.Sentence{Before: "This work item is snoozed until", At: d.SnoozeEnd.Time, After: "."}
+		notice.Detail = &ui.Sentence{Before: "Its due time is", At: d.Due.Time, After: "."}
 		notice.Advice = adviceNotifiedWhenDue
 	default:
-		notice.Message = ui.Sentence{Before: "This work item was rescheduled to", At: overdueAt.Time, After: "."}
+		notice.Message = ui.Sentence{Before: "This work item was rescheduled to", At: d.Due.Time, After: "."}
 		notice.Advice = "Notifications continue for that due time."
 	}
 	return notice

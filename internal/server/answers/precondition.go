@@ -4,19 +4,50 @@
 package answers
 
 import (
-	"time"
-
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
-	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
-	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/action"
+	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 )
 
-// checkPreconditions returns resultNeedsWrite if the action has to be written to the item. Any other result gives the
-// reason not to write it. item is nil if the WorkItem does not exist.
-func (a action) checkPreconditions(item *v1alpha1.WorkItem) result {
+// decision is what the server does with a submitted form.
+type decision struct {
+	result result
+	// applied is what action.Apply has returned. It is empty if the form was rejected earlier, or was resubmitted.
+	applied action.Result
+	// dateErr is set for resultInvalidDate. Its text is shown to the user.
+	dateErr error
+}
+
+// decide returns resultNeedsWrite if the action has to be written to the item. Any other result gives the reason not to write
+// it. item is nil if the WorkItem does not exist.
+func (a submission) decide(item *v1alpha1.WorkItem) decision {
+	if res := a.checkPreconditions(item); res != resultNeedsWrite {
+		return decision{result: res}
+	}
+	request, err := a.buildRequest(item)
+	if err != nil {
+		return decision{result: resultInvalidDate, dateErr: err}
+	}
+	d := decision{applied: action.Apply(item, request)}
+	switch {
+	case a.kind == actionComplete && !d.applied.IsChanged():
+		// The item is active and the form names its due time, so only the next due date can be wrong.
+		d.result = resultInvalidDate
+		d.dateErr = describeNextDateRefusal(d.applied, a.zone)
+	case d.applied.IsAlreadyApplied():
+		d.result = resultWritten
+	case !d.applied.IsChanged():
+		d.result = resultItemChanged
+	case a.shouldConfirm && len(d.applied.Warnings) > 0:
+		d.result = resultUnconfirmed
+	default:
+		d.result = resultNeedsWrite
+	}
+	return d
+}
+
+// checkPreconditions returns resultNeedsWrite if the actor may submit the form, and the item is still as the page showed it.
+func (a submission) checkPreconditions(item *v1alpha1.WorkItem) result {
 	actorScope := findScope(item, a.actor, a.receivedAt)
 	if actorScope == scopeExpired {
 		return resultLinkExpired
@@ -37,87 +68,25 @@ func (a action) checkPreconditions(item *v1alpha1.WorkItem) result {
 	if item.Generation != a.pageState.generation {
 		return resultItemChanged
 	}
-	return a.checkKind(item)
-}
 
-// checkKind runs the checks that depend on the kind of the action. The spec is still the one that the page showed, but
-// time has passed: the item may have become overdue, or its acknowledgement or snooze may have ended.
-func (a action) checkKind(item *v1alpha1.WorkItem) result {
-	if until, isSnooze := a.findSnoozeEnd(item); isSnooze {
-		return a.checkSnooze(item, until)
+	// The spec is still the one that the page showed, but time has passed. If the item has become overdue, an acknowledgement
+	// would pause an escalation that the user has not seen.
+	if a.kind == actionAcknowledge && observeState(item, a.receivedAt).phase != a.pageState.phase {
+		return resultItemChanged
 	}
-	switch a.kind {
-	case actionComplete:
-		return a.checkCompletion(item)
-	case actionAcknowledge:
-		// If the item became overdue after the page was opened, the acknowledgement would pause an escalation that the user
-		// has not seen.
-		if observeState(item, a.receivedAt).phase != a.pageState.phase {
-			return resultItemChanged
-		}
-	case actionRelease:
-		if !canRelease(item, a.actor, a.receivedAt) {
-			return resultItemChanged
-		}
-	case actionUndo: // Only a snooze is left to undo here; checkPreconditions handles completions.
-		if !canUndoSnooze(item, a.actor, a.receivedAt) {
-			return resultItemChanged
-		}
+	if a.kind == actionRelease && !canRelease(item, a.actor, a.receivedAt) {
+		return resultItemChanged
 	}
 	return resultNeedsWrite
 }
 
-// isUndoOfCompletion reports whether the action is a valid request to reopen the item. The buttons that reopen an item and
-// that end a snooze both send actionUndo, so the state that the page showed decides which one the user pressed.
-func (a action) isUndoOfCompletion(item *v1alpha1.WorkItem) bool {
-	if a.kind != actionUndo || !canUndoCompletion(item, a.actor, a.receivedAt) {
+// isUndoOfCompletion reports whether the action is a valid request to reopen the item.
+func (a submission) isUndoOfCompletion(item *v1alpha1.WorkItem) bool {
+	if a.kind != actionUndo || !a.actor.hasGrantFor(item) {
 		return false
 	}
 	if item.Generation != a.pageState.generation {
 		return false // The spec has changed, so the user may not have seen the current completion.
 	}
-	// Suppose that a renewed item was snoozed when the page was opened, and the snooze has ended since. The user wanted to
-	// undo the snooze, so the renewal must stay.
-	return !apiutil.IsSnoozedAt(item, a.openedAt)
-}
-
-// checkSnooze rejects a snooze that would have no effect. It asks for confirmation if the item is not due yet and the
-// snooze ends after the due time, because that delays the overdue notification.
-func (a action) checkSnooze(item *v1alpha1.WorkItem, until time.Time) result {
-	if !lifecycle.CanSnooze(item, until, a.receivedAt) {
-		return resultItemChanged // The item may be unchanged. describeConflict then explains that the snooze is too short.
-	}
-	if a.shouldConfirm && lifecycle.PostponesDueTime(item, until, a.receivedAt) {
-		return resultUnconfirmed
-	}
-	return resultNeedsWrite
-}
-
-// checkCompletion rejects an invalid next due date, and asks for confirmation if the completion looks like a mistake.
-func (a action) checkCompletion(item *v1alpha1.WorkItem) result {
-	nextDue, err := a.findNextDueTime(item)
-	if err != nil {
-		return resultInvalidDate
-	}
-	if a.shouldConfirm && a.isLikelyMistake(item, nextDue) {
-		return resultUnconfirmed
-	}
-	return resultNeedsWrite
-}
-
-// isLikelyMistake reports whether a completion would silence notifications that the user probably still wants. nextDue
-// is the due time that follows the completion, or nil if there is none.
-func (a action) isLikelyMistake(item *v1alpha1.WorkItem, nextDue *metav1.Time) bool {
-	if nextDue == nil {
-		// Without a next due time, the item stops notifying. The user may not expect that if the item is not due yet, or if
-		// the item is normally renewed.
-		isEarly := apiutil.TimeOf(item.CurrentDueTime()).After(a.receivedAt)
-		return isEarly || deadline.HasRenewalInterval(item)
-	}
-	if !a.hasNextDate() {
-		return false // nextDue comes from spec.renewal, not from the user.
-	}
-	// The user may have mistyped the year, or may be repeating a renewal that another user has just recorded.
-	isFarAhead := nextDue.After(a.receivedAt.AddDate(maxUnconfirmedYears, 0, 0))
-	return isFarAhead || lifecycle.WasJustRenewed(item, a.receivedAt)
+	return a.findUndoButton(item) != history.UndoneSnooze
 }

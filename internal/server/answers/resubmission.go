@@ -9,11 +9,12 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 )
 
 // isApplied reports whether the item already shows the effect of this action, as it does after a double click. An action
 // has no ID, so the item is compared with what the action would have written.
-func (a action) isApplied(item *v1alpha1.WorkItem) bool {
+func (a submission) isApplied(item *v1alpha1.WorkItem) bool {
 	if item.Generation == a.pageState.generation {
 		return false // The spec has not changed since the page was opened.
 	}
@@ -35,7 +36,7 @@ func (a action) isApplied(item *v1alpha1.WorkItem) bool {
 
 // isSincePageOpened reports whether timestamp is at or after the time when the page was opened. The result is false for
 // nil. The comparison uses whole seconds, because the API stores no fractions.
-func (a action) isSincePageOpened(timestamp *metav1.Time) bool {
+func (a submission) isSincePageOpened(timestamp *metav1.Time) bool {
 	if timestamp == nil {
 		return false
 	}
@@ -44,8 +45,8 @@ func (a action) isSincePageOpened(timestamp *metav1.Time) bool {
 
 // isCompletionApplied reports whether this actor has completed the item since the page was opened, with the same note
 // and the same next due date.
-func (a action) isCompletionApplied(item *v1alpha1.WorkItem) bool {
-	completion := item.Spec.Completion
+func (a submission) isCompletionApplied(item *v1alpha1.WorkItem) bool {
+	completion := deadline.LastCompletion(item)
 	if item.Spec.State != v1alpha1.StateCompleted || completion == nil {
 		return false
 	}
@@ -57,7 +58,7 @@ func (a action) isCompletionApplied(item *v1alpha1.WorkItem) bool {
 
 // isUndoApplied reports whether this actor has undone something since the page was opened, and the item was not
 // completed again afterward.
-func (a action) isUndoApplied(item *v1alpha1.WorkItem) bool {
+func (a submission) isUndoApplied(item *v1alpha1.WorkItem) bool {
 	last := item.Spec.LastAction
 	if last == nil || last.Type != v1alpha1.ActionReopened {
 		return false
@@ -65,26 +66,26 @@ func (a action) isUndoApplied(item *v1alpha1.WorkItem) bool {
 	if last.By != a.actor.recordedName() || !a.isSincePageOpened(last.Time) {
 		return false
 	}
-	completion := item.Spec.Completion
+	completion := deadline.LastCompletion(item)
 	wasCompletedAgain := completion != nil && a.isSincePageOpened(completion.Time)
 	return !wasCompletedAgain
 }
 
 // isReleaseApplied reports whether the item looks as if this actor has released its acknowledgement. A signed-in user's
 // release removes the acknowledgement, whereas a link's release moves the acknowledgement's end into the past.
-func (a action) isReleaseApplied(item *v1alpha1.WorkItem) bool {
+func (a submission) isReleaseApplied(item *v1alpha1.WorkItem) bool {
 	ack := item.Spec.Acknowledgement
 	if ack == nil {
 		return a.actor.isUser()
 	}
 	hasEnded := ack.Until != nil && !ack.Until.After(a.receivedAt)
-	return hasEnded && a.actor.canUndoActionBy(ack.By)
+	return hasEnded && a.actor.identify().CanUndoActionBy(ack.By)
 }
 
 // isSnoozeApplied reports whether an earlier submission of this form could have set the item's snooze. The snooze must end
 // at a time that fits the selected option. If the action has a note, the item must have that note too.
-func (a action) isSnoozeApplied(item *v1alpha1.WorkItem, option snoozeOption) bool {
-	until := item.Spec.SnoozedUntil
+func (a submission) isSnoozeApplied(item *v1alpha1.WorkItem, option snoozeOption) bool {
+	until := deadline.Of(item).SnoozeEnd
 	if until == nil {
 		return false
 	}
@@ -103,7 +104,7 @@ func (a action) isSnoozeApplied(item *v1alpha1.WorkItem, option snoozeOption) bo
 
 // isAcknowledgementApplied reports whether this actor has acknowledged the item since the page was opened, with the same
 // note and in the phase that the page showed.
-func (a action) isAcknowledgementApplied(item *v1alpha1.WorkItem) bool {
+func (a submission) isAcknowledgementApplied(item *v1alpha1.WorkItem) bool {
 	ack := item.Spec.Acknowledgement
 	if ack == nil || ack.By != a.actor.recordedName() || ack.Note != a.note {
 		return false

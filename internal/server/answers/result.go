@@ -7,28 +7,28 @@ import (
 	"net/http"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/action"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 )
 
 // buildResultResponse returns the page that reports the result of writeAction.
-func (h *handler) buildResultResponse(a action, item *v1alpha1.WorkItem, res result) response {
-	switch res {
+func (h *handler) buildResultResponse(a submission, item *v1alpha1.WorkItem, d decision) response {
+	switch d.result {
 	case resultWritten:
-		return response{http.StatusOK, h.buildSuccessPage(a, item)}
+		return response{http.StatusOK, h.buildSuccessPage(a, item, d.applied)}
 	case resultLinkExpired:
 		return expiredResponse()
 	case resultLinkObsolete:
 		return response{http.StatusConflict, h.buildTooLatePage(a, item)}
 	case resultItemChanged:
-		return response{http.StatusConflict, h.buildRetryPage(a, item, a.describeConflict(item))}
+		return response{http.StatusConflict, h.buildRetryPage(a, item, a.describeConflict(item, d.applied.Refusal))}
 	case resultUnconfirmed:
-		page := a.buildConfirmation(item)
+		page := a.buildConfirmation(item, d.applied)
 		// Keep the first page's seal, so that a change of the item since that page is still detected.
 		page.Seal = sealState(a.pageState, a.openedAt, a.actor)
 		return response{http.StatusPreconditionRequired, page}
 	case resultInvalidDate:
-		_, err := a.findNextDueTime(item) // The result does not carry the error, so repeat the check to get it.
-		message := ui.Sentence{Before: "Nothing was saved. Check the next due date: " + err.Error() + "."}
+		message := ui.Sentence{Before: "Nothing was saved. Check the next due date: " + d.dateErr.Error() + "."}
 		return response{http.StatusUnprocessableEntity, h.buildRetryPage(a, item, message)}
 	case resultRejected:
 		return notSavedResponse(http.StatusForbidden, "The cluster rejected the change.",
@@ -47,18 +47,19 @@ func (h *handler) buildResultResponse(a action, item *v1alpha1.WorkItem, res res
 
 // buildSuccessPage returns the page for an action that was written. Normally the page shows the item with a new form. If
 // the action has made the link obsolete, as a completion does, the page is only a notice.
-func (h *handler) buildSuccessPage(a action, item *v1alpha1.WorkItem) ui.Page {
+func (h *handler) buildSuccessPage(a submission, item *v1alpha1.WorkItem, applied action.Result) ui.Page {
 	if findScope(item, a.actor, a.receivedAt) == scopeObsolete && !a.actor.canViewFinished(item) {
-		return a.buildSuccessNotice(item)
+		return a.buildSuccessNotice(item, applied)
 	}
 	page := h.buildActionPage(item, a.actor, a.receivedAt)
-	page.Result = &ui.ActionResult{IsSuccess: true, Message: a.describeSuccess(item)}
+	page.Result = &ui.ActionResult{IsSuccess: true, Message: a.describeSuccess(item, applied.Undone)}
+	page.Warnings = append(page.Warnings, listResultWarnings(applied)...)
 	return page
 }
 
 // buildSuccessNotice returns the success page for an action that has made the link obsolete. The title and the undo button
 // come from buildObsoletePage, so the user sees the same ones when opening the link again.
-func (a action) buildSuccessNotice(item *v1alpha1.WorkItem) ui.Notice {
+func (a submission) buildSuccessNotice(item *v1alpha1.WorkItem, applied action.Result) ui.Notice {
 	obsoletePage := buildObsoletePage(item, a.actor, a.receivedAt)
 	notice := ui.Notice{
 		Title:       obsoletePage.Title,
@@ -66,11 +67,12 @@ func (a action) buildSuccessNotice(item *v1alpha1.WorkItem) ui.Notice {
 		UndoSeal:    obsoletePage.UndoSeal,
 		IsNeutral:   obsoletePage.IsNeutral,
 		IsSuccess:   true,
-		Message:     a.describeSuccess(item),
+		Message:     a.describeSuccess(item, applied.Undone),
+		Warnings:    listResultWarnings(applied),
 		Name:        a.rawName, // The undo button submits the name again, in a hidden field.
 	}
-	// The undo has made the item overdue again. That starts a new occurrence, and this link belongs to the old one.
-	if a.kind == actionUndo {
+	// If the undo has made the item overdue again, that starts a new occurrence, and this link belongs to the old one.
+	if a.kind == actionUndo && observeState(item, a.receivedAt).phase == v1alpha1.PhaseOverdue {
 		notice.Advice = "The item is overdue, so it sends a new notification. " + adviceUseLatestLink
 	}
 	return notice
@@ -78,9 +80,9 @@ func (a action) buildSuccessNotice(item *v1alpha1.WorkItem) ui.Notice {
 
 // buildTooLatePage reports an action that the actor's scope no longer permits, for example because another user has
 // completed the item. A signed-in user sees the item, and the user of a link sees why the link is obsolete.
-func (h *handler) buildTooLatePage(a action, item *v1alpha1.WorkItem) ui.Page {
+func (h *handler) buildTooLatePage(a submission, item *v1alpha1.WorkItem) ui.Page {
 	if a.actor.canViewFinished(item) {
-		return h.buildRetryPage(a, item, a.describeConflict(item))
+		return h.buildRetryPage(a, item, a.describeConflict(item, action.Finished))
 	}
 	notice := buildObsoletePage(item, a.actor, a.receivedAt)
 	notice.Advice = "Your action was not saved. " + notice.Advice
@@ -89,7 +91,7 @@ func (h *handler) buildTooLatePage(a action, item *v1alpha1.WorkItem) ui.Page {
 }
 
 // buildRetryPage returns the page for an item with an error message and the values that the user entered.
-func (h *handler) buildRetryPage(a action, item *v1alpha1.WorkItem, message ui.Sentence) ui.Item {
+func (h *handler) buildRetryPage(a submission, item *v1alpha1.WorkItem, message ui.Sentence) ui.Item {
 	page := h.buildActionPage(item, a.actor, a.receivedAt)
 	page.Result = &ui.ActionResult{Message: message}
 	page.Form.Name = a.rawName

@@ -9,7 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
@@ -67,7 +67,7 @@ func findLinkScope(item *v1alpha1.WorkItem, link actor, now time.Time) scope {
 	}
 	// The link's occurrence has ended. Snoozing an overdue item has that effect too, but during the snooze the recipient
 	// can still complete the item or undo the snooze.
-	if state.phase == v1alpha1.PhaseOpen && apiutil.IsSnoozedAt(item, now) {
+	if state.phase == v1alpha1.PhaseOpen && deadline.Of(item).IsSnoozedAt(now) {
 		return scopeSnoozed
 	}
 	return scopeObsolete
@@ -81,7 +81,7 @@ func findOutdatedLinkScope(item *v1alpha1.WorkItem, link actor, now time.Time) s
 	// from when the link was issued.
 	var linkedDue time.Time
 	if link.hasGrantFor(item) && isLinkedRenewal(item, link) {
-		linkedDue = item.Spec.Completion.DueTime.Time
+		linkedDue = deadline.Of(item).Previous.DueTime.Time
 	}
 	if link.IsExpired(linkedDue, now) {
 		return scopeExpired
@@ -152,7 +152,7 @@ func isLinkedRenewal(item *v1alpha1.WorkItem, link actor) bool {
 	if !isActiveAgain {
 		return false
 	}
-	completedDue := item.Spec.Completion.DueTime.Time
+	completedDue := deadline.Of(item).Previous.DueTime.Time
 
 	overdueSince := item.Status.OccurrenceTime
 	isOfLatestOccurrence := link.Occurrence == item.Status.Occurrence && overdueSince != nil

@@ -6,9 +6,11 @@ package answers
 import (
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/action"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
-	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 )
 
@@ -44,11 +46,12 @@ func (s snoozeOption) endTime(item *v1alpha1.WorkItem, now time.Time, zone *time
 
 // listSnoozes returns the buttons for the snooze options that would have an effect, in two groups. A late snooze ends after
 // a due time that is still ahead, and the page lists such snoozes under their own heading. All other snoozes are ordinary.
-func listSnoozes(item *v1alpha1.WorkItem, now time.Time) (ordinary, late []ui.Snooze) {
+func listSnoozes(item *v1alpha1.WorkItem, who actor, now time.Time) (ordinary, late []ui.Snooze) {
 	for _, option := range snoozeOptions {
 		// The browser sends its time zone only with a submitted form, so the buttons are chosen in the server's time zone.
 		until := option.endTime(item, now, time.Local)
-		if !lifecycle.CanSnooze(item, until, now) {
+		tried := who.try(item, action.Snooze{Until: &metav1.Time{Time: until}}, now)
+		if tried.Refusal != action.NotRefused {
 			continue
 		}
 		// Offer "Until it is due" only as an alternative to a late snooze. This option comes last in snoozeOptions, so all
@@ -60,7 +63,7 @@ func listSnoozes(item *v1alpha1.WorkItem, now time.Time) (ordinary, late []ui.Sn
 		if option.hasTimeOfDay {
 			button.Zone, _ = until.Local().Zone()
 		}
-		if lifecycle.PostponesDueTime(item, until, now) {
+		if tried.HasWarning(action.PostponesDueTime) {
 			late = append(late, button)
 		} else {
 			ordinary = append(ordinary, button)

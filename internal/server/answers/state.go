@@ -7,7 +7,8 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/action"
+	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
@@ -42,10 +43,6 @@ func canRelease(item *v1alpha1.WorkItem, who actor, now time.Time) bool {
 	if !observeState(item, now).isAcknowledged {
 		return false
 	}
-	if apiutil.IsSnoozedAt(item, now) {
-		// A snooze stores its note in an acknowledgement. Releasing that acknowledgement would not resume the
-		// notifications, because the snooze would remain.
-		return false
-	}
-	return who.canUndoActionBy(item.Spec.Acknowledgement.By)
+	// The result is false during a snooze, because releasing the acknowledgement would not resume the notifications.
+	return who.try(item, action.Undo{What: history.UndoneAcknowledgement}, now).IsChanged()
 }

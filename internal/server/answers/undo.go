@@ -7,32 +7,33 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
-	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/action"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
+	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 )
 
-// canUndoCompletion reports whether an actor can reopen an item. A signed-in user can undo any completion or cancellation.
-// A link can undo only a completion that was made with a link, and only for the due time that the link was sent for. Both
-// can undo a renewal only while lifecycle.CanUndoRenewal allows it.
+// canUndoCompletion reports whether an actor can undo an item's completion, renewal or cancellation. A link can do that only
+// for the due time that it was sent for.
 //
 // The caller must check that the link has not expired.
 func canUndoCompletion(item *v1alpha1.WorkItem, who actor, now time.Time) bool {
 	if !who.hasGrantFor(item) {
 		return false
 	}
-	if who.isUser() {
-		return !lifecycle.IsActive(item) || lifecycle.CanUndoRenewal(item, now)
-	}
-
-	completion := item.Spec.Completion
-	if completion == nil || !who.canUndoActionBy(completion.By) {
+	what := action.FindUndoable(item, now)
+	if what == history.UndoneSnooze || what == history.UndoneAcknowledgement {
 		return false
 	}
-	if isLinkedRenewal(item, who) {
-		return lifecycle.CanUndoRenewal(item, now)
+	if !who.try(item, action.Undo{What: what}, now).IsChanged() {
+		return false
 	}
-	// Unlike spec.state, Wanted is not Completed if the item has a due time after the completed one.
-	return item.Wanted() == v1alpha1.StateCompleted && isLinkedDueTime(item, who, now)
+	if who.isUser() {
+		return true
+	}
+	if what == history.UndoneRenewal {
+		return isLinkedRenewal(item, who)
+	}
+	return isLinkedDueTime(item, who, now)
 }
 
 // canUndoSnooze reports whether the item is snoozed and the actor can end the snooze.
@@ -40,48 +41,17 @@ func canUndoSnooze(item *v1alpha1.WorkItem, who actor, now time.Time) bool {
 	if !findScope(item, who, now).canSubmit(actionUndo) {
 		return false
 	}
-	if !apiutil.IsSnoozedAt(item, now) {
-		return false
-	}
-	if who.isUser() {
-		return true
-	}
-	// A link can end only a snooze that was set with a link. spec.snoozedUntil does not record who set it, so take the
-	// author from spec.lastAction, provided that the last action has the same end as the snooze.
-	last := item.Spec.LastAction
-	isAboutThisSnooze := last != nil && last.Until.Equal(item.Spec.SnoozedUntil)
-	return isAboutThisSnooze && who.canUndoActionBy(last.By)
+	return who.try(item, action.Undo{What: history.UndoneSnooze}, now).IsChanged()
 }
 
-// undo ends the snooze of an item. If the item is not snoozed, it undoes the completion, renewal or cancellation.
-// It records the actor in spec.lastAction. The action type Reopened stands for any undo, including that of a snooze.
-func undo(item *v1alpha1.WorkItem, who actor, change lifecycle.Action) {
-	if apiutil.IsSnoozedAt(item, change.Time) {
-		endSnooze(item, who, change)
-	} else {
-		change.Reopen(item)
+// findUndoButton returns what the user wants to undo. The buttons that reopen an item and that end a snooze both send
+// actionUndo, so the state that the page showed decides which one the user pressed.
+func (a submission) findUndoButton(item *v1alpha1.WorkItem) history.Undone {
+	// Suppose that a renewed item was snoozed when the page was opened, and the snooze has ended since. The user wanted to
+	// undo the snooze, so the renewal must stay.
+	wasSnoozed := deadline.Of(item).IsSnoozedAt(a.openedAt)
+	if wasSnoozed || !canUndoCompletion(item, a.actor, a.receivedAt) {
+		return history.UndoneSnooze
 	}
-	change.Attribute(item, v1alpha1.ActionReopened)
-}
-
-// endSnooze removes the snooze of an item. A snooze with a note stores the note in an acknowledgement that ends when the
-// snooze does. endSnooze releases that acknowledgement too, or the reminders could stay paused.
-func endSnooze(item *v1alpha1.WorkItem, who actor, change lifecycle.Action) {
-	ack := item.Spec.Acknowledgement
-	belongsToSnooze := ack != nil && ack.Until.Equal(item.Spec.SnoozedUntil)
-	if belongsToSnooze && who.canUndoActionBy(ack.By) {
-		release(item, who, change)
-	}
-	item.Spec.SnoozedUntil = nil
-}
-
-// release ends the item's acknowledgement, in the way that the actor's admission policy permits. The answer page may not
-// remove an acknowledgement, so a link moves the acknowledgement's end into the past. The board may not edit an
-// acknowledgement that was written elsewhere, so a signed-in user removes it.
-func release(item *v1alpha1.WorkItem, who actor, change lifecycle.Action) {
-	if who.isLink() {
-		item.Spec.Acknowledgement.Until = apiutil.Timestamp(change.Time.Add(-maxClockSkew))
-		return
-	}
-	item.Spec.Acknowledgement = nil
+	return action.FindUndoable(item, a.receivedAt)
 }

@@ -8,6 +8,8 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/action"
+	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/server/signedlink"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
@@ -62,7 +64,7 @@ func addUserControls(page *ui.Item, item *v1alpha1.WorkItem, user *User, now tim
 	page.User = user.Name
 	if user.CanAct {
 		page.Form.IsFinished = !lifecycle.IsActive(item)
-		page.Form.CanUndoRenewal = lifecycle.CanUndoRenewal(item, now)
+		page.Form.CanUndoRenewal = action.FindUndoable(item, now) == history.UndoneRenewal
 		if user.CanAssign && !page.Form.IsFinished {
 			page.Form.Assignment = buildAssignmentField(item, page.Acknowledgement != nil)
 		}

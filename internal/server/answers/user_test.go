@@ -10,7 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/server/signedlink"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
@@ -18,10 +18,10 @@ import (
 var renewedAt = time.Date(2027, 1, 10, 9, 0, 0, 0, time.UTC)
 
 // newUserAction returns an item that was renewed for a year, and an action of a user who opened its page just afterward.
-func newUserAction(kind string) (*v1alpha1.WorkItem, action) {
+func newUserAction(kind string) (*v1alpha1.WorkItem, submission) {
 	item := wrappers.MakeWorkItem("contract", "ops").Due(renewedAt).Obj()
-	lifecycle.Action{By: "oidc:ada", Time: renewedAt}.Renew(item, &metav1.Time{Time: renewedAt.AddDate(1, 0, 0)})
-	return item, action{
+	deadline.Renew(item, &metav1.Time{Time: renewedAt.AddDate(1, 0, 0)}, deadline.Author{By: "oidc:ada", Time: renewedAt})
+	return item, submission{
 		actor: actor{Grant: signedlink.Grant{UID: string(item.UID)}, user: &User{Name: "oidc:bob"}}, kind: kind, zone: time.UTC, shouldConfirm: true,
 		pageState: observeState(item, renewedAt), openedAt: renewedAt.Add(time.Minute), receivedAt: renewedAt.Add(2 * time.Hour),
 	}
@@ -30,14 +30,14 @@ func newUserAction(kind string) (*v1alpha1.WorkItem, action) {
 func TestSecondRenewalInARowNeedsConfirmation(t *testing.T) {
 	item, a := newUserAction(actionComplete)
 	a.nextDate = new("2029-01-10")
-	if got := a.checkPreconditions(item); got != resultUnconfirmed {
+	if got := a.decide(item).result; got != resultUnconfirmed {
 		t.Fatalf("got the result %v, want a confirmation", got)
 	}
-	if c := a.buildConfirmation(item); c.NextDate != *a.nextDate || !c.Problem.At.Equal(item.CurrentDueTime().Time) {
+	if c := a.buildConfirmation(item, a.decide(item).applied); c.NextDate != *a.nextDate || !c.Problems[0].At.Equal(item.CurrentDueTime().Time) {
 		t.Errorf("got the confirmation %+v", c)
 	}
 	a.receivedAt = renewedAt.AddDate(0, 11, 0)
-	if got := a.checkPreconditions(item); got != 0 {
+	if got := a.decide(item).result; got != 0 {
 		t.Errorf("got the result %v for the next year's renewal", got)
 	}
 }
@@ -45,7 +45,7 @@ func TestSecondRenewalInARowNeedsConfirmation(t *testing.T) {
 func TestUndoOfAnEndedSnoozeKeepsTheRenewal(t *testing.T) {
 	item, a := newUserAction(actionUndo)
 	item.Spec.SnoozedUntil = &metav1.Time{Time: renewedAt.Add(time.Hour)}
-	if got := a.checkPreconditions(item); got != resultItemChanged {
+	if got := a.decide(item).result; got != resultItemChanged {
 		t.Errorf("got the result %v, want a conflict", got)
 	}
 }

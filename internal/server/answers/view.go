@@ -12,9 +12,11 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
+	"github.com/workitem-operator/workitem-operator/internal/view/display"
 )
 
 // maxHistory is the maximum number of past notifications on a page.
@@ -23,20 +25,25 @@ const maxHistory = 20
 // buildItemPage returns the page for an item, without the form.
 func buildItemPage(item *v1alpha1.WorkItem, cluster string, now time.Time) ui.Item {
 	spec := &item.Spec
+	d := deadline.Of(item)
 	state := observeState(item, now)
 	page := ui.Item{
 		Title:       spec.Title,
-		State:       describeState(item, state.phase, now),
+		State:       describeState(d, state.phase, now),
 		IsOverdue:   state.phase == v1alpha1.PhaseOverdue,
-		Due:         apiutil.TimeOf(item.CurrentDueTime()).Local(),
+		Due:         apiutil.TimeOf(d.Due).Local(),
+		Warnings:    listItemWarnings(item),
 		Description: strings.TrimSpace(normalizeNewlines(spec.Description)),
 		Name:        item.Namespace + "/" + item.Name,
 		Facts:       listFacts(item, cluster),
 		Upcoming:    listUpcoming(item, now),
 		History:     listHistory(item),
 	}
-	if apiutil.IsSnoozedAt(item, now) {
-		page.SnoozedUntil = spec.SnoozedUntil.Local()
+	if d.IsSnoozedAt(now) {
+		page.SnoozedUntil = d.SnoozeEnd.Local()
+		if d.StateAt(now) == deadline.Missed { // The label "Snoozed" does not show that the work is late.
+			page.Lateness = display.RelativeTime(d.Due, now)
+		}
 	}
 	for _, link := range spec.Links {
 		title := cmp.Or(strings.TrimSpace(link.Title), link.URL)
@@ -55,15 +62,15 @@ func buildItemPage(item *v1alpha1.WorkItem, cluster string, now time.Time) ui.It
 }
 
 // describeState returns the label for the state of an item, such as "Overdue".
-func describeState(item *v1alpha1.WorkItem, phase v1alpha1.WorkItemPhase, now time.Time) string {
+func describeState(d deadline.Deadline, phase v1alpha1.WorkItemPhase, now time.Time) string {
 	switch {
-	case apiutil.IsSnoozedAt(item, now):
+	case d.IsSnoozedAt(now):
 		return "Snoozed"
-	case !lifecycle.IsActive(item):
-		return string(item.Wanted()) // "Completed" or "Cancelled".
+	case !d.IsActive():
+		return string(d.StateAt(now)) // "Completed" or "Cancelled".
 	case phase == v1alpha1.PhaseOverdue:
 		return "Overdue"
-	case item.DueAt() == nil:
+	case d.Due == nil:
 		return "No due time"
 	default:
 		return "Not due yet"

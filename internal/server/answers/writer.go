@@ -84,23 +84,23 @@ func (w itemWriter) getItem(ctx context.Context, who actor) (*v1alpha1.WorkItem,
 // writeAction writes an action at most once, and retries temporary failures until writeTimeout. It returns the item as last
 // read or written. The item is nil if it does not exist, if the API server rejected the read, or after the timeout. After a
 // rejected patch, the item has the change that was not saved.
-func (w itemWriter) writeAction(ctx context.Context, a action) (*v1alpha1.WorkItem, result) {
+func (w itemWriter) writeAction(ctx context.Context, a submission) (*v1alpha1.WorkItem, decision) {
 	ctx, cancel := context.WithTimeout(ctx, writeTimeout)
 	defer cancel()
 	resultOnTimeout := resultReadFailed // Until a patch may have been applied, a timeout means that nothing was saved.
 	for {
-		item, res, err := w.attemptWrite(ctx, a)
+		item, d, err := w.attemptWrite(ctx, a)
 		if err == nil {
-			return item, res
+			return item, d
 		}
 		if apierrors.IsConflict(err) || apierrors.IsNotFound(err) {
 			continue // The item was changed or deleted after it was read, so check the action again.
 		}
 		if kube.IsPermanentRejection(err) {
 			w.log.Error(err, "API server rejected the action", "namespace", a.actor.Namespace, "name", a.actor.Name, "answer", a.kind)
-			return item, classifyRejection(err)
+			return item, decision{result: classifyRejection(err)}
 		}
-		if res == resultUnknown {
+		if d.result == resultUnknown {
 			// The patch failed without a clear response, so it may have been applied. Later attempts cannot rule that out
 			// if they fail too.
 			resultOnTimeout = resultUnknown
@@ -108,7 +108,7 @@ func (w itemWriter) writeAction(ctx context.Context, a action) (*v1alpha1.WorkIt
 		w.log.V(1).Info("Failed to apply the action, retrying", "cause", err.Error())
 		// Sleep can return true although ctx is done, if the interval ended at the same time.
 		if !kube.Sleep(w.clock, retryInterval, ctx.Done()) || ctx.Err() != nil {
-			return nil, resultOnTimeout
+			return nil, decision{result: resultOnTimeout}
 		}
 	}
 }
@@ -116,20 +116,22 @@ func (w itemWriter) writeAction(ctx context.Context, a action) (*v1alpha1.WorkIt
 // attemptWrite reads the item, checks the action and sends the patch. Every attempt repeats the check, because the patch of
 // an earlier attempt may have succeeded although its response was lost. If attemptWrite returns an error, the result is
 // resultReadFailed for a failed read, and resultUnknown for a failed patch.
-func (w itemWriter) attemptWrite(ctx context.Context, a action) (*v1alpha1.WorkItem, result, error) {
+func (w itemWriter) attemptWrite(ctx context.Context, a submission) (*v1alpha1.WorkItem, decision, error) {
 	item, err := w.getItem(ctx, a.actor)
 	if err != nil {
-		return nil, resultReadFailed, err
+		return nil, decision{result: resultReadFailed}, err
 	}
-	if res := a.checkPreconditions(item); res != resultNeedsWrite {
-		return item, res, nil
+	d := a.decide(item)
+	if d.result != resultNeedsWrite {
+		return item, d, nil
 	}
-	updated, err := w.patchItem(ctx, item, a)
+	updated, err := w.patchItem(ctx, item, d.applied.Spec)
 	if err != nil {
-		return updated, resultUnknown, err
+		return updated, decision{result: resultUnknown}, err
 	}
 	w.log.Info("Applied action to WorkItem", "workItem", klog.KObj(updated), "answer", a.kind, "by", a.actor.recordedName())
-	return updated, resultWritten, nil
+	d.result = resultWritten
+	return updated, d, nil
 }
 
 func classifyRejection(err error) result {
@@ -139,13 +141,13 @@ func classifyRejection(err error) result {
 	return resultRejected
 }
 
-// patchItem applies an action to a copy of the item, sends the difference and returns the copy. The request fails with a
+// patchItem gives a copy of the item a new spec, sends the difference and returns the copy. The request fails with a
 // conflict if the item has changed since it was read. A merge patch preserves fields that this version does not know.
-func (w itemWriter) patchItem(ctx context.Context, item *v1alpha1.WorkItem, a action) (*v1alpha1.WorkItem, error) {
+func (w itemWriter) patchItem(ctx context.Context, item *v1alpha1.WorkItem, spec *v1alpha1.WorkItemSpec) (*v1alpha1.WorkItem, error) {
 	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
 	defer cancel()
 	updated := item.DeepCopy()
-	a.applyTo(updated)
+	updated.Spec = *spec
 	patch := client.MergeFromWithOptions(item, client.MergeFromWithOptimisticLock{})
 	// Without kube.Strict, an outdated CRD would make the API server drop unknown fields and report success.
 	err := w.writer.Patch(ctx, updated, patch, client.FieldOwner(FieldManager), kube.Strict)

@@ -116,7 +116,7 @@ func TestBoardRefreshesInPlace(t *testing.T) {
 
 func fullConfirmation(text string) ui.Confirmation {
 	return ui.Confirmation{
-		Title: text, Label: "snooze", Problem: ui.Sentence{Before: "Due", At: noon}, Consequence: ui.Sentence{Before: "Postponed:"},
+		Title: text, Label: "snooze", Problems: []ui.Sentence{{Before: "Due", At: noon}}, Consequence: ui.Sentence{Before: "Postponed:"},
 		Postponed: []ui.Event{{At: noon, Recipient: "pager", Description: "Overdue notification"}},
 	}
 }

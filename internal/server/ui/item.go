@@ -14,12 +14,16 @@ type Item struct {
 	Result *ActionResult
 	// Handover is set if the item has a new assignee.
 	Handover *Sentence
+	// Warnings describe what the user may not expect about the item or the action.
+	Warnings []Sentence
 	// State is a short label such as Overdue. IsOverdue is true if the item's phase is Overdue.
 	State     string
 	IsOverdue bool
 	Title     string
 	// Due is the due time, or zero if unknown. SnoozedUntil is the end of the snooze, or zero if there is none.
 	Due, SnoozedUntil time.Time
+	// Lateness, such as "13d ago", is set if a snoozed item is past its due time.
+	Lateness string
 	// Facts are additional details of the item.
 	Facts       []Fact
 	Description string
@@ -98,10 +102,10 @@ type Assignment struct {
 type NextDate struct {
 	// Value is a date such as 2027-03-01, or empty.
 	Value string
-	// Default is the suggested next due time, of which Value is the date. Due is the current due time. Both are in RFC 3339, and
-	// are empty if the user entered Value. The date can differ in the browser's time zone, so zone.js recomputes Value from
-	// Default, with the browser's UTC offset at Due.
-	Default, Due string
+	// Default is the suggested next due time, of which Value is the date. The date can differ in the browser's time zone, so
+	// zone.js recomputes Value from Default, with the browser's UTC offset at OffsetTime. Both are in RFC 3339, and are empty
+	// if the user entered Value.
+	Default, OffsetTime string
 }
 
 // Snooze is one snooze option.
@@ -129,8 +133,9 @@ func (i Item) Write(w io.Writer) error { return render(w, itemTemplate, i) }
 type Confirmation struct {
 	Title string
 	// Label is the action in lower case, such as "snooze".
-	Label                string
-	Problem, Consequence Sentence
+	Label       string
+	Problems    []Sentence
+	Consequence Sentence
 	// Postponed lists the notifications that the action delays.
 	Postponed []Event
 	// Action, Seal, Zone, Name, Note and NextDate are the values that the user submitted with the Form.

@@ -129,6 +129,8 @@ type Notice struct {
 	Message Sentence
 	// Detail is an optional second sentence.
 	Detail *Sentence
+	// Warnings describe what the user may not expect about the item or the action.
+	Warnings []Sentence
 	// Advice is an optional suggestion for the user.
 	Advice string
 	// UndoCommand is an optional command that reopens the item.

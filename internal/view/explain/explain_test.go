@@ -13,6 +13,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/diagnosis"
 	rules "github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
@@ -120,7 +121,7 @@ func TestEachStateIsExplained(t *testing.T) {
 		},
 		"renewed while overdue": {
 			stage: newOverdueStage(makeWebhookProvider().Obj()).UpdateSpec(func(item *v1alpha1.WorkItem) {
-				rules.Action{By: "ada", Time: noon}.Renew(item, &metav1.Time{Time: noon.Add(time.Hour)})
+				deadline.Renew(item, &metav1.Time{Time: noon.Add(time.Hour)}, deadline.Author{By: "ada", Time: noon})
 			}).Reconcile(),
 			want: explain.NotDue, at: time.Hour, contains: "is due at 2026-12-01T13:00:00Z",
 		},

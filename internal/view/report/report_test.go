@@ -14,6 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/view/report"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
@@ -74,13 +75,15 @@ func (s story) edit(when string, change func(*v1alpha1.WorkItem)) story {
 }
 
 func (s story) complete(when, by, note string) story {
-	return s.edit(when, func(item *v1alpha1.WorkItem) { lifecycle.Action{By: by, Note: note, Time: at(when)}.Complete(item) })
+	return s.edit(when, func(item *v1alpha1.WorkItem) {
+		wrappers.Complete(deadline.Author{By: by, Note: note, Time: at(when)})(item)
+	})
 }
 
 func (s story) cancel(when, by string) story {
 	return s.edit(when, func(item *v1alpha1.WorkItem) {
 		item.Spec.State = v1alpha1.StateCancelled
-		lifecycle.Action{By: by, Note: "Service retired", Time: at(when)}.Attribute(item, v1alpha1.ActionCancelled)
+		deadline.Attribute(item, v1alpha1.ActionCancelled, deadline.Author{By: by, Note: "Service retired", Time: at(when)})
 	})
 }
 

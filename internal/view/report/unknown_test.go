@@ -9,15 +9,16 @@ import (
 	"testing"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/view/report"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
 func TestAnImportedCompletionWithoutADateIsNotLate(t *testing.T) {
 	t.Parallel()
 	for imported, want := range map[string]report.Outcome{"2026-04-06": report.OutcomeCompleted, "2026-02-01": report.OutcomeCompletedOnTime} {
 		s := newStory("x", "2026-03-01").edit(imported, func(item *v1alpha1.WorkItem) {
-			lifecycle.Action{Note: "Marked as done in the imported file"}.Complete(item)
+			wrappers.Complete(deadline.Author{Note: "Marked as done in the imported file"})(item)
 			item.Spec.Completion.Time = nil
 		})
 		for range 2 {

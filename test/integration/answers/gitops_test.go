@@ -14,7 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/test/util/flux"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
@@ -154,7 +154,7 @@ var actionCases = []actionCase{
 		name: "renewed",
 		patch: func(due time.Time) map[string]any {
 			item := wrappers.MakeWorkItem("renewed", "").Due(due).Obj()
-			lifecycle.Action{By: "ada", Time: time.Now()}.Renew(item, wrappers.DueTime(due.AddDate(1, 0, 0)))
+			deadline.Renew(item, wrappers.DueTime(due.AddDate(1, 0, 0)), deadline.Author{By: "ada", Time: time.Now()})
 			return map[string]any{"state": item.Spec.State, "completion": item.Spec.Completion, "rescheduled": item.Spec.Rescheduled}
 		},
 		isIntact: func(it *v1alpha1.WorkItem) bool {

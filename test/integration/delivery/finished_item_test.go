@@ -13,7 +13,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
-	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
@@ -67,7 +67,7 @@ func TestCompletion_ThatSilencesAnotherDueTimeCausesAWarning(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	env.StartManager()
-	complete := lifecycle.Action{By: "ada", Time: time.Now()}.Complete
+	complete := wrappers.Complete(deadline.Author{By: "ada", Time: time.Now()})
 	for name, changes := range map[string][]wrappers.ItemChange{
 		"moved-earlier": {complete, wrappers.DueIn(time.Hour)},
 		"moved-first":   {wrappers.DueIn(365 * 24 * time.Hour), complete},

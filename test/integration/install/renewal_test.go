@@ -16,7 +16,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/action"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
@@ -43,7 +44,7 @@ func TestPoliciesAllowRenewalsAndNoMore(t *testing.T) {
 	now := time.Now()
 	inYears := func(n int) *metav1.Time { return wrappers.DueTime(now.AddDate(n, 0, 0)) }
 	// act writes a change as the plugin and the page do.
-	act := func(name, by string, change func(lifecycle.Action, *v1alpha1.WorkItem)) func(context.Context, client.Client) error {
+	act := func(name, by string, change func(deadline.Author, *v1alpha1.WorkItem)) func(context.Context, client.Client) error {
 		return func(ctx context.Context, c client.Client) error {
 			stored := &v1alpha1.WorkItem{}
 			if err := c.Get(ctx, client.ObjectKey{Namespace: env.Namespace, Name: name}, stored); err != nil {
@@ -51,38 +52,42 @@ func TestPoliciesAllowRenewalsAndNoMore(t *testing.T) {
 			}
 			changed := stored.DeepCopy()
 			now = now.Add(time.Second)
-			change(lifecycle.Action{By: by, Time: now}, changed)
+			change(deadline.Author{By: by, Time: now}, changed)
 			return c.Patch(ctx, changed, client.MergeFromWithOptions(stored, client.MergeFromWithOptimisticLock{}))
 		}
 	}
-	renew := func(years int) func(lifecycle.Action, *v1alpha1.WorkItem) {
-		return func(a lifecycle.Action, it *v1alpha1.WorkItem) { a.Renew(it, inYears(years)) }
+	renew := func(years int) func(deadline.Author, *v1alpha1.WorkItem) {
+		return func(a deadline.Author, it *v1alpha1.WorkItem) { deadline.Renew(it, inYears(years), a) }
 	}
-	move := func(a lifecycle.Action, it *v1alpha1.WorkItem) { a.Reschedule(it, inYears(9)) }
-	undo := func(a lifecycle.Action, it *v1alpha1.WorkItem) {
-		a.Reopen(it)
-		a.Attribute(it, v1alpha1.ActionReopened)
+	move := func(a deadline.Author, it *v1alpha1.WorkItem) { deadline.Reschedule(it, inYears(9), a.Time) }
+	// apply acts as a user, whatever the name, so that the policy and not action.Apply decides what a link may do.
+	apply := func(a deadline.Author, it *v1alpha1.WorkItem, what action.Action) {
+		it.Spec = *action.Apply(it, action.Request{Action: what, Actor: action.User{Name: a.By}, Time: a.Time}).Spec
 	}
-	snooze := func(a lifecycle.Action, it *v1alpha1.WorkItem) { a.Snooze(it, lifecycle.Period{}, inYears(20)) }
+	undo := func(a deadline.Author, it *v1alpha1.WorkItem) {
+		apply(a, it, action.Undo{What: action.FindUndoable(it, a.Time)})
+	}
+	snooze := func(a deadline.Author, it *v1alpha1.WorkItem) { apply(a, it, action.Snooze{Until: inYears(20)}) }
+	complete := func(a deadline.Author, it *v1alpha1.WorkItem) { apply(a, it, action.Complete{IsFinal: true}) }
 	const link = "link:mail"
 	runAttempts(t, []attempt{
 		{"the page reschedules", page, act("contract", link, move), linkOnly},
 		{"the page renews to the past", page, act("contract", link, renew(-1)), linkOnly},
-		{"the page completes an invented due time", page, act("contract", link, func(a lifecycle.Action, it *v1alpha1.WorkItem) {
-			a.Renew(it, inYears(-1))
+		{"the page completes an invented due time", page, act("contract", link, func(a deadline.Author, it *v1alpha1.WorkItem) {
+			deadline.Renew(it, inYears(-1), a)
 			it.Spec.Completion.DueTime = inYears(-2)
 		}), linkOnly},
 		{"the page renews as a user", page, act("contract", "ada", renew(1)), linkOnly},
 		{"the page renews", page, act("contract", link, renew(1)), ""},
 		{"the page renews again", page, act("contract", link, renew(2)), ""},
-		{"the page undoes to another date", page, act("contract", link, func(a lifecycle.Action, it *v1alpha1.WorkItem) {
+		{"the page undoes to another date", page, act("contract", link, func(a deadline.Author, it *v1alpha1.WorkItem) {
 			undo(a, it)
 			it.Spec.Rescheduled.DueTime = inYears(9)
 		}), linkOnly},
 		{"the page undoes the second renewal", page, act("contract", link, undo), ""},
 		{"the page snoozes", page, act("contract", link, snooze), ""},
 		{"the page undoes the snooze", page, act("contract", link, undo), ""},
-		{"the page completes", page, act("contract", link, lifecycle.Action.Complete), ""},
+		{"the page completes", page, act("contract", link, complete), ""},
 		{"the page undoes the completion", page, act("contract", link, undo), ""},
 		{"the page changes the interval", page, patch(item, `{"spec":{"renewal":{"every":"9y"}}}`), actionsOnly},
 		{"the page renews a generated item", page, act("generated", link, renew(1)), generated},

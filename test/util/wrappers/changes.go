@@ -9,6 +9,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 )
 
 // ItemChange modifies a WorkItem. Each change function in this file sets one aspect of an object. Use them for drafts,
@@ -119,4 +120,9 @@ func SignedWith(secret, key string) ProviderChange {
 	return func(p *v1alpha1.NotificationProvider) {
 		p.Spec.Webhook.SigningSecretRef = &v1alpha1.SecretKeyReference{Name: secret, Key: key}
 	}
+}
+
+// Complete completes an item for its current due time.
+func Complete(author deadline.Author) ItemChange {
+	return func(item *v1alpha1.WorkItem) { deadline.Complete(item, item.CurrentDueTime(), author) }
 }

@@ -14,13 +14,15 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
 	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
+	"github.com/workitem-operator/workitem-operator/internal/rules/action"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/view/display"
 )
 
 // NewAckCommand returns the "ack" command.
 func NewAckCommand(f *cmdutil.Factory) *cobra.Command {
-	a := &ackOptions{Factory: f, seen: map[types.UID]lifecycle.Period{}}
+	a := &ackOptions{requester: requester{Factory: f}, seen: map[types.UID]lifecycle.Period{}}
 	cmd := &cobra.Command{
 		Use:        "ack NAME... [--for DURATION | --until TIME]",
 		Aliases:    []string{"acknowledge"},
@@ -47,7 +49,7 @@ To remove an acknowledgement, use "reopen".`,
 	cmd.Flags().BoolVar(&a.takeOver, "take-over", false, "replace another user's acknowledgement")
 	flags := resource.ChangeFlags{Output: printers.AddObjectOutput(cmd, nil)}
 	timeFlags := cmdutil.AddTimeFlags(cmd)
-	deadline := addDeadlineFlag(f, cmd, "acknowledge")
+	a.addDeadlineFlag(cmd, "acknowledge")
 	cmd.RunE = func(cmd *cobra.Command, args []string) (err error) {
 		args = timeFlags.ConsumeArgs(args, f.Clock.Now())
 		a.until, err = timeFlags.Resolve(f.Clock.Now())
@@ -55,20 +57,15 @@ To remove an acknowledgement, use "reopen".`,
 			return err
 		}
 		f.WarnAboutTimeRange(timeFlags.UntilText())
-		a.by, err = lookUpUser(cmd.Context(), f)
-		if err != nil {
-			return err
-		}
-		return resource.ChangeItems(f, cmd, args, flags, deadline.guardTemporary(a.acknowledge))
+		return a.changeItems(cmd, args, flags, a.acknowledge)
 	}
 	return cmd
 }
 
 // ackOptions holds the parameters of one "ack" command.
 type ackOptions struct {
-	*cmdutil.Factory
+	requester
 
-	by, note string
 	until    *metav1.Time
 	takeOver bool
 	// seen is the state of each item when it was first read, to detect a phase change between retries.
@@ -76,49 +73,63 @@ type ackOptions struct {
 }
 
 func (a *ackOptions) acknowledge(item *v1alpha1.WorkItem) (resource.ChangeResult, error) {
-	if !lifecycle.IsActive(item) {
+	now := a.Clock.Now()
+	old := item.Spec.Acknowledgement
+	observed := lifecycle.PeriodOf(item.Status.Phase, item.Status.Occurrence)
+	result := a.apply(item, action.Acknowledge{Period: observed, Until: a.until, TakeOver: a.takeOver})
+	if result.Target == action.TargetOther {
+		return a.due.skipOtherDeadline(item, result.Refusal), nil
+	}
+	if result.Refusal == action.Finished {
 		return resource.ChangeResult{}, a.inactiveError(item)
 	}
-	observed := lifecycle.PeriodOf(item.Status.Phase, item.Status.Occurrence)
 	if before, known := a.seen[item.UID]; known && before != observed {
 		return resource.ChangeResult{}, fmt.Errorf("became %s during the update; run the command again to acknowledge it", observed.Phase)
 	}
 	a.seen[item.UID] = observed
-	old := item.Spec.Acknowledgement
-	if lifecycle.Evaluate(item, nil, a.Clock.Now()).IsAcknowledged {
-		switch isSameUser := old.By == a.by; {
-		case isSameUser && a.until == nil && a.note == "":
-			return resource.ChangeResult{SkipReason: "was already acknowledged by you" +
-				formatTimeAndNote(old.Time, old.Note, a.Clock.Now())}, nil
-		case !isSameUser && !a.takeOver:
-			return resource.ChangeResult{}, fmt.Errorf("was already acknowledged by %s%s; use --take-over to replace the "+
-				"acknowledgement", display.UserName(old.By), formatTimeAndNote(old.Time, old.Note, a.Clock.Now()))
-		}
+	if result.Refusal == action.DoneByAnotherUser {
+		return resource.ChangeResult{}, fmt.Errorf("was already acknowledged by %s%s; use --take-over to replace the "+
+			"acknowledgement", display.UserName(old.By), formatTimeAndNote(old.Time, old.Note, now))
 	}
-	lifecycle.Action{By: a.by, Note: a.note, Time: a.Clock.Now()}.Acknowledge(item, observed, a.until)
-	end := a.until
-	result := resource.ChangeResult{Operation: "acknowledged"}
-	switch due := item.DueAt(); {
-	case observed.Phase == v1alpha1.PhaseOverdue || due == nil:
-	case !due.After(a.Clock.Now()): // The operator's clock decides when the item is overdue, not ours.
-		result.Note = "was due " + display.RelativeTime(due, a.Clock.Now()) + " but is not marked Overdue yet; acknowledge it again once it is"
-	case end == nil || end.After(due.Time):
-		end = due
-		result.Note = "is due " + printers.LocalTime(due, a.Clock.Now()) +
+	if result.IsAlreadyApplied() {
+		return resource.ChangeResult{SkipReason: "was already acknowledged by you" + formatTimeAndNote(old.Time, old.Note, now)}, nil
+	}
+
+	output := a.report(item, result, "acknowledged")
+	end, note := a.findEnd(item, observed.Phase)
+	if end != nil {
+		output.Operation += " until " + printers.LocalTime(end, now)
+	}
+	if note != "" {
+		output.Notes = []string{note}
+	}
+	return output, nil
+}
+
+// findEnd returns when the item's new acknowledgement ends, and a note if the user may not expect that.
+func (a *ackOptions) findEnd(item *v1alpha1.WorkItem, phase v1alpha1.WorkItemPhase) (end *metav1.Time, note string) {
+	now := a.Clock.Now()
+	alertTime := deadline.Of(item).AlertTime
+	if phase == v1alpha1.PhaseOverdue || alertTime == nil {
+		if a.until == nil {
+			return nil, "has an acknowledgement that does not expire, so its notifications stay paused; to set an expiry, " +
+				"run the command again with --for or --until"
+		}
+		return a.until, ""
+	}
+	if !alertTime.After(now) { // The operator's clock decides when the item is overdue, not ours.
+		return a.until, "was due " + display.RelativeTime(alertTime, now) + " but is not marked Overdue yet; acknowledge it again once it is"
+	}
+	if a.until == nil || a.until.After(alertTime.Time) {
+		return alertTime, "is due " + printers.LocalTime(alertTime, now) +
 			"; the overdue notification is still sent unless you complete it by then"
 	}
-	if end != nil {
-		result.Operation += " until " + printers.LocalTime(end, a.Clock.Now())
-	} else if result.Note == "" {
-		result.Note = "has an acknowledgement that does not expire, so its notifications stay paused; to set an expiry, " +
-			"run the command again with --for or --until"
-	}
-	return result, nil
+	return a.until, ""
 }
 
 // inactiveError explains that the item is already completed or cancelled.
 func (a *ackOptions) inactiveError(item *v1alpha1.WorkItem) error {
-	if done := item.Spec.Completion; done != nil && item.Spec.State == v1alpha1.StateCompleted {
+	if done := deadline.Of(item).Completion; done != nil {
 		return fmt.Errorf("%s, so it cannot be acknowledged", describeCompletion(done, a.Clock.Now()))
 	}
 	return fmt.Errorf("is %s, so it cannot be acknowledged", item.Spec.State)

@@ -68,7 +68,7 @@ func TestAck_ReportsResult(t *testing.T) {
 		"copied from another item":      {clitest.MakeAcknowledgedItem("ada", func(a *v1alpha1.Acknowledgement) { a.UID = "uid-2" }), "ack x", acknowledged, "does not expire"},
 		"completed":                     {done, "ack x", "", "work item x was completed by ada 60s ago (serial), so it cannot be acknowledged"},
 		"cancelled":                     {clitest.MakeOverdueItem("x").State(v1alpha1.StateCancelled).Obj(), "ack x", "", "work item x is Cancelled, so it cannot be acknowledged"},
-		"undone by reopen":              {clitest.MakeAcknowledgedItem("anna", unchanged), "reopen x", "workitem.workitem.dev/x reopened\n", ""},
+		"undone by reopen":              {clitest.MakeAcknowledgedItem("anna", unchanged), "reopen x", "workitem.workitem.dev/x reopened\n", "x is no longer acknowledged"},
 	} {
 		s := clitest.NewShell(t, clitest.FakeOperator(nil), tc.item)
 		out, errOut, code := s.Run(tc.command)

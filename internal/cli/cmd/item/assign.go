@@ -16,14 +16,15 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
 	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
-	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/action"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/view/display"
 	"github.com/workitem-operator/workitem-operator/internal/view/snapshot"
 )
 
 // NewAssignCommand returns the "assign" command.
 func NewAssignCommand(f *cmdutil.Factory) *cobra.Command {
-	o := &assignOptions{Factory: f}
+	o := &assignOptions{requester: requester{Factory: f}}
 	cmd := &cobra.Command{
 		Use:        "assign (NAME... | --from USER | -l SELECTOR)\n    (--to USER | --unassign)",
 		SuggestFor: []string{"reassign", "unassign", "handover"},
@@ -56,20 +57,20 @@ requires the workitem-editor role; workitem-responder is not sufficient.`,
 	cmd.Flags().BoolVarP(&o.allNamespaces, "all-namespaces", "A", false,
 		"select items in all namespaces with --from or --selector")
 	flags := resource.ChangeFlags{Output: printers.AddObjectOutput(cmd, nil), DryRun: cmdutil.AddDryRunFlag(cmd)}
-	action := addNoteFlag(cmd, v1alpha1.ActionAssigned)
+	o.addNoteFlag(cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if err := o.validate(cmd, args); err != nil {
 			return err
 		}
 		if len(args) > 0 {
-			return action.changeItems(f, cmd, args, flags, o.assign)
+			return o.changeItems(cmd, args, flags, o.assign)
 		}
 		selector := itemSelector{labels: o.selector, assignee: o.from, allNamespaces: o.allNamespaces}
 		names, err := listActiveNames(cmd.Context(), f, selector)
 		errs := []error{err}
 		for _, namespace := range slices.Sorted(maps.Keys(names)) {
 			flags.Namespace = namespace
-			err := action.changeItems(f, cmd, names[namespace], flags, o.assign)
+			err := o.changeItems(cmd, names[namespace], flags, o.assign)
 			errs = append(errs, err)
 		}
 		all := utilerrors.Flatten(utilerrors.NewAggregate(errs))
@@ -80,7 +81,7 @@ requires the workitem-editor role; workitem-responder is not sufficient.`,
 
 // assignOptions holds the parameters of one "assign" command.
 type assignOptions struct {
-	*cmdutil.Factory
+	requester
 
 	assignee, from, selector      string
 	shouldUnassign, allNamespaces bool
@@ -107,31 +108,34 @@ func (o *assignOptions) validate(cmd *cobra.Command, args []string) error {
 }
 
 func (o *assignOptions) assign(item *v1alpha1.WorkItem) (resource.ChangeResult, error) {
-	if !lifecycle.IsActive(item) {
+	ack := item.Spec.Acknowledgement
+	wasSnoozed := deadline.Of(item).SnoozeEnd != nil
+	result := o.apply(item, action.Assign{Assignee: o.assignee})
+	if result.Refusal == action.Finished {
 		return resource.ChangeResult{}, fmt.Errorf(`is %s, so it cannot be assigned; use "reopen" first`, item.Spec.State)
 	}
-	result := resource.ChangeResult{
-		Operation: "assigned to " + display.Sanitize(o.assignee),
-		Warning:   describeAssigneeOwner(item),
+	if result.IsAlreadyApplied() {
+		return o.skipApplied("assigned"), nil
 	}
+
+	output := o.report(item, result, "assigned to "+display.Sanitize(o.assignee))
 	if o.shouldUnassign {
-		result.Operation = "unassigned"
+		output.Operation = "unassigned"
 	}
 	if o.allNamespaces {
-		result.Operation += " in namespace " + item.Namespace
+		output.Operation += " in namespace " + item.Namespace
 	}
-	ack := item.Spec.Acknowledgement
-	wasSnoozed := item.Spec.SnoozedUntil != nil
-	now := o.Clock.Now()
-	lifecycle.Action{Time: now}.Assign(item, o.assignee)
+	if warning := describeAssigneeOwner(item); warning != "" {
+		output.Warnings = append(output.Warnings, warning)
+	}
 	switch {
-	case wasSnoozed && item.Spec.SnoozedUntil == nil:
-		result.Note = "was snoozed; reassigning ends the snooze, so that the new assignee is reminded"
+	case wasSnoozed && deadline.Of(item).SnoozeEnd == nil:
+		output.Notes = []string{"was snoozed; reassigning ends the snooze, so that the new assignee is reminded"}
 	case ack != nil && item.Spec.Acknowledgement == nil:
-		result.Note = "was acknowledged by " + display.UserName(ack.By) + formatTimeAndNote(ack.Time, ack.Note, now) +
-			"; reassigning removes the acknowledgement"
+		output.Notes = []string{"was acknowledged by " + display.UserName(ack.By) + formatTimeAndNote(ack.Time, ack.Note, o.Clock.Now()) +
+			"; reassigning removes the acknowledgement"}
 	}
-	return result, nil
+	return output, nil
 }
 
 // describeAssigneeOwner returns a warning if a manifest, source or schedule defines an item's assignee, and "" otherwise.

@@ -13,6 +13,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
 	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
+	"github.com/workitem-operator/workitem-operator/internal/rules/action"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
@@ -37,8 +38,9 @@ those notifications, for example before you delete the item.`,
 	}
 	flags := resource.ChangeFlags{Output: printers.AddObjectOutput(cmd, nil), Wait: resource.AddWaitFlags(cmd)}
 	yes := cmdutil.AddYesFlag(cmd)
-	deadline := addDeadlineFlag(f, cmd, "cancel")
-	action := addNoteFlag(cmd, v1alpha1.ActionCancelled)
+	r := &requester{Factory: f}
+	r.addDeadlineFlag(cmd, "cancel")
+	r.addNoteFlag(cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		namespace, err := f.Namespace()
 		if err != nil {
@@ -48,17 +50,24 @@ those notifications, for example before you delete the item.`,
 		if err := cmdutil.Confirm(cmd.Context(), f, question, *yes); err != nil {
 			return err
 		}
-		return action.changeItems(f, cmd, args, flags, deadline.guard(cancel))
+		return r.changeItems(cmd, args, flags, r.cancel)
 	}
 	return cmd
 }
 
-func cancel(item *v1alpha1.WorkItem) (resource.ChangeResult, error) {
-	item.Spec.State = v1alpha1.StateCancelled
-	result := resource.ChangeResult{Operation: "cancelled"}
-	if intent.IsWithdrawnBySource(item) {
-		result.Note = "was withdrawn by its source and reopens if the date returns; if that happens, cancel it again"
-		result.SkipReason = result.Note
+func (r *requester) cancel(item *v1alpha1.WorkItem) (resource.ChangeResult, error) {
+	const withdrawn = "was withdrawn by its source and reopens if the date returns; if that happens, cancel it again"
+	result := r.apply(item, action.Cancel{})
+	if result.Target == action.TargetOther {
+		return r.due.skipOtherDeadline(item, result.Refusal), nil
 	}
-	return result, nil
+	output := r.report(item, result, "cancelled")
+	if result.IsAlreadyApplied() {
+		output = r.skipApplied("cancelled")
+	}
+	if intent.IsWithdrawnBySource(item) {
+		output.Notes = []string{withdrawn}
+		output.SkipReason = withdrawn
+	}
+	return output, nil
 }

@@ -4,22 +4,26 @@
 package item
 
 import (
-	"cmp"
+	"errors"
 	"fmt"
+	"strings"
 
 	"github.com/spf13/cobra"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
 	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
-	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/action"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 )
+
+// noNextDueTime is the value of --next that ignores spec.renewal.
+const noNextDueTime = "none"
 
 // NewCompleteCommand returns the "complete" command.
 func NewCompleteCommand(f *cmdutil.Factory) *cobra.Command {
-	o := &completeOptions{Factory: f}
+	o := &completeOptions{requester: requester{Factory: f}}
 	cmd := &cobra.Command{
 		Use:        "complete NAME...",
 		SuggestFor: []string{"done", "finish", "close", "resolve", "renew"},
@@ -53,11 +57,11 @@ To undo a completion or a renewal, use "reopen".`,
 		ValidArgsFunction: cmdutil.CompleteNames(f, v1alpha1.KindWorkItem, 0),
 	}
 	cmd.Flags().StringVar(&o.note, "note", "", "note to record with the completion")
-	cmd.Flags().BoolVar(&o.takeOver, "take-over", false, "replace another user's completion record")
+	cmd.Flags().BoolVar(&o.action.TakeOver, "take-over", false, "replace another user's completion record")
 	cmd.Flags().StringVar(&o.nextText, "next", "", "next due `time`, such as 2028-01-10, or "+noNextDueTime+" to ignore spec.renewal")
 	flags := resource.ChangeFlags{Output: printers.AddObjectOutput(cmd, nil), Wait: resource.AddWaitFlags(cmd)}
-	o.deadline = addDeadlineFlag(f, cmd, "complete")
-	cmd.RunE = func(cmd *cobra.Command, args []string) (err error) {
+	o.addDeadlineFlag(cmd, "complete")
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if err := cmdutil.CheckNotEmpty(cmd.Flags(), "next"); err != nil {
 			return err
 		}
@@ -67,91 +71,119 @@ To undo a completion or a renewal, use "reopen".`,
 		if err := o.parseNext(); err != nil {
 			return err
 		}
-		o.by, err = lookUpUser(cmd.Context(), f)
-		if err != nil {
-			return err
-		}
-		return resource.ChangeItems(f, cmd, args, flags, o.completeOrRenew)
+		return o.changeItems(cmd, args, flags, o.complete)
 	}
 	return cmd
 }
 
 // completeOptions holds the parameters of one "complete" command.
 type completeOptions struct {
-	*cmdutil.Factory
+	requester
 
-	by, note string
-	takeOver bool
-	deadline *deadlineFlag
-	// next and isFinal are the parsed nextText.
 	nextText string
-	next     *metav1.Time
-	isFinal  bool
+	action   action.Complete
 }
 
-// complete completes an item for the due time that --due names, or else for its current one. The result is the same as
-// if the user had completed the item before it was rescheduled.
-func (o *completeOptions) complete(item *v1alpha1.WorkItem) (resource.ChangeResult, error) {
-	seen := o.deadline.seen
-	due := item.CurrentDueTime()
-	switch {
-	case seen == nil || seen.Equal(due):
-	case seen.Before(due):
-		return o.completeEarlier(item)
-	// For a source, another date is another deadline, even if it is earlier.
-	case !lifecycle.IsActive(item), item.Labels[v1alpha1.LabelSource] != "":
-		return o.deadline.skipOutdated(item), nil
+func (o *completeOptions) parseNext() error {
+	if strings.EqualFold(strings.TrimSpace(o.nextText), noNextDueTime) {
+		o.action.IsFinal = true
+		return nil
 	}
-	result, err := o.record(item, cmp.Or(due, seen), item.Wanted() == v1alpha1.StateCompleted)
-	result.Warning = o.deadline.describeMove(item)
+	now := o.Clock.Now()
+	next, err := cmdutil.ParseFutureFlag("next", o.nextText, now)
+	if err != nil || next == nil {
+		return err
+	}
+	o.action.Next = new(newDate(next, o.nextText, now.Location()))
+	o.WarnAboutTimeRange(o.nextText)
+	return nil
+}
+
+func (o *completeOptions) complete(item *v1alpha1.WorkItem) (resource.ChangeResult, error) {
+	result := o.apply(item, o.action)
+	if result.Refusal == action.OtherDeadline && o.action.Next == nil {
+		return o.due.skipOtherDeadline(item, result.Refusal), nil
+	}
+	if result.Refusal != action.NotRefused {
+		return resource.ChangeResult{}, o.describeRefusal(item, result)
+	}
+	if result.IsAlreadyApplied() {
+		return resource.ChangeResult{SkipReason: o.describeApplied(item, result.Target)}, nil
+	}
+	if result.NewDue != nil {
+		o.WarnAboutMinutes(o.nextText, item)
+	}
+	return o.describeChange(item, result), nil
+}
+
+func (o *completeOptions) describeChange(item *v1alpha1.WorkItem, result action.Result) resource.ChangeResult {
+	now := o.Clock.Now()
+	seen := o.due.seen
+	due := result.OldDue
+	output := o.report(item, result, "completed")
+	if result.Target == action.TargetEarlier {
+		output.Operation += " for " + printers.Timestamp(seen)
+		output.Notes = []string{"is due " + printers.Timestamp(due) + o.due.suggestCurrent(item)}
+		return output
+	}
+
+	isRenewed := result.NewDue != nil
 	switch {
 	case seen != nil && due == nil:
-		result.Note = "has no due time; a due time after " + printers.Timestamp(seen) + " makes it active again"
+		output.Notes = []string{"has no due time; a due time after " + printers.Timestamp(seen) + " makes it active again"}
 	case seen != nil && !seen.Equal(due):
-		result.Note = "is not due " + printers.Timestamp(seen) + "; it is completed for the due time " + printers.Timestamp(due)
-	case seen == nil && due != nil && result.Warning == "":
-		result.Note = "is completed for the due time " + printers.Timestamp(due)
+		output.Notes = []string{"is not due " + printers.Timestamp(seen) + "; it is completed for the due time " + printers.Timestamp(due)}
+	case seen == nil && due != nil && !isRenewed:
+		output.Notes = []string{"is completed for the due time " + printers.Timestamp(due)}
 	}
-	return result, err
+	if isRenewed {
+		output.Operation += ", next due " + printers.LocalTime(result.NewDue, now)
+		output.Notes = append(output.Notes, describePassedReminders(item, now)...)
+	}
+	return output
 }
 
-// completeEarlier records a completion for a due time before the item's current one, which leaves the item active.
-func (o *completeOptions) completeEarlier(item *v1alpha1.WorkItem) (resource.ChangeResult, error) {
-	seen := o.deadline.seen
-	old := item.Spec.Completion
-	hasLaterCompletion := old != nil && seen.Before(old.DueTime)
-	if hasLaterCompletion || !lifecycle.IsActive(item) {
-		return o.deadline.skipOutdated(item), nil
+// describeApplied explains why there is nothing to complete. It returns "" if the user has only repeated the command.
+func (o *completeOptions) describeApplied(item *v1alpha1.WorkItem, target action.Target) string {
+	now := o.Clock.Now()
+	d := deadline.Of(item)
+	if target == action.TargetRenewed {
+		return "is already renewed to " + printers.LocalTime(d.Due, now) + o.due.suggestCurrent(item)
 	}
-	result, err := o.record(item, seen, item.Spec.State == v1alpha1.StateCompleted && seen.Equal(old.DueTime))
-	result.Operation += " for " + printers.Timestamp(seen)
-	result.Note = "is due " + printers.Timestamp(item.CurrentDueTime()) + o.deadline.suggestCurrent(item)
-	result.SkipReason = "is already completed for " + printers.Timestamp(seen) + " and " + result.Note
-	return result, err
+	if target == action.TargetEarlier {
+		return "is already completed for " + printers.Timestamp(o.due.seen) + " and is due " + printers.Timestamp(d.Due) +
+			o.due.suggestCurrent(item)
+	}
+	if d.Completion != nil && d.Completion.By != o.user.Name {
+		return describeCompletion(d.Completion, now)
+	}
+	return ""
 }
 
-// record marks an item as completed for a due time. If it already is, the existing completion is kept, unless its author
-// changes the note or --take-over is set.
-func (o *completeOptions) record(item *v1alpha1.WorkItem, due *metav1.Time, isCompleted bool) (resource.ChangeResult, error) {
-	first := item.Spec.Completion
-	hasCompletion := isCompleted && first != nil
-	isOwn := hasCompletion && first.By == o.by
-	switch {
-	case isCompleted && first == nil && o.note == "":
-		return resource.ChangeResult{}, nil
-	case isOwn && (o.note == "" || o.note == first.Note):
-		return resource.ChangeResult{}, nil
-	case isOwn:
-		updated := *first
-		updated.Note = o.note
-		item.Spec.Completion = &updated
-		return resource.ChangeResult{Operation: "completed"}, nil
-	case hasCompletion && !o.takeOver && o.note == "":
-		return resource.ChangeResult{SkipReason: describeCompletion(first, o.Clock.Now())}, nil
-	case hasCompletion && !o.takeOver:
-		return resource.ChangeResult{}, fmt.Errorf("%s; use --take-over to replace the completion record",
-			describeCompletion(first, o.Clock.Now()))
+func (o *completeOptions) describeRefusal(item *v1alpha1.WorkItem, result action.Result) error {
+	now := o.Clock.Now()
+	due := result.OldDue
+	switch result.Refusal {
+	case action.DoneByAnotherUser:
+		return fmt.Errorf("%s; use --take-over to replace the completion record", describeCompletion(deadline.LastCompletion(item), now))
+	case action.GeneratedDueTime:
+		return errGeneratedDueTime
+	case action.NoDueTime:
+		return errors.New(`has no due time to complete; use "reschedule" to set one`)
+	case action.Finished:
+		return errors.New(`is Cancelled; use "reopen" first`)
+	case action.RenewedToAnotherTime:
+		return fmt.Errorf(`is already renewed to %s; use "reschedule" to correct that time, or --due %s to complete it`,
+			printers.LocalTime(due, now), printers.Timestamp(due))
+	case action.OtherDeadline:
+		return fmt.Errorf(`is not due %s but %s; use "reschedule" to change that due time`,
+			printers.Timestamp(o.due.seen), printers.Timestamp(due))
+	case action.InThePast:
+		return fmt.Errorf("would next be due %s, which is in the past; give a later time with --next", printers.LocalTime(result.NewDue, now))
+	case action.NotAfterDueTime:
+		return fmt.Errorf(`is due %s, and its next due time %s is not after that; give a later time with --next, or `+
+			`use "reschedule" to bring the deadline forward`, printers.LocalTime(due, now), printers.LocalTime(result.NewDue, now))
+	default:
+		return fmt.Errorf("cannot be completed: %s", result.Refusal)
 	}
-	lifecycle.Action{By: o.by, Note: o.note, Time: o.Clock.Now()}.CompleteFor(item, due)
-	return resource.ChangeResult{Operation: "completed"}, nil
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/clitest"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/test/util/stage"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
@@ -101,11 +102,11 @@ func TestDue_CompletesAsIfBeforeTheMove(t *testing.T) {
 
 func TestDue_KeepsTheOutcomeOfALaterDeadline(t *testing.T) {
 	t.Parallel()
-	byAda := lifecycle.Action{By: "ada", Time: clitest.Now}
+	byAda := deadline.Author{By: "ada", Time: clitest.Now}
 	for name, change := range map[string]wrappers.ItemChange{
-		"completed":                  byAda.Complete,
+		"completed":                  wrappers.Complete(byAda),
 		"completed without a record": func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted },
-		"completed and moved again":  func(item *v1alpha1.WorkItem) { byAda.CompleteFor(item, clitest.MetaTime(clitest.Now)) },
+		"completed and moved again":  func(item *v1alpha1.WorkItem) { deadline.Complete(item, clitest.MetaTime(clitest.Now), byAda) },
 		"cancelled":                  func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCancelled },
 	} {
 		for _, command := range []string{"complete x --take-over --note mine", "cancel x --yes"} {
@@ -200,7 +201,7 @@ func TestComplete_WarnsIfThePreviousDueTimeWasNotCompleted(t *testing.T) {
 	for _, wasCompleted := range []bool{false, true} {
 		s := stage.New(clitest.Now, wrappers.MakeWorkItem("x", "ops").Due(clitest.Now.Add(time.Hour)).Obj()).Reconcile()
 		if wasCompleted {
-			s = s.UpdateSpec(lifecycle.Action{Time: clitest.Now}.Complete).Reconcile()
+			s = s.UpdateSpec(wrappers.Complete(deadline.Author{Time: clitest.Now})).Reconcile()
 		}
 		item := s.UpdateSpec(wrappers.Due(clitest.Now.AddDate(1, 0, 0))).Reconcile().Item
 		_, errOut, code := clitest.NewShell(t, clitest.FakeOperator(nil), item).Run("complete x")

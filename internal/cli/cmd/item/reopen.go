@@ -15,7 +15,10 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
 	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
+	"github.com/workitem-operator/workitem-operator/internal/rules/action"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
+	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/view/display"
 )
@@ -27,7 +30,8 @@ func NewReopenCommand(f *cmdutil.Factory) *cobra.Command {
 		SuggestFor: []string{"open", "undo", "unsnooze"},
 		Short:      "Undo a completion, renewal, cancellation, snooze or acknowledgement",
 		Long: `Reopen work items that are completed, cancelled, snoozed or acknowledged. A renewed item returns to the due
-time that was completed, unless the next one has passed or is snoozed or acknowledged.
+time that was completed, unless the next one has passed. If the next one is snoozed or acknowledged, only that
+is undone; run the command again to undo the renewal.
 
 If the due time has passed, the item becomes overdue again immediately. The operator notifies its providers,
 including those of every escalation step whose delay has elapsed. To avoid this, use --for or --until to snooze
@@ -42,7 +46,8 @@ the item as you reopen it. Before the due time, a reminder that an onEnd follow-
 	}
 	flags := resource.ChangeFlags{Output: printers.AddObjectOutput(cmd, nil)}
 	timeFlags := cmdutil.AddTimeFlags(cmd)
-	action := addNoteFlag(cmd, v1alpha1.ActionReopened)
+	r := &requester{Factory: f}
+	r.addNoteFlag(cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		args = timeFlags.ConsumeArgs(args, f.Clock.Now())
 		until, err := timeFlags.Resolve(f.Clock.Now())
@@ -50,44 +55,70 @@ the item as you reopen it. Before the due time, a reminder that an onEnd follow-
 			return err
 		}
 		f.WarnAboutTimeRange(timeFlags.UntilText())
-		return action.changeItems(f, cmd, args, flags, func(item *v1alpha1.WorkItem) (resource.ChangeResult, error) {
-			return reopen(item, until, f.Clock.Now()), nil
+		return r.changeItems(cmd, args, flags, func(item *v1alpha1.WorkItem) (resource.ChangeResult, error) {
+			return r.reopen(item, until), nil
 		})
 	}
 	return cmd
 }
 
 // reopen reopens an item, and snoozes it if until is set.
-func reopen(item *v1alpha1.WorkItem, until *metav1.Time, now time.Time) resource.ChangeResult {
-	canUndoRenewal := lifecycle.CanUndoRenewal(item, now)
-	wasActive := lifecycle.IsActive(item)
-	hasNoCompletionToUndo := item.Spec.State == v1alpha1.StateActive || (apiutil.IsRenewed(item) && !canUndoRenewal)
-	if until == nil && hasNoCompletionToUndo && !apiutil.IsSnoozedAt(item, now) {
-		item.Spec.Acknowledgement = nil
-		return resource.ChangeResult{Operation: "reopened"} // Keep an expired snooze: escalations count from its end.
+func (r *requester) reopen(item *v1alpha1.WorkItem, until *metav1.Time) resource.ChangeResult {
+	now := r.Clock.Now()
+	wasActive := deadline.Of(item).IsActive()
+	result := r.apply(item, action.Reopen{SnoozeUntil: until})
+	if result.IsAlreadyApplied() {
+		return r.skipApplied("reopened")
 	}
-	hasMovedOn := wasActive && !canUndoRenewal && !apiutil.IsSnoozedAt(item, now)
-	lifecycle.Action{Time: now}.Reopen(item)
-	item.Spec.Acknowledgement = nil
+
+	d := deadline.Of(item)
+	output := r.report(item, result, "reopened")
+	output.Notes = describeUndone(item, result, now)
 	if until != nil {
-		result := snooze(item, until, now)
-		if result.SkipReason != "" {
-			return resource.ChangeResult{Operation: "reopened", Note: result.SkipReason}
+		if result.OldDue != nil && !until.Equal(d.SnoozeEnd) {
+			output.Notes = append(output.Notes, describeIneffectiveSnooze(item, now))
+			return output
 		}
-		result.Operation = "reopened, " + result.Operation
-		return result
+		operation, notes := describeSnooze(result, until, now)
+		output.Operation += ", " + operation
+		output.Notes = append(output.Notes, notes...)
+		return output
 	}
-	result := resource.ChangeResult{Operation: "reopened"}
-	if canUndoRenewal {
-		result.Operation += ", due " + printers.LocalTime(item.CurrentDueTime(), now)
+
+	if result.Undone == history.UndoneRenewal {
+		output.Operation += ", due " + printers.LocalTime(d.Due, now)
 	}
-	if at := item.CurrentDueTime(); !at.IsZero() && !at.After(now) {
-		result.Note = "was due " + display.RelativeTime(at, now) + ", so it becomes overdue again now" +
-			describeEscalation(item, now)
-	} else if hasMovedOn {
-		result.Note = "stays due " + printers.LocalTime(at, now) + ", which spec.dueTime sets; change it there to return to an earlier deadline"
+	wasNotifying := result.Undone == history.UndoneAcknowledgement || result.Undone == history.UndoneUnknown
+	if d.StateAt(now) == deadline.Missed && !wasNotifying {
+		output.Notes = append(output.Notes,
+			"was due "+display.RelativeTime(d.Due, now)+", so it becomes overdue again now"+describeEscalation(item, now))
+	} else if wasActive && result.Undone == history.UndoneCompletion {
+		output.Notes = append(output.Notes,
+			"stays due "+printers.LocalTime(d.Due, now)+", which spec.dueTime sets; change it there to return to an earlier deadline")
 	}
-	return result
+	return output
+}
+
+// describeUndone returns a note that names what was undone, unless "reopened" says it all.
+func describeUndone(item *v1alpha1.WorkItem, result action.Result, now time.Time) []string {
+	var note string
+	switch result.Undone {
+	case history.UndoneRenewal:
+		return []string{"is no longer renewed to " + printers.LocalTime(result.OldDue, now)}
+	case history.UndoneAcknowledgement:
+		note = "is no longer acknowledged"
+	case history.UndoneSnooze:
+		if deadline.Of(item).IsSnoozedAt(now) {
+			return nil // The command has replaced the snooze.
+		}
+		note = "is no longer snoozed"
+	case history.UndoneCompletion, history.UndoneCancellation, history.UndoneUnknown:
+		return nil
+	}
+	if action.FindUndoable(item, now) == history.UndoneRenewal {
+		note += "; to undo its renewal too, run the command again"
+	}
+	return []string{note}
 }
 
 // describeEscalation describes which providers are notified immediately when an overdue item is reopened, and which are

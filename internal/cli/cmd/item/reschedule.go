@@ -9,14 +9,12 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
 	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
-	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
-	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
+	"github.com/workitem-operator/workitem-operator/internal/rules/action"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
@@ -33,7 +31,8 @@ func NewRescheduleCommand(f *cmdutil.Factory) *cobra.Command {
 item keeps its time of day.
 
 The new time is stored in spec.rescheduled, so applying the item's manifest or importing its row again does not
-revert it. If the due time in the manifest or the row changes, that one applies.
+revert it. If the due time in the manifest or the row changes, that one applies, and the item warns of the time
+that it replaced. To confirm the new due time and end that warning, reschedule the item to it.
 
 To complete an item and set its next due time, use "complete --next".`,
 		Example: `  # Move a deadline
@@ -42,55 +41,80 @@ To complete an item and set its next due time, use "complete --next".`,
 		Args:                  cmdutil.RequireNames(v1alpha1.KindWorkItem),
 		ValidArgsFunction:     cmdutil.CompleteNames(f, v1alpha1.KindWorkItem, 0),
 	}
-	var text string
-	cmd.Flags().StringVar(&text, "to", "", "the new due `time`, such as "+cmdutil.TimeExamples)
+	o := &rescheduleOptions{requester: requester{Factory: f}}
+	cmd.Flags().StringVar(&o.text, "to", "", "the new due `time`, such as "+cmdutil.TimeExamples)
 	flags := resource.ChangeFlags{Output: printers.AddObjectOutput(cmd, nil)}
-	action := addNoteFlag(cmd, v1alpha1.ActionRescheduled)
+	o.addNoteFlag(cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		args = cmdutil.RejoinTimeArg(&text, args)
-		to, err := cmdutil.ParseFutureFlag("to", text, f.Clock.Now())
-		if err != nil {
+		args = cmdutil.RejoinTimeArg(&o.text, args)
+		if err := o.parseTo(); err != nil {
 			return err
 		}
-		if to == nil {
-			return cmdutil.UsageErrorf("specify the new due time, such as --to 2027-03-01")
-		}
-		f.WarnAboutTimeRange(text)
-		return action.changeItems(f, cmd, args, flags, func(item *v1alpha1.WorkItem) (resource.ChangeResult, error) {
-			return reschedule(item, keepTimeOfDay(to, text, item, f.Clock.Now()), f.Clock.Now())
-		})
+		return o.changeItems(cmd, args, flags, o.reschedule)
 	}
 	return cmd
 }
 
-func reschedule(item *v1alpha1.WorkItem, to *metav1.Time, now time.Time) (resource.ChangeResult, error) {
+// rescheduleOptions holds the parameters of one "reschedule" command.
+type rescheduleOptions struct {
+	requester
+
+	text string
+	to   action.Date
+	// pastErr is the usage error for a time in the past. Such a time is valid only if it confirms an item's due time.
+	pastErr error
+}
+
+func (o *rescheduleOptions) parseTo() error {
+	now := o.Clock.Now()
+	to, err := cmdutil.ParseDueFlag("to", o.text, now)
+	if err != nil {
+		return err
+	}
+	if to == nil {
+		return cmdutil.UsageErrorf("specify the new due time, such as --to 2027-03-01")
+	}
+	o.to = newDate(to, o.text, now.Location())
+	_, o.pastErr = cmdutil.ParseFutureFlag("to", o.text, now)
+	o.WarnAboutTimeRange(o.text)
+	return nil
+}
+
+func (o *rescheduleOptions) reschedule(item *v1alpha1.WorkItem) (resource.ChangeResult, error) {
+	now := o.Clock.Now()
+	result := o.apply(item, action.Reschedule{To: o.to})
+	if result.Refusal != action.NotRefused {
+		return resource.ChangeResult{}, o.describeRefusal(item, result)
+	}
+	if result.IsAlreadyApplied() {
+		return o.skipApplied("rescheduled"), nil
+	}
+	o.WarnAboutMinutes(o.text, item)
+	output := o.report(item, result, "rescheduled to "+printers.LocalTime(result.NewDue, now))
+	if !result.NewDue.Equal(result.OldDue) {
+		output.Notes = describePassedReminders(item, now)
+	}
+	return output, nil
+}
+
+func (o *rescheduleOptions) describeRefusal(item *v1alpha1.WorkItem, result action.Result) error {
 	switch {
-	case !deadline.CanReschedule(item):
-		return resource.ChangeResult{}, errGeneratedDueTime
-	case item.Wanted() == v1alpha1.StateCompleted:
-		return resource.ChangeResult{}, errors.New(`is Completed; use "complete --next" to set its next due time, or "reopen" first`)
-	case !lifecycle.IsActive(item):
-		return resource.ChangeResult{}, fmt.Errorf(`is %s; use "reopen" first`, item.Spec.State)
-	case !to.After(now):
-		return resource.ChangeResult{}, fmt.Errorf("would be due %s, which is in the past; add a time of day", printers.LocalTime(to, now))
-	case !to.Equal(item.DueAt()) || !to.Equal(item.CurrentDueTime()):
-		lifecycle.Action{Time: now}.Reschedule(item, to)
+	case o.pastErr != nil:
+		return fmt.Errorf("cannot be rescheduled: %w", o.pastErr)
+	case result.Refusal == action.GeneratedDueTime:
+		return errGeneratedDueTime
+	case result.Refusal == action.InThePast:
+		return fmt.Errorf("would be due %s, which is in the past; add a time of day", printers.LocalTime(result.NewDue, o.Clock.Now()))
+	case deadline.Of(item).IsCompleted():
+		return errors.New(`is Completed; use "complete --next" to set its next due time, or "reopen" first`)
 	}
-	return resource.ChangeResult{Operation: "rescheduled to " + printers.LocalTime(to, now), Note: describePassedReminders(item, now)}, nil
+	return fmt.Errorf(`is %s; use "reopen" first`, item.Spec.State)
 }
 
-// keepTimeOfDay returns a flag's parsed time. If its text is only a date, that gets the item's time of day, as on the answer page.
-func keepTimeOfDay(at *metav1.Time, text string, item *v1alpha1.WorkItem, now time.Time) *metav1.Time {
-	day, isDay, err := datetime.Parse(text, now.Location())
-	if due := item.CurrentDueTime(); err == nil && isDay && due != nil {
-		return apiutil.Timestamp(datetime.AtTimeOfDay(day, due.In(now.Location())))
-	}
-	return at
-}
-
-func describePassedReminders(item *v1alpha1.WorkItem, now time.Time) string {
+// describePassedReminders returns a note if an item has no reminder left.
+func describePassedReminders(item *v1alpha1.WorkItem, now time.Time) []string {
 	if !lifecycle.HasOnlyPassedReminders(item, now) {
-		return ""
+		return nil
 	}
-	return "has no reminder left before its new due time, because their times have passed"
+	return []string{"has no reminder left before its new due time, because their times have passed"}
 }

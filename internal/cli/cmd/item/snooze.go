@@ -16,7 +16,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
 	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
-	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/action"
 )
 
 // NewSnoozeCommand returns the "snooze" command.
@@ -51,8 +51,9 @@ To end a snooze early, use "reopen".`,
 	overdue := &overdueSelector{}
 	cmd.Flags().BoolVar(&overdue.all, "overdue", false, "snooze all overdue items in the namespace")
 	cmd.Flags().StringVarP(&overdue.selector, "selector", "l", "", "filter --overdue by label `selector`, such as team=sre")
-	deadline := addDeadlineFlag(f, cmd, "snooze")
-	action := addNoteFlag(cmd, v1alpha1.ActionSnoozed)
+	r := &requester{Factory: f}
+	r.addDeadlineFlag(cmd, "snooze")
+	r.addNoteFlag(cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		args, err := overdue.consumeArgs(timeFlags, args, f.Clock.Now())
 		if err != nil {
@@ -73,7 +74,9 @@ To end a snooze early, use "reopen".`,
 				return err
 			}
 		}
-		return action.changeItems(f, cmd, args, flags, deadline.guardTemporary(snoozeActive(until, f.Clock.Now())))
+		return r.changeItems(cmd, args, flags, func(item *v1alpha1.WorkItem) (resource.ChangeResult, error) {
+			return r.snooze(item, until)
+		})
 	}
 	return cmd
 }
@@ -106,32 +109,32 @@ func (l *overdueSelector) consumeArgs(m *cmdutil.TimeFlags, args []string, now t
 	return nil, nil
 }
 
-// snoozeActive returns a ChangeFunc that snoozes an item unless it is completed or cancelled.
-func snoozeActive(until *metav1.Time, now time.Time) resource.ChangeFunc {
-	return func(item *v1alpha1.WorkItem) (resource.ChangeResult, error) {
-		if !lifecycle.IsActive(item) {
-			return resource.ChangeResult{}, fmt.Errorf(`is %s; to reopen and snooze it, use "reopen" with --for or --until`, item.Spec.State)
-		}
-		return snooze(item, until, now), nil
+func (r *requester) snooze(item *v1alpha1.WorkItem, until *metav1.Time) (resource.ChangeResult, error) {
+	now := r.Clock.Now()
+	result := r.apply(item, action.Snooze{Until: until, SetsMissingDueTime: true})
+	switch {
+	case result.Target == action.TargetOther:
+		return r.due.skipOtherDeadline(item, result.Refusal), nil
+	case result.Refusal == action.Finished:
+		return resource.ChangeResult{}, fmt.Errorf(`is %s; to reopen and snooze it, use "reopen" with --for or --until`, item.Spec.State)
+	case result.Refusal == action.NoEffect:
+		return resource.ChangeResult{SkipReason: describeIneffectiveSnooze(item, now)}, nil
+	case result.IsAlreadyApplied():
+		return r.skipApplied("snoozed"), nil
 	}
+	operation, notes := describeSnooze(result, until, now)
+	output := r.report(item, result, operation)
+	output.Notes = notes
+	return output, nil
 }
 
-// snooze sets spec.snoozedUntil. It does not change the due time, which is often owned by a manifest that is applied
-// repeatedly. Only an item without a due time is given one.
-func snooze(item *v1alpha1.WorkItem, until *metav1.Time, now time.Time) resource.ChangeResult {
-	switch due := item.CurrentDueTime(); {
-	case due.IsZero():
-		item.Spec.DueTime = until
-		return resource.ChangeResult{Operation: "due " + printers.LocalTime(until, now), Note: "had no due time, so the end of " +
-			"the snooze is now its due time"}
-	case !lifecycle.CanSnooze(item, until.Time, now):
-		return resource.ChangeResult{SkipReason: "is due " + printers.LocalTime(due, now) + "; a snooze that ends by then has no effect"}
+func describeSnooze(result action.Result, until *metav1.Time, now time.Time) (operation string, notes []string) {
+	if result.OldDue == nil {
+		return "due " + printers.LocalTime(until, now), []string{"had no due time, so the end of the snooze is now its due time"}
 	}
-	result := resource.ChangeResult{Operation: "snoozed until " + printers.LocalTime(until, now)}
-	if lifecycle.PostponesDueTime(item, until.Time, now) {
-		result.Warning = "is due " + printers.LocalTime(item.CurrentDueTime(), now) + ", but its overdue notification and " +
-			`escalations now wait until the snooze ends; use "reopen" to undo it`
-	}
-	item.Spec.SnoozedUntil = until
-	return result
+	return "snoozed until " + printers.LocalTime(until, now), nil
+}
+
+func describeIneffectiveSnooze(item *v1alpha1.WorkItem, now time.Time) string {
+	return "is due " + printers.LocalTime(item.CurrentDueTime(), now) + "; a snooze that ends by then has no effect"
 }

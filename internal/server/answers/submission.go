@@ -9,7 +9,9 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/action"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
@@ -22,11 +24,8 @@ const (
 	actionUndo        = "undo"
 )
 
-// maxClockSkew is how far a release is backdated, so that it applies at once on a controller whose clock is behind.
-const maxClockSkew = time.Minute
-
-// action is an acknowledgement, release, completion, snooze, reassignment or undo that was submitted through the form.
-type action struct {
+// submission is an acknowledgement, release, completion, snooze, reassignment or undo that was submitted through the form.
+type submission struct {
 	actor actor
 	// kind is one of the action constants or the value of a snoozeOption.
 	kind string
@@ -55,7 +54,7 @@ type action struct {
 }
 
 // findSnoozeOption returns the selected snooze option. ok is false if the action is not a snooze.
-func (a action) findSnoozeOption() (option snoozeOption, ok bool) {
+func (a submission) findSnoozeOption() (option snoozeOption, ok bool) {
 	for _, option := range snoozeOptions {
 		if option.value == a.kind {
 			return option, true
@@ -64,14 +63,14 @@ func (a action) findSnoozeOption() (option snoozeOption, ok bool) {
 	return snoozeOption{}, false
 }
 
-func (a action) isSnooze() bool {
+func (a submission) isSnooze() bool {
 	_, ok := a.findSnoozeOption()
 	return ok
 }
 
 // isSupported reports whether the action's kind is known and is available to the actor. Only a signed-in user can reassign
 // an item.
-func (a action) isSupported() bool {
+func (a submission) isSupported() bool {
 	switch a.kind {
 	case actionAcknowledge, actionRelease, actionComplete, actionUndo:
 		return true
@@ -83,7 +82,7 @@ func (a action) isSupported() bool {
 }
 
 // findSnoozeEnd returns the end of the selected snooze. ok is false if the action is not a snooze.
-func (a action) findSnoozeEnd(item *v1alpha1.WorkItem) (until time.Time, ok bool) {
+func (a submission) findSnoozeEnd(item *v1alpha1.WorkItem) (until time.Time, ok bool) {
 	option, ok := a.findSnoozeOption()
 	if !ok {
 		return time.Time{}, false
@@ -91,50 +90,44 @@ func (a action) findSnoozeEnd(item *v1alpha1.WorkItem) (until time.Time, ok bool
 	return option.endTime(item, a.receivedAt, a.zone), true
 }
 
-// applyTo changes the spec of an item in memory. The action must have passed checkPreconditions.
-func (a action) applyTo(item *v1alpha1.WorkItem) {
-	state := observeState(item, a.receivedAt)
-	period := lifecycle.Period{Phase: state.phase, Occurrence: state.occurrence}
-	change := lifecycle.Action{By: a.actor.recordedName(), LinkUser: a.findLinkUser(item), Note: a.note, Time: a.receivedAt}
+// buildRequest translates the form for action.Apply. The spec of the item must be the one that the page showed. The text of
+// an error, which means that the next due date is malformed, is shown to the user.
+func (a submission) buildRequest(item *v1alpha1.WorkItem) (action.Request, error) {
+	request := a.actor.newRequest(item, a.receivedAt.In(a.zone))
+	request.Note = a.note
+	if link, isLink := request.Actor.(action.Link); isLink {
+		link.User = a.findLinkUser(item)
+		request.Actor = link
+	}
 
 	if until, isSnooze := a.findSnoozeEnd(item); isSnooze {
-		change.Snooze(item, period, &metav1.Time{Time: until})
-		return
+		request.Action = action.Snooze{Until: &metav1.Time{Time: until}, ShowsNote: true}
+		return request, nil
 	}
+	var err error
 	switch a.kind {
 	case actionAcknowledge:
-		until := apiutil.Timestamp(a.receivedAt.Add(a.acknowledgeFor))
-		change.Acknowledge(item, period, until)
+		state := observeState(item, a.receivedAt)
+		request.Action = action.Acknowledge{
+			Period:   lifecycle.Period{Phase: state.phase, Occurrence: state.occurrence},
+			Until:    apiutil.Timestamp(a.receivedAt.Add(a.acknowledgeFor)),
+			TakeOver: true, // The page has shown any other user's acknowledgement.
+		}
 	case actionComplete:
-		// checkCompletion has already rejected an invalid date, so there is no error to handle.
-		nextDue, _ := a.findNextDueTime(item)
-		if nextDue != nil {
-			change.Renew(item, nextDue)
-		} else {
-			change.Complete(item)
-		}
+		request.Action, err = a.parseCompletion()
 	case actionUndo:
-		undo(item, a.actor, change)
+		request.Action = action.Undo{What: a.findUndoButton(item)}
 	case actionRelease:
-		release(item, a.actor, change)
-		// A signed-in user's release deletes the acknowledgement and leaves no trace, so record the user in
-		// spec.lastAction. The action type Reopened stands for any undo. The admission policy does not let a link record
-		// a release there.
-		if a.actor.isUser() {
-			change.Attribute(item, v1alpha1.ActionReopened)
-		}
+		request.Action = action.Undo{What: history.UndoneAcknowledgement}
 	case actionAssign:
-		change.Assign(item, a.assignee)
-		change.Attribute(item, v1alpha1.ActionAssigned) // Assign does not record who made the change.
+		request.Action = action.Assign{Assignee: a.assignee}
 	}
+	return request, err
 }
 
 // findLinkUser returns what is known about the person who used a link: the name that they entered, and the recipient of
-// the link. It returns nil if neither is known, and for a signed-in user.
-func (a action) findLinkUser(item *v1alpha1.WorkItem) *v1alpha1.LinkUser {
-	if a.actor.isUser() {
-		return nil
-	}
+// the link. It returns nil if neither is known.
+func (a submission) findLinkUser(item *v1alpha1.WorkItem) *v1alpha1.LinkUser {
 	recipient := findRecipient(item, a.actor)
 	if a.name == "" && recipient == "" {
 		return nil

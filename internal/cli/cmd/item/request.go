@@ -1,0 +1,78 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package item
+
+import (
+	"time"
+
+	"github.com/spf13/cobra"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
+	"github.com/workitem-operator/workitem-operator/internal/rules/action"
+	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
+)
+
+// requester builds the requests of one command, and passes them to action.Apply.
+type requester struct {
+	*cmdutil.Factory
+
+	user action.User
+	note string
+	due  deadlineFlag
+}
+
+// addNoteFlag adds the --note flag of a command that records its user in spec.lastAction.
+func (r *requester) addNoteFlag(cmd *cobra.Command) {
+	cmd.Flags().StringVar(&r.note, "note", "", "note to record in the item's history")
+}
+
+// changeItems is resource.ChangeItems, but first looks up the user name to record. The name is optional: a failed request
+// only causes a warning.
+func (r *requester) changeItems(cmd *cobra.Command, args []string, flags resource.ChangeFlags, change resource.ChangeFunc) error {
+	c, err := r.Client()
+	if err != nil {
+		return err
+	}
+	r.user.Name, err = cmdutil.CurrentUser(cmd.Context(), c)
+	r.Warn("could not record your user name", err)
+	return resource.ChangeItems(r.Factory, cmd, args, flags, change)
+}
+
+// apply applies an action to an item in memory.
+func (r *requester) apply(item *v1alpha1.WorkItem, a action.Action) action.Result {
+	request := action.Request{Action: a, Actor: r.user, SeenDue: r.due.seen, Note: r.note, Time: r.Clock.Now()}
+	result := action.Apply(item, request)
+	if result.IsChanged() {
+		item.Spec = *result.Spec
+	}
+	return result
+}
+
+// report returns the output for an action that has changed an item. operation is its summary, such as "completed".
+func (r *requester) report(item *v1alpha1.WorkItem, result action.Result, operation string) resource.ChangeResult {
+	output := resource.ChangeResult{Operation: operation}
+	for _, warning := range result.Warnings {
+		if text := describeWarning(item, result.OldDue, warning, r.Clock.Now()); text != "" {
+			output.Warnings = append(output.Warnings, text)
+		}
+	}
+	return output
+}
+
+// skipApplied returns the output for an action that was already applied. participle names the action, such as "snoozed".
+func (r *requester) skipApplied(participle string) resource.ChangeResult {
+	if r.note == "" {
+		return resource.ChangeResult{}
+	}
+	return resource.ChangeResult{SkipReason: "did not need to be " + participle + ", so the note was not recorded"}
+}
+
+// newDate returns the parsed value of a flag as a date. text shows whether the user gave a time of day.
+func newDate(at *metav1.Time, text string, zone *time.Location) action.Date {
+	_, isDay, err := datetime.Parse(text, zone)
+	return action.Date{Time: at.In(zone), IsDay: err == nil && isDay}
+}

@@ -1,0 +1,187 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package item_test
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/cli/clitest"
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+)
+
+// story is what users do with the item of makeContract. A step is a command, or one of these edits: "every INTERVAL" (or
+// "every none"), "sync TIME", "activate" and "wait DURATION". The controller reconciles the item after each step.
+type story struct {
+	steps string
+	// state is the item's state and due day at the end.
+	state string
+	// output is part of the last step's output. With the prefix "!", the output must not contain it.
+	output string
+	code   int
+}
+
+func runStories(t *testing.T, stories map[string]story) {
+	t.Helper()
+	for name, tc := range stories {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			s := clitest.NewShell(t, clitest.FakeOperator(nil), makeContract("ops"))
+			var output string
+			var code int
+			for step := range strings.SplitSeq(tc.steps, "; ") {
+				reconcile(t, s)
+				s.Clock.Step(time.Minute)
+				output, code = runStep(t, s, step)
+			}
+			item := s.GetItem("x")
+			if got := string(item.Wanted()) + item.CurrentDueTime().UTC().Format(" 2006-01-02"); got != tc.state {
+				t.Errorf("the item is %s, want %s", got, tc.state)
+			}
+			text, isUnwanted := strings.CutPrefix(tc.output, "!")
+			if code != tc.code || strings.Contains(output, text) == isUnwanted {
+				t.Errorf("got the exit code %d, want %d and %q:\n%s", code, tc.code, tc.output, output)
+			}
+		})
+	}
+}
+
+func reconcile(t *testing.T, s *clitest.Shell) {
+	t.Helper()
+	item := s.GetItem("x")
+	now := s.Clock.Now()
+	item.Status = lifecycle.NextStatus(lifecycle.Facts{Item: item, Now: now}, lifecycle.Evaluate(item, nil, now)).Status
+	if err := s.Client.Status().Update(t.Context(), item); err != nil {
+		t.Fatal(err)
+	}
+}
+
+func runStep(t *testing.T, s *clitest.Shell, step string) (output string, code int) {
+	t.Helper()
+	item := s.GetItem("x")
+	var err error
+	switch verb, value, _ := strings.Cut(step, " "); verb {
+	case "every":
+		item.Spec.Renewal = &v1alpha1.Renewal{Every: value}
+		if value == "none" {
+			item.Spec.Renewal = nil
+		}
+	case "sync":
+		item.Spec.DueTime = &metav1.Time{}
+		err = item.Spec.DueTime.UnmarshalQueryParameter(value)
+	case "activate":
+		item.Spec.State = v1alpha1.StateActive
+	case "wait":
+		var d time.Duration
+		d, err = time.ParseDuration(value)
+		s.Clock.Step(d)
+	default:
+		out, errOut, code := s.Run(step)
+		return out + errOut, code
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := s.Client.Update(t.Context(), item); err != nil {
+		t.Fatal(err)
+	}
+	return "", cmdutil.ExitOK
+}
+
+func TestComplete_RenewsOnceAfterTheDateMovedEarlier(t *testing.T) {
+	t.Parallel()
+	const moved, complete = "reschedule x --to 2026-12-02; ", "complete x --due 2026-12-11T06:00:00Z"
+	runStories(t, map[string]story{
+		"moved":           {steps: moved + complete, state: "Active 2027-12-02", output: "next due"},
+		"synced":          {steps: "sync 2026-12-05T06:00:00Z; " + complete, state: "Active 2027-12-05", output: "next due"},
+		"with a date":     {steps: moved + complete + " --next 2027-06-01", state: "Active 2027-06-01", output: "next due"},
+		"retried":         {steps: moved + complete + "; " + complete, state: "Active 2027-12-02", output: "unchanged"},
+		"retried, weekly": {steps: "every 1w; " + moved + complete + "; " + complete, state: "Active 2026-12-09", output: "unchanged"},
+		"retried, synced": {steps: moved + complete + "; sync 2027-12-02T06:00:00Z; " + complete, state: "Active 2027-12-02", output: "unchanged"},
+		"after a snooze": {
+			steps: "complete x --next 2026-12-12; snooze x --until 2026-12-14T06:00:00Z; wait 400h; complete x --due 2026-12-14T06:00:00Z",
+			state: "Active 2027-12-12", output: "next due",
+		},
+		"moved later":     {steps: "reschedule x --to 2026-12-20; " + complete, state: "Active 2026-12-20", output: "stays active"},
+		"corrected later": {steps: "wait 240h; sync 2026-12-11T07:00:00Z; " + complete, state: "Active 2026-12-11", output: "stays active"},
+	})
+}
+
+func TestComplete_DoesNotEndTheNextDeadlineRightAfterARenewal(t *testing.T) {
+	t.Parallel()
+	const renewed = "every none; complete x --next 2027-12-11; "
+	runStories(t, map[string]story{
+		"repeated":    {steps: renewed + "complete x", state: "Active 2027-12-11", output: "is already renewed"},
+		"with a note": {steps: renewed + "complete x --note done", state: "Active 2027-12-11", output: "is already renewed"},
+		"adopted":     {steps: renewed + "sync 2027-12-11T06:00:00Z; complete x", state: "Active 2027-12-11", output: "is already renewed"},
+		"corrected":   {steps: renewed + "reschedule x --to 2027-12-01; complete x", state: "Active 2027-12-01", output: "is already renewed"},
+		"named":       {steps: renewed + "complete x --due 2027-12-11T06:00:00Z", state: "Completed 2027-12-11"},
+		"final":       {steps: renewed + "complete x --next none", state: "Completed 2027-12-11"},
+		"much later":  {steps: renewed + "wait 5000h; complete x", state: "Completed 2027-12-11"},
+		"no renewal":  {steps: "every none; complete x; sync 2027-12-11T06:00:00Z; complete x", state: "Completed 2027-12-11"},
+	})
+}
+
+func TestComplete_KeepsARenewalThatACorrectionDropped(t *testing.T) {
+	t.Parallel()
+	const dropped = "complete x --next 2028-03-01; sync 2026-12-13T06:00:00Z; "
+	runStories(t, map[string]story{
+		"with an interval": {steps: dropped + "complete x", state: "Active 2028-03-01", output: "!Warning: x had"},
+		"without":          {steps: "every none; " + dropped + "complete x", state: "Active 2028-03-01", output: "next due"},
+		"final":            {steps: dropped + "complete x --next none", state: "Completed 2026-12-13", output: "had the due time 2028-03-01"},
+		"another date":     {steps: dropped + "complete x --next 2028-04-01", state: "Active 2028-04-01", output: "had the due time 2028-03-01"},
+		"confirmed":        {steps: dropped + "reschedule x --to 2026-12-13; complete x --next none", state: "Completed 2026-12-13", output: "!had the"},
+		"confirmed late":   {steps: dropped + "wait 400h; reschedule x --to 2026-12-13", state: "Active 2026-12-13", output: "rescheduled"},
+		"another past day": {steps: dropped + "wait 400h; reschedule x --to 2026-12-12", state: "Active 2026-12-13", output: "in the past", code: cmdutil.ExitUsage},
+	})
+}
+
+func TestActions_WarnOfLikelyMistakes(t *testing.T) {
+	t.Parallel()
+	runStories(t, map[string]story{
+		"next year's date": {steps: "sync 2027-12-11T06:00:00Z; complete x", state: "Active 2028-12-11", output: "more than half of its renewal interval"},
+		"reminded":         {steps: "every 1w; complete x", state: "Active 2026-12-18", output: "!more than half"},
+		"distant renewal":  {steps: "complete x --next 2207-12-11", state: "Active 2207-12-11", output: "more than 10 years away"},
+		"distant move":     {steps: "reschedule x --to 2207-12-11", state: "Active 2207-12-11", output: "more than 10 years away"},
+		"distant snooze":   {steps: "wait 300h; snooze x --until 2207-12-11", state: "Active 2026-12-11", output: "more than 10 years away"},
+		"long interval":    {steps: "every 20y; complete x", state: "Active 2046-12-11", output: "!years away"},
+		"skipped":          {steps: "every 1mo; wait 1800h; complete x", state: "Active 2027-03-11", output: "2027-01-11T06:00:00Z, 2027-02-11T06:00:00Z"},
+		"series shifted":   {steps: "every 1mo; reschedule x --to 2026-12-20", state: "Active 2026-12-20", output: "complete x --next 2027-01-11T06:00:00Z"},
+		"series kept":      {steps: "every 1mo; reschedule x --to 2027-01-11", state: "Active 2027-01-11", output: "!Warning"},
+		"series restored":  {steps: "every 1mo; reschedule x --to 2026-12-20; reschedule x --to 2026-12-11", state: "Active 2026-12-11", output: "!Warning"},
+		"move by minutes":  {steps: "reschedule x --to 6m", state: "Active 2026-12-01", output: "6m is in minutes, not months"},
+		"next in minutes":  {steps: "wait 240h; complete x --next 6m", state: "Active 2026-12-11", output: "6m is in minutes, not months"},
+		"minutes meant":    {steps: "reschedule x --to 0h6m", state: "Active 2026-12-01", output: "!in minutes"},
+		"reverted before":  {steps: "every none; complete x; activate; complete x", state: "Completed 2026-12-11", output: "state: Active"},
+	})
+}
+
+func TestReopen_UndoesOneActionAtATime(t *testing.T) {
+	t.Parallel()
+	runStories(t, map[string]story{
+		"snooze":             {steps: "complete x; snooze x --for 60w; reopen x", state: "Active 2027-12-11", output: "is no longer snoozed"},
+		"snooze and renewal": {steps: "complete x; snooze x --for 60w; reopen x; reopen x", state: "Active 2026-12-11", output: "is no longer renewed"},
+		"acknowledgement":    {steps: "complete x; ack x; reopen x", state: "Active 2027-12-11", output: "is no longer acknowledged"},
+		"snoozed twice":      {steps: "complete x; snooze x --for 60w; reopen x --for 70w; reopen x; reopen x", state: "Active 2026-12-11"},
+		"cancellation":       {steps: "complete x; cancel x --yes; reopen x; reopen x", state: "Active 2026-12-11"},
+	})
+}
+
+func TestReschedule_ToTheCurrentDueTimeDiscardsADroppedOne(t *testing.T) {
+	t.Parallel()
+	s := clitest.NewShell(t, clitest.FakeOperator(nil), makeContract("ops"))
+	for _, step := range []string{"complete x", "sync 2026-12-13T06:00:00Z", "reschedule x --to 2026-12-13"} {
+		runStep(t, s, step)
+		reconcile(t, s)
+	}
+	if warning := deadline.Of(s.GetItem("x")).Warning; warning != deadline.NoWarning {
+		t.Errorf("got the warning %s, want none", warning)
+	}
+}

@@ -1,0 +1,90 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package action
+
+import (
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/equality"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
+)
+
+// Request is what a user asks for.
+type Request struct {
+	Action Action
+	Actor  Actor
+	// SeenDue is the due time that the actor saw, or nil if the request names none. Assign, Reschedule, Reopen and Undo
+	// ignore it.
+	SeenDue *metav1.Time
+	Note    string
+	// Time is the current time in the actor's time zone.
+	Time time.Time
+}
+
+// Action is Complete, Acknowledge, Snooze, Cancel, Reschedule, Assign, Reopen or Undo.
+type Action interface {
+	// apply modifies c.item and adds details to c.result. After a refusal, Apply discards the modifications.
+	apply(c *change) Refusal
+}
+
+// Date is a due time that a user has entered.
+type Date struct {
+	Time time.Time
+	// IsDay is true if the user gave no time of day. Only the calendar day of Time counts then, and the item keeps its time of
+	// day if it has one.
+	IsDay bool
+}
+
+// resolve returns the due time that the date means for an item. Days are counted in the user's time zone.
+func (d Date) resolve(item *v1alpha1.WorkItem, zone *time.Location) *metav1.Time {
+	due := item.CurrentDueTime()
+	if !d.IsDay || due == nil {
+		return apiutil.Timestamp(d.Time)
+	}
+	return apiutil.Timestamp(datetime.AtTimeOfDay(d.Time, due.In(zone)))
+}
+
+// Apply decides what a request does to an item. It does not modify the item.
+func Apply(item *v1alpha1.WorkItem, request Request) Result {
+	c := &change{Request: request, before: item, item: item.DeepCopy()}
+	c.result = Result{Target: TargetCurrent, OldDue: item.CurrentDueTime()}
+	c.result.Refusal = request.Action.apply(c)
+	if c.result.Refusal != NotRefused || !c.isChanged() {
+		c.result.Warnings = nil
+		return c.result
+	}
+	c.result.Spec = &c.item.Spec
+	return c.result
+}
+
+// change is a request while it is being applied.
+type change struct {
+	Request
+
+	// before is the stored item, and item is the copy that the action modifies.
+	before, item *v1alpha1.WorkItem
+	result       Result
+}
+
+func (c *change) isChanged() bool { return !equality.Semantic.DeepEqual(&c.before.Spec, &c.item.Spec) }
+
+func (c *change) author() deadline.Author {
+	return deadline.Author{By: c.Actor.RecordedName(), LinkUser: c.Actor.linkUser(), Note: c.Note, Time: c.Time}
+}
+
+// attribute records the actor in spec.lastAction, unless the action has changed nothing.
+func (c *change) attribute(actionType v1alpha1.ActionType) {
+	if c.isChanged() {
+		deadline.Attribute(c.item, actionType, c.author())
+	}
+}
+
+func (c *change) warn(kind WarningKind, times ...time.Time) {
+	c.result.Warnings = append(c.result.Warnings, Warning{Kind: kind, Times: times})
+}

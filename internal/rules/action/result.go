@@ -1,0 +1,138 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package action
+
+import (
+	"slices"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/history"
+)
+
+// Result is what a request does to an item: it changes the spec, is already applied, or is refused.
+type Result struct {
+	// Spec is the spec to write, or nil if nothing changes.
+	Spec    *v1alpha1.WorkItemSpec
+	Refusal Refusal
+	// Warnings are reasons to doubt that the user wants the new spec. There are none if nothing changes.
+	Warnings []Warning
+	Target   Target
+	// OldDue is the item's due time before the request, or nil.
+	OldDue *metav1.Time
+	// NewDue is the due time that a renewal or a rescheduling sets, or would have set if it is refused. Otherwise it is nil.
+	NewDue *metav1.Time
+	// Undone is what Reopen or Undo has undone.
+	Undone history.Undone
+}
+
+// IsChanged reports whether there is a spec to write.
+func (r Result) IsChanged() bool { return r.Spec != nil }
+
+// IsAlreadyApplied reports whether the item already is as the request asks.
+func (r Result) IsAlreadyApplied() bool { return r.Spec == nil && r.Refusal == NotRefused }
+
+// HasWarning reports whether the result has a warning of the given kind.
+func (r Result) HasWarning(kind WarningKind) bool {
+	return slices.ContainsFunc(r.Warnings, func(w Warning) bool { return w.Kind == kind })
+}
+
+// Target is the deadline that a request is about.
+type Target string
+
+// The targets of a request.
+const (
+	// TargetCurrent is the item's current deadline.
+	TargetCurrent Target = "Current"
+	// TargetEarlier is a due time before the current one. Completing it leaves the item active.
+	TargetEarlier Target = "Earlier"
+	// TargetRenewed is the deadline that the latest renewal has completed. The request repeats that renewal.
+	TargetRenewed Target = "Renewed"
+	// TargetOther is a deadline that the item no longer has, and about which nothing can be recorded.
+	TargetOther Target = "Other"
+)
+
+// Refusal is why a request changes nothing although it is not applied.
+type Refusal string
+
+// The refusals.
+const (
+	NotRefused Refusal = ""
+	// OtherDeadline means that Request.SeenDue is not the item's deadline.
+	OtherDeadline Refusal = "OtherDeadline"
+	// UnnotifiedSourceDate means that the request names no due time, and that the user probably means the date that the item
+	// had before its source moved it.
+	UnnotifiedSourceDate Refusal = "UnnotifiedSourceDate"
+	// Finished means that the item is completed or cancelled.
+	Finished Refusal = "Finished"
+	// NotPermitted means that a link cannot take this action.
+	NotPermitted Refusal = "NotPermitted"
+	// DoneByAnotherUser means that the request would replace another user's acknowledgement or completion.
+	DoneByAnotherUser Refusal = "DoneByAnotherUser"
+	// NoDueTime means that the item has no due time to renew or to snooze.
+	NoDueTime Refusal = "NoDueTime"
+	// GeneratedDueTime means that a schedule or a source sets the item's due time.
+	GeneratedDueTime Refusal = "GeneratedDueTime"
+	// RenewedToAnotherTime means that the request repeats a renewal, but with another next due time.
+	RenewedToAnotherTime Refusal = "RenewedToAnotherTime"
+	// InThePast means that Result.NewDue has passed.
+	InThePast Refusal = "InThePast"
+	// NotAfterDueTime means that Result.NewDue is not after the due time that it is to follow.
+	NotAfterDueTime Refusal = "NotAfterDueTime"
+	// NoEffect means that a snooze would neither delay the overdue notification nor a reminder.
+	NoEffect Refusal = "NoEffect"
+	// NothingToUndo means that the item does not have what Undo is to undo.
+	NothingToUndo Refusal = "NothingToUndo"
+)
+
+// Warning is a reason to doubt that a user wants a change. A page asks for confirmation, and the plugin prints a line.
+type Warning struct {
+	Kind WarningKind
+	// Times has the times that the description of the kind names, in that order.
+	Times []time.Time
+}
+
+// WarningKind is the kind of a Warning.
+type WarningKind string
+
+// The kinds of warnings.
+const (
+	// MovedSinceNotification means that no notification has named the due time to which the action applies.
+	MovedSinceNotification WarningKind = "MovedSinceNotification"
+	// MovedBeforeCompletion means that the previous due time was postponed without being completed.
+	MovedBeforeCompletion WarningKind = "MovedBeforeCompletion"
+	// MovedBySource means that the item's source applies the action to the previous date, and creates a new item.
+	MovedBySource WarningKind = "MovedBySource"
+	// NotDueYet means that a completion ends an item before its due time.
+	NotDueYet WarningKind = "NotDueYet"
+	// EndsRenewals means that a completion ends an item that has a renewal interval.
+	EndsRenewals WarningKind = "EndsRenewals"
+	// JustRenewed means that a renewal follows another one so closely that it may be a repetition.
+	JustRenewed WarningKind = "JustRenewed"
+	// RenewsEarly means that more than half of the renewal interval is still ahead, and that no reminder has been sent.
+	RenewsEarly WarningKind = "RenewsEarly"
+	// SkipsDueTimes names the due times that a late renewal skips.
+	SkipsDueTimes WarningKind = "SkipsDueTimes"
+	// DiscardsDropped names a due time that a manifest has replaced, and of which a completion removes the last trace.
+	DiscardsDropped WarningKind = "DiscardsDropped"
+	// FarAhead names a time that is more than MaxYearsAhead years away.
+	FarAhead WarningKind = "FarAhead"
+	// ShiftsSeries names the due time that would have followed without a rescheduling, and the one that follows now.
+	ShiftsSeries WarningKind = "ShiftsSeries"
+	// PostponesDueTime names the end of a snooze that passes an upcoming due time.
+	PostponesDueTime WarningKind = "PostponesDueTime"
+	// ManifestSetsState means that a manifest has state: Active, so that the next sync reopens the item.
+	ManifestSetsState WarningKind = "ManifestSetsState"
+)
+
+// MaxYearsAhead is how far ahead a time can be without a warning. A mistyped year would silence the item.
+const MaxYearsAhead = 10
+
+func (c *change) warnIfFarAhead(at *metav1.Time) {
+	if at != nil && at.After(c.Time.AddDate(MaxYearsAhead, 0, 0)) {
+		c.warn(FarAhead, at.Time)
+	}
+}

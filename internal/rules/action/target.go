@@ -1,0 +1,55 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package action
+
+import (
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+)
+
+// isCurrentDeadline reports whether a due time that a user saw is still the item's deadline.
+func isCurrentDeadline(item *v1alpha1.WorkItem, seen *metav1.Time) bool {
+	if seen.Equal(item.CurrentDueTime()) {
+		return true
+	}
+	// If an item became overdue at 09:00, and its due time is then corrected to 08:00, the occurrence continues. A user
+	// who saw 09:00 still means the same deadline.
+	startedOccurrence := seen.Equal(item.Status.OverdueTime)
+	return startedOccurrence && lifecycle.HasBeenOverdue(item)
+}
+
+// checkSeenDue refuses a request that names a deadline that the item no longer has.
+func (c *change) checkSeenDue() Refusal {
+	if c.SeenDue == nil || isCurrentDeadline(c.before, c.SeenDue) {
+		return NotRefused
+	}
+	c.result.Target = TargetOther
+	return OtherDeadline
+}
+
+// checkCanSilence refuses an acknowledgement or a snooze unless it is about the current deadline, and that is active.
+func (c *change) checkCanSilence() Refusal {
+	if refusal := c.checkSeenDue(); refusal != NotRefused {
+		return refusal
+	}
+	if !deadline.Of(c.before).IsActive() {
+		return Finished
+	}
+	// A source applies a completion to the item's previous date, but cannot do that with an acknowledgement or a snooze.
+	if c.SeenDue == nil && lifecycle.HasUnnotifiedSourceDate(c.before) {
+		c.result.Target = TargetOther
+		return UnnotifiedSourceDate
+	}
+	return NotRefused
+}
+
+// warnIfMoved warns if a request names no due time, and the user may still have the one from the last notification in mind.
+func (c *change) warnIfMoved() {
+	if c.SeenDue == nil && lifecycle.HasMovedSinceNotification(c.before) {
+		c.warn(MovedSinceNotification)
+	}
+}

@@ -1,0 +1,139 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package action
+
+import (
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
+	"github.com/workitem-operator/workitem-operator/internal/rules/history"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+)
+
+// maxClockSkew is how far a link's release is backdated, so that it applies at once on a controller whose clock is behind.
+const maxClockSkew = time.Minute
+
+// FindUndoable returns what a user can undo next, or UndoneUnknown if there is nothing. A snooze or an acknowledgement of the
+// next due time has to be undone before the renewal.
+func FindUndoable(item *v1alpha1.WorkItem, now time.Time) history.Undone {
+	d := deadline.Of(item)
+	switch {
+	case d.IsCancelled():
+		return history.UndoneCancellation
+	case d.IsCompleted():
+		return history.UndoneCompletion
+	case d.IsSnoozedAt(now):
+		return history.UndoneSnooze
+	case lifecycle.Evaluate(item, nil, now).IsAcknowledged:
+		return history.UndoneAcknowledgement
+	case d.Origin == deadline.Renewed && d.Due.After(now):
+		return history.UndoneRenewal
+	}
+	return history.UndoneUnknown
+}
+
+// Undo undoes exactly the one thing that a page's button names.
+type Undo struct {
+	What history.Undone
+}
+
+func (a Undo) apply(c *change) Refusal {
+	if a.What == history.UndoneUnknown || a.What != FindUndoable(c.before, c.Time) {
+		return NothingToUndo
+	}
+	if !c.Actor.CanUndoActionBy(findAuthor(c.before, a.What)) {
+		return NotPermitted
+	}
+	undo(c, a.What)
+	// The admission policy does not let a link record a release in spec.lastAction. The acknowledgement's end shows it.
+	if a.What != history.UndoneAcknowledgement || !isLink(c.Actor) {
+		c.attribute(v1alpha1.ActionReopened)
+	}
+	return NotRefused
+}
+
+// findAuthor returns who did what FindUndoable has returned, or "" if that is unknown.
+func findAuthor(item *v1alpha1.WorkItem, what history.Undone) string {
+	switch what {
+	case history.UndoneCompletion, history.UndoneRenewal:
+		if completion := deadline.LastCompletion(item); completion != nil {
+			return completion.By
+		}
+	case history.UndoneSnooze:
+		// spec.snoozedUntil does not record who set it. The last action does, if it has the same end.
+		if last := item.Spec.LastAction; last != nil && last.Until.Equal(deadline.Of(item).SnoozeEnd) {
+			return last.By
+		}
+	case history.UndoneAcknowledgement:
+		return item.Spec.Acknowledgement.By
+	case history.UndoneCancellation, history.UndoneUnknown: // A link never cancels, so the author does not matter.
+	}
+	return ""
+}
+
+// Reopen undoes whatever FindUndoable returns, and removes any acknowledgement, so that the item notifies again.
+type Reopen struct {
+	// SnoozeUntil, if set, also snoozes the item, unless that would have no effect.
+	SnoozeUntil *metav1.Time
+}
+
+func (a Reopen) apply(c *change) Refusal {
+	if isLink(c.Actor) {
+		return NotPermitted
+	}
+	what := FindUndoable(c.before, c.Time)
+	// A later due time in the manifest has made the item active. Its completion can still be undone, but the due time stays.
+	isActiveAgain := c.before.Spec.State == v1alpha1.StateCompleted && deadline.Of(c.before).Origin != deadline.Renewed
+	if what == history.UndoneUnknown && isActiveAgain {
+		what = history.UndoneCompletion
+	}
+	undo(c, what)
+	c.item.Spec.Acknowledgement = nil
+	if a.SnoozeUntil != nil {
+		Snooze{Until: a.SnoozeUntil, SetsMissingDueTime: true}.snooze(c) // A refused snooze does not prevent the rest.
+	}
+	c.attribute(v1alpha1.ActionReopened)
+	return NotRefused
+}
+
+func undo(c *change, what history.Undone) {
+	c.result.Undone = what
+	switch what {
+	case history.UndoneCompletion, history.UndoneCancellation:
+		deadline.Reopen(c.item, c.Time)
+	case history.UndoneRenewal:
+		deadline.UndoRenewal(c.item, c.Time)
+	case history.UndoneSnooze:
+		endSnooze(c)
+	case history.UndoneAcknowledgement:
+		release(c)
+	case history.UndoneUnknown: // An expired snooze stays, because escalations count from its end.
+	}
+}
+
+// endSnooze removes the snooze. A page stores the note of a snooze in an acknowledgement that ends when the snooze does.
+// endSnooze releases that acknowledgement too, or the reminders could stay paused.
+func endSnooze(c *change) {
+	ack := c.item.Spec.Acknowledgement
+	belongsToSnooze := ack != nil && ack.Until.Equal(deadline.Of(c.item).SnoozeEnd)
+	if belongsToSnooze && c.Actor.CanUndoActionBy(ack.By) {
+		release(c)
+	}
+	deadline.SetSnooze(c.item, nil)
+}
+
+// release ends the acknowledgement, in the way that the actor's admission policy permits. The answer page may not remove an
+// acknowledgement, so a link moves its end into the past. The board may not edit one that was written elsewhere, so a user
+// removes it.
+func release(c *change) {
+	if isLink(c.Actor) {
+		c.item.Spec.Acknowledgement.Until = apiutil.Timestamp(c.Time.Add(-maxClockSkew))
+		return
+	}
+	c.item.Spec.Acknowledgement = nil
+}

@@ -1,0 +1,104 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package answers
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/action"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
+	"github.com/workitem-operator/workitem-operator/internal/server/ui"
+)
+
+// describeWarning puts a warning about an action into words. due is the due time to which the action applies.
+func describeWarning(warning action.Warning, due *metav1.Time) []ui.Sentence {
+	dueAt := apiutil.TimeOf(due).Local()
+	var sentence ui.Sentence
+	switch warning.Kind {
+	case action.SkipsDueTimes:
+		return describeSkipped(warning.Times)
+	case action.PostponesDueTime:
+		sentence = ui.Sentence{Before: "This snooze passes the due time,", At: dueAt, After: "."}
+	case action.NotDueYet:
+		sentence = ui.Sentence{Before: "This work item is not due until", At: dueAt, After: "."}
+	case action.EndsRenewals:
+		sentence = ui.Sentence{Before: "This work item is renewed regularly, but you entered no next due date."}
+	case action.JustRenewed:
+		sentence = ui.Sentence{Before: "This work item was already renewed, and is not due until", At: dueAt, After: "."}
+	case action.RenewsEarly:
+		sentence = ui.Sentence{
+			Before: "This work item is not due until", At: dueAt,
+			After: ", with more than half of its renewal interval still ahead. Its date may already have been updated.",
+		}
+	case action.FarAhead:
+		sentence = ui.Sentence{Before: fmt.Sprintf("The next due date is more than %d years away.", action.MaxYearsAhead)}
+	case action.DiscardsDropped:
+		sentence = ui.Sentence{
+			Before: "This discards the due time", At: warning.Times[0].Local(), After: ", which a manifest or an import has replaced.",
+		}
+	case action.ManifestSetsState:
+		sentence = ui.Sentence{
+			Before: "This work item appears to get state: Active from a manifest, so the next sync reopens it. " + adviceOmitState,
+		}
+	case action.MovedBySource:
+		sentence = ui.Sentence{
+			Before: "The source of this work item has moved it to", At: dueAt,
+			After: ". Marking it as done applies to the previous date, and the source creates a new item for this one.",
+		}
+	case action.MovedSinceNotification, action.MovedBeforeCompletion, action.ShiftsSeries:
+		return nil // A page always names the due time, and does not reschedule.
+	}
+	return []ui.Sentence{sentence}
+}
+
+// describeSkipped names the first few due times that a renewal skips.
+func describeSkipped(times []time.Time) []ui.Sentence {
+	const maxListed = 6
+	var sentences []ui.Sentence
+	for _, at := range times[:min(len(times), maxListed)] {
+		sentences = append(sentences, ui.Sentence{Before: "The renewal skips the due time", At: at.Local(), After: ", which has passed."})
+	}
+	if len(times) > maxListed {
+		sentences = append(sentences, ui.Sentence{Before: "It skips further due times too."})
+	}
+	return sentences
+}
+
+// listResultWarnings returns the warnings that still matter after an action was written. A request that does not ask for
+// confirmation learns of them only here.
+func listResultWarnings(applied action.Result) []ui.Sentence {
+	stillRelevant := []action.WarningKind{action.SkipsDueTimes, action.DiscardsDropped, action.ManifestSetsState}
+	var sentences []ui.Sentence
+	for _, warning := range applied.Warnings {
+		if slices.Contains(stillRelevant, warning.Kind) {
+			sentences = append(sentences, describeWarning(warning, applied.OldDue)...)
+		}
+	}
+	return sentences
+}
+
+// listItemWarnings describes the users' actions on an item that a manifest has overridden.
+func listItemWarnings(item *v1alpha1.WorkItem) []ui.Sentence {
+	var sentences []ui.Sentence
+	if d := deadline.Of(item); d.Warning == deadline.DueTimeDropped {
+		dropped := ui.Sentence{Before: "A manifest or an import has replaced the due time", At: d.Dropped.Local(), After: ", which a user set."}
+		if deadline.FindDroppedRenewal(item) != nil {
+			dropped.After += " Mark the item as done again to renew it to that time."
+		}
+		sentences = append(sentences, dropped)
+	}
+	if completion := action.FindRevertedCompletion(item); completion != nil {
+		sentences = append(sentences, ui.Sentence{
+			Before: "This work item was completed by " + describeActor(completion.By) + ", but was reopened by setting state: Active, " +
+				"probably in a manifest. " + adviceOmitState,
+		})
+	}
+	return sentences
+}

@@ -19,8 +19,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
-	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/view/display"
 )
 
@@ -123,7 +123,7 @@ func checkFinished(ctx context.Context, c client.Reader, written *v1alpha1.WorkI
 	if item.UID != written.UID {
 		return "", errors.New("it was replaced by another item with the same name")
 	}
-	if lifecycle.IsActive(item) && !apiutil.IsRenewed(item) {
+	if d := deadline.Of(item); d.IsActive() && d.Origin != deadline.Renewed {
 		return "", fmt.Errorf("it is still active, with the due time %s", printers.Timestamp(item.CurrentDueTime()))
 	}
 	if item.Status.ObservedGeneration < item.Generation {

@@ -159,6 +159,9 @@ func (a Complete) completeEarlier(c *change) Refusal {
 	if last != nil && c.SeenDue.Equal(last.DueTime) {
 		return a.record(c, c.SeenDue, last)
 	}
+	if deadline.FindDroppedRenewal(c.before) != nil {
+		return OtherDeadline // That work was completed before its date was corrected. A new record would discard the renewal.
+	}
 	return a.record(c, c.SeenDue, nil)
 }
 

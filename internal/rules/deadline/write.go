@@ -72,8 +72,9 @@ func isLaterDueTimeSnoozed(item *v1alpha1.WorkItem, due *metav1.Time) bool {
 // due time.
 func Renew(item *v1alpha1.WorkItem, next *metav1.Time, a Author) {
 	completion := Of(item).Completion
-	// A completion that names no due time would apply to next as well, so Complete below replaces it.
-	if completion != nil && completion.DueTime != nil {
+	// A completion that names no due time, or one that is not before next, would apply to next as well. Complete below
+	// replaces it.
+	if completion != nil && completion.DueTime.Before(next) {
 		// The item is already completed. That completion is kept, and the action is recorded as a rescheduling.
 		moveTo(item, next, a.Time)
 		Attribute(item, v1alpha1.ActionRescheduled, a)

@@ -36,7 +36,9 @@ func (a submission) buildConfirmation(item *v1alpha1.WorkItem, applied action.Re
 		page.Consequence = ui.Sentence{Before: "If you renew the item, it is next due on", At: applied.NewDue.Local(), After: "."}
 		// The form always has this field, and an empty one would end the item.
 		page.NextDate = apiutil.FormatTimestamp(applied.NewDue)
-		if a.hasNextDate() {
+		if a.hasMisplacedDefault(item) {
+			page.Problems = append(page.Problems, ui.Sentence{Before: "In your time zone, the renewal interval ends on another day."})
+		} else if a.hasNextDate() {
 			page.NextDate = *a.nextDate
 		}
 

@@ -38,7 +38,7 @@ func (a submission) decide(item *v1alpha1.WorkItem) decision {
 		d.result = resultWritten
 	case !d.applied.IsChanged():
 		d.result = resultItemChanged
-	case a.shouldConfirm && len(d.applied.Warnings) > 0:
+	case a.shouldConfirm && len(d.applied.Warnings) > 0, a.hasMisplacedDefault(item):
 		d.result = resultUnconfirmed
 	default:
 		d.result = resultNeedsWrite

@@ -22,27 +22,38 @@ import (
 // buildNextDateField returns the field for the next due date, or nil if the item cannot be renewed. If the item has a default
 // next due time, the field is filled in with its date.
 func buildNextDateField(item *v1alpha1.WorkItem, now time.Time) *ui.NextDate {
-	due := item.CurrentDueTime()
-	if due == nil || !deadline.CanReschedule(item) {
+	if item.CurrentDueTime() == nil || !deadline.CanReschedule(item) {
 		return nil
 	}
-	nextDue := action.FindDefaultNext(item, now.Local())
-	// An item that is renewed 30 days after its completion has no usable default if the user completes it 40 days early.
-	if !due.Before(nextDue) {
+	next, offsetTime := findSuggestedNext(item, now)
+	if next == nil {
 		return &ui.NextDate{} // An empty field, in which the user can enter a date.
 	}
-
 	// Value is the day in the server's time zone. The page's script replaces it with the day in the browser's time zone, which
 	// action.Complete recognizes as the default.
-	field := &ui.NextDate{Value: nextDue.Local().Format(time.DateOnly), Default: apiutil.FormatTimestamp(nextDue)}
-	field.OffsetTime = field.Default
-	isFromInterval := !nextDue.Equal(deadline.Of(item).Dropped)
-	if isFromInterval && deadline.Zone(item, time.Local) == time.Local {
-		// The item has no time zone, so it keeps its time of day in the browser's, which is not known yet. The default can differ
-		// from that by a change of daylight saving time, which must not change the day.
-		field.OffsetTime = apiutil.FormatTimestamp(due)
+	return &ui.NextDate{
+		Value:      next.Local().Format(time.DateOnly),
+		Default:    apiutil.FormatTimestamp(next),
+		OffsetTime: apiutil.FormatTimestamp(offsetTime),
 	}
-	return field
+}
+
+// findSuggestedNext returns the next due time that a page suggests, or nil. The browser shows its day with the UTC offset that
+// applies at offsetTime.
+func findSuggestedNext(item *v1alpha1.WorkItem, now time.Time) (next, offsetTime *metav1.Time) {
+	d := deadline.Of(item)
+	next = action.FindDefaultNext(item, now.Local())
+	// An item that is renewed 30 days after its completion has no usable default if the user completes it 40 days early.
+	if !d.Due.Before(next) {
+		return nil, nil
+	}
+	isFromInterval := !next.Equal(d.Dropped)
+	if isFromInterval && deadline.Zone(item, time.Local) == time.Local {
+		// The item has no time zone, so it keeps its time of day in the browser's, which is not known yet. next can differ from
+		// that by a change of daylight saving time, which must not change the day.
+		return next, d.Due
+	}
+	return next, next
 }
 
 // hasNextDate reports whether the user entered a next due date.
@@ -50,8 +61,28 @@ func (a submission) hasNextDate() bool {
 	return a.nextDate != nil && strings.TrimSpace(*a.nextDate) != ""
 }
 
+// hasMisplacedDefault reports whether the user has left a suggested date in the form that is not the default in the browser's
+// time zone. The page of an item without a time zone is rendered in the server's. For example, a month after 1 March in Sydney
+// is 1 April, but counting from 28 February in UTC suggests 29 March. The server then asks to confirm 1 April.
+func (a submission) hasMisplacedDefault(item *v1alpha1.WorkItem) bool {
+	if a.kind != actionComplete || !a.shouldConfirm || !a.hasNextDate() {
+		return false
+	}
+	suggested, offsetTime := findSuggestedNext(item, a.openedAt)
+	actual := action.FindDefaultNext(item, a.receivedAt.In(a.zone))
+	if suggested == nil || actual == nil {
+		return false
+	}
+	_, offset := offsetTime.In(a.zone).Zone()
+	shownDay := suggested.In(time.FixedZone("", offset)).Format(time.DateOnly) // As the page's script computes it.
+	return *a.nextDate == shownDay && shownDay != actual.In(a.zone).Format(time.DateOnly)
+}
+
 // parseCompletion reads the field for the next due date. The text of an error is shown to the user.
-func (a submission) parseCompletion() (action.Complete, error) {
+func (a submission) parseCompletion(item *v1alpha1.WorkItem) (action.Complete, error) {
+	if a.hasMisplacedDefault(item) {
+		return action.Complete{}, nil
+	}
 	if a.nextDate == nil { // The request has no date field, for example because a script sent it, so the default applies.
 		return action.Complete{}, nil
 	}

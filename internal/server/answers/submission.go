@@ -114,7 +114,7 @@ func (a submission) buildRequest(item *v1alpha1.WorkItem) (action.Request, error
 			TakeOver: true, // The page has shown any other user's acknowledgement.
 		}
 	case actionComplete:
-		request.Action, err = a.parseCompletion()
+		request.Action, err = a.parseCompletion(item)
 	case actionUndo:
 		request.Action = action.Undo{What: a.findUndoButton(item)}
 	case actionRelease:

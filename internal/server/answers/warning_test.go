@@ -108,6 +108,19 @@ func TestPrefilledDateGivesTheDefaultInEveryBrowserZone(t *testing.T) {
 	}
 }
 
+func TestPrefilledDateOfAnItemWithoutAZoneIsCorrectedForTheBrowser(t *testing.T) {
+	runWithFixture(t, func(s *fixture) {
+		const zone = "Australia/Sydney"
+		_, page := s.request(http.MethodGet, s.grant.Token(keys), nil)
+		status, page := s.submitForm(s.openPage(), "done", "next", prefillDate(s.T, page, zone), "zone", zone, "ask", "true")
+		// A year and a month after 1 December in Sydney is 1 January, although the item is due on 30 November in UTC.
+		s.expectPage(status, page, http.StatusPreconditionRequired, `name="next" value="2000-12-31T22:00:00Z"`)
+	}, func(item *v1alpha1.WorkItem) {
+		item.Spec.DueTime = new(metav1.Date(1999, time.November, 30, 22, 0, 0, 0, time.UTC))
+		item.Spec.Renewal = &v1alpha1.Renewal{Every: "13mo"}
+	})
+}
+
 // prefillDate returns the next due date that the page's script enters in a browser with this time zone.
 func prefillDate(t *testing.T, page, zoneName string) string {
 	t.Helper()

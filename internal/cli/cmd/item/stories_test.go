@@ -135,11 +135,19 @@ func TestComplete_KeepsARenewalThatACorrectionDropped(t *testing.T) {
 	runStories(t, map[string]story{
 		"with an interval": {steps: dropped + "complete x", state: "Active 2028-03-01", output: "!Warning: x had"},
 		"without":          {steps: "every none; " + dropped + "complete x", state: "Active 2028-03-01", output: "next due"},
+		"an old message":   {steps: dropped + "complete x --due 2026-12-12T06:00:00Z; complete x", state: "Active 2028-03-01"},
 		"final":            {steps: dropped + "complete x --next none", state: "Completed 2026-12-13", output: "had the due time 2028-03-01"},
 		"another date":     {steps: dropped + "complete x --next 2028-04-01", state: "Active 2028-04-01", output: "had the due time 2028-03-01"},
 		"confirmed":        {steps: dropped + "reschedule x --to 2026-12-13; complete x --next none", state: "Completed 2026-12-13", output: "!had the"},
 		"confirmed late":   {steps: dropped + "wait 400h; reschedule x --to 2026-12-13", state: "Active 2026-12-13", output: "rescheduled"},
 		"another past day": {steps: dropped + "wait 400h; reschedule x --to 2026-12-12", state: "Active 2026-12-13", output: "in the past", code: cmdutil.ExitUsage},
+	})
+}
+
+func TestComplete_RenewsAnItemThatWasCompletedForALaterDueTime(t *testing.T) {
+	t.Parallel()
+	runStories(t, map[string]story{
+		"synced": {steps: "complete x --next none; sync 2026-12-05T06:00:00Z; complete x --next 2026-12-08", state: "Active 2026-12-08"},
 	})
 }
 

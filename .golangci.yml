@@ -311,6 +311,8 @@ linters:
           msg: update the status with the resourceVersion that was read, and decide again on a conflict
         - pattern: ^time\.Time\.ZoneBounds$
           msg: it is wrong on the last day of a leap year; use datetime.NextOffsetChange
+        - pattern: ^v1alpha1\.(WorkItemSpec\.(Rescheduled|SnoozedUntil|Completion)|WorkItem\.IsRescheduled)$
+          msg: read and write a deadline through package deadline
         - pattern: ^os\.Exit$
           msg: return an error; only main ends the process
         - pattern: ^fmt\.Print(f|ln)?$
@@ -439,6 +441,9 @@ linters:
         linters: [kubeapilinter]
       - path: ^(cmd|test)/|_test\.go$
         text: take the time from the injected clock
+        linters: [forbidigo]
+      - path: ^(api|internal/rules/deadline|test)/|_test\.go$
+        text: read and write a deadline through package deadline
         linters: [forbidigo]
       - path: ^(cmd|hack/pictures)/
         text: only main ends the process|write to the writer that was passed in

@@ -59,6 +59,9 @@ func findDropped(item *v1alpha1.WorkItem) *metav1.Time {
 	if rescheduled.DueTime.Equal(item.Spec.DueTime) {
 		return nil // The manifest has adopted the user's due time.
 	}
+	if completion := item.Spec.Completion; completion != nil && rescheduled.DueTime.Equal(completion.DueTime) {
+		return nil // A user has completed that due time.
+	}
 	if hasManifestMovedOn(item) {
 		return nil
 	}

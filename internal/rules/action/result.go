@@ -131,8 +131,13 @@ const (
 // MaxYearsAhead is how far ahead a time can be without a warning. A mistyped year would silence the item.
 const MaxYearsAhead = 10
 
+// IsFarAhead reports whether a time is more than MaxYearsAhead years after now. It is false for nil.
+func IsFarAhead(at *metav1.Time, now time.Time) bool {
+	return at != nil && at.After(now.AddDate(MaxYearsAhead, 0, 0))
+}
+
 func (c *change) warnIfFarAhead(at *metav1.Time) {
-	if at != nil && at.After(c.Time.AddDate(MaxYearsAhead, 0, 0)) {
+	if IsFarAhead(at, c.Time) {
 		c.warn(FarAhead, at.Time)
 	}
 }

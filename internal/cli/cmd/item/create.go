@@ -21,6 +21,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
+	"github.com/workitem-operator/workitem-operator/internal/rules/action"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
@@ -91,6 +92,9 @@ must name a provider.`,
 		f.WarnAboutMinutes(o.due, item)
 		if due := item.Spec.DueTime; due != nil && due.Before(apiutil.Timestamp(now)) {
 			f.Notef("%s is in the past, so %s is overdue immediately", printers.LocalTime(due, now), name)
+		}
+		if due := item.Spec.DueTime; action.IsFarAhead(due, now) {
+			fmt.Fprintln(f.MessageWriter(), "Warning: "+name+" "+describeFarAhead(printers.LocalTime(due, now)))
 		}
 		if warning := lifecycle.CheckItemReminders(item, now); warning != nil {
 			fmt.Fprintln(f.MessageWriter(), "Warning: "+warning.String())

@@ -66,3 +66,10 @@ func TestCreate_WarnsAboutADueTimeInMinutesBesideDays(t *testing.T) {
 		runImportCases(t, map[string]importCase{flags: {runs: []importRun{{file: "create a --dry-run=client " + flags, output: want}}}})
 	}
 }
+
+func TestCreate_WarnsAboutAMistypedYear(t *testing.T) {
+	t.Parallel()
+	for due, want := range map[string]string{"2207-12-11": "more than 10 years away; check the year", "2027-12-11": "!years away"} {
+		runImportCases(t, map[string]importCase{due: {runs: []importRun{{file: "create a --dry-run=client --due " + due, output: want}}}})
+	}
+}

@@ -47,7 +47,7 @@ func describeWarning(item *v1alpha1.WorkItem, due *metav1.Time, warning action.W
 	case action.DiscardsDropped:
 		return "had the due time " + times[0] + " before its manifest or import changed; that due time is now discarded"
 	case action.FarAhead:
-		return fmt.Sprintf("now waits until %s, which is more than %d years away; check the year", times[0], action.MaxYearsAhead)
+		return describeFarAhead(times[0])
 	case action.ShiftsSeries:
 		keep := apiutil.PluginCommand(item.Namespace, "complete "+item.Name+" --next "+times[0])
 		return "counts its later due times from this one, so the next is " + times[1] + ". To keep the series, complete it with: " + keep
@@ -72,4 +72,8 @@ func describeSkipped(times []string) string {
 		list += " and more"
 	}
 	return "the due times " + list + ", which have passed"
+}
+
+func describeFarAhead(at string) string {
+	return fmt.Sprintf("now waits until %s, which is more than %d years away; check the year", at, action.MaxYearsAhead)
 }

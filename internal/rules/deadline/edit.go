@@ -19,8 +19,11 @@ type Edit struct {
 	// HasMoved is true if the due time has changed. FormerDue is the observed one, and is nil if there was none.
 	HasMoved  bool
 	FormerDue *metav1.Time
-	// IsRenewal is true if a user has completed a due time, and the item has a later one.
-	IsRenewal bool
+	// ContinuesOccurrence is true if the item is overdue, and its new due time had passed too when it became overdue. Its
+	// notifications are then still needed, so the deadline stays the same.
+	ContinuesOccurrence bool
+	// CompletesFormerDue is true if a user has completed a due time, and a renewal or a manifest has set the next one.
+	CompletesFormerDue bool
 	// HasNewSnooze is true if a user has set or changed a snooze. It may have ended since.
 	HasNewSnooze bool
 }
@@ -37,8 +40,15 @@ func FindEdit(item *v1alpha1.WorkItem) Edit {
 		FormerDue:    observed.DueTime,
 		HasNewSnooze: d.SnoozeEnd != nil && !d.SnoozeEnd.Equal(observed.SnoozedUntil),
 	}
-	if edit.HasMoved && d.Previous != nil {
-		edit.IsRenewal = !slices.Contains(observed.Recorded, Digest(d.Previous))
+	if !edit.HasMoved || d.Due == nil {
+		return edit
+	}
+	if st := &item.Status; st.Phase == v1alpha1.PhaseOverdue {
+		started := cmp.Or(st.OccurrenceTime, st.OverdueTime) // Older versions do not record occurrenceTime.
+		edit.ContinuesOccurrence = !started.Before(d.AlertTime)
+	}
+	if d.Previous != nil && !edit.ContinuesOccurrence {
+		edit.CompletesFormerDue = !slices.Contains(observed.Recorded, Digest(d.Previous))
 	}
 	return edit
 }

@@ -6,7 +6,10 @@ package lifecycle
 import (
 	"slices"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
@@ -152,4 +155,51 @@ func omitOlderEdits(d *Decision, item *v1alpha1.WorkItem, targets []v1alpha1.Not
 // that version 3b38408 wrongly skipped.
 func isEdited(item *v1alpha1.WorkItem) bool {
 	return item.Generation != item.Status.ObservedGeneration && !intent.IsRestored(item)
+}
+
+// adoptIntents numbers the intents in a status that version 2d021a5c or an earlier one has written. Those of the deadline that
+// the status describes get its number, so that its threads and tickets continue. The others stay without one.
+//
+// Remove this function and the next when objects stored by 2d021a5c are no longer supported.
+func adoptIntents(item *v1alpha1.WorkItem, d Decision, intents []v1alpha1.Intent) {
+	if item.Status.Deadline != 0 {
+		return
+	}
+	unnumbered := slices.Clone(intents)
+	for i := range intents {
+		trigger := &unnumbered[i]
+		if referenced := intent.ReferencedBy(unnumbered, trigger); intent.IsFollowUp(trigger.Transition) && len(referenced) > 0 {
+			trigger = referenced[len(referenced)-1]
+		}
+		if !mayBeOfEarlierDeadline(item, d.Edit.FormerDue, trigger) {
+			intents[i].Deadline = committedDeadline(&item.Status)
+		}
+	}
+}
+
+// mayBeOfEarlierDeadline reports whether a trigger without a number may be about an earlier deadline than the committed
+// one, whose due time is given. In doubt it is, because a new ticket does less harm than reopening a completed one.
+func mayBeOfEarlierDeadline(item *v1alpha1.WorkItem, due *metav1.Time, trigger *v1alpha1.Intent) bool {
+	st := &item.Status
+	if trigger.Occurrence < st.Occurrence {
+		return true
+	}
+	hasOccurrenceEnded := trigger.Occurrence == st.Occurrence && st.Phase != v1alpha1.PhaseOverdue
+	if hasOccurrenceEnded && st.OccurrenceTime.Before(due) {
+		return true // The item was renewed or moved after it had been overdue.
+	}
+	_, reminded, isReminder := intent.ParseReminder(trigger)
+	if !isReminder || due == nil || reminded.Equal(due.Time) {
+		return false
+	}
+
+	// The reminder names another due time, which was either moved or replaced by the next one.
+	completion := deadline.LastCompletion(item)
+	if completion != nil && completion.DueTime.Before(due) && !reminded.After(completion.DueTime.Time) {
+		return true
+	}
+	if item.Labels[v1alpha1.LabelSource] != "" {
+		return reminded.Before(due.Time)
+	}
+	return due.Sub(reminded) > maxPostponement
 }

@@ -73,6 +73,12 @@ func (d *Decision) checkAgainAt(t time.Time) { d.NextCheck = apiutil.Earlier(d.N
 // is false only for an occurrence that an older operator version started, which did not set NotifyOccurrence.
 func (d *Decision) followsSpecEdits() bool { return d.NotifyOccurrence == d.Occurrence }
 
+// notifies reports whether a transition that fires with the decision notifies a provider.
+func (d *Decision) notifies(provider string) bool {
+	target := v1alpha1.NotifyTarget{ProviderName: provider}
+	return slices.ContainsFunc(d.Fired, func(f Firing) bool { return slices.Contains(f.Notify, target) })
+}
+
 // appliesTo reports whether a notification is still accurate after the decision.
 func (d *Decision) appliesTo(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
 	return intent.AppliesIn(item, d.Phase, d.Occurrence, in) && !intent.HasDeadlineEnded(item, d.Deadline, in)

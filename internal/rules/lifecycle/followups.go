@@ -107,13 +107,17 @@ func (v incidents) needsCleared(item *v1alpha1.WorkItem, d Decision, inc *incide
 }
 
 // needsSecondCleared reports whether a message that already has a Cleared needs another. This happens if the first Cleared
-// announced a snooze, and the deadline then ends. Without a second message, the recipients would expect to be notified
-// when the snooze ends.
+// announced a snooze, and the item is then finished or gets another due time. Without a second message, the recipients
+// would expect to be notified when the snooze ends.
 func (v incidents) needsSecondCleared(item *v1alpha1.WorkItem, d Decision, inc *incident) bool {
-	st := &item.Status
-	endsNow := isFinished(d.Phase) || d.Deadline != committedDeadline(st)
-	if !endsNow || isFinished(st.Phase) {
+	if isFinished(item.Status.Phase) {
 		return false
+	}
+	if !isFinished(d.Phase) && !d.Edit.HasMoved {
+		return false
+	}
+	if clearReason(item, d) == v1alpha1.ClearSnoozed {
+		return false // The snooze outlasts the new due time too.
 	}
 	if inc.trigger.Occurrence < d.Occurrence {
 		return false // The item has been overdue again since the snooze, so the snooze message is no longer the latest.
@@ -227,7 +231,7 @@ func newClearing(item *v1alpha1.WorkItem, d Decision, inc *incident) *v1alpha1.C
 // clearReason returns why an item's earlier notifications no longer apply.
 func clearReason(item *v1alpha1.WorkItem, d Decision) v1alpha1.ClearReason {
 	// A renewed item stays active, but the user has completed the due time that the notifications were about.
-	if d.Phase == v1alpha1.PhaseCompleted || d.Edit.IsRenewal {
+	if d.Phase == v1alpha1.PhaseCompleted || d.Edit.CompletesFormerDue {
 		return v1alpha1.ClearCompleted
 	}
 	if d.Phase == v1alpha1.PhaseCancelled {

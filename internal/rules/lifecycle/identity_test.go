@@ -15,6 +15,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
@@ -60,6 +61,8 @@ func (s *story) apply(t *testing.T, step string) {
 		s.isDown = verb == "receiver-down"
 	case "manager-down", "manager-up":
 		s.isManagerDown = verb == "manager-down"
+	case "unreported":
+		s.item.Status.Notifications[0].Phase = v1alpha1.NotificationPending
 	case "older-write":
 		s.removeIdentity()
 	case "older-reconcile":
@@ -158,6 +161,9 @@ func TestEachDeadlineHasItsOwnThread(t *testing.T) {
 		"day:3 complete reopen day:10":                             "Reminder#1 Overdue#1",
 		"day:3 renew:375 undo day:10":                              "Reminder#1 Overdue#1",
 		"day:3 sync:375 sync:10 day:10":                            "Reminder#1 Overdue#1",
+		"day:3 sync:375 sync:376 sync:10 day:10":                   "Reminder#1 Overdue#1",
+		"day:3 sync:375 older-write day:368":                       "Reminder#1 Reminder#2",
+		"day:3 source sync:20 older-write day:13":                  "Reminder#1 Reminder#2",
 		"day:3 older-write day:10":                                 "Reminder#1 Overdue#1",
 		"day:3 move:20 older-write day:13":                         "Reminder#1 Reminder#1",
 		"day:3 older-write renew:20 day:13":                        "Reminder#1 Reminder#2",
@@ -197,15 +203,16 @@ func TestEndedDeadlineSendsNoWaitingNotification(t *testing.T) {
 func TestSnoozeBeforeTheDueTimeResolvesTheIncident(t *testing.T) {
 	t.Parallel()
 	checkStories(t, pagerCapabilities, map[string]string{
-		"day:3 snooze:5":                                 "Reminder#1 Snoozed#1",
-		"day:3 snooze:5 day:5":                           "Reminder#1 Snoozed#1 Reminder#1",
-		"day:3 snooze:5 snooze:6 day:5 day:6":            "Reminder#1 Snoozed#1 Reminder#1",
-		"day:3 snooze:5 day:5 snooze:7 day:7":            "Reminder#1 Snoozed#1 Reminder#1 Snoozed#1 Reminder#1",
-		"day:3 snooze:5 reopen":                          "Reminder#1 Snoozed#1 Reminder#1",
-		"day:3 snooze:10 day:10":                         "Reminder#1 Snoozed#1 Overdue#1",
-		"day:3 manager-down snooze:5 day:6 manager-up":   "Reminder#1 Reminder#1 Snoozed#1",
-		"receiver-down day:3 snooze:5 receiver-up":       "",
-		"receiver-down day:3 snooze:5 receiver-up day:5": "Reminder#1",
+		"day:3 snooze:5":                                          "Reminder#1 Snoozed#1",
+		"day:3 snooze:5 day:5":                                    "Reminder#1 Snoozed#1 Reminder#1",
+		"day:3 snooze:5 snooze:6 day:5 day:6":                     "Reminder#1 Snoozed#1 Reminder#1",
+		"day:3 snooze:5 day:5 snooze:7 day:7":                     "Reminder#1 Snoozed#1 Reminder#1 Snoozed#1 Reminder#1",
+		"day:3 snooze:5 reopen":                                   "Reminder#1 Snoozed#1 Reminder#1",
+		"day:3 snooze:10 day:10":                                  "Reminder#1 Snoozed#1 Overdue#1",
+		"day:3 manager-down snooze:5 day:6 manager-up":            "Reminder#1 Reminder#1 Snoozed#1",
+		"receiver-down day:3 snooze:5 receiver-up":                "",
+		"receiver-down day:3 snooze:5 receiver-up day:5":          "Reminder#1",
+		"day:3 manager-down unreported snooze:5 day:6 manager-up": "Reminder#1",
 		// An upgrade sends nothing for a snooze that began before it.
 		"day:3 manager-down snooze:5 older-reconcile manager-up": "Reminder#1",
 	})
@@ -215,6 +222,9 @@ func TestSnoozeBeforeTheDueTimeIsAnnouncedButClosesNoTicket(t *testing.T) {
 	t.Parallel()
 	checkStories(t, chatCapabilities, map[string]string{
 		"day:3 snooze:5 day:5 complete":                "Reminder#1 Snoozed#1 Reminder#1 Completed#1",
+		"day:3 snooze:5 move:9":                        "Reminder#1 Snoozed#1 Rescheduled#1 Reminder#1",
+		"day:3 snooze:5 move:11":                       "Reminder#1 Snoozed#1 Rescheduled#1",
+		"day:3 snooze:15 sync:11":                      "Reminder#1 Snoozed#1",
 		"day:3 snooze:5 complete":                      "Reminder#1 Snoozed#1 Completed#1",
 		"day:3 manager-down snooze:5 day:6 manager-up": "Reminder#1 Reminder#1",
 	})
@@ -244,5 +254,37 @@ func TestEarlyRenewalsDoNotGrowTheStatus(t *testing.T) {
 	}
 	if last := sizes[len(sizes)-1]; last != sizes[len(sizes)/2] {
 		t.Errorf("the number of notifications in the status should level off, got %v", sizes)
+	}
+}
+
+// The dispatcher acts on an edit before the controller does, so it must not drop what the controller still needs.
+func TestUnobservedCompletionDropsNothingForGood(t *testing.T) {
+	t.Parallel()
+	for nextDay, want := range map[string]string{"15": "", "30": v1alpha1.ReasonWorkItemCompleted} {
+		s := &story{world: newWorld(wrappers.MakeWorkItem("renew", "ops").UID("uid-1").Due(minute(10*day)).Notify(pager).Obj(), pager)}
+		s.apply(t, "receiver-down")
+		s.apply(t, "day:20")
+		s.runUntilIdle(t)
+		s.apply(t, "complete")
+		s.apply(t, "sync:"+nextDay)
+		got := intent.Evaluate(intent.NewFacts(s.item, s.now), &s.item.Status.Notifications[0]).Reason
+		if got != want {
+			t.Errorf("next due on day %s: the overdue notification has the reason %q, want %q", nextDay, got, want)
+		}
+	}
+}
+
+func TestReplayOfAPrunedReminderJoinsNoLaterTicket(t *testing.T) {
+	t.Parallel()
+	obj := wrappers.MakeWorkItem("renew", "ops").UID("uid-1").Due(minute(375 * day)).Obj()
+	obj.Status.Deadline = 2
+	for dueDay, want := range map[int]int32{10: 0, 375: 2} {
+		pruned := intent.New(intent.Identity{
+			WorkItemName: obj.Name, WorkItemUID: obj.UID, Transition: v1alpha1.TransitionReminder, Occurrence: 1, Provider: "tracker",
+			Detail: intent.ReminderDetail(time.Hour, minute(dueDay*day)),
+		}, noon)
+		if got := outbox.FindIntent(outbox.Facts{Item: obj, Outbox: outboxOf(obj, pruned).Obj()}).Deadline; got != want {
+			t.Errorf("a reminder of day %d belongs to the deadline %d, want %d", dueDay, got, want)
+		}
 	}
 }

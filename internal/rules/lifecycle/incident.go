@@ -197,10 +197,10 @@ func (inc *incident) isWithdrawnBySnooze(f Facts, d Decision) bool {
 	if current.IsSnoozedAt(f.Now) {
 		return true
 	}
-	// The snooze began and ended while no controller was running. There is nothing to announce, but the reminder is sent
-	// again, and its new incident replaces this one.
+	// The snooze began and ended while no controller was running. There is nothing to announce, but if a reminder fires now,
+	// its incident replaces this one.
 	isFromBeforeSnoozeEnd := inc.trigger.TransitionTime.Before(current.SnoozeEnd)
-	return inc.provider.OpensIncidents && isFromBeforeSnoozeEnd && isSnoozeUnhandled(f.Item)
+	return inc.provider.OpensIncidents && isFromBeforeSnoozeEnd && d.notifies(inc.trigger.ProviderName)
 }
 
 // findCapabilities returns the capabilities that decide which follow-ups a trigger gets. They are usually its provider's.

@@ -42,10 +42,8 @@ func resendReminders(d *Decision, item *v1alpha1.WorkItem, providers Providers, 
 		if in.Phase == v1alpha1.NotificationSuperseded && intent.IsReversible(in.Reason) && !isCleared {
 			continue // The superseded reminder can be revived, so it needs no resend.
 		}
-		target := v1alpha1.NotifyTarget{ProviderName: in.ProviderName}
-		getsOtherReminder := slices.ContainsFunc(d.Fired, func(f Firing) bool { return slices.Contains(f.Notify, target) })
-		if getsOtherReminder {
-			continue
+		if d.notifies(in.ProviderName) {
+			continue // The provider gets another reminder.
 		}
 		// The end of a snooze needs no resend if the latest reminder fired after the snooze, or is still pending.
 		isFromBeforeSnoozeEnd := in.TransitionTime.Before(snoozeEnd) && !intent.IsPending(in.Phase)
@@ -61,7 +59,7 @@ func resendReminders(d *Decision, item *v1alpha1.WorkItem, providers Providers, 
 		d.Fired = append(d.Fired, Firing{
 			Transition: v1alpha1.TransitionReminder,
 			Detail:     intent.ResentReminderDetail(before, due, resendNumber),
-			Notify:     []v1alpha1.NotifyTarget{target},
+			Notify:     []v1alpha1.NotifyTarget{{ProviderName: in.ProviderName}},
 		})
 	}
 }

@@ -297,7 +297,7 @@ func markReplaced(intents []v1alpha1.Intent) {
 	}
 }
 
-// markWithdrawn gives a pending reminder the reason Lapsed if the current write adds a Cleared for it, as a snooze does.
+// markWithdrawn gives a pending reminder the reason Lapsed if it has a Cleared, including one that this write adds for a snooze.
 func markWithdrawn(intents []v1alpha1.Intent) {
 	for i := range intents {
 		in := &intents[i]

@@ -184,13 +184,17 @@ func hasCountedAttempt(st *v1alpha1.NotificationOutboxStatus) bool {
 }
 
 // FindIntent returns the intent of an outbox whose item exists. checkIntent lets a retry or a replay pass after its intent
-// was pruned. The intent is then rebuilt from the outbox, and is assumed to be about the current deadline.
+// was pruned. The intent is then rebuilt from the outbox, and is assumed to be about the current deadline unless it names
+// another due time.
 func FindIntent(f Facts) *v1alpha1.Intent {
 	if listed := f.Item.Status.Notification(f.Outbox.Name); listed != nil {
 		return listed
 	}
 	rebuilt := intent.New(intent.IdentityOf(f.Outbox), f.Now)
-	rebuilt.Deadline = f.Item.Status.Deadline
+	_, due, isReminder := intent.ParseReminder(&rebuilt)
+	if !isReminder || due.Equal(apiutil.TimeOf(f.Item.CurrentDueTime())) {
+		rebuilt.Deadline = f.Item.Status.Deadline
+	}
 	return &rebuilt
 }
 

@@ -3,7 +3,7 @@
 
 package v1alpha1
 
-// ProviderTicket creates one ticket in an issue tracker for each occurrence of an item, and updates it.
+// ProviderTicket creates one ticket in an issue tracker for each occurrence of a deadline, and updates it.
 const ProviderTicket ProviderType = "Ticket"
 
 // TicketProvider configures the REST API of an issue tracker. The first notification of an occurrence

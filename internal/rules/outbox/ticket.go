@@ -13,18 +13,18 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
-// HasTicket reports whether an outbox creates or updates the ticket of its occurrence.
+// HasTicket reports whether an outbox creates or updates the ticket of its thread.
 func HasTicket(ob *v1alpha1.NotificationOutbox) bool {
 	return apiutil.TraitsOf(ob.Spec.Payload.Format).HasTickets
 }
 
-// FindTicket returns the receipt of the ticket that an outbox updates. It returns "" if the occurrence has no ticket at the
+// FindTicket returns the receipt of the ticket that an outbox updates. It returns "" if the thread has no ticket at the
 // provider's current URL, or if the provider does not keep tickets.
 func FindTicket(f Facts) string {
 	if !HasTicket(f.Outbox) {
 		return ""
 	}
-	// An occurrence can have several tickets, for example after a change of the provider's URL. The candidates are listed
+	// A thread can have several tickets, for example after a change of the provider's URL. The candidates are listed
 	// in order of preference: the ticket that the payload names, and then the others from newest to oldest.
 	receipts := []string{f.Outbox.Spec.Payload.ReplyTo}
 	for _, s := range slices.Backward(listTicketSiblings(f)) {
@@ -66,7 +66,7 @@ func listTicketSiblings(f Facts) []sibling {
 	return siblings
 }
 
-// checkTicketCreation lets only one notification at a time try to create the ticket of an occurrence, because two requests
+// checkTicketCreation lets only one notification at a time try to create the ticket of a thread, because two requests
 // would create two tickets. The caller must have found that the ticket does not exist yet.
 //
 // The siblings are the item's other notifications in the same thread. f.Outbox waits for one that is

@@ -17,7 +17,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
-	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/recurrence"
 )
 
@@ -99,7 +99,7 @@ func (p *reconciliation) computeStatus() v1alpha1.WorkItemScheduleStatus {
 	st.OpenItems = 0
 	st.UpcomingDueTime = st.NextDueTime
 	for _, item := range p.items {
-		if !lifecycle.IsActive(item) {
+		if !deadline.Of(item).IsActive() {
 			continue
 		}
 		st.OpenItems++

@@ -16,7 +16,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datesource"
-	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 )
 
 // createItem creates the item of a task, unless the API server already has one that is not in the cache.
@@ -159,7 +159,7 @@ func (s *objectSync) reserveCapacity(ctx context.Context, item *v1alpha1.WorkIte
 		remaining := int(s.state.source.Spec.LimitPerNamespace)
 		for i := range items {
 			delete(s.state.uncached, client.ObjectKeyFromObject(&items[i]))
-			if lifecycle.IsActive(&items[i]) {
+			if deadline.Of(&items[i]).IsActive() {
 				remaining--
 			}
 		}

@@ -9,7 +9,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
 )
 
@@ -29,7 +29,7 @@ func NewCollector(reader client.Reader) metrics.SourceCollector {
 		// Every open item counts as orphaned until the loop below finds its source.
 		problems := map[string]metrics.SourceProblems{}
 		for i := range items.Items {
-			if item := &items.Items[i]; lifecycle.IsActive(item) {
+			if item := &items.Items[i]; deadline.Of(item).IsActive() {
 				source := item.Labels[v1alpha1.LabelSource]
 				problems[source] = metrics.SourceProblems{OrphanedItems: problems[source].OrphanedItems + 1}
 			}

@@ -19,7 +19,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datesource"
-	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
 )
 
@@ -142,7 +142,7 @@ func (s *objectSync) syncItems(ctx context.Context) error {
 			return s.classifyError(change.From, err)
 		}
 		s.versions.Observe(change.To, s.clock.Now())
-		if lifecycle.IsActive(change.From) && !lifecycle.IsActive(change.To) {
+		if deadline.Of(change.From).IsActive() && !deadline.Of(change.To).IsActive() {
 			s.events.Eventf(change.To, nil, corev1.EventTypeNormal, reasonDateGone, actionCancel,
 				"Cancelled because %s was deleted, is no longer selected or no longer has this date", s.object.Name)
 		}

@@ -13,7 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 )
 
 // warnIfOrphaned emits a Warning on the open items of an object if their source does not exist.
@@ -29,7 +29,7 @@ func (r *Reconciler) warnIfOrphaned(ctx context.Context, req ctrl.Request, sourc
 	if err != nil {
 		return ctrl.Result{}, err
 	}
-	items = slices.DeleteFunc(items, func(item *v1alpha1.WorkItem) bool { return !lifecycle.IsActive(item) })
+	items = slices.DeleteFunc(items, func(item *v1alpha1.WorkItem) bool { return !deadline.Of(item).IsActive() })
 	if len(items) == 0 {
 		r.warnings.forgetRequest(req.NamespacedName)
 		return ctrl.Result{}, nil

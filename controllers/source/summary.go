@@ -15,7 +15,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datesource"
-	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 )
 
 // maxNamed is how many objects or namespaces a condition names.
@@ -55,7 +55,7 @@ func (st *sourceState) summarizeResults(items []v1alpha1.WorkItem) summary {
 
 	used := map[string]int32{}
 	for i := range items {
-		if lifecycle.IsActive(&items[i]) {
+		if deadline.Of(&items[i]).IsActive() {
 			s.openItems++
 			used[items[i].Namespace]++
 		}

@@ -93,7 +93,7 @@ func (p *reconciliation) recordAcknowledgementEvent(before, after *v1alpha1.Work
 		metrics.RecordTransition(string(v1alpha1.TransitionAcknowledged))
 		c := meta.FindStatusCondition(after.Status.Conditions, v1alpha1.ConditionAcknowledged)
 		p.events.Eventf(after, nil, corev1.EventTypeNormal, v1alpha1.ConditionAcknowledged, actionTransition, "%s", c.Message)
-	case wasAcknowledged && !isAcknowledged && lifecycle.IsActive(after):
+	case wasAcknowledged && !isAcknowledged && deadline.Of(after).IsActive():
 		p.events.Eventf(after, nil, corev1.EventTypeNormal, reasonReleased, actionTransition,
 			"The acknowledgement expired or no longer applies")
 	}

@@ -11,6 +11,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/rules/message"
@@ -38,7 +39,7 @@ type itemInfo struct {
 
 func (r *rules) summarizeItem(item *v1alpha1.WorkItem) itemInfo {
 	st := &item.Status
-	info := itemInfo{phase: st.Phase, occurrence: st.Occurrence, active: lifecycle.IsActive(item), acknowledged: intent.IsAcknowledged(item)}
+	info := itemInfo{phase: st.Phase, occurrence: st.Occurrence, active: deadline.Of(item).IsActive(), acknowledged: intent.IsAcknowledged(item)}
 	info.needsDeletionResolve = intent.FindIncident(item, r.identity(0).Key()).NeedsDeletionResolve
 	for _, in := range st.Notifications {
 		k := r.slotOf(in.OutboxName)

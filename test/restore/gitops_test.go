@@ -17,7 +17,6 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
-	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/test/util/flux"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 	"github.com/workitem-operator/workitem-operator/test/util/prerequisite"
@@ -107,10 +106,10 @@ func (c *cluster) checkSecondCommit(tool string) {
 	if provider.Spec.Suspend || schedule.Spec.Suspend || len(source.Spec.Template.Spec.Notify) != 1 {
 		c.T.Errorf("%s did not remove a field: %+v\n%+v\n%+v", tool, provider.Spec, schedule.Spec, source.Spec)
 	}
-	if item := c.GetItem(tool); !lifecycle.IsActive(item) || item.Spec.DueTime.Year() != 2099 || len(item.Spec.Notify) != 1 {
+	if item := c.GetItem(tool); !deadline.Of(item).IsActive() || item.Spec.DueTime.Year() != 2099 || len(item.Spec.Notify) != 1 {
 		c.T.Errorf("%s did not apply the second commit: %+v", tool, item.Spec)
 	}
-	if done := c.GetItem(tool + "-done"); lifecycle.IsActive(done) || done.Spec.Completion == nil || done.Spec.Description != "" {
+	if done := c.GetItem(tool + "-done"); deadline.Of(done).IsActive() || done.Spec.Completion == nil || done.Spec.Description != "" {
 		c.T.Errorf("%s undid the completion, or kept the description: %+v", tool, done.Spec)
 	}
 }

@@ -52,7 +52,7 @@ var changeChecks = []struct {
 	warning string
 }{
 	{
-		func(c *Change) bool { return lifecycle.IsActive(c.After) && c.After.CurrentDueTime() == nil },
+		func(c *Change) bool { return deadline.Of(c.After).IsActive() && c.After.CurrentDueTime() == nil },
 		"no due date, so no notification is sent",
 	},
 	{
@@ -65,8 +65,8 @@ var changeChecks = []struct {
 	},
 	{
 		func(c *Change) bool {
-			isRowFinished := !lifecycle.IsActive(c.Entry.Item)
-			return isRowFinished && lifecycle.IsActive(c.After) && !c.IsRenewal()
+			isRowFinished := !deadline.Of(c.Entry.Item).IsActive()
+			return isRowFinished && deadline.Of(c.After).IsActive() && !c.IsRenewal()
 		},
 		"finished in the file, but the item is active because it was reopened or has a later due time; update the status, or " +
 			"complete the item",
@@ -74,14 +74,14 @@ var changeChecks = []struct {
 	{
 		func(c *Change) bool {
 			isRowChanged := c.isMoved() || c.isRetitled()
-			isOnlyItemFinished := !lifecycle.IsActive(c.After) && lifecycle.IsActive(c.Entry.Item)
+			isOnlyItemFinished := !deadline.Of(c.After).IsActive() && deadline.Of(c.Entry.Item).IsActive()
 			return isRowChanged && isOnlyItemFinished
 		},
 		`the item stays completed or cancelled, so the changed row sends no notification; use "reopen" if it is still needed`,
 	},
 	{
 		func(c *Change) bool {
-			isDone := c.Entry.Item.Spec.State == v1alpha1.StateCompleted && !lifecycle.IsActive(c.After)
+			isDone := c.Entry.Item.Spec.State == v1alpha1.StateCompleted && !deadline.Of(c.After).IsActive()
 			isNewInThisRun := c.IsFinishing() || c.isMoved()
 			return isDone && isNewInThisRun && isLater(c.After.CurrentDueTime(), &c.now)
 		},
@@ -147,12 +147,12 @@ func (c *Change) IsDueTimeKept() bool {
 
 // IsFinishing reports whether a change completes or cancels an item, or creates one in such a state.
 func (c *Change) IsFinishing() bool {
-	return !lifecycle.IsActive(c.After) && (c.Before == nil || lifecycle.IsActive(c.Before))
+	return !deadline.Of(c.After).IsActive() && (c.Before == nil || deadline.Of(c.Before).IsActive())
 }
 
 // IsReopening reports whether a change makes a completed or cancelled item active.
 func (c *Change) IsReopening() bool {
-	return c.Before != nil && !lifecycle.IsActive(c.Before) && lifecycle.IsActive(c.After)
+	return c.Before != nil && !deadline.Of(c.Before).IsActive() && deadline.Of(c.After).IsActive()
 }
 
 // IsRenewal reports whether a row is marked as done and also moves its item to a later due date. "Done" then refers to the
@@ -162,12 +162,12 @@ func (c *Change) IsRenewal() bool {
 		return false
 	}
 	isMovedLater := isLater(c.After.CurrentDueTime(), c.Before.CurrentDueTime())
-	return isMovedLater && lifecycle.IsActive(c.After)
+	return isMovedLater && deadline.Of(c.After).IsActive()
 }
 
 // hasOpenDeadline reports whether an item is active and has a due time.
 func hasOpenDeadline(item *v1alpha1.WorkItem) bool {
-	return lifecycle.IsActive(item) && item.CurrentDueTime() != nil
+	return deadline.Of(item).IsActive() && item.CurrentDueTime() != nil
 }
 
 // ListWarnings describes the rows whose notifications may differ from what the user expects.

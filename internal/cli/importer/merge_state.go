@@ -11,7 +11,6 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
-	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
 // mergeCompletion handles the cases in which a row's "done" or its date of completion needs more than copying the state. The main
@@ -78,7 +77,7 @@ func (r *record) applyDoneToPreviousDeadline(item *v1alpha1.WorkItem, entry *Ent
 // mergeFields from erasing it.
 func (r *record) keepPreviousCompletion(item *v1alpha1.WorkItem, entry *Entry) {
 	wasDone := r.Cells[stateName] == hashText(string(v1alpha1.StateCompleted))
-	hasNextDeadline := lifecycle.IsActive(item) || r.isMovedLater(item, entry)
+	hasNextDeadline := deadline.Of(item).IsActive() || r.isMovedLater(item, entry)
 	if wasDone && hasNextDeadline {
 		delete(r.Cells, stateName)
 	}
@@ -101,7 +100,7 @@ func (r *record) applyTooEarlyDate(item *v1alpha1.WorkItem, entry *Entry) {
 	r.LocalDone = done.local
 	// The row is not merged yet, so spec.dueTime is still the previous deadline: 2026 in the example. If a user has completed
 	// it and renewed the item in the cluster, the item is active again, and complete would finish the renewed deadline instead.
-	isPreviousDeadlineOpen := lifecycle.IsActive(item) && !isRenewedPast(item, item.Spec.DueTime)
+	isPreviousDeadlineOpen := deadline.Of(item).IsActive() && !isRenewedPast(item, item.Spec.DueTime)
 	if isPreviousDeadlineOpen {
 		complete(item, done.at)
 	}
@@ -128,7 +127,7 @@ func setState(item, row *v1alpha1.WorkItem) {
 		reopen(item)
 		return
 	}
-	if !lifecycle.IsActive(item) {
+	if !deadline.Of(item).IsActive() {
 		return // A completed item is not changed to cancelled, nor the reverse.
 	}
 	if row.Spec.State == v1alpha1.StateCancelled {

@@ -12,7 +12,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
-	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 )
 
 // Operation is what an import does to an item.
@@ -76,7 +76,7 @@ func (im *Import) NewPlan() (*Plan, []error) {
 		return nil, errs
 	}
 	for _, item := range im.missing {
-		if !lifecycle.IsActive(item) {
+		if !deadline.Of(item).IsActive() {
 			continue
 		}
 		if im.ShouldCancelMissing {
@@ -129,7 +129,7 @@ func (im *Import) planUpdate(entry *Entry, existing *v1alpha1.WorkItem) (Change,
 func (im *Import) planCancellation(item *v1alpha1.WorkItem) Change {
 	// After a write conflict, the command calls PlanChange with the latest version of the item. By then, a user may have finished
 	// the item, or another import may have adopted it.
-	if !lifecycle.IsActive(item) || item.Labels[v1alpha1.LabelImport] != im.Name {
+	if !deadline.Of(item).IsActive() || item.Labels[v1alpha1.LabelImport] != im.Name {
 		return Change{Operation: Unchanged, Before: item, After: item}
 	}
 	after := item.DeepCopy()

@@ -11,7 +11,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/spreadsheet"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
-	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 )
 
 // maxCandidates limits the titles that are compared with one row.
@@ -46,7 +46,7 @@ func (im *Import) indexLookalikes() *lookalikes {
 		}
 		title := strings.ToLower(item.Spec.Title)
 		index.byTitle[title] = append(index.byTitle[title], item)
-		if lifecycle.IsActive(item) {
+		if deadline.Of(item).IsActive() {
 			index.active = append(index.active, item)
 		} else {
 			index.finished = append(index.finished, item)

@@ -14,6 +14,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/diagnosis"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
@@ -82,7 +83,7 @@ func listReminderTargets(item *v1alpha1.WorkItem, now time.Time) (targets []v1al
 	if due == nil || !now.Before(due.Time) {
 		return nil // Reminders are sent only before the due time.
 	}
-	if !lifecycle.IsActive(item) {
+	if !deadline.Of(item).IsActive() {
 		return nil
 	}
 	for i := range item.Spec.Reminders {

@@ -55,7 +55,7 @@ const (
 	TargetOther Target = "Other"
 )
 
-// Refusal is why a request changes nothing although it is not applied.
+// Refusal is why a request is rejected.
 type Refusal string
 
 // The refusals.

@@ -7,7 +7,7 @@ import (
 	"errors"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 )
 
 // CheckEdit detects a probable typo in an edited dueTimeExpression. With a misspelled field, no object would have a date, and the
@@ -20,7 +20,7 @@ import (
 func (s *Source) CheckEdit(items []*v1alpha1.WorkItem, objectOf func(*v1alpha1.WorkItem) *Object) error {
 	var missingFieldErr error
 	for _, item := range items {
-		if !lifecycle.IsActive(item) || wasWithdrawn(item) {
+		if !deadline.Of(item).IsActive() || wasWithdrawn(item) {
 			continue // The item's object may have lost its date before the edit, so a missing field proves nothing.
 		}
 		applied, isRecorded := readLastApplied(item)

@@ -13,7 +13,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datesource"
-	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 )
 
 const march, june = "2027-03-01T12:00:00Z", "2027-06-01T12:00:00Z"
@@ -103,7 +103,7 @@ func TestWithdrawnItemKeepsItsDate(t *testing.T) {
 		t.Errorf("another date returned, and the previous one is %q", previous)
 	}
 	item.Spec.State = v1alpha1.StateCompleted
-	if lifecycle.IsActive(reconcileItem(t, s, march, item)) {
+	if deadline.Of(reconcileItem(t, s, march, item)).IsActive() {
 		t.Error("a completion during the withdrawal is lost")
 	}
 }
@@ -206,11 +206,11 @@ func TestCancellingAReopenedItemIsNotAWithdrawal(t *testing.T) {
 	item := reconcileItem(t, s, "", newItem(t, s, march))
 	item.Spec.State = v1alpha1.StateActive
 	item = reconcileItem(t, s, "", reconcileItem(t, s, "", item))
-	if !lifecycle.IsActive(item) {
+	if !deadline.Of(item).IsActive() {
 		t.Fatal("the reopened item is withdrawn again")
 	}
 	item.Spec.State = v1alpha1.StateCancelled
-	if lifecycle.IsActive(reconcileItem(t, s, march, item)) {
+	if deadline.Of(reconcileItem(t, s, march, item)).IsActive() {
 		t.Error("the user's cancellation is undone")
 	}
 }

@@ -11,7 +11,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
-	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 )
 
 // Change is an update of one item.
@@ -96,7 +96,7 @@ func (s *Source) planObsoleteItem(steps *Steps, o *Object, item *v1alpha1.WorkIt
 		s.planDeletion(steps, item, o, now)
 	case wasWithdrawn(item): // The source withdrew the item, but a user has since reopened or completed it.
 		desired = releaseToUser(item)
-	case lifecycle.IsActive(item):
+	case deadline.Of(item).IsActive():
 		desired = withdrawItem(item)
 	}
 	steps.addChange(item, desired)
@@ -134,10 +134,10 @@ func findCurrentItem(task *Task, items []*v1alpha1.WorkItem) *v1alpha1.WorkItem 
 	isUnchanged := func(item *v1alpha1.WorkItem) bool { return task.hasDateOf(item) && !isWithdrawn(item) }
 	// The first preference that any item meets decides.
 	preferences := []func(*v1alpha1.WorkItem) bool{
-		isUnchanged,        // The date already has an item, which may be finished.
-		lifecycle.IsActive, // The date has changed, and the open item moves with it.
-		task.hasDateOf,     // The date was gone and has returned, so its withdrawn item reopens.
-		isWithdrawn,        // The date was gone and a different date has appeared, so a withdrawn item reopens and moves.
+		isUnchanged,    // The date already has an item, which may be finished.
+		isActive,       // The date has changed, and the open item moves with it.
+		task.hasDateOf, // The date was gone and has returned, so its withdrawn item reopens.
+		isWithdrawn,    // The date was gone and a different date has appeared, so a withdrawn item reopens and moves.
 	}
 	for _, isCandidate := range preferences {
 		if item := findLastDue(items, isCandidate); item != nil {
@@ -169,3 +169,5 @@ func isDueLater(a, b *v1alpha1.WorkItem) bool {
 	}
 	return b.Spec.DueTime == nil || a.Spec.DueTime.After(b.Spec.DueTime.Time)
 }
+
+func isActive(item *v1alpha1.WorkItem) bool { return deadline.Of(item).IsActive() }

@@ -10,7 +10,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/certificate"
-	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 )
 
 // maxUpcoming limits the future dates of one object that get an item, because a public trust bundle has over a hundred roots.
@@ -74,7 +74,7 @@ func findTaskOf(item *v1alpha1.WorkItem, tasks []*Task, allItems []*v1alpha1.Wor
 		func(t *Task) bool { return t.certificate == certificateName && !t.hasItemWithOtherName(allItems) },
 		// Same date, but another certificate name. Only an open item matches. For example, a server certificate and its CA expire
 		// together and share an item. If a user renews only the server certificate and completes the item, the CA needs a new item.
-		func(t *Task) bool { return t.hasDateOf(item) && lifecycle.IsActive(item) },
+		func(t *Task) bool { return t.hasDateOf(item) && deadline.Of(item).IsActive() },
 		// An item without a certificate name goes to a task that has no item, or else to the first task.
 		func(t *Task) bool { return isUnnamed && !t.hasItemAmong(allItems) },
 		func(*Task) bool { return isUnnamed },

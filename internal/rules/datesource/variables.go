@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 )
 
 // SetItems sets the CEL variables item and otherSources for the object. ownItems are the object's items from this source, oldest
@@ -43,7 +43,7 @@ func (o *Object) findLatestItem(items []*v1alpha1.WorkItem) *v1alpha1.WorkItem {
 		if !o.hasItem(item) {
 			continue
 		}
-		if !lifecycle.IsActive(item) {
+		if !deadline.Of(item).IsActive() {
 			finished = item
 			continue
 		}
@@ -60,7 +60,7 @@ func (o *Object) hasItem(item *v1alpha1.WorkItem) bool {
 	if !hasDate(item) {
 		return false // The item is withdrawn.
 	}
-	if lifecycle.IsActive(item) {
+	if deadline.Of(item).IsActive() {
 		return true // An open item counts even if it was created for a deleted object with the same name.
 	}
 	// The UID must match for a finished item, so that a new object with the same name does not inherit its date.

@@ -33,7 +33,7 @@ func isWithdrawn(item *v1alpha1.WorkItem) bool {
 
 // isFinishedByUser reports whether an item is completed, or was cancelled by a user and not by its source.
 func isFinishedByUser(item *v1alpha1.WorkItem) bool {
-	return !lifecycle.IsActive(item) && !isWithdrawn(item)
+	return !deadline.Of(item).IsActive() && !isWithdrawn(item)
 }
 
 // wasWithdrawn reports whether the source has withdrawn an item. It stays true if a user reopens or completes the item afterwards.

@@ -71,14 +71,15 @@ func Of(item *v1alpha1.WorkItem) Deadline {
 		Dropped:   findDropped(item),
 		wanted:    item.Wanted(),
 	}
-	switch completion := item.Spec.Completion; {
-	case completion == nil:
-	case completion.DueTime.Before(d.Due):
-		d.Previous = completion
-	case d.wanted == v1alpha1.StateCompleted:
-		d.Completion = completion
-	case d.wanted == v1alpha1.StateActive:
-		d.Reverted = completion
+	if completion := item.Spec.Completion; completion != nil {
+		switch {
+		case completion.DueTime.Before(d.Due):
+			d.Previous = completion
+		case d.IsCompleted():
+			d.Completion = completion
+		case d.IsActive():
+			d.Reverted = completion
+		}
 	}
 	d.Warning = findWarning(item, d)
 	return d

@@ -12,6 +12,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
@@ -110,7 +111,7 @@ func Diagnose(item *v1alpha1.WorkItem, lookup Lookup, now time.Time) Report {
 		}
 	}
 	// IsActive reads the spec, which shows a completion or cancellation before the phase does.
-	isOverdue := item.Status.Phase == v1alpha1.PhaseOverdue && lifecycle.IsActive(item)
+	isOverdue := item.Status.Phase == v1alpha1.PhaseOverdue && deadline.Of(item).IsActive()
 	if isOverdue && !intent.IsAcknowledged(item) {
 		report.Undelivered = findWorstObstacle(lastByProvider)
 	}

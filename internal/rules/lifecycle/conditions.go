@@ -210,7 +210,7 @@ func notifiedCondition(st *v1alpha1.WorkItemStatus, item *v1alpha1.WorkItem) con
 	}
 	if len(phases) == 0 {
 		// There is no notification so far. The condition is False if one may still come, and Unknown otherwise.
-		if !IsActive(item) {
+		if !deadline.Of(item).IsActive() {
 			return condition{metav1.ConditionUnknown, v1alpha1.ReasonNobodyToNotify, conditions.FinishedBeforeDue}
 		}
 		if len(item.Spec.Notify) == 0 && len(item.Spec.Escalations) == 0 {

@@ -190,17 +190,12 @@ func isOverdueAgain(item *v1alpha1.WorkItem) bool {
 	return started != nil && item.DueAt().After(started.Time)
 }
 
-// IsActive reports whether an item is neither completed nor cancelled.
-func IsActive(item *v1alpha1.WorkItem) bool {
-	return item.Wanted() == v1alpha1.StateActive
-}
-
 // UnrecordedSince reports whether an item is overdue without its status showing that, and since when. An item that was
 // created after its due time counts from its creation.
 func UnrecordedSince(item *v1alpha1.WorkItem, now time.Time) (since time.Time, late bool) {
 	due := item.DueAt()
 	isPastDue := due != nil && !now.Before(due.Time)
-	if !isPastDue || !IsActive(item) {
+	if !isPastDue || !deadline.Of(item).IsActive() {
 		return time.Time{}, false
 	}
 	isRecorded := item.Status.Phase == v1alpha1.PhaseOverdue && !isOverdueAgain(item)
@@ -213,7 +208,7 @@ func UnrecordedSince(item *v1alpha1.WorkItem, now time.Time) (since time.Time, l
 // ProviderNames returns the distinct providers in an item's notify, reminders and escalations, or nil if the item is
 // not active.
 func ProviderNames(item *v1alpha1.WorkItem) []string {
-	if !IsActive(item) {
+	if !deadline.Of(item).IsActive() {
 		return nil
 	}
 	var names []string

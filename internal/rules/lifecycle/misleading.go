@@ -34,7 +34,7 @@ func CheckReminderUnits(reminders []v1alpha1.Reminder, notice time.Duration) con
 
 // CheckItemReminders is CheckReminderUnits for an active item that was created at the given time.
 func CheckItemReminders(item *v1alpha1.WorkItem, created time.Time) conditions.Message {
-	if !IsActive(item) {
+	if !deadline.Of(item).IsActive() {
 		return nil
 	}
 	// Without a due time, notice is negative, so there is no warning.

@@ -11,6 +11,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/quiethours"
 )
@@ -44,7 +45,7 @@ func applyReminders(d *Decision, item *v1alpha1.WorkItem, providers Providers, n
 	d.ReminderPreviousDueTime = st.ReminderPreviousDueTime
 
 	due := intent.ReminderDueTime(item)
-	if due == nil || !IsActive(item) {
+	if due == nil || !deadline.Of(item).IsActive() {
 		return // The status keeps the last due time, so that a move is detected when reminders resume.
 	}
 	hasMoved := st.ReminderDueTime != nil && !due.Equal(st.ReminderDueTime)

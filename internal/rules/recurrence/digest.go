@@ -10,8 +10,8 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/digest"
-	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
 // FillDigest turns an item from NewItem into a digest with a summary that was taken at now.
@@ -75,7 +75,7 @@ func ClassifyDigests(items map[string]*v1alpha1.WorkItem) map[string]DigestState
 	}
 	states := map[string]DigestState{}
 	for name, item := range items {
-		if apiutil.IsDigest(item) && lifecycle.IsActive(item) {
+		if apiutil.IsDigest(item) && deadline.Of(item).IsActive() {
 			entry := item.Labels[v1alpha1.LabelEntry]
 			isLatest := getDueTimeSuffix(name) == latestByEntry[entry]
 			states[name] = classifyDigest(item, isLatest)

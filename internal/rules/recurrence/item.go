@@ -16,6 +16,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
@@ -211,7 +212,7 @@ func ExpiryTime(s *v1alpha1.WorkItemSchedule, item *v1alpha1.WorkItem) time.Time
 	if err != nil {
 		return time.Time{} // spec.keepFinished is unset or invalid.
 	}
-	if !BelongsToSchedule(s, item) || lifecycle.IsActive(item) {
+	if !BelongsToSchedule(s, item) || deadline.Of(item).IsActive() {
 		return time.Time{}
 	}
 	isTerminal := item.Status.Phase == v1alpha1.PhaseCompleted || item.Status.Phase == v1alpha1.PhaseCancelled

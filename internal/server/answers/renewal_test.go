@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 )
 
 func renewYearly(item *v1alpha1.WorkItem) { item.Spec.Renewal = &v1alpha1.Renewal{Every: "1y"} }
@@ -68,7 +68,7 @@ func TestRenewalIsWrittenOnceAndCanBeUndone(t *testing.T) {
 			s.expectPage(status, page, http.StatusOK, "Undone.")
 			s.reconcileAfter(time.Second)
 		}
-		if item := s.getItem(); s.writes != 2 || !item.CurrentDueTime().Equal(due) || !lifecycle.IsActive(item) {
+		if item := s.getItem(); s.writes != 2 || !item.CurrentDueTime().Equal(due) || !deadline.Of(item).IsActive() {
 			s.Errorf("%d writes, %+v", s.writes, item.Spec)
 		}
 		s.expectButtons("have done hour tomorrow week")

@@ -44,7 +44,7 @@ func findScope(item *v1alpha1.WorkItem, who actor, now time.Time) scope {
 		return findLinkScope(item, who, now)
 	}
 	// Unlike a link, a signed-in user is not limited to one due time or occurrence.
-	if who.hasGrantFor(item) && lifecycle.IsActive(item) {
+	if who.hasGrantFor(item) && deadline.Of(item).IsActive() {
 		return scopeAll
 	}
 	return scopeObsolete
@@ -58,7 +58,7 @@ func findLinkScope(item *v1alpha1.WorkItem, link actor, now time.Time) scope {
 	if link.IsExpired(item.CurrentDueTime().Time, now) { // isLinkedDueTime has ruled out a missing due time.
 		return scopeExpired
 	}
-	if !lifecycle.IsActive(item) {
+	if !deadline.Of(item).IsActive() {
 		return scopeObsolete
 	}
 	state := observeState(item, now)
@@ -148,7 +148,7 @@ func isDueTimeOfReminderLink(item *v1alpha1.WorkItem, link actor, now time.Time)
 func isLinkedRenewal(item *v1alpha1.WorkItem, link actor) bool {
 	// A completed item is active again if it has a due time after the completed one. It does not matter here whether a user
 	// renewed the item or a manifest moved spec.dueTime.
-	isActiveAgain := item.Spec.State == v1alpha1.StateCompleted && lifecycle.IsActive(item)
+	isActiveAgain := item.Spec.State == v1alpha1.StateCompleted && deadline.Of(item).IsActive()
 	if !isActiveAgain {
 		return false
 	}

@@ -9,8 +9,8 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/action"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/history"
-	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/server/signedlink"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 )
@@ -63,7 +63,7 @@ func (p *UserPages) Handle(w http.ResponseWriter, req *http.Request, item *v1alp
 func addUserControls(page *ui.Item, item *v1alpha1.WorkItem, user *User, now time.Time) {
 	page.User = user.Name
 	if user.CanAct {
-		page.Form.IsFinished = !lifecycle.IsActive(item)
+		page.Form.IsFinished = !deadline.Of(item).IsActive()
 		page.Form.CanUndoRenewal = action.FindUndoable(item, now) == history.UndoneRenewal
 		if user.CanAssign && !page.Form.IsFinished {
 			page.Form.Assignment = buildAssignmentField(item, page.Acknowledgement != nil)

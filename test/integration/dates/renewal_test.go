@@ -17,6 +17,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	rules "github.com/workitem-operator/workitem-operator/internal/rules/datesource"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/test/util/certmanager"
 )
@@ -130,7 +131,7 @@ func (r *renewalReplay) failFor(d time.Duration) {
 func (r *renewalReplay) getOpenItem() *v1alpha1.WorkItem {
 	r.t.Helper()
 	open := slices.DeleteFunc(slices.Concat(r.items["certificates"], r.items["short-certificates"]),
-		func(item *v1alpha1.WorkItem) bool { return !lifecycle.IsActive(item) })
+		func(item *v1alpha1.WorkItem) bool { return !deadline.Of(item).IsActive() })
 	if len(open) != 1 {
 		r.t.Fatalf("at %s there are %d open items, want 1", r.Now, len(open))
 	}

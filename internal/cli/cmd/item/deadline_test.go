@@ -15,7 +15,6 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/clitest"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
-	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/test/util/stage"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
@@ -94,7 +93,7 @@ func TestDue_CompletesAsIfBeforeTheMove(t *testing.T) {
 		if out, _, _ := s.Run("complete x" + notifiedDue); !strings.HasSuffix(out, " unchanged\n") {
 			t.Errorf("%s: the second command printed %s", name, out)
 		}
-		if got := lifecycle.IsActive(s.GetItem("x")); got != tc.isActive {
+		if got := deadline.Of(s.GetItem("x")).IsActive(); got != tc.isActive {
 			t.Errorf("%s: active is %t", name, got)
 		}
 	}

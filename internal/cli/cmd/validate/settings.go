@@ -21,6 +21,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/conditions"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datesource"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/rules/quiethours"
@@ -59,7 +60,7 @@ func (v *validator) checkItem(o object, item *v1alpha1.WorkItem) {
 	if renewal := item.Spec.Renewal; renewal != nil {
 		v.checkTimeZone(o, "spec.renewal.timeZone", &renewal.TimeZone)
 	}
-	if !lifecycle.IsActive(item) {
+	if !deadline.Of(item).IsActive() {
 		return
 	}
 	item.Name = o.id.Name // The stored copy can have a random, generated name.

@@ -1,0 +1,31 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package deadline
+
+import "github.com/workitem-operator/workitem-operator/api/v1alpha1"
+
+// RecordReschedule updates the fields of an item's next status that describe spec.rescheduled.
+func RecordReschedule(st *v1alpha1.WorkItemStatus, item *v1alpha1.WorkItem) {
+	st.RescheduledDueTime = nil
+	st.OverriddenReschedule = nil
+	if item.IsRescheduled() {
+		st.RescheduledDueTime = item.CurrentDueTime()
+	}
+	if isOverridden(item) {
+		st.OverriddenReschedule = item.Spec.Rescheduled.DeepCopy()
+	}
+}
+
+// isOverridden reports whether spec.dueTime has changed since spec.rescheduled was set. The result stays true if a user
+// reverts that change, because status.overriddenReschedule remembers it.
+func isOverridden(item *v1alpha1.WorkItem) bool {
+	rescheduled := item.Spec.Rescheduled
+	if rescheduled == nil {
+		return false
+	}
+	differsNow := !rescheduled.Replaces.Equal(item.Spec.DueTime)
+	differedEarlier := rescheduled.Equal(item.Status.OverriddenReschedule)
+	return differsNow || differedEarlier
+}
+

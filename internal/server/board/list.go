@@ -11,6 +11,7 @@ import (
 	"strconv"
 	"time"
 
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -185,6 +186,10 @@ func (b *server) addNotifications(ctx context.Context, row *ui.Row, item *v1alph
 	notice := b.forecaster.Notified(item, findOutbox, b.Clock.Now())
 	row.DeliveryStatus = b.describeDelivery(item, notice)
 	row.HasProblem = slices.Contains(problemNotices, notice)
+	if !row.HasProblem && meta.IsStatusConditionTrue(item.Status.Conditions, v1alpha1.ConditionProviderMissing) {
+		row.DeliveryStatus = "Provider not found" // No notification may be waiting for it yet.
+		row.HasProblem = true
+	}
 }
 
 // problemNotices are the delivery states that are highlighted as problems.

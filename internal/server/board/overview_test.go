@@ -257,3 +257,10 @@ func TestBoard_RowNamesADueTimeThatAManifestDropped(t *testing.T) {
 	item.Spec.DueTime = clitest.MetaTime(clitest.Now.AddDate(0, 0, 2))
 	assertPage(t, newBoard(t, interceptor.Funcs{}, item), "", 1, "2026-12-03T09:00:00Z", "replaced", "2027-12-01T09:00:00Z")
 }
+
+func TestBoard_RowShowsAMissingProvider(t *testing.T) {
+	t.Parallel()
+	item := wrappers.MakeWorkItem("contract", "ops").Due(clitest.Now.AddDate(0, 0, 2)).Notify("slakc").Obj()
+	item.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionProviderMissing, Status: metav1.ConditionTrue}}
+	assertPage(t, newBoard(t, interceptor.Funcs{}, item), "", 1, `class="problem"`, "Provider not found")
+}

@@ -99,3 +99,13 @@ func TestLivePagesEscapeUserInput(t *testing.T) {
 		}
 	}
 }
+
+func TestTimestampsInCommandsStayLiteral(t *testing.T) {
+	t.Parallel()
+	for _, command := range []string{"`kubectl workitem complete x --next 2027-12-01T09:00:00Z`", "use --due 2027-12-01T09:00:00Z"} {
+		page := renderLivePage(t, "delivery", command+" before 2026-12-03T09:00:00Z")
+		if !strings.Contains(page, command+` before <time datetime="2026-12-03T09:00:00Z"`) {
+			t.Errorf("want the literal %q, followed by a formatted time", command)
+		}
+	}
+}

@@ -91,8 +91,9 @@ func timeElement(t time.Time, class, text string) template.HTML {
 	return template.HTML(`<time datetime="` + timestamp + `"` + classAttribute + `>` + template.HTMLEscapeString(text) + `</time>`)
 }
 
-// timestampPattern matches the UTC timestamps in messages that are shared with terminal output.
-var timestampPattern = regexp.MustCompile(`\b\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ`)
+// timestampPattern matches the UTC timestamps in messages that are shared with terminal output. It first matches
+// backquoted commands and flags with their values, so that the timestamps in them are not matched by themselves.
+var timestampPattern = regexp.MustCompile("`[^`]*`|" + `--[a-z]+[ =]\S+|\b\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ`)
 
 // renderTimestamps returns a sentence as escaped HTML. Each timestamp, such as 2026-12-01T12:00:00Z, becomes a <time> element, so
 // that the browser can show it in the user's time zone.
@@ -103,7 +104,7 @@ func renderTimestamps(sentence string) template.HTML {
 		start, end := match[0], match[1]
 		t, err := time.Parse(time.RFC3339, sentence[start:end])
 		if err != nil {
-			continue // An impossible date, such as one in month 13, remains text.
+			continue // A command stays literal, so that it can be pasted. So does an impossible date, such as one in month 13.
 		}
 		element := timeElement(t, "moment", t.Local().Format("Mon 2 Jan 2006, 15:04:05 MST"))
 		b.WriteString(template.HTMLEscapeString(sentence[written:start]))

@@ -59,6 +59,10 @@ func Apply(item *v1alpha1.WorkItem, request Request) Result {
 		c.result.Warnings = nil
 		return c.result
 	}
+	c.warnIfDroppedIsDiscarded()
+	if c.result.NewDue != nil && deadline.HasUnknownZone(item) {
+		c.result.Warnings = append(c.result.Warnings, Warning{Kind: UnknownZone, Zone: item.Spec.Renewal.TimeZone})
+	}
 	c.result.Spec = &c.item.Spec
 	return c.result
 }
@@ -87,4 +91,29 @@ func (c *change) attribute(actionType v1alpha1.ActionType) {
 
 func (c *change) warn(kind WarningKind, times ...time.Time) {
 	c.result.Warnings = append(c.result.Warnings, Warning{Kind: kind, Times: times})
+}
+
+// warnIfDroppedIsDiscarded warns if the item had a dropped due time, and the action has neither kept nor restored it.
+func (c *change) warnIfDroppedIsDiscarded() {
+	dropped := deadline.Of(c.before).Dropped
+	after := deadline.Of(c.item)
+	if dropped == nil || dropped.Equal(after.Dropped) || dropped.Equal(after.Due) {
+		return
+	}
+	c.warn(DiscardsDropped, dropped.Time)
+}
+
+// warnIfDayDiffers warns if a user has entered a day, and the new due time is on another day in the item's own time zone. For
+// example, 09:00 in Sydney is 22:00 UTC, so 1 April from a user in UTC becomes 2 April in Sydney.
+func (c *change) warnIfDayDiffers(entered Date) {
+	if !entered.IsDay || c.result.OldDue == nil {
+		return
+	}
+	zone := deadline.Zone(c.before, c.Time.Location())
+	actual := c.result.NewDue.In(zone)
+	if actual.Format(time.DateOnly) == entered.Time.Format(time.DateOnly) {
+		return
+	}
+	inItemZone := entered.resolve(c.before, zone).In(zone)
+	c.result.Warnings = append(c.result.Warnings, Warning{Kind: OtherDayInZone, Times: []time.Time{actual, inItemZone}, Zone: zone.String()})
 }

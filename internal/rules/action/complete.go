@@ -16,6 +16,18 @@ import (
 )
 
 // Complete completes a deadline. If a next due time follows, it renews the item.
+//
+// findTarget first decides which deadline the request is about. The first row that matches applies:
+//
+//	The request names                                   Target   Result
+//	no due time, right after a renewal                  Renewed  nothing changes
+//	no due time, or the current one                     Current  completed, and renewed to Next or FindDefaultNext
+//	a time that the item had before its latest renewal  Renewed  nothing changes
+//	an earlier time                                     Earlier  that time is recorded as completed; the item stays active
+//	a later time, on an active item without a source    Current  as above, because the deadline was moved earlier
+//	any other time                                      Other    refused
+//
+// With Next, only the target Current changes the item. ../deadline/next.go computes dates, and ../deadline/write.go changes the spec.
 type Complete struct {
 	// Next is the next due time. If it is nil, FindDefaultNext gives one, unless IsFinal is set.
 	Next    *Date
@@ -44,7 +56,7 @@ func (a Complete) apply(c *change) Refusal {
 // findTarget decides which deadline the request is about.
 func (a Complete) findTarget(c *change) Target {
 	item := c.before
-	d := deadline.Of(item)
+	d := deadline.Of(item) // d.Due is the current due time, and d.Previous the completion of an earlier one, or nil.
 	seen := c.SeenDue
 	if seen == nil {
 		if a.isRepeatedRenewal(c) {
@@ -57,7 +69,8 @@ func (a Complete) findTarget(c *change) Target {
 	}
 	// The message that follows a snooze can name the end of the snooze, which is after the due time.
 	isSameOccurrence := isCurrentDeadline(item, seen)
-	isRenewed := d.IsActive() && deadline.IsDueTimeFromRenewal(item)
+	isAdopted := d.Origin == deadline.FromManifest && d.NextByUser != nil && d.NextByUser.Equal(d.Due)
+	isRenewed := d.IsActive() && (d.Origin == deadline.Renewed || isAdopted) // A renewal has set the current due time.
 	if isRenewed && !isSameOccurrence && d.Previous.DueTime.Before(seen) {
 		// The item has had no due time between the completed one and the current one, so the user saw this one before the
 		// renewal. For example, the item moved from 11 to 2 December, and "complete --due" with the 11th is run twice.
@@ -80,6 +93,17 @@ func (a Complete) findTarget(c *change) Target {
 	return TargetOther
 }
 
+// isCurrentDeadline reports whether a due time that a user saw is still the item's deadline.
+func isCurrentDeadline(item *v1alpha1.WorkItem, seen *metav1.Time) bool {
+	if seen.Equal(item.CurrentDueTime()) {
+		return true
+	}
+	// If an item became overdue at 09:00, and its due time is then corrected to 08:00, the occurrence continues. A user
+	// who saw 09:00 still means the same deadline.
+	startedOccurrence := seen.Equal(item.Status.OverdueTime)
+	return startedOccurrence && lifecycle.HasBeenOverdue(item) // The latest occurrence is for the current due time.
+}
+
 // isRepeatedRenewal reports whether a request that names no due time is probably a retry of the latest renewal, or comes from
 // a colleague who does not know of it.
 func (a Complete) isRepeatedRenewal(c *change) bool {
@@ -89,7 +113,7 @@ func (a Complete) isRepeatedRenewal(c *change) bool {
 	// Some scripts reuse an item: they complete it, apply a later dueTime, and complete it again. Without an interval or a next
 	// due time, that is not a renewal.
 	wouldRenew := a.Next != nil || deadline.HasRenewalInterval(c.before)
-	return wouldRenew || deadline.WasRenewedByUser(c.before)
+	return wouldRenew || deadline.Of(c.before).NextByUser != nil // A user, and not only a manifest, has set a next due time.
 }
 
 // wasJustRenewed reports whether an active item got its next due time so recently that another completion is probably a
@@ -100,7 +124,7 @@ func wasJustRenewed(item *v1alpha1.WorkItem, now time.Time) bool {
 	if !d.IsActive() || d.Previous == nil || d.Previous.Time == nil {
 		return false
 	}
-	if deadline.FindDroppedRenewal(item) != nil {
+	if deadline.IsCorrection(item) {
 		return false // The current due time is a correction of the completed one, and has to be completed again.
 	}
 	if !lifecycle.HasUnnotifiedDueTime(item) {
@@ -137,7 +161,7 @@ func (a Complete) completeCurrent(c *change) Refusal {
 	} else if d.StateAt(c.Time) == deadline.Upcoming {
 		c.warn(NotDueYet)
 	}
-	if hasStateFromManifest(c.before) {
+	if hasStateFromManifest(c.before) { // An applied manifest has state: Active, or has reverted a completion before.
 		c.warn(ManifestSetsState)
 	}
 	if d.IsCompleted() && d.Completion == nil && c.Note == "" {
@@ -151,7 +175,7 @@ func (a Complete) completeCurrent(c *change) Refusal {
 // completed the item before it was moved, so it stays active.
 func (a Complete) completeEarlier(c *change) Refusal {
 	d := deadline.Of(c.before)
-	last := deadline.LastCompletion(c.before)
+	last := deadline.LastCompletion(c.before) // spec.completion, whichever due time it is for.
 	hasLaterCompletion := last != nil && c.SeenDue.Before(last.DueTime)
 	if hasLaterCompletion || !d.IsActive() {
 		return OtherDeadline
@@ -179,7 +203,6 @@ func (a Complete) record(c *change, due *metav1.Time, first *v1alpha1.Completion
 		return NotRefused
 	}
 	deadline.Complete(c.item, due, c.author())
-	warnIfDroppedIsDiscarded(c)
 	return NotRefused
 }
 
@@ -196,7 +219,7 @@ func (a Complete) renewToEnteredDate(c *change) Refusal {
 		return Finished
 	}
 
-	next := a.Next.resolve(c.before, c.Time.Location())
+	next := a.Next.resolve(c.before, c.Time.Location()) // A day keeps the item's time of day, in the user's time zone.
 	isRetry := next.Equal(d.Due) && d.Origin == deadline.Renewed
 	defaultNext := FindDefaultNext(c.before, c.Time)
 	if !isRetry && a.Next.IsDay && isSameDay(next, defaultNext, c.Time.Location()) {
@@ -216,6 +239,7 @@ func (a Complete) renewToEnteredDate(c *change) Refusal {
 	}
 	if !next.Equal(defaultNext) {
 		c.warnIfFarAhead(next)
+		c.warnIfDayDiffers(*a.Next) // The entered day can be another day in the item's time zone.
 	}
 	return renew(c, next)
 }
@@ -247,24 +271,23 @@ func renew(c *change, next *metav1.Time) Refusal {
 		c.warn(SkipsDueTimes, skipped...)
 	}
 	deadline.Renew(c.item, next, c.author())
-	warnIfDroppedIsDiscarded(c)
 	return NotRefused
 }
 
 // warnIfCompletionMoved warns if the user may mean the due time that the item had before it moved.
 func warnIfCompletionMoved(c *change) {
-	if lifecycle.HasUnnotifiedSourceDate(c.before) {
+	if lifecycle.HasUnnotifiedSourceDate(c.before) { // A source has moved the item, and no notification has named the new date.
 		c.warn(MovedBySource)
 		return
 	}
 	if c.SeenDue != nil {
 		return // The user has named the deadline.
 	}
-	if lifecycle.HasMovedSinceNotification(c.before) {
-		c.warn(MovedSinceNotification)
+	if lifecycle.HasMovedSinceNotification(c.before) { // The item has notifications, but none for its current due time.
+		c.warnIfMoved()
 		return
 	}
-	if lifecycle.FindUncompletedDueTime(c.before) != nil {
+	if lifecycle.FindUncompletedDueTime(c.before) != nil { // The history shows a postponement without a completion.
 		c.warn(MovedBeforeCompletion)
 	}
 }
@@ -288,13 +311,5 @@ func warnIfRenewalIsEarly(c *change) {
 	interval := every.After(due, 1).Sub(due)
 	if due.Sub(c.Time) > interval/2 {
 		c.warn(RenewsEarly)
-	}
-}
-
-// warnIfDroppedIsDiscarded warns if the item had a dropped due time, and is not renewed to it. Call it after the change.
-func warnIfDroppedIsDiscarded(c *change) {
-	dropped := deadline.Of(c.before).Dropped
-	if dropped != nil && !dropped.Equal(c.item.CurrentDueTime()) {
-		c.warn(DiscardsDropped, dropped.Time)
 	}
 }

@@ -4,6 +4,10 @@
 package action
 
 import (
+	"slices"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 )
@@ -30,7 +34,8 @@ func (a Reschedule) apply(c *change) Refusal {
 	c.result.NewDue = to
 	isMove := !to.Equal(d.Due)
 	confirmsDueTime := !isMove && d.Dropped != nil
-	if !to.After(c.Time) && !confirmsDueTime {
+	restoresDropped := to.Equal(d.Dropped)
+	if !to.After(c.Time) && !confirmsDueTime && !restoresDropped {
 		return InThePast
 	}
 	if isMove || confirmsDueTime || d.IsSnoozedPastDue() {
@@ -38,6 +43,7 @@ func (a Reschedule) apply(c *change) Refusal {
 	}
 	if isMove {
 		c.warnIfFarAhead(to)
+		c.warnIfDayDiffers(a.To)
 		warnIfSeriesShifts(c)
 	}
 	c.attribute(v1alpha1.ActionRescheduled)
@@ -55,9 +61,33 @@ func warnIfSeriesShifts(c *change) {
 		return // The item has returned to the manifest's series.
 	}
 	completedAt := d.Due.In(c.Time.Location())
-	former := deadline.DefaultNextDueTime(c.before, completedAt)
+	unmoved := c.before.DeepCopy()
+	deadline.Reschedule(unmoved, findUnmovedDueTime(c.before), c.Time)
+	former := deadline.DefaultNextDueTime(unmoved, completedAt)
 	shifted := deadline.DefaultNextDueTime(c.item, completedAt)
 	if !former.Equal(shifted) {
 		c.warn(ShiftsSeries, former.Time, shifted.Time)
 	}
+}
+
+// findUnmovedDueTime returns the due time that a manifest or a renewal gave the current deadline. For example, it returns the
+// 10th if users have rescheduled the item from the 10th to the 20th, and then to the 22nd.
+func findUnmovedDueTime(item *v1alpha1.WorkItem) *metav1.Time {
+	d := deadline.Of(item)
+	due := d.Due
+	if d.Origin != deadline.Moved || item.Status.History == nil {
+		return due
+	}
+	for _, record := range slices.Backward(item.Status.History.Actions) {
+		if record.Type != v1alpha1.ActionRescheduled || !record.NewDueTime.Equal(due) {
+			continue
+		}
+		isByUser := record.Time != nil
+		isRenewal := d.Previous != nil && d.Previous.DueTime.Equal(record.DueTime)
+		if !isByUser || isRenewal || record.DueTime == nil {
+			break
+		}
+		due = record.DueTime
+	}
+	return due
 }

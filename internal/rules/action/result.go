@@ -93,6 +93,8 @@ type Warning struct {
 	Kind WarningKind
 	// Times has the times that the description of the kind names, in that order.
 	Times []time.Time
+	// Zone is the name of the item's time zone, for the kinds that are about it.
+	Zone string
 }
 
 // WarningKind is the kind of a Warning.
@@ -102,6 +104,8 @@ type WarningKind string
 const (
 	// MovedSinceNotification means that no notification has named the due time to which the action applies.
 	MovedSinceNotification WarningKind = "MovedSinceNotification"
+	// RenewedSinceNotification is MovedSinceNotification for a due time that a renewal has set.
+	RenewedSinceNotification WarningKind = "RenewedSinceNotification"
 	// MovedBeforeCompletion means that the previous due time was postponed without being completed.
 	MovedBeforeCompletion WarningKind = "MovedBeforeCompletion"
 	// MovedBySource means that the item's source applies the action to the previous date, and creates a new item.
@@ -116,12 +120,17 @@ const (
 	RenewsEarly WarningKind = "RenewsEarly"
 	// SkipsDueTimes names the due times that a late renewal skips.
 	SkipsDueTimes WarningKind = "SkipsDueTimes"
-	// DiscardsDropped names a due time that a manifest has replaced, and of which a completion removes the last trace.
+	// DiscardsDropped names a due time that a manifest has replaced, and of which the action removes the last trace.
 	DiscardsDropped WarningKind = "DiscardsDropped"
 	// FarAhead names a time that is more than MaxYearsAhead years away.
 	FarAhead WarningKind = "FarAhead"
 	// ShiftsSeries names the due time that would have followed without a rescheduling, and the one that follows now.
 	ShiftsSeries WarningKind = "ShiftsSeries"
+	// UnknownZone means that spec.renewal.timeZone is ignored, because there is no such zone.
+	UnknownZone WarningKind = "UnknownZone"
+	// OtherDayInZone names the new due time, and the one that the entered day would give in the item's time zone. Both are in
+	// that zone.
+	OtherDayInZone WarningKind = "OtherDayInZone"
 	// PostponesDueTime names the end of a snooze that passes an upcoming due time.
 	PostponesDueTime WarningKind = "PostponesDueTime"
 	// ManifestSetsState means that a manifest has state: Active, so that the next sync reopens the item.

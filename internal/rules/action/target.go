@@ -4,23 +4,9 @@
 package action
 
 import (
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
-	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
-
-// isCurrentDeadline reports whether a due time that a user saw is still the item's deadline.
-func isCurrentDeadline(item *v1alpha1.WorkItem, seen *metav1.Time) bool {
-	if seen.Equal(item.CurrentDueTime()) {
-		return true
-	}
-	// If an item became overdue at 09:00, and its due time is then corrected to 08:00, the occurrence continues. A user
-	// who saw 09:00 still means the same deadline.
-	startedOccurrence := seen.Equal(item.Status.OverdueTime)
-	return startedOccurrence && lifecycle.HasBeenOverdue(item)
-}
 
 // checkSeenDue refuses a request that names a deadline that the item no longer has.
 func (c *change) checkSeenDue() Refusal {
@@ -49,7 +35,12 @@ func (c *change) checkCanSilence() Refusal {
 
 // warnIfMoved warns if a request names no due time, and the user may still have the one from the last notification in mind.
 func (c *change) warnIfMoved() {
-	if c.SeenDue == nil && lifecycle.HasMovedSinceNotification(c.before) {
-		c.warn(MovedSinceNotification)
+	if c.SeenDue != nil || !lifecycle.HasMovedSinceNotification(c.before) {
+		return
 	}
+	if deadline.Of(c.before).Origin == deadline.Renewed {
+		c.warn(RenewedSinceNotification)
+		return
+	}
+	c.warn(MovedSinceNotification)
 }

@@ -49,6 +49,9 @@ func (a Undo) apply(c *change) Refusal {
 	if !c.Actor.CanUndoActionBy(findAuthor(c.before, a.What)) {
 		return NotPermitted
 	}
+	if isLink(c.Actor) && a.What == history.UndoneRenewal && c.before.Spec.State != v1alpha1.StateCompleted {
+		return NotPermitted // A manifest has set the state since, and the admission policy would deny the write.
+	}
 	undo(c, a.What)
 	// The admission policy does not let a link record a release in spec.lastAction. The acknowledgement's end shows it.
 	if a.What != history.UndoneAcknowledgement || !isLink(c.Actor) {
@@ -91,6 +94,10 @@ func (a Reopen) apply(c *change) Refusal {
 	isActiveAgain := c.before.Spec.State == v1alpha1.StateCompleted && deadline.Of(c.before).Origin != deadline.Renewed
 	if what == history.UndoneUnknown && isActiveAgain {
 		what = history.UndoneCompletion
+	}
+	if what == history.UndoneCompletion && deadline.FindDroppedRenewal(c.before) != nil {
+		// The dropped due time was set with that completion, and goes with it. Confirming the current due time discards it.
+		deadline.Reschedule(c.item, c.result.OldDue, c.Time)
 	}
 	undo(c, what)
 	c.item.Spec.Acknowledgement = nil

@@ -60,11 +60,13 @@ var (
 	}
 )
 
-// The DueTimeDropped condition of a WorkItem: the dropped time, and one remedy with its command.
+// The DueTimeDropped condition of a WorkItem: the dropped time, and the remedies.
 var (
 	DueTimeDropped = Message{"a change of spec.dueTime has dropped the due time $1 that a user set, so that time sends no notification"}
 	RenewAgain     = Message{"; to set the next due time again, run `$1`"}
-	ChooseDueTime  = Message{"; to restore it or to confirm the current due time, run `$1`"}
+	RestoreDueTime = Message{"; to restore it, run `$1`"}
+	ReopenFirst    = Message{"; to restore it, first run `$1`"}
+	ConfirmDueTime = Message{"; to confirm the current due time instead, reschedule the item to that time"}
 )
 
 // The Overdue and Acknowledged conditions of a WorkItem. Arguments are times, except the user of AcknowledgedBy.

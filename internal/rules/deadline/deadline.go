@@ -32,7 +32,8 @@ const (
 	FromManifest Origin = "Manifest"
 	// Moved is a due time to which a user has rescheduled the item.
 	Moved Origin = "Moved"
-	// Renewed is a due time that a user has set by completing the previous one.
+	// Renewed is a due time that a user has set by completing the previous one, whatever spec.state is now. It becomes Moved if
+	// a user reschedules the item, and FromManifest if a manifest adopts it.
 	Renewed Origin = "Renewed"
 )
 
@@ -51,6 +52,9 @@ type Deadline struct {
 	Completion *v1alpha1.Completion
 	// Previous is the record of an earlier deadline's completion, or nil. Its DueTime is set, and is before Due.
 	Previous *v1alpha1.Completion
+	// NextByUser is the due time that a user has set with or after the completion Previous, or nil. A manifest may have adopted
+	// or dropped it since.
+	NextByUser *metav1.Time
 	// Reverted is the record of a completion of this deadline that no longer applies because spec.state is Active, or nil.
 	// Reopen removes the record, so it was a manifest or a direct edit that set the state.
 	Reverted *v1alpha1.Completion
@@ -81,6 +85,9 @@ func Of(item *v1alpha1.WorkItem) Deadline {
 			d.Reverted = completion
 		}
 	}
+	if item.Spec.Rescheduled.Follows(d.Previous) {
+		d.NextByUser = item.Spec.Rescheduled.DueTime
+	}
 	d.Warning = findWarning(item, d)
 	return d
 }
@@ -89,31 +96,18 @@ func findOrigin(item *v1alpha1.WorkItem) Origin {
 	if !item.IsRescheduled() {
 		return FromManifest
 	}
+	if !item.Spec.Rescheduled.Follows(item.Spec.Completion) {
+		return Moved
+	}
 	// A renewal leaves spec.state at Completed. The item is active because its due time is after the completed one.
-	if item.Spec.State == v1alpha1.StateCompleted && item.Spec.Rescheduled.Follows(item.Spec.Completion) {
+	if item.Spec.State == v1alpha1.StateCompleted {
+		return Renewed
+	}
+	// A manifest or a cancellation may have overwritten the state. A renewal writes both records at once, and a move is later.
+	if item.Spec.Rescheduled.Time.Equal(item.Spec.Completion.Time) {
 		return Renewed
 	}
 	return Moved
-}
-
-// WasRenewedByUser reports whether a user has set a next due time with or after the item's latest completion. Unlike the origin
-// Renewed, this stays true if a user corrects that due time, or if a manifest adopts it.
-func WasRenewedByUser(item *v1alpha1.WorkItem) bool {
-	return item.Spec.Rescheduled.Follows(Of(item).Previous)
-}
-
-// IsDueTimeFromRenewal reports whether the current due time is the one that the latest renewal set. Unlike the origin Renewed,
-// this stays true if a manifest adopts that due time or sets spec.state.
-func IsDueTimeFromRenewal(item *v1alpha1.WorkItem) bool {
-	d := Of(item)
-	if d.Origin == Renewed {
-		return true
-	}
-	if !WasRenewedByUser(item) {
-		return false
-	}
-	rescheduled := item.Spec.Rescheduled
-	return rescheduled.DueTime.Equal(d.Due) && rescheduled.Time.Equal(d.Previous.Time)
 }
 
 // StateAt returns the state of the deadline at the given time.

@@ -144,3 +144,16 @@ func TestCompletionThatAManifestRevertedIsReported(t *testing.T) {
 		}
 	}
 }
+
+func TestDroppedDueTimeConditionHasACompleteCommand(t *testing.T) {
+	t.Parallel()
+	for steps, want := range map[string]string{
+		"move:9 . sync:20":   "reschedule contract --to 2027-01-19T09:00:00Z`; to confirm the current due time",
+		"renew:365 . sync:2": "complete contract --next 2028-01-10T09:00:00Z`; to confirm the current due time",
+	} {
+		condition := meta.FindStatusCondition(applySteps(t, steps+" .").Status.Conditions, v1alpha1.ConditionDueTimeDropped)
+		if condition == nil || !strings.Contains(condition.Message, want) {
+			t.Errorf("%q: got the condition %+v, want one with %q", steps, condition, want)
+		}
+	}
+}

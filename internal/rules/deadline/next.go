@@ -39,6 +39,16 @@ func Zone(item *v1alpha1.WorkItem, fallback *time.Location) *time.Location {
 	return findImportZone(item, fallback)
 }
 
+// HasUnknownZone reports whether Zone ignores spec.renewal.timeZone, for example because it is misspelled.
+func HasUnknownZone(item *v1alpha1.WorkItem) bool {
+	renewal := item.Spec.Renewal
+	if renewal == nil || renewal.TimeZone == "" {
+		return false
+	}
+	_, isKnown := datetime.LoadZone(renewal.TimeZone)
+	return !isKnown
+}
+
 // findImportZone returns the time zone in which an import read the item's due time, or fallback if none is recorded.
 func findImportZone(item *v1alpha1.WorkItem, fallback *time.Location) *time.Location {
 	// Package importer writes this record.
@@ -191,11 +201,49 @@ func findFirstAfter(start time.Time, every datetime.Interval, limit time.Time) t
 // due on the 3rd, and next December is still the date that follows it.
 func FindDroppedRenewal(item *v1alpha1.WorkItem) *metav1.Time {
 	d := Of(item)
-	if d.Dropped == nil || !item.Spec.Rescheduled.Follows(d.Previous) {
+	if d.Dropped == nil || d.NextByUser == nil {
 		return nil
 	}
 	if !isNearer(d.Due, d.Previous.DueTime, d.Dropped) {
 		return nil // The manifest has its own date for the next deadline.
 	}
 	return d.Dropped
+}
+
+// isNearer reports whether t is nearer to a than to b. It is false if any of them is nil.
+func isNearer(t, a, b *metav1.Time) bool {
+	if t == nil || a == nil || b == nil {
+		return false
+	}
+	return t.Sub(a.Time).Abs() < t.Sub(b.Time).Abs()
+}
+
+// IsCorrection reports whether the current due time only corrects the completed one, and is not the next deadline. For example,
+// Git changes 09:00 to 10:00, and a user then runs the command from the reminder, which completes 09:00.
+func IsCorrection(item *v1alpha1.WorkItem) bool {
+	d := Of(item)
+	if d.Previous == nil {
+		return false
+	}
+	if FindDroppedRenewal(item) != nil {
+		return true
+	}
+	if d.Due.Equal(d.NextByUser) && !wasMovedBeforeCompletion(item, d) {
+		return false // A user has chosen it as the next due time, however near it is.
+	}
+	completed := d.Previous.DueTime.UTC()
+	limit := 24 * time.Hour
+	if every, ok := findInterval(item); ok {
+		limit = every.After(completed, 1).Sub(completed) / 2
+	}
+	return d.Due.Sub(completed) < limit
+}
+
+// wasMovedBeforeCompletion reports whether a user rescheduled the item to its due time before the former one was completed.
+func wasMovedBeforeCompletion(item *v1alpha1.WorkItem, d Deadline) bool {
+	last := item.Spec.LastAction
+	if last == nil || last.Type != v1alpha1.ActionRescheduled {
+		return false
+	}
+	return last.DueTime.Equal(d.Due) && last.Time.Before(d.Previous.Time)
 }

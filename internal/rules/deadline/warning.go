@@ -84,11 +84,3 @@ func hasManifestMovedOn(item *v1alpha1.WorkItem) bool {
 	// Version 2d021a5c does not set that condition. A date near the one that the user replaced has not moved on in any case.
 	return !isNearer(item.Spec.DueTime, rescheduled.Replaces, rescheduled.DueTime)
 }
-
-// isNearer reports whether t is nearer to a than to b. It is false if any of them is nil.
-func isNearer(t, a, b *metav1.Time) bool {
-	if t == nil || a == nil || b == nil {
-		return false
-	}
-	return t.Sub(a.Time).Abs() < t.Sub(b.Time).Abs()
-}

@@ -87,6 +87,13 @@ func Renew(item *v1alpha1.WorkItem, next *metav1.Time, a Author) {
 // Reschedule moves the due time of an active item. It keeps spec.completion, so that an outdated manifest cannot move the
 // item back to a due time that was already completed.
 func Reschedule(item *v1alpha1.WorkItem, due *metav1.Time, now time.Time) {
+	if IsCorrection(item) {
+		// The work has to be completed again. Next to the old completion, the new due time would look like the next deadline.
+		item.Spec.Completion = nil
+	}
+	if completion := item.Spec.Completion; completion != nil && completion.Time != nil {
+		now = datetime.Later(now, completion.Time.Add(time.Second)) // A move at the time of the completion would be a renewal.
+	}
 	item.Spec.State = v1alpha1.StateActive
 	moveTo(item, due, now)
 }
@@ -94,18 +101,17 @@ func Reschedule(item *v1alpha1.WorkItem, due *metav1.Time, now time.Time) {
 // Reopen undoes a completion or a cancellation, and ends any snooze. The due time does not change.
 func Reopen(item *v1alpha1.WorkItem, now time.Time) {
 	due := item.CurrentDueTime()
+	wasCancelled := item.Spec.State == v1alpha1.StateCancelled
+	wasRenewed := Of(item).Origin == Renewed
 	// If the item was renewed from January to July, the completion of January is kept.
 	hasEarlierCompletion := item.IsRescheduled() && item.Spec.Rescheduled.Follows(item.Spec.Completion)
-	if !hasEarlierCompletion {
+	keepsDroppedRenewal := wasCancelled && FindDroppedRenewal(item) != nil
+	if !hasEarlierCompletion && !keepsDroppedRenewal {
 		item.Spec.Completion = nil
 	}
-	wasCancelled := item.Spec.State == v1alpha1.StateCancelled
 	activate(item, due, now)
-
-	// Cancelling a renewed item has overwritten the state that marks the renewal. It is restored, so that the renewal can still
-	// be undone. A renewal writes the completion and the next due time at the same time.
-	if wasCancelled && hasEarlierCompletion && item.Spec.Rescheduled.Time.Equal(item.Spec.Completion.Time) {
-		item.Spec.State = v1alpha1.StateCompleted
+	if wasCancelled && wasRenewed {
+		item.Spec.State = v1alpha1.StateCompleted // The admission policy lets a link undo a renewal only in this state.
 	}
 }
 

@@ -74,12 +74,22 @@ func dueTimeDroppedCondition(item *v1alpha1.WorkItem) condition {
 	if d.Warning != deadline.DueTimeDropped {
 		return absentCondition()
 	}
-	dropped := apiutil.FormatTimestamp(d.Dropped)
-	remedy := conditions.ChooseDueTime.With(apiutil.PluginCommand(item.Namespace, "reschedule "+item.Name+" --to TIME"))
-	if d.IsCompleted() {
-		remedy = conditions.RenewAgain.With(apiutil.PluginCommand(item.Namespace, "complete "+item.Name+" --next TIME"))
-	} else if deadline.FindDroppedRenewal(item) != nil {
-		remedy = conditions.RenewAgain.With(apiutil.PluginCommand(item.Namespace, "complete "+item.Name+" --next "+dropped))
+	message := conditions.DueTimeDropped.With(apiutil.FormatTimestamp(d.Dropped)).Append(suggestRestoring(item, d))
+	if d.IsActive() && d.Due != nil {
+		message = message.Append(conditions.ConfirmDueTime)
 	}
-	return trueCondition(v1alpha1.ReasonDueTimeChanged, conditions.DueTimeDropped.With(dropped).Append(remedy))
+	return trueCondition(v1alpha1.ReasonDueTimeChanged, message)
+}
+
+// suggestRestoring returns the advice that brings back a dropped due time.
+func suggestRestoring(item *v1alpha1.WorkItem, d deadline.Deadline) conditions.Message {
+	dropped := apiutil.FormatTimestamp(d.Dropped)
+	followsCompletion := d.IsCompleted() && d.Due.Before(d.Dropped)
+	if followsCompletion || deadline.FindDroppedRenewal(item) != nil {
+		return conditions.RenewAgain.With(apiutil.PluginCommand(item.Namespace, "complete "+item.Name+" --next "+dropped))
+	}
+	if d.IsCompleted() {
+		return conditions.ReopenFirst.With(apiutil.PluginCommand(item.Namespace, "reopen "+item.Name))
+	}
+	return conditions.RestoreDueTime.With(apiutil.PluginCommand(item.Namespace, "reschedule "+item.Name+" --to "+dropped))
 }

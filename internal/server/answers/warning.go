@@ -52,7 +52,16 @@ func describeWarning(warning action.Warning, due *metav1.Time) []ui.Sentence {
 			Before: "The source of this work item has moved it to", At: dueAt,
 			After: ". Marking it as done applies to the previous date, and the source creates a new item for this one.",
 		}
-	case action.MovedSinceNotification, action.MovedBeforeCompletion, action.ShiftsSeries:
+	case action.UnknownZone:
+		sentence = ui.Sentence{
+			Before: "The time zone " + warning.Zone + " in spec.renewal.timeZone is unknown, so the next due date may be on the wrong day.",
+		}
+	case action.OtherDayInZone:
+		sentence = ui.Sentence{
+			Before: fmt.Sprintf("In the time zone of this work item, %s, the next due date is %s, not %s.",
+				warning.Zone, warning.Times[0].Format("2 January 2006"), warning.Times[1].Format("2 January 2006")),
+		}
+	case action.MovedSinceNotification, action.RenewedSinceNotification, action.MovedBeforeCompletion, action.ShiftsSeries:
 		return nil // A page always names the due time, and does not reschedule.
 	}
 	return []ui.Sentence{sentence}
@@ -74,7 +83,9 @@ func describeSkipped(times []time.Time) []ui.Sentence {
 // listResultWarnings returns the warnings that still matter after an action was written. A request that does not ask for
 // confirmation learns of them only here.
 func listResultWarnings(applied action.Result) []ui.Sentence {
-	stillRelevant := []action.WarningKind{action.SkipsDueTimes, action.DiscardsDropped, action.ManifestSetsState}
+	stillRelevant := []action.WarningKind{
+		action.SkipsDueTimes, action.DiscardsDropped, action.ManifestSetsState, action.UnknownZone, action.OtherDayInZone,
+	}
 	var sentences []ui.Sentence
 	for _, warning := range applied.Warnings {
 		if slices.Contains(stillRelevant, warning.Kind) {

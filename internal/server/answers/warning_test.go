@@ -184,3 +184,12 @@ func TestIntervalOfAGeneratedItemIsNotMentioned(t *testing.T) {
 		s.expectPage(status, page, http.StatusPreconditionRequired, "is not due until")
 	}, withEarlyReminder, renewYearly, func(item *v1alpha1.WorkItem) { item.Labels = map[string]string{v1alpha1.LabelSchedule: "audit"} })
 }
+
+func TestRenewalWithAnUnknownTimeZoneNeedsConfirmation(t *testing.T) {
+	runWithFixture(t, func(s *fixture) {
+		status, page := s.submitForm(s.openPage(), "done", "ask", "true")
+		s.expectPage(status, page, http.StatusPreconditionRequired, "Australia/Sidney")
+	}, func(item *v1alpha1.WorkItem) {
+		item.Spec.Renewal = &v1alpha1.Renewal{Every: "1y", TimeZone: "Australia/Sidney"}
+	})
+}

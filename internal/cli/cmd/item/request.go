@@ -4,6 +4,7 @@
 package item
 
 import (
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -55,10 +56,19 @@ func (r *requester) apply(item *v1alpha1.WorkItem, a action.Action) action.Resul
 // report returns the output for an action that has changed an item. operation is its summary, such as "completed".
 func (r *requester) report(item *v1alpha1.WorkItem, result action.Result, operation string) resource.ChangeResult {
 	output := resource.ChangeResult{Operation: operation}
+	undo := suggestUndo(item)
+	isUndoSuggested := false
 	for _, warning := range result.Warnings {
-		if text := describeWarning(item, result.OldDue, warning, r.Clock.Now()); text != "" {
-			output.Warnings = append(output.Warnings, text)
+		text := describeWarning(item, result.OldDue, warning, r.Clock.Now())
+		if text == "" {
+			continue
 		}
+		if isUndoSuggested {
+			text = strings.TrimSuffix(text, undo)
+		} else {
+			isUndoSuggested = strings.HasSuffix(text, undo)
+		}
+		output.Warnings = append(output.Warnings, text)
 	}
 	return output
 }

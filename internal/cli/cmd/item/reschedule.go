@@ -61,7 +61,7 @@ type rescheduleOptions struct {
 
 	text string
 	to   action.Date
-	// pastErr is the usage error for a time in the past. Such a time is valid only if it confirms an item's due time.
+	// pastErr is the usage error for a time in the past. Such a time is valid only if it confirms or restores an item's due time.
 	pastErr error
 }
 

@@ -18,7 +18,7 @@ import (
 )
 
 // story is what users do with the item of makeContract. A step is a command, or one of these edits: "every INTERVAL" (or
-// "every none"), "sync TIME", "activate" and "wait DURATION". The controller reconciles the item after each step.
+// "every none"), "zone NAME", "sync TIME", "activate" and "wait DURATION". The controller reconciles the item after each step.
 type story struct {
 	steps string
 	// state is the item's state and due day at the end.
@@ -73,6 +73,8 @@ func runStep(t *testing.T, s *clitest.Shell, step string) (output string, code i
 		if value == "none" {
 			item.Spec.Renewal = nil
 		}
+	case "zone":
+		item.Spec.Renewal.TimeZone = value
 	case "sync":
 		item.Spec.DueTime = &metav1.Time{}
 		err = item.Spec.DueTime.UnmarshalQueryParameter(value)
@@ -191,5 +193,93 @@ func TestReschedule_ToTheCurrentDueTimeDiscardsADroppedOne(t *testing.T) {
 	}
 	if warning := deadline.Of(s.GetItem("x")).Warning; warning != deadline.NoWarning {
 		t.Errorf("got the warning %s, want none", warning)
+	}
+}
+
+func TestActions_NameTheDroppedDueTimeThatTheyDiscard(t *testing.T) {
+	t.Parallel()
+	const dropped, named = "every none; complete x --next 2027-12-11; sync 2026-12-13T06:00:00Z; ", "had the due time 2027-12-11"
+	runStories(t, map[string]story{
+		"moved":           {steps: dropped + "reschedule x --to 2027-01-05", state: "Active 2027-01-05", output: named},
+		"confirmed":       {steps: dropped + "reschedule x --to 2026-12-13", state: "Active 2026-12-13", output: named},
+		"reopened":        {steps: dropped + "reopen x", state: "Active 2026-12-13", output: named},
+		"restored":        {steps: dropped + "reschedule x --to 2027-12-11", state: "Active 2027-12-11", output: "!" + named},
+		"restored late":   {steps: dropped + "wait 9600h; reschedule x --to 2027-12-11T06:00:00Z", state: "Active 2027-12-11"},
+		"acknowledged":    {steps: dropped + "ack x", state: "Active 2026-12-13", output: "!" + named},
+		"cancel undone":   {steps: dropped + "cancel x --yes; reopen x; complete x", state: "Active 2027-12-11"},
+		"moved, complete": {steps: dropped + "reschedule x --to 2027-01-05; complete x", state: "Completed 2027-01-05"},
+	})
+}
+
+func TestComplete_DoesNotMistakeACorrectionForARenewal(t *testing.T) {
+	t.Parallel()
+	const late = "complete x --due 2026-12-11T06:00:00Z; "
+	const synced = "sync 2027-01-11T09:00:00Z; sync 2027-01-11T10:00:00Z; complete x --due 2027-01-11T09:00:00Z; "
+	runStories(t, map[string]story{
+		"synced":        {steps: synced + "complete x", state: "Active 2028-01-11"},
+		"no interval":   {steps: "every none; " + synced + "complete x --next 2027-06-01", state: "Active 2027-06-01"},
+		"then moved":    {steps: synced + "reschedule x --to 2027-01-20; complete x", state: "Active 2028-01-20"},
+		"rescheduled":   {steps: "reschedule x --to 2027-01-20; " + late + "complete x", state: "Active 2028-01-20"},
+		"next year":     {steps: "sync 2027-12-11T06:00:00Z; " + late + "complete x", state: "Active 2027-12-11", output: "already renewed"},
+		"short renewal": {steps: "complete x --next 2027-02-01; complete x", state: "Active 2027-02-01", output: "already renewed"},
+	})
+}
+
+func TestReschedule_AdvisesACommandThatKeepsTheSeries(t *testing.T) {
+	t.Parallel()
+	const renewed = "every 1mo; complete x; reschedule x --to 2027-01-20; reschedule x --to 2027-01-22"
+	const advice = "complete x --next 2027-02-11T06:00:00Z --due 2027-01-22T06:00:00Z"
+	runStories(t, map[string]story{
+		"moved twice": {
+			steps: "every 1mo; reschedule x --to 2026-12-20; reschedule x --to 2026-12-22",
+			state: "Active 2026-12-22", output: "complete x --next 2027-01-11T06:00:00Z",
+		},
+		"renewed":    {steps: renewed, state: "Active 2027-01-22", output: advice},
+		"followed":   {steps: renewed + "; " + advice, state: "Active 2027-02-11"},
+		"moved back": {steps: renewed + "; reschedule x --to 2027-01-11", state: "Active 2027-01-11", output: "!series"},
+	})
+}
+
+func TestActions_WarnAboutTheItemsTimeZone(t *testing.T) {
+	t.Parallel()
+	const sydney = "every 1mo; zone Australia/Sydney; sync 2027-02-28T22:00:00Z; "
+	runStories(t, map[string]story{
+		"misspelled":  {steps: "zone Australia/Sidney; complete x", state: "Active 2027-12-11", output: `"Australia/Sidney"`},
+		"renewed":     {steps: sydney + "complete x --next 2027-04-01", state: "Active 2027-04-01", output: "2027-04-02 in its time zone"},
+		"rescheduled": {steps: sydney + "reschedule x --to 2027-03-10", state: "Active 2027-03-10", output: "--to 2027-03-09T22:00:00Z"},
+		"default day": {steps: sydney + "complete x --next 2027-03-31", state: "Active 2027-03-31", output: "!time zone"},
+		"exact time":  {steps: sydney + "complete x --next 2027-04-01T22:00:00Z", state: "Active 2027-04-01", output: "!time zone"},
+		"no zone":     {steps: "sync 2027-02-28T22:00:00Z; reschedule x --to 2027-03-10", state: "Active 2027-03-10", output: "!time zone"},
+	})
+}
+
+func TestReopen_UndoesARenewalWhateverTheState(t *testing.T) {
+	t.Parallel()
+	runStories(t, map[string]story{
+		"state synced": {steps: "complete x; activate; reopen x", state: "Active 2026-12-11", output: "is no longer renewed"},
+		"rescheduled":  {steps: "complete x; reschedule x --to 2027-12-20; reopen x", state: "Active 2027-12-20", output: "unchanged"},
+		"same second":  {steps: "complete x; wait -2m; reschedule x --to 2027-12-20; reopen x", state: "Active 2027-12-20", output: "unchanged"},
+	})
+}
+
+func TestActions_CallARenewalARenewal(t *testing.T) {
+	t.Parallel()
+	const want = "was renewed to 2027-12-11T06:00:00Z after its last notification"
+	runStories(t, map[string]story{
+		"ack":    {steps: "complete x; ack x", state: "Active 2027-12-11", output: want},
+		"snooze": {steps: "complete x; snooze x --for 60w", state: "Active 2027-12-11", output: want},
+		"cancel": {steps: "complete x; cancel x --yes", state: "Cancelled 2027-12-11", output: want},
+	})
+}
+
+func TestComplete_SaysOnceHowToUndoIt(t *testing.T) {
+	t.Parallel()
+	s := clitest.NewShell(t, clitest.FakeOperator(nil), makeContract("ops"))
+	reconcile(t, s)
+	runStep(t, s, "sync 2027-12-11T06:00:00Z")
+	reconcile(t, s)
+	output, _ := runStep(t, s, "complete x")
+	if strings.Count(output, "Warning") != 2 || strings.Count(output, "To undo it") != 1 {
+		t.Errorf("want two warnings and one way to undo the action:\n%s", output)
 	}
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
 	"github.com/workitem-operator/workitem-operator/internal/rules/action"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 )
 
 // describeWarning returns the text of a warning about an item that has just been changed, or "" if there is nothing to print.
@@ -23,25 +24,28 @@ func describeWarning(item *v1alpha1.WorkItem, due *metav1.Time, warning action.W
 	for _, at := range warning.Times {
 		times = append(times, printers.LocalTime(&metav1.Time{Time: at}, now))
 	}
-	undo := "To undo it, run: " + apiutil.PluginCommand(item.Namespace, "reopen "+item.Name)
+	undo := suggestUndo(item)
 
 	switch warning.Kind {
 	case action.MovedSinceNotification:
 		return "was moved to " + printers.Timestamp(due) + " after its last notification, and this action applies to the new " +
-			"due time. " + undo
+			"due time" + undo
+	case action.RenewedSinceNotification:
+		return "was renewed to " + printers.Timestamp(due) + " after its last notification, and this action applies to the new " +
+			"due time" + undo
 	case action.MovedBeforeCompletion:
 		return "was moved to " + printers.Timestamp(due) + " before it was completed, and this action applies to the new " +
-			"due time. " + undo
+			"due time" + undo
 	case action.MovedBySource:
 		return "was moved to " + printers.Timestamp(due) + " by its source, which applies this action to the previous date and " +
 			"creates a new item for the new one"
 	case action.EndsRenewals:
 		return `has a renewal interval, but no next due time, so it sends no more notifications; "complete --next" sets one`
 	case action.JustRenewed:
-		return "had only just been renewed to " + printers.LocalTime(due, now) + ", and is now renewed again. " + undo
+		return "had only just been renewed to " + printers.LocalTime(due, now) + ", and is now renewed again" + undo
 	case action.RenewsEarly:
 		return "was not due until " + printers.LocalTime(due, now) + ", with more than half of its renewal interval still " +
-			"ahead. That due time is now completed and sends no notifications. " + undo
+			"ahead. That due time is now completed and sends no notifications" + undo
 	case action.SkipsDueTimes:
 		return "skips " + describeSkipped(times)
 	case action.DiscardsDropped:
@@ -49,8 +53,17 @@ func describeWarning(item *v1alpha1.WorkItem, due *metav1.Time, warning action.W
 	case action.FarAhead:
 		return describeFarAhead(times[0])
 	case action.ShiftsSeries:
-		keep := apiutil.PluginCommand(item.Namespace, "complete "+item.Name+" --next "+times[0])
+		// Without --due, the command would be taken for a retry if the item has just been renewed.
+		flags := " --next " + times[0] + " --due " + printers.Timestamp(item.CurrentDueTime())
+		keep := apiutil.PluginCommand(item.Namespace, "complete "+item.Name+flags)
 		return "counts its later due times from this one, so the next is " + times[1] + ". To keep the series, complete it with: " + keep
+	case action.UnknownZone:
+		return fmt.Sprintf("has the unknown time zone %q in spec.renewal.timeZone, so its next due times may be on the wrong day; use %s",
+			warning.Zone, datetime.SuggestZone(warning.Zone))
+	case action.OtherDayInZone:
+		move := apiutil.PluginCommand(item.Namespace, "reschedule "+item.Name+" --to "+times[1])
+		return fmt.Sprintf("is now due on %s in its time zone, %s. If you meant %s there, run: %s",
+			warning.Times[0].Format(time.DateOnly), warning.Zone, warning.Times[1].Format(time.DateOnly), move)
 	case action.PostponesDueTime:
 		return "is due " + printers.LocalTime(item.CurrentDueTime(), now) + ", but its overdue notification and escalations now " +
 			`wait until the snooze ends; use "reopen" to undo it`
@@ -59,6 +72,11 @@ func describeWarning(item *v1alpha1.WorkItem, due *metav1.Time, warning action.W
 	case action.NotDueYet: // Work is normally completed early, and the command's note names the due time.
 	}
 	return ""
+}
+
+// suggestUndo returns the end of a warning about an action that "reopen" undoes.
+func suggestUndo(item *v1alpha1.WorkItem) string {
+	return ". To undo it, run: " + apiutil.PluginCommand(item.Namespace, "reopen "+item.Name)
 }
 
 // describeSkipped lists the first few due times that a renewal skips.

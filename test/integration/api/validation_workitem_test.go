@@ -43,6 +43,7 @@ var badWorkItems = map[string]invalidCase{
 	"a renewal interval is not zero":           {`spec: {renewal: {every: 0d}}`, "spec.renewal.every", "such as 1y, 3mo or 90d"},
 	"a renewal has an interval":                {`spec: {renewal: {from: Completion}}`, "spec.renewal.every", "Required value"},
 	"a renewal has a known base":               {`spec: {renewal: {every: 1y, from: Today}}`, "spec.renewal.from", `"DueTime", "Completion"`},
+	"a renewal has a portable time zone":       {`spec: {renewal: {every: 1y, timeZone: Local}}`, "spec.renewal.timeZone", "must be an IANA time zone name"},
 	"a rescheduled due time exists":            {`spec: {rescheduled: {dueTime: "2027-02-30T09:00:00Z"}}`, "spec.rescheduled.dueTime", "must be an RFC 3339 time"},
 	"a replaced due time has a time of day":    {`spec: {rescheduled: {dueTime: "2028-01-01T09:00:00Z", replaces: "2027-01-01"}}`, "spec.rescheduled.replaces", "must be an RFC 3339 time"},
 	"a lastAction has a type":                  {`spec: {lastAction: {by: ada}}`, "spec.lastAction.type", "Required value"},

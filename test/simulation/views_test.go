@@ -110,9 +110,9 @@ func (s state) listSituations() []string {
 }
 
 // sampleStates runs a sequence and returns the states that have a situation which was not seen before.
-func sampleStates(t *testing.T, seed uint64, isSeen map[string]bool) (out []state) {
+func sampleStates(t *testing.T, plan []step, isSeen map[string]bool) (out []state) {
 	t.Helper()
-	inspectPlan(t, generatePlan(seed), func(w *world) {
+	inspectPlan(t, plan, func(w *world) {
 		s := state{objects: w.store.objects, now: time.Now().Add(-time.Nanosecond)}
 		for _, obj := range w.store.objects.list(v1alpha1.KindWorkItem) {
 			s.item, _ = obj.(*v1alpha1.WorkItem)
@@ -138,7 +138,7 @@ func TestViewsAgreeWithTheDispatcher(t *testing.T) {
 	t.Parallel()
 	isSeen, compared := map[string]bool{}, map[outbox.Cause]int{}
 	for seed := *firstSeed; seed <= *firstSeed+*sequences/10; seed++ {
-		for _, s := range sampleStates(t, seed, isSeen) {
+		for _, s := range sampleStates(t, generatePlan(seed), isSeen) {
 			if s.isSettled {
 				for _, u := range s.listUnfinished() {
 					compared[u.cause]++
@@ -153,6 +153,31 @@ func TestViewsAgreeWithTheDispatcher(t *testing.T) {
 	t.Logf("Compared causes: %v", compared)
 	if len(compared) < 3 && *sequences >= sampleSize {
 		t.Error("The sampled states have too few causes")
+	}
+}
+
+// Random plans hardly ever reach this state, because the outbox soon records the rate limit instead of the block.
+func TestViewsAgreeWhileAReleasedResolveWaitsForTheRateLimit(t *testing.T) {
+	t.Parallel()
+	items := []string{"a"}
+	plan := []step{
+		{kind: oracle.SetRateLimit, provider: oracle.Pager, duration: time.Minute, wait: time.Second},
+		{kind: oracle.Create, items: items, policy: oracle.Policy{Notify: []string{oracle.Pager}}, wait: 10 * time.Second},
+		{kind: oracle.Unshare, provider: oracle.Pager, wait: time.Second},
+		{kind: oracle.Complete, items: items, wait: time.Second},
+		{kind: oracle.Repair, provider: oracle.Pager, wait: 5 * time.Second},
+	}
+	hasEndedBlock := false
+	for _, s := range sampleStates(t, plan, map[string]bool{}) {
+		checkViews(t, s)
+		for _, u := range s.listUnfinished() {
+			if s.isSettled && u.action == outbox.Attempt && outbox.RecordedCause(u.outbox) == outbox.CauseProviderNotFound {
+				hasEndedBlock = true
+			}
+		}
+	}
+	if !hasEndedBlock {
+		t.Error("Want a state in which the outbox still records the block that has ended")
 	}
 }
 

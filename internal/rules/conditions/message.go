@@ -89,6 +89,9 @@ func (m Message) Choose(stored *metav1.Condition, reason string, generation int6
 // a word in the condition messages.
 func NamesMissingProvider(item *v1alpha1.WorkItem, provider string) bool {
 	return slices.ContainsFunc(item.Status.Conditions, func(c metav1.Condition) bool {
+		if c.Type == v1alpha1.ConditionIncidentUnresolved {
+			return false // It repeats the reason of an outbox, which can stay after the provider is back.
+		}
 		isAboutProviders := c.Type == v1alpha1.ConditionProviderMissing || c.Reason == v1alpha1.ReasonProviderNotFound
 		if !isAboutProviders {
 			return false

@@ -24,6 +24,9 @@ func (e explainer) addUnresolvedIncident(finding Finding, open lifecycle.Unresol
 		finding.Do = "Fix the cause, then replay the notification."
 		finding.Command = e.pluginCommand("outbox replay " + open.OutboxName)
 	case v1alpha1.ReasonProviderNotFound, v1alpha1.ReasonFormatMismatch:
+		if finding.State != State(open.Reason) {
+			return finding // The provider is back, but the outbox keeps the reason while it waits, as for a rate limit.
+		}
 		// Naming another provider in the item does not help, because the incident belongs to this one.
 		finding.Do = "Restore " + open.Provider + " with its name, type and routing key."
 		finding.Command = e.pluginCommand("provider list")

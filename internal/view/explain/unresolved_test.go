@@ -16,6 +16,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/view/explain"
 	"github.com/workitem-operator/workitem-operator/internal/view/snapshot"
 	"github.com/workitem-operator/workitem-operator/test/util/stage"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
 // newIncidentStage returns a stage whose item has triggered an incident through the provider "hook".
@@ -73,4 +74,40 @@ func TestUnresolvedIncidentIsExplained(t *testing.T) {
 			}
 		}
 	}
+}
+
+// The outbox and the item's IncidentUnresolved condition keep the reason while the resolve waits, as for a rate limit.
+func TestRestoredProviderOfAResolveIsNotShownAsMissing(t *testing.T) {
+	t.Parallel()
+	for _, name := range []string{"pager", "platform/pager"} {
+		pager := wrappers.MakeProvider("pager", apiutil.ProviderKey("ops", name).Namespace).Type(v1alpha1.ProviderPagerDuty).Obj()
+		pager.Spec.PagerDuty = &v1alpha1.PagerDutyProvider{}
+		s := newBlockedResolveStage(name, pager)
+		if got := getFinding(t, explain.Build(&s.Snapshot), name+"/cleared-1-1"); !strings.Contains(got.Do, "Restore") {
+			t.Errorf("%s is missing: %+v, want the advice to restore it", name, got)
+		}
+
+		if apiutil.IsCrossNamespace("ops", name) {
+			s.SharedProviders = map[string]*v1alpha1.NotificationProvider{name: pager}
+		} else {
+			s.Providers = []v1alpha1.NotificationProvider{*pager}
+		}
+		got := getFinding(t, explain.Build(&s.Snapshot), name+"/cleared-1-1")
+		if got.State != explain.Expected || strings.Contains(got.Do, "Restore") {
+			t.Errorf("%s is back: %+v, want %s and no advice to restore it", name, got, explain.Expected)
+		}
+	}
+}
+
+// newBlockedResolveStage returns a stage whose item is completed, and whose resolve has found its provider missing.
+func newBlockedResolveStage(name string, pager *v1alpha1.NotificationProvider) *stage.Stage {
+	s := stage.New(noon, wrappers.MakeWorkItem("renew", "ops").Due(noon).Notify(name).Obj(), pager).Reconcile()
+	key := s.LastOutboxFor(name).Spec.IdempotencyKey
+	s.RunAttempt(replicaA, name, httpcall.FromStatus(202), 0).Reconcile()
+	s.UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted }).Reconcile()
+	ob := s.LastOutboxFor(name)
+	ob.Spec.Payload.Body = `{"event_action":"resolve","dedup_key":"` + key + `"}`
+	ob.Spec.PayloadDigest = apiutil.Hash(ob.Spec.Payload.Body)
+	s.Providers = nil
+	return s.Dispatch(name).Reconcile()
 }

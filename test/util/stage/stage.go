@@ -94,7 +94,11 @@ func (s *Stage) facts() lifecycle.Facts {
 	for i := range s.Providers {
 		p := s.Providers[i].DeepCopy()
 		provider.ApplyDefaults(p)
-		f.Providers[p.Name] = intent.CapabilitiesOf(p)
+		name := p.Name
+		if p.Namespace != s.Item.Namespace {
+			name = p.Namespace + "/" + p.Name
+		}
+		f.Providers[name] = intent.CapabilitiesOf(p)
 	}
 	for i := range s.Item.Status.Notifications {
 		in := &s.Item.Status.Notifications[i]

@@ -109,6 +109,7 @@ func TestDroppedDueTimeIsNamedInACondition(t *testing.T) {
 		"renew:365 . sync:-1 . sync:400":         "365",
 		"sync:20 . move:5 . sync:21":             "5",
 		"move:9 . sync:20 . sync:0":              "9",
+		"complete . sync:9 . move:0 . sync:20":   "0",
 		"move:9 . complete . sync:365":           "none",
 		"move:9 . complete . sync:5":             "none",
 		"renew:365 . sync:-1":                    "none",

@@ -59,13 +59,22 @@ func findDropped(item *v1alpha1.WorkItem) *metav1.Time {
 	if rescheduled.DueTime.Equal(item.Spec.DueTime) {
 		return nil // The manifest has adopted the user's due time.
 	}
-	if completion := item.Spec.Completion; completion != nil && rescheduled.DueTime.Equal(completion.DueTime) {
-		return nil // A user has completed that due time.
+	if isCompletedAfterMove(rescheduled, item.Spec.Completion) {
+		return nil
 	}
 	if hasManifestMovedOn(item) {
 		return nil
 	}
 	return rescheduled.DueTime
+}
+
+// isCompletedAfterMove reports whether a user has completed the due time to which an item was moved. An older completion of
+// that time does not count, because a user who moves an item back to a completed date expects to be notified again.
+func isCompletedAfterMove(rescheduled *v1alpha1.Rescheduled, completion *v1alpha1.Completion) bool {
+	if completion == nil || !rescheduled.DueTime.Equal(completion.DueTime) {
+		return false
+	}
+	return !completion.Time.Before(rescheduled.Time)
 }
 
 // hasManifestMovedOn reports whether the manifest had adopted the due time in spec.rescheduled before it changed again.

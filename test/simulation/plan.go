@@ -154,7 +154,11 @@ func generatePlan(seed uint64) []step {
 		create.offset = 20 * time.Minute
 		create.policy.Reminders = []time.Duration{30 * time.Minute, 3 * time.Minute}
 	}
-	plan = append(plan, create)
+	if seed%35 == 24 { // This is every fifth plan with early snoozes.
+		plan = append(plan, g.generateSnoozedRenewal(create)...)
+	} else {
+		plan = append(plan, create)
+	}
 	if len(g.items) > 1 {
 		plan = append(plan, g.generateStep(oracle.Prioritize))
 	}
@@ -195,6 +199,25 @@ func (g generator) generateSetup() []step {
 	}
 	add(holds || g.isOneIn(8), step{kind: disturb, provider: g.focus, mishaps: g.generateMishaps()})
 	return out
+}
+
+// generateSnoozedRenewal returns steps that create an item, snooze it after a chat was reminded, and renew it during the snooze.
+// Random steps hardly ever do that, because their times are too near for a renewal.
+func (g generator) generateSnoozedRenewal(create step) []step {
+	if !slices.Contains(create.policy.Notify, oracle.Chat) {
+		create.policy.Notify = append(slices.Clone(create.policy.Notify), oracle.Chat)
+	}
+	snooze := g.generateStep(oracle.Snooze)
+	snooze.offset = pick(g.Rand, 10*time.Minute, 25*time.Minute) // It ends before or after the due time.
+	renew := g.generateStep(oracle.Renew)
+	renew.offset = 20 * time.Minute
+	steps := []step{create, snooze, renew}
+	for i := range steps {
+		steps[i].items = g.items
+		steps[i].pace = wait
+		steps[i].wait = 3 * time.Minute
+	}
+	return steps
 }
 
 func (g generator) generateMishaps() []mishap {

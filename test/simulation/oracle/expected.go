@@ -121,8 +121,12 @@ func (j *judge) findRetiming(t *term, provider string, e entry) time.Time {
 		committed := slices.DeleteFunc(slices.Clone(t.triggers), func(m *message) bool {
 			return m.Provider != provider || m.kind != escalated || m.committed.After(seen)
 		})
-		// Except at a webhook, one message stands for all steps that were due together.
-		isCombined := provider != Hook && slices.ContainsFunc(committed, func(m *message) bool {
+		// Except at a webhook, one message stands for all steps that were due together. A repeat also stands for the steps
+		// that were still waiting, as during an outage.
+		isCombined := provider != Hook && slices.ContainsFunc(t.triggers, func(m *message) bool {
+			if m.Provider != provider || (m.kind != escalated && m.kind != repeated) || m.committed.After(seen) {
+				return false
+			}
 			return len(slices.DeleteFunc(t.listStepTimes(t.item.specAt(m.committed).policy, provider), m.committed.Before)) >= len(steps)
 		})
 		if len(steps) > 0 && (len(committed) >= len(steps) || isCombined) {

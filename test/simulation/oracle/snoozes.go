@@ -28,6 +28,9 @@ func (j *judge) expectSilentSnoozes(in *incident) {
 		if !in.trigger.committed.Before(snooze.to) || !in.to.After(snooze.from) {
 			continue
 		}
+		if !in.from.Before(snooze.to) {
+			continue // The snooze has delayed the reminder, so this is the incident that follows. A later reminder has its own.
+		}
 		needed := spans{snooze}.within(span{in.from, never})
 		if deadline, ok := j.findDeadline(in.term, needed, 0, Pager); ok {
 			j.verify(NoIncidentWhileSnoozed, deadline, !in.has(deadline), "still open: %s", in.trigger)

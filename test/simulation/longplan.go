@@ -4,6 +4,7 @@
 package simulation
 
 import (
+	"math"
 	"math/rand/v2"
 	"time"
 	_ "time/tzdata" // The users' zones must not depend on the machine.
@@ -44,6 +45,8 @@ type longItem struct {
 	from   v1alpha1.RenewalBase
 	// reminders are lead times.
 	reminders []time.Duration
+	// hasChat is true if the item also notifies Chat, whose threads show where a deadline begins.
+	hasChat bool
 }
 
 // nextDate is what a user enters for the next due date.
@@ -100,18 +103,55 @@ func generateLongItem(seed uint64) longItem {
 	r := rand.New(rand.NewPCG(seed, 2))
 	created := time.Date(2027, time.January, 1+r.IntN(730), 12, 0, 0, 0, time.UTC)
 	timeOfDay := pick(r, 30*time.Minute, 9*time.Hour, 22*time.Hour)
-	return longItem{
+	item := longItem{
 		created:   created,
 		due:       created.Truncate(day).AddDate(0, 0, 10+r.IntN(50)).Add(timeOfDay),
 		months:    pick(r, 0, 0, 0, 1, 3, 12, 12),
 		from:      pick(r, v1alpha1.RenewFromDueTime, v1alpha1.RenewFromDueTime, v1alpha1.RenewFromCompletion),
 		reminders: pick(r, nil, []time.Duration{14 * day}, []time.Duration{14 * day}, []time.Duration{30 * day, 7 * day}),
+		hasChat:   seed%2 == 1,
 	}
+	opening := listOpeningSteps(seed)
+	if opening != nil && item.reminders == nil {
+		item.reminders = []time.Duration{14 * day}
+	}
+	if seed%openingPeriod == completesOldDate && item.months == 0 {
+		item.months = 12
+	}
+	return item
+}
+
+// Some plans begin with steps that random ones hardly ever match. The remainder of seed/openingPeriod selects them.
+const (
+	openingPeriod = 10
+	// completesOldDate runs the command of a reminder after the date has moved earlier.
+	completesOldDate = 3
+	// renewsToOldDate renews the item to a date for which it was already reminded, so two deadlines have the same due time.
+	renewsToOldDate = 7
+)
+
+// listOpeningSteps returns the fixed steps at the start of a plan, or nil. They need an item with a reminder.
+func listOpeningSteps(seed uint64) []longStep {
+	u := users[seed/openingPeriod%uint64(len(users))]
+	remind := longStep{kind: awaitMessage}
+	move := longStep{kind: oracle.Move, user: u, via: oracle.Plugin, shift: -2 * day}
+	complete := longStep{kind: oracle.Complete, user: u, via: oracle.Plugin}
+	switch seed % openingPeriod {
+	case completesOldDate:
+		complete.usesMessage = true
+		complete.messageAge = math.MaxInt
+		return []longStep{remind, move, complete}
+	case renewsToOldDate:
+		complete.next = enteredDate
+		complete.period = -move.shift
+		return []longStep{remind, move, complete, remind}
+	}
+	return nil
 }
 
 func generateLongPlan(seed uint64) []longStep {
 	r := rand.New(rand.NewPCG(seed, 3))
-	var plan []longStep
+	plan := listOpeningSteps(seed)
 	kinds := pick(r, longKinds, []oracle.Kind{awaitMessage})
 	for range actionsPerLongPlan {
 		s := generateLongStep(r, pick(r, kinds...))

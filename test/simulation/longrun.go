@@ -27,7 +27,7 @@ type message struct {
 	due  time.Time
 }
 
-// longRun is the state of a long sequence: one item over months or years, with a manager and a webhook that never fail.
+// longRun is the state of a long sequence: one item over months or years, with a manager and receivers that never fail.
 type longRun struct {
 	*world
 
@@ -58,7 +58,7 @@ func runLongPlan(t *testing.T, setup longItem, plan []longStep) result {
 func (l *longRun) run(ctx context.Context, plan []longStep) error {
 	time.Sleep(time.Until(l.setup.created))
 	l.random = rand.New(rand.NewPCG(0, 0))
-	if err := errors.Join(l.store.create(newProvider(oracle.Hook)), l.startReplicas(ctx), l.createItem(ctx)); err != nil {
+	if err := errors.Join(l.createProviders(), l.startReplicas(ctx), l.createItem(ctx)); err != nil {
 		return err
 	}
 	for _, s := range plan {
@@ -73,8 +73,19 @@ func (l *longRun) run(ctx context.Context, plan []longStep) error {
 	return l.pass(ctx, l.readItem().DueAt().Add(time.Hour))
 }
 
+func (l *longRun) createProviders() error {
+	chat := newProvider(oracle.Chat)
+	chat.Spec.OnEnd = v1alpha1.EndIgnore             // A follow-up would end the thread after every move, whether or not the deadline continues.
+	chat.Spec.TTLAfterFinished.Duration = 3650 * day // A thread lasts only as long as the outbox of its first message.
+	return errors.Join(l.store.create(newProvider(oracle.Hook)), l.store.create(newSecret(chat)), l.store.create(chat))
+}
+
 func (l *longRun) createItem(ctx context.Context) error {
-	item := newItem(oracle.Action{Subject: longItemName, Time: l.setup.due, Policy: oracle.Policy{Notify: []string{oracle.Hook}}})
+	policy := oracle.Policy{Notify: []string{oracle.Hook}}
+	if l.setup.hasChat {
+		policy.Notify = append(policy.Notify, oracle.Chat)
+	}
+	item := newItem(oracle.Action{Subject: longItemName, Time: l.setup.due, Policy: policy})
 	text := "create, due " + formatTimestamp(l.setup.due)
 	for _, lead := range l.setup.reminders {
 		before := fmt.Sprintf("%dd", lead/day)
@@ -86,6 +97,7 @@ func (l *longRun) createItem(ctx context.Context) error {
 		text += fmt.Sprintf(", renewal every %s from %s", item.Spec.Renewal.Every, l.setup.from)
 	}
 	l.journal.RenewalMonths = l.setup.months
+	l.journal.Reminders = l.setup.reminders
 	if err := l.store.create(item); err != nil {
 		return err
 	}
@@ -141,17 +153,20 @@ func (l *longRun) commit(ctx context.Context, e oracle.Entry, edited *v1alpha1.W
 
 func (l *longRun) readItem() *v1alpha1.WorkItem { return l.store.objects.findItem(longItemName) }
 
-// warningConditions are the conditions that warn a user about a date.
-var warningConditions = []string{v1alpha1.ConditionMisleading, "DueTimeDropped"}
-
 func describeItem(item *v1alpha1.WorkItem) oracle.ItemState {
 	s := oracle.ItemState{Due: item.CurrentDueTime().UTC(), State: string(item.Wanted())}
 	if until := item.Spec.SnoozedUntil; until != nil {
 		s.SnoozedUntil = until.UTC()
 	}
 	for _, c := range item.Status.Conditions {
-		if c.Status == metav1.ConditionTrue && slices.Contains(warningConditions, c.Type) {
-			s.Warning += c.Type + ": " + c.Message
+		if c.Status != metav1.ConditionTrue {
+			continue
+		}
+		if c.Type == v1alpha1.ConditionDueTimeDropped {
+			s.DroppedWarning = c.Message
+		}
+		if c.Type == v1alpha1.ConditionMisleading && c.Reason == v1alpha1.ReasonDueTimeCompleted {
+			s.IgnoredWarning = c.Message
 		}
 	}
 	return s
@@ -195,7 +210,7 @@ func (l *longRun) settle(ctx context.Context) error {
 	item := l.readItem()
 	for _, in := range item.Status.Notifications {
 		grant, hasLink := signedlink.GrantForIntent(item, &in)
-		if hasLink && !in.TransitionTime.Time.Before(start) {
+		if hasLink && in.ProviderName == oracle.Hook && !in.TransitionTime.Time.Before(start) {
 			link := grant.Sign([]byte(grant.UnsignedURL("http://answers.invalid")), linkKeys)
 			l.messages = append(l.messages, message{link: string(link), due: item.CurrentDueTime().UTC()})
 		}

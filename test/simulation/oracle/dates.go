@@ -21,10 +21,11 @@ func (j *journalJudge) checkDates(e Entry, earlier []Entry) {
 	if e.Before.State != Active {
 		return
 	}
-	j.checkOldMessage(e)
+	j.checkOldMessage(e, earlier)
 	if e.Kind == Complete {
 		j.checkRepeat(e, earlier)
 		j.checkNextDeadline(e, earlier)
+		j.checkOldDate(e, earlier)
 	}
 }
 
@@ -68,12 +69,12 @@ func (j *journalJudge) checkSync(e Entry, earlier []Entry) {
 	}
 	if !e.After.Due.Equal(e.Date) {
 		wasCompleted := slices.ContainsFunc(earlier, func(o Entry) bool { return o.completesDeadline() && o.Before.Due.Equal(e.Date) })
-		isNamed := strings.Contains(e.After.Warning, formatDate(e.Date))
+		isNamed := strings.Contains(e.After.IgnoredWarning, formatDate(e.Date))
 		j.record(DateApplied, e.At, wasCompleted || isNamed, "the manifest's date is ignored without a warning")
 	}
 	if dropsUserDate(e, earlier) {
 		dropped := formatDate(e.Before.Due)
-		j.record(DroppedWithWarning, e.At, strings.Contains(e.After.Warning, dropped), "no warning names %s", dropped)
+		j.record(DroppedWithWarning, e.At, strings.Contains(e.After.DroppedWarning, dropped), "no warning names %s", dropped)
 	}
 }
 
@@ -90,15 +91,37 @@ func dropsUserDate(e Entry, earlier []Entry) bool {
 	return false
 }
 
-func (j *journalJudge) checkOldMessage(e Entry) {
+func (j *journalJudge) checkOldMessage(e Entry, earlier []Entry) {
 	if e.Named.IsZero() || !e.Named.Before(e.Before.Due) || e.Kind == Reopen {
 		return
 	}
 	if e.Via == Link && !e.Before.Due.After(e.At) {
 		return // The missed date was only corrected, and the page shows the corrected one.
 	}
+	if e.Kind != Complete && j.namesCurrentOccurrence(e, earlier) {
+		return // No later message exists from which the user could take the corrected date.
+	}
 	isSilenced := e.After.SnoozedUntil.After(e.Before.SnoozedUntil)
 	j.record(OldMessageHarmless, e.At, e.keepsDeadline() && !isSilenced, "the request was for %s", formatDate(e.Named))
+}
+
+// namesCurrentOccurrence reports whether a request names the due time for which the item last became overdue, and that time has
+// since only been corrected to others that had passed by then. For example, an item that was due on the 14th is reopened on
+// the 24th, and then corrected to the 16th.
+func (j *journalJudge) namesCurrentOccurrence(e Entry, earlier []Entry) bool {
+	var last *message
+	for _, m := range j.messages {
+		if m.kind == overdue && m.At.Before(e.At) {
+			last = m
+		}
+	}
+	if last == nil || !last.due.Equal(e.Named) {
+		return false
+	}
+	endsOccurrence := func(o Entry) bool {
+		return o.At.After(last.committed) && (o.After.State != Active || o.After.Due.After(last.committed))
+	}
+	return !slices.ContainsFunc(earlier, endsOccurrence)
 }
 
 // findLastChange returns the position of the latest entry that changed the deadline or tried to undo that.
@@ -133,6 +156,20 @@ func (j *journalJudge) mayMeanNextDeadline(e, renewal Entry) bool {
 		return true
 	}
 	return slices.ContainsFunc(j.messages, func(m *message) bool { return m.due.Equal(e.Before.Due) && m.At.Before(e.At) })
+}
+
+// checkOldDate checks a command from a message whose date a user has since moved to an earlier one. It is still the same work.
+func (j *journalJudge) checkOldDate(e Entry, earlier []Entry) {
+	if j.RenewalMonths == 0 || e.Via != Plugin || e.IsFinal || !e.Date.IsZero() {
+		return
+	}
+	move := earlier[findLastChange(earlier)]
+	if move.Kind != Move || !move.Before.Due.Equal(e.Named) || !e.Before.Due.Before(e.Named) {
+		return
+	}
+	// An interval from the completion can end before the current due time. The plugin then asks for a date.
+	wasAsked := e.IsWarned && e.keepsDeadline() && e.At.AddDate(0, j.RenewalMonths, -4).Before(e.Before.Due)
+	j.record(OldDateRenews, e.At, e.isRenewal() || wasAsked, "the item is %s", e.After)
 }
 
 // checkNextDeadline checks the due time that follows a completion for which the user has not chosen one.
@@ -171,13 +208,18 @@ func findDroppedRenewal(entries []Entry) time.Time {
 	if !dropsUserDate(sync, entries[:i]) {
 		return time.Time{}
 	}
-	renewal := entries[findLastChange(entries[:i])]
+	i = findLastChange(entries[:i])
+	for entries[i].Kind == Move && entries[i].Before.State == Active {
+		i = findLastChange(entries[:i]) // A user has moved the renewed date.
+	}
+	renewal := entries[i]
+	dropped := sync.Before.Due
 	if !renewal.isRenewal() {
 		return time.Time{}
 	}
-	isCorrection := sync.Date.Sub(renewal.Before.Due).Abs() < sync.Date.Sub(renewal.After.Due).Abs()
+	isCorrection := sync.Date.Sub(renewal.Before.Due).Abs() < sync.Date.Sub(dropped).Abs()
 	if !isCorrection {
 		return time.Time{}
 	}
-	return renewal.After.Due
+	return dropped
 }

@@ -30,13 +30,15 @@ const (
 )
 
 // Journal is a long sequence: what users did with one item over months or years, and what they saw. The manager reacts
-// to each entry before the next, and notifies Hook without failures.
+// to each entry before the next, and notifies Hook, and possibly Chat, without failures.
 type Journal struct {
 	// RenewalMonths is the item's renewal interval, or zero.
 	RenewalMonths int
-	Entries       []Entry
-	Requests      []Request
-	End           time.Time
+	// Reminders are the item's lead times.
+	Reminders []time.Duration
+	Entries   []Entry
+	Requests  []Request
+	End       time.Time
 }
 
 // Command is what a user or a manifest asks for.
@@ -75,8 +77,10 @@ type Entry struct {
 type ItemState struct {
 	Due, SnoozedUntil time.Time
 	State             string
-	// Warning has the messages of the conditions that warn about a date.
-	Warning string
+	// DroppedWarning is the message of the condition which reports that the manifest has replaced a user's date.
+	DroppedWarning string
+	// IgnoredWarning is the message of the condition which reports that the manifest's date does not apply.
+	IgnoredWarning string
 }
 
 // Views is what a user saw at one time.
@@ -117,8 +121,8 @@ func (s ItemState) String() string {
 	if !s.SnoozedUntil.IsZero() {
 		text += ", snoozed until " + formatDate(s.SnoozedUntil)
 	}
-	if s.Warning != "" {
-		text += ", " + s.Warning
+	if warnings := s.DroppedWarning + s.IgnoredWarning; warnings != "" {
+		text += ", warning: " + warnings
 	}
 	return text
 }
@@ -158,6 +162,15 @@ const (
 	OldMessageHarmless Check = "a request for an earlier due time does not end or silence the current one"
 	RepeatHarmless     Check = "a repeated completion does not end the next deadline"
 	IntervalRenews     Check = "with a renewal interval, a completion leaves one next deadline"
+	OldDateRenews      Check = "a completion that names the date from before a move to an earlier one renews the item"
+)
+
+// What must distinguish deadlines.
+const (
+	PostponedThread  Check = "a date that moves far ahead has its own thread"
+	MovedThread      Check = "a date that moves a little keeps the thread of its reminder"
+	ReusedDateThread Check = "a renewal to a date that was already notified has its own thread"
+	UniqueKeys       Check = "each notification has its own idempotency key"
 )
 
 // What users must see.
@@ -172,6 +185,7 @@ const (
 // JournalChecks lists the checks of JudgeJournal.
 var JournalChecks = []Check{
 	DateNotified, DateApplied, DroppedWithWarning, RenewalRestored, OldMessageHarmless, RepeatHarmless, IntervalRenews,
+	OldDateRenews, NewThread, PostponedThread, MovedThread, ReusedDateThread, UniqueKeys,
 	ViewsAgree, SnoozeIsSeparate, ReportComplete, DownloadComplete, FrontendsAgree,
 }
 
@@ -180,7 +194,8 @@ type journalJudge struct {
 	Journal
 	Report
 
-	messages []*message
+	// messages are those to Hook, and posts are the triggers to Chat.
+	messages, posts []*message
 }
 
 // JudgeJournal checks a long sequence. It returns an error if a request or a spec cannot be decoded.
@@ -189,11 +204,21 @@ func JudgeJournal(journal Journal) (Report, error) {
 	if err != nil {
 		return Report{}, err
 	}
-	j := &journalJudge{Journal: journal, Report: Report{Exercised: map[Check]int{}}, messages: messages}
+	j := &journalJudge{Journal: journal, Report: Report{Exercised: map[Check]int{}}}
+	for _, m := range messages {
+		if m.Provider == Hook {
+			j.messages = append(j.messages, m)
+		} else if m.isTrigger() {
+			j.posts = append(j.posts, m)
+		}
+	}
+	j.checkKeys()
+	j.checkContinuedThreads()
 	for i, e := range j.Entries {
 		earlier := j.Entries[:i]
 		j.checkDates(e, earlier)
 		j.checkNotified(e, j.Entries[i+1:])
+		j.checkNewThread(e, j.Entries[i+1:])
 		if e.Views != nil {
 			j.checkViews(e, earlier)
 		}

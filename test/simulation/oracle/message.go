@@ -33,6 +33,8 @@ type message struct {
 	committed, due time.Time
 	// key is PagerDuty's dedup_key, and channel is Slack's.
 	key, channel string
+	// eventID is the idempotency key of a message to Hook.
+	eventID string
 	// thread is the Receipt of the Slack message to which this one replies, or empty.
 	thread string
 	// entry is the position in a grouped message.
@@ -43,6 +45,7 @@ type message struct {
 
 // body has the fields of all three receivers.
 type body struct {
+	ID      string `json:"id"`
 	Action  string `json:"event_action"`
 	Key     string `json:"dedup_key"`
 	Payload struct {
@@ -107,7 +110,7 @@ func decodeRequest(r Request) ([]*message, error) {
 	}
 	out := make([]*message, len(headlines))
 	for i, headline := range headlines {
-		out[i] = &message{Request: r, key: b.Key, channel: b.Channel, thread: b.Thread, entry: i}
+		out[i] = &message{Request: r, key: b.Key, channel: b.Channel, eventID: b.ID, thread: b.Thread, entry: i}
 		if err := out[i].parseHeadline(headline); err != nil {
 			return nil, fmt.Errorf("decoding %s: %w", r.Body, err)
 		}

@@ -1,0 +1,79 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package oracle
+
+import (
+	"slices"
+	"time"
+)
+
+// maxPostponement is how far ahead a date can always be moved without beginning the next deadline.
+const maxPostponement = 30 * day
+
+// checkKeys checks that a receiver which drops duplicates would drop nothing. A long sequence has no retries.
+func (j *journalJudge) checkKeys() {
+	isUsed := map[string]bool{}
+	for _, m := range j.messages {
+		j.record(UniqueKeys, m.At, !isUsed[m.eventID], "%s reuses the key %q", m, m.eventID)
+		isUsed[m.eventID] = true
+	}
+}
+
+// isPostponement reports whether an entry moves a date later, and so far ahead that it stands for the next deadline.
+func (j *journalJudge) isPostponement(e Entry) bool {
+	if (e.Kind != Move && e.Kind != Reschedule) || !e.After.Due.After(e.Before.Due) {
+		return false
+	}
+	remaining := e.After.Due.Sub(e.At)
+	hasPassedReminder := slices.ContainsFunc(j.Reminders, func(lead time.Duration) bool { return lead >= remaining })
+	return remaining > maxPostponement && !hasPassedReminder
+}
+
+// checkNewThread checks that the first post after an entry which begins the next deadline starts a thread.
+func (j *journalJudge) checkNewThread(e Entry, following []Entry) {
+	if !e.isRenewal() && !j.isPostponement(e) {
+		return
+	}
+	i := slices.IndexFunc(j.posts, func(m *message) bool { return !m.committed.Before(e.At) })
+	if i <= 0 {
+		return // There is no later post, or no earlier thread.
+	}
+	first := j.posts[i]
+	returns := func(o Entry) bool { return !o.At.After(first.committed) && o.After.Due.Equal(e.Before.Due) }
+	if slices.ContainsFunc(following, returns) {
+		return // The former deadline continues.
+	}
+	check := NewThread
+	if !e.isRenewal() {
+		check = PostponedThread
+	} else if slices.ContainsFunc(j.posts[:i], func(m *message) bool { return m.due.Equal(first.due) }) {
+		check = ReusedDateThread
+	}
+	j.record(check, first.At, first.thread == "", "in the thread of the deadline %s: %s", formatDate(e.Before.Due), first)
+}
+
+// checkContinuedThreads checks that the post after a reminder replies to its thread if the date was only moved in between.
+func (j *journalJudge) checkContinuedThreads() {
+	for i := 1; i < len(j.posts); i++ {
+		previous, m := j.posts[i-1], j.posts[i]
+		if previous.kind != reminder || previous.due.Equal(m.due) {
+			continue
+		}
+		mayEndDeadline := func(e Entry) bool {
+			if !e.At.After(previous.committed) || e.At.After(m.committed) || e.keepsDeadline() {
+				return false
+			}
+			isMove := e.Kind == Move || e.Kind == Reschedule
+			return !isMove || j.isPostponement(e) || j.returnsToFormerDate(e)
+		}
+		if !slices.ContainsFunc(j.Entries, mayEndDeadline) {
+			j.record(MovedThread, m.At, m.thread != "", "in a new thread: %s", m)
+		}
+	}
+}
+
+// returnsToFormerDate reports whether an entry sets a date that the item has had before, which may be that of the former deadline.
+func (j *journalJudge) returnsToFormerDate(e Entry) bool {
+	return slices.ContainsFunc(j.Entries, func(o Entry) bool { return o.At.Before(e.At) && o.After.Due.Equal(e.After.Due) })
+}

@@ -243,6 +243,9 @@ func checkOccurrence(f Facts, in *v1alpha1.Intent) string {
 			return v1alpha1.ReasonOutdated // The item is still overdue, but a newer incident has replaced the cleared one.
 		}
 	}
+	if hasEnded && !f.IsReplayed && wasCompletedAfter(f.Item, in) {
+		return v1alpha1.ReasonWorkItemCompleted
+	}
 	// Removing a provider from the spec suppresses only its notifications of the latest occurrence. If an older version of
 	// the operator started that occurrence, NotifyOccurrence does not match, and edits of the spec are ignored.
 	followsSpecEdits := in.Occurrence == st.Occurrence && in.Occurrence == st.NotifyOccurrence
@@ -250,6 +253,16 @@ func checkOccurrence(f Facts, in *v1alpha1.Intent) string {
 		return v1alpha1.ReasonNoLongerNotified
 	}
 	return ""
+}
+
+// wasCompletedAfter reports whether a user has completed an earlier due time since a notification was recorded. For example,
+// an overdue item moves from January to February, and a user then completes January. The item stays active.
+func wasCompletedAfter(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
+	previous := deadline.Of(item).Previous
+	if previous == nil || previous.Time == nil {
+		return false
+	}
+	return !previous.Time.Before(in.TransitionTime)
 }
 
 // hasPermanentReason reports whether a notification was suppressed earlier, and must stay suppressed even if the user

@@ -89,6 +89,8 @@ func (s *story) edit(t *testing.T, verb string, at time.Time) {
 		deadline.Reschedule(s.item, apiutil.Timestamp(at), s.now)
 	case "complete":
 		deadline.Complete(s.item, s.item.CurrentDueTime(), user)
+	case "complete-for":
+		deadline.Complete(s.item, apiutil.Timestamp(at), user)
 	case "reopen":
 		deadline.Reopen(s.item, s.now)
 	case "snooze":
@@ -194,6 +196,9 @@ func TestEndedDeadlineSendsNoWaitingNotification(t *testing.T) {
 		"receiver-down day:10 renew:20 older-write receiver-up": "",
 		"receiver-down day:10 source sync:20 receiver-up":       "",
 		"receiver-down day:10 renew:375 undo receiver-up":       "Overdue#1",
+		// The user completes the missed due time after the move.
+		"receiver-down day:10 sync:20 complete-for:10 receiver-up":         "",
+		"sync:20 complete-for:10 receiver-down day:20 move:30 receiver-up": "Overdue#1",
 		// A webhook still learns that a deadline was missed before it was moved.
 		"receiver-down day:10 move:20 receiver-up":             "Overdue#1",
 		"receiver-down day:10 move:20 older-write receiver-up": "Overdue#1",

@@ -154,9 +154,12 @@ func generatePlan(seed uint64) []step {
 		create.offset = 20 * time.Minute
 		create.policy.Reminders = []time.Duration{30 * time.Minute, 3 * time.Minute}
 	}
-	if seed%35 == 24 { // This is every fifth plan with early snoozes.
-		plan = append(plan, g.generateSnoozedRenewal(create)...)
-	} else {
+	switch seed % 35 { // Each case is a fifth of the plans with early snoozes.
+	case 24:
+		plan = append(plan, g.generateInterruptedSnooze(create, oracle.Renew)...)
+	case 31:
+		plan = append(plan, g.generateInterruptedSnooze(create, oracle.Unsnooze)...)
+	default:
 		plan = append(plan, create)
 	}
 	if len(g.items) > 1 {
@@ -201,17 +204,17 @@ func (g generator) generateSetup() []step {
 	return out
 }
 
-// generateSnoozedRenewal returns steps that create an item, snooze it after a chat was reminded, and renew it during the snooze.
-// Random steps hardly ever do that, because their times are too near for a renewal.
-func (g generator) generateSnoozedRenewal(create step) []step {
+// generateInterruptedSnooze returns steps that create an item, snooze it after a chat was reminded, and end the snooze with an
+// action. Random steps hardly ever have the right times for that.
+func (g generator) generateInterruptedSnooze(create step, kind oracle.Kind) []step {
 	if !slices.Contains(create.policy.Notify, oracle.Chat) {
 		create.policy.Notify = append(slices.Clone(create.policy.Notify), oracle.Chat)
 	}
 	snooze := g.generateStep(oracle.Snooze)
 	snooze.offset = pick(g.Rand, 10*time.Minute, 25*time.Minute) // It ends before or after the due time.
-	renew := g.generateStep(oracle.Renew)
-	renew.offset = 20 * time.Minute
-	steps := []step{create, snooze, renew}
+	interrupt := g.generateStep(kind)
+	interrupt.offset = 20 * time.Minute
+	steps := []step{create, snooze, interrupt}
 	for i := range steps {
 		steps[i].items = g.items
 		steps[i].pace = wait

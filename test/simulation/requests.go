@@ -147,8 +147,15 @@ func (r request) submit(browse browser, path string, e *oracle.Entry) error {
 	p, err = browse(path, form)
 	e.IsWarned = p.status != http.StatusOK
 	if p.status == http.StatusPreconditionRequired && !r.IsRepeat {
+		confirmation := p.readForm(button, r.user.zone)
+		if !r.Date.IsZero() && confirmation.Get("next") != form.Get("next") {
+			// The user has entered the day that the page had suggested by mistake, so the page offers the corrected one.
+			e.Response = "declined: " + p.readNews()
+			e.IsOffered = false
+			return nil
+		}
 		e.Response = "confirmed: " + p.readNews() + " "
-		p, err = browse(path, p.readForm(button, r.user.zone))
+		p, err = browse(path, confirmation)
 	}
 	e.Response += fmt.Sprintf("%d %s", p.status, p.readNews())
 	if p.status >= http.StatusInternalServerError {

@@ -44,6 +44,10 @@ func (j *journalJudge) checkNewThread(e Entry, following []Entry) {
 	if slices.ContainsFunc(following, returns) {
 		return // The former deadline continues.
 	}
+	isUndoneRoot := func(root *message) bool { return root.Receipt == first.thread && j.wasUndone(root, e.At) }
+	if slices.ContainsFunc(j.posts[:i], isUndoneRoot) {
+		return // The item gets the same next deadline again, as when a user undoes a renewal to correct its date.
+	}
 	check := NewThread
 	if !e.isRenewal() {
 		check = PostponedThread
@@ -51,6 +55,19 @@ func (j *journalJudge) checkNewThread(e Entry, following []Entry) {
 		check = ReusedDateThread
 	}
 	j.record(check, first.At, first.thread == "", "in the thread of the deadline %s: %s", formatDate(e.Before.Due), first)
+}
+
+// wasUndone reports whether the item has returned from the deadline of a post to the former one by a time.
+func (j *journalJudge) wasUndone(post *message, by time.Time) bool {
+	for _, begin := range slices.Backward(j.Entries) {
+		if begin.At.After(post.committed) || (!begin.isRenewal() && !j.isPostponement(begin)) {
+			continue
+		}
+		return slices.ContainsFunc(j.Entries, func(e Entry) bool {
+			return isBetween(e.At, post.committed, by) && e.After.Due.Equal(begin.Before.Due)
+		})
+	}
+	return false
 }
 
 // checkContinuedThreads checks that the post after a reminder replies to its thread if the date was only moved in between.

@@ -44,13 +44,18 @@ func (j *judge) expectResentReminders(t *term) {
 			case !j.wasReminded(t, p, s.from):
 			case s.cause.Kind == Snooze:
 				j.expectReminderAfter(EarlySnoozeEnds, t, s, p, s.snoozed, "")
-			case s.cause.Kind == Unsnooze && j.wasObserved(t.specs[i-1].from, s.from):
+			case s.cause.Kind == Unsnooze && j.learnsOfSnoozes(p) && j.wasObserved(t.specs[i-1].from, s.from):
 				j.expectReminderAfter(EarlySnoozeEnds, t, s, p, s.from, "")
 			case p == Chat && s.channel() != t.specs[i-1].channel() && j.wasObserved(t.specs[i-1].from, s.from):
 				j.expectReminderAfter(RecipientReminded, t, s, p, later(s.from, s.snoozed), s.channel())
 			}
 		}
 	}
+}
+
+// learnsOfSnoozes reports whether a provider is certain to be notified of a snooze. For the others, undoing one changes nothing.
+func (j *judge) learnsOfSnoozes(provider string) bool {
+	return provider == Pager || (provider == Chat && j.mustNotifyOfEnds())
 }
 
 // wasReminded reports whether a provider has confirmed a reminder of a term by a time, which no edit has removed since.

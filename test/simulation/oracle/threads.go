@@ -17,6 +17,15 @@ func findRenewal(h History, name string, due time.Time) (at time.Time, ok bool) 
 	return h.Actions[i].At, true
 }
 
+// mayMissRenewal reports whether the next deadline was completed before a manager had to notice the renewal. That completion
+// overwrites the first, so the item looks as if it had been moved and then completed.
+func mayMissRenewal(h History, name string, renewed time.Time) bool {
+	av := newAvailability(timeline{actions: h.Actions, live: span{to: h.End}})
+	return slices.ContainsFunc(h.Actions, func(a Action) bool {
+		return a.Kind == Complete && a.Subject == name && !a.At.Before(renewed) && !av.wasObserved(renewed, a.At)
+	})
+}
+
 // checkThreads checks that no message about a renewed item replies to one from before the renewal.
 func checkThreads(h History, messages []*message, report *Report) {
 	for _, m := range messages {
@@ -24,7 +33,7 @@ func checkThreads(h History, messages []*message, report *Report) {
 			continue
 		}
 		renewed, ok := findRenewal(h, m.item, m.due)
-		if !ok {
+		if !ok || mayMissRenewal(h, m.item, renewed) {
 			continue
 		}
 		isOldThread := m.thread != "" && slices.ContainsFunc(messages, func(root *message) bool {

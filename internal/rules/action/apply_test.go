@@ -48,9 +48,14 @@ func apply(item *v1alpha1.WorkItem, actor action.Actor, a action.Action) action.
 func TestApplyLeavesTheItemAloneAndIsIdempotent(t *testing.T) {
 	t.Parallel()
 	for _, a := range []action.Action{
-		action.Complete{}, action.Complete{IsFinal: true}, action.Complete{Next: &action.Date{Time: inDays(99).Time, IsDay: true}},
-		action.Acknowledge{Period: lifecycle.PeriodOf(v1alpha1.PhaseOpen, 0)}, action.Snooze{Until: inDays(20)}, action.Cancel{},
-		action.Reschedule{To: action.Date{Time: inDays(5).Time}}, action.Assign{Assignee: "bob"},
+		action.Complete{},
+		action.Complete{IsFinal: true},
+		action.Complete{Next: &action.Date{Time: inDays(99).Time, IsDay: true}},
+		action.Acknowledge{Period: lifecycle.PeriodOf(v1alpha1.PhaseOpen, 0)},
+		action.Snooze{Until: inDays(20)},
+		action.Cancel{},
+		action.Reschedule{To: action.Date{Time: inDays(5).Time}},
+		action.Assign{Assignee: "bob"},
 	} {
 		item := makeItem(t, ada)
 		apply(item, ada, a)
@@ -66,8 +71,12 @@ func TestApplyLeavesTheItemAloneAndIsIdempotent(t *testing.T) {
 func TestRequestForAnEarlierDueTimeNeverSilencesTheCurrentOne(t *testing.T) {
 	t.Parallel()
 	for _, a := range []action.Action{
-		action.Complete{}, action.Complete{IsFinal: true}, action.Complete{Next: &action.Date{Time: inDays(99).Time}},
-		action.Acknowledge{Period: lifecycle.PeriodOf(v1alpha1.PhaseOpen, 0)}, action.Snooze{Until: inDays(20)}, action.Cancel{},
+		action.Complete{},
+		action.Complete{IsFinal: true},
+		action.Complete{Next: &action.Date{Time: inDays(99).Time}},
+		action.Acknowledge{Period: lifecycle.PeriodOf(v1alpha1.PhaseOpen, 0)},
+		action.Snooze{Until: inDays(20)},
+		action.Cancel{},
 	} {
 		item := makeItem(t, ada)
 		if result := action.Apply(item, action.Request{Action: a, Actor: ada, SeenDue: inDays(9), Time: now}); result.IsChanged() {

@@ -28,4 +28,3 @@ func isOverridden(item *v1alpha1.WorkItem) bool {
 	differedEarlier := rescheduled.Equal(item.Status.OverriddenReschedule)
 	return differsNow || differedEarlier
 }
-

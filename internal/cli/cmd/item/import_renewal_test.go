@@ -91,7 +91,8 @@ func TestImport_NamesTheDateThatARowDrops(t *testing.T) {
 	)
 	for name, tc := range map[string]auditSteps{
 		"corrected": {
-			[]string{first, renew, corrected}, "Active 2026-12-12 09:00",
+			[]string{first, renew, corrected},
+			"Active 2026-12-12 09:00",
 			drops + `2027-12-10T09:00:00Z|--next 2027-12-10T09:00:00Z|dueTime "2027-12-10T09:00:00Z" -> "2026-12-12T09:00:00Z"`,
 		},
 		"corrected by an hour":   {[]string{first, renew, "2026-12-10 10:00,"}, "Active 2026-12-10 10:00", drops + "2027-12-10"},

@@ -63,6 +63,8 @@ func (s *story) apply(t *testing.T, step string) {
 		s.isManagerDown = verb == "manager-down"
 	case "unreported":
 		s.item.Status.Notifications[0].Phase = v1alpha1.NotificationPending
+	case "restore":
+		s.item.UID = "uid-2"
 	case "older-write":
 		s.removeIdentity()
 	case "older-reconcile":
@@ -226,12 +228,13 @@ func TestSnoozeBeforeTheDueTimeResolvesTheIncident(t *testing.T) {
 func TestSnoozeBeforeTheDueTimeIsAnnouncedButClosesNoTicket(t *testing.T) {
 	t.Parallel()
 	checkStories(t, chatCapabilities, map[string]string{
-		"day:3 snooze:5 day:5 complete":                "Reminder#1 Snoozed#1 Reminder#1 Completed#1",
-		"day:3 snooze:5 move:9":                        "Reminder#1 Snoozed#1 Rescheduled#1 Reminder#1",
-		"day:3 snooze:5 move:11":                       "Reminder#1 Snoozed#1 Rescheduled#1",
-		"day:3 snooze:15 sync:11":                      "Reminder#1 Snoozed#1",
-		"day:3 snooze:5 complete":                      "Reminder#1 Snoozed#1 Completed#1",
-		"day:3 manager-down snooze:5 day:6 manager-up": "Reminder#1 Reminder#1",
+		"day:3 snooze:5 day:5 complete":                        "Reminder#1 Snoozed#1 Reminder#1 Completed#1",
+		"day:3 snooze:5 move:9":                                "Reminder#1 Snoozed#1 Rescheduled#1 Reminder#1",
+		"day:3 snooze:5 move:11":                               "Reminder#1 Snoozed#1 Rescheduled#1",
+		"day:3 snooze:15 sync:11":                              "Reminder#1 Snoozed#1",
+		"day:3 snooze:5 complete":                              "Reminder#1 Snoozed#1 Completed#1",
+		"day:3 manager-down snooze:5 day:6 manager-up":         "Reminder#1 Reminder#1",
+		"day:3 manager-down restore snooze:5 day:6 manager-up": "Reminder#1 Reminder#1",
 	})
 	tracker := intent.CapabilitiesOf(&v1alpha1.NotificationProvider{
 		Spec: v1alpha1.NotificationProviderSpec{Type: v1alpha1.ProviderTicket, OnEnd: v1alpha1.EndTell},

@@ -76,7 +76,8 @@ func isSnoozeUnhandled(item *v1alpha1.WorkItem) bool {
 	// The status misses a snooze that began and ended while no controller was running. Such a snooze shows as a new edit
 	// whose spec.lastAction names the snooze and the current due time.
 	last := item.Spec.LastAction
-	if last == nil || !isEdited(item) {
+	isNew := isEdited(item) || deadline.FindEdit(item).HasNewSnooze // The generation shows no edit after a restore.
+	if last == nil || !isNew {
 		return false
 	}
 	return last.Until.Equal(until) && last.DueTime.Equal(item.CurrentDueTime())

@@ -115,7 +115,8 @@ func (w *world) editItem(ctx context.Context, item *v1alpha1.WorkItem, s step, a
 		isSnoozedEarly := toTimestamp(time.Now()).Before(spec.SnoozedUntil) && spec.SnoozedUntil.Before(item.CurrentDueTime())
 		return isSnoozedEarly && w.runCommand(ctx, item, defaultUser, "reopen")
 	case oracle.Complete:
-		return w.runKeepingSnooze(ctx, item, "complete", "--due", formatTimestamp(item.CurrentDueTime().Time))
+		// Without "--next none", the item would return to a renewal that a manifest has dropped.
+		return w.runKeepingSnooze(ctx, item, "complete", "--due", formatTimestamp(item.CurrentDueTime().Time), "--next", "none")
 	case oracle.Cancel:
 		return w.runKeepingSnooze(ctx, item, "cancel")
 	case oracle.Reapply:

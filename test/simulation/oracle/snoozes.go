@@ -22,6 +22,18 @@ func (t *term) listEarlySnoozes() spans {
 	return out
 }
 
+// findRacedSnoozeEnd returns the last time up to a limit at which a snooze was to end, although a user had acted again just
+// before. The manager may send a waiting reminder before it notices that action.
+func (j *judge) findRacedSnoozeEnd(t *term, limit time.Time) (end time.Time) {
+	for _, s := range t.specs {
+		isInterrupted := !s.snoozed.Before(s.to) && s.snoozed.Before(t.deadline)
+		if isInterrupted && !s.snoozed.After(limit) && !j.wasObserved(s.to, s.snoozed) {
+			end = later(end, s.snoozed)
+		}
+	}
+	return end
+}
+
 // expectSilentSnoozes requires that an incident is resolved during a snooze, and is not open beside the one that follows.
 func (j *judge) expectSilentSnoozes(in *incident) {
 	for _, snooze := range in.term.listEarlySnoozes() {

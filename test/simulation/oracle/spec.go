@@ -40,6 +40,12 @@ type dueTimes struct {
 // isRenewal reports whether the user's due time follows a completed one.
 func (d *dueTimes) isRenewal() bool { return !d.done.IsZero() && d.moved.After(d.done) }
 
+// isCorrection reports whether a manifest has corrected the completed due time. Any later one within a day counts, and a
+// short sequence has no others.
+func (d *dueTimes) isCorrection() bool {
+	return !d.done.IsZero() && d.due.After(d.done) && !d.due.Equal(d.moved)
+}
+
 // sync applies a manifest. A new due time wins, unless it was completed before a renewal.
 func (d *dueTimes) sync(due time.Time) {
 	if due.Equal(d.manifest) {
@@ -90,6 +96,9 @@ func (s spec) apply(a Action) spec {
 		s.completedFor = time.Time{}
 	case Move:
 		s.completedFor, s.snoozed = time.Time{}, time.Time{}
+		if s.isCorrection() {
+			s.done = time.Time{} // The work has to be completed again.
+		}
 		s.move(a.Time)
 	case Renew:
 		s.completedFor, s.snoozed = s.due, time.Time{}

@@ -125,6 +125,9 @@ func (j *judge) checkSilence(m *message, t *term) {
 	for _, s := range wanted.within(span{to: m.At.Add(1)}) {
 		last = s.to
 	}
+	if m.kind == reminder {
+		last = later(last, j.findRacedSnoozeEnd(t, m.At))
+	}
 	j.verify(NoneWhileSilenced, m.At, !j.wasObserved(later(last, m.committed), j.findDecision(m)), "not wanted since %s: %s", formatTime(last), m)
 }
 

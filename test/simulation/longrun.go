@@ -75,8 +75,10 @@ func (l *longRun) run(ctx context.Context, plan []longStep) error {
 
 func (l *longRun) createProviders() error {
 	chat := newProvider(oracle.Chat)
-	chat.Spec.OnEnd = v1alpha1.EndIgnore             // A follow-up would end the thread after every move, whether or not the deadline continues.
-	chat.Spec.TTLAfterFinished.Duration = 3650 * day // A thread lasts only as long as the outbox of its first message.
+	// A follow-up would end the thread after every move, whether or not the deadline continues.
+	chat.Spec.OnEnd = v1alpha1.EndIgnore
+	// A thread lasts only as long as the outbox of its first message.
+	chat.Spec.TTLAfterFinished.Duration = 3650 * day
 	return errors.Join(l.store.create(newProvider(oracle.Hook)), l.store.create(newSecret(chat)), l.store.create(chat))
 }
 

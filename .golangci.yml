@@ -279,7 +279,13 @@ linters:
         # What only a person's tool needs stays out of the manager.
         plugin:
           list-mode: lax
-          files: [$all, "!$test", "!${base-path}/internal/cli/**", "!${base-path}/cmd/kubectl-workitem/**", "!${base-path}/test/util/stage/**"]
+          files:
+            - $all
+            - "!$test"
+            - "!${base-path}/internal/cli/**"
+            - "!${base-path}/cmd/kubectl-workitem/**"
+            - "!${base-path}/test/simulation/**"
+            - "!${base-path}/test/util/stage/**"
           deny:
             - {pkg: github.com/spf13/cobra, desc: "for the kubectl plugin only"}
             - {pkg: k8s.io/cli-runtime, desc: "for the kubectl plugin only"}

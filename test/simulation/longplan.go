@@ -170,7 +170,7 @@ func generateLongPlan(seed uint64) []longStep {
 
 func generateLongStep(r *rand.Rand, kind oracle.Kind) longStep {
 	// Dates are at risk mainly if a user moves them earlier, or a manifest moves them later.
-	direction := pick[time.Duration](r, 1, 1, 1, -1)
+	direction := pick(r, 1, 1, 1, -1)
 	if kind == oracle.Move {
 		direction = -direction
 	}
@@ -181,7 +181,7 @@ func generateLongStep(r *rand.Rand, kind oracle.Kind) longStep {
 		usesMessage:   r.IntN(3) > 0,
 		messageAge:    pick(r, 0, 0, 0, 1, 2),
 		next:          pick(r, defaultDate, defaultDate, defaultDate, defaultDate, enteredDate, enteredDate, enteredDate, noDate),
-		shift:         pick(r, time.Hour, time.Hour, 2*day, 2*day, 10*day, 45*day) * direction,
+		shift:         pick(r, time.Hour, time.Hour, 2*day, 2*day, 10*day, 45*day) * time.Duration(direction),
 		period:        pick(r, 30*day, 365*day, 365*day),
 		shouldCompare: r.IntN(3) == 0,
 		count:         r.IntN(12),

@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -88,12 +89,13 @@ func (l *longRun) createItem(ctx context.Context) error {
 		policy.Notify = append(policy.Notify, oracle.Chat)
 	}
 	item := newItem(oracle.Action{Subject: longItemName, Time: l.setup.due, Policy: policy})
-	text := "create, due " + formatTimestamp(l.setup.due)
+	details := []string{"create", "due " + formatTimestamp(l.setup.due)}
 	for _, lead := range l.setup.reminders {
 		before := fmt.Sprintf("%dd", lead/day)
 		item.Spec.Reminders = append(item.Spec.Reminders, v1alpha1.Reminder{Before: before})
-		text += ", reminder " + before
+		details = append(details, "reminder "+before)
 	}
+	text := strings.Join(details, ", ")
 	if l.setup.months > 0 {
 		item.Spec.Renewal = &v1alpha1.Renewal{Every: fmt.Sprintf("%dmo", l.setup.months), From: l.setup.from}
 		text += fmt.Sprintf(", renewal every %s from %s", item.Spec.Renewal.Every, l.setup.from)

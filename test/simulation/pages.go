@@ -5,6 +5,7 @@ package simulation
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"html"
 	"io"
@@ -116,11 +117,10 @@ func (s *session) visitBoard(ctx context.Context, visit func(browser) error) err
 	case err := <-stopped:
 		return fmt.Errorf("starting the board: %w", err)
 	case address := <-addresses:
-		err = visit(browseBoard(ctx, address, signedIn.Result().Cookies())) //nolint:bodyclose // A recorder has no connection.
+		err = visit(browseBoard(ctx, address, signedIn.Result().Cookies()))
 	}
 	stop()
-	<-stopped
-	return err
+	return errors.Join(err, <-stopped)
 }
 
 func browseBoard(ctx context.Context, address string, cookies []*http.Cookie) browser {

@@ -30,9 +30,9 @@ func (u Undone) Describe() string {
 		return string(v1alpha1.ActionReopened)
 	case UndoneAcknowledgement:
 		return "Acknowledgement released"
-	default:
-		return string(u) + " undone"
+	case UndoneCompletion, UndoneRenewal, UndoneCancellation, UndoneSnooze:
 	}
+	return string(u) + " undone"
 }
 
 // FindUndone returns what actions[i] undid, or UndoneUnknown if it is not a Reopened action. actions must be all actions of

@@ -46,7 +46,7 @@ func tellStory(t *testing.T, provider intent.Capabilities, steps string) string 
 			s.recordDeliveries()
 		}
 	}
-	return strings.Join(s.received, " ")
+	return strings.Join(s.received, ", ")
 }
 
 func (s *story) apply(t *testing.T, step string) {
@@ -151,42 +151,42 @@ func checkStories(t *testing.T, provider intent.Capabilities, stories map[string
 func TestEachDeadlineHasItsOwnThread(t *testing.T) {
 	t.Parallel()
 	checkStories(t, intent.Capabilities{}, map[string]string{
-		"day:3 day:10":                                             "Reminder#1 Overdue#1",
-		"day:3 renew:20 day:13 day:20":                             "Reminder#1 Reminder#2 Overdue#2",
-		"day:3 complete sync:20 day:13":                            "Reminder#1 Reminder#2",
-		"day:3 manager-down complete sync:20 manager-up day:13":    "Reminder#1 Reminder#2",
-		"day:3 manager-down move:5 renew:8 manager-up day:8":       "Reminder#1 Overdue#2",
-		"day:3 source sync:20 day:13":                              "Reminder#1 Reminder#2",
-		"day:3 sync:375 day:368":                                   "Reminder#1 Reminder#2",
-		"day:3 move:5 renew:10 day:10":                             "Reminder#1 Reminder#1 Overdue#2",
-		"day:3 move:20 day:13":                                     "Reminder#1 Reminder#1",
-		"day:3 source sync:9 day:9":                                "Reminder#1 Overdue#1",
-		"day:3 renew:20 day:13 move:25 day:18":                     "Reminder#1 Reminder#2 Reminder#2",
-		"day:3 complete reopen day:10":                             "Reminder#1 Overdue#1",
-		"day:3 renew:375 undo day:10":                              "Reminder#1 Overdue#1",
-		"day:3 sync:375 sync:10 day:10":                            "Reminder#1 Overdue#1",
-		"day:3 sync:375 sync:376 sync:10 day:10":                   "Reminder#1 Overdue#1",
-		"day:3 sync:375 older-write day:368":                       "Reminder#1 Reminder#2",
-		"day:3 source sync:20 older-write day:13":                  "Reminder#1 Reminder#2",
-		"day:3 older-write day:10":                                 "Reminder#1 Overdue#1",
-		"day:3 move:20 older-write day:13":                         "Reminder#1 Reminder#1",
-		"day:3 older-write renew:20 day:13":                        "Reminder#1 Reminder#2",
-		"day:3 renew:20 older-write day:13 older-write day:20":     "Reminder#1 Reminder#2 Overdue#2",
-		"day:3 renew:20 day:13 renew:30 older-write day:23 day:30": "Reminder#1 Reminder#2 Reminder#3 Overdue#3",
+		"day:3 day:10":                                             "Reminder#1, Overdue#1",
+		"day:3 renew:20 day:13 day:20":                             "Reminder#1, Reminder#2, Overdue#2",
+		"day:3 complete sync:20 day:13":                            "Reminder#1, Reminder#2",
+		"day:3 manager-down complete sync:20 manager-up day:13":    "Reminder#1, Reminder#2",
+		"day:3 manager-down move:5 renew:8 manager-up day:8":       "Reminder#1, Overdue#2",
+		"day:3 source sync:20 day:13":                              "Reminder#1, Reminder#2",
+		"day:3 sync:375 day:368":                                   "Reminder#1, Reminder#2",
+		"day:3 move:5 renew:10 day:10":                             "Reminder#1, Reminder#1, Overdue#2", //nolint:dupword // Two reminders.
+		"day:3 move:20 day:13":                                     "Reminder#1, Reminder#1",
+		"day:3 source sync:9 day:9":                                "Reminder#1, Overdue#1",
+		"day:3 renew:20 day:13 move:25 day:18":                     "Reminder#1, Reminder#2, Reminder#2",
+		"day:3 complete reopen day:10":                             "Reminder#1, Overdue#1",
+		"day:3 renew:375 undo day:10":                              "Reminder#1, Overdue#1",
+		"day:3 sync:375 sync:10 day:10":                            "Reminder#1, Overdue#1",
+		"day:3 sync:375 sync:376 sync:10 day:10":                   "Reminder#1, Overdue#1",
+		"day:3 sync:375 older-write day:368":                       "Reminder#1, Reminder#2",
+		"day:3 source sync:20 older-write day:13":                  "Reminder#1, Reminder#2",
+		"day:3 older-write day:10":                                 "Reminder#1, Overdue#1",
+		"day:3 move:20 older-write day:13":                         "Reminder#1, Reminder#1",
+		"day:3 older-write renew:20 day:13":                        "Reminder#1, Reminder#2",
+		"day:3 renew:20 older-write day:13 older-write day:20":     "Reminder#1, Reminder#2, Overdue#2",
+		"day:3 renew:20 day:13 renew:30 older-write day:23 day:30": "Reminder#1, Reminder#2, Reminder#3, Overdue#3",
 	})
 }
 
 func TestRenewalIsAnnouncedLikeACompletion(t *testing.T) {
 	t.Parallel()
 	checkStories(t, chatCapabilities, map[string]string{
-		"day:3 renew:20 day:13 complete":                "Reminder#1 Completed#1 Reminder#2 Completed#2",
-		"day:10 snooze:15 complete":                     "Overdue#1 Snoozed#1 Completed#1",
-		"day:10 snooze:15 renew:375":                    "Overdue#1 Snoozed#1 Completed#1",
-		"day:10 snooze:15 older-write renew:375":        "Overdue#1 Snoozed#1 Completed#1",
-		"day:3 snooze:15 renew:375":                     "Reminder#1 Snoozed#1 Completed#1",
-		"day:3 snooze:5 renew:375":                      "Reminder#1 Snoozed#1 Completed#1",
-		"day:10 snooze:15 renew:375 renew:740":          "Overdue#1 Snoozed#1 Completed#1",
-		"day:3 manager-down renew:20 day:20 manager-up": "Reminder#1 Completed#1 Overdue#2",
+		"day:3 renew:20 day:13 complete":                "Reminder#1, Completed#1, Reminder#2, Completed#2",
+		"day:10 snooze:15 complete":                     "Overdue#1, Snoozed#1, Completed#1",
+		"day:10 snooze:15 renew:375":                    "Overdue#1, Snoozed#1, Completed#1",
+		"day:10 snooze:15 older-write renew:375":        "Overdue#1, Snoozed#1, Completed#1",
+		"day:3 snooze:15 renew:375":                     "Reminder#1, Snoozed#1, Completed#1",
+		"day:3 snooze:5 renew:375":                      "Reminder#1, Snoozed#1, Completed#1",
+		"day:10 snooze:15 renew:375 renew:740":          "Overdue#1, Snoozed#1, Completed#1",
+		"day:3 manager-down renew:20 day:20 manager-up": "Reminder#1, Completed#1, Overdue#2",
 	})
 }
 
@@ -210,13 +210,13 @@ func TestEndedDeadlineSendsNoWaitingNotification(t *testing.T) {
 func TestSnoozeBeforeTheDueTimeResolvesTheIncident(t *testing.T) {
 	t.Parallel()
 	checkStories(t, pagerCapabilities, map[string]string{
-		"day:3 snooze:5":                                          "Reminder#1 Snoozed#1",
-		"day:3 snooze:5 day:5":                                    "Reminder#1 Snoozed#1 Reminder#1",
-		"day:3 snooze:5 snooze:6 day:5 day:6":                     "Reminder#1 Snoozed#1 Reminder#1",
-		"day:3 snooze:5 day:5 snooze:7 day:7":                     "Reminder#1 Snoozed#1 Reminder#1 Snoozed#1 Reminder#1",
-		"day:3 snooze:5 reopen":                                   "Reminder#1 Snoozed#1 Reminder#1",
-		"day:3 snooze:10 day:10":                                  "Reminder#1 Snoozed#1 Overdue#1",
-		"day:3 manager-down snooze:5 day:6 manager-up":            "Reminder#1 Reminder#1 Snoozed#1",
+		"day:3 snooze:5":                                          "Reminder#1, Snoozed#1",
+		"day:3 snooze:5 day:5":                                    "Reminder#1, Snoozed#1, Reminder#1",
+		"day:3 snooze:5 snooze:6 day:5 day:6":                     "Reminder#1, Snoozed#1, Reminder#1",
+		"day:3 snooze:5 day:5 snooze:7 day:7":                     "Reminder#1, Snoozed#1, Reminder#1, Snoozed#1, Reminder#1",
+		"day:3 snooze:5 reopen":                                   "Reminder#1, Snoozed#1, Reminder#1",
+		"day:3 snooze:10 day:10":                                  "Reminder#1, Snoozed#1, Overdue#1",
+		"day:3 manager-down snooze:5 day:6 manager-up":            "Reminder#1, Reminder#1, Snoozed#1", //nolint:dupword // Two reminders.
 		"receiver-down day:3 snooze:5 receiver-up":                "",
 		"receiver-down day:3 snooze:5 receiver-up day:5":          "Reminder#1",
 		"day:3 manager-down unreported snooze:5 day:6 manager-up": "Reminder#1",
@@ -228,18 +228,18 @@ func TestSnoozeBeforeTheDueTimeResolvesTheIncident(t *testing.T) {
 func TestSnoozeBeforeTheDueTimeIsAnnouncedButClosesNoTicket(t *testing.T) {
 	t.Parallel()
 	checkStories(t, chatCapabilities, map[string]string{
-		"day:3 snooze:5 day:5 complete":                        "Reminder#1 Snoozed#1 Reminder#1 Completed#1",
-		"day:3 snooze:5 move:9":                                "Reminder#1 Snoozed#1 Rescheduled#1 Reminder#1",
-		"day:3 snooze:5 move:11":                               "Reminder#1 Snoozed#1 Rescheduled#1",
-		"day:3 snooze:15 sync:11":                              "Reminder#1 Snoozed#1",
-		"day:3 snooze:5 complete":                              "Reminder#1 Snoozed#1 Completed#1",
-		"day:3 manager-down snooze:5 day:6 manager-up":         "Reminder#1 Reminder#1",
-		"day:3 manager-down restore snooze:5 day:6 manager-up": "Reminder#1 Reminder#1",
+		"day:3 snooze:5 day:5 complete":                        "Reminder#1, Snoozed#1, Reminder#1, Completed#1",
+		"day:3 snooze:5 move:9":                                "Reminder#1, Snoozed#1, Rescheduled#1, Reminder#1",
+		"day:3 snooze:5 move:11":                               "Reminder#1, Snoozed#1, Rescheduled#1",
+		"day:3 snooze:15 sync:11":                              "Reminder#1, Snoozed#1",
+		"day:3 snooze:5 complete":                              "Reminder#1, Snoozed#1, Completed#1",
+		"day:3 manager-down snooze:5 day:6 manager-up":         "Reminder#1, Reminder#1",
+		"day:3 manager-down restore snooze:5 day:6 manager-up": "Reminder#1, Reminder#1",
 	})
 	tracker := intent.CapabilitiesOf(&v1alpha1.NotificationProvider{
 		Spec: v1alpha1.NotificationProviderSpec{Type: v1alpha1.ProviderTicket, OnEnd: v1alpha1.EndTell},
 	})
-	checkStories(t, tracker, map[string]string{"day:3 snooze:5 day:5": "Reminder#1 Reminder#1"})
+	checkStories(t, tracker, map[string]string{"day:3 snooze:5 day:5": "Reminder#1, Reminder#1"})
 }
 
 func TestEarlyRenewalsDoNotGrowTheStatus(t *testing.T) {

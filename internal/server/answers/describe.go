@@ -64,9 +64,9 @@ func describeUndone(undone history.Undone) string {
 		return "Undone. The item is no longer marked as done."
 	case history.UndoneCancellation:
 		return "Undone. The item is no longer cancelled."
-	default:
-		return "Undone."
+	case history.UndoneUnknown, history.UndoneAcknowledgement:
 	}
+	return "Undone."
 }
 
 // describeAcknowledgement confirms an acknowledgement, and tells the user what happens next.

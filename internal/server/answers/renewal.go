@@ -99,7 +99,7 @@ func (a submission) parseCompletion(item *v1alpha1.WorkItem) (action.Complete, e
 // describeNextDateRefusal explains why an item cannot be renewed to the next due date.
 func describeNextDateRefusal(refused action.Result, zone *time.Location) error {
 	formatDay := func(at *metav1.Time) string { return at.In(zone).Format("2 January 2006") }
-	switch refused.Refusal {
+	switch refused.Refusal { //nolint:exhaustive // The other refusals are not about the date.
 	case action.NoDueTime:
 		return errors.New("this item has no due time to renew")
 	case action.GeneratedDueTime:

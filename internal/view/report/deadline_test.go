@@ -29,8 +29,9 @@ func (s story) snooze(when, until string) story {
 	return s.edit(when, func(item *v1alpha1.WorkItem) { deadline.SetSnooze(item, metaAt(until)) })
 }
 
-// reopen records an undo as the plugin and the pages do.
-func (s story) reopen(when string, undo func(*v1alpha1.WorkItem)) story {
+// reopen records an undo on 5 March, as the plugin and the pages do.
+func (s story) reopen(undo func(*v1alpha1.WorkItem)) story {
+	const when = "2026-03-05"
 	return s.edit(when, func(item *v1alpha1.WorkItem) {
 		undo(item)
 		deadline.Attribute(item, v1alpha1.ActionReopened, deadline.Author{By: "bob", Time: at(when)})
@@ -38,9 +39,9 @@ func (s story) reopen(when string, undo func(*v1alpha1.WorkItem)) story {
 }
 
 // reassignOften pushes the given number of actions into the history.
-func (s story) reassignOften(when string, count int) story {
+func (s story) reassignOften(count int) story {
 	for i := range count {
-		s.edit(when, func(item *v1alpha1.WorkItem) { item.Spec.Assignee = fmt.Sprint("user-", i) })
+		s.edit("2026-05-01", func(item *v1alpha1.WorkItem) { item.Spec.Assignee = fmt.Sprint("user-", i) })
 	}
 	return s
 }
@@ -53,19 +54,19 @@ func TestSpecFillsTheGapsOfAHistory(t *testing.T) {
 		want  []string
 	}{
 		"the renewal was dropped from the history": {
-			due().renew("2026-03-03", "2027-09-01").reassignOften("2026-05-01", history.MaxActions),
+			due().renew("2026-03-03", "2027-09-01").reassignOften(history.MaxActions),
 			[]string{"03-01 CompletedLate ada +2d"},
 		},
 		"only the completion was dropped": {
-			due().renew("2026-03-03", "2027-09-01").reassignOften("2026-05-01", history.MaxActions-1),
+			due().renew("2026-03-03", "2027-09-01").reassignOften(history.MaxActions - 1),
 			[]string{"03-01 CompletedLate ada +2d"},
 		},
 		"the completion of the current deadline was dropped": {
-			due().complete("2026-03-03", "ada", "").reassignOften("2026-05-01", history.MaxActions),
+			due().complete("2026-03-03", "ada", "").reassignOften(history.MaxActions),
 			[]string{"03-01 CompletedLate ada +2d"},
 		},
 		"the move was dropped from the history": {
-			due().reschedule("2026-03-03", "2027-09-01").reassignOften("2026-05-01", history.MaxActions), []string{"03-01 Rescheduled"},
+			due().reschedule("2026-03-03", "2027-09-01").reassignOften(history.MaxActions), []string{"03-01 Rescheduled"},
 		},
 		"moved, and the history is lost": {due().reschedule("2026-03-03", "2027-09-01").loseHistory(), []string{"03-01 Rescheduled"}},
 		"renewed twice, and the history is lost": {
@@ -112,14 +113,14 @@ func TestHistoryNamesWhatWasUndone(t *testing.T) {
 		want  []string
 	}{
 		"Snooze undone by bob": {
-			due().renew("2026-03-02", "2027-09-01").snooze("2026-03-03", "2026-04-01").reopen("2026-03-05", reopen), renewed,
+			due().renew("2026-03-02", "2027-09-01").snooze("2026-03-03", "2026-04-01").reopen(reopen), renewed,
 		},
-		"Acknowledgement released by bob": {acknowledged.reopen("2026-03-05", release), renewed},
+		"Acknowledgement released by bob": {acknowledged.reopen(release), renewed},
 		"Renewal undone by bob": {
-			due().renew("2026-03-02", "2027-09-01").reopen("2026-03-05", undoRenewal), []string{"03-01 Overdue +320d", "09-01 Rescheduled"},
+			due().renew("2026-03-02", "2027-09-01").reopen(undoRenewal), []string{"03-01 Overdue +320d", "09-01 Rescheduled"},
 		},
 		"Completion undone by bob": {
-			due().complete("2026-03-02", "ada", "").reopen("2026-03-05", reopen).reschedule("2026-03-06", "2027-09-01"),
+			due().complete("2026-03-02", "ada", "").reopen(reopen).reschedule("2026-03-06", "2027-09-01"),
 			[]string{"03-01 Rescheduled +5d", "09-01 Open"},
 		},
 	} {

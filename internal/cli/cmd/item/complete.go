@@ -163,7 +163,7 @@ func (o *completeOptions) describeApplied(item *v1alpha1.WorkItem, target action
 func (o *completeOptions) describeRefusal(item *v1alpha1.WorkItem, result action.Result) error {
 	now := o.Clock.Now()
 	due := result.OldDue
-	switch result.Refusal {
+	switch result.Refusal { //nolint:exhaustive // The other refusals belong to other actions.
 	case action.DoneByAnotherUser:
 		return fmt.Errorf("%s; use --take-over to replace the completion record", describeCompletion(deadline.LastCompletion(item), now))
 	case action.GeneratedDueTime:

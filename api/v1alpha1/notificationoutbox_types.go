@@ -3,9 +3,7 @@
 
 package v1alpha1
 
-import (
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-)
+import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 // OutboxPhase is the delivery phase of a NotificationOutbox. An empty phase means Pending.
 // +kubebuilder:validation:Enum=Pending;Sent;DeadLettered;Held;Superseded
@@ -104,6 +102,11 @@ type Payload struct {
 	// +optional
 	Entry *GroupEntry `json:"entry,omitempty"`
 
+	// ticket replaces the body if the notification's ticket already exists. It is set only for a Ticket
+	// provider with comments.
+	// +optional
+	Ticket *TicketPayload `json:"ticket,omitempty"`
+
 	// expressionError is the error from evaluating the provider's CEL expression for this event. If it
 	// is set, the body has the default format of the provider type.
 	// +optional
@@ -180,8 +183,8 @@ type NotificationOutboxSpec struct {
 	// +required
 	Payload Payload `json:"payload,omitzero"`
 
-	// payloadDigest is the digest of payload.body. Its format is `sha256:` followed by 64 lowercase
-	// hexadecimal digits.
+	// payloadDigest is the digest of payload.body and any bodies in payload.ticket, concatenated. Its
+	// format is `sha256:` followed by 64 lowercase hexadecimal digits.
 	// +required
 	// +kubebuilder:validation:MinLength=71
 	// +kubebuilder:validation:MaxLength=71

@@ -43,6 +43,9 @@ const (
 // contains the event's key and the error. That event was sent in the provider type's default format. The provider stays Ready.
 const ConditionExpressionFailed = "ExpressionFailed"
 
+// ConditionUpdatesSilent is True for a Ticket provider without spec.ticket.comment, whose updates notify no one. The provider stays Ready.
+const ConditionUpdatesSilent = "UpdatesSilent"
+
 // ConditionQuietHoursInvalid is True while spec.quiet is invalid. The message suggests a fix. The provider stays Ready, with the reason
 // ReasonQuietHoursInvalid.
 const ConditionQuietHoursInvalid = "QuietHoursInvalid"

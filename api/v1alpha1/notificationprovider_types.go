@@ -3,9 +3,7 @@
 
 package v1alpha1
 
-import (
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-)
+import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 // ProviderType is the type of service that a NotificationProvider sends to.
 // +kubebuilder:validation:Enum=Webhook;Slack;MicrosoftTeams;PagerDuty;Email;Ticket
@@ -592,8 +590,8 @@ type ProviderWaiting struct {
 // NotificationProviderStatus is the observed state of a NotificationProvider. Only the provider
 // controller writes it.
 type NotificationProviderStatus struct {
-	// conditions contains the Ready condition. Reconciling, Stalled, ExpressionFailed and
-	// QuietHoursInvalid are present only while they are True.
+	// conditions contains the Ready condition. Reconciling, Stalled, ExpressionFailed,
+	// QuietHoursInvalid and UpdatesSilent are present only while they are True.
 	// +optional
 	// +listType=map
 	// +listMapKey=type

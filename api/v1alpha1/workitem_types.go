@@ -120,6 +120,11 @@ type Clearing struct {
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	OutboxName string `json:"outboxName,omitempty"`
+
+	// ticket is what the notification does to the deadline's ticket: Update, Close or Reopen. It is set
+	// only for a Ticket provider with comments.
+	// +optional
+	Ticket TicketChange `json:"ticket,omitempty"`
 }
 
 // NotificationPhase is the delivery phase of a notification, as reported in the WorkItem status.
@@ -759,7 +764,7 @@ type WorkItemStatus struct {
 	EndedAcknowledgementDigest string `json:"endedAcknowledgementDigest,omitempty"`
 
 	// notifications contains one entry for each notification of the latest occurrence. Entries from
-	// earlier occurrences remain until their final phase is reported.
+	// earlier occurrences remain until their final phase is reported, or while a ticket needs them.
 	// +optional
 	// +listType=map
 	// +listMapKey=outboxName

@@ -180,14 +180,33 @@ spec:
                     maxLength: 1024
                     minLength: 1
                     type: string
+                  ticket:
+                    description: |-
+                      ticket replaces the body if the notification's ticket already exists. It is set only for a Ticket
+                      provider with comments.
+                    properties:
+                      comment:
+                        description: comment is the result of spec.ticket.comment.body.
+                        maxLength: 20480
+                        minLength: 1
+                        type: string
+                      update:
+                        description: update is the result of spec.ticket.updateBody.
+                          It is omitted if the expression failed.
+                        maxLength: 20480
+                        minLength: 1
+                        type: string
+                    required:
+                    - comment
+                    type: object
                 required:
                 - body
                 - format
                 type: object
               payloadDigest:
                 description: |-
-                  payloadDigest is the digest of payload.body. Its format is `sha256:` followed by 64 lowercase
-                  hexadecimal digits.
+                  payloadDigest is the digest of payload.body and any bodies in payload.ticket, concatenated. Its
+                  format is `sha256:` followed by 64 lowercase hexadecimal digits.
                 maxLength: 71
                 minLength: 71
                 type: string

@@ -1217,7 +1217,7 @@ spec:
               notifications:
                 description: |-
                   notifications contains one entry for each notification of the latest occurrence. Entries from
-                  earlier occurrences remain until their final phase is reported.
+                  earlier occurrences remain until their final phase is reported, or while a ticket needs them.
                 items:
                   description: |-
                     Intent records that one provider must be notified of one transition. The operator stores it in
@@ -1259,6 +1259,15 @@ spec:
                           - Rescheduled
                           - Snoozed
                           - Replaced
+                          type: string
+                        ticket:
+                          description: |-
+                            ticket is what the notification does to the deadline's ticket: Update, Close or Reopen. It is set
+                            only for a Ticket provider with comments.
+                          enum:
+                          - Update
+                          - Close
+                          - Reopen
                           type: string
                       required:
                       - reason

@@ -179,14 +179,33 @@ spec:
                     maxLength: 1024
                     minLength: 1
                     type: string
+                  ticket:
+                    description: |-
+                      ticket replaces the body if the notification's ticket already exists. It is set only for a Ticket
+                      provider with comments.
+                    properties:
+                      comment:
+                        description: comment is the result of spec.ticket.comment.body.
+                        maxLength: 20480
+                        minLength: 1
+                        type: string
+                      update:
+                        description: update is the result of spec.ticket.updateBody.
+                          It is omitted if the expression failed.
+                        maxLength: 20480
+                        minLength: 1
+                        type: string
+                    required:
+                    - comment
+                    type: object
                 required:
                 - body
                 - format
                 type: object
               payloadDigest:
                 description: |-
-                  payloadDigest is the digest of payload.body. Its format is `sha256:` followed by 64 lowercase
-                  hexadecimal digits.
+                  payloadDigest is the digest of payload.body and any bodies in payload.ticket, concatenated. Its
+                  format is `sha256:` followed by 64 lowercase hexadecimal digits.
                 maxLength: 71
                 minLength: 71
                 type: string
@@ -1825,13 +1844,39 @@ spec:
                 properties:
                   body:
                     description: |-
-                      body is a CEL expression over `event` that returns the JSON body of a request. Any reminder,
-                      overdue notification, escalation or repeat can be the one that creates the ticket. If evaluation
-                      fails, only the headline is sent, as the field title, and an Acknowledged or Cleared notification
-                      is dead-lettered. The maximum length is 4096 characters.
+                      body is a CEL expression over `event` that returns the JSON body that creates a ticket. Any reminder,
+                      overdue notification, escalation or repeat can be the one that creates it. If evaluation fails, only
+                      the default title is sent, as the field title. The maximum length is 4096 characters.
                     maxLength: 4096
                     minLength: 1
                     type: string
+                  comment:
+                    description: |-
+                      comment configures the comment that follows each update. Trackers notify no one of an edit, so
+                      without it, users learn only that a ticket was opened or closed. With it, onEnd defaults to Tell and
+                      onAcknowledge to Notify, and each delivery attempt counts as two requests for rateLimit.
+                    properties:
+                      body:
+                        description: |-
+                          body is a CEL expression over `event` that returns the JSON body of the comment. If evaluation
+                          fails, the default text is sent, as the field body. The maximum length is 4096 characters.
+                        maxLength: 4096
+                        minLength: 1
+                        type: string
+                      path:
+                        description: |-
+                          path is the last segment of the address URL/ID/PATH, to which the comment is sent with POST:
+                          comments for GitHub and Gitea, and notes for GitLab. Defaults to comments.
+                        maxLength: 64
+                        minLength: 1
+                        type: string
+                        x-kubernetes-validations:
+                        - message: path must be one segment of a URL (letters, digits,
+                            '-' and '_'), for example comments
+                          rule: self.matches('^[-_a-zA-Z0-9]+$')
+                    required:
+                    - body
+                    type: object
                   headers:
                     description: headers lists up to 32 additional headers for each
                       request, such as Authorization.
@@ -1934,6 +1979,23 @@ spec:
                     - message: idField must be the name of a top-level field (letters,
                         digits, '-' and '_'), for example number
                       rule: self.matches('^[-_a-zA-Z0-9]+$')
+                  previousURLs:
+                    description: |-
+                      previousURLs lists up to 8 former URLs of the same repository, for example from before it was
+                      renamed. The tickets that were created there are updated at the current URL, by the same IDs. Only
+                      the host and the path are compared, so omit any credential.
+                    items:
+                      description: TicketURL is an address at which tickets were created.
+                      maxLength: 2048
+                      minLength: 1
+                      type: string
+                      x-kubernetes-validations:
+                      - message: a previous URL must be an http or https URL without
+                          user information, a query or a fragment, for example https://api.github.com/repos/acme/old-name/issues
+                        rule: self.matches('^https?://[^/?#@ ]+(/[^?# ]*)?$') && isURL(self)
+                    maxItems: 8
+                    type: array
+                    x-kubernetes-list-type: set
                   proxy:
                     description: |-
                       proxy is Cluster to send requests through the HTTP proxy set by the --provider-proxy flag, or
@@ -2024,6 +2086,15 @@ spec:
                       reason: FieldValueRequired
                       rule: has(self.caSecretRef) || has(self.clientCertSecretRef)
                         || has(self.serverName)
+                  updateBody:
+                    description: |-
+                      updateBody is a CEL expression over `event` that returns the JSON body that updates a ticket. It
+                      should close the ticket if `event.data.deadlineEnded` is true, and open it otherwise. It requires
+                      comment. If omitted, body is used. If evaluation fails, an Acknowledged or Cleared notification is
+                      dead-lettered. The maximum length is 4096 characters.
+                    maxLength: 4096
+                    minLength: 1
+                    type: string
                   updateMethod:
                     description: 'updateMethod is the HTTP method that updates a ticket:
                       POST, PUT or PATCH. Defaults to PATCH.'
@@ -2036,7 +2107,7 @@ spec:
                     description: |-
                       url is the HTTP or HTTPS address at which tickets are created, for example
                       https://api.github.com/repos/acme/ops/issues. Set either url or urlFrom. If its host or path
-                      changes, the existing tickets are no longer updated.
+                      changes, the existing tickets are no longer updated, unless previousURLs lists the old URL.
                     maxLength: 2048
                     minLength: 1
                     type: string
@@ -2089,6 +2160,9 @@ spec:
                 - idField
                 type: object
                 x-kubernetes-validations:
+                - message: updateBody and comment must be set together; copy both
+                    from the sample for your tracker
+                  rule: has(self.updateBody) == has(self.comment)
                 - message: exactly one of url and urlFrom must be set; use urlFrom
                     if the URL contains a credential
                   rule: has(self.url) != has(self.urlFrom)
@@ -2676,8 +2750,8 @@ spec:
             properties:
               conditions:
                 description: |-
-                  conditions contains the Ready condition. Reconciling, Stalled, ExpressionFailed and
-                  QuietHoursInvalid are present only while they are True.
+                  conditions contains the Ready condition. Reconciling, Stalled, ExpressionFailed,
+                  QuietHoursInvalid and UpdatesSilent are present only while they are True.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -4114,7 +4188,7 @@ spec:
               notifications:
                 description: |-
                   notifications contains one entry for each notification of the latest occurrence. Entries from
-                  earlier occurrences remain until their final phase is reported.
+                  earlier occurrences remain until their final phase is reported, or while a ticket needs them.
                 items:
                   description: |-
                     Intent records that one provider must be notified of one transition. The operator stores it in
@@ -4156,6 +4230,15 @@ spec:
                           - Rescheduled
                           - Snoozed
                           - Replaced
+                          type: string
+                        ticket:
+                          description: |-
+                            ticket is what the notification does to the deadline's ticket: Update, Close or Reopen. It is set
+                            only for a Ticket provider with comments.
+                          enum:
+                          - Update
+                          - Close
+                          - Reopen
                           type: string
                       required:
                       - reason

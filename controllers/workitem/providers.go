@@ -66,7 +66,7 @@ func (p *reconciliation) capabilitiesOf(name string, found *v1alpha1.Notificatio
 			break
 		}
 	}
-	assumed.HasUnknownRecipients = !assumed.OpensIncidents
+	assumed.IsMissing = !assumed.OpensIncidents
 	return assumed
 }
 

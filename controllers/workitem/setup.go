@@ -171,7 +171,9 @@ func providerNames(obj client.Object) []string {
 	item := obj.(*v1alpha1.WorkItem)
 	names := lifecycle.ProviderNames(item)
 	for _, in := range item.Status.Notifications {
-		if intent.IsPending(in.Phase) && !slices.Contains(names, in.ProviderName) {
+		// A receipt may identify a ticket that must be closed when its provider is back.
+		needsProvider := intent.IsPending(in.Phase) || in.Receipt != ""
+		if needsProvider && !slices.Contains(names, in.ProviderName) {
 			names = append(names, in.ProviderName)
 		}
 	}

@@ -705,8 +705,8 @@ mutations:
 
   - name: deadlines-share-a-thread
     protects: [I13]
-    mechanism: each deadline has its own thread and ticket
-    change: next year's reminder reopens last year's ticket
+    mechanism: each deadline has its own thread
+    change: next year's reminder joins last year's thread
     file: internal/rules/intent/thread.go
     old: ' && a.Deadline == b.Deadline'
     new: ''
@@ -1332,7 +1332,7 @@ mutations:
 
   - name: ticket-creation-unordered
     protects: [I12]
-    mechanism: one notification at a time may create the ticket of an occurrence
+    mechanism: one notification at a time may create the ticket of a deadline
     change: the ordinary order applies before the ticket exists
     file: internal/rules/outbox/order.go
     old: 'FindTicket(f) == "" {'
@@ -1352,13 +1352,13 @@ mutations:
 
   - name: ticket-closing-superseded
     protects: [I9]
-    mechanism: the notifications of different occurrences do not replace each other in a tracker
-    change: the next occurrence's ticket supersedes the closing of the last one
+    mechanism: the notifications of different deadlines do not replace each other in a tracker
+    change: the next deadline's ticket supersedes the closing of the last one
     file: internal/rules/outbox/order.go
     old: isOtherTicket := HasTicket(ob) &&
     new: isOtherTicket := !HasTicket(ob) &&
     package: ./internal/rules/outbox
-    tests: ^TestNextOccurrenceDoesNotReplaceTheClosingOfATicket$
+    tests: ^TestNextDeadlineDoesNotReplaceTheClosingOfATicket$
 
   - name: ticket-receipt-pruned
     protects: [I15]

@@ -14,7 +14,7 @@ type Traits struct {
 	// OpensIncidents is true if each notification opens an incident, which stays open until it is resolved. The receiver
 	// deduplicates by the incident key.
 	OpensIncidents bool
-	// HasTickets is true if one notification of an occurrence creates a ticket, and the others update it.
+	// HasTickets is true if one notification of a deadline creates a ticket, and the others update it.
 	HasTickets bool
 	// WantsEveryEvent is true if the receiver is a program, for which a later notification does not replace an earlier one.
 	WantsEveryEvent bool
@@ -74,6 +74,11 @@ func AccountOf(p *v1alpha1.NotificationProvider) Account {
 // EditsMessages reports whether a provider's follow-ups replace earlier messages.
 func EditsMessages(p *v1alpha1.NotificationProvider) bool {
 	return p.Spec.Type == v1alpha1.ProviderSlack && p.Spec.Slack != nil && p.Spec.Slack.FollowUps == v1alpha1.SlackFollowUpsEdit
+}
+
+// CommentsOnTickets reports whether a provider adds a comment whenever it updates a ticket.
+func CommentsOnTickets(p *v1alpha1.NotificationProvider) bool {
+	return p.Spec.Type == v1alpha1.ProviderTicket && p.Spec.Ticket != nil && p.Spec.Ticket.Comment != nil
 }
 
 // readTicket returns the account of a Ticket provider. Such a provider has no field for its credential, so the last header

@@ -33,26 +33,30 @@ type Capabilities struct {
 	Quiet *v1alpha1.QuietHours
 	// HasTickets is true if a notification creates or updates a ticket.
 	HasTickets bool
+	// CommentsOnTickets is true if each update adds a comment, and the ticket stays open until its deadline ends.
+	CommentsOnTickets bool
 	// WasResolvedByDeletion is true if the item was deleted and has just been restored, and the deletion may have
 	// resolved an incident at this provider that the item still needs.
 	WasResolvedByDeletion bool
-	// HasUnknownRecipients is true if the provider may map assignees to recipients, but is missing, so the mapping is
-	// unknown.
-	HasUnknownRecipients bool
+	// IsMissing is true if the provider is missing and is not known to open incidents. It may map assignees to recipients,
+	// or keep tickets.
+	IsMissing bool
 }
 
-// CapabilitiesOf returns the capabilities of a provider. A provider that opens incidents or edits messages gets
-// follow-ups by default. spec.onEnd and spec.onAcknowledge override the default.
+// CapabilitiesOf returns the capabilities of a provider. A provider that opens incidents, edits messages or comments
+// on tickets gets follow-ups by default. spec.onEnd and spec.onAcknowledge override the default.
 func CapabilitiesOf(provider *v1alpha1.NotificationProvider) Capabilities {
 	traits := apiutil.TraitsOf(provider.Spec.Type)
 	editsMessages := apiutil.EditsMessages(provider)
-	followsUpByDefault := traits.OpensIncidents || editsMessages
+	commentsOnTickets := apiutil.CommentsOnTickets(provider)
+	followsUpByDefault := traits.OpensIncidents || editsMessages || commentsOnTickets
 	capabilities := Capabilities{
 		OpensIncidents:    traits.OpensIncidents,
 		UpdatesInPlace:    traits.HasTickets || editsMessages,
 		SendsResolved:     followsUpByDefault,
 		SendsAcknowledged: followsUpByDefault,
 		HasTickets:        traits.HasTickets,
+		CommentsOnTickets: commentsOnTickets,
 		Routing:           apiutil.RoutingOf(provider),
 		Quiet:             provider.Spec.Quiet,
 	}

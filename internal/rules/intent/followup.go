@@ -60,6 +60,9 @@ func ReferencedBy(intents []v1alpha1.Intent, in *v1alpha1.Intent) []*v1alpha1.In
 
 // RefersTo reports whether a follow-up updates this trigger. The follow-up must be an Acknowledged or a Cleared.
 func RefersTo(followUp, trigger *v1alpha1.Intent) bool {
+	if IsTicketChange(followUp) {
+		return IsSameTicket(followUp, trigger)
+	}
 	if trigger.ProviderName != followUp.ProviderName || trigger.Occurrence != followUp.Occurrence {
 		return false
 	}
@@ -73,7 +76,7 @@ func RefersTo(followUp, trigger *v1alpha1.Intent) bool {
 	return IsSameThread(followUp, trigger)
 }
 
-// HasClearing reports whether the trigger with this outbox name is followed by a Cleared that refers to it and satisfies
+// HasClearing reports whether the trigger with this outbox name is followed by a Cleared that withdraws it and satisfies
 // the predicate.
 func HasClearing(intents []v1alpha1.Intent, outboxName string, matches func(*v1alpha1.Intent) bool) bool {
 	index := slices.IndexFunc(intents, func(in v1alpha1.Intent) bool { return in.OutboxName == outboxName })
@@ -82,7 +85,7 @@ func HasClearing(intents []v1alpha1.Intent, outboxName string, matches func(*v1a
 	}
 	trigger := &intents[index]
 	return slices.ContainsFunc(intents[index+1:], func(later v1alpha1.Intent) bool {
-		return later.Transition == v1alpha1.TransitionCleared && RefersTo(&later, trigger) && matches(&later)
+		return WithdrawsTriggers(&later) && RefersTo(&later, trigger) && matches(&later)
 	})
 }
 

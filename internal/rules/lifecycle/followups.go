@@ -21,7 +21,7 @@ func reconcileFollowUps(f Facts, d Decision, intents []v1alpha1.Intent) []v1alph
 	for i := range intents {
 		in := &intents[i]
 		hasOutbox := f.Outboxes[in.OutboxName] != nil // A follow-up that has an outbox is left to the dispatcher.
-		if intent.IsFollowUp(in.Transition) && !hasOutbox {
+		if intent.IsFollowUp(in.Transition) && !intent.IsTicketChange(in) && !hasOutbox {
 			updateFollowUp(in, view.referencedBy(in), clearReason(f.Item, d))
 		}
 	}
@@ -82,13 +82,16 @@ func (v incidents) needsAcknowledged(item *v1alpha1.WorkItem, inc *incident) boo
 	}
 	// v has one entry for each notification to the provider. Only the last notification gets the follow-up, so that the
 	// provider gets a single message.
-	return v.findLastMessage(inc.trigger.ProviderName) == inc
+	return v.omitEarlierOccurrences(inc).findLastMessage(inc.trigger.ProviderName) == inc
 }
 
 // needsCleared reports whether an incident that should be resolved needs a new Cleared intent.
 func (v incidents) needsCleared(item *v1alpha1.WorkItem, d Decision, inc *incident) bool {
 	if !inc.provider.SendsResolved {
 		return false
+	}
+	if inc.provider.CommentsOnTickets {
+		return false // A ticket follows its deadline, not its notifications; see reconcileTickets.
 	}
 	// A superseded Cleared counts as recorded: either it is revived when needed, or a user has abandoned it. The exception
 	// is a Cleared that an older operator version superseded by mistake.
@@ -124,6 +127,11 @@ func (v incidents) needsSecondCleared(item *v1alpha1.WorkItem, d Decision, inc *
 	}
 	isLastMessage := v.findLastMessage(inc.trigger.ProviderName) == inc
 	return isLastMessage && inc.isSnoozeAnnounced()
+}
+
+// omitEarlierOccurrences drops the incidents of occurrences before that of inc, such as one that is kept for its ticket.
+func (v incidents) omitEarlierOccurrences(inc *incident) incidents {
+	return slices.DeleteFunc(slices.Clone(v), func(other *incident) bool { return other.trigger.Occurrence < inc.trigger.Occurrence })
 }
 
 // findLastMessage returns the notification to which a provider's follow-up message refers. That is the latest notification
@@ -183,17 +191,23 @@ func updateFollowUp(followUp *v1alpha1.Intent, referenced incidents, currentReas
 
 // newFollowUp returns a new Cleared or Acknowledged intent for an incident.
 func newFollowUp(f Facts, d Decision, transition v1alpha1.Transition, inc *incident, intents []v1alpha1.Intent) v1alpha1.Intent {
-	number := nextFollowUpNumber(intents, transition, inc.trigger)
-	followUp := intent.New(intent.Identity{
-		WorkItemName: f.Item.Name, WorkItemUID: f.Item.UID, Transition: transition, Detail: strconv.Itoa(number),
-		Occurrence: inc.trigger.Occurrence, Provider: inc.trigger.ProviderName,
-	}, f.Now)
-	followUp.Deadline = inc.trigger.Deadline
+	followUp := newNumberedFollowUp(f, transition, inc.trigger, intents)
 	if transition == v1alpha1.TransitionAcknowledged {
 		followUp.Acknowledges = inc.trigger.OutboxName
 	} else {
 		followUp.Cleared = newClearing(f.Item, d, inc)
 	}
+	return followUp
+}
+
+// newNumberedFollowUp returns a follow-up with an unused key, for the provider, occurrence and deadline of subject.
+func newNumberedFollowUp(f Facts, transition v1alpha1.Transition, subject *v1alpha1.Intent, intents []v1alpha1.Intent) v1alpha1.Intent {
+	number := nextFollowUpNumber(intents, transition, subject)
+	followUp := intent.New(intent.Identity{
+		WorkItemName: f.Item.Name, WorkItemUID: f.Item.UID, Transition: transition, Detail: strconv.Itoa(number),
+		Occurrence: subject.Occurrence, Provider: subject.ProviderName,
+	}, f.Now)
+	followUp.Deadline = subject.Deadline
 	return followUp
 }
 
@@ -259,9 +273,12 @@ func IsBlockedByTrigger(f Facts, in *v1alpha1.Intent) bool {
 	if !intent.IsFollowUp(in.Transition) {
 		return false
 	}
-	combined := delivery{isFinished: true} // plus clears isFinished as soon as one trigger is unfinished.
-	for _, trigger := range intent.ReferencedBy(f.Item.Status.Notifications, in) {
-		combined = combined.plus(newDelivery(trigger, f.Outboxes[trigger.OutboxName]))
+	triggers := sumDeliveries(f, intent.ReferencedBy(f.Item.Status.Notifications, in))
+	if !triggers.isFinished {
+		return true
 	}
-	return !combined.mayHaveArrived || !combined.isFinished
+	if intent.IsTicketChange(in) {
+		return !triggers.allowsChange(in.Cleared.Ticket)
+	}
+	return !triggers.mayHaveArrived
 }

@@ -34,6 +34,11 @@ type story struct {
 // tellStory applies steps such as "day:3 renew:375", whose numbers are days, and returns what the provider got.
 func tellStory(t *testing.T, provider intent.Capabilities, steps string) string {
 	t.Helper()
+	return strings.Join(runStory(t, provider, steps).received, ", ")
+}
+
+func runStory(t *testing.T, provider intent.Capabilities, steps string) *story {
+	t.Helper()
 	obj := wrappers.MakeWorkItem("renew", "ops").UID("uid-1").Due(minute(10 * day)).Obj()
 	obj.Spec.Notify = targets(pager)
 	obj.Spec.Reminders = []v1alpha1.Reminder{{Before: "7d"}}
@@ -46,7 +51,7 @@ func tellStory(t *testing.T, provider intent.Capabilities, steps string) string 
 			s.recordDeliveries()
 		}
 	}
-	return strings.Join(s.received, ", ")
+	return s
 }
 
 func (s *story) apply(t *testing.T, step string) {
@@ -61,6 +66,12 @@ func (s *story) apply(t *testing.T, step string) {
 		s.isDown = verb == "receiver-down"
 	case "manager-down", "manager-up":
 		s.isManagerDown = verb == "manager-down"
+	case "provider-missing":
+		s.capabilities[pager] = intent.Capabilities{IsMissing: true}
+	case "comments":
+		s.capabilities[pager] = trackerWithComments
+	case "collect":
+		clear(s.outboxes)
 	case "unreported":
 		s.item.Status.Notifications[0].Phase = v1alpha1.NotificationPending
 	case "restore":
@@ -100,6 +111,8 @@ func (s *story) edit(t *testing.T, verb string, at time.Time) {
 		deadline.Attribute(s.item, v1alpha1.ActionSnoozed, user)
 	case "sync":
 		s.item.Spec.DueTime = apiutil.Timestamp(at)
+	case "unnotify":
+		s.item.Spec.Notify = nil
 	case "source":
 		s.item.Labels = map[string]string{v1alpha1.LabelSource: "certificates"}
 	default:
@@ -236,10 +249,7 @@ func TestSnoozeBeforeTheDueTimeIsAnnouncedButClosesNoTicket(t *testing.T) {
 		"day:3 manager-down snooze:5 day:6 manager-up":         "Reminder#1, Reminder#1",
 		"day:3 manager-down restore snooze:5 day:6 manager-up": "Reminder#1, Reminder#1",
 	})
-	tracker := intent.CapabilitiesOf(&v1alpha1.NotificationProvider{
-		Spec: v1alpha1.NotificationProviderSpec{Type: v1alpha1.ProviderTicket, OnEnd: v1alpha1.EndTell},
-	})
-	checkStories(t, tracker, map[string]string{"day:3 snooze:5 day:5": "Reminder#1, Reminder#1"})
+	checkStories(t, trackerWithoutComments, map[string]string{"day:3 snooze:5 day:5": "Reminder#1, Reminder#1"})
 }
 
 func TestEarlyRenewalsDoNotGrowTheStatus(t *testing.T) {

@@ -61,7 +61,7 @@ type incident struct {
 }
 
 // delivery is the progress of one or more triggers.
-type delivery struct{ hasOutbox, mayHaveArrived, isSent, isFinished bool }
+type delivery struct{ hasOutbox, mayHaveArrived, isSent, hasReceipt, isFinished bool }
 
 // plus combines the progress of two triggers. The result is finished only if both are.
 func (d delivery) plus(other delivery) delivery {
@@ -69,6 +69,7 @@ func (d delivery) plus(other delivery) delivery {
 		hasOutbox:      d.hasOutbox || other.hasOutbox,
 		mayHaveArrived: d.mayHaveArrived || other.mayHaveArrived,
 		isSent:         d.isSent || other.isSent,
+		hasReceipt:     d.hasReceipt || other.hasReceipt,
 		isFinished:     d.isFinished && other.isFinished,
 	}
 }
@@ -77,8 +78,10 @@ func (d delivery) plus(other delivery) delivery {
 func newDelivery(in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox) delivery {
 	phase := PhaseOf(in, ob)
 	d := delivery{hasOutbox: ob != nil, isSent: phase == v1alpha1.NotificationSent, isFinished: !intent.IsPending(phase)}
+	d.hasReceipt = in.Receipt != ""
 	switch {
 	case ob != nil:
+		d.hasReceipt = ob.Status.Receipt != ""
 		d.mayHaveArrived = apiutil.MayHaveArrived(ob)
 	case in.PreviousKey != "":
 		d.mayHaveArrived = true // The intent comes from a backup, and may have been sent after the backup was taken.
@@ -86,6 +89,17 @@ func newDelivery(in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox) delivery 
 		d.mayHaveArrived = d.isFinished && !intent.WasNeverSent(in)
 	}
 	return d
+}
+
+// sumDeliveries returns the combined progress of the triggers among some intents.
+func sumDeliveries(f Facts, intents []*v1alpha1.Intent) delivery {
+	sum := delivery{isFinished: true} // plus clears isFinished as soon as one trigger is unfinished.
+	for _, in := range intents {
+		if !intent.IsFollowUp(in.Transition) {
+			sum = sum.plus(newDelivery(in, f.Outboxes[in.OutboxName]))
+		}
+	}
+	return sum
 }
 
 // observed returns the state that the incident will have at the receiver once its recorded notifications are delivered.
@@ -191,7 +205,7 @@ func (inc *incident) isWithdrawnBySnooze(f Facts, d Decision) bool {
 		return false
 	}
 	if inc.provider.HasTickets {
-		return false // A Cleared would close the ticket while the work is open.
+		return false // Without comments, a Cleared would close the ticket. With them, reconcileTickets announces the snooze.
 	}
 	current := deadline.Of(f.Item)
 	if current.IsSnoozedAt(f.Now) {
@@ -250,13 +264,24 @@ func appliedToStatus(st *v1alpha1.WorkItemStatus, trigger *v1alpha1.Intent) bool
 	return intent.IsOngoing(st, trigger.Occurrence)
 }
 
-// attach adds a follow-up to each incident that it refers to.
+// attach adds a follow-up to each incident that it updates.
 func (v incidents) attach(followUp *v1alpha1.Intent) {
 	for _, inc := range v {
-		if intent.RefersTo(followUp, inc.trigger) {
+		if inc.isUpdatedBy(followUp) {
 			inc.followUps = append(inc.followUps, followUp)
 		}
 	}
+}
+
+func (inc *incident) isUpdatedBy(followUp *v1alpha1.Intent) bool {
+	if !intent.RefersTo(followUp, inc.trigger) {
+		return false
+	}
+	if intent.IsTicketChange(followUp) {
+		// A ticket can have any number of changes. Only the one that withdraws the trigger is kept with it in the status.
+		return intent.WithdrawsTriggers(followUp) && !inc.has(v1alpha1.TransitionCleared)
+	}
+	return true
 }
 
 // referencedBy returns the incidents that a follow-up refers to.

@@ -32,6 +32,9 @@ type fataler interface {
 
 // world simulates an API server with one item, its outboxes and its providers, and the controllers that reconcile them.
 type world struct {
+	// tickets counts the created tickets, and ticketLog describes each request for one.
+	tickets      int
+	ticketLog    []string
 	now          time.Time
 	item         *v1alpha1.WorkItem
 	outboxes     map[string]*v1alpha1.NotificationOutbox

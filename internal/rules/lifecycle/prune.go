@@ -9,6 +9,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
 // maxFailedResolves limits how many failed resolves the status keeps, each with its trigger, so that they cannot fill the
@@ -21,17 +22,70 @@ const maxFormerDueTimes = 16
 // prune removes finished intents that are no longer needed, which bounds the size of the status. Call it after adding new
 // intents, because a new intent takes its sequence number from the old intents that prune may remove.
 func prune(f Facts, d Decision, intents []v1alpha1.Intent) []v1alpha1.Intent {
-	isNeededByIncident := findIncidentRecords(f, d, intents)
+	isNeeded := findIncidentRecords(f, d, intents)
+	for _, t := range listTickets(f, intents) {
+		for _, in := range t.findRecords(f, d, isNeeded) {
+			isNeeded[in] = true
+		}
+	}
 	var kept []v1alpha1.Intent
 	for i := range intents {
 		in := &intents[i]
-		canRemove := isReported(f, in) && !isNeededByIncident[in] && !hasLastNumber(d, in, intents[i+1:])
+		canRemove := isReported(f, in) && !isNeeded[in] && !hasLastNumber(d, in, intents[i+1:])
 		if !canRemove {
 			kept = append(kept, *in)
 		}
 	}
 	return kept
 }
+
+// findRecords returns the intents that the status must keep for a ticket, even if their occurrences have ended. isNeeded
+// has the intents that are kept for other reasons.
+func (t ticket) findRecords(f Facts, d Decision, isNeeded map[*v1alpha1.Intent]bool) []*v1alpha1.Intent {
+	var records []*v1alpha1.Intent
+	isListed := false
+	for _, in := range t {
+		if isReplayableFollowUp(f, in) {
+			records = append(records, in) // Its position shows whether a replay would overwrite a later update.
+			isListed = true
+		}
+		if isNeeded[in] || !isReported(f, in) {
+			isListed = true
+		}
+	}
+	if !isListed && !d.canReturnTo(t[0].Deadline) {
+		return nil
+	}
+	// The last receipt identifies the ticket. After it, the last Cleared gives the ticket's state, and the last
+	// TicketNotFound shows that the ticket is gone.
+	var hasCleared, hasNotFound bool
+	for _, in := range slices.Backward(t) {
+		if in.Receipt != "" {
+			return append(records, in)
+		}
+		if in.Cleared != nil && !hasCleared {
+			hasCleared = true
+			records = append(records, in)
+		}
+		if in.Reason == outcome.ReasonTicketNotFound && !hasNotFound {
+			hasNotFound = true
+			records = append(records, in)
+		}
+	}
+	if !isListed {
+		return nil // No ticket is known.
+	}
+	return records
+}
+
+func isReplayableFollowUp(f Facts, in *v1alpha1.Intent) bool {
+	hasFailed := in.Phase == v1alpha1.NotificationDeadLettered || in.Phase == v1alpha1.NotificationHeld
+	return hasFailed && intent.IsFollowUp(in.Transition) && f.Outboxes[in.OutboxName] != nil
+}
+
+// canReturnTo reports whether a deadline is the current one or can become so again. An item can return only to its previous
+// deadline, so the tickets and messages of earlier ones get no further update.
+func (d *Decision) canReturnTo(number int32) bool { return number >= d.Deadline-1 }
 
 // findIncidentRecords returns the set of intents that the status must keep because their incident is still needed. A
 // trigger and its follow-ups are kept together. The keys of the set are pointers into intents.
@@ -66,8 +120,7 @@ func (inc *incident) isCurrent(d Decision, later incidents) bool {
 	if inc.trigger.Occurrence < d.Occurrence {
 		return false
 	}
-	// An item can return only to its previous deadline, so the tickets of earlier ones get no further update.
-	canContinue := inc.trigger.Deadline >= d.Deadline-1
+	canContinue := d.canReturnTo(inc.trigger.Deadline)
 	return !inc.isObsolete(d, later) || (canContinue && inc.hasLastReceipt(later))
 }
 

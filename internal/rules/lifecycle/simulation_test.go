@@ -245,6 +245,9 @@ func (w *world) runUntilIdle(t *testing.T) (delivered []delivery, next time.Time
 				}
 				w.finish(in.OutboxName, v1alpha1.OutboxSent)
 				w.outboxes[in.OutboxName].Status.Attempts = 1
+				if outbox.HasTicket(ob) {
+					w.outboxes[in.OutboxName].Status.Receipt = w.findOrCreateTicket(f)
+				}
 				w.applyToPager(&in)
 				delivered = append(delivered, delivery{provider: in.ProviderName, what: describeIntent(&in)})
 				busy = true
@@ -283,6 +286,10 @@ func (w *world) provider(name string) *v1alpha1.NotificationProvider {
 		w.specs[name] = wrappers.MakeProvider(name, "ops").Obj()
 		if w.capabilities[name].OpensIncidents {
 			w.specs[name].Spec.Type, w.specs[name].Spec.OnEnd = v1alpha1.ProviderPagerDuty, v1alpha1.EndTell
+		}
+		if w.capabilities[name].HasTickets {
+			w.specs[name].Spec.Type = v1alpha1.ProviderTicket
+			w.specs[name].Spec.OnEnd = v1alpha1.EndTell
 		}
 	}
 	w.specs[name].Spec.Recipients = w.capabilities[name].Routing.Recipients

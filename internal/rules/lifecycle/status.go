@@ -232,6 +232,7 @@ func buildIntents(f Facts, d Decision, syncOutboxes bool) []v1alpha1.Intent {
 	markReplaced(intents)
 
 	intents = reconcileFollowUps(f, d, intents)
+	intents = reconcileTickets(f, d, intents)
 	orderEndedDeadlineFirst(d, intents[firstNew:])
 	markWithdrawn(intents)
 	rekeyRestored(f.Item, intents) // An intent that was revived above may still have its key from before a restore.

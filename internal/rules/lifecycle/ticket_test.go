@@ -6,12 +6,14 @@ package lifecycle_test
 import (
 	"slices"
 	"strconv"
+	"strings"
 	"testing"
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
@@ -34,5 +36,92 @@ func TestPruningKeepsTheLastReceiptOfATicket(t *testing.T) {
 	kept := lifecycle.NextStatus(lifecycle.Facts{Item: item, Now: now, Providers: providers}, lifecycle.Evaluate(item, providers, now)).Status.Notifications
 	if !slices.EqualFunc(kept, []int{2, 3}, func(in v1alpha1.Intent, n int) bool { return intent.SequenceNumber(&in) == n }) {
 		t.Errorf("got %+v, want the last two repeats", kept)
+	}
+}
+
+var (
+	trackerWithComments = intent.CapabilitiesOf(&v1alpha1.NotificationProvider{Spec: v1alpha1.NotificationProviderSpec{
+		Type: v1alpha1.ProviderTicket, Ticket: &v1alpha1.TicketProvider{Comment: &v1alpha1.TicketComment{}},
+	}})
+	trackerWithoutComments = intent.CapabilitiesOf(&v1alpha1.NotificationProvider{Spec: v1alpha1.NotificationProviderSpec{
+		Type: v1alpha1.ProviderTicket, OnEnd: v1alpha1.EndTell,
+	}})
+)
+
+// findOrCreateTicket logs the delivery of an outbox, and returns the number of its ticket.
+func (w *world) findOrCreateTicket(f outbox.Facts) string {
+	number := outbox.FindTicket(f)
+	if number == "" {
+		w.tickets++
+		number = strconv.Itoa(w.tickets)
+	}
+	in := outbox.FindIntent(f)
+	name := string(in.Transition)
+	if in.Cleared != nil {
+		name = string(in.Cleared.Ticket) + string(in.Cleared.Reason)
+	}
+	w.ticketLog = append(w.ticketLog, name+"#"+number)
+	return number
+}
+
+func checkTickets(t *testing.T, provider intent.Capabilities, stories map[string]string) {
+	t.Helper()
+	for steps, want := range stories {
+		if got := strings.Join(runStory(t, provider, steps).ticketLog, " "); got != want {
+			t.Errorf("%s:\n got %s\nwant %s", steps, got, want)
+		}
+	}
+}
+
+func TestTicketIsOpenWhileItsDeadlineLasts(t *testing.T) {
+	t.Parallel()
+	checkTickets(t, trackerWithComments, map[string]string{
+		"move:12 snooze:1 complete":                         "",
+		"day:3 move:9 day:9":                                "Reminder#1 UpdateRescheduled#1 Overdue#1",
+		"day:3 move:20 complete":                            "Reminder#1 UpdateRescheduled#1 CloseCompleted#1",
+		"day:3 snooze:5 day:5":                              "Reminder#1 UpdateSnoozed#1 Reminder#1",
+		"day:10 move:9":                                     "Overdue#1 UpdateRescheduled#1",
+		"day:10 snooze:12 collect day:12":                   "Overdue#1 UpdateSnoozed#1 Overdue#1",
+		"day:10 snooze:12 renew:375 day:368":                "Overdue#1 UpdateSnoozed#1 CloseCompleted#1 Reminder#2",
+		"day:10 move:20 sync:375 day:368":                   "Overdue#1 UpdateRescheduled#1 CloseRescheduled#1 Reminder#2",
+		"day:3 source sync:20 day:13":                       "Reminder#1 CloseRescheduled#1 Reminder#2",
+		"day:10 complete collect reopen":                    "Overdue#1 CloseCompleted#1 Overdue#1",
+		"day:10 unnotify complete reopen":                   "Overdue#1 CloseCompleted#1 ReopenRescheduled#1",
+		"day:10 complete sync:375":                          "Overdue#1 CloseCompleted#1",
+		"day:10 renew:20 day:13 undo":                       "Overdue#1 CloseCompleted#1 Reminder#2 CloseRescheduled#2 Overdue#1",
+		"receiver-down day:10 move:9 receiver-up":           "Overdue#1 UpdateRescheduled#1",
+		"receiver-down day:10 complete receiver-up":         "",
+		"day:10 collect provider-missing complete comments": "Overdue#1 CloseCompleted#1",
+		"day:10 collect provider-missing renew:20 comments": "Overdue#1 CloseCompleted#1",
+	})
+}
+
+func TestProviderWithoutCommentsReopensTheSameTicket(t *testing.T) {
+	t.Parallel()
+	checkTickets(t, trackerWithoutComments, map[string]string{
+		"day:10 snooze:12 collect day:12":     "Overdue#1 Snoozed#1 Overdue#1",
+		"day:10 snooze:12 older-write day:12": "Overdue#1 Snoozed#1 Overdue#1",
+		"day:10 move:20 move:21 day:14":       "Overdue#1 Rescheduled#1 Reminder#1",
+		"day:10 renew:20 day:13":              "Overdue#1 Completed#1 Reminder#2",
+		// Enabling comments announces nothing from the past.
+		"day:10 snooze:12 older-write comments": "Overdue#1 Snoozed#1",
+		"day:10 renew:20 comments":              "Overdue#1 Completed#1",
+		"day:10 older-write comments complete":  "Overdue#1 CloseCompleted#1",
+	})
+}
+
+func TestChangesOfATicketDoNotGrowTheStatus(t *testing.T) {
+	t.Parallel()
+	for _, round := range []string{"snooze:N", "snooze:N day:N", "move:N", "complete reopen", "renew:N day:N"} {
+		for _, start := range []string{"day:10", "day:10 unnotify"} {
+			steps := []string{start}
+			for n := 11; n < 35; n++ {
+				steps = append(steps, strings.ReplaceAll(round, "N", strconv.Itoa(n)))
+			}
+			kept := runStory(t, trackerWithComments, strings.Join(steps, " ")).item.Status.Notifications
+			if len(kept) > 6 {
+				t.Errorf("%s, then %s repeatedly: got %d notifications in the status, want at most 6", start, round, len(kept))
+			}
+		}
 	}
 }

@@ -47,13 +47,13 @@ func IsRenewedBySnooze(ob *v1alpha1.NotificationOutbox) bool {
 
 // decisionAdvice returns the commands that a user can run after the retries of an outbox have stopped, as a suffix for its
 // message. It returns "" if there is no such advice for the reason.
-func decisionAdvice(ob *v1alpha1.NotificationOutbox, reason string) string {
+func decisionAdvice(ob *v1alpha1.NotificationOutbox, st *v1alpha1.NotificationOutboxStatus, reason string) string {
 	replay := "; to send the notification again, run `" + ReplayCommand(ob) + "`"
 	switch reason {
 	case v1alpha1.ReasonDeadlineExceeded:
 		return replay
 	case v1alpha1.ReasonAmbiguousOutcome, v1alpha1.ReasonDuplicateLimitReached:
-		if HasTicket(ob) {
+		if HasTicket(ob) && st.Receipt == "" {
 			// If the user marked the outbox as sent, the operator would still lack the ticket's ID for later updates.
 			return "; close the ticket if it exists, and run `" + ReplayCommand(ob) + "`"
 		}

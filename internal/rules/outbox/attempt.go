@@ -149,6 +149,9 @@ func RecordOutcome(
 		return st
 	}
 
+	if res.IsComment {
+		st.Receipt = res.Receipt // The ticket was updated, and only the comment is missing.
+	}
 	reason := res.Reason
 	mayBeDuplicated := res.Class == outcome.Ambiguous && !res.IsIdempotent // The update of a ticket is idempotent.
 	// After a permanent rejection, such as HTTP 400, FollowRetry does not mean a retry yet. It means that it is still
@@ -165,7 +168,7 @@ func RecordOutcome(
 	case res.Follow == outcome.FollowDeadLetter:
 		finish(&ob.Spec, &st, v1alpha1.OutboxDeadLettered, provider, now)
 		message += rejectionAdvice(ob, res)
-	case mayBeDuplicated && provider.Spec.OnAmbiguous == v1alpha1.AmbiguousHold:
+	case mayBeDuplicated && !res.IsComment && provider.Spec.OnAmbiguous == v1alpha1.AmbiguousHold:
 		finish(&ob.Spec, &st, v1alpha1.OutboxHeld, provider, now)
 		reason = v1alpha1.ReasonAmbiguousOutcome
 	case mayBeDuplicated && hasReachedDuplicateLimit(&st, provider):
@@ -181,7 +184,7 @@ func RecordOutcome(
 			message += timeoutAdvice(provider)
 		}
 	}
-	setDelivered(&st, metav1.ConditionFalse, reason, message+decisionAdvice(ob, reason), ob.Generation, now)
+	setDelivered(&st, metav1.ConditionFalse, reason, message+decisionAdvice(ob, &st, reason), ob.Generation, now)
 	return st
 }
 

@@ -39,7 +39,7 @@ func New(item *v1alpha1.WorkItem, notification *v1alpha1.Intent, payload v1alpha
 			PreviousKey:     notification.PreviousKey,
 			TransitionTime:  notification.TransitionTime,
 			Payload:         payload,
-			PayloadDigest:   apiutil.Hash(payload.Body),
+			PayloadDigest:   hashPayload(&payload),
 		},
 	}
 }
@@ -64,5 +64,14 @@ func isWellFormed(ob *v1alpha1.NotificationOutbox) bool {
 	if id.Name() != ob.Name || id.Key() != ob.Spec.IdempotencyKey {
 		return false
 	}
-	return apiutil.Hash(ob.Spec.Payload.Body) == ob.Spec.PayloadDigest
+	return hashPayload(&ob.Spec.Payload) == ob.Spec.PayloadDigest
+}
+
+// hashPayload returns the digest of all bodies in a payload. Version 2d021a5c hashes only the first. It therefore refuses an
+// outbox with a comment, instead of sending the body for a new ticket as a silent update.
+func hashPayload(payload *v1alpha1.Payload) string {
+	if ticket := payload.Ticket; ticket != nil {
+		return apiutil.Hash(payload.Body + ticket.Update + ticket.Comment)
+	}
+	return apiutil.Hash(payload.Body)
 }

@@ -39,7 +39,7 @@ type sibling struct {
 // listSiblings returns the notifications of the outbox's item to the outbox's provider, oldest first. The list includes the
 // outbox itself, at ownIndex.
 //
-// ownIndex is -1 if the outbox is exempt from ordering: a user has replayed it, the item does not list it, or sharesQueue
+// ownIndex is -1 if the outbox is exempt from ordering: it skips the queue, the item does not list it, or sharesQueue
 // excludes it.
 func listSiblings(f Facts) (siblings []sibling, ownIndex int) {
 	if f.Item == nil {
@@ -60,10 +60,15 @@ func listSiblings(f Facts) (siblings []sibling, ownIndex int) {
 		}
 		siblings = append(siblings, s)
 	}
-	// The status is not always oldest first. If one write starts occurrence 2 and clears occurrence 1, it lists the Cleared last.
-	slices.SortStableFunc(siblings, func(a, b sibling) int { return cmp.Compare(a.Occurrence, b.Occurrence) })
-	ownIndex = slices.IndexFunc(siblings, func(s sibling) bool { return s.OutboxName == f.Outbox.Name && !s.isReplayed() })
+	sortByOccurrence(siblings)
+	ownIndex = slices.IndexFunc(siblings, func(s sibling) bool { return s.OutboxName == f.Outbox.Name && !s.skipsQueue() })
 	return siblings, ownIndex
+}
+
+// sortByOccurrence puts siblings from the status in order, oldest first. If one write starts occurrence 2 and clears
+// occurrence 1, the status lists the Cleared last.
+func sortByOccurrence(siblings []sibling) {
+	slices.SortStableFunc(siblings, func(a, b sibling) int { return cmp.Compare(a.Occurrence, b.Occurrence) })
 }
 
 // sharesQueue reports whether a notification of the same item is in the same queue as an outbox, whose intent is own. An
@@ -77,7 +82,7 @@ func sharesQueue(ob *v1alpha1.NotificationOutbox, own, notification *v1alpha1.In
 	}
 	// Each ticket has its own queue. In a shared queue, the notification that opens the next ticket would supersede the one
 	// that closes the previous ticket.
-	isOtherTicket := HasTicket(ob) && !intent.IsSameThread(notification, own)
+	isOtherTicket := HasTicket(ob) && !intent.IsSameTicket(notification, own)
 	return !isOtherTicket
 }
 
@@ -106,6 +111,10 @@ func (s sibling) result() (v1alpha1.NotificationPhase, string) {
 // isReplayed reports whether a user has replayed a sibling. It is also true after MarkSent or Abandon, but the sibling has
 // then finished.
 func (s sibling) isReplayed() bool { return s.outbox != nil && s.outbox.Status.Decision != nil }
+
+// skipsQueue reports whether a sibling is a replay that is sent at once. A replay to a ticket waits for its turn, because it
+// could otherwise overwrite a later update that is in flight.
+func (s sibling) skipsQueue() bool { return s.isReplayed() && !HasTicket(s.outbox) }
 
 // isDelivered reports whether a sibling counts as delivered. A Held sibling counts too, because it may have arrived and its
 // provider wants no duplicates. So does one that was dead-lettered after it had reached some of its recipients.
@@ -145,6 +154,9 @@ func checkReplaced(f Facts) (Decision, bool) {
 		return Decision{}, false
 	}
 	self := siblings[ownIndex]
+	if self.isReplayed() {
+		return Decision{}, false // checkTicketReplay decides.
+	}
 	outdated := finishAs(v1alpha1.OutboxSuperseded, v1alpha1.ReasonOutdated)
 	if self.isReplaceable(f.Outbox.Spec.Payload.Format) && slices.ContainsFunc(siblings[ownIndex+1:], self.isReplacedBy) {
 		return outdated, true
@@ -252,8 +264,8 @@ func shouldWaitFor(f Facts, ahead sibling) (until time.Time, isAwaited bool) {
 		until = earliestCreation(f, ahead).Add(creationGrace)
 		return until, f.Now.Before(until) && isOutboxExpected(f, ahead.Intent)
 	}
-	if ahead.isReplayed() {
-		return time.Time{}, false // A replay is exempt from ordering.
+	if ahead.skipsQueue() {
+		return time.Time{}, false
 	}
 	if canOvertake(f.Outbox, ahead.outbox) {
 		return time.Time{}, false

@@ -11,23 +11,32 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/conditions"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-// HasTicket reports whether an outbox creates or updates the ticket of its thread.
+// HasTicket reports whether an outbox creates or updates the ticket of its deadline.
 func HasTicket(ob *v1alpha1.NotificationOutbox) bool {
 	return apiutil.TraitsOf(ob.Spec.Payload.Format).HasTickets
 }
 
-// FindTicket returns the receipt of the ticket that an outbox updates. It returns "" if the thread has no ticket at the
+// MayHaveCreatedTicket reports whether an outbox is held after an attempt to create a ticket, whose ID is thus unknown.
+func MayHaveCreatedTicket(ob *v1alpha1.NotificationOutbox) bool {
+	return HasTicket(ob) && ob.Status.Phase == v1alpha1.OutboxHeld && ob.Status.Receipt == ""
+}
+
+// FindTicket returns the receipt of the ticket that an outbox updates. It returns "" if the deadline has no ticket at the
 // provider's current URL, or if the provider does not keep tickets.
 func FindTicket(f Facts) string {
 	if !HasTicket(f.Outbox) {
 		return ""
 	}
-	// A thread can have several tickets, for example after a change of the provider's URL. The candidates are listed
+	// A deadline can have several tickets, for example after a change of the provider's URL. The candidates are listed
 	// in order of preference: the ticket that the payload names, and then the others from newest to oldest.
 	receipts := []string{f.Outbox.Spec.Payload.ReplyTo}
 	for _, s := range slices.Backward(listTicketSiblings(f)) {
+		if _, reason := s.result(); reason == outcome.ReasonTicketNotFound && s.Occurrence < f.Outbox.Spec.Occurrence {
+			break // The ticket was deleted or transferred. An item that becomes overdue again gets a new one.
+		}
 		receipts = append(receipts, s.Receipt)
 		if s.outbox != nil {
 			receipts = append(receipts, s.outbox.Status.Receipt) // The item may not have copied it yet.
@@ -51,7 +60,7 @@ func listTicketSiblings(f Facts) []sibling {
 	var siblings []sibling
 	for i := range f.Item.Status.Notifications {
 		notification := &f.Item.Status.Notifications[i]
-		if !intent.IsSameThread(notification, own) {
+		if !intent.IsSameTicket(notification, own) {
 			continue
 		}
 		ob := f.Outbox
@@ -63,14 +72,15 @@ func listTicketSiblings(f Facts) []sibling {
 		}
 		siblings = append(siblings, sibling{Intent: notification, outbox: ob})
 	}
+	sortByOccurrence(siblings)
 	return siblings
 }
 
-// checkTicketCreation lets only one notification at a time try to create the ticket of a thread, because two requests
+// checkTicketCreation lets only one notification at a time try to create the ticket of a deadline, because two requests
 // would create two tickets. The caller must have found that the ticket does not exist yet.
 //
-// The siblings are the item's other notifications in the same thread. f.Outbox waits for one that is
-// Held, or whose turn comes first, for example because its request is in flight. Even a replay waits for its turn.
+// The siblings are the item's other notifications for the same ticket. f.Outbox may wait for one that is
+// Held, and waits for one whose turn comes first, for example because its request is in flight. Even a replay waits for its turn.
 func checkTicketCreation(f Facts) (Decision, bool) {
 	siblings := listTicketSiblings(f)
 	// ownIndex is -1 if the item no longer lists the outbox. No sibling then counts as older.
@@ -79,10 +89,7 @@ func checkTicketCreation(f Facts) (Decision, bool) {
 		if i == ownIndex {
 			continue
 		}
-		// A Held sibling may have created the ticket, so f.Outbox waits for a user's decision on that sibling. A replay of
-		// f.Outbox, which sets Status.Decision, skips only this wait: the user has accepted the risk of a second ticket.
-		isHeld := other.outbox != nil && other.outbox.Status.Phase == v1alpha1.OutboxHeld
-		if isHeld && f.Outbox.Status.Decision == nil {
+		if awaitsDecisionOn(f.Outbox, other) {
 			return blockWith(CauseFailingSibling, conditions.AwaitingTicketDecision.With(other.OutboxName)), true
 		}
 		isOlder := i < ownIndex
@@ -91,6 +98,40 @@ func checkTicketCreation(f Facts) (Decision, bool) {
 			// f.Outbox, although f.Outbox only waits for the ticket.
 			cause := classifySiblingWait(f, other, false)
 			return WaitFor(cause, until).WithMessage(conditions.AwaitingOtherOutbox.With(other.OutboxName)), true
+		}
+	}
+	return Decision{}, false
+}
+
+// awaitsDecisionOn reports whether an outbox waits for a user's decision on a sibling that may have created the ticket.
+func awaitsDecisionOn(ob *v1alpha1.NotificationOutbox, other sibling) bool {
+	if other.outbox == nil || !MayHaveCreatedTicket(other.outbox) {
+		return false
+	}
+	if ob.Status.Decision != nil {
+		return false // The user who replayed ob has accepted the risk of a second ticket.
+	}
+	if intent.IsFollowUp(ob.Spec.Transition) {
+		return true // It needs the ticket.
+	}
+	if other.Occurrence != ob.Spec.Occurrence {
+		return false
+	}
+	// A missed deadline without a ticket is worse than a second ticket, so a held reminder blocks only other reminders.
+	return other.Transition != v1alpha1.TransitionReminder || ob.Spec.Transition == v1alpha1.TransitionReminder
+}
+
+// checkTicketReplay supersedes a replay that would overwrite what a later notification has written to the ticket.
+func checkTicketReplay(f Facts) (Decision, bool) {
+	if !HasTicket(f.Outbox) || f.Outbox.Status.Decision == nil {
+		return Decision{}, false
+	}
+	for _, s := range slices.Backward(listTicketSiblings(f)) {
+		if s.outbox == f.Outbox || s.TransitionTime.Before(f.Outbox.Spec.TransitionTime) {
+			break // The time decides if the item no longer lists the outbox.
+		}
+		if phase, reason := s.result(); phase == v1alpha1.NotificationSent && reason != v1alpha1.ReasonMarkedSent {
+			return finishAs(v1alpha1.OutboxSuperseded, v1alpha1.ReasonOutdated), true
 		}
 	}
 	return Decision{}, false

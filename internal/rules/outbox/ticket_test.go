@@ -79,14 +79,16 @@ func TestOneNotificationAtATimeMayCreateTheTicket(t *testing.T) {
 	}
 }
 
-func TestNextOccurrenceDoesNotReplaceTheClosingOfATicket(t *testing.T) {
+func TestNextDeadlineDoesNotReplaceTheClosingOfATicket(t *testing.T) {
 	t.Parallel()
 	s := newSiblings(v1alpha1.ProviderTicket)
 	cleared := s.add(v1alpha1.TransitionCleared)
 	cleared.Spec.Payload.ReplyTo = "17"
 	s.attempt(cleared, 500)
-	if got := outbox.FindTicket(s.facts(s.addLater(v1alpha1.TransitionOverdue))); got != "" {
-		t.Errorf("the next occurrence uses the ticket %s", got)
+	next := s.addLater(v1alpha1.TransitionOverdue)
+	s.numberDeadlines(1, 2)
+	if got := outbox.FindTicket(s.facts(next)); got != "" {
+		t.Errorf("the next deadline uses the ticket %s", got)
 	}
 	if got := s.run(5*time.Minute, func(int) int { return 200 }); got != "1 0" {
 		t.Errorf("%q were delivered, want both", got)
@@ -131,5 +133,91 @@ func TestFollowUpFindsTheTicketAtTheCurrentURL(t *testing.T) {
 		if got := outbox.FindTicket(f); got != want {
 			t.Errorf("at the %s URL, the ticket is %q, want %q", valid, got, want)
 		}
+	}
+}
+
+// numberDeadlines assigns the notifications to deadlines. The last is the item's current one.
+func (s *siblings) numberDeadlines(numbers ...int32) {
+	for i, number := range numbers {
+		s.item.Status.Notifications[i].Deadline = number
+		s.item.Status.Deadline = number
+	}
+}
+
+func TestRetriedClosingDoesNotFollowTheReopening(t *testing.T) {
+	t.Parallel()
+	s := newSiblings(v1alpha1.ProviderTicket)
+	s.attempt(s.add(v1alpha1.TransitionCleared), 500)
+	s.addLater(v1alpha1.TransitionOverdue)
+	s.numberDeadlines(1, 1)
+	s.item.Status.Notifications[0].Receipt = "17"
+	if got := s.run(5*time.Minute, func(int) int { return 200 }); got != "1" {
+		t.Errorf("%q were delivered, want only the overdue notification", got)
+	}
+}
+
+func TestHeldReminderNeitherBlocksNorOverwritesTheOverdueNotification(t *testing.T) {
+	t.Parallel()
+	s := newSiblings(v1alpha1.ProviderTicket)
+	s.provider.Spec.OnAmbiguous = v1alpha1.AmbiguousHold
+	reminder := s.add(v1alpha1.TransitionReminder)
+	s.attempt(reminder, 502)
+	overdue := s.addLater(v1alpha1.TransitionOverdue)
+	if got := s.run(time.Minute, func(int) int { return 200 }); got != "1" {
+		t.Fatalf("%q were delivered, want the overdue notification", got)
+	}
+	overdue.Status.Receipt = "17"
+	reminder.Status = outbox.RecordDecision(reminder, s.provider, nil, v1alpha1.Decision{Action: v1alpha1.DecisionReplay}, s.now)
+	if d := outbox.Decide(s.facts(reminder)); d.Reason != v1alpha1.ReasonOutdated {
+		t.Errorf("the replay got %+v, want it to be outdated", d)
+	}
+}
+
+func TestReplayToATicketWaitsForALaterNotification(t *testing.T) {
+	t.Parallel()
+	s := newSiblings(v1alpha1.ProviderTicket)
+	first := s.add(v1alpha1.TransitionOverdue)
+	s.item.Status.Notifications[0].Receipt = "17"
+	s.attempt(first, 400)
+	s.addLater(v1alpha1.TransitionEscalated)
+	first.Status = outbox.RecordDecision(first, s.provider, nil, v1alpha1.Decision{Action: v1alpha1.DecisionReplay}, s.now)
+	if d := outbox.Decide(s.facts(first)); d.Action != outbox.Wait {
+		t.Errorf("the replay got %+v, want it to wait", d)
+	}
+}
+
+func TestNextOccurrenceReplacesADeletedTicket(t *testing.T) {
+	t.Parallel()
+	for reason, want := range map[string]string{outcome.ReasonRefused: "17", outcome.ReasonTicketNotFound: ""} {
+		s := newSiblings(v1alpha1.ProviderTicket)
+		s.add(v1alpha1.TransitionCleared).Status.Receipt = "17"
+		s.add(v1alpha1.TransitionCleared).Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionDelivered, Reason: reason}}
+		overdue := s.addLater(v1alpha1.TransitionOverdue)
+		s.numberDeadlines(1, 1, 1)
+		if got := outbox.FindTicket(s.facts(overdue)); got != want {
+			t.Errorf("after %s, the ticket is %q, want %q", reason, got, want)
+		}
+	}
+}
+
+func TestLostCommentsAreRetriedUpToTheDuplicateLimitAndBlockNothing(t *testing.T) {
+	t.Parallel()
+	s := newSiblings(v1alpha1.ProviderTicket)
+	s.provider.Spec.OnAmbiguous = v1alpha1.AmbiguousHold
+	s.provider.Spec.Idempotency.Mode = v1alpha1.IdempotencyNone
+	ob := s.add(v1alpha1.TransitionOverdue)
+	lost := outcome.NoResponse(outcome.ReasonConnectionLost, "reset")
+	lost.IsComment = true
+	lost.Receipt = "17"
+	for attempt := 1; attempt <= 5; attempt++ {
+		var start outbox.RunningAttempt
+		ob.Status, start = outbox.BeginAttempt(ob, s.provider, nil, "a", s.now)
+		ob.Status = outbox.RecordOutcome(ob, s.provider, start, lost, s.now, s.now)
+		if isHeld := ob.Status.Phase == v1alpha1.OutboxHeld; isHeld != (attempt == 5) {
+			t.Fatalf("the phase is %s after attempt %d, want Held only after the fifth", ob.Status.Phase, attempt)
+		}
+	}
+	if d := outbox.Decide(s.facts(s.addLater(v1alpha1.TransitionEscalated))); d.Action != outbox.Attempt {
+		t.Errorf("the escalation got %+v, want an attempt", d)
 	}
 }

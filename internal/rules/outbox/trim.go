@@ -36,7 +36,7 @@ func dropPayload(ob *v1alpha1.NotificationOutbox) {
 		ob.Spec.TransitionTime = &metav1.Time{Time: at} // An older version stored it only in the body.
 	}
 	// isWellFormed compares the body with its digest, so the digest must change with the body.
-	if apiutil.Hash(ob.Spec.Payload.Body) == ob.Spec.PayloadDigest {
+	if hashPayload(&ob.Spec.Payload) == ob.Spec.PayloadDigest {
 		ob.Spec.PayloadDigest = emptyDigest
 	} else {
 		ob.Spec.PayloadDigest = "" // The stored body did not match its digest, so the empty body must not match either.
@@ -44,6 +44,7 @@ func dropPayload(ob *v1alpha1.NotificationOutbox) {
 	ob.Spec.Payload.Body = ""
 	ob.Spec.Payload.ContentType = ""
 	ob.Spec.Payload.Entry = nil
+	ob.Spec.Payload.Ticket = nil
 }
 
 // summarizeSent returns the status of a Sent outbox, reduced to what the item's status and later notifications need. The

@@ -72,6 +72,9 @@ type Result struct {
 	IsRecipientSpecific bool
 	// IsIdempotent is true if repeating the request cannot cause a duplicate, even without an idempotency key.
 	IsIdempotent bool
+	// IsComment is true if a ticket was updated, and this is the result of the comment that followed. Receipt is then set even
+	// if the comment failed.
+	IsComment bool
 	// Receipt is the provider's identifier of the accepted message, which later messages refer to; empty if it
 	// returned none. It is printed and stored, and has at most 1,024 bytes.
 	Receipt string
@@ -99,6 +102,9 @@ func Unsendable(message string) Result {
 // HasResponse reports whether the provider or an intermediary, such as a proxy, responded. An SMTP response has no HTTP
 // status, so the reason is checked too.
 func (r Result) HasResponse() bool { return r.HTTPStatus != 0 || !isNoResponseReason(r.Reason) }
+
+// ArchivedAdvice is part of the message for a tracker whose repository is read-only.
+const ArchivedAdvice = "the repository is archived: unarchive it, or give the provider the URL of another one"
 
 // StatusTooLarge is the HTTP status for a request that is too large.
 const StatusTooLarge = 413

@@ -1,0 +1,174 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package lifecycle
+
+import (
+	"slices"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
+)
+
+// ticket has the intents that concern one ticket, oldest first. It is never empty. Like an incident, it is derived from the
+// status and holds pointers into its intents.
+type ticket []*v1alpha1.Intent
+
+// listTickets groups the intents of the providers that may keep tickets.
+func listTickets(f Facts, intents []v1alpha1.Intent) []ticket {
+	var tickets []ticket
+	for i := range intents {
+		in := &intents[i]
+		if in.Deadline == 0 {
+			continue // An older version recorded the intent for a deadline that has ended.
+		}
+		provider := findCapabilities(f, in)
+		if !provider.HasTickets && !provider.IsMissing {
+			continue
+		}
+		index := slices.IndexFunc(tickets, func(t ticket) bool { return intent.IsSameTicket(t[0], in) })
+		if index < 0 {
+			tickets = append(tickets, ticket{in})
+		} else {
+			tickets[index] = append(tickets[index], in)
+		}
+	}
+	return tickets
+}
+
+// reconcileTickets adds the Cleared intents that keep each ticket with comments open while its deadline lasts, and that
+// announce moves and snoozes.
+func reconcileTickets(f Facts, d Decision, intents []v1alpha1.Intent) []v1alpha1.Intent {
+	for i := range intents {
+		supersedeNeedlessChange(f, &intents[i], intents)
+	}
+	for _, t := range listTickets(f, intents) {
+		provider := findCapabilities(f, t[0])
+		if !provider.CommentsOnTickets || !provider.SendsResolved {
+			continue
+		}
+		change, isNeeded := t.findChange(f, d)
+		if isNeeded && t.mayGet(f, change) {
+			intents = append(intents, t.newChange(f, d, change, intents))
+		}
+	}
+	return intents
+}
+
+// supersedeNeedlessChange supersedes the change of a ticket once it is certain that there is no ticket to change.
+func supersedeNeedlessChange(f Facts, in *v1alpha1.Intent, intents []v1alpha1.Intent) {
+	if !intent.IsTicketChange(in) || !intent.IsPending(in.Phase) {
+		return
+	}
+	if f.Outboxes[in.OutboxName] != nil {
+		return // The dispatcher decides.
+	}
+	triggers := sumDeliveries(f, intent.ReferencedBy(intents, in))
+	if triggers.isFinished && !triggers.allowsChange(in.Cleared.Ticket) {
+		in.Phase = v1alpha1.NotificationSuperseded
+		in.Reason = v1alpha1.ReasonNothingToClear
+	}
+}
+
+// allowsChange reports whether the triggers of a ticket have left anything for a change to act on.
+func (d delivery) allowsChange(change v1alpha1.TicketChange) bool {
+	if change == v1alpha1.TicketClose {
+		// If the response to the creation was lost, the closing is dead-lettered. That shows that a ticket may still be open.
+		return d.mayHaveArrived
+	}
+	return d.hasReceipt
+}
+
+// mayGet reports whether a change can reach the ticket, now or after its pending triggers.
+func (t ticket) mayGet(f Facts, change v1alpha1.TicketChange) bool {
+	triggers := sumDeliveries(f, t)
+	return !triggers.isFinished || triggers.allowsChange(change)
+}
+
+// findChange returns the change that a ticket needs after a decision. It compares states, so a ticket is also closed or
+// reopened if its provider was missing at the time of the edit.
+func (t ticket) findChange(f Facts, d Decision) (change v1alpha1.TicketChange, isNeeded bool) {
+	st := &f.Item.Status
+	if t[0].Deadline != d.Deadline || isFinished(d.Phase) {
+		endsNow := t[0].Deadline == committedDeadline(st) && !isFinished(st.Phase)
+		return v1alpha1.TicketClose, endsNow || t.findState(f) == ticketOpen
+	}
+	if d.notifies(t[0].ProviderName) {
+		return "", false // That notification opens the ticket and gives the date.
+	}
+	if t.findState(f) == ticketClosed {
+		return v1alpha1.TicketReopen, true
+	}
+	return v1alpha1.TicketUpdate, d.Edit.HasMoved || isNewlySnoozed(f, d)
+}
+
+func isNewlySnoozed(f Facts, d Decision) bool {
+	return d.Edit.HasNewSnooze && deadline.Of(f.Item).IsSnoozedAt(f.Now)
+}
+
+type ticketState int
+
+const (
+	ticketUnknown ticketState = iota
+	ticketOpen
+	ticketClosed
+)
+
+// findState returns the state that a ticket will have once its recorded notifications are delivered.
+func (t ticket) findState(f Facts) ticketState {
+	for _, in := range slices.Backward(t) {
+		if in.Cleared != nil && in.Reason != v1alpha1.ReasonNothingToClear {
+			return stateAfterClearing(in.Cleared) // A failed one counts too, because a user decides whether to replay it.
+		}
+		if intent.IsFollowUp(in.Transition) {
+			continue
+		}
+		progress := newDelivery(in, f.Outboxes[in.OutboxName])
+		if progress.hasReceipt || !progress.isFinished {
+			return ticketOpen
+		}
+	}
+	return ticketUnknown
+}
+
+func stateAfterClearing(clearing *v1alpha1.Clearing) ticketState {
+	switch clearing.Ticket {
+	case v1alpha1.TicketClose:
+		return ticketClosed
+	case v1alpha1.TicketUpdate, v1alpha1.TicketReopen:
+		return ticketOpen
+	}
+	// The provider had no comments then.
+	if clearing.Reason == v1alpha1.ClearCompleted || clearing.Reason == v1alpha1.ClearCancelled {
+		return ticketClosed
+	}
+	return ticketUnknown // Enabling comments must not announce an old snooze or move.
+}
+
+// newChange returns the Cleared intent for a change of the ticket.
+func (t ticket) newChange(f Facts, d Decision, change v1alpha1.TicketChange, intents []v1alpha1.Intent) v1alpha1.Intent {
+	// The status forgets the sequence numbers of past occurrences, so a key in one of those could be used twice.
+	subject := *t[len(t)-1]
+	subject.Occurrence = max(subject.Occurrence, d.Occurrence)
+	in := newNumberedFollowUp(f, v1alpha1.TransitionCleared, &subject, intents)
+	in.Cleared = &v1alpha1.Clearing{Reason: v1alpha1.ClearRescheduled, Ticket: change}
+	if change == v1alpha1.TicketClose {
+		in.Cleared.Reason = t.findClosingReason(f.Item, d)
+	} else if isNewlySnoozed(f, d) {
+		in.Cleared.Reason = v1alpha1.ClearSnoozed
+	}
+	return in
+}
+
+// findClosingReason returns how the deadline of a ticket has ended.
+func (t ticket) findClosingReason(item *v1alpha1.WorkItem, d Decision) v1alpha1.ClearReason {
+	if t[0].Deadline == d.Deadline {
+		return clearReason(item, d)
+	}
+	completion := deadline.Of(item).Previous
+	if completion != nil && completion.DueTime.Equal(d.PreviousDueTime) {
+		return v1alpha1.ClearCompleted
+	}
+	return v1alpha1.ClearRescheduled // For example, Git has next year's date.
+}

@@ -5,7 +5,7 @@ package expression
 
 import "sync"
 
-// maxCacheEntries limits the cache. Each provider has one expression, so the limit is rarely reached; beyond it,
+// maxCacheEntries limits the cache. Each provider has at most three expressions, so the limit is rarely reached; beyond it,
 // evicted expressions are recompiled.
 const maxCacheEntries = 256
 

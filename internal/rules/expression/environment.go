@@ -35,8 +35,39 @@ const (
 var environment = sync.OnceValues(func() (*cel.Env, error) {
 	return NewEnvironment(
 		ext.NativeTypes(reflect.TypeFor[message.Event](), ext.ParseStructTag("json")),
-		cel.Variable(variable, cel.ObjectType("message.Event")))
+		cel.Variable(variable, eventType),
+		declareEventMethod("ticketTitle", message.Event.TicketTitle),
+		declareEventMethod("ticketDescription", message.Event.TicketDescription),
+		declareEventMethod("ticketComment", message.Event.TicketComment))
 })
+
+var eventType = cel.ObjectType("message.Event")
+
+// declareEventMethod makes a text available as event.NAME(). A field would also be part of every webhook's JSON.
+func declareEventMethod(name string, text func(message.Event) string) cel.EnvOption {
+	call := func(receiver ref.Val) ref.Val {
+		event, ok := receiver.Value().(message.Event)
+		if !ok {
+			return types.MaybeNoSuchOverloadErr(receiver)
+		}
+		return types.String(text(event))
+	}
+	return cel.Function(name, cel.MemberOverload(eventMethodPrefix+name, []*cel.Type{eventType}, cel.StringType, cel.UnaryBinding(call)))
+}
+
+// eventMethodPrefix starts the overload ID of each method of event.
+const eventMethodPrefix = "event_"
+
+// eventMethodCosts charges for the methods of event. CEL would count each as one step, so a loop could run for minutes.
+type eventMethodCosts struct{}
+
+// CallCost implements interpreter.ActualCostEstimator. nil selects the default cost.
+func (eventMethodCosts) CallCost(_, overloadID string, _ []ref.Val, _ ref.Val) *uint64 {
+	if !strings.HasPrefix(overloadID, eventMethodPrefix) {
+		return nil
+	}
+	return new(uint64(maxCost / 100))
+}
 
 // NewEnvironment returns an environment with the options that all expressions share, followed by the given ones. It is
 // safe for concurrent use.

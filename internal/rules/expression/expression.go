@@ -57,7 +57,8 @@ func compileProgram(source string, want Result) (*Program, error) {
 	if !want.allowsType(ast.OutputType()) {
 		return nil, want.newTypeError(cel.FormatCELType(ast.OutputType()))
 	}
-	program, err := env.Program(ast, Limits(maxSize)...)
+	options := append(Limits(maxSize), cel.CostTracking(eventMethodCosts{}))
+	program, err := env.Program(ast, options...)
 	if err != nil {
 		return nil, fmt.Errorf("preparing the expression: %w", err)
 	}

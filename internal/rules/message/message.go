@@ -73,6 +73,8 @@ type Event struct {
 	correctedDueTime string
 	// isRenewed is true if Data.DueTime is the next due time after a completion.
 	isRenewed bool
+	// ticket has the details that only the comment of a ticket shows.
+	ticket ticketDetails
 }
 
 // Data describes the work item of an Event.
@@ -126,6 +128,9 @@ type Data struct {
 	AcknowledgementNote string `json:"acknowledgementNote,omitempty"`
 	// ShortID is derived from Event.ID, for receivers that limit the length of an idempotency key in the body.
 	ShortID string `json:"shortID,omitempty"`
+	// DeadlineEnded is true in a TypeCleared event if the deadline was completed, cancelled or replaced by another one. It is
+	// false if the work is still open, as after a snooze.
+	DeadlineEnded bool `json:"deadlineEnded,omitempty"`
 }
 
 // Link is a link to a page related to a work item.
@@ -215,6 +220,8 @@ func applyTransition(e *Event, item *v1alpha1.WorkItem, notification *v1alpha1.I
 		}
 		e.Type = TypeCleared
 		e.Data.Reason = string(notification.Cleared.Reason)
+		e.Data.DeadlineEnded = hasDeadlineEnded(item, notification)
+		e.ticket = newTicketDetails(item, notification)
 		completion := findCurrentCompletion(item)
 		if notification.Cleared.Reason == v1alpha1.ClearCompleted && completion != nil {
 			e.Data.CompletedBy = toValidUTF8(completion.By)
@@ -223,6 +230,17 @@ func applyTransition(e *Event, item *v1alpha1.WorkItem, notification *v1alpha1.I
 		}
 	case v1alpha1.TransitionOverdue:
 	}
+}
+
+// hasDeadlineEnded reports whether a Cleared concerns a deadline that has ended.
+func hasDeadlineEnded(item *v1alpha1.WorkItem, cleared *v1alpha1.Intent) bool {
+	if cleared.Cleared.Ticket == v1alpha1.TicketClose {
+		return true
+	}
+	if reason := cleared.Cleared.Reason; reason == v1alpha1.ClearCompleted || reason == v1alpha1.ClearCancelled {
+		return true
+	}
+	return intent.HasDeadlineEnded(item, item.Status.Deadline, cleared)
 }
 
 // findIncidentKey returns the key of the incident that a notification concerns. A follow-up opens no incident, so it

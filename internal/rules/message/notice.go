@@ -169,21 +169,29 @@ func (e Event) newFollowUpNotice() Notice {
 
 // listFollowUpFacts returns the details of the change that a follow-up reports, and then which item it concerns.
 func (e Event) listFollowUpFacts() []Fact {
-	var snoozedUntil, nextDue string
-	if e.Data.Reason == string(v1alpha1.ClearSnoozed) { // In other events, SnoozedUntil is a snooze that has ended.
-		snoozedUntil = formatTime(e.parseTime(e.Data.SnoozedUntil))
-	}
+	var nextDue string
 	if e.isRenewed {
 		nextDue = formatTime(e.parseTime(e.Data.DueTime))
 	}
 	return dropEmpty(
-		Fact{"Snoozed until", snoozedUntil},
+		Fact{"Snoozed until", e.describeSnoozeEnd()},
 		Fact{"Next due", nextDue},
 		Fact{"Completed by", apiutil.DescribeActor(collapseSpace(e.Data.CompletedBy))},
 		Fact{"Cluster", e.Data.Cluster},
 		Fact{"Work item", e.qualifiedName()},
 	)
 }
+
+// describeSnoozeEnd returns the end of the snooze that the event announces, or "".
+func (e Event) describeSnoozeEnd() string {
+	if e.Data.Reason != string(v1alpha1.ClearSnoozed) {
+		return "" // In other events, SnoozedUntil is a snooze that has ended.
+	}
+	return formatTime(e.parseTime(e.Data.SnoozedUntil))
+}
+
+// currentDueTime returns Data.DueTime, or the time to which a user has corrected it.
+func (e Event) currentDueTime() string { return cmp.Or(e.correctedDueTime, e.Data.DueTime) }
 
 func (e Event) qualifiedName() string { return e.Data.Namespace + "/" + e.Data.Name }
 
@@ -204,7 +212,7 @@ func (e Event) listActions() []Action {
 		return nil
 	}
 	itemArgs := " " + e.Data.Name + " -n " + e.Data.Namespace
-	if due := cmp.Or(e.correctedDueTime, e.Data.DueTime); due != "" {
+	if due := e.currentDueTime(); due != "" {
 		itemArgs += " --due " + due
 	}
 	var actions []Action

@@ -286,11 +286,14 @@ func (r *Reconciler) beginAttempt(ctx context.Context, f outbox.Facts, held *hel
 
 func (r *Reconciler) newJob(f outbox.Facts, held *heldClaim, start outbox.RunningAttempt) *job {
 	start.Recipient = outbox.CurrentRecipient(f)
+	ticket := ptr.Deref(f.Outbox.Spec.Payload.Ticket, v1alpha1.TicketPayload{})
 	return &job{
 		outbox: f.Outbox, item: f.Item, provider: f.Provider, held: held, start: start,
 		message: delivery.Message{
 			Key:              f.Outbox.Spec.IdempotencyKey,
 			Body:             r.signBody(f.Outbox),
+			Update:           []byte(ticket.Update),
+			Comment:          []byte(ticket.Comment),
 			IsFollowUp:       intent.IsFollowUp(f.Outbox.Spec.Transition),
 			ContentType:      f.Outbox.Spec.Payload.ContentType,
 			Recipient:        string(start.Recipient),

@@ -163,7 +163,7 @@ func computeWaitingStatus(p *v1alpha1.NotificationProvider, count *v1alpha1.Prov
 	// If the estimate passed without progress, as in quiet hours, each further one would be wrong too and cost a write.
 	isStalled := isClose && reported.Since.Equal(count.Since)
 	out := count.DeepCopy()
-	if limit := p.Spec.RateLimit; limit != nil && !isStalled {
+	if limit := ratelimit.ForAttempts(p); limit != nil && !isStalled {
 		until := now.Add(time.Duration(out.Notifications) * ratelimit.Interval(*limit))
 		out.Until = apiutil.Timestamp(until)
 	}

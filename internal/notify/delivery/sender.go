@@ -17,6 +17,9 @@ type Message struct {
 	Key string
 	// Body is the request body, sent verbatim. Send does not modify it, and the caller must not while Send runs.
 	Body []byte
+	// Update and Comment replace Body if the ticket exists. Both are empty for a provider without comments. Update is also
+	// empty if its expression failed.
+	Update, Comment []byte
 	// ContentType is the media type of Body. If empty, the sender determines it.
 	ContentType string
 	// IsFallback is true if the provider's expression failed, so Body is the type's default.
@@ -42,7 +45,7 @@ type Message struct {
 
 // Sender delivers messages to a provider. See the package documentation for its contract.
 type Sender interface {
-	// Send makes at most one network request. All failures are reported in the Result.
+	// Send makes one delivery attempt. All failures are reported in the Result.
 	Send(ctx context.Context, msg Message) outcome.Result
 	// Close releases reusable resources, such as connections. Requests in flight continue, and new ones are still
 	// allowed.

@@ -16,6 +16,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
+	"github.com/workitem-operator/workitem-operator/internal/rules/ratelimit"
 	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
 )
 
@@ -187,7 +188,7 @@ func (l *Limiter) getProvider(provider *v1alpha1.NotificationProvider) *provider
 	}
 	pl.generation = provider.Generation
 	pl.corrected = corrected
-	pl.rateLimit.limit = provider.Spec.RateLimit
+	pl.rateLimit.limit = ratelimit.ForAttempts(provider)
 	return pl
 }
 

@@ -76,6 +76,11 @@ func compileCustomization(t Type, p *v1alpha1.NotificationProvider) (customizati
 	if source == "" {
 		return customization{}, nil
 	}
+	return c.compile(source, resultType)
+}
+
+// compile returns the customization with its program.
+func (c customization) compile(source string, resultType expression.Result) (customization, error) {
 	program, err := expression.Compile(source, resultType)
 	if err != nil {
 		return customization{}, fmt.Errorf("%s is invalid: %w", c.field, err)
@@ -91,7 +96,10 @@ func Validate(p *v1alpha1.NotificationProvider) error {
 	if err != nil {
 		return err
 	}
-	_, err = compileCustomization(t, p)
+	if _, err := compileCustomization(t, p); err != nil {
+		return err
+	}
+	_, err = compileTicketExpressions(p)
 	return err
 }
 
@@ -107,6 +115,10 @@ func RenderPayload(p *v1alpha1.NotificationProvider, event message.Event) (v1alp
 	if err != nil {
 		return v1alpha1.Payload{}, err
 	}
+	ticket, err := compileTicketExpressions(p)
+	if err != nil {
+		return v1alpha1.Payload{}, err
+	}
 	if event.Data.Digest {
 		event.Data.AnswerURL = ""
 	}
@@ -117,12 +129,14 @@ func RenderPayload(p *v1alpha1.NotificationProvider, event message.Event) (v1alp
 	event = event.In(zone)
 	event.OmitsCommands = p.Spec.Commands == v1alpha1.CommandsOmit
 	payload := v1alpha1.Payload{Format: p.Spec.Type}
+	if ticket != nil {
+		ticket.addTo(&payload, p, event)
+	}
 	if c.program != nil {
 		text, contentType, err := c.render(event)
 		switch {
 		case err != nil:
-			payload.ExpressionError = apiutil.Shorten(c.field+" failed: "+err.Error(), maxErrorLength)
-			payload.ProviderGeneration = p.Generation
+			c.recordFailure(&payload, p, err)
 		case c.isBody:
 			payload.Body = text
 			payload.ContentType = contentType
@@ -141,6 +155,11 @@ func RenderPayload(p *v1alpha1.NotificationProvider, event message.Event) (v1alp
 		payload.Entry = renderEntry(event)
 	}
 	return payload, nil
+}
+
+func (c customization) recordFailure(payload *v1alpha1.Payload, p *v1alpha1.NotificationProvider, err error) {
+	payload.ExpressionError = apiutil.Shorten(c.field+" failed: "+err.Error(), maxErrorLength)
+	payload.ProviderGeneration = p.Generation
 }
 
 // render evaluates the expression, truncating the event's description until the result fits.

@@ -147,7 +147,7 @@ var services = map[string]service{
 		rejectReason:     outcome.ReasonUnauthorized,
 		handler:          github,
 		throttleResponse: withRetryAfter(newResponse(403, `{"message":"You have exceeded a secondary rate limit"}`)),
-		throttleReason:   outcome.ReasonForbidden,
+		throttleReason:   outcome.ReasonRateLimited,
 		visibleText:      readCodeBlock("body", "title"),
 	},
 }

@@ -6,6 +6,7 @@ package provider_test
 import (
 	"net/http"
 	"path"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -104,7 +105,7 @@ func gitlab(call deliverytest.Call) deliverytest.Response {
 		Title, Description string
 		StateEvent         string `json:"state_event"`
 	}](call)
-	hasMention := strings.Contains(strings.ReplaceAll(m.Title, "@\u2060", ""), "@") && !strings.HasSuffix(m.Title, "@…")
+	hasMention := regexp.MustCompile("@[^\u2060…]").MatchString(m.Title)
 	if err != nil || m.Title == "" || utf8.RuneCountInString(m.Title) > 255 || hasMention || strings.Contains(m.Description, "\n/") {
 		return badRequest("%v", err)
 	}

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 )
 
@@ -23,6 +24,22 @@ const (
 	// Retention is how long a reservation can matter: the longest period, with room to spare.
 	Retention = 25 * time.Hour
 )
+
+// ForAttempts returns the limit on a provider's delivery attempts, or nil if it has none. An attempt that updates a ticket and
+// comments on it makes two requests, so such a provider gets half of spec.rateLimit.
+func ForAttempts(provider *v1alpha1.NotificationProvider) *v1alpha1.RateLimit {
+	if provider.Spec.RateLimit == nil || !apiutil.CommentsOnTickets(provider) {
+		return provider.Spec.RateLimit
+	}
+	limit := *provider.Spec.RateLimit
+	limit.Burst = max(cmp.Or(limit.Burst, limit.Requests)/2, 1)
+	if limit.Requests == 1 {
+		limit.Period.Duration *= 2
+	} else {
+		limit.Requests /= 2
+	}
+	return &limit
+}
 
 // Interval returns the average time between requests.
 func Interval(limit v1alpha1.RateLimit) time.Duration {

@@ -41,4 +41,7 @@ func dropParameter(query, name string) string {
 func (s Sender) HasBracesInURL() bool { return s.Client.hasBraces }
 
 // Location returns the host and the path of the Client's URL. They may be secret.
-func (c *Client) Location() string { return c.url.Host + strings.TrimSuffix(c.url.Path, "/") }
+func (c *Client) Location() string { return LocationOf(c.url) }
+
+// LocationOf returns the host and the path of a URL, without a final slash.
+func LocationOf(u *url.URL) string { return u.Host + strings.TrimSuffix(u.Path, "/") }

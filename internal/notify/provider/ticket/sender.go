@@ -7,11 +7,11 @@ import (
 	"cmp"
 	"context"
 	"crypto/sha256"
-	"encoding/json"
-	"errors"
-	"fmt"
+	"encoding/hex"
 	"net/http"
+	"net/url"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
@@ -22,42 +22,48 @@ import (
 // idPattern keeps an ID from changing anything but the last segment of a URL.
 var idPattern = regexp.MustCompile(`^[-_a-zA-Z0-9]{1,128}$`)
 
-// Sender creates and updates the tickets at one URL. It is safe for concurrent use.
-type Sender struct {
-	httpcall.Sender
-	idField string
-	// suffix ends every receipt and identifies the URL. At another URL, the same ID belongs to an unrelated ticket.
-	suffix string
+// Config describes the API of a tracker.
+type Config struct {
+	IDField string
+	// UpdateMethod defaults to PATCH.
+	UpdateMethod string
+	// CommentPath follows the ID in the URL of a comment. It is empty if the provider adds no comments.
+	CommentPath string
+	// PreviousURLs are the former URLs of the same repository.
+	PreviousURLs []*url.URL
 }
 
-// New returns a Sender that builds on the requests of base. updateMethod defaults to PATCH.
-func New(base httpcall.Sender, idField, updateMethod string) *Sender {
-	sum := sha256.Sum256([]byte(base.Client.Location()))
-	s := &Sender{idField: idField, suffix: fmt.Sprintf("@%x", sum[:4])}
-	buildRequest := func(msg delivery.Message) (httpcall.Request, error) {
-		req, err := base.Request(msg)
-		id, isUpdate := s.parseReceipt(msg.Thread)
-		if msg.IsFollowUp && !isUpdate {
-			return req, errors.New("no ticket is known at the provider's URL; if the URL changed by mistake, restore it and replay; " +
-				"otherwise update or close the ticket by hand")
-		}
-		if msg.IsFollowUp && msg.IsFallback {
-			// The fallback body has only a title. The tracker would accept it and leave the ticket open.
-			return req, errors.New("spec.ticket.body failed for this notification; update the ticket " + id + " by hand")
-		}
-		if isUpdate {
-			req.Method = cmp.Or(updateMethod, http.MethodPatch)
-			req.Path = id
-		}
-		return req, err
+// Sender creates and updates the tickets at one URL. It is safe for concurrent use.
+type Sender struct {
+	// The embedded Sender creates a ticket.
+	httpcall.Sender
+	cfg Config
+	// urlHash ends every receipt. At another URL, the same ID belongs to an unrelated ticket.
+	urlHash        string
+	previousHashes []string
+}
+
+// New returns a Sender that builds on the requests of base.
+func New(base httpcall.Sender, cfg Config) *Sender {
+	s := &Sender{Sender: base, cfg: cfg, urlHash: hashLocation(base.Client.Location())}
+	s.Classify = s.classifyCreation
+	for _, previous := range cfg.PreviousURLs {
+		s.previousHashes = append(s.previousHashes, hashLocation(httpcall.LocationOf(previous)))
 	}
-	s.Sender = httpcall.Sender{Client: base.Client, Request: buildRequest, Classify: s.classifyCreation}
 	return s
 }
 
+func hashLocation(location string) string {
+	sum := sha256.Sum256([]byte(location))
+	return hex.EncodeToString(sum[:4])
+}
+
+func (s *Sender) newReceipt(id string) string { return id + "@" + s.urlHash }
+
 func (s *Sender) parseReceipt(receipt string) (id string, ok bool) {
-	id, ok = strings.CutSuffix(receipt, s.suffix)
-	return id, ok && idPattern.MatchString(id)
+	id, hash, _ := strings.Cut(receipt, "@")
+	isOwn := hash == s.urlHash || slices.Contains(s.previousHashes, hash)
+	return id, isOwn && idPattern.MatchString(id)
 }
 
 // CanUpdate implements delivery.Updater.
@@ -68,56 +74,93 @@ func (s *Sender) CanUpdate(receipt string) bool {
 
 // Send implements delivery.Sender.
 func (s *Sender) Send(ctx context.Context, msg delivery.Message) outcome.Result {
-	id, isUpdate := s.parseReceipt(msg.Thread)
-	sender := s.Sender
-	if isUpdate {
-		sender.Classify = func(response httpcall.Response) outcome.Result { return s.classifyUpdate(response, id) }
+	var result outcome.Result
+	if id, exists := s.parseReceipt(msg.Thread); exists {
+		result = s.updateAndComment(ctx, msg, id)
+	} else {
+		result = s.create(ctx, msg)
 	}
-	result := sender.Send(ctx, msg)
-	result.IsIdempotent = isUpdate
+	if result.Reason == outcome.ReasonRedirected {
+		result.Message = s.Client.Redactor().Text(result.Message +
+			"; if the repository was renamed, first add the old URL to spec.ticket.previousURLs, or its tickets are created again")
+		result.HasAdvice = true
+	}
 	return result
 }
 
-func (s *Sender) classifyCreation(response httpcall.Response) outcome.Result {
-	result := httpcall.ClassifyByStatus(response)
-	if result.Class != outcome.Accepted {
+func (s *Sender) create(ctx context.Context, msg delivery.Message) outcome.Result {
+	if msg.IsFollowUp {
+		return outcome.Unsendable("no ticket is known at the provider's URL; if the repository was renamed, add its old URL to " +
+			"spec.ticket.previousURLs and replay; otherwise update or close the ticket by hand")
+	}
+	return s.Sender.Send(ctx, msg)
+}
+
+// updateAndComment sends the comment last, because only the update is safe to repeat.
+func (s *Sender) updateAndComment(ctx context.Context, msg delivery.Message, id string) outcome.Result {
+	if len(msg.Comment) == 0 {
+		if msg.IsFollowUp && msg.IsFallback {
+			// The fallback body has only a title. The tracker would accept it and leave the ticket open.
+			return newExpressionFailure("spec.ticket.body", id)
+		}
+		return s.update(ctx, msg, id)
+	}
+	hasComments := s.cfg.CommentPath != "" // A user may have removed them since the message was rendered.
+	if len(msg.Update) == 0 {
+		if msg.IsFollowUp || !hasComments {
+			return newExpressionFailure("spec.ticket.updateBody", id)
+		}
+		return s.comment(ctx, msg, id) // A broken expression must not hide that the item is overdue.
+	}
+	msg.Body = msg.Update
+	result := s.update(ctx, msg, id)
+	if result.Class != outcome.Accepted || !hasComments {
 		return result
 	}
-	var id string
-	switch value := httpcall.ParseMembers(response.Body)[s.idField].(type) {
-	case json.Number:
-		id = value.String()
-	case string:
-		id = value
+	return s.comment(ctx, msg, id)
+}
+
+func newExpressionFailure(field, id string) outcome.Result {
+	return outcome.Unsendable(field + " failed for this notification; update the ticket " + id + " by hand")
+}
+
+func (s *Sender) update(ctx context.Context, msg delivery.Message, id string) outcome.Result {
+	classify := func(response httpcall.Response) outcome.Result { return s.classifyUpdate(response, id) }
+	result := s.request(ctx, cmp.Or(s.cfg.UpdateMethod, http.MethodPatch), id, msg, classify)
+	if result.Reason == outcome.ReasonRedirected {
+		result = s.attributeRedirect(ctx, msg, id, result.HTTPStatus)
 	}
-	// A receipt is stored and printed, so it must not echo a credential.
-	if idPattern.MatchString(id) && s.Client.Redactor().RedactSecrets(id) == id {
-		result.Receipt = id + s.suffix
-		result.Message += " and created the ticket " + id
-		return result
-	}
-	// Each retry, and each later notification, would probably create another ticket.
-	result.Class = outcome.Ambiguous
-	result.Follow = outcome.FollowHold
-	result.Reason = outcome.ReasonUnclearAnswer
-	result.Message += " without a ticket ID in the field " + s.idField + "; check spec.ticket.idField"
+	result.IsIdempotent = true
 	return result
 }
 
-func (s *Sender) classifyUpdate(response httpcall.Response, id string) outcome.Result {
-	result := httpcall.ClassifyByStatus(response)
-	switch result.Reason {
-	case outcome.ReasonAccepted:
-		result.Receipt = id + s.suffix
-		result.Message += " and updated the ticket " + id
-	case outcome.ReasonEndpointNotFound, outcome.ReasonEndpointGone, outcome.ReasonRedirected:
-		result.Follow = outcome.FollowDeadLetter
-		result.Reason = outcome.ReasonTicketNotFound
-		result.Message += " for the ticket " + id + ", which may have been deleted or moved; if it has not, " +
-			"check spec.ticket.idField, spec.ticket.updateMethod and the access of the token"
+// attributeRedirect finds out whether the whole repository has moved, which pauses the provider, or only one ticket.
+func (s *Sender) attributeRedirect(ctx context.Context, msg delivery.Message, id string, status int) outcome.Result {
+	msg.Body = nil
+	probe := s.request(ctx, http.MethodGet, "", msg, classifyStatus)
+	if probe.Reason == outcome.ReasonRedirected || probe.Follow == outcome.FollowRetry {
+		return probe
 	}
-	if response.Status == http.StatusMethodNotAllowed {
-		result.Message += "; check spec.ticket.updateMethod"
-	}
+	return newTicketNotFound(status, id)
+}
+
+func (s *Sender) comment(ctx context.Context, msg delivery.Message, id string) outcome.Result {
+	msg.Key += ":comment" // A gateway that stores keys would take the comment for a retry of the update.
+	msg.Body = msg.Comment
+	classify := func(response httpcall.Response) outcome.Result { return s.classifyComment(response, id) }
+	result := s.request(ctx, http.MethodPost, id+"/"+s.cfg.CommentPath, msg, classify)
+	result.IsComment = true
+	result.Receipt = s.newReceipt(id)
 	return result
+}
+
+// request sends msg.Body to a path below the provider's URL.
+func (s *Sender) request(ctx context.Context, method, path string, msg delivery.Message, classify httpcall.Classifier) outcome.Result {
+	req, err := s.Request(msg)
+	if err != nil {
+		return outcome.Unsendable(s.Client.Redactor().Error(err))
+	}
+	req.Method = method
+	req.Path = path
+	return s.Client.Post(ctx, req, classify)
 }

@@ -22,11 +22,17 @@ const created = `{"id":70,"number":17}`
 
 func open(t *testing.T, target providertest.Target) delivery.Sender {
 	t.Helper()
+	return openWith(t, target, &v1alpha1.TicketProvider{})
+}
+
+func openWith(t *testing.T, target providertest.Target, spec *v1alpha1.TicketProvider) delivery.Sender {
+	t.Helper()
 	secrets := map[string]string{"url": target.URL, "ca": string(target.CABundle), "token": "Bearer " + target.Credential}
 	ref := func(key string) v1alpha1.SecretKeyReference {
 		return v1alpha1.SecretKeyReference{Name: "tracker", Key: key}
 	}
-	spec := &v1alpha1.TicketProvider{URL: target.URL, IDField: "number"}
+	spec.URL = target.URL
+	spec.IDField = "number"
 	if target.URLIsSecret {
 		spec.URL, spec.URLFrom = "", &v1alpha1.SecretSource{SecretKeyRef: ref("url")}
 	}
@@ -97,7 +103,7 @@ func TestMessagesWithAReceiptUpdateTheirTicket(t *testing.T) {
 	sender = open(t, providertest.Target{URL: creations.URL() + "/?token=new"})
 	for status, want := range map[int]outcome.Follow{
 		200: outcome.FollowNone, 500: outcome.FollowRetry, 401: outcome.FollowPause,
-		301: outcome.FollowDeadLetter, 404: outcome.FollowDeadLetter, 410: outcome.FollowDeadLetter,
+		404: outcome.FollowDeadLetter, 410: outcome.FollowDeadLetter,
 	} {
 		updates.SetScript(deliverytest.AlwaysStatus(status))
 		got := sender.Send(t.Context(), msg)

@@ -5,20 +5,17 @@ package ticket
 
 import (
 	"cmp"
+	"fmt"
+	"net/url"
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/webhook"
-	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 )
 
-const (
-	mediaType = "application/json"
-	// maxTitleLength is the limit of GitLab and Gitea.
-	maxTitleLength = 255
-)
+const mediaType = "application/json"
 
 // Type implements provider.Type for issue trackers.
 type Type struct{}
@@ -54,7 +51,7 @@ func (Type) Timeout(p *v1alpha1.NotificationProvider) time.Duration { return p.S
 
 // Render returns the fallback for a failed body expression. Most trackers need only a title.
 func (Type) Render(_ *v1alpha1.NotificationProvider, event message.Event) (body, contentType string) {
-	title := apiutil.Shorten(event.Notice().Headline, maxTitleLength)
+	title := event.TicketTitle()
 	return message.MustJSON(map[string]string{"title": title}), mediaType
 }
 
@@ -74,9 +71,21 @@ func (Type) ShouldIncludeAnswerURL(*v1alpha1.NotificationProvider) bool { return
 func (Type) Open(
 	p *v1alpha1.NotificationProvider, secret func(v1alpha1.SecretKeyReference) (string, error), network delivery.Network,
 ) (delivery.Sender, error) {
+	spec := specOf(p)
+	cfg := Config{IDField: spec.IDField, UpdateMethod: string(spec.UpdateMethod)}
+	if spec.Comment != nil {
+		cfg.CommentPath = cmp.Or(spec.Comment.Path, "comments")
+	}
+	for _, previous := range spec.PreviousURLs {
+		address, err := url.Parse(string(previous))
+		if err != nil {
+			return nil, fmt.Errorf("spec.ticket.previousURLs is invalid: %w", err)
+		}
+		cfg.PreviousURLs = append(cfg.PreviousURLs, address)
+	}
 	hook, err := webhook.Open(asWebhook(p), secret, network)
 	if err != nil {
 		return nil, err
 	}
-	return New(hook.Sender, specOf(p).IDField, string(specOf(p).UpdateMethod)), nil
+	return New(hook.Sender, cfg), nil
 }

@@ -1,0 +1,107 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package ticket
+
+import (
+	"cmp"
+	"encoding/json"
+	"net/http"
+	"strings"
+	"time"
+
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+)
+
+// rateLimitDelay is how long GitHub asks clients to wait if it sends no Retry-After.
+const rateLimitDelay = time.Minute
+
+// classifyStatus classifies what any request to a tracker can get. GitHub responds with 403 for causes that have nothing to do
+// with the credential, and names them only in the body.
+func classifyStatus(response httpcall.Response) outcome.Result {
+	result := httpcall.ClassifyByStatus(response)
+	isForbidden := response.Status == http.StatusForbidden
+	text := strings.ToLower(string(response.Body))
+	if isForbidden && (response.RetryAfter > 0 || strings.Contains(text, "rate limit")) {
+		result.Follow = outcome.FollowRetry
+		result.Reason = outcome.ReasonRateLimited
+		result.RetryAfter = cmp.Or(response.RetryAfter, rateLimitDelay)
+		return result
+	}
+	if response.Status == http.StatusLocked || (isForbidden && strings.Contains(text, "archived")) {
+		result.Follow = outcome.FollowPause
+		result.Reason = outcome.ReasonForbidden
+		result.Message += " (" + outcome.ArchivedAdvice + ")"
+		result.HasAdvice = true
+	}
+	return result
+}
+
+func (s *Sender) classifyCreation(response httpcall.Response) outcome.Result {
+	result := classifyStatus(response)
+	if result.Class != outcome.Accepted {
+		return result
+	}
+	var id string
+	switch value := httpcall.ParseMembers(response.Body)[s.cfg.IDField].(type) {
+	case json.Number:
+		id = value.String()
+	case string:
+		id = value
+	}
+	// A receipt is stored and printed, so it must not echo a credential.
+	if idPattern.MatchString(id) && s.Client.Redactor().RedactSecrets(id) == id {
+		result.Receipt = s.newReceipt(id)
+		result.Message += " and created the ticket " + id
+		return result
+	}
+	// Each retry, and each later notification, would probably create another ticket.
+	result.Class = outcome.Ambiguous
+	result.Follow = outcome.FollowHold
+	result.Reason = outcome.ReasonUnclearAnswer
+	result.Message += " without a ticket ID in the field " + s.cfg.IDField + "; check spec.ticket.idField"
+	return result
+}
+
+func (s *Sender) classifyUpdate(response httpcall.Response, id string) outcome.Result {
+	result := classifyStatus(response)
+	switch result.Reason {
+	case outcome.ReasonAccepted:
+		result.Receipt = s.newReceipt(id)
+		result.Message += " and updated the ticket " + id + " without a comment"
+	case outcome.ReasonEndpointNotFound, outcome.ReasonEndpointGone:
+		return newTicketNotFound(response.Status, id)
+	}
+	if response.Status == http.StatusMethodNotAllowed {
+		result.Message += "; check spec.ticket.updateMethod"
+	}
+	return result
+}
+
+func newTicketNotFound(status int, id string) outcome.Result {
+	result := httpcall.FromStatus(status)
+	result.Follow = outcome.FollowDeadLetter
+	result.Reason = outcome.ReasonTicketNotFound
+	result.Message += " for the ticket " + id + ", which may have been deleted or moved; if it has not, " +
+		"check spec.ticket.idField, spec.ticket.updateMethod and the access of the token"
+	return result
+}
+
+func (s *Sender) classifyComment(response httpcall.Response, id string) outcome.Result {
+	result := classifyStatus(response)
+	if result.Class == outcome.Accepted {
+		result.Receipt = s.newReceipt(id) // With a receipt, the message does not quote the response.
+		result.Message += " and added a comment to the ticket " + id
+		return result
+	}
+	if result.HasAdvice || result.Follow == outcome.FollowRetry {
+		return result
+	}
+	// The update has shown that the URL and the credential work, so one locked ticket must not pause the provider. If the
+	// tracker rejects the comments of several notifications, the provider is paused as for any other rejection.
+	result.Follow = outcome.FollowDeadLetter
+	result.Reason = outcome.ReasonRefused
+	result.Message += " for the comment on the ticket " + id + "; check spec.ticket.comment, and whether the ticket is locked"
+	return result
+}

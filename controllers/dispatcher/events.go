@@ -14,6 +14,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
+	providertypes "github.com/workitem-operator/workitem-operator/internal/notify/provider"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
@@ -47,6 +48,11 @@ func (r *Reconciler) reportOutcome(j *job, ob *v1alpha1.NotificationOutbox, res 
 		// An outbox in another namespace omits the receiver's response, and a bad address must be
 		// corrected in the provider's spec.
 		r.Events.Eventf(j.provider, ob, corev1.EventTypeWarning, res.Reason, actionDispatch, "%s", res.Message)
+	}
+	isUpdate := j.message.Thread != "" && !j.message.IsFollowUp
+	if res.IsComplete() && isUpdate && providertypes.HasSilentUpdates(j.provider) {
+		r.Events.Eventf(j.provider, nil, corev1.EventTypeWarning, v1alpha1.ConditionUpdatesSilent, actionDispatch,
+			"%s", providertypes.SilentUpdatesWarning)
 	}
 	r.reportFinished(ob, j.item)
 }

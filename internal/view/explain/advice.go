@@ -17,9 +17,12 @@ import (
 // statusInternalServerError is the HTTP status that a receiver may cache for an idempotency key.
 const statusInternalServerError = 500
 
-// adviseProviderFix returns advice on which field or Secret to fix when a provider fails with the given reason.
-func adviseProviderFix(p *v1alpha1.NotificationProvider, reason string) string {
-	switch reason {
+// adviseProviderFix returns advice on which field or Secret to fix when a provider is paused.
+func adviseProviderFix(p *v1alpha1.NotificationProvider, pause *v1alpha1.ProviderPause) string {
+	if advice := adviseOnPausedTracker(p, pause); advice != "" {
+		return advice
+	}
+	switch reason := pause.Reason; reason {
 	case outcome.ReasonUnauthorized, outcome.ReasonForbidden:
 		if reason == outcome.ReasonUnauthorized && p.Spec.Email != nil && apiutil.IsGmail(p.Spec.Email.Host) {
 			return "Gmail requires an app password in spec.email.auth.passwordFrom, or its SMTP relay service."
@@ -161,6 +164,9 @@ func (e explainer) adviseOnDeadLetter(ob *v1alpha1.NotificationOutbox) (do, comm
 			", then replay. Recipients who already received the message are skipped.", outbox.ReplayCommand(ob)
 	case outbox.HasTicket(ob) && (reason == outcome.ReasonTicketNotFound || reason == outcome.ReasonInvalidMessage):
 		return adviseOnLostTicket(ob), outbox.MarkSentCommand(ob)
+	case outbox.HasTicket(ob) && reason == outcome.ReasonRefused && ob.Status.Receipt != "":
+		return "The ticket was updated, but the comment was rejected. Unlock the ticket or correct spec.ticket.comment.path, " +
+			"then replay. A change of spec.ticket.comment.body applies only to later notifications.", outbox.ReplayCommand(ob)
 	case reason == outcome.ReasonIdempotencyKeyConflict:
 		return "The receiver has already seen the idempotency key " + ob.Spec.IdempotencyKey +
 			" with a different payload. If it processed that request, mark this notification as sent.", outbox.MarkSentCommand(ob)

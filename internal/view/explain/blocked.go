@@ -117,7 +117,7 @@ func (e explainer) explainPaused(f outbox.Facts) Finding {
 	finding := Finding{
 		Why:  p.Name + " is paused (" + f.Pause.Reason + "): " + formatSentence(conditions.PauseNextSteps.CutFrom(f.Pause.Message)),
 		Next: "The notification is sent automatically once the provider or its Secret is fixed.",
-		Do: adviseProviderFix(p, f.Pause.Reason) +
+		Do: adviseProviderFix(p, f.Pause) +
 			" If the problem was at the receiver, test the provider after it recovers." +
 			" A successful test retries the pending notifications.",
 		// A successful test makes the operator retry immediately.

@@ -144,7 +144,7 @@ func (e explainer) explainFinished(f outbox.Facts) Finding {
 			". If it did not arrive, replay it. If it did, mark it as sent."
 		finding.Command = outbox.ReplayCommand(ob)
 		switch {
-		case outbox.HasTicket(ob):
+		case outbox.MayHaveCreatedTicket(ob):
 			finding.Why = name + " may have created a ticket, but its ID is unknown. The notification was held " + message + "."
 			finding.Do = adviseOnHeldTicket(ob, reason)
 		case reason == v1alpha1.ReasonDuplicateLimitReached:
@@ -183,7 +183,7 @@ func (e explainer) adviseIfObsolete(finding Finding, f outbox.Facts) Finding {
 	if d.Phase != v1alpha1.OutboxSuperseded {
 		return finding
 	}
-	if ob.Status.Phase == v1alpha1.OutboxHeld && outbox.HasTicket(ob) { // The occurrence's other notifications wait for a decision.
+	if outbox.MayHaveCreatedTicket(ob) { // Other notifications may wait for a decision.
 		finding.Do = adviseClosingTicket(ob) + "Then mark the notification as sent, because it no longer applies (" + d.Reason + ")."
 		finding.Command = outbox.MarkSentCommand(ob)
 		return finding

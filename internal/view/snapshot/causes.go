@@ -20,6 +20,12 @@ func DescribeCause(cause v1alpha1.RepeatCause) string {
 	return ""
 }
 
+var ticketPhrases = map[v1alpha1.TicketChange]string{
+	v1alpha1.TicketUpdate: "comments on the ticket and leaves it open",
+	v1alpha1.TicketClose:  "closes the ticket",
+	v1alpha1.TicketReopen: "reopens the ticket",
+}
+
 // DescribeIntent returns what the label of a notification does not reveal, as phrases that can follow "It".
 func DescribeIntent(in *v1alpha1.Intent) []string {
 	var phrases []string
@@ -31,6 +37,9 @@ func DescribeIntent(in *v1alpha1.Intent) []string {
 	}
 	if in.Cleared != nil && in.Cleared.Reason == v1alpha1.ClearReplaced {
 		phrases = append(phrases, "resolves an acknowledged incident that a new one has replaced")
+	}
+	if intent.IsTicketChange(in) {
+		phrases = append(phrases, ticketPhrases[in.Cleared.Ticket])
 	}
 	if intent.IsCopied(in) {
 		phrases = append(phrases, "belongs to the item that this one was copied from, so this item does not follow up on it")

@@ -229,7 +229,7 @@ func (d *decisionOptions) submit(ctx context.Context, key client.ObjectKey) (*pe
 
 // warnAboutTicket warns about a held creation, because no decision tells the operator the ticket's ID.
 func (d *decisionOptions) warnAboutTicket(ob *v1alpha1.NotificationOutbox) {
-	if outbox.HasTicket(ob) && ob.Status.Phase == v1alpha1.OutboxHeld {
+	if outbox.MayHaveCreatedTicket(ob) {
 		fmt.Fprintf(d.factory.MessageWriter(), "Warning: %s may have created a ticket whose ID is unknown. If it exists, close it "+
 			"by hand. A replay or the item's next notification creates another one.\n", ob.Name)
 	}

@@ -193,6 +193,9 @@ func (t *testOptions) resolveEndpoint(
 	for _, warning := range provider.ListWarnings(p, ep.Sender) {
 		t.factory.Notef("%s.", warning.Message)
 	}
+	if provider.HasSilentUpdates(p) {
+		t.factory.Notef("%s.", provider.SilentUpdatesWarning)
+	}
 	return p, ep, nil
 }
 

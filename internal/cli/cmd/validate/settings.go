@@ -153,6 +153,9 @@ func (v *validator) checkProvider(o object, p *v1alpha1.NotificationProvider) {
 	if err := checkSender(p); err != nil {
 		v.addRuleError(o, err)
 	}
+	if provider.HasSilentUpdates(p) {
+		v.addAdvisory(o.locate("spec.ticket"), provider.SilentUpdatesWarning)
+	}
 	if sharing := p.Spec.SharedWith; sharing != nil && sharing.NamespaceSelector != nil {
 		if _, err := metav1.LabelSelectorAsSelector(sharing.NamespaceSelector.Unbounded()); err != nil {
 			v.addError(checkSettings, o.locate("spec.sharedWith.namespaceSelector"),

@@ -4,10 +4,8 @@
 # Keeps one Gitea or Forgejo issue for each deadline. Under Settings > Applications, generate a token with the
 # scope write:issue, and put the token and the repository into the Secret.
 #
-# The first notification of an occurrence creates an issue. Later ones replace its title and description, and
-# reopen it. The operator closes it when the item is completed, cancelled, rescheduled or snoozed.
-#
-# The expression formats the description as a code block, which disables Markdown and @mentions.
+# The first notification of a deadline opens an issue, and each later one adds a comment. The issue stays open until
+# the item is completed, cancelled or gets its next deadline. Watch the repository to be notified.
 apiVersion: v1
 kind: Secret
 metadata:
@@ -24,7 +22,7 @@ spec:
   type: Ticket
   onEnd: Tell
   onAcknowledge: Notify
-  onAmbiguous: Hold # A retry could create a second issue.
+  onAmbiguous: Retry # Outlasts an outage. If the response to a creation is lost, an extra issue may remain.
   ticket:
     urlFrom:
       secretKeyRef: {name: gitea-issues, key: url}
@@ -34,11 +32,11 @@ spec:
         secretKeyRef: {name: gitea-issues, key: authorization}
     idField: number
     body: |-
-      {
-        'title': event.data.headline.size() > 250 ? event.data.headline.substring(0, 250) + '…' : event.data.headline,
-        'state': event.data.transition == 'Cleared' ? 'closed' : 'open',
-        ?'body': event.data.transition in ['Acknowledged', 'Cleared'] ? optional.none() : optional.of(
-          'Due ' + event.data.dueTime + '\n\n    '
-          + (event.data.headline + '\n\n' + event.data.description).replace('\r\n', '\n').replace('\r', '\n').replace('\n', '\n    ')
-          + event.data.links.map(link, '\n\n' + link.url.replace('<', '%3C').replace('>', '%3E')).join())
-      }
+      {'title': event.ticketTitle(), 'body': event.ticketDescription()}
+    # An update leaves the description alone, so that you can keep notes there.
+    updateBody: |-
+      event.data.deadlineEnded ? {'state': 'closed'} : {'state': 'open', 'title': event.ticketTitle()}
+    comment:
+      path: comments
+      body: |-
+        {'body': event.ticketComment()}

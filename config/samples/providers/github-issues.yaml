@@ -5,10 +5,8 @@
 # issues, and put the token and the repository into the Secret. GitHub responds with 404 if the token cannot
 # access the repository.
 #
-# The first notification of an occurrence creates an issue. Later ones replace its title and description, and
-# reopen it. The operator closes it when the item is completed, cancelled, rescheduled or snoozed.
-#
-# The expression formats the description as a code block, which disables Markdown and @mentions.
+# The first notification of a deadline opens an issue, and each later one adds a comment. The issue stays open until
+# the item is completed, cancelled or gets its next deadline. Watch the repository to be notified.
 apiVersion: v1
 kind: Secret
 metadata:
@@ -25,8 +23,10 @@ spec:
   type: Ticket
   onEnd: Tell
   onAcknowledge: Notify
-  onAmbiguous: Hold # A retry could create a second issue.
-  rateLimit: {requests: 1, period: 1s} # GitHub responds with 403 if issues are created too quickly.
+  onAmbiguous: Retry # Outlasts an outage. If the response to a creation is lost, an extra issue may remain.
+  # GitHub allows a user 500 requests that create content in an hour, and 80 in a minute.
+  rateLimit: {requests: 480, period: 1h, burst: 60}
+  maxInFlight: 1
   ticket:
     urlFrom:
       secretKeyRef: {name: github-issues, key: url}
@@ -38,11 +38,11 @@ spec:
     - {name: X-GitHub-Api-Version, value: "2022-11-28"}
     idField: number
     body: |-
-      {
-        'title': event.data.headline.size() > 250 ? event.data.headline.substring(0, 250) + '…' : event.data.headline,
-        'state': event.data.transition == 'Cleared' ? 'closed' : 'open',
-        ?'body': event.data.transition in ['Acknowledged', 'Cleared'] ? optional.none() : optional.of(
-          'Due ' + event.data.dueTime + '\n\n    '
-          + (event.data.headline + '\n\n' + event.data.description).replace('\r\n', '\n').replace('\r', '\n').replace('\n', '\n    ')
-          + event.data.links.map(link, '\n\n' + link.url.replace('<', '%3C').replace('>', '%3E')).join())
-      }
+      {'title': event.ticketTitle(), 'body': event.ticketDescription()}
+    # An update leaves the description alone, so that you can keep notes there.
+    updateBody: |-
+      event.data.deadlineEnded ? {'state': 'closed'} : {'state': 'open', 'title': event.ticketTitle()}
+    comment:
+      path: comments
+      body: |-
+        {'body': event.ticketComment()}

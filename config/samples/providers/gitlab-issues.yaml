@@ -2,13 +2,10 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # Keeps one GitLab issue for each deadline. Create an access token with the scope api and the role Reporter, and
-# put the token and the project's numeric ID into the Secret. GitLab also finds mentions in titles, so the
-# expression puts an invisible character after each @ there.
+# put the token and the project's numeric ID into the Secret.
 #
-# The first notification of an occurrence creates an issue. Later ones replace its title and description, and
-# reopen it. The operator closes it when the item is completed, cancelled, rescheduled or snoozed.
-#
-# The expression formats the description as a code block, which disables Markdown and @mentions.
+# The first notification of a deadline opens an issue, and each later one adds a comment. The issue stays open until
+# the item is completed, cancelled or gets its next deadline. Watch the project to be notified.
 apiVersion: v1
 kind: Secret
 metadata:
@@ -25,7 +22,7 @@ spec:
   type: Ticket
   onEnd: Tell
   onAcknowledge: Notify
-  onAmbiguous: Hold # A retry could create a second issue.
+  onAmbiguous: Retry # Outlasts an outage. If the response to a creation is lost, an extra issue may remain.
   ticket:
     urlFrom:
       secretKeyRef: {name: gitlab-issues, key: url}
@@ -36,11 +33,11 @@ spec:
     idField: iid
     updateMethod: PUT
     body: |-
-      {
-        'title': [event.data.headline.replace('@', '@\u2060')].map(title, title.size() > 250 ? title.substring(0, 250) + '…' : title)[0],
-        'state_event': event.data.transition == 'Cleared' ? 'close' : 'reopen',
-        ?'description': event.data.transition in ['Acknowledged', 'Cleared'] ? optional.none() : optional.of(
-          'Due ' + event.data.dueTime + '\n\n    '
-          + (event.data.headline + '\n\n' + event.data.description).replace('\r\n', '\n').replace('\r', '\n').replace('\n', '\n    ')
-          + event.data.links.map(link, '\n\n' + link.url.replace('<', '%3C').replace('>', '%3E')).join())
-      }
+      {'title': event.ticketTitle(), 'description': event.ticketDescription()}
+    # An update leaves the description alone, so that you can keep notes there.
+    updateBody: |-
+      event.data.deadlineEnded ? {'state_event': 'close'} : {'state_event': 'reopen', 'title': event.ticketTitle()}
+    comment:
+      path: notes
+      body: |-
+        {'body': event.ticketComment()}

@@ -285,21 +285,3 @@ func TestTitlesAndLinksCannotInjectMarkupInSamples(t *testing.T) {
 		}
 	}
 }
-
-func TestTicketSamplesCloseOnlyWhenClearedAndKeepTheDescriptionInFollowUps(t *testing.T) {
-	t.Parallel()
-	for name, tc := range map[string]struct{ stateField, closed, descriptionField string }{
-		"github-issues": {"state", "closed", "body"},
-		"gitea-issues":  {"state", "closed", "body"},
-		"gitlab-issues": {"state_event", "close", "description"},
-	} {
-		for transition, isFollowUp := range map[string]bool{"Reminder": false, "Escalated": false, "Acknowledged": true, "Cleared": true} {
-			event := newEvent(message.TypeOverdue, "Renew", "")
-			event.Data.Transition = transition
-			body := readSample(t, name).render(t, event)
-			if (body[tc.stateField] == tc.closed) != (transition == "Cleared") || (body[tc.descriptionField] == nil) != isFollowUp {
-				t.Errorf("%s: %s has the body %v", name, transition, body)
-			}
-		}
-	}
-}

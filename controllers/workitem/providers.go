@@ -66,7 +66,7 @@ func (p *reconciliation) capabilitiesOf(name string, found *v1alpha1.Notificatio
 			break
 		}
 	}
-	assumed.IsMissing = !assumed.OpensIncidents
+	assumed.HasUnknownSettings = !assumed.OpensIncidents
 	return assumed
 }
 

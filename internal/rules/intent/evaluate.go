@@ -38,9 +38,9 @@ type Capabilities struct {
 	// WasResolvedByDeletion is true if the item was deleted and has just been restored, and the deletion may have
 	// resolved an incident at this provider that the item still needs.
 	WasResolvedByDeletion bool
-	// IsMissing is true if the provider is missing and is not known to open incidents. It may map assignees to recipients,
-	// or keep tickets.
-	IsMissing bool
+	// HasUnknownSettings is true if the provider is missing and is not known to open incidents. It may map assignees to
+	// recipients, or keep tickets.
+	HasUnknownSettings bool
 }
 
 // CapabilitiesOf returns the capabilities of a provider. A provider that opens incidents, edits messages or comments

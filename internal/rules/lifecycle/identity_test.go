@@ -67,7 +67,7 @@ func (s *story) apply(t *testing.T, step string) {
 	case "manager-down", "manager-up":
 		s.isManagerDown = verb == "manager-down"
 	case "provider-missing":
-		s.capabilities[pager] = intent.Capabilities{IsMissing: true}
+		s.capabilities[pager] = intent.Capabilities{HasUnknownSettings: true}
 	case "comments":
 		s.capabilities[pager] = trackerWithComments
 	case "collect":

@@ -42,38 +42,31 @@ func prune(f Facts, d Decision, intents []v1alpha1.Intent) []v1alpha1.Intent {
 // findRecords returns the intents that the status must keep for a ticket, even if their occurrences have ended. isNeeded
 // has the intents that are kept for other reasons.
 func (t ticket) findRecords(f Facts, d Decision, isNeeded map[*v1alpha1.Intent]bool) []*v1alpha1.Intent {
-	var records []*v1alpha1.Intent
-	isListed := false
-	for _, in := range t {
-		if isReplayableFollowUp(f, in) {
-			records = append(records, in) // Its position shows whether a replay would overwrite a later update.
-			isListed = true
-		}
-		if isNeeded[in] || !isReported(f, in) {
-			isListed = true
-		}
-	}
-	if !isListed && !d.canReturnTo(t[0].Deadline) {
+	// The position of a failed follow-up shows whether its replay would overwrite a later update.
+	replayable := slices.DeleteFunc(slices.Clone(t), func(in *v1alpha1.Intent) bool { return !isReplayableFollowUp(f, in) })
+	hasKeptIntent := slices.ContainsFunc(t, func(in *v1alpha1.Intent) bool { return isNeeded[in] || !isReported(f, in) })
+	canContinue := d.canReturnTo(t[0].Deadline) && sumDeliveries(f, t).hasReceipt
+	if len(replayable) == 0 && !hasKeptIntent && !canContinue {
 		return nil
 	}
-	// The last receipt identifies the ticket. After it, the last Cleared gives the ticket's state, and the last
-	// TicketNotFound shows that the ticket is gone.
-	var hasCleared, hasNotFound bool
+	return append(replayable, t.findStateRecords()...)
+}
+
+// findStateRecords returns up to three intents. The last with a receipt identifies the ticket. After it, the last Cleared gives
+// the ticket's state, and the last TicketNotFound shows that the ticket is gone.
+func (t ticket) findStateRecords() []*v1alpha1.Intent {
+	isNotFound := func(in *v1alpha1.Intent) bool { return in.Reason == outcome.ReasonTicketNotFound }
+	var records []*v1alpha1.Intent
 	for _, in := range slices.Backward(t) {
 		if in.Receipt != "" {
 			return append(records, in)
 		}
-		if in.Cleared != nil && !hasCleared {
-			hasCleared = true
+		if isEffectiveClearing(in) && !slices.ContainsFunc(records, isEffectiveClearing) {
 			records = append(records, in)
 		}
-		if in.Reason == outcome.ReasonTicketNotFound && !hasNotFound {
-			hasNotFound = true
+		if isNotFound(in) && !slices.ContainsFunc(records, isNotFound) {
 			records = append(records, in)
 		}
-	}
-	if !isListed {
-		return nil // No ticket is known.
 	}
 	return records
 }

@@ -54,7 +54,7 @@ func findReassignedTargets(d *Decision, item *v1alpha1.WorkItem, providers Provi
 	for _, target := range listNotifiedTargets(d, item) {
 		provider := providers[target.ProviderName]
 		switch {
-		case provider.IsMissing:
+		case provider.HasUnknownSettings:
 			// A notification that waits for the provider will go to the new recipient anyway.
 			if !hasPendingNotification(item, d.Occurrence, target.ProviderName) {
 				unknown = append(unknown, target)

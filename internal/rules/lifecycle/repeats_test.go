@@ -266,7 +266,7 @@ func TestReassignment_RecordsRepeatForMissingProvider(t *testing.T) {
 	t.Parallel()
 	w := notifiedWorld(t, assignTo("ada"), team)
 	w.item.Spec.Assignee = "bob"
-	fired := lifecycle.Evaluate(w.item, lifecycle.Providers{team: {IsMissing: true}}, w.now).Fired
+	fired := lifecycle.Evaluate(w.item, lifecycle.Providers{team: {HasUnknownSettings: true}}, w.now).Fired
 	if len(fired) != 1 || fired[0].Cause != v1alpha1.RepeatReassigned {
 		t.Errorf("fired %+v, want a repeat for the reassignment", fired)
 	}
@@ -277,7 +277,7 @@ func TestReassignment_LeavesPendingNotificationToMissingProvider(t *testing.T) {
 	t.Parallel()
 	w := notifiedWorld(t, assignTo("ada"), team)
 	w.item.Spec.Assignee, w.item.Status.Notifications[0].Phase = "bob", v1alpha1.NotificationRecorded
-	if fired := lifecycle.Evaluate(w.item, lifecycle.Providers{team: {IsMissing: true}}, w.now).Fired; len(fired) > 0 {
+	if fired := lifecycle.Evaluate(w.item, lifecycle.Providers{team: {HasUnknownSettings: true}}, w.now).Fired; len(fired) > 0 {
 		t.Errorf("fired %+v, want nothing", fired)
 	}
 }

@@ -88,7 +88,7 @@ func mayBeRerouted(item *v1alpha1.WorkItem, p *intent.Capabilities) bool {
 	if !isReassigned(item) {
 		return false
 	}
-	return p.IsMissing || hasNewRecipient(item, p.Routing)
+	return p.HasUnknownSettings || hasNewRecipient(item, p.Routing)
 }
 
 // IsRemindedAfterSnooze reports whether a reminder would be sent when a snooze ends at the given time. The item must have a

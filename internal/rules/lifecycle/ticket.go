@@ -24,7 +24,7 @@ func listTickets(f Facts, intents []v1alpha1.Intent) []ticket {
 			continue // An older version recorded the intent for a deadline that has ended.
 		}
 		provider := findCapabilities(f, in)
-		if !provider.HasTickets && !provider.IsMissing {
+		if !provider.HasTickets && !provider.HasUnknownSettings {
 			continue
 		}
 		index := slices.IndexFunc(tickets, func(t ticket) bool { return intent.IsSameTicket(t[0], in) })
@@ -73,11 +73,11 @@ func supersedeNeedlessChange(f Facts, in *v1alpha1.Intent, intents []v1alpha1.In
 
 // allowsChange reports whether the triggers of a ticket have left anything for a change to act on.
 func (d delivery) allowsChange(change v1alpha1.TicketChange) bool {
-	if change == v1alpha1.TicketClose {
-		// If the response to the creation was lost, the closing is dead-lettered. That shows that a ticket may still be open.
-		return d.mayHaveArrived
+	if d.hasReceipt {
+		return true
 	}
-	return d.hasReceipt
+	// If the response to the creation was lost, the closing is dead-lettered. That shows that a ticket may still be open.
+	return change == v1alpha1.TicketClose && d.mayHaveArrived
 }
 
 // mayGet reports whether a change can reach the ticket, now or after its pending triggers.
@@ -91,8 +91,12 @@ func (t ticket) mayGet(f Facts, change v1alpha1.TicketChange) bool {
 func (t ticket) findChange(f Facts, d Decision) (change v1alpha1.TicketChange, isNeeded bool) {
 	st := &f.Item.Status
 	if t[0].Deadline != d.Deadline || isFinished(d.Phase) {
+		// A ticket whose state is unknown, as after a lost response to its creation, is closed only at the moment of the end.
 		endsNow := t[0].Deadline == committedDeadline(st) && !isFinished(st.Phase)
-		return v1alpha1.TicketClose, endsNow || t.findState(f) == ticketOpen
+		if endsNow || t.findState(f) == ticketOpen {
+			return v1alpha1.TicketClose, true
+		}
+		return "", false
 	}
 	if d.notifies(t[0].ProviderName) {
 		return "", false // That notification opens the ticket and gives the date.
@@ -100,7 +104,10 @@ func (t ticket) findChange(f Facts, d Decision) (change v1alpha1.TicketChange, i
 	if t.findState(f) == ticketClosed {
 		return v1alpha1.TicketReopen, true
 	}
-	return v1alpha1.TicketUpdate, d.Edit.HasMoved || isNewlySnoozed(f, d)
+	if d.Edit.HasMoved || isNewlySnoozed(f, d) {
+		return v1alpha1.TicketUpdate, true
+	}
+	return "", false
 }
 
 func isNewlySnoozed(f Facts, d Decision) bool {
@@ -118,8 +125,8 @@ const (
 // findState returns the state that a ticket will have once its recorded notifications are delivered.
 func (t ticket) findState(f Facts) ticketState {
 	for _, in := range slices.Backward(t) {
-		if in.Cleared != nil && in.Reason != v1alpha1.ReasonNothingToClear {
-			return stateAfterClearing(in.Cleared) // A failed one counts too, because a user decides whether to replay it.
+		if isEffectiveClearing(in) {
+			return stateAfterClearing(in.Cleared)
 		}
 		if intent.IsFollowUp(in.Transition) {
 			continue
@@ -130,6 +137,12 @@ func (t ticket) findState(f Facts) ticketState {
 		}
 	}
 	return ticketUnknown
+}
+
+// isEffectiveClearing reports whether an intent is a Cleared that has a ticket to act on. A failed one counts too, because a
+// user decides whether to replay it.
+func isEffectiveClearing(in *v1alpha1.Intent) bool {
+	return in.Cleared != nil && in.Reason != v1alpha1.ReasonNothingToClear
 }
 
 func stateAfterClearing(clearing *v1alpha1.Clearing) ticketState {

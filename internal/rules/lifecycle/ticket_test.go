@@ -125,3 +125,17 @@ func TestChangesOfATicketDoNotGrowTheStatus(t *testing.T) {
 		}
 	}
 }
+
+func TestTicketIsClosedAfterARejectedComment(t *testing.T) {
+	t.Parallel()
+	s := runStory(t, trackerWithComments, "day:10")
+	for _, ob := range s.outboxes {
+		ob.Status.Phase = v1alpha1.OutboxDeadLettered
+		ob.Status.History = []v1alpha1.Attempt{{Outcome: v1alpha1.OutcomeRejected}}
+	}
+	s.apply(t, "complete")
+	s.runUntilIdle(t)
+	if !slices.Contains(s.ticketLog, "CloseCompleted#1") {
+		t.Errorf("the tracker got %v, want the closing", s.ticketLog)
+	}
+}

@@ -11,7 +11,7 @@ import (
 )
 
 // Trackers find mentions, references and GitLab's quick actions even in escaped Markdown, but not in code. All text of a user
-// is therefore formatted as code.
+// is therefore formatted as code. Only the URLs of an item's links are not, because they are meant to be followed.
 
 // formatCode returns text as a code span on one line, or "" if it is blank.
 func formatCode(text string) string {

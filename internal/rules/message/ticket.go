@@ -72,8 +72,7 @@ func (e Event) TicketDescription() string {
 		formatFacts(e.listTicketFacts()),
 		formatLinks(e.Data.Links),
 		formatActions(e.listActions()),
-		"_This issue closes when the work item is done. Closing it here does not complete the item. "+
-			"If the due time changes, use the latest comment._",
+		"_Closing this issue does not complete the work item. If the due time changes, use the commands in the latest comment._",
 	)
 }
 

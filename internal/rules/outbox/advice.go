@@ -19,6 +19,9 @@ func rejectionAdvice(ob *v1alpha1.NotificationOutbox, res outcome.Result) string
 	if res.Reason != outcome.ReasonRefused {
 		return ""
 	}
+	if res.IsComment {
+		return "; then run `" + ReplayCommand(ob) + "`"
+	}
 	size := strconv.Itoa(len(ob.Spec.Payload.Body))
 	advice := "; a replay sends the same " + size + " bytes, so fix the receiver before you run `" + ReplayCommand(ob) + "`"
 	if !IsRenewedBySnooze(ob) {

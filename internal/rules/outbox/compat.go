@@ -36,6 +36,13 @@ func wasGivenUp(notification *v1alpha1.Intent) bool {
 	return notification.Reason == v1alpha1.ReasonGivenUp
 }
 
+// isRefusedByOlderVersion reports whether version 2d021a5c has blocked an outbox because of its comment; see hashPayload. Its
+// conditions then stay until the next attempt, or the two versions would keep overwriting each other during a rolling update.
+// Remove this function when running beside 2d021a5c is no longer supported.
+func isRefusedByOlderVersion(ob *v1alpha1.NotificationOutbox) bool {
+	return ob.Spec.Payload.Ticket != nil && apiutil.DeliveredCondition(&ob.Status).Reason == string(CauseNotRequested)
+}
+
 // TransitionTime returns when the transition of an outbox was recorded in its item. ok is false if that time is unknown.
 //
 // Version fcd4b56 stored the time only in the body. Remove that fallback when objects stored by fcd4b56 are no longer

@@ -130,7 +130,7 @@ func decideIgnoringOrder(f Facts) Decision {
 		return decideCollection(f)
 	}
 	return runChecks(f,
-		checkIntent, checkReplaced, checkTicketReplay, checkSuppression, // Is the notification still wanted?
+		checkIntent, checkReplaced, checkTicketOverwrite, checkSuppression, // Is the notification still wanted?
 		checkProvider,
 		checkRestored, checkAttribution, checkAmbiguous, checkDeadline, // Must the attempts stop?
 		checkQuietHours, checkBackoff, // Is the next attempt due?
@@ -192,7 +192,7 @@ func FindIntent(f Facts) *v1alpha1.Intent {
 	}
 	rebuilt := intent.New(intent.IdentityOf(f.Outbox), f.Now)
 	if intent.IsFollowUp(rebuilt.Transition) && rebuilt.Occurrence < f.Item.Status.Occurrence {
-		return &rebuilt // It must not close the ticket of a later deadline.
+		return &rebuilt // The deadline stays unknown, so that last year's closing cannot match this year's ticket.
 	}
 	_, due, isReminder := intent.ParseReminder(&rebuilt)
 	if !isReminder || due.Equal(apiutil.TimeOf(f.Item.CurrentDueTime())) {

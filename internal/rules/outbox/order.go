@@ -155,7 +155,7 @@ func checkReplaced(f Facts) (Decision, bool) {
 	}
 	self := siblings[ownIndex]
 	if self.isReplayed() {
-		return Decision{}, false // checkTicketReplay decides.
+		return Decision{}, false // checkTicketOverwrite decides.
 	}
 	outdated := finishAs(v1alpha1.OutboxSuperseded, v1alpha1.ReasonOutdated)
 	if self.isReplaceable(f.Outbox.Spec.Payload.Format) && slices.ContainsFunc(siblings[ownIndex+1:], self.isReplacedBy) {

@@ -33,9 +33,13 @@ func FindTicket(f Facts) string {
 	// A deadline can have several tickets, for example after a change of the provider's URL. The candidates are listed
 	// in order of preference: the ticket that the payload names, and then the others from newest to oldest.
 	receipts := []string{f.Outbox.Spec.Payload.ReplyTo}
+	isGone := false
 	for _, s := range slices.Backward(listTicketSiblings(f)) {
-		if _, reason := s.result(); reason == outcome.ReasonTicketNotFound && s.Occurrence < f.Outbox.Spec.Occurrence {
-			break // The ticket was deleted or transferred. An item that becomes overdue again gets a new one.
+		if _, reason := s.result(); reason == outcome.ReasonTicketNotFound {
+			isGone = true
+		}
+		if isGone && s.Occurrence < f.Outbox.Spec.Occurrence {
+			break // The ticket was deleted or transferred. An item that has become overdue again gets a new one.
 		}
 		receipts = append(receipts, s.Receipt)
 		if s.outbox != nil {
@@ -115,26 +119,39 @@ func awaitsDecisionOn(ob *v1alpha1.NotificationOutbox, other sibling) bool {
 		return true // It needs the ticket.
 	}
 	if other.Occurrence != ob.Spec.Occurrence {
-		return false
+		return false // One forgotten decision must not silence the rest of the deadline.
 	}
 	// A missed deadline without a ticket is worse than a second ticket, so a held reminder blocks only other reminders.
 	return other.Transition != v1alpha1.TransitionReminder || ob.Spec.Transition == v1alpha1.TransitionReminder
 }
 
-// checkTicketReplay supersedes a replay that would overwrite what a later notification has written to the ticket.
-func checkTicketReplay(f Facts) (Decision, bool) {
-	if !HasTicket(f.Outbox) || f.Outbox.Status.Decision == nil {
+// checkTicketOverwrite supersedes a replay or a follow-up that would overwrite what a later notification has written to the
+// ticket. For example, a snooze that is retried must not reopen the ticket that a completion has closed.
+func checkTicketOverwrite(f Facts) (Decision, bool) {
+	if !HasTicket(f.Outbox) {
 		return Decision{}, false
+	}
+	isReplay := f.Outbox.Status.Decision != nil
+	if !isReplay && !intent.IsFollowUp(f.Outbox.Spec.Transition) {
+		return Decision{}, false // checkSuppression lets it pass only while it is accurate.
 	}
 	for _, s := range slices.Backward(listTicketSiblings(f)) {
 		if s.outbox == f.Outbox || s.TransitionTime.Before(f.Outbox.Spec.TransitionTime) {
 			break // The time decides if the item no longer lists the outbox.
 		}
-		if phase, reason := s.result(); phase == v1alpha1.NotificationSent && reason != v1alpha1.ReasonMarkedSent {
+		if s.hasWrittenTicket() {
 			return finishAs(v1alpha1.OutboxSuperseded, v1alpha1.ReasonOutdated), true
 		}
 	}
 	return Decision{}, false
+}
+
+// hasWrittenTicket reports whether a sibling has created or updated its ticket, even if its comment then failed.
+func (s sibling) hasWrittenTicket() bool {
+	if s.outbox != nil {
+		return s.outbox.Status.Receipt != ""
+	}
+	return s.Phase == v1alpha1.NotificationSent && s.Reason != v1alpha1.ReasonMarkedSent
 }
 
 // shouldYieldCreation reports whether f.Outbox must wait so that a sibling can try to create the ticket first. The lower

@@ -11,6 +11,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/conditions"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
@@ -219,5 +221,44 @@ func TestLostCommentsAreRetriedUpToTheDuplicateLimitAndBlockNothing(t *testing.T
 	}
 	if d := outbox.Decide(s.facts(s.addLater(v1alpha1.TransitionEscalated))); d.Action != outbox.Attempt {
 		t.Errorf("the escalation got %+v, want an attempt", d)
+	}
+}
+
+func TestRetriedFollowUpDoesNotUndoAnUpdateWhoseCommentFailed(t *testing.T) {
+	t.Parallel()
+	s := newSiblings(v1alpha1.ProviderTicket)
+	snooze := s.add(v1alpha1.TransitionCleared)
+	s.attempt(snooze, 502)
+	closing := s.addLater(v1alpha1.TransitionCleared)
+	s.attempt(closing, 400)
+	closing.Status.Receipt = "17"
+	if got := s.run(5*time.Minute, func(int) int { return 200 }); got != "" {
+		t.Errorf("%q were delivered, want none", got)
+	}
+}
+
+func TestEscalationReplacesATicketThatWasDeletedDuringASnooze(t *testing.T) {
+	t.Parallel()
+	s := newSiblings(v1alpha1.ProviderTicket)
+	s.add(v1alpha1.TransitionCleared).Status.Receipt = "17"
+	overdue := s.add(v1alpha1.TransitionOverdue)
+	overdue.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionDelivered, Reason: outcome.ReasonTicketNotFound}}
+	escalation := s.addLater(v1alpha1.TransitionEscalated)
+	s.numberDeadlines(1, 1, 1)
+	if got := outbox.FindTicket(s.facts(escalation)); got != "" {
+		t.Errorf("the escalation updates the ticket %s, want a new one", got)
+	}
+}
+
+func TestWaitKeepsTheRefusalOfThePreviousRelease(t *testing.T) {
+	t.Parallel()
+	s := newSiblings(v1alpha1.ProviderTicket)
+	ob := s.add(v1alpha1.TransitionOverdue)
+	ob.Spec.Payload.Ticket = &v1alpha1.TicketPayload{}
+	for _, cause := range []outbox.Cause{outbox.CauseNotRequested, outbox.CauseProviderSuspended} {
+		ob.Status, _ = outbox.RecordWait(s.facts(ob), outbox.WaitFor(cause, time.Time{}).WithMessage(conditions.NotRequested))
+	}
+	if reason := apiutil.DeliveredCondition(&ob.Status).Reason; reason != string(outbox.CauseNotRequested) || ob.Status.ExcusedSince == nil {
+		t.Errorf("got %+v, want the same reason and a paused retry deadline", ob.Status)
 	}
 }

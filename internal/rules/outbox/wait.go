@@ -5,6 +5,7 @@ package outbox
 
 import (
 	"cmp"
+	"slices"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -19,6 +20,9 @@ import (
 // change to an object can end the wait. Recording the same decision twice changes nothing.
 func RecordWait(f Facts, d Decision) (st v1alpha1.NotificationOutboxStatus, next time.Time) {
 	st = recordCause(f, d)
+	if isRefusedByOlderVersion(f.Outbox) {
+		st.Conditions = slices.Clone(f.Outbox.Status.Conditions)
+	}
 
 	// An earlier wait may have paused the retry deadline, for example while the provider was suspended. If the outbox now
 	// only waits for its turn, as with a rate limit, the deadline runs again.

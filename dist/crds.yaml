@@ -143,7 +143,7 @@ spec:
                   expressionError:
                     description: |-
                       expressionError is the error from evaluating the provider's CEL expression for this event. If it
-                      is set, the body has the default format of the provider type.
+                      is set, the affected body has the default format of the provider type.
                     maxLength: 1024
                     minLength: 1
                     type: string
@@ -191,7 +191,7 @@ spec:
                         type: string
                       update:
                         description: update is the result of spec.ticket.updateBody.
-                          It is omitted if the expression failed.
+                          It is omitted if that failed for a follow-up.
                         maxLength: 20480
                         minLength: 1
                         type: string
@@ -1321,7 +1321,8 @@ spec:
                 description: |-
                   onAcknowledge specifies whether the provider is notified when a user acknowledges an item. Notify
                   sends a follow-up after the earlier notifications and acknowledges incidents. Ignore sends no
-                  follow-up. Defaults to Notify for PagerDuty and with `slack.followUps: Edit`, and to Ignore otherwise.
+                  follow-up. Defaults to Notify for PagerDuty and with `slack.followUps: Edit` or ticket.comment,
+                  and to Ignore otherwise.
                 enum:
                 - Notify
                 - Ignore
@@ -1341,7 +1342,7 @@ spec:
                   onEnd specifies whether the provider is notified when an overdue item is completed, cancelled,
                   rescheduled or snoozed. Tell sends a follow-up after the earlier notifications and resolves
                   incidents. Ignore sends no follow-up. Defaults to Tell for PagerDuty and with
-                  `slack.followUps: Edit`, and to Ignore otherwise.
+                  `slack.followUps: Edit` or ticket.comment, and to Ignore otherwise.
                 enum:
                 - Tell
                 - Ignore
@@ -2089,9 +2090,10 @@ spec:
                   updateBody:
                     description: |-
                       updateBody is a CEL expression over `event` that returns the JSON body that updates a ticket. It
-                      should close the ticket if `event.data.deadlineEnded` is true, and open it otherwise. It requires
-                      comment. If omitted, body is used. If evaluation fails, an Acknowledged or Cleared notification is
-                      dead-lettered. The maximum length is 4096 characters.
+                      should close the ticket if `event.data.deadlineEnded` is true, and open it otherwise. Set it together
+                      with comment. Without both, body is also used for updates. If evaluation fails, only the title is
+                      updated, and an Acknowledged or Cleared notification is dead-lettered.
+                      The maximum length is 4096 characters.
                     maxLength: 4096
                     minLength: 1
                     type: string

@@ -108,7 +108,7 @@ type Payload struct {
 	Ticket *TicketPayload `json:"ticket,omitempty"`
 
 	// expressionError is the error from evaluating the provider's CEL expression for this event. If it
-	// is set, the body has the default format of the provider type.
+	// is set, the affected body has the default format of the provider type.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=1024

@@ -407,13 +407,14 @@ type NotificationProviderSpec struct {
 	// onEnd specifies whether the provider is notified when an overdue item is completed, cancelled,
 	// rescheduled or snoozed. Tell sends a follow-up after the earlier notifications and resolves
 	// incidents. Ignore sends no follow-up. Defaults to Tell for PagerDuty and with
-	// `slack.followUps: Edit`, and to Ignore otherwise.
+	// `slack.followUps: Edit` or ticket.comment, and to Ignore otherwise.
 	// +optional
 	OnEnd EndPolicy `json:"onEnd,omitempty"`
 
 	// onAcknowledge specifies whether the provider is notified when a user acknowledges an item. Notify
 	// sends a follow-up after the earlier notifications and acknowledges incidents. Ignore sends no
-	// follow-up. Defaults to Notify for PagerDuty and with `slack.followUps: Edit`, and to Ignore otherwise.
+	// follow-up. Defaults to Notify for PagerDuty and with `slack.followUps: Edit` or ticket.comment,
+	// and to Ignore otherwise.
 	// +optional
 	OnAcknowledge AcknowledgePolicy `json:"onAcknowledge,omitempty"`
 

@@ -43,9 +43,10 @@ type TicketProvider struct {
 	Body string `json:"body,omitempty"`
 
 	// updateBody is a CEL expression over `event` that returns the JSON body that updates a ticket. It
-	// should close the ticket if `event.data.deadlineEnded` is true, and open it otherwise. It requires
-	// comment. If omitted, body is used. If evaluation fails, an Acknowledged or Cleared notification is
-	// dead-lettered. The maximum length is 4096 characters.
+	// should close the ticket if `event.data.deadlineEnded` is true, and open it otherwise. Set it together
+	// with comment. Without both, body is also used for updates. If evaluation fails, only the title is
+	// updated, and an Acknowledged or Cleared notification is dead-lettered.
+	// The maximum length is 4096 characters.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=4096
@@ -114,7 +115,7 @@ type TicketComment struct {
 
 // TicketPayload has the request bodies of a notification whose ticket already exists.
 type TicketPayload struct {
-	// update is the result of spec.ticket.updateBody. It is omitted if the expression failed.
+	// update is the result of spec.ticket.updateBody. It is omitted if that failed for a follow-up.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=20480

@@ -144,7 +144,7 @@ spec:
                   expressionError:
                     description: |-
                       expressionError is the error from evaluating the provider's CEL expression for this event. If it
-                      is set, the body has the default format of the provider type.
+                      is set, the affected body has the default format of the provider type.
                     maxLength: 1024
                     minLength: 1
                     type: string
@@ -192,7 +192,7 @@ spec:
                         type: string
                       update:
                         description: update is the result of spec.ticket.updateBody.
-                          It is omitted if the expression failed.
+                          It is omitted if that failed for a follow-up.
                         maxLength: 20480
                         minLength: 1
                         type: string

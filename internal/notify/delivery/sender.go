@@ -18,7 +18,7 @@ type Message struct {
 	// Body is the request body, sent verbatim. Send does not modify it, and the caller must not while Send runs.
 	Body []byte
 	// Update and Comment replace Body if the ticket exists. Both are empty for a provider without comments. Update is also
-	// empty if its expression failed.
+	// empty in a follow-up for which its expression failed.
 	Update, Comment []byte
 	// ContentType is the media type of Body. If empty, the sender determines it.
 	ContentType string

@@ -41,9 +41,19 @@ func (t *ticketExpressions) addTo(payload *v1alpha1.Payload, p *v1alpha1.Notific
 	update, _, err := t.update.render(event)
 	if err != nil {
 		t.update.recordFailure(payload, p, err)
-		update = "" // There is no default, because trackers differ in how they close a ticket.
+		update = renderFallbackUpdate(p, event)
 	}
 	payload.Ticket = &v1alpha1.TicketPayload{Update: update, Comment: comment}
+}
+
+// renderFallbackUpdate returns an update of only the title, so that a broken expression does not stop the comment. A follow-up
+// gets none, because it would be reported as sent while its ticket stays open.
+func renderFallbackUpdate(p *v1alpha1.NotificationProvider, event message.Event) string {
+	if event.IsFollowUp() {
+		return ""
+	}
+	body, _ := types[p.Spec.Type].Render(p, event)
+	return body
 }
 
 // SilentUpdatesWarning is the message for a provider for which HasSilentUpdates is true.

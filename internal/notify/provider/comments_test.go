@@ -77,11 +77,14 @@ func TestFailedTicketExpressionsStillGiveAComment(t *testing.T) {
 	s.provider.Spec.Ticket.UpdateBody = "{'title': event.data.links[0].url}"
 	s.provider.Spec.Ticket.Comment.Body = "{'body': event.data.links[0].url}"
 	payload, comment := renderTicket(t, s, newEvent(message.TypeOverdue, "Renew", ""))
-	if payload.Ticket.Update != "" || !strings.Contains(payload.ExpressionError, "spec.ticket.updateBody") {
-		t.Errorf("got %+v, want no update and an error that names its field", payload)
+	if !strings.Contains(payload.Ticket.Update, "Renew") || !strings.Contains(payload.ExpressionError, "spec.ticket.updateBody") {
+		t.Errorf("got %+v, want an update of the title and an error that names its field", payload)
 	}
 	if !strings.Contains(comment, "kubectl workitem complete") {
 		t.Errorf("got the comment %q, want the default", comment)
+	}
+	if closing, _ := renderTicket(t, s, newEvent(message.TypeCleared, "Renew", "")); closing.Ticket.Update != "" {
+		t.Errorf("a follow-up has the update %s, want none", closing.Ticket.Update)
 	}
 }
 

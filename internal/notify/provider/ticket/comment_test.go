@@ -70,28 +70,26 @@ func TestNotificationIsAcceptedOnlyWithItsComment(t *testing.T) {
 	}
 }
 
-func TestFailedUpdateExpressionStopsOnlyFollowUps(t *testing.T) {
+func TestMessageWithoutItsUpdateAddsNoComment(t *testing.T) {
 	t.Parallel()
 	tr := newTracker(t)
 	tr.msg.Update = nil
-	for isFollowUp, want := range map[bool]outcome.Follow{false: outcome.FollowNone, true: outcome.FollowDeadLetter} {
-		tr.msg.IsFollowUp = isFollowUp
-		if got := tr.sender.Send(t.Context(), tr.msg); got.Follow != want {
-			t.Errorf("follow-up %t: got %+v, want %s", isFollowUp, got, want)
-		}
+	if got := tr.sender.Send(t.Context(), tr.msg); got.Follow != outcome.FollowDeadLetter || len(tr.comments.Calls()) > 0 {
+		t.Errorf("got %+v after %d comments, want a dead letter and none", got, len(tr.comments.Calls()))
 	}
 }
 
 func TestRedirectPausesTheProviderOnlyIfTheRepositoryHasMoved(t *testing.T) {
 	t.Parallel()
 	for status, want := range map[int]outcome.Follow{
-		301: outcome.FollowPause, 200: outcome.FollowDeadLetter, 405: outcome.FollowDeadLetter, 502: outcome.FollowRetry,
+		301: outcome.FollowPause, 401: outcome.FollowPause,
+		200: outcome.FollowDeadLetter, 405: outcome.FollowDeadLetter, 502: outcome.FollowRetry,
 	} {
 		tr := newTracker(t)
 		tr.updates.SetScript(deliverytest.AlwaysStatus(307))
 		tr.issues.SetScript(deliverytest.AlwaysStatus(status))
 		got := tr.sender.Send(t.Context(), tr.msg)
-		if got.Follow != want || strings.Contains(got.Message, "previousURLs") != (want == outcome.FollowPause) {
+		if got.Follow != want || strings.Contains(got.Message, "previousURLs") != (status == 301) {
 			t.Errorf("the repository responds with %d: got %+v, want %s", status, got, want)
 		}
 		if probe := tr.issues.Calls()[1]; probe.Method != http.MethodGet {

@@ -99,25 +99,29 @@ func (s *Sender) create(ctx context.Context, msg delivery.Message) outcome.Resul
 // updateAndComment sends the comment last, because only the update is safe to repeat.
 func (s *Sender) updateAndComment(ctx context.Context, msg delivery.Message, id string) outcome.Result {
 	if len(msg.Comment) == 0 {
-		if msg.IsFollowUp && msg.IsFallback {
-			// The fallback body has only a title. The tracker would accept it and leave the ticket open.
-			return newExpressionFailure("spec.ticket.body", id)
-		}
-		return s.update(ctx, msg, id)
+		return s.updateSilently(ctx, msg, id)
 	}
-	hasComments := s.cfg.CommentPath != "" // A user may have removed them since the message was rendered.
 	if len(msg.Update) == 0 {
-		if msg.IsFollowUp || !hasComments {
-			return newExpressionFailure("spec.ticket.updateBody", id)
-		}
-		return s.comment(ctx, msg, id) // A broken expression must not hide that the item is overdue.
+		return newExpressionFailure("spec.ticket.updateBody", id)
 	}
 	msg.Body = msg.Update
 	result := s.update(ctx, msg, id)
-	if result.Class != outcome.Accepted || !hasComments {
+	if result.Class != outcome.Accepted {
 		return result
 	}
+	if s.cfg.CommentPath == "" {
+		return result // A user has removed spec.ticket.comment since the message was rendered.
+	}
 	return s.comment(ctx, msg, id)
+}
+
+// updateSilently sends a message that was rendered for a provider without comments.
+func (s *Sender) updateSilently(ctx context.Context, msg delivery.Message, id string) outcome.Result {
+	if msg.IsFollowUp && msg.IsFallback {
+		// The fallback body has only a title. The tracker would accept it and leave the ticket open.
+		return newExpressionFailure("spec.ticket.body", id)
+	}
+	return s.update(ctx, msg, id)
 }
 
 func newExpressionFailure(field, id string) outcome.Result {
@@ -138,7 +142,11 @@ func (s *Sender) update(ctx context.Context, msg delivery.Message, id string) ou
 func (s *Sender) attributeRedirect(ctx context.Context, msg delivery.Message, id string, status int) outcome.Result {
 	msg.Body = nil
 	probe := s.request(ctx, http.MethodGet, "", msg, classifyStatus)
-	if probe.Reason == outcome.ReasonRedirected || probe.Follow == outcome.FollowRetry {
+	switch probe.Reason {
+	case outcome.ReasonRedirected, outcome.ReasonUnauthorized, outcome.ReasonForbidden:
+		return probe
+	}
+	if probe.Follow == outcome.FollowRetry {
 		return probe
 	}
 	return newTicketNotFound(status, id)

@@ -206,3 +206,18 @@ func TestUnknownTimeZoneIsReportedWithoutBlocking(t *testing.T) {
 		t.Errorf("Ready is %+v", c)
 	}
 }
+
+func TestTicketProviderWithoutCommentsIsReadyButWarns(t *testing.T) {
+	t.Parallel()
+	p := wrappers.MakeProvider("tracker", "ops").Obj()
+	p.Spec.Type = v1alpha1.ProviderTicket
+	for _, comment := range []*v1alpha1.TicketComment{nil, {Body: "{}"}} {
+		p.Spec.Ticket = &v1alpha1.TicketProvider{Comment: comment}
+		p.Status = provider.Next(provider.Facts{Provider: p, Now: noon})
+		isSilent := meta.IsStatusConditionTrue(p.Status.Conditions, v1alpha1.ConditionUpdatesSilent)
+		ready := meta.FindStatusCondition(p.Status.Conditions, v1alpha1.ConditionReady)
+		if isSilent != (comment == nil) || ready.Reason != v1alpha1.ReasonReconciled {
+			t.Errorf("comment %v: got %+v, want Reconciled, and UpdatesSilent only without a comment", comment, p.Status.Conditions)
+		}
+	}
+}

@@ -31,7 +31,7 @@ func adviseOnLostTicket(ob *v1alpha1.NotificationOutbox) string {
 		"If the provider's URL, token or updateMethod was wrong, correct it and replay. " +
 		"Otherwise update or close the ticket by hand, and mark the notification as sent."
 	if outbox.IsRenewedBySnooze(ob) {
-		advice += " To get a new ticket, snooze the item for a minute."
+		advice += " To get a new ticket, snooze the item for a minute before you mark the notification."
 	}
 	return advice
 }

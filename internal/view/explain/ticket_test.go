@@ -6,8 +6,10 @@ package explain_test
 import (
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/internal/view/explain"
@@ -22,5 +24,26 @@ func TestHeldTicketOfACompletedItemNeedsADecision(t *testing.T) {
 	s.UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted }).Reconcile()
 	if got := getFinding(t, explain.Build(&s.Snapshot), firstNotification); !strings.Contains(got.Do, "close it") || got.Command != command {
 		t.Errorf("got %+v, want the advice to close the ticket and run %s", got, command)
+	}
+}
+
+func TestPausedTrackerGetsAdviceForItsCause(t *testing.T) {
+	t.Parallel()
+	for want, pause := range map[string]*v1alpha1.ProviderPause{
+		"spec.ticket.previousURLs": {Reason: outcome.ReasonRedirected},
+		"Unarchive":                {Reason: outcome.ReasonForbidden, Message: outcome.ArchivedAdvice},
+		"Fix the credential":       {Reason: outcome.ReasonForbidden},
+	} {
+		p := makeWebhookProvider().Obj()
+		p.Spec.Type = v1alpha1.ProviderTicket
+		p.Spec.Ticket = &v1alpha1.TicketProvider{}
+		s := newOverdueStage(p)
+		pause.Generation = s.Provider("hook").Generation
+		pause.Since = apiutil.Timestamp(s.Now)
+		pause.Until = apiutil.Timestamp(s.Now.Add(time.Hour))
+		s.Provider("hook").Status.Pause = pause
+		if got := getFinding(t, explain.Build(&s.Snapshot), firstNotification); !strings.Contains(got.Do, want) {
+			t.Errorf("got the advice %q, want it to contain %q", got.Do, want)
+		}
 	}
 }

@@ -129,6 +129,9 @@ func Setup(ctx context.Context, mgr ctrl.Manager, s Settings) error {
 		dispatcherOpts.LinkKeys = newLinkKeyLoader(s.Options)
 	}
 	d := dispatcher.New(dispatcherOpts)
+	if s.AuditLog != nil {
+		d.EnableAuditLog(s.AuditLog, s.Options.ClusterName)
+	}
 	if err := d.SetupWithManager(ctx, mgr); err != nil {
 		return fmt.Errorf("setting up the dispatcher: %w", err)
 	}

@@ -191,6 +191,7 @@ func (r *Reconciler) applyDecision(ctx context.Context, f outbox.Facts, decision
 		return nil, err
 	}
 	defer r.workers.unlock(f.Outbox.UID)
+	r.auditDecision(ctx, f, decision)
 	st := outbox.RecordDecision(f.Outbox, f.Provider, lost, decision, f.Now)
 	updated, err := r.updateStatus(ctx, f.Outbox, st)
 	if err != nil {

@@ -24,6 +24,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/notify/sharing"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/server/signedlink"
+	"github.com/workitem-operator/workitem-operator/internal/telemetry/audit"
 	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
 )
 
@@ -85,6 +86,8 @@ type Reconciler struct {
 	peers   *peers
 	groups  flowcontrol.Groups
 	probes  probes
+	// audit is nil if the audit log is disabled.
+	audit *audit.Log
 }
 
 // New returns a Reconciler.

@@ -24,12 +24,12 @@ func (r *Reconciler) EnableAuditLog(out io.Writer) {
 	r.audit = audit.NewLog(out, r.clusterName, signedlink.RedactAll)
 }
 
-// auditHistory logs the new records of a status that is about to be written.
-func (p *reconciliation) auditHistory(ctx context.Context, next *v1alpha1.History) {
+// auditStatus logs what is new in a status that is about to be written.
+func (p *reconciliation) auditStatus(ctx context.Context, next *v1alpha1.WorkItemStatus) {
 	if p.audit == nil {
 		return
 	}
-	err := p.audit.RecordHistory(p.item, next, p.now)
+	err := p.audit.RecordStatus(p.item, next, p.facts.Outboxes, p.now)
 	reportAuditError(ctx, p.item, err)
 }
 

@@ -33,7 +33,7 @@ func (p *reconciliation) commitStatus(ctx context.Context, plan lifecycle.Plan) 
 	before := p.item
 	item := before.DeepCopy()
 	item.Status = plan.Status
-	p.auditHistory(ctx, plan.Status.History)
+	p.auditStatus(ctx, &plan.Status)
 	requestedAt := p.clock.Now()
 	if err := p.client.Status().Update(ctx, item); err != nil {
 		return err

@@ -128,8 +128,8 @@ func (o *Options) Bind(fs *flag.FlagSet) {
 		"The cluster name that notifications and the answer page show, such as prod-eu. At most 100 characters.",
 		o.setClusterName)
 	fs.BoolVar(&o.AuditLog, "audit-log", false,
-		"Write each history record and each deletion of a WorkItem to standard output as a JSON line. "+
-			"Only the workitem controller writes them.")
+		"Write user actions, missed deadlines, deliveries and deletions to standard output as JSON lines. "+
+			"The workitem and dispatcher controllers write them.")
 	fs.StringVar(&o.AnswerURL, "answer-url", "",
 		"The external URL of the answer page, such as https://workitems.example.com. If set, notifications include an answer link.")
 	fs.Func("board-url",

@@ -38,6 +38,26 @@ func hasNewResult(in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox) bool {
 	return result != in.Phase && slices.Contains(recordedResults, result)
 }
 
+// FindOutbox returns the outbox for which Next has just added a record, or nil. outboxes must be those that Next was given.
+func FindOutbox(
+	item *v1alpha1.WorkItem, outboxes map[string]*v1alpha1.NotificationOutbox, record *v1alpha1.DeliveryRecord,
+) *v1alpha1.NotificationOutbox {
+	for i := range item.Status.Notifications {
+		in := &item.Status.Notifications[i]
+		ob := outboxes[in.OutboxName]
+		if !hasNewResult(in, ob) || in.ProviderName != record.ProviderName {
+			continue
+		}
+		if in.Transition != record.Transition || in.EscalationLevel != record.EscalationLevel {
+			continue
+		}
+		if ob.Status.FinishedTime.Equal(record.Time) && findDueTime(item, in).Equal(record.DueTime) {
+			return ob
+		}
+	}
+	return nil
+}
+
 // newDeliveryRecord returns the record of an outbox's result, without its due time and recipient.
 func newDeliveryRecord(in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox, now time.Time) v1alpha1.DeliveryRecord {
 	record := v1alpha1.DeliveryRecord{

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package audit writes the history records and the deletions of WorkItems as JSON lines, which outlast the items.
+// Package audit writes what happens to WorkItems and their notifications as JSON lines, which outlast the items.
 //
 // It does not use the logger, so that no log level or sampling can drop a line.
 package audit
@@ -22,6 +22,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 )
@@ -29,7 +30,7 @@ import (
 // version identifies the format of a line. Fields may be added within a version.
 const version = "workitem.dev/v1"
 
-// line is one entry of the log. It has one of Action, Delivery and Deletion.
+// line is one entry of the log. It has one of Action, Delivery, Deletion, Overdue and Decision.
 type line struct {
 	Audit string `json:"audit"`
 	// ID is the same if a line is repeated, by any replica.
@@ -40,13 +41,38 @@ type line struct {
 	Name      string       `json:"name"`
 	UID       types.UID    `json:"uid"`
 	Title     string       `json:"title"`
+	Assignee  string       `json:"assignee,omitempty"`
+	// Tickets has the IDs of the deadline's tickets by provider.
+	Tickets map[string]string `json:"tickets,omitempty"`
 
 	Action   *v1alpha1.ActionRecord   `json:"action,omitempty"`
 	Delivery *v1alpha1.DeliveryRecord `json:"delivery,omitempty"`
 	Deletion *deletion                `json:"deletion,omitempty"`
+	Overdue  *overdue                 `json:"overdue,omitempty"`
+	Decision *decision                `json:"decision,omitempty"`
 
 	// Undone is what a Reopened action undid, if the history shows that.
 	Undone history.Undone `json:"undone,omitempty"`
+	// NewDueTime is the due time after a renewal, or after the undo of one.
+	NewDueTime *metav1.Time `json:"newDueTime,omitempty"`
+	// Outbox is the name of the outbox of a delivery or a decision.
+	Outbox string `json:"outbox,omitempty"`
+	// DecidedBy is the user who replayed a delivery or marked it as sent.
+	DecidedBy string `json:"decidedBy,omitempty"`
+}
+
+// overdue is the start of an occurrence.
+type overdue struct {
+	DueTime    *metav1.Time `json:"dueTime"`
+	Occurrence int32        `json:"occurrence"`
+}
+
+// decision is a manual decision on a notification.
+type decision struct {
+	v1alpha1.Decision
+
+	Transition   v1alpha1.Transition `json:"transition"`
+	ProviderName string              `json:"providerName"`
 }
 
 // deletion is the last state of a deleted item.
@@ -60,10 +86,11 @@ type deletion struct {
 type Log struct {
 	cluster string
 	redact  func(string) string
-
-	mu  sync.Mutex
-	out io.Writer
+	out     io.Writer
 }
+
+// writeMu serializes the writes of all Logs, because the controllers of a process have one each for the same writer.
+var writeMu sync.Mutex
 
 // NewLog returns a Log that passes each line to out in one write. redact removes secrets from a line, such as an answer
 // link that a user has pasted into a note.
@@ -71,27 +98,102 @@ func NewLog(out io.Writer, cluster string, redact func(string) string) *Log {
 	return &Log{out: out, cluster: cluster, redact: redact}
 }
 
-// RecordHistory writes the records that next adds to the stored history of an item. Call it before the status is written,
-// so that a crash repeats a line instead of losing it.
-func (l *Log) RecordHistory(item *v1alpha1.WorkItem, next *v1alpha1.History, now time.Time) error {
+// RecordStatus writes what next adds to the stored status of an item. Call it before the status is written, so that a crash
+// repeats a line instead of losing it. outboxes has the item's outboxes by name.
+func (l *Log) RecordStatus(
+	item *v1alpha1.WorkItem, next *v1alpha1.WorkItemStatus, outboxes map[string]*v1alpha1.NotificationOutbox, now time.Time,
+) error {
+	err := l.recordHistory(item, next.History, outboxes, now)
+	if next.Occurrence <= item.Status.Occurrence {
+		return err
+	}
+	if apiutil.IsDigest(item) {
+		return err // A digest becomes overdue only to be sent.
+	}
+	missed := &overdue{DueTime: item.CurrentDueTime(), Occurrence: next.Occurrence}
+	entry := line{Overdue: missed, Tickets: listTickets(next, next.Deadline)}
+	return errors.Join(err, l.write(item, entry, now, missed))
+}
+
+// recordHistory writes the records that next adds to the stored history of an item.
+func (l *Log) recordHistory(
+	item *v1alpha1.WorkItem, next *v1alpha1.History, outboxes map[string]*v1alpha1.NotificationOutbox, now time.Time,
+) error {
 	stored := cmp.Or(item.Status.History, &v1alpha1.History{})
 	actions, deliveries := history.Diff(stored, cmp.Or(next, stored))
-	var err error
+	var entries []line
 	for _, a := range actions {
-		// The ID omits recordedTime, which changes if the status write is retried. It includes the length of the stored
-		// history, so that an equal action at a later time gets another ID.
-		content := a
-		content.RecordedTime = nil
-		entry := line{Action: &a}
+		entry := line{Action: &a, Tickets: listTickets(&item.Status, item.Status.Deadline)}
 		if a.Type == v1alpha1.ActionReopened {
 			entry.Undone = findLastUndone(next.Actions) // One update adds at most one such action.
 		}
+		entries = append(entries, entry)
+	}
+	var err error
+	for _, entry := range mergeRenewal(item, entries) {
+		// The ID omits recordedTime, which changes if the status write is retried. It includes the length of the stored
+		// history, so that an equal action at a later time gets another ID.
+		content := *entry.Action
+		content.RecordedTime = nil
 		err = errors.Join(err, l.write(item, entry, now, stored.StartTime, history.CountActions(stored), content))
 	}
 	for _, d := range deliveries {
-		err = errors.Join(err, l.write(item, line{Delivery: &d}, now, d))
+		entry := line{Delivery: &d}
+		if ob := history.FindOutbox(item, outboxes, &d); ob != nil {
+			entry.Outbox = ob.Name
+			entry.Tickets = listOutboxTickets(item, ob)
+			if ob.Status.Decision != nil {
+				entry.DecidedBy = ob.Status.Decision.By
+			}
+		}
+		err = errors.Join(err, l.write(item, entry, now, d))
 	}
 	return err
+}
+
+// mergeRenewal gives a renewal, or the undo of one, a single line. The history has a second record for the new due time,
+// which names no user and so looks like an edit of the manifest.
+func mergeRenewal(item *v1alpha1.WorkItem, entries []line) []line {
+	index := slices.IndexFunc(entries, func(entry line) bool { return entry.Action.Type == v1alpha1.ActionRescheduled })
+	if index < 0 {
+		return entries
+	}
+	move := entries[index].Action
+	if move.By != "" {
+		return entries
+	}
+	for i := range entries {
+		if isCauseOfMove(item, &entries[i], move) {
+			entries[i].NewDueTime = move.NewDueTime
+			return slices.Delete(entries, index, index+1)
+		}
+	}
+	return entries
+}
+
+func isCauseOfMove(item *v1alpha1.WorkItem, entry *line, move *v1alpha1.ActionRecord) bool {
+	if entry.Undone == history.UndoneRenewal {
+		return entry.Action.DueTime.Equal(move.NewDueTime)
+	}
+	if entry.Action.Type != v1alpha1.ActionCompleted || !entry.Action.DueTime.Equal(move.DueTime) {
+		return false
+	}
+	return deadline.Of(item).Origin == deadline.Renewed // Otherwise a manifest has set the next due time.
+}
+
+// RecordDecision writes a manual decision on an outbox. Call it before the outbox's status is written. item may be nil.
+func (l *Log) RecordDecision(item *v1alpha1.WorkItem, ob *v1alpha1.NotificationOutbox, requested v1alpha1.Decision, now time.Time) error {
+	if ref := ob.Spec.WorkItemRef; item == nil || item.UID != ref.UID {
+		// The outbox has outlived its item, for example to resolve an incident.
+		item = &v1alpha1.WorkItem{ObjectMeta: metav1.ObjectMeta{Namespace: ob.Namespace, Name: ref.Name, UID: ref.UID}}
+	}
+	entry := line{
+		Decision: &decision{Decision: requested, Transition: ob.Spec.Transition, ProviderName: ob.Spec.ProviderName},
+		Outbox:   ob.Name,
+		Tickets:  listOutboxTickets(item, ob),
+	}
+	// The previous decision distinguishes two replays with the same user and reason.
+	return l.write(item, entry, now, ob.UID, ob.Status.Decision, requested)
 }
 
 // findLastUndone returns what the last Reopened action undid.
@@ -107,8 +209,8 @@ func findLastUndone(actions []v1alpha1.ActionRecord) history.Undone {
 // RecordDeletion writes the deletion of an item, after the actions that no status write has recorded.
 func (l *Log) RecordDeletion(item *v1alpha1.WorkItem, now time.Time) error {
 	last := &deletion{State: item.Wanted(), DueTime: item.CurrentDueTime(), Assignee: item.Spec.Assignee}
-	historyErr := l.RecordHistory(item, history.Of(item, now), now)
-	deletionErr := l.write(item, line{Deletion: last}, now)
+	historyErr := l.recordHistory(item, history.Of(item, now), nil, now)
+	deletionErr := l.write(item, line{Deletion: last, Tickets: listTickets(&item.Status, item.Status.Deadline)}, now)
 	return errors.Join(historyErr, deletionErr)
 }
 
@@ -120,13 +222,14 @@ func (l *Log) write(item *v1alpha1.WorkItem, entry line, now time.Time, identity
 	entry.ID = hex.EncodeToString(sum[:16])
 	entry.Time = apiutil.Timestamp(now)
 	entry.Cluster = l.cluster
+	entry.Assignee = item.Spec.Assignee
 	entry.Namespace = item.Namespace
 	entry.Name = item.Name
 	entry.UID = item.UID
 	entry.Title = item.Spec.Title
 	text := l.redact(message.MustJSON(entry))
-	l.mu.Lock()
-	defer l.mu.Unlock()
+	writeMu.Lock()
+	defer writeMu.Unlock()
 	if _, err := io.WriteString(l.out, text+"\n"); err != nil {
 		return fmt.Errorf("writing the audit log: %w", err)
 	}

@@ -7,6 +7,7 @@ import (
 	"bytes"
 	"encoding/json"
 	"fmt"
+	"net/http"
 	"regexp"
 	"slices"
 	"strings"
@@ -18,6 +19,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 	"github.com/workitem-operator/workitem-operator/test/util/launch"
 	"github.com/workitem-operator/workitem-operator/test/util/wire"
@@ -35,6 +37,9 @@ type auditLine struct {
 	Action    *v1alpha1.ActionRecord
 	Delivery  *v1alpha1.DeliveryRecord
 	Deletion  *struct{ State string }
+	Overdue   *struct{ Occurrence int }
+	Decision  *v1alpha1.Decision
+	DecidedBy string
 }
 
 func (l *auditLog) Write(p []byte) (int, error) {
@@ -63,7 +68,11 @@ func summarizeAudit(t *testing.T, log string) []string {
 		case line.Action != nil:
 			out = append(out, string(line.Action.Type))
 		case line.Delivery != nil:
-			out = append(out, string(line.Delivery.Transition)+" "+string(line.Delivery.Result))
+			out = append(out, strings.TrimSpace(fmt.Sprintf("%s %s %s", line.Delivery.Transition, line.Delivery.Result, line.DecidedBy)))
+		case line.Overdue != nil:
+			out = append(out, fmt.Sprint("occurrence ", line.Overdue.Occurrence))
+		case line.Decision != nil:
+			out = append(out, string(line.Decision.Action)+" by "+line.Decision.By)
 		default:
 			out = append(out, "deleted when "+line.Deletion.State)
 		}
@@ -72,10 +81,14 @@ func summarizeAudit(t *testing.T, log string) []string {
 	return out
 }
 
-// wantHistory fails the test unless the log has exactly one ID for each record.
-func (l *auditLog) wantHistory(t *testing.T, h *v1alpha1.History) {
+// wantHistory fails the test unless the log has exactly one ID for each record and each occurrence.
+func (l *auditLog) wantHistory(t *testing.T, st v1alpha1.WorkItemStatus) {
 	t.Helper()
+	h := st.History
 	var want []string
+	for n := range st.Occurrence {
+		want = append(want, fmt.Sprint("occurrence ", n+1))
+	}
 	for _, a := range h.Actions {
 		want = append(want, string(a.Type))
 	}
@@ -111,7 +124,7 @@ func TestAuditLineSurvivesACrashAtTheStatusWrite(t *testing.T) {
 				}
 			}
 			env.StartManager(framework.WithAuditLog(log), framework.WithClock(framework.OffsetClock{Offset: time.Minute}))
-			log.wantHistory(t, env.EventuallyItem(itemName, "is reconciled", framework.Soon, isCurrent).Status.History)
+			log.wantHistory(t, env.EventuallyItem(itemName, "is reconciled", framework.Soon, isCurrent).Status)
 		})
 	}
 }
@@ -139,7 +152,7 @@ func TestAuditLogOutlastsTheItemAndHasNoSecrets(t *testing.T) {
 	})
 	env.Await("deleting the item", env.Client.Delete(t.Context(), env.GetItem(itemName)))
 
-	want := []string{"Completed", "Overdue Sent", "Rescheduled", "deleted when Completed"}
+	want := []string{"Completed", "Overdue Sent", "Rescheduled", "deleted when Completed", "occurrence 1"}
 	env.Eventually("the audit log is complete", framework.Soon, func() error {
 		if got := summarizeAudit(t, strings.Join(process.Log(), "\n")); !slices.Equal(got, want) {
 			return fmt.Errorf("it has %v, want %v", got, want)
@@ -149,5 +162,81 @@ func TestAuditLogOutlastsTheItemAndHasNoSecrets(t *testing.T) {
 	token := regexp.MustCompile(`[^/]{60,}$`).FindString(link)
 	if log := strings.Join(process.Log(), "\n"); token == "" || strings.Contains(log, token[len(token)-12:]) || strings.Contains(log, "s3cret") {
 		t.Errorf("the link %s or the credential is in the log:\n%s", link, log)
+	}
+}
+
+func (l *auditLog) wantLines(t *testing.T, want ...string) {
+	t.Helper()
+	if got := summarizeAudit(t, l.String()); !slices.Equal(got, want) {
+		t.Errorf("the audit log has %q, want %q:\n%s", got, want, l)
+	}
+}
+
+func TestAuditLogShowsAMissedDeadlineAndItsRenewal(t *testing.T) {
+	t.Parallel()
+	env := framework.New(t)
+	log := &auditLog{}
+	env.StartManager(framework.WithAuditLog(log))
+	awaitPhase := func(phase v1alpha1.WorkItemPhase) {
+		env.EventuallyItem(itemName, "is "+string(phase), framework.Soon, func(it *v1alpha1.WorkItem) bool { return it.Status.Phase == phase })
+	}
+	env.Item(itemName, makeOverdue, func(it *v1alpha1.WorkItem) {
+		it.Spec.Notify = nil
+		it.Spec.Assignee = "bob"
+	})
+	awaitPhase(v1alpha1.PhaseOverdue)
+	log.wantLines(t, "occurrence 1")
+
+	ada := deadline.Author{By: "ada", Time: time.Now()}
+	next := wrappers.DueTime(time.Now().AddDate(1, 0, 0))
+	env.ChangeItem(itemName, func(it *v1alpha1.WorkItem) { deadline.Renew(it, next, ada) })
+	awaitPhase(v1alpha1.PhaseOpen)
+	log.wantLines(t, "Completed", "occurrence 1")
+	for _, want := range []string{`"assignee":"bob"`, `"newDueTime":"` + next.UTC().Format(time.RFC3339)} {
+		if !strings.Contains(log.String(), want) {
+			t.Errorf("want %s in the audit log:\n%s", want, log)
+		}
+	}
+
+	env.ChangeItem(itemName, func(it *v1alpha1.WorkItem) {
+		deadline.UndoRenewal(it, ada.Time)
+		deadline.Attribute(it, v1alpha1.ActionReopened, ada)
+	})
+	awaitPhase(v1alpha1.PhaseOverdue)
+	log.wantLines(t, "Completed", "Reopened", "occurrence 1", "occurrence 2")
+}
+
+func TestAuditLogNamesTheUserOfADecisionDespiteACrash(t *testing.T) {
+	t.Parallel()
+	for action, tc := range map[v1alpha1.DecisionAction]struct {
+		phase v1alpha1.NotificationPhase
+		want  []string
+	}{
+		v1alpha1.DecisionMarkSent: {v1alpha1.NotificationSent, []string{"MarkSent by ada", "Overdue Held", "Overdue Sent ada", "occurrence 1"}},
+		v1alpha1.DecisionReplay:   {v1alpha1.NotificationSent, []string{"Overdue Held", "Overdue Sent ada", "Replay by ada", "occurrence 1"}},
+		v1alpha1.DecisionAbandon:  {v1alpha1.NotificationSuperseded, []string{"Abandon by ada", "Overdue Held", "occurrence 1"}},
+	} {
+		t.Run(string(action), func(t *testing.T) {
+			t.Parallel()
+			env := framework.New(t)
+			log := &auditLog{}
+			env.Provider("hook", func(call deliverytest.Call) deliverytest.Response {
+				return deliverytest.Response{Status: http.StatusOK, Drop: call.Nth == 1}
+			}, wrappers.HoldAmbiguous)
+			m := env.StartManager(framework.WithAuditLog(log))
+			env.Item(itemName, wrappers.Notify("hook"))
+			held := env.AwaitIntent(itemName, "hook", v1alpha1.TransitionOverdue, v1alpha1.NotificationHeld)
+
+			m.CrashBefore(wire.Is("patch", "notificationoutboxes/status"))
+			env.Decide(held.OutboxName, action, "asked the receiver", "ada")
+			select {
+			case <-m.Done():
+			case <-env.Within(framework.Soon).Done():
+				t.Fatal("the manager did not crash")
+			}
+			env.StartManager(framework.WithAuditLog(log), framework.WithClock(framework.OffsetClock{Offset: time.Minute}))
+			env.AwaitIntent(itemName, "hook", v1alpha1.TransitionOverdue, tc.phase)
+			log.wantLines(t, tc.want...)
+		})
 	}
 }

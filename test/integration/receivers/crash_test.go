@@ -75,7 +75,7 @@ func (c *crashPoint) run(t *testing.T, g *gitea) (hasCrashed bool) {
 		await(step.transition)
 	}
 	r.wantIssues("closed")
-	log.wantHistory(t, r.GetItem(itemName).Status.History)
+	log.wantHistory(t, r.GetItem(itemName).Status)
 	return c.manager.Load().Crashed()
 }
 

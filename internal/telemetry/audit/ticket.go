@@ -1,0 +1,47 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package audit
+
+import (
+	"regexp"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+)
+
+// ticketReceipt matches ID@HASH. The provider may be gone when a line is written, so only this form identifies a ticket.
+// The other receipts that intents store have either a slash or no "@".
+var ticketReceipt = regexp.MustCompile(`^([^/@]+)@[0-9a-f]+$`)
+
+// listTickets returns the ID of each provider's latest ticket for the deadline with this number.
+func listTickets(st *v1alpha1.WorkItemStatus, number int32) map[string]string {
+	tickets := map[string]string{}
+	if number == 0 {
+		return tickets // An older version wrote the status, so a receipt may be that of an earlier deadline.
+	}
+	for _, in := range st.Notifications {
+		if in.Deadline == number {
+			addTicket(tickets, in.ProviderName, in.Receipt)
+		}
+	}
+	return tickets
+}
+
+// listOutboxTickets returns the tickets of an outbox's deadline, including one that the outbox has just created.
+func listOutboxTickets(item *v1alpha1.WorkItem, ob *v1alpha1.NotificationOutbox) map[string]string {
+	tickets := map[string]string{}
+	if in := item.Status.Notification(ob.Name); in != nil {
+		tickets = listTickets(&item.Status, in.Deadline)
+	}
+	if ob.Spec.Payload.Format == v1alpha1.ProviderTicket {
+		addTicket(tickets, ob.Spec.ProviderName, ob.Spec.Payload.ReplyTo)
+		addTicket(tickets, ob.Spec.ProviderName, ob.Status.Receipt)
+	}
+	return tickets
+}
+
+func addTicket(tickets map[string]string, provider, receipt string) {
+	if found := ticketReceipt.FindStringSubmatch(receipt); found != nil {
+		tickets[provider] = found[1]
+	}
+}

@@ -109,7 +109,7 @@ func (a submission) isAcknowledgementApplied(item *v1alpha1.WorkItem) bool {
 	if ack == nil || ack.By != a.actor.recordedName() || ack.Note != a.note {
 		return false
 	}
-	if a.actor.isLink() && ack.Occurrence != a.actor.Occurrence {
+	if a.actor.isLink() && ack.Occurrence != findLinkedOccurrence(item, a.actor, a.receivedAt) {
 		// All links of a provider record the same name, such as "link:slack". The occurrence shows that another link wrote
 		// this acknowledgement.
 		return false

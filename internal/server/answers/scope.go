@@ -62,7 +62,7 @@ func findLinkScope(item *v1alpha1.WorkItem, link actor, now time.Time) scope {
 		return scopeObsolete
 	}
 	state := observeState(item, now)
-	if state.occurrence == link.Occurrence {
+	if state.occurrence == findLinkedOccurrence(item, link, now) {
 		return scopeAll
 	}
 	// The link's occurrence has ended. Snoozing an overdue item has that effect too, but during the snooze the recipient
@@ -101,6 +101,9 @@ func isLinkedDueTime(item *v1alpha1.WorkItem, link actor, now time.Time) bool {
 	isOfNextOccurrence := link.Occurrence == item.Status.Occurrence+1 // A reminder is sent before its occurrence begins.
 	if !isOfLatestOccurrence && !isOfNextOccurrence {
 		return false
+	}
+	if isLinkOfLastMove(item, link, now) {
+		return true
 	}
 
 	// link.Since is when the link was sent. If the status does not record when the item became overdue, assume that both

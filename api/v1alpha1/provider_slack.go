@@ -16,7 +16,7 @@ const (
 	SlackFollowUpsBroadcast SlackFollowUps = "Broadcast"
 	// SlackFollowUpsQuiet shows the reply only in its thread, without a mention.
 	SlackFollowUpsQuiet SlackFollowUps = "Quiet"
-	// SlackFollowUpsEdit replaces the latest message about the item. If that is not possible, it replies like Broadcast.
+	// SlackFollowUpsEdit replaces the first and the latest message. If that is not possible, it replies like Broadcast.
 	SlackFollowUpsEdit SlackFollowUps = "Edit"
 )
 
@@ -48,7 +48,7 @@ type SlackProvider struct {
 
 	// followUps controls the messages that `onEnd: Tell` and `onAcknowledge: Notify` send.
 	// Broadcast (the default) shows them in the channel and mentions the recipient. Quiet keeps them in
-	// the thread and mentions no one. Edit replaces the latest message about the item, and requires
+	// the thread and mentions no one. Edit replaces the first and the latest message, and requires
 	// tokenFrom. Reminders, escalations and repeats are always broadcast.
 	// +optional
 	FollowUps SlackFollowUps `json:"followUps,omitempty"`

@@ -1733,7 +1733,7 @@ spec:
                     description: |-
                       followUps controls the messages that `onEnd: Tell` and `onAcknowledge: Notify` send.
                       Broadcast (the default) shows them in the channel and mentions the recipient. Quiet keeps them in
-                      the thread and mentions no one. Edit replaces the latest message about the item, and requires
+                      the thread and mentions no one. Edit replaces the first and the latest message, and requires
                       tokenFrom. Reminders, escalations and repeats are always broadcast.
                     enum:
                     - Broadcast

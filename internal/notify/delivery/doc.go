@@ -10,7 +10,7 @@
 //   - Send makes at most one network request. Neither the provider nor its libraries follow redirects or retry, so
 //     the requests that a receiver counts match the attempts that the outbox counts. OAuth2 token requests are
 //     exempt: they go to another endpoint and carry no message. The update of a ticket is exempt too, because
-//     it is safe to repeat.
+//     it is safe to repeat, and so is the edit of the first message in a Slack thread.
 //   - The idempotency key and the message bytes are identical on the wire in every attempt. The envelope may differ:
 //     timestamp, signature, destination and credentials.
 //   - Accepted means that the provider confirmed the message. Rejected means that it declined the message or cannot

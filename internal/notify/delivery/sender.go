@@ -26,6 +26,8 @@ type Message struct {
 	IsFallback bool
 	// Thread is the outcome.Result.Receipt of an earlier message that this one follows up on, if any.
 	Thread string
+	// Root is the receipt of the first message in Thread, if that must be edited to show this message too.
+	Root string
 	// IsFollowUp is true if the message only updates an earlier one and needs no action.
 	IsFollowUp bool
 	// CanReplace is true if Thread identifies the message that this follow-up is about, and not just a related one.

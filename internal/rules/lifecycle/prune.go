@@ -176,6 +176,9 @@ func isSameSeries(a, b *v1alpha1.Intent) bool {
 // isObsolete reports whether later notifications have made inc.trigger unnecessary in the status. Only two kinds of trigger
 // can become obsolete: a reminder that no longer applies, and a repeat. Both would otherwise pile up within one occurrence.
 func (inc *incident) isObsolete(d Decision, later incidents) bool {
+	if d.canReturnTo(inc.trigger.Deadline) && inc.isRootOfLastMessage(later) {
+		return false
+	}
 	if _, _, isReminder := intent.ParseReminder(inc.trigger); isReminder {
 		// A reminder has the number of the occurrence that it announces. Once that occurrence has started, it is not obsolete.
 		isBeforeOccurrence := inc.trigger.Occurrence > d.Occurrence

@@ -51,7 +51,7 @@ func wantPosts(t *testing.T, w *channels.Workspace, want ...string) (posts []cha
 	return posts
 }
 
-func TestSlackFollowUpsEditTheLatestMessage(t *testing.T) {
+func TestSlackFollowUpsEditTheRootAndTheLatestMessage(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	w, page := newEditingSlack(env), env.NewActionPage()
@@ -65,7 +65,7 @@ func TestSlackFollowUpsEditTheLatestMessage(t *testing.T) {
 	}
 
 	advance(env, acknowledge, v1alpha1.TransitionAcknowledged)
-	acknowledged := wantPosts(t, w, "Due ", "Overdue", "Acknowledged by Ada")[2]
+	acknowledged := wantPosts(t, w, "Acknowledged by Ada", "Overdue", "Acknowledged by Ada")[2]
 	if len(acknowledged.Buttons) > 0 || len(acknowledged.Links) != 1 || !strings.Contains(acknowledged.Text, "See the runbook") {
 		t.Fatalf("the acknowledged message is %+v, want the description and a link, but no button", acknowledged)
 	}
@@ -79,9 +79,42 @@ func TestSlackFollowUpsEditTheLatestMessage(t *testing.T) {
 	restore(env)
 	env.StartManager(framework.WithActionPage(page))
 	advance(env, complete, v1alpha1.TransitionCleared)
-	if completed := wantPosts(t, w, "Due ", "Overdue", "Completed")[2]; len(completed.Buttons)+len(completed.Links) > 0 {
-		t.Errorf("the completed message still offers an action: %+v", completed)
+	posts := wantPosts(t, w, "Completed", "Overdue", "Completed")
+	for _, completed := range []channels.Post{posts[0], posts[2]} {
+		if len(completed.Buttons)+len(completed.Links) > 0 {
+			t.Errorf("the completed message still offers an action: %+v", completed)
+		}
 	}
+}
+
+func TestSlackRootFollowsAnItemThatNeedsActionAgain(t *testing.T) {
+	t.Parallel()
+	for outcome, change := range map[string]wrappers.ItemChange{"Completed": complete, "Snoozed": snoozeForADay} {
+		t.Run(outcome, func(t *testing.T) {
+			t.Parallel()
+			env := framework.New(t)
+			w := newEditingSlack(env)
+			env.StartManager(framework.WithActionPage(env.NewActionPage()))
+			env.Item(itemName, remindAndEscalate("slack"))
+			awaitSent(env, itemName, v1alpha1.TransitionReminder)
+			advance(env, change, v1alpha1.TransitionCleared)
+			wantPosts(t, w, outcome)
+
+			advance(env, func(it *v1alpha1.WorkItem) {
+				it.Spec.State = v1alpha1.StateActive
+				it.Spec.SnoozedUntil = nil
+			}, v1alpha1.TransitionReminder)
+			if root := wantPosts(t, w, "Due ", "Due ")[0]; len(root.Buttons) == 0 {
+				t.Errorf("the root is %+v, want it to have its button again", root)
+			}
+			advance(env, complete, v1alpha1.TransitionCleared)
+			wantPosts(t, w, "Completed", "Completed")
+		})
+	}
+}
+
+func snoozeForADay(it *v1alpha1.WorkItem) {
+	it.Spec.SnoozedUntil = wrappers.DueTime(time.Now().Add(24 * time.Hour))
 }
 
 func TestSlackRepliesIfTheMessageWasDeleted(t *testing.T) {
@@ -94,7 +127,7 @@ func TestSlackRepliesIfTheMessageWasDeleted(t *testing.T) {
 	advance(env, makeOverdue, v1alpha1.TransitionOverdue)
 	w.Change(func() { w.Channels[0].Posts = w.Channels[0].Posts[:1] })
 	advance(env, complete, v1alpha1.TransitionCleared)
-	if posts := wantPosts(t, w, "Due ", "Completed"); posts[1].Thread != posts[0].Time {
+	if posts := wantPosts(t, w, "Completed", "Completed"); posts[1].Thread != posts[0].Time {
 		t.Errorf("the follow-up is not a reply: %+v", posts)
 	}
 }
@@ -159,4 +192,11 @@ func TestSlackEditsNoGroupedMessageAndGroupsNoEdit(t *testing.T) {
 	if posts := wantPosts(t, w, "Completed", "Completed", "Completed", "3 ", "Completed"); posts[4].Thread != posts[3].Time {
 		t.Errorf("the follow-up is not a reply to the grouped message: %+v", posts)
 	}
+
+	// An escalation is a reply that can be edited, but its root still lists other items.
+	env.ChangeItem(names[4], wrappers.Escalate(time.Second, "slack"))
+	step(11, v1alpha1.TransitionEscalated, names[4])
+	env.ChangeItem(names[4], complete)
+	step(12, v1alpha1.TransitionCleared, names[4])
+	wantPosts(t, w, "Completed", "Completed", "Completed", "3 ", "Completed", "Completed")
 }

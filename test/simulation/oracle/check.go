@@ -37,6 +37,7 @@ const (
 	NoneWhileSilenced     Check = "nothing is sent while an item is silenced"
 	InOrder               Check = "notifications arrive in order"
 	NewThread             Check = "the next deadline has its own thread"
+	OwnMessageEdited      Check = "an edit replaces only a message about its item alone"
 	RestoreRepeatsNothing Check = "a restore repeats nothing that was recorded as sent"
 )
 
@@ -76,7 +77,7 @@ const (
 // Checks lists the checks of Judge.
 var Checks = []Check{
 	OverdueNotified, SnoozeEnds, AcknowledgementEnds, StepNotified, RepeatNotified, ReminderNotified, RecipientNotified, EndNotified,
-	RestoreLosesNothing, NoneWithoutCause, NoCopies, NoneWhileSilenced, InOrder, RestoreRepeatsNothing, ResolvedWhenFinished,
+	OwnMessageEdited, RestoreLosesNothing, NoneWithoutCause, NoCopies, NoneWhileSilenced, InOrder, RestoreRepeatsNothing, ResolvedWhenFinished,
 	ResolvedWhenRescheduled, ResolvedWhenDeleted, ResolvedAfterOutage, ResolvedAfterRestore, ResolvedOnlyIfReplaced,
 	IncidentAcknowledged, AlertsAgain, TriggeredAgain, HeldUntilReplayed, NoneWhileBlocked, NoneInQuietHours, WithinRateLimit,
 	CriticalFirst, GroupedByKind, EarlySnoozeEnds, RecipientReminded, RenewalNotified, OneTicket, OnlyTriggersCreate, OwnTicketUpdated,
@@ -113,6 +114,8 @@ func Judge(h History) (Report, error) {
 	if err != nil {
 		return report, err
 	}
+	checkEdits(messages, &report)
+	messages = omitRootCopies(messages)
 	for _, t := range splitAtRestores(h, messages) {
 		j := &judge{timeline: t, availability: newAvailability(t), report: &report, items: map[string]*item{}}
 		j.run()

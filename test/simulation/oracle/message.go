@@ -37,6 +37,8 @@ type message struct {
 	eventID string
 	// thread is the Receipt of the Slack message to which this one replies, or empty.
 	thread string
+	// edited is the Receipt of the Slack message that this one replaces, or empty.
+	edited string
 	// entry is the position in a grouped message.
 	entry int
 	// isAfterBackup is true if a restore has made the operator forget the delivery.
@@ -54,6 +56,7 @@ type body struct {
 	Text    string    `json:"text"`
 	Channel string    `json:"channel"`
 	Thread  string    `json:"thread_ts"`
+	Edited  string    `json:"ts"`
 	Blocks  []element `json:"blocks"`
 	Time    string    `json:"time"`
 	Data    struct {
@@ -110,7 +113,7 @@ func decodeRequest(r Request) ([]*message, error) {
 	}
 	out := make([]*message, len(headlines))
 	for i, headline := range headlines {
-		out[i] = &message{Request: r, key: b.Key, channel: b.Channel, eventID: b.ID, thread: b.Thread, entry: i}
+		out[i] = &message{Request: r, key: b.Key, channel: b.Channel, eventID: b.ID, thread: b.Thread, edited: b.Edited, entry: i}
 		if err := out[i].parseHeadline(headline); err != nil {
 			return nil, fmt.Errorf("decoding %s: %w", r.Body, err)
 		}

@@ -42,3 +42,27 @@ func checkThreads(h History, messages []*message, report *Report) {
 		report.record(NewThread, m.At, !isOldThread, "in the thread of the completed deadline: %s", m)
 	}
 }
+
+// checkEdits checks that no edit removes another item from the channel, as that of a grouped message would.
+func checkEdits(messages []*message, report *Report) {
+	for _, m := range messages {
+		if m.edited == "" {
+			continue
+		}
+		hidesOther := slices.ContainsFunc(messages, func(o *message) bool { return o.Receipt == m.edited && o.item != m.item })
+		report.record(OwnMessageEdited, m.At, !hidesOther, "replaced a message about another item: %s", m)
+	}
+}
+
+// omitRootCopies returns the messages without the edits that show a notification in the root of its thread too. They notify
+// no one. An edit of a root stays if its notification arrived nowhere else.
+func omitRootCopies(messages []*message) []*message {
+	return slices.DeleteFunc(slices.Clone(messages), func(m *message) bool {
+		if m.edited == "" {
+			return false
+		}
+		hasReply := slices.ContainsFunc(messages, func(o *message) bool { return o.thread == m.edited })
+		arrivedElsewhere := slices.ContainsFunc(messages, func(o *message) bool { return o.isCopyOf(m) && o.edited != m.edited })
+		return hasReply && arrivedElsewhere
+	})
+}

@@ -44,11 +44,12 @@ func (s *Sender) sendEdit(ctx context.Context, msg delivery.Message) outcome.Res
 
 func buildEdit(msg delivery.Message) (httpcall.Request, error) {
 	channel, timestamp, _ := parseEditable(msg.Thread)
-	// Slack keeps omitted attachments, which hold the button.
-	body, err := httpcall.PrependMembers(msg.Body,
-		httpcall.Member{Name: "channel", Value: channel},
-		httpcall.Member{Name: "ts", Value: timestamp},
-		httpcall.Member{Name: "attachments", Value: []attachment{}})
+	envelope := []httpcall.Member{{Name: "channel", Value: channel}, {Name: "ts", Value: timestamp}}
+	if msg.IsFollowUp {
+		// Slack keeps omitted attachments, which hold the button.
+		envelope = append(envelope, httpcall.Member{Name: "attachments", Value: []attachment{}})
+	}
+	body, err := httpcall.PrependMembers(msg.Body, envelope...)
 	return httpcall.Request{
 		Path:   "../chat.update",
 		Header: http.Header{"Content-Type": {mediaType}},

@@ -70,9 +70,20 @@ func New(cfg Config) (*Sender, error) {
 // isIncomingWebhook reports whether the Sender posts to an incoming webhook and not to the Web API.
 func (s *Sender) isIncomingWebhook() bool { return s.channel == "" }
 
-// Send implements delivery.Sender. If Slack rejects a reply in a thread, the next attempt posts directly to the
-// channel, so that the recipients are still notified.
+// Send implements delivery.Sender.
 func (s *Sender) Send(ctx context.Context, msg delivery.Message) outcome.Result {
+	if !s.shouldEditRoot(msg) {
+		return s.sendMessage(ctx, msg)
+	}
+	if msg.IsFollowUp {
+		return s.sendAfterRoot(ctx, msg)
+	}
+	return s.sendBeforeRoot(ctx, msg)
+}
+
+// sendMessage makes one request. If Slack rejects a reply in a thread, the next attempt posts directly to the
+// channel, so that the recipients are still notified.
+func (s *Sender) sendMessage(ctx context.Context, msg delivery.Message) outcome.Result {
 	if s.shouldEdit(msg) {
 		return s.sendEdit(ctx, msg)
 	}

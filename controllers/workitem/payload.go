@@ -40,11 +40,7 @@ func (p *reconciliation) renderPayload(
 	earlier := p.findEarlierMessages(item, in)
 	replyTo, recipient := p.findThread(earlier, intent.CapabilitiesOf(target).UpdatesInPlace)
 	event.ReplacesMessage = event.IsFollowUp() && provider.CanEdit(target, replyTo)
-	// A follow-up has no link, unless it is an Acknowledged that replaces the earlier message. That edit would remove the
-	// link with which the user who acknowledged completes the item.
-	isAcknowledgementEdit := event.ReplacesMessage && in.Transition == v1alpha1.TransitionAcknowledged
-	needsLink := !event.IsFollowUp() || isAcknowledgementEdit
-	if grant, ok := signedlink.GrantForIntent(item, in); ok && needsLink && p.answerURL != "" {
+	if grant, ok := signedlink.GrantForIntent(item, in); ok && needsLink(event) && p.answerURL != "" {
 		event.Data.AnswerURL = grant.UnsignedURL(p.answerURL)
 	}
 	if in.Transition == v1alpha1.TransitionAcknowledged && len(earlier) > 0 {
@@ -57,6 +53,17 @@ func (p *reconciliation) renderPayload(
 	payload.ReplyTo = replyTo
 	payload.Recipient = recipient
 	return payload, err
+}
+
+// needsLink reports whether a message has an answer link. A follow-up has one only if it replaces the message with the link,
+// and the work is still open.
+func needsLink(event message.Event) bool {
+	if !event.IsFollowUp() {
+		return true
+	}
+	reason := v1alpha1.ClearReason(event.Data.Reason)
+	isFinished := reason == v1alpha1.ClearCompleted || reason == v1alpha1.ClearCancelled
+	return event.ReplacesMessage && !isFinished
 }
 
 // listKeys returns the idempotency keys with which some notifications may have arrived.

@@ -125,6 +125,9 @@ func (v incidents) needsSecondCleared(item *v1alpha1.WorkItem, d Decision, inc *
 	if inc.trigger.Occurrence < d.Occurrence {
 		return false // The item has been overdue again since the snooze, so the snooze message is no longer the latest.
 	}
+	if v.isFinishedAfterMove(item, d, inc) {
+		return true
+	}
 	isLastMessage := v.findLastMessage(inc.trigger.ProviderName) == inc
 	return isLastMessage && inc.isSnoozeAnnounced()
 }

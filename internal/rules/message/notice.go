@@ -161,7 +161,7 @@ func (e Event) newFollowUpNotice() Notice {
 	n.Description += "\n\n" + e.Data.Description // If either part is empty, Event.Notice trims the line breaks.
 	n.Links = e.links()
 	n.AnswerURL = e.Data.AnswerURL
-	if e.Type == TypeAcknowledged { // An acknowledged item still has to be done.
+	if e.Type == TypeAcknowledged || e.Data.Reason == string(v1alpha1.ClearSnoozed) { // The same due time is still open.
 		n.Actions = e.listActions()
 	}
 	return n

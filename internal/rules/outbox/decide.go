@@ -101,7 +101,9 @@ func Decide(f Facts) Decision {
 	if wait, isWaiting := checkOrder(f); isWaiting {
 		return wait
 	}
-	return decision
+	// The cache can change during a decision. A later notification that was in flight during the first checks may have been
+	// delivered by the time of checkOrder, and must not be followed by this older one.
+	return runChecks(f, checkReplaced, checkTicketOverwrite)
 }
 
 // decideIgnoringOrder returns the next step for an outbox as if no other were ahead of it. The order of the checks is the

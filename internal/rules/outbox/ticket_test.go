@@ -262,3 +262,28 @@ func TestWaitKeepsTheRefusalOfThePreviousRelease(t *testing.T) {
 		t.Errorf("got %+v, want the same reason and a paused retry deadline", ob.Status)
 	}
 }
+
+func TestClosingIsNotSentIfTheReopeningArrivesDuringTheDecision(t *testing.T) {
+	t.Parallel()
+	for arrival := range 10 {
+		s := newSiblings(v1alpha1.ProviderTicket)
+		closing := s.add(v1alpha1.TransitionCleared)
+		s.attempt(closing, 500)
+		reopening := s.addLater(v1alpha1.TransitionOverdue)
+		s.numberDeadlines(1, 1)
+		s.item.Status.Notifications[0].Receipt = "17"
+		s.now = s.now.Add(time.Minute)
+		f := s.facts(closing)
+		reads := 0
+		f.FindOutbox = func(name string) *v1alpha1.NotificationOutbox {
+			if reads == arrival {
+				s.attempt(reopening, 200)
+			}
+			reads++
+			return s.facts(closing).FindOutbox(name).DeepCopy()
+		}
+		if d := outbox.Decide(f); d.Action == outbox.Attempt {
+			t.Errorf("the reopening arrived after %d reads of the cache: got an attempt, want none", arrival)
+		}
+	}
+}

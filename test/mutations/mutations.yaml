@@ -164,7 +164,7 @@ mutations:
     mechanism: the payload of an outbox must match its digest
     change: any non-empty payload digest is accepted
     file: internal/rules/outbox/object.go
-    old: apiutil.Hash(ob.Spec.Payload.Body) == ob.Spec.PayloadDigest
+    old: hashPayload(&ob.Spec.Payload) == ob.Spec.PayloadDigest
     new: ob.Spec.PayloadDigest != ""
     package: ./internal/rules/outbox
     tests: ^TestI3_MatchesIntent$
@@ -590,7 +590,7 @@ mutations:
     mechanism: with onAmbiguous set to Hold, an ambiguous outcome waits for a manual decision
     change: an ambiguous outcome is retried despite the Hold policy
     file: internal/rules/outbox/attempt.go
-    old: 'case mayBeDuplicated && provider.Spec.OnAmbiguous == v1alpha1.AmbiguousHold:'
+    old: 'case mayBeDuplicated && !res.IsComment && provider.Spec.OnAmbiguous == v1alpha1.AmbiguousHold:'
     new: 'case mayBeDuplicated && provider.Spec.OnAmbiguous == "":'
     package: ./internal/rules/outbox
     tests: ^TestRecordOutcome$
@@ -918,8 +918,8 @@ mutations:
     mechanism: a Cleared notification waits until its triggers have finished
     change: a Cleared notification can be sent before its trigger, which leaves the incident open
     file: internal/rules/lifecycle/followups.go
-    old: return !combined.mayHaveArrived || !combined.isFinished
-    new: return !combined.mayHaveArrived && combined.isFinished
+    old: "if !triggers.isFinished {\n\t\treturn true"
+    new: "if !triggers.isFinished {\n\t\treturn false"
     package: ./internal/rules/lifecycle
     tests: ^TestCleared_WaitsForItsTrigger$
 
@@ -1359,6 +1359,26 @@ mutations:
     new: isOtherTicket := !HasTicket(ob) &&
     package: ./internal/rules/outbox
     tests: ^TestNextDeadlineDoesNotReplaceTheClosingOfATicket$
+
+  - name: ticket-overwritten
+    protects: [I9]
+    mechanism: a replay or follow-up is superseded once a later notification has updated its ticket
+    change: a retried snooze reopens a closed ticket
+    file: internal/rules/outbox/ticket.go
+    old: if s.hasWrittenTicket() {
+    new: if false {
+    package: ./internal/rules/outbox
+    tests: ^TestRetriedFollowUpDoesNotUndoAnUpdateWhoseCommentFailed$
+
+  - name: ticket-state-pruned
+    protects: [I15]
+    mechanism: pruning keeps the receipt and the state of a ticket across occurrences
+    change: an item that becomes overdue again gets a second ticket
+    file: internal/rules/lifecycle/prune.go
+    old: return append(replayable, t.findStateRecords()...)
+    new: return replayable
+    package: ./internal/rules/lifecycle
+    tests: ^TestProviderWithoutCommentsReopensTheSameTicket$
 
   - name: ticket-receipt-pruned
     protects: [I15]

@@ -162,11 +162,14 @@ func (e explainer) adviseOnDeadLetter(ob *v1alpha1.NotificationOutbox) (do, comm
 	case reason == outcome.ReasonPartiallyDelivered:
 		return "Fix or remove the failing addresses in spec.email.to of " + name +
 			", then replay. Recipients who already received the message are skipped.", outbox.ReplayCommand(ob)
-	case outbox.HasTicket(ob) && (reason == outcome.ReasonTicketNotFound || reason == outcome.ReasonInvalidMessage):
-		return adviseOnLostTicket(ob), outbox.MarkSentCommand(ob)
+	case reason == outcome.ReasonTicketNotFound:
+		return e.adviseOnLostTicket(ob)
+	case outbox.HasTicket(ob) && reason == outcome.ReasonInvalidMessage:
+		return unsendableTicketAdvice, outbox.ReplayCommand(ob)
 	case outbox.HasTicket(ob) && reason == outcome.ReasonRefused && ob.Status.Receipt != "":
 		return "The ticket was updated, but the comment was rejected. Unlock the ticket or correct spec.ticket.comment.path, " +
-			"then replay. A change of spec.ticket.comment.body applies only to later notifications.", outbox.ReplayCommand(ob)
+				"then replay. If spec.ticket.comment.body was wrong, a replay cannot succeed: correct it, and add this comment by hand.",
+			outbox.ReplayCommand(ob)
 	case reason == outcome.ReasonIdempotencyKeyConflict:
 		return "The receiver has already seen the idempotency key " + ob.Spec.IdempotencyKey +
 			" with a different payload. If it processed that request, mark this notification as sent.", outbox.MarkSentCommand(ob)

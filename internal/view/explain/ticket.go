@@ -25,16 +25,19 @@ func adviseClosingTicket(ob *v1alpha1.NotificationOutbox) string {
 	return "To find the ticket, " + adviseWhereToLook(ob) + ". If it exists, close it, because the operator cannot update it. "
 }
 
-// adviseOnLostTicket returns advice for a notification whose ticket the operator cannot update.
-func adviseOnLostTicket(ob *v1alpha1.NotificationOutbox) string {
-	advice := "If the repository was renamed, add its old URL to spec.ticket.previousURLs and replay the notification. " +
-		"If the provider's URL, token or updateMethod was wrong, correct it and replay. " +
-		"Otherwise update or close the ticket by hand, and mark the notification as sent."
-	if outbox.IsRenewedBySnooze(ob) {
-		advice += " To get a new ticket, snooze the item for a minute before you mark the notification."
+// adviseOnLostTicket returns advice and a command for a notification whose ticket the tracker no longer has.
+func (e explainer) adviseOnLostTicket(ob *v1alpha1.NotificationOutbox) (do, command string) {
+	const ifItExists = " If it still exists, correct the provider's token, idField or updateMethod, and replay the notification."
+	if outbox.IsRenewedBySnooze(ob) && e.Item.Status.Phase == v1alpha1.PhaseOverdue {
+		return "If the ticket was deleted or transferred, snooze the item for a minute to get a new one." + ifItExists, e.renotifyCommand()
 	}
-	return advice
+	return "If the ticket was deleted or transferred, tell its readers yourself, and mark the notification as sent." + ifItExists,
+		outbox.MarkSentCommand(ob)
 }
+
+// unsendableTicketAdvice is for a follow-up that has no ticket at the provider's URL, or whose expression failed.
+const unsendableTicketAdvice = "If the repository was renamed, add its old URL to spec.ticket.previousURLs and replay the notification. " +
+	"Otherwise update or close the ticket by hand, and mark the notification as sent."
 
 // adviseOnPausedTracker returns advice for a repository that was renamed or archived, and "" for any other pause.
 func adviseOnPausedTracker(p *v1alpha1.NotificationProvider, pause *v1alpha1.ProviderPause) string {

@@ -47,3 +47,15 @@ func TestPausedTrackerGetsAdviceForItsCause(t *testing.T) {
 		}
 	}
 }
+
+func TestOverdueItemWithADeletedTicketIsAdvisedToGetANewOne(t *testing.T) {
+	t.Parallel()
+	p := makeWebhookProvider().Obj()
+	p.Spec.Type = v1alpha1.ProviderTicket
+	p.Spec.Ticket = &v1alpha1.TicketProvider{}
+	notFound := outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowDeadLetter, Reason: outcome.ReasonTicketNotFound}
+	s := newOverdueStage(p).RunAttempt(replicaA, "hook", notFound, 0)
+	if got := getFinding(t, explain.Build(&s.Snapshot), firstNotification); !strings.Contains(got.Command, "snooze") {
+		t.Errorf("got %+v, want the command to snooze the item", got)
+	}
+}

@@ -21,9 +21,9 @@ func DescribeCause(cause v1alpha1.RepeatCause) string {
 }
 
 var ticketPhrases = map[v1alpha1.TicketChange]string{
-	v1alpha1.TicketUpdate: "comments on the ticket and leaves it open",
-	v1alpha1.TicketClose:  "closes the ticket",
-	v1alpha1.TicketReopen: "reopens the ticket",
+	v1alpha1.TicketUpdate: "was recorded to comment on the open ticket",
+	v1alpha1.TicketClose:  "was recorded to close the ticket",
+	v1alpha1.TicketReopen: "was recorded to reopen the ticket",
 }
 
 // DescribeIntent returns what the label of a notification does not reveal, as phrases that can follow "It".

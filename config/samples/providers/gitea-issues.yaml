@@ -11,6 +11,7 @@ kind: Secret
 metadata:
   name: gitea-issues
 stringData:
+  # After renaming the repository, add the old URL to ticket.previousURLs and apply that before you change this one.
   url: https://gitea.example.com/api/v1/repos/OWNER/REPOSITORY/issues
   authorization: token TOKEN
 ---

@@ -12,6 +12,7 @@ kind: Secret
 metadata:
   name: github-issues
 stringData:
+  # After renaming the repository, add the old URL to ticket.previousURLs and apply that before you change this one.
   url: https://api.github.com/repos/OWNER/REPOSITORY/issues
   authorization: Bearer TOKEN
 ---

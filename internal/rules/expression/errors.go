@@ -103,7 +103,8 @@ func describeFieldsAt(source string, location common.Location) string {
 	case strings.HasSuffix(before, variable+".data"):
 		return "event.data has the fields " + listJSONFields(reflect.TypeFor[message.Data]())
 	case strings.HasSuffix(before, variable):
-		return "event has the fields " + listJSONFields(reflect.TypeFor[message.Event]())
+		return "event has the fields " + listJSONFields(reflect.TypeFor[message.Event]()) +
+			", and the functions ticketTitle(), ticketDescription() and ticketComment()"
 	}
 	return "a link has the fields " + listJSONFields(reflect.TypeFor[message.Link]())
 }
@@ -111,7 +112,7 @@ func describeFieldsAt(source string, location common.Location) string {
 func listJSONFields(t reflect.Type) string {
 	var names []string
 	for _, field := range reflect.VisibleFields(t) {
-		if name, _, _ := strings.Cut(field.Tag.Get("json"), ","); name != "-" {
+		if name, _, _ := strings.Cut(field.Tag.Get("json"), ","); name != "-" && field.IsExported() {
 			names = append(names, name)
 		}
 	}

@@ -40,6 +40,8 @@ type Notice struct {
 // AnswerTitle is the link text for AnswerURL.
 const AnswerTitle = "Take action"
 
+const completeLabel = "Mark as done"
+
 // Fact is a labelled property of an item.
 type Fact struct {
 	// Name is the label, such as Assignee.
@@ -222,7 +224,7 @@ func (e Event) listActions() []Action {
 	if e.Type != TypeReminder { // A reminder offers no snooze, because the two hours could last beyond the due time.
 		actions = append(actions, Action{"Snooze", "kubectl workitem snooze" + itemArgs + " --for 2h"})
 	}
-	return append(actions, Action{"Mark as done", "kubectl workitem complete" + itemArgs})
+	return append(actions, Action{completeLabel, "kubectl workitem complete" + itemArgs})
 }
 
 // links returns the event's links, using the URL where the title is empty.

@@ -5,6 +5,7 @@ package message
 
 import (
 	"cmp"
+	"slices"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
@@ -72,7 +73,8 @@ func (e Event) TicketDescription() string {
 		formatFacts(e.listTicketFacts()),
 		formatLinks(e.Data.Links),
 		formatActions(e.listActions()),
-		"_Closing this issue does not complete the work item. If the due time changes, use the commands in the latest comment._",
+		"_This was the state when the issue was opened. If there are comments, the latest has the current due time and commands. "+
+			"Closing this issue does not complete the work item._",
 	)
 }
 
@@ -91,7 +93,12 @@ func (e Event) TicketComment() string {
 	if e.Data.DeadlineEnded {
 		return comment
 	}
-	return joinBlocks(comment, formatActions(e.listActions()))
+	actions := e.listActions()
+	if e.Type == TypeCleared {
+		// After a move or a snooze, there is usually nothing to acknowledge or snooze.
+		actions = slices.DeleteFunc(actions, func(action Action) bool { return action.Label != completeLabel })
+	}
+	return joinBlocks(comment, formatActions(actions))
 }
 
 func (e Event) isTask() bool { return e.Type != TypeTest && !e.isDigest() }

@@ -6,7 +6,6 @@ package observability
 import (
 	"fmt"
 	"net"
-	"os/exec"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -28,8 +27,9 @@ import (
 // returns the metrics address.
 func startKubeStateMetrics(env *framework.Env) (address string) {
 	env.T.Helper()
-	const name = "kube-state-metrics"
-	binary, read := requireBinary(env.T, name), []string{"list", "watch"}
+	binary := requireBinary(env.T, "kube-state-metrics")
+	name := "kube-state-metrics-" + env.Namespace // Parallel tests share the cluster's roles.
+	read := []string{"list", "watch"}
 	env.Create(&corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: name}})
 	env.Create(&rbacv1.ClusterRole{ObjectMeta: metav1.ObjectMeta{Name: name}, Rules: []rbacv1.PolicyRule{
 		{APIGroups: []string{v1alpha1.GroupVersion.Group}, Resources: []string{"workitems"}, Verbs: read},
@@ -49,15 +49,7 @@ func startKubeStateMetrics(env *framework.Env) (address string) {
 		}
 		args = append(args, "--"+prefix+"host="+host, "--"+prefix+"port="+port)
 	}
-	cmd := exec.Command(binary, args...)
-	cmd.Stdout, cmd.Stderr = env.T.Output(), env.T.Output()
-	if err := cmd.Start(); err != nil {
-		env.T.Fatal("starting kube-state-metrics:", err)
-	}
-	env.T.Cleanup(func() {
-		_ = cmd.Process.Kill() // It has no state to flush.
-		_ = cmd.Wait()
-	})
+	startServer(env.T, binary, args...)
 	return address
 }
 

@@ -4,12 +4,9 @@
 package observability
 
 import (
-	"encoding/json"
 	"fmt"
-	"net/http"
 	"net/url"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -55,16 +52,8 @@ func startPrometheus(env *framework.Env, manager string, speedup time.Duration) 
 		}},
 	}
 	p := &prometheus{env: env, address: env.FreeAddress()}
-	cmd := exec.Command(binary, "--config.file="+writeYAML(env.T, dir, "prometheus.yaml", config),
+	startServer(env.T, binary, "--config.file="+writeYAML(env.T, dir, "prometheus.yaml", config),
 		"--storage.tsdb.path="+filepath.Join(dir, "data"), "--web.listen-address="+p.address, "--log.level=warn")
-	cmd.Stdout, cmd.Stderr = env.T.Output(), env.T.Output()
-	if err := cmd.Start(); err != nil {
-		env.T.Fatal("starting Prometheus:", err)
-	}
-	env.T.Cleanup(func() {
-		_ = cmd.Process.Kill() // It has no state to flush.
-		_ = cmd.Wait()
-	})
 	env.Eventually("Prometheus scrapes the manager", framework.Soon, func() error {
 		if up, err := p.query("up == 1"); err != nil || len(up) != 1 {
 			return fmt.Errorf("up is %v: %w", up, err)
@@ -100,16 +89,7 @@ func (p *prometheus) query(expression string) ([]sample, error) {
 
 // getJSON decodes the response to a Prometheus API request.
 func (p *prometheus) getJSON(path string, into any) error {
-	req, err := http.NewRequestWithContext(p.env.T.Context(), http.MethodGet, "http://"+p.address+"/api/v1/"+path, http.NoBody)
-	if err != nil {
-		return err
-	}
-	resp, err := http.DefaultClient.Do(req)
-	if err != nil {
-		return err
-	}
-	defer func() { _ = resp.Body.Close() }()
-	return json.NewDecoder(resp.Body).Decode(into)
+	return getJSON(p.env.T, "http://"+p.address+"/api/v1/"+path, into)
 }
 
 // firingAlerts lists the firing alerts, each with its provider or controller label.

@@ -91,6 +91,7 @@ dist: manifests ## Generate dist/install.yaml, dist/crds.yaml and the chart's fi
 	$(KUSTOMIZE) build config/network >$(CHART)/files/networkpolicy.yaml
 	$(KUSTOMIZE) build config/policy >$(CHART)/files/policies.yaml
 	$(KUSTOMIZE) build config/prometheus >$(CHART)/files/prometheus.yaml
+	$(KUSTOMIZE) build config/item-alerts >$(CHART)/files/item-alerts.yaml
 	$(KUSTOMIZE) build config/grafana >$(CHART)/files/grafana.yaml
 	$(KUSTOMIZE) build config/planner/network >$(CHART)/files/planner-network.yaml
 	$(KUSTOMIZE) build config/planner/rbac >$(CHART)/files/planner-bindings.yaml

@@ -43,6 +43,9 @@ monitoring:
   # Create a ServiceMonitor, a PrometheusRule and a Grafana dashboard. Requires `metrics.enabled` and the
   # Prometheus Operator.
   enabled: false
+  # Create a PrometheusRule with alerts for each WorkItem that is due soon or overdue. Requires the Prometheus Operator
+  # and the per-item metrics of kube-state-metrics, but not `monitoring.enabled`.
+  itemAlerts: false
   # Additional labels for the monitoring objects, such as `release: kube-prometheus-stack`, to match your Prometheus
   # selectors.
   labels: {}

@@ -30,11 +30,13 @@ func TestChartPassesLint(t *testing.T) {
 // admission policies name its exact accounts.
 func TestChartMatchesKustomize(t *testing.T) {
 	for dirs, values := range map[string][]string{
-		"default":                    nil,
-		"default prometheus grafana": {"--set", "monitoring.enabled=true"},
-		"split":                      {"--set", "split=true"},
-		"namespaced":                 {"--set", "watchNamespaces={team-a}"},
-		"answers":                    {"--set", "answers.enabled=true,answers.url=https://workitems.example.com"},
+		"default":                                nil,
+		"default prometheus grafana":             {"--set", "monitoring.enabled=true"},
+		"default item-alerts":                    {"--set", "monitoring.itemAlerts=true"},
+		"default prometheus grafana item-alerts": {"--set", "monitoring.enabled=true,monitoring.itemAlerts=true"},
+		"split":                                  {"--set", "split=true"},
+		"namespaced":                             {"--set", "watchNamespaces={team-a}"},
+		"answers":                                {"--set", "answers.enabled=true,answers.url=https://workitems.example.com"},
 	} {
 		t.Run(dirs, func(t *testing.T) {
 			want := map[string]*unstructured.Unstructured{}
@@ -90,6 +92,22 @@ func TestPrometheusCanSelectByLabels(t *testing.T) {
 	}
 	if found != 3 {
 		t.Errorf("got %d objects for Prometheus and Grafana, want 3", found)
+	}
+}
+
+func TestItemAlertsFollowTheReleaseAndNeedNoOperatorMetrics(t *testing.T) {
+	out, err := helm(t, "template", "workitem-eu", chartDir, "--namespace", "eu",
+		"--set", "monitoring.itemAlerts=true,monitoring.labels.release=prometheus,metrics.enabled=false")
+	if err != nil {
+		t.Fatal(err)
+	}
+	const key = "PrometheusRule eu/workitem-eu-operator-items"
+	rules := parseObjects(t, out)[key]
+	if rules == nil {
+		t.Fatalf("the chart lacks %s", key)
+	}
+	if labels := rules.GetLabels(); labels["release"] != "prometheus" {
+		t.Errorf("got the labels %v, want release=prometheus among them", labels)
 	}
 }
 

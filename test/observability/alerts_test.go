@@ -19,16 +19,18 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 )
 
-// rule is one alert of config/prometheus.
+// rule is an alerting or recording rule.
 type rule struct {
-	Alert       string            `json:"alert"`
-	Expr        string            `json:"expr"`
-	For         string            `json:"for"`
-	Labels      map[string]string `json:"labels"`
-	Annotations map[string]string `json:"annotations"`
+	Alert         string            `json:"alert,omitempty"`
+	Record        string            `json:"record,omitempty"`
+	Expr          string            `json:"expr"`
+	For           string            `json:"for,omitempty"`
+	KeepFiringFor string            `json:"keep_firing_for,omitempty"`
+	Labels        map[string]string `json:"labels,omitempty"`
+	Annotations   map[string]string `json:"annotations,omitempty"`
 }
 
-// groups is a Prometheus rule file. The shipped file has one group.
+// groups is a Prometheus rule file. Each shipped file has one group.
 type groups struct {
 	Groups []group `json:"groups"`
 }
@@ -60,10 +62,16 @@ func moduleRoot(t *testing.T) string {
 	return dir
 }
 
-// loadRules returns the shipped alerting rules.
+// loadRules returns the alerting rules for the operator.
 func loadRules(t *testing.T) groups {
 	t.Helper()
-	raw, err := os.ReadFile(filepath.Join(moduleRoot(t), "config", "prometheus", "rules.yaml"))
+	return loadRulesFrom(t, "prometheus")
+}
+
+// loadRulesFrom returns the rules of a directory in config.
+func loadRulesFrom(t *testing.T, dir string) groups {
+	t.Helper()
+	raw, err := os.ReadFile(filepath.Join(moduleRoot(t), "config", dir, "rules.yaml"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -341,7 +349,10 @@ func TestEveryAlertHasASectionInTheRunbook(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, r := range loadRules(t).Groups[0].Rules {
+	for _, r := range slices.Concat(loadRules(t).Groups[0].Rules, loadRulesFrom(t, "item-alerts").Groups[0].Rules) {
+		if r.Record != "" {
+			continue
+		}
 		const pages = "https://github.com/workitem-operator/workitem-operator/blob/main/docs/runbook.md#"
 		if want := pages + strings.ToLower(r.Alert); r.Annotations["runbook_url"] != want {
 			t.Errorf("%s links to %s, want %s", r.Alert, r.Annotations["runbook_url"], want)

@@ -1,12 +1,17 @@
 {{- $monitoring := .Values.monitoring | default dict }}
+{{- $files := list }}
 {{- if and $monitoring.enabled (include "workitem.on" (list . "metrics")) }}
+{{- $files = list "prometheus" "grafana" }}
+{{- end }}
+{{- if $monitoring.itemAlerts }}
+{{- $files = append $files "item-alerts" }}
+{{- end }}
 {{- $root := . }}
-{{- range list "prometheus" "grafana" }}
+{{- range $files }}
 {{- range include "workitem.generated" (list $root (printf "files/%s.yaml" .)) | splitList "\n---\n" }}
 {{- $object := fromYaml . }}
 {{- $_ := include "workitem.strings" (list $object.metadata.labels $monitoring.labels) | fromYaml | set $object.metadata "labels" }}
 ---
 {{ toYaml $object }}
-{{- end }}
 {{- end }}
 {{- end }}

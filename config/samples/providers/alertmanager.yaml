@@ -4,8 +4,12 @@
 # Sends alerts to Prometheus Alertmanager. Replicas do not share alerts, so create one provider for each replica,
 # with the address of its pod, and name all of them in spec.notify.
 #
-# Set repeatEvery to 1d or less on the items. The alert WorkItemOverdue ends 48 hours after the last notification,
-# even if the item is still overdue. An acknowledgement stops the repeats, so it lets the alert end too.
+# If you run Prometheus, use the alerting rules instead: see docs/guides/alertmanager.md. This sample has limits:
+#
+# - WorkItemOverdue ends 48 hours after the last notification, even if the item is still overdue. Set repeatEvery to
+#   1d or less on the items. An acknowledgement or an escalation to another provider still stops the repeats.
+# - A restart of Alertmanager loses each alert until the item's next notification.
+# - Deleting an item does not resolve its alerts. WorkItemDueSoon then fires until the due time.
 #
 # A reminder fires WorkItemDueSoon until the due time. The operator resolves both alerts when the item is
 # completed, cancelled, rescheduled or snoozed. Alertmanager identifies an alert by its labels, so do not add a

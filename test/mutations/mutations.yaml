@@ -1365,8 +1365,8 @@ mutations:
     mechanism: a replay or follow-up is superseded once a later notification has updated its ticket
     change: a retried snooze reopens a closed ticket
     file: internal/rules/outbox/ticket.go
-    old: if s.hasWrittenTicket() {
-    new: if false {
+    old: if s.hasWrittenTicket() ||
+    new: if false ||
     package: ./internal/rules/outbox
     tests: ^TestRetriedFollowUpDoesNotUndoAnUpdateWhoseCommentFailed$
 

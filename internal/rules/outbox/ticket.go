@@ -135,11 +135,13 @@ func checkTicketOverwrite(f Facts) (Decision, bool) {
 	if !isReplay && !intent.IsFollowUp(f.Outbox.Spec.Transition) {
 		return Decision{}, false // checkSuppression lets it pass only while it is accurate.
 	}
+	// A late closing would hide unfinished work, so it also yields to a reopening whose response was lost.
+	isClosing := !isReplay && closesTicket(FindIntent(f))
 	for _, s := range slices.Backward(listTicketSiblings(f)) {
 		if s.outbox == f.Outbox || s.TransitionTime.Before(f.Outbox.Spec.TransitionTime) {
 			break // The time decides if the item no longer lists the outbox.
 		}
-		if s.hasWrittenTicket() {
+		if s.hasWrittenTicket() || (isClosing && s.mayHaveWrittenTicket()) {
 			return finishAs(v1alpha1.OutboxSuperseded, v1alpha1.ReasonOutdated), true
 		}
 	}
@@ -152,6 +154,22 @@ func (s sibling) hasWrittenTicket() bool {
 		return s.outbox.Status.Receipt != ""
 	}
 	return s.Phase == v1alpha1.NotificationSent && s.Reason != v1alpha1.ReasonMarkedSent
+}
+
+// mayHaveWrittenTicket reports whether the outcome of one of a sibling's attempts is unknown.
+func (s sibling) mayHaveWrittenTicket() bool {
+	if s.PreviousKey != "" {
+		return true // The sibling comes from a backup, which does not record attempts.
+	}
+	isAmbiguous := func(a v1alpha1.Attempt) bool { return a.Outcome == v1alpha1.OutcomeAmbiguous }
+	return s.outbox != nil && slices.ContainsFunc(s.outbox.Status.History, isAmbiguous)
+}
+
+func closesTicket(in *v1alpha1.Intent) bool {
+	if intent.IsTicketChange(in) {
+		return in.Cleared.Ticket == v1alpha1.TicketClose
+	}
+	return in.Transition == v1alpha1.TransitionCleared // Without comments, every Cleared does.
 }
 
 // shouldYieldCreation reports whether f.Outbox must wait so that a sibling can try to create the ticket first. The lower

@@ -158,6 +158,30 @@ func TestRetriedClosingDoesNotFollowTheReopening(t *testing.T) {
 	}
 }
 
+func TestClosingIsDroppedOnceTheReopeningMayHaveArrived(t *testing.T) {
+	t.Parallel()
+	for name, tc := range map[string]struct {
+		status      int
+		previousKey string
+		want        bool
+	}{
+		"the update is rejected": {429, "", false},
+		"the item was restored":  {429, "former", true},
+		"the response is lost":   {502, "", true},
+	} {
+		s := newSiblings(v1alpha1.ProviderTicket)
+		closing := s.add(v1alpha1.TransitionCleared)
+		s.attempt(closing, 500)
+		reopening := s.addLater(v1alpha1.TransitionOverdue)
+		s.numberDeadlines(1, 1)
+		s.attempt(reopening, tc.status)
+		s.item.Status.Notifications[1].PreviousKey = tc.previousKey
+		if d := outbox.Decide(s.facts(closing)); (d.Reason == v1alpha1.ReasonOutdated) != tc.want {
+			t.Errorf("%s: the closing got %+v, want outdated = %t", name, d, tc.want)
+		}
+	}
+}
+
 func TestHeldReminderNeitherBlocksNorOverwritesTheOverdueNotification(t *testing.T) {
 	t.Parallel()
 	s := newSiblings(v1alpha1.ProviderTicket)

@@ -45,7 +45,9 @@ func (t ticket) findRecords(f Facts, d Decision, isNeeded map[*v1alpha1.Intent]b
 	// The position of a failed follow-up shows whether its replay would overwrite a later update.
 	replayable := slices.DeleteFunc(slices.Clone(t), func(in *v1alpha1.Intent) bool { return !isReplayableFollowUp(f, in) })
 	hasKeptIntent := slices.ContainsFunc(t, func(in *v1alpha1.Intent) bool { return isNeeded[in] || !isReported(f, in) })
-	canContinue := d.canReturnTo(t[0].Deadline) && sumDeliveries(f, t).hasReceipt
+	// For example, the item is renewed twice while its provider is missing. The first ticket must still be closed.
+	awaitsClosing := findCapabilities(f, t[0]).HasUnknownSettings && t.findState(f) == ticketOpen
+	canContinue := (d.canReturnTo(t[0].Deadline) || awaitsClosing) && sumDeliveries(f, t).hasReceipt
 	if len(replayable) == 0 && !hasKeptIntent && !canContinue {
 		return nil
 	}

@@ -96,6 +96,13 @@ func TestTicketIsOpenWhileItsDeadlineLasts(t *testing.T) {
 	})
 }
 
+func TestTicketIsClosedAfterSeveralDeadlinesWithoutItsProvider(t *testing.T) {
+	t.Parallel()
+	checkTickets(t, trackerWithComments, map[string]string{
+		"day:10 collect unnotify provider-missing renew:20 day:20 renew:30 comments": "Overdue#1 CloseCompleted#1",
+	})
+}
+
 func TestProviderWithoutCommentsReopensTheSameTicket(t *testing.T) {
 	t.Parallel()
 	checkTickets(t, trackerWithoutComments, map[string]string{

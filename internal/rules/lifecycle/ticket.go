@@ -104,10 +104,41 @@ func (t ticket) findChange(f Facts, d Decision) (change v1alpha1.TicketChange, i
 	if t.findState(f) == ticketClosed {
 		return v1alpha1.TicketReopen, true
 	}
-	if d.Edit.HasMoved || isNewlySnoozed(f, d) {
+	if d.Edit.HasMoved || isNewlySnoozed(f, d) || t.hasMissedMove(f) {
 		return v1alpha1.TicketUpdate, true
 	}
 	return "", false
+}
+
+// hasMissedMove reports whether the due time has moved since an open ticket's last comment. For example, the provider was
+// missing at the time of the move.
+func (t ticket) hasMissedMove(f Facts) bool {
+	history := f.Item.Status.History
+	if history == nil || t.findState(f) != ticketOpen {
+		return false
+	}
+	return slices.ContainsFunc(history.Actions, func(action v1alpha1.ActionRecord) bool {
+		if action.Type != v1alpha1.ActionRescheduled || t.isAnnounced(f, &action) {
+			return false
+		}
+		// If another replica's clock is ahead, a new update would seem to precede the move too, and be added again and again.
+		return !action.RecordedTime.After(f.Now)
+	})
+}
+
+// isAnnounced reports whether an open ticket has got a comment since an action, or will get one.
+func (t ticket) isAnnounced(f Facts, action *v1alpha1.ActionRecord) bool {
+	last := t.findLastUpdate(f)
+	if last.TransitionTime.Before(action.RecordedTime) {
+		return false
+	}
+	if last.Cleared != nil {
+		return true // If a user has abandoned it, it must not be added again.
+	}
+	// A reminder can change the title, fail to comment, and then be superseded by an acknowledgement.
+	return slices.ContainsFunc(t, func(in *v1alpha1.Intent) bool {
+		return in.Phase != v1alpha1.NotificationSuperseded && !in.TransitionTime.Before(action.RecordedTime)
+	})
 }
 
 func isNewlySnoozed(f Facts, d Decision) bool {
@@ -124,19 +155,31 @@ const (
 
 // findState returns the state that a ticket will have once its recorded notifications are delivered.
 func (t ticket) findState(f Facts) ticketState {
+	last := t.findLastUpdate(f)
+	if last == nil {
+		return ticketUnknown
+	}
+	if last.Cleared != nil {
+		return stateAfterClearing(last.Cleared)
+	}
+	return ticketOpen
+}
+
+// findLastUpdate returns the last trigger or Cleared that has written the ticket or will do so, or nil.
+func (t ticket) findLastUpdate(f Facts) *v1alpha1.Intent {
 	for _, in := range slices.Backward(t) {
 		if isEffectiveClearing(in) {
-			return stateAfterClearing(in.Cleared)
+			return in
 		}
 		if intent.IsFollowUp(in.Transition) {
 			continue
 		}
 		progress := newDelivery(in, f.Outboxes[in.OutboxName])
 		if progress.hasReceipt || !progress.isFinished {
-			return ticketOpen
+			return in
 		}
 	}
-	return ticketUnknown
+	return nil
 }
 
 // isEffectiveClearing reports whether an intent is a Cleared that has a ticket to act on. A failed one counts too, because a

@@ -103,6 +103,15 @@ func TestTicketIsClosedAfterSeveralDeadlinesWithoutItsProvider(t *testing.T) {
 	})
 }
 
+func TestTicketGetsTheDateThatItsProviderHasMissed(t *testing.T) {
+	t.Parallel()
+	checkTickets(t, trackerWithComments, map[string]string{
+		"day:10 provider-missing move:20 move:21 comments day:11": "Overdue#1 UpdateRescheduled#1",
+		"day:10 move:20 provider-missing day:11 comments":         "Overdue#1 UpdateRescheduled#1",
+		"move:9 day:9 provider-missing comments":                  "Overdue#1",
+	})
+}
+
 func TestProviderWithoutCommentsReopensTheSameTicket(t *testing.T) {
 	t.Parallel()
 	checkTickets(t, trackerWithoutComments, map[string]string{

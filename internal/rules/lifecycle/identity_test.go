@@ -306,3 +306,24 @@ func TestReplayOfAPrunedReminderJoinsNoLaterTicket(t *testing.T) {
 		}
 	}
 }
+
+func TestMoveKeepsTheReminderThatStartsAThread(t *testing.T) {
+	t.Parallel()
+	s := runStory(t, intent.Capabilities{}, "day:3")
+	root := s.item.Status.Notifications[0]
+	s.outboxes[root.OutboxName].Status.Receipt = "1.1"
+	// The same reminder to a second provider is enough to prevent a duplicate, but not to continue the thread.
+	id := intent.IdentityIn(s.item, &root)
+	id.Provider = "hook"
+	second := intent.New(id, s.now)
+	second.Deadline = root.Deadline
+	second.Phase = v1alpha1.NotificationSent
+	s.item.Status.Notifications = append(s.item.Status.Notifications, second)
+	for _, step := range []string{"move:20", "day:13"} {
+		s.apply(t, step)
+		s.runUntilIdle(t)
+	}
+	if s.item.Status.Notification(root.OutboxName) == nil {
+		t.Errorf("got %+v, want the first reminder among them", s.item.Status.Notifications)
+	}
+}

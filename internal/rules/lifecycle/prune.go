@@ -96,7 +96,7 @@ func findIncidentRecords(f Facts, d Decision, intents []v1alpha1.Intent) map[*v1
 		}
 		keepsFailedResolve := hasFailedResolve && failedResolves <= maxFailedResolves
 		later := view[i+1:]
-		isNeeded := keepsFailedResolve || inc.isCurrent(d, later) || inc.hasUnreported(f)
+		isNeeded := keepsFailedResolve || inc.isCurrent(d, later) || inc.hasUnreported(f) || inc.startsUpcomingThread(d, view[:i])
 		if !isNeeded {
 			continue
 		}
@@ -117,6 +117,22 @@ func (inc *incident) isCurrent(d Decision, later incidents) bool {
 	}
 	canContinue := d.canReturnTo(inc.trigger.Deadline)
 	return !inc.isObsolete(d, later) || (canContinue && inc.hasLastReceipt(later))
+}
+
+// startsUpcomingThread reports whether an incident's trigger is the reminder to which the next notifications reply. They do so
+// even if the due time has moved since.
+func (inc *incident) startsUpcomingThread(d Decision, earlier incidents) bool {
+	if inc.provider.OpensIncidents || inc.provider.HasTickets {
+		return false
+	}
+	if inc.trigger.Deadline != d.Deadline || inc.trigger.Occurrence <= d.Occurrence {
+		return false
+	}
+	if inc.has(v1alpha1.TransitionCleared) {
+		return false // Each later Cleared of the thread would be kept with it.
+	}
+	isInThread := func(other *incident) bool { return other.hasReceipt && intent.IsSameThread(other.trigger, inc.trigger) }
+	return inc.hasReceipt && !slices.ContainsFunc(earlier, isInThread)
 }
 
 // hasUnreported reports whether the committed status lacks the result of an incident's trigger, retriggers or Cleared.

@@ -20,12 +20,13 @@ func (w *world) apply(ctx context.Context, s step) (err error) {
 	case restoreCopy:
 		return w.restoreCopy(ctx, s)
 	case disturb:
-		w.receivers[s.provider].mishaps = s.mishaps
-		if tracker := w.receivers[oracle.Tracker]; tracker != nil {
-			tracker.mishaps = s.mishaps
+		for _, name := range []string{s.provider, oracle.Tracker} {
+			if disturbed := w.receivers[name]; disturbed != nil {
+				disturbed.mishaps = s.mishaps
+			}
 		}
-	case oracle.AddTracker:
-		return w.addTracker()
+	case oracle.AddTracker, oracle.AddSilentTracker:
+		return w.addTracker(s.kind)
 	case oracle.Replay:
 		w.replayHeld()
 	case addReplica:
@@ -33,7 +34,8 @@ func (w *world) apply(ctx context.Context, s step) (err error) {
 		return w.startReplicas(ctx)
 	case oracle.SetHold, oracle.SetRateLimit, oracle.SetGrouping, oracle.SetQuietHours, oracle.SetIgnoreEnd, oracle.SetEdit:
 		return w.configureProvider(s)
-	case oracle.Suspend, oracle.RemoveSecret, oracle.Rename, oracle.Unshare, oracle.Disconnect, oracle.RejectResolves, oracle.Repair:
+	case oracle.Suspend, oracle.RemoveSecret, oracle.Rename, oracle.Unshare, oracle.Disconnect, oracle.RejectResolves, oracle.Repair,
+		oracle.FailRequests, oracle.FailComments, oracle.LoseResponses, oracle.RenameRepository:
 		return w.applyToProvider(s)
 	case oracle.Start, oracle.Stop, oracle.Crash, crashLater:
 		return w.applyToManager(ctx, s)

@@ -13,10 +13,10 @@
 //   - scheduler.go runs one step at a time: a watch event, a reconcile, a write, a request or a response. A seeded
 //     random generator picks the step, so a seed always gives the same run. Only watch events and the controllers' own
 //     timers cause reconciles.
-//   - plan.go generates a sequence, actions.go applies it, and run.go judges and shrinks it.
+//   - plan.go and trackerplan.go generate a sequence, actions.go applies it, and run.go judges and shrinks it.
 //   - plugin.go and pages.go run the real commands and pages for a user.
 //
-// Such a sequence lasts minutes. A long sequence follows one item over months or years instead, without failures:
+// Such a sequence lasts minutes. A long sequence follows one item over months or years instead, and only its tracker fails:
 //
 //   - longplan.go generates it, and longrun.go runs it.
 //   - requests.go makes a user's request through the plugin, a link or the team board, and look.go reads all views.

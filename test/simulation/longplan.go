@@ -47,6 +47,8 @@ type longItem struct {
 	reminders []time.Duration
 	// hasChat is true if the item also notifies Chat, whose threads show where a deadline begins.
 	hasChat bool
+	// tracker is the action that adds a tracker, or empty.
+	tracker oracle.Kind
 }
 
 // nextDate is what a user enters for the next due date.
@@ -77,7 +79,9 @@ type longStep struct {
 	shouldCompare bool
 	// count selects the month of a report.
 	count int
-	wait  time.Duration
+	// trackerFault starts before the action, and lasts until the next wait. It may be empty.
+	trackerFault oracle.Kind
+	wait         time.Duration
 }
 
 // longKinds lists a kind as often as its weight.
@@ -110,6 +114,9 @@ func generateLongItem(seed uint64) longItem {
 		from:      pick(r, v1alpha1.RenewFromDueTime, v1alpha1.RenewFromDueTime, v1alpha1.RenewFromCompletion),
 		reminders: pick(r, nil, []time.Duration{14 * day}, []time.Duration{14 * day}, []time.Duration{30 * day, 7 * day}),
 		hasChat:   seed%2 == 1,
+	}
+	if tracker, hasTracker := chooseTracker(seed); hasTracker {
+		item.tracker = tracker
 	}
 	opening := listOpeningSteps(seed)
 	if opening != nil && item.reminders == nil {
@@ -165,7 +172,11 @@ func generateLongPlan(seed uint64) []longStep {
 			plan = append(plan, generateLongStep(r, oracle.Reopen))
 		}
 	}
-	return append(plan, generateLongStep(r, oracle.Look))
+	plan = append(plan, generateLongStep(r, oracle.Look))
+	for range r.IntN(8) {
+		plan[r.IntN(len(plan))].trackerFault = pick(r, trackerFaults...)
+	}
+	return plan
 }
 
 func generateLongStep(r *rand.Rand, kind oracle.Kind) longStep {

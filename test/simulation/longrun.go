@@ -28,7 +28,7 @@ type message struct {
 	due  time.Time
 }
 
-// longRun is the state of a long sequence: one item over months or years, with a manager and receivers that never fail.
+// longRun is the state of a long sequence: one item over months or years. Only the tracker ever fails.
 type longRun struct {
 	*world
 
@@ -47,8 +47,7 @@ func runLongPlan(t *testing.T, setup longItem, plan []longStep) result {
 		l.world = w
 		return l.run(ctx, plan)
 	})
-	l.journal.Requests = history.Requests
-	l.journal.End = history.End
+	l.journal.History = history
 	r := result{err: err, listEvents: l.listEvents, layout: time.RFC3339}
 	if err == nil {
 		r.Report, r.err = oracle.JudgeJournal(l.journal)
@@ -63,18 +62,51 @@ func (l *longRun) run(ctx context.Context, plan []longStep) error {
 		return err
 	}
 	for _, s := range plan {
-		if err := l.applyLong(ctx, s); err != nil {
-			return err
-		}
-		if err := l.pass(ctx, time.Now().Add(s.wait)); err != nil {
+		if err := l.runStep(ctx, s); err != nil {
 			return err
 		}
 	}
 	// Whatever is still open must be notified in the end.
-	return l.pass(ctx, l.readItem().DueAt().Add(time.Hour))
+	return errors.Join(l.repairTracker(ctx), l.pass(ctx, l.readItem().DueAt().Add(time.Hour)))
+}
+
+// runStep repairs the tracker before any wait, because a failing notification would not be retried for days.
+func (l *longRun) runStep(ctx context.Context, s longStep) error {
+	if s.kind == awaitMessage {
+		if err := l.repairTracker(ctx); err != nil {
+			return err
+		}
+	}
+	if s.trackerFault != "" {
+		if err := l.applyToProvider(step{kind: s.trackerFault, provider: oracle.Tracker}); err != nil {
+			return err
+		}
+	}
+	if err := l.applyLong(ctx, s); err != nil || s.wait == 0 {
+		return err
+	}
+	return errors.Join(l.repairTracker(ctx), l.pass(ctx, time.Now().Add(s.wait)))
+}
+
+// repairTracker ends the tracker's fault, if there is one, and lets the manager catch up.
+func (l *longRun) repairTracker(ctx context.Context) error {
+	if tracker := l.receivers[oracle.Tracker]; tracker == nil || tracker.fault == "" {
+		return nil
+	}
+	err := l.applyToProvider(step{kind: oracle.Repair, provider: oracle.Tracker})
+	end := time.Now().Add(oracle.Grace + oracle.Lag)
+	for err == nil && time.Now().Before(end) {
+		err = l.settle(ctx)
+	}
+	return err
 }
 
 func (l *longRun) createProviders() error {
+	if l.setup.tracker != "" {
+		if err := l.addTracker(l.setup.tracker); err != nil {
+			return err
+		}
+	}
 	chat := newProvider(oracle.Chat)
 	// A follow-up would end the thread after every move, whether or not the deadline continues.
 	chat.Spec.OnEnd = v1alpha1.EndIgnore
@@ -102,7 +134,7 @@ func (l *longRun) createItem(ctx context.Context) error {
 	}
 	l.journal.RenewalMonths = l.setup.months
 	l.journal.Reminders = l.setup.reminders
-	if err := l.store.create(item); err != nil {
+	if err := l.store.create(l.withTracker(item)); err != nil {
 		return err
 	}
 	return l.commit(ctx, oracle.Entry{Command: oracle.Command{Kind: oracle.Create, Date: l.setup.due}, Text: text}, item)
@@ -234,9 +266,9 @@ func (l *longRun) findMessage(age int) message {
 }
 
 func (l *longRun) listEvents() []event {
-	var out []event
+	out := listActions(l.journal.Actions)
 	for _, e := range l.journal.Entries {
 		out = append(out, event{e.At, e.String()})
 	}
-	return append(out, listRequests(l.journal.Requests)...)
+	return append(out, listRequests(l.journal.History)...)
 }

@@ -39,9 +39,6 @@ func newProvider(name string) *v1alpha1.NotificationProvider {
 		p.Namespace, spec.SharedWith = sharedNamespace, &v1alpha1.Sharing{NamespaceSelector: selector}
 		spec.Type, spec.Webhook, spec.Headline = v1alpha1.ProviderPagerDuty, nil, oracle.Headline
 		spec.PagerDuty = &v1alpha1.PagerDutyProvider{RoutingKeyFrom: secret, URL: url}
-	case oracle.Tracker:
-		spec.Type, spec.Webhook, spec.OnEnd, spec.OnAcknowledge = v1alpha1.ProviderTicket, nil, v1alpha1.EndTell, v1alpha1.AcknowledgeNotify
-		spec.Ticket = &v1alpha1.TicketProvider{URL: url, IDField: "number", Body: oracle.TicketBody}
 	case oracle.Chat:
 		spec.Type, spec.Webhook, spec.Headline, spec.OnEnd = v1alpha1.ProviderSlack, nil, oracle.Headline, v1alpha1.EndTell
 		spec.Slack = &v1alpha1.SlackProvider{TokenFrom: &secret, Channel: oracle.DefaultChannel, APIURL: url}

@@ -121,10 +121,11 @@ func generatePlan(seed uint64) []step {
 		g.waits = []time.Duration{2 * time.Second, 10 * time.Second, 10 * time.Second, 20 * time.Second, time.Minute, 3 * time.Minute}
 	}
 	var plan []step
-	switch seed % 8 {
-	case 1:
-		plan = append(plan, step{kind: oracle.AddTracker, wait: time.Second})
-	case 2:
+	tracker, hasTracker := chooseTracker(seed)
+	if hasTracker {
+		plan = append(plan, step{kind: tracker, wait: time.Second})
+	}
+	if seed%8 == 2 {
 		plan = append(plan, step{kind: oracle.SetEdit, provider: oracle.Chat, wait: time.Second})
 	}
 	plan = append(plan, g.generateSetup()...)
@@ -141,6 +142,9 @@ func generatePlan(seed uint64) []step {
 	}
 	for _, i := range r.Perm(len(themes))[:pick(r, 1, 2, 2, 3, 4, len(themes))] {
 		kinds = append(kinds, themes[i]...)
+	}
+	if hasTracker && g.isOneIn(2) {
+		kinds = append(kinds, ticketActions...)
 	}
 	create := g.generateStep(oracle.Create)
 	create.items = g.items
@@ -174,6 +178,9 @@ func generatePlan(seed uint64) []step {
 			undo.items, undo.provider = plan[i].items, plan[i].provider
 			plan = slices.Insert(plan, min(i+1+r.IntN(pick(r, 2, 4)), len(plan)), undo)
 		}
+	}
+	if hasTracker {
+		return g.insertTrackerFaults(plan)
 	}
 	return plan
 }

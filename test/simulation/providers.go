@@ -5,6 +5,7 @@ package simulation
 
 import (
 	"path"
+	"slices"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -38,8 +39,14 @@ func (w *world) configureProvider(s step) error {
 	return w.store.apply(p.DeepCopy())
 }
 
+// receiverFaults leave the provider unchanged.
+var receiverFaults = []oracle.Kind{oracle.Disconnect, oracle.RejectResolves, oracle.FailRequests, oracle.FailComments, oracle.LoseResponses}
+
 // applyToProvider starts or repairs a fault. A provider has at most one at a time.
 func (w *world) applyToProvider(s step) error {
+	if w.providers[s.provider] == nil {
+		return nil // The sequence has no tracker.
+	}
 	p, receiver := w.providers[s.provider].DeepCopy(), w.receivers[s.provider]
 	isRepair, fault := s.kind == oracle.Repair, receiver.fault
 	if isRepair == (fault == "") {
@@ -55,9 +62,12 @@ func (w *world) applyToProvider(s step) error {
 		affected = newSecret(p)
 	}
 	switch {
-	case fault == oracle.Disconnect || fault == oracle.RejectResolves:
+	case slices.Contains(receiverFaults, fault):
 		return nil
 	case isRepair:
+	case fault == oracle.RenameRepository:
+		w.renameRepository()
+		return nil
 	case fault == oracle.Unshare:
 		p.Spec.SharedWith = nil
 	case fault == oracle.Suspend:

@@ -5,6 +5,7 @@ package simulation
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -22,8 +23,9 @@ import (
 type mishap int
 
 const (
+	noMishap mishap = iota
 	// throttle responds with 429, and throttleWithDelay adds Retry-After.
-	throttle mishap = iota + 1
+	throttle
 	throttleWithDelay
 	// failAfterProcessing processes the request and then responds with an error.
 	failAfterProcessing
@@ -41,11 +43,13 @@ type receiver struct {
 
 // exchange is a request in flight. Its arrival and its response are separate steps, so anything can happen in between.
 type exchange struct {
-	sender         *process
-	provider, path string
-	body           []byte
-	response       *http.Response
-	done           chan struct{}
+	sender                 *process
+	provider, method, path string
+	// key is the idempotency key, if the request has one.
+	key      string
+	body     []byte
+	response *http.Response
+	done     chan struct{}
 }
 
 // transport connects the senders of a process to the receivers.
@@ -53,13 +57,16 @@ type transport struct{ process *process }
 
 // RoundTrip implements http.RoundTripper.
 func (t transport) RoundTrip(req *http.Request) (*http.Response, error) {
-	body, err := io.ReadAll(req.Body)
+	body, err := io.ReadAll(cmp.Or[io.Reader](req.Body, http.NoBody))
 	if err != nil {
 		return nil, fmt.Errorf("reading the request: %w", err)
 	}
 	ctx, w := req.Context(), t.process.world
 	httptrace.ContextClientTrace(ctx).GotConn(httptrace.GotConnInfo{}) // From now on, a failure is ambiguous.
-	e := &exchange{sender: t.process, provider: strings.TrimSuffix(req.URL.Host, ".invalid"), path: req.URL.Path, body: body, done: make(chan struct{})}
+	e := &exchange{
+		sender: t.process, provider: strings.TrimSuffix(req.URL.Host, ".invalid"), method: req.Method, path: req.URL.Path,
+		key: req.Header.Get("Webhook-Id"), body: body, done: make(chan struct{}),
+	}
 	w.mu.Lock()
 	if !t.process.isDead {
 		w.inFlight = append(w.inFlight, e)

@@ -150,20 +150,22 @@ func (r result) formatTrace(check string) string {
 	return out.String()
 }
 
-func listHistory(h oracle.History) []event {
+func listHistory(h oracle.History) []event { return append(listActions(h.Actions), listRequests(h)...) }
+
+func listActions(actions []oracle.Action) []event {
 	var out []event
-	for _, a := range h.Actions {
+	for _, a := range actions {
 		out = append(out, event{a.At, formatAction(a)})
 	}
+	return out
+}
+
+func listRequests(h oracle.History) []event {
+	var out []event
 	for _, r := range h.Tickets {
 		out = append(out, event{r.At, "    -> " + r.String()})
 	}
-	return append(out, listRequests(h.Requests)...)
-}
-
-func listRequests(requests []oracle.Request) []event {
-	var out []event
-	for _, r := range requests {
+	for _, r := range h.Requests {
 		text := "    -> " + r.String()
 		if r.IsUnconfirmed {
 			text += ", unconfirmed"

@@ -5,6 +5,7 @@ package simulation
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"math/rand/v2"
@@ -45,9 +46,10 @@ type world struct {
 	// restartAt is when a replica that crashed during a request is restarted, or zero.
 	restartAt time.Time
 	// providers has the providers as they are configured, without their faults.
-	providers map[string]*v1alpha1.NotificationProvider
-	receivers map[string]*receiver
-	inFlight  []*exchange
+	providers  map[string]*v1alpha1.NotificationProvider
+	receivers  map[string]*receiver
+	repository repository
+	inFlight   []*exchange
 	// backup is nil until a backup is taken.
 	backup []client.Object
 	// freezes is the number of consecutive seconds for which the manager has not caught up.
@@ -73,6 +75,7 @@ func (w *world) observeChange(kind string, c change) {
 	w.lastChange = time.Now()
 	w.hasGarbage = w.hasGarbage || (kind != kindLease && c.after == nil) || c.before == nil
 	w.hasDeadLetters = w.hasDeadLetters || isDeadLetter(c.after)
+	w.observeTicketOutbox(c.after)
 	for _, p := range w.processes {
 		p.cache.pending[kind] = append(p.cache.pending[kind], c)
 	}
@@ -104,7 +107,9 @@ func (p *process) recordChange(ifAlone, withPeer oracle.Kind) {
 func (w *world) listSteps(limit time.Time) (steps []func(), next time.Time) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	slices.SortStableFunc(w.inFlight, func(a, b *exchange) int { return bytes.Compare(a.body, b.body) })
+	slices.SortStableFunc(w.inFlight, func(a, b *exchange) int {
+		return cmp.Or(bytes.Compare(a.body, b.body), strings.Compare(a.key, b.key))
+	})
 	for _, e := range w.inFlight {
 		steps = append(steps, func() { w.advanceExchange(e) })
 	}

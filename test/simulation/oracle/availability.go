@@ -50,6 +50,7 @@ func newAvailability(t timeline) availability {
 			fallthrough
 		case StopPeer:
 			av.addDelay(a.At, Providers...)
+			av.addDelay(a.At, Tracker)
 		case Throttle:
 			av.addDelay(a.At, a.Subject)
 		case Freeze:
@@ -60,7 +61,7 @@ func newAvailability(t timeline) availability {
 		case Suspend, RemoveSecret:
 			av.blocked[a.Subject] = append(av.blocked[a.Subject], rest)
 			fallthrough
-		case Disconnect, RejectResolves:
+		case Disconnect, RejectResolves, FailRequests, FailComments, LoseResponses, RenameRepository:
 			av.outages[a.Subject] = append(av.outages[a.Subject], rest)
 		case Repair:
 			av.blocked[a.Subject] = av.blocked[a.Subject].without(rest)
@@ -77,6 +78,11 @@ func newAvailability(t timeline) availability {
 		if m.IsUnconfirmed {
 			av.addDelay(m.At, m.Provider)
 			av.failures[m.Provider] = append(av.failures[m.Provider], span{m.At, m.At.Add(time.Second)})
+		}
+	}
+	for _, r := range t.tickets {
+		if r.IsUnconfirmed {
+			av.addDelay(r.At, Tracker)
 		}
 	}
 	return av

@@ -5,6 +5,7 @@ package oracle
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"time"
 )
@@ -67,22 +68,37 @@ const (
 
 // What must happen to tickets.
 const (
-	OneTicket          Check = "an occurrence of a deadline has one ticket, unless its receipt was lost"
+	OneTicket          Check = "a deadline has one ticket, unless its receipt was lost"
 	OnlyTriggersCreate Check = "no follow-up creates a ticket"
-	OwnTicketUpdated   Check = "a notification updates only the ticket of its occurrence"
+	OwnTicketUpdated   Check = "a notification updates only a ticket of its item"
 	NewTicket          Check = "the next deadline has its own ticket"
-	TicketClosed       Check = "the ticket of a past occurrence is closed"
+	OverdueHasTicket   Check = "an overdue item has an open ticket"
+	TicketClosed       Check = "a finished deadline has no open ticket"
+	NoLateClosing      Check = "no closing arrives after the reopening"
 )
 
+// What must also happen to the tickets of a provider with comments.
+const (
+	TicketOpen      Check = "an unfinished deadline that has notified the tracker has one open ticket"
+	TitleCurrent    Check = "the title of an open ticket has the current due time"
+	ChangeCommented Check = "a comment follows a change of a ticket"
+	SentIsVisible   Check = "a notification that is Sent has created a ticket or a comment"
+)
+
+var ticketChecks = []Check{
+	OneTicket, OnlyTriggersCreate, OwnTicketUpdated, NewTicket, OverdueHasTicket, TicketClosed, NoLateClosing,
+	TicketOpen, TitleCurrent, ChangeCommented, SentIsVisible,
+}
+
 // Checks lists the checks of Judge.
-var Checks = []Check{
+var Checks = append([]Check{
 	OverdueNotified, SnoozeEnds, AcknowledgementEnds, StepNotified, RepeatNotified, ReminderNotified, RecipientNotified, EndNotified,
 	OwnMessageEdited, RestoreLosesNothing, NoneWithoutCause, NoCopies, NoneWhileSilenced, InOrder, RestoreRepeatsNothing, ResolvedWhenFinished,
 	ResolvedWhenRescheduled, ResolvedWhenDeleted, ResolvedAfterOutage, ResolvedAfterRestore, ResolvedOnlyIfReplaced,
 	IncidentAcknowledged, AlertsAgain, TriggeredAgain, HeldUntilReplayed, NoneWhileBlocked, NoneInQuietHours, WithinRateLimit,
-	CriticalFirst, GroupedByKind, EarlySnoozeEnds, RecipientReminded, RenewalNotified, OneTicket, OnlyTriggersCreate, OwnTicketUpdated,
-	TicketClosed, NewTicket, NewThread, SnoozeAnnounced, RenewalAnnounced, NoIncidentWhileSnoozed,
-}
+	CriticalFirst, GroupedByKind, EarlySnoozeEnds, RecipientReminded, RenewalNotified,
+	NewThread, SnoozeAnnounced, RenewalAnnounced, NoIncidentWhileSnoozed,
+}, ticketChecks...)
 
 // Violation is a failed check.
 type Violation struct {
@@ -120,7 +136,7 @@ func Judge(h History) (Report, error) {
 		j := &judge{timeline: t, availability: newAvailability(t), report: &report, items: map[string]*item{}}
 		j.run()
 	}
-	checkTickets(h, &report)
+	checkSentTickets(h, &report)
 	checkThreads(h, messages, &report)
 	slices.SortStableFunc(report.Violations, func(a, b Violation) int { return a.At.Compare(b.At) })
 	return report, nil
@@ -149,6 +165,10 @@ func (j *judge) run() {
 	j.checkArrivals()
 	j.checkSettings()
 	j.checkIncidents()
+	for _, name := range slices.Sorted(maps.Keys(j.items)) {
+		requests := slices.DeleteFunc(slices.Clone(j.tickets), func(r TicketRequest) bool { return r.Item != name })
+		j.checkTickets(j.items[name].listStages(j.availability, requests), requests)
+	}
 	for _, t := range j.terms {
 		j.checkCauses(t)
 		j.checkExpected(t)

@@ -155,6 +155,9 @@ func (j *journalJudge) mayMeanNextDeadline(e, renewal Entry) bool {
 	if e.At.Sub(renewal.At) >= e.Before.Due.Sub(e.At) {
 		return true
 	}
+	if slices.ContainsFunc(j.Tickets, func(r TicketRequest) bool { return r.notifiesOf(e.Before.Due) && r.At.Before(e.At) }) {
+		return true
+	}
 	return slices.ContainsFunc(j.messages, func(m *message) bool { return m.due.Equal(e.Before.Due) && m.At.Before(e.At) })
 }
 

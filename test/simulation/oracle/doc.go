@@ -17,6 +17,9 @@
 // A restore discards what happened after its backup, so the run continues as if the manager had crashed at the time of
 // the backup (restore.go).
 //
+// Tickets are judged by their state (tracker.go), which must match the item's deadline (deadlines.go) after Grace
+// (tickets.go). This applies to both kinds of sequence.
+//
 // A long sequence has a Journal instead, which also records what the plugin and the pages showed. Its checks ask what
 // a user is left believing: no date is lost (dates.go), all views agree (views.go), and so do the frontends (frontends.go).
 package oracle

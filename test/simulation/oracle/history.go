@@ -13,7 +13,8 @@ const (
 	Chat = "chat"
 	// Hook is a webhook provider with default settings.
 	Hook = "hook"
-	// Tracker is a Ticket provider with onEnd: Tell. It is not in Providers: it exists only after AddTracker.
+	// Tracker is a Ticket provider with onEnd: Tell. It is not in Providers: it exists only after AddTracker or
+	// AddSilentTracker.
 	Tracker = "tracker"
 )
 
@@ -75,6 +76,12 @@ const (
 	RemoveSecret Kind = "remove Secret of"
 	// RejectResolves makes PagerDuty reject resolves permanently. After the repair, a user replays them.
 	RejectResolves Kind = "reject resolves at"
+	// FailRequests and FailComments make Tracker respond with 502 before it processes a request, and LoseResponses afterwards.
+	FailRequests  Kind = "fail requests to"
+	FailComments  Kind = "fail comments to"
+	LoseResponses Kind = "lose responses of"
+	// RenameRepository makes Tracker redirect. To repair that, a user sets the new URL and lists the old one in previousURLs.
+	RenameRepository Kind = "rename repository of"
 	// Repair undoes the actions above.
 	Repair Kind = "repair provider"
 	// Throttle is a response with status 429.
@@ -89,8 +96,10 @@ const (
 	SetIgnoreEnd Kind = "set onEnd: Ignore on"
 	// SetEdit makes Chat edit a message instead of replying to it.
 	SetEdit Kind = "set followUps: Edit on"
-	// AddTracker adds Tracker to every item and to every escalation step.
+	// AddTracker adds Tracker to every item and to every escalation step. It has the expressions of the Gitea sample.
 	AddTracker Kind = "add a tracker"
+	// AddSilentTracker is AddTracker for a provider without comments, which closes its ticket with every Cleared.
+	AddSilentTracker Kind = "add a tracker without comments"
 	// SetRateLimit allows one request per Action.Duration.
 	SetRateLimit Kind = "set rate limit on"
 	// SetGrouping collects notifications for Action.Duration.
@@ -168,5 +177,7 @@ type History struct {
 	Actions  []Action
 	Requests []Request
 	Tickets  []TicketRequest
-	End      time.Time
+	// SentToTracker has the idempotency keys of the outboxes for Tracker that became Sent.
+	SentToTracker []string
+	End           time.Time
 }

@@ -32,13 +32,14 @@ const (
 // Journal is a long sequence: what users did with one item over months or years, and what they saw. The manager reacts
 // to each entry before the next, and notifies Hook, and possibly Chat, without failures.
 type Journal struct {
+	// History has no actions on the item.
+	History
+
 	// RenewalMonths is the item's renewal interval, or zero.
 	RenewalMonths int
 	// Reminders are the item's lead times.
 	Reminders []time.Duration
 	Entries   []Entry
-	Requests  []Request
-	End       time.Time
 }
 
 // Command is what a user or a manifest asks for.
@@ -183,11 +184,11 @@ const (
 )
 
 // JournalChecks lists the checks of JudgeJournal.
-var JournalChecks = []Check{
+var JournalChecks = append([]Check{
 	DateNotified, DateApplied, DroppedWithWarning, RenewalRestored, OldMessageHarmless, RepeatHarmless, IntervalRenews,
 	OldDateRenews, NewThread, PostponedThread, MovedThread, ReusedDateThread, UniqueKeys,
 	ViewsAgree, SnoozeIsSeparate, ReportComplete, DownloadComplete, FrontendsAgree,
-}
+}, ticketChecks...)
 
 // journalJudge checks a Journal.
 type journalJudge struct {
@@ -213,6 +214,7 @@ func JudgeJournal(journal Journal) (Report, error) {
 		}
 	}
 	j.checkKeys()
+	j.checkTickets()
 	j.checkContinuedThreads()
 	for i, e := range j.Entries {
 		earlier := j.Entries[:i]

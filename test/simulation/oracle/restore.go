@@ -12,6 +12,9 @@ import (
 type timeline struct {
 	actions  []Action
 	messages []*message
+	// tickets has all requests to Tracker, including those in the discarded periods, whose effects remain.
+	tickets   []TicketRequest
+	discarded spans
 	// live is the period since the last restore. What precedes it was checked in an earlier timeline.
 	live span
 	// backup is when the last restored backup was taken, or zero.
@@ -31,6 +34,7 @@ func splitAtRestores(h History, messages []*message) []timeline {
 		for len(messages) > 0 && messages[0].At.Before(at) {
 			current.messages, messages = append(current.messages, messages[0]), messages[1:]
 		}
+		current.tickets = h.Tickets
 		current.live.to = at
 		out = append(out, current)
 	}
@@ -63,11 +67,12 @@ func (t timeline) hasOccurred(during span, subject string, kinds ...Kind) bool {
 // still be resolved. That does not hold after an action, because the backup may then record it as superseded.
 func (t timeline) rewind(backup, now time.Time) timeline {
 	out := timeline{live: span{from: now}, backup: backup}
+	out.discarded = t.discarded.within(span{to: backup}).plus(span{backup, now})
 	for _, a := range t.actions {
 		switch {
 		case a.At.Equal(backup) && a.Kind == Backup:
 			out.actions = append(out.actions, a, Action{At: backup, Kind: Crash})
-		case a.At.Before(backup), slices.Contains(Providers, a.Subject):
+		case a.At.Before(backup), slices.Contains(Providers, a.Subject), a.Subject == Tracker:
 			out.actions = append(out.actions, a)
 		case a.Kind == Delete:
 			out.undeleted = append(out.undeleted, Action{At: now, Subject: a.Subject})

@@ -4,65 +4,163 @@
 package oracle
 
 import (
-	"fmt"
 	"slices"
+	"strings"
 	"time"
 )
 
-// TicketBody is the spec.ticket.body of Tracker.
-const TicketBody = `{'Item': event.data.name, 'UID': event.data.uid, 'Occurrence': event.data.occurrence, ` +
-	`'Transition': event.data.transition, 'Due': event.data.dueTime}`
+// titleLayout is the format of the due time in a ticket's title.
+const titleLayout = "(due 2 January 2006, 15:04 MST)"
 
-// TicketRequest is a request that Tracker processed.
-type TicketRequest struct {
-	At time.Time
-	// Ticket is the position of the request that created the ticket.
-	Ticket int
-	// IsUnconfirmed is as in Request.
-	IsUnconfirmed bool
+// ticketJudge checks the tickets of one item name in one timeline.
+type ticketJudge struct {
+	*judge
 
-	Item, UID, Transition string
-	Occurrence            int
-	Due                   time.Time
+	stages   stages
+	requests []TicketRequest
+	// hasComments is false for a provider that closes its ticket with every Cleared.
+	hasComments bool
 }
 
-// String implements fmt.Stringer.
-func (r TicketRequest) String() string {
-	return fmt.Sprintf("ticket %d %s %s (occurrence %d, due %s)", r.Ticket, r.Item, r.Transition, r.Occurrence, formatTime(r.Due))
-}
-
-// checkTickets checks the requests to Tracker. A restore changes an item's UID, so it is not compared with its backup.
-func checkTickets(h History, report *Report) {
-	verify := func(check Check, r TicketRequest, holds bool) {
-		report.record(check, h.End, holds, "%s", r)
+// checkTickets checks each of an item's requests to Tracker, and its tickets whenever they must be up to date.
+func (j *judge) checkTickets(history stages, requests []TicketRequest) {
+	always := span{to: never}
+	if !j.hasOccurred(always, "", AddTracker, AddSilentTracker) {
+		return
 	}
-	hasOccurred := func(from, to time.Time, kinds ...Kind) bool {
-		return slices.ContainsFunc(h.Actions, func(a Action) bool { return slices.Contains(kinds, a.Kind) && !a.At.Before(from) && !a.At.After(to) })
+	tj := &ticketJudge{judge: j, stages: history, requests: requests, hasComments: j.hasOccurred(always, "", AddTracker)}
+	for i, r := range requests {
+		if j.live.has(r.At) {
+			tj.checkRequest(r, tj.listTickets(requests[:i]))
+		}
 	}
-	for i, r := range h.Tickets {
-		if renewed, ok := findRenewal(h, r.Item, r.Due); ok && r.Transition != cleared {
-			verify(NewTicket, r, !h.Tickets[r.Ticket].At.Before(renewed))
+	working := j.running.without(j.outages[Tracker]...).without(j.delays[Tracker]...)
+	for _, s := range history {
+		if s.work == nil {
+			continue // Deleting an item leaves its ticket as it is.
 		}
-		if creation := h.Tickets[r.Ticket]; r.Ticket != i {
-			verify(OwnTicketUpdated, r, creation.Item == r.Item && creation.Occurrence == r.Occurrence)
-			continue
+		for _, at := range listSettledTimes(working.within(s.span)) {
+			tj.checkState(s, at)
 		}
-		verify(OnlyTriggersCreate, r, r.Transition != cleared && r.Transition != "Acknowledged")
-		if r.IsUnconfirmed || hasOccurred(r.At.Add(-time.Second), r.At.Add(Grace), Stop, Crash, StopPeer, CrashPeer) {
-			continue // The receipt may be lost.
-		}
-		last, isOver := r, false
-		for j, later := range h.Tickets[i+1:] {
-			isSecondTicket := later.Ticket == i+1+j && later.UID == r.UID && later.Occurrence == r.Occurrence
-			mayBeNextDeadline := !later.Due.Equal(r.Due) && hasOccurred(time.Time{}, later.At, Renew, Complete, CompletePrevious, Cancel)
-			verify(OneTicket, later, !isSecondTicket || mayBeNextDeadline)
-			isOver = isOver || (later.UID == r.UID && later.Occurrence > r.Occurrence)
-			if later.Ticket == i {
-				last = later
+		if s.isActive {
+			alerting := span{later(s.due, s.snoozed), never}
+			for _, at := range listSettledTimes(working.within(s.span).within(alerting)) {
+				tj.checkOverdue(s, at)
 			}
 		}
-		if isOver && !hasOccurred(r.At, h.End, Delete, Restore) {
-			verify(TicketClosed, last, last.Transition == cleared)
+	}
+}
+
+// listSettledTimes returns the first and the last time at which each period has lasted for Grace. The last one precedes the
+// end by Lag, because an action can interrupt the manager between an update and its comment.
+func listSettledTimes(periods spans) []time.Time {
+	var out []time.Time
+	for _, p := range periods {
+		first, last := p.from.Add(Grace), p.to.Add(-Lag)
+		if !last.Before(first) {
+			out = append(out, first, last)
 		}
 	}
+	return out
+}
+
+// findWork returns the deadline of a reminder or an alert.
+func (j *ticketJudge) findWork(r TicketRequest) *work { return j.stages.at(r.Committed).work }
+
+func (j *ticketJudge) checkRequest(r TicketRequest, tickets []*ticket) {
+	if r.Operation == CreateTicket {
+		j.verify(OnlyTriggersCreate, r.At, !r.isFollowUp(), "%s", r)
+	}
+	target := findTicket(tickets, r.Ticket)
+	if r.Operation != CreateTicket {
+		isOwn := target != nil && !target.creation.Committed.Before(j.stages.at(r.Committed).created)
+		j.verify(OwnTicketUpdated, r.At, isOwn, "%s", r)
+	}
+	if r.Operation == CommentOnTicket {
+		return
+	}
+	if target != nil && r.State == "closed" {
+		isOutdated := target.isOpen() && r.Committed.Before(target.committed)
+		j.verify(NoLateClosing, r.At, !isOutdated, "a later notification has opened it: %s", r)
+	}
+	if r.isFollowUp() {
+		return
+	}
+	own := j.findWork(r)
+	for _, t := range tickets {
+		if t.work == own && !t.isLost {
+			j.verify(OneTicket, r.At, t == target, "the deadline already has %s: %s", t, r)
+		}
+		if t.work.isDistinctFrom(own) {
+			j.verify(NewTicket, r.At, t != target, "the ticket belongs to another deadline: %s", r)
+		}
+	}
+}
+
+// listTicketsAt returns the tickets at a time, without those of a deleted item with the same name.
+func (j *ticketJudge) listTicketsAt(s stage, at time.Time) []*ticket {
+	arrived := slices.DeleteFunc(slices.Clone(j.requests), func(r TicketRequest) bool { return r.At.After(at) })
+	return slices.DeleteFunc(j.listTickets(arrived), func(t *ticket) bool { return t.creation.Committed.Before(s.created) })
+}
+
+// checkState checks what a user finds in the tracker.
+func (j *ticketJudge) checkState(s stage, at time.Time) {
+	// A provider without comments gets a Cleared only if it exists when the deadline ends.
+	mayMissEnd := !j.hasComments && len(j.missing[Tracker].within(span{to: at})) > 0
+	var open []*ticket
+	for _, t := range j.listTicketsAt(s, at) {
+		if t.isLost || t.isAheadOfBackup {
+			continue
+		}
+		hasEnded := !s.isActive || t.work.isDistinctFrom(s.work)
+		if hasEnded && !mayMissEnd {
+			j.verify(TicketClosed, at, !t.isOpen(), "the deadline of %s has ended", t)
+		}
+		if !j.hasComments {
+			continue
+		}
+		j.verify(ChangeCommented, at, !t.hasSilentChange, "%s has changed without a comment", t)
+		if hasEnded {
+			continue
+		}
+		if t.work == s.work {
+			j.verify(TicketOpen, at, t.isOpen(), "the deadline of %s has not ended", t)
+		}
+		if t.isOpen() {
+			open = append(open, t)
+			due := s.due.UTC().Format(titleLayout)
+			j.verify(TitleCurrent, at, strings.HasSuffix(t.title, due), "%s should end with %q", t, due)
+		}
+	}
+	if len(open) > 1 {
+		j.verify(TicketOpen, at, false, "several are open: %v", open)
+	}
+}
+
+// checkOverdue keeps the other checks from passing merely because no ticket was created.
+func (j *ticketJudge) checkOverdue(s stage, at time.Time) {
+	tickets := j.listTicketsAt(s, at)
+	hasTicket := slices.ContainsFunc(tickets, func(t *ticket) bool {
+		return (t.isOpen() || t.isAheadOfBackup) && !t.work.isDistinctFrom(s.work)
+	})
+	j.verify(OverdueHasTicket, at, hasTicket, "due since %s, and its tickets are %v", formatTime(s.due), tickets)
+}
+
+// checkSentTickets checks that the watchers of a repository get each notification. An update alone notifies no one.
+func checkSentTickets(h History, report *Report) {
+	if !slices.ContainsFunc(h.Actions, func(a Action) bool { return a.Kind == AddTracker }) {
+		return
+	}
+	for _, key := range h.SentToTracker {
+		isVisible := slices.ContainsFunc(h.Tickets, func(r TicketRequest) bool { return r.Key == key && r.Operation != UpdateTicket })
+		report.record(SentIsVisible, h.End, isVisible, "%s is Sent", key)
+	}
+}
+
+// checkTickets checks the tickets of a long sequence, which has one item and no restore.
+func (j *journalJudge) checkTickets() {
+	t := splitAtRestores(j.History, nil)[0]
+	whole := &judge{timeline: t, availability: newAvailability(t), report: &j.Report}
+	whole.checkTickets(j.listStages(), j.Tickets)
+	checkSentTickets(j.History, &j.Report)
 }

@@ -4,12 +4,16 @@
 package receivers
 
 import (
+	"bytes"
+	"encoding/json"
+	"io"
 	"net"
 	"net/http"
 	"slices"
 	"strconv"
 	"sync"
 	"testing"
+	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
@@ -19,9 +23,27 @@ import (
 // tracker is the name of the sample and of its provider.
 const tracker = "gitea-issues"
 
-// gitea is a Gitea server with the user "acme".
+const (
+	// watcher is the user who watches the repositories.
+	watcher = "wanda"
+	// bystander is a user who gets mail only when mentioned.
+	bystander = "bob"
+)
+
+const (
+	// longLease does not expire on a busy machine, which would hold or repeat a request.
+	longLease = 40 * time.Second
+	// shortLease is for tests with ambiguous responses, whose retries wait for the claim to expire.
+	shortLease = 10 * time.Second
+)
+
+// maxIssues is the number of issues in a repository whose comments the gateway forwards.
+const maxIssues = 30
+
+// gitea is a Gitea server. The user "acme" owns the repositories and the operator's token.
 type gitea struct {
 	*server
+	mail *mailpit
 	// token has only the scope that the sample names.
 	token string
 	// mu serializes writes, because SQLite may fail concurrent ones.
@@ -31,15 +53,18 @@ type gitea struct {
 func startGitea(t *testing.T) *gitea {
 	t.Helper()
 	g := &gitea{server: newServer(t, "gitea", true)}
+	g.mail = startMailpit(t)
 	host, port, err := net.SplitHostPort(g.address)
 	if err != nil {
 		t.Fatal(err)
 	}
-	// CI runs as root, which Gitea allows only with this setting.
+	// CI runs as root, which Gitea allows only with the first setting. Immediate queues keep it from writing to SQLite in
+	// the background.
 	common := []string{"--work-path", g.dir, "--config", g.writeFile("app.ini", `I_AM_BEING_UNSAFE_RUNNING_AS_ROOT = true
 [server]
 HTTP_ADDR = `+host+`
 HTTP_PORT = `+port+`
+ROOT_URL = `+g.url()+`
 DISABLE_SSH = true
 OFFLINE_MODE = true
 [database]
@@ -48,6 +73,16 @@ SQLITE_JOURNAL_MODE = WAL
 SQLITE_TIMEOUT = 60000
 [security]
 INSTALL_LOCK = true
+[service]
+ENABLE_NOTIFY_MAIL = true
+[mailer]
+ENABLED = true
+FROM = gitea@example.com
+PROTOCOL = smtp
+SMTP_ADDR = `+g.mail.smtp.Addr().String()+`
+SMTP_PORT = `+strconv.Itoa(int(g.mail.smtp.Port()))+`
+[queue]
+TYPE = immediate
 [indexer]
 ISSUE_INDEXER_TYPE = db
 [cron.update_checker]
@@ -59,18 +94,54 @@ LEVEL = Error
 		t.Fatalf("creating the database: %v: %s", err, out)
 	}
 	g.authorization = "token " + g.run(append(common, "admin", "user", "create", "--username", "acme", "--email", "acme@example.com",
-		"--password", "a-test-password", "--must-change-password=false", "--access-token", "--access-token-scopes", "all")...)
+		"--admin", "--password", "a-test-password", "--must-change-password=false", "--access-token", "--access-token-scopes", "all")...)
 	g.token = g.run(append(common, "admin", "user", "generate-access-token", "--username", "acme",
 		"--token-name", "operator", "--scopes", "write:issue", "--raw")...)
 	g.start("/api/healthz", append(common, "web")...)
+	for _, name := range []string{watcher, bystander} {
+		g.write(t, http.MethodPost, "/api/v1/admin/users", map[string]any{
+			"username": name, "email": name + "@example.com", "password": "a-test-password", "must_change_password": false,
+		})
+	}
 	return g
+}
+
+// write makes a request that must succeed.
+func (g *gitea) write(t *testing.T, method, path string, fields map[string]any) {
+	t.Helper()
+	body, err := json.Marshal(fields)
+	if err != nil {
+		t.Fatal(err)
+	}
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	g.call(t, method, path, string(body), nil)
+}
+
+// forward passes a manager's request to Gitea. Like a proxy, it does not follow redirects.
+func (g *gitea) forward(call deliverytest.Call) deliverytest.Response {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	req, err := http.NewRequestWithContext(g.t.Context(), call.Method, g.url()+call.Path, bytes.NewReader(call.Body))
+	if err != nil {
+		return deliverytest.Response{Drop: true}
+	}
+	req.URL.RawQuery = call.Query
+	req.Header = call.Header
+	resp, err := http.DefaultTransport.RoundTrip(req)
+	if err != nil {
+		return deliverytest.Response{Drop: true}
+	}
+	defer func() { _ = resp.Body.Close() }()
+	body, err := io.ReadAll(resp.Body)
+	return deliverytest.Response{Status: resp.StatusCode, Header: resp.Header, Body: string(body), Drop: err != nil}
 }
 
 // repository is the repository of one test. The manager reaches it through the test's gateway.
 type repository struct {
 	*framework.Env
 	gitea *gitea
-	path  string
+	name  string
 	// creations counts the requests that create an issue.
 	creations *deliverytest.Endpoint
 }
@@ -78,53 +149,79 @@ type repository struct {
 // interceptor returns the response to a request, and calls forward to pass it to Gitea.
 type interceptor func(call deliverytest.Call, forward func() deliverytest.Response) deliverytest.Response
 
-// newRepository creates a repository and applies the sample. intercept may be nil.
+// newRepository creates a repository that watcher watches, and applies the sample. intercept may be nil.
 func (g *gitea) newRepository(t *testing.T, intercept interceptor) *repository {
 	t.Helper()
-	env := framework.New(t)
-	applySample(env, tracker, env.Gateway.URL(""), "OWNER", "acme", "REPOSITORY", env.Namespace, "TOKEN", g.token)
-	env.ChangeProvider(tracker, func(p *v1alpha1.NotificationProvider) {
-		shortenWaits(p)
-		p.Spec.LeaseDuration.Duration *= 2 // A claim that expires on a busy machine would hold the creation.
-	})
-	return g.serveRepository(env, env.Namespace, intercept)
-}
-
-// serveRepository creates a repository and adds it to the test's gateway.
-func (g *gitea) serveRepository(env *framework.Env, name string, intercept interceptor) *repository {
-	env.T.Helper()
-	g.mu.Lock()
-	defer g.mu.Unlock()
-	g.call(env.T, http.MethodPost, "/api/v1/user/repos", `{"name":`+strconv.Quote(name)+`}`, nil)
-	r := &repository{Env: env, gitea: g, path: "/api/v1/repos/acme/" + name + "/issues"}
-	script := func(call deliverytest.Call) deliverytest.Response {
-		forward := func() deliverytest.Response {
-			g.mu.Lock()
-			defer g.mu.Unlock()
-			status, body, err := g.request(g.t.Context(), call.Method, call.Path, call.Header.Get("Authorization"), string(call.Body))
-			return deliverytest.Response{Status: status, Body: body, Drop: err != nil}
-		}
-		if intercept == nil {
-			return forward()
-		}
-		return intercept(call, forward)
-	}
-	r.creations = env.Endpoint(r.path[1:], deliverytest.None, script)
-	env.Endpoint(r.path[1:]+"/*", deliverytest.None, script)
+	r := g.newRepositoryWith(t, samplesDir+tracker+".yaml", intercept)
+	g.write(t, http.MethodPut, r.path()+"/subscription?sudo="+watcher, nil)
 	return r
 }
 
+// newSilentRepository creates a repository and applies the sample of 2d021a5c, which adds no comments.
+func (g *gitea) newSilentRepository(t *testing.T, intercept interceptor) *repository {
+	t.Helper()
+	return g.newRepositoryWith(t, "testdata/gitea-issues-2d021a5c.yaml", intercept)
+}
+
+func (g *gitea) newRepositoryWith(t *testing.T, manifest string, intercept interceptor) *repository {
+	t.Helper()
+	env := framework.New(t)
+	applyManifest(env, manifest, env.Gateway.URL(""), "OWNER", "acme", "REPOSITORY", env.Namespace, "TOKEN", g.token)
+	env.ChangeProvider(tracker, func(p *v1alpha1.NotificationProvider) {
+		shortenWaits(p)
+		p.Spec.LeaseDuration.Duration = longLease
+		if intercept != nil {
+			p.Spec.LeaseDuration.Duration = shortLease
+		}
+	})
+	return g.createRepository(env, env.Namespace, intercept)
+}
+
+func (g *gitea) createRepository(env *framework.Env, name string, intercept interceptor) *repository {
+	env.T.Helper()
+	g.write(env.T, http.MethodPost, "/api/v1/user/repos", map[string]any{"name": name})
+	return g.serveRepository(env, name, intercept)
+}
+
+// serveRepository adds a repository to the test's gateway.
+func (g *gitea) serveRepository(env *framework.Env, name string, intercept interceptor) *repository {
+	r := &repository{Env: env, gitea: g, name: name}
+	script := func(call deliverytest.Call) deliverytest.Response {
+		if intercept == nil {
+			return g.forward(call)
+		}
+		return intercept(call, func() deliverytest.Response { return g.forward(call) })
+	}
+	r.creations = env.Endpoint(r.issuesPath()[1:], deliverytest.None, script)
+	env.Endpoint(r.issuesPath()[1:]+"/*", deliverytest.None, script)
+	for number := 1; number <= maxIssues; number++ {
+		env.Endpoint(r.issuePath(number)[1:]+"/comments", deliverytest.None, script)
+	}
+	return r
+}
+
+func (r *repository) path() string                { return "/api/v1/repos/acme/" + r.name }
+func (r *repository) issuesPath() string          { return r.path() + "/issues" }
+func (r *repository) issuePath(number int) string { return r.issuesPath() + "/" + strconv.Itoa(number) }
+
 type issue struct {
-	Number             int
+	Number, Comments   int
 	State, Title, Body string
+}
+
+// listIssues returns the repository's issues, oldest first.
+func (r *repository) listIssues() []issue {
+	r.T.Helper()
+	var all []issue
+	r.gitea.call(r.T, http.MethodGet, r.issuesPath()+"?state=all", "", &all)
+	slices.SortFunc(all, func(a, b issue) int { return a.Number - b.Number })
+	return all
 }
 
 // wantIssues returns the repository's issues, oldest first, and fails the test unless they have these states.
 func (r *repository) wantIssues(states ...string) []issue {
 	r.T.Helper()
-	var all []issue
-	r.gitea.call(r.T, http.MethodGet, r.path+"?state=all", "", &all)
-	slices.SortFunc(all, func(a, b issue) int { return a.Number - b.Number })
+	all := r.listIssues()
 	if !slices.EqualFunc(all, states, func(i issue, state string) bool { return i.State == state }) {
 		r.T.Fatalf("the issues are %+v, want the states %v", all, states)
 	}
@@ -133,7 +230,5 @@ func (r *repository) wantIssues(states ...string) []issue {
 
 func (r *repository) deleteIssue(number int) {
 	r.T.Helper()
-	r.gitea.mu.Lock()
-	defer r.gitea.mu.Unlock()
-	r.gitea.call(r.T, http.MethodDelete, r.path+"/"+strconv.Itoa(number), "", nil)
+	r.gitea.write(r.T, http.MethodDelete, r.issuePath(number), nil)
 }

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package receivers applies the provider samples to a real API server, and checks what their recipients see. It uses
-// real servers for Alertmanager, Gitea and ntfy, and mocks for the services that cannot be installed.
+// real servers for Alertmanager, Gitea, Mailpit and ntfy, and mocks for the services that cannot be installed.
 package receivers
 
 import (
@@ -25,6 +25,8 @@ import (
 // itemName is the name of each test's item.
 const itemName = "renew"
 
+const samplesDir = "../../../config/samples/providers/"
+
 func TestMain(m *testing.M) {
 	os.Exit(framework.Main(m)) //nolint:forbidigo // TestMain is the main of the test binary.
 }
@@ -33,7 +35,13 @@ func TestMain(m *testing.M) {
 // the URL.
 func applySample(env *framework.Env, name, base string, placeholders ...string) string {
 	env.T.Helper()
-	text, err := os.ReadFile("../../../config/samples/providers/" + name + ".yaml")
+	return applyManifest(env, samplesDir+name+".yaml", base, placeholders...)
+}
+
+// applyManifest is like applySample, but takes the path of a file.
+func applyManifest(env *framework.Env, file, base string, placeholders ...string) string {
+	env.T.Helper()
+	text, err := os.ReadFile(file)
 	env.Await("reading the sample", err)
 	first, second, _ := strings.Cut(strings.NewReplacer(placeholders...).Replace(string(text)), "\n---\n")
 	secret, provider := &corev1.Secret{}, &v1alpha1.NotificationProvider{}

@@ -24,13 +24,19 @@ import (
 // move points the provider at a new repository, and returns that.
 func (r *repository) move(intercept interceptor) *repository {
 	r.T.Helper()
-	next := r.gitea.serveRepository(r.Env, r.Namespace+"-new", intercept)
+	next := r.gitea.createRepository(r.Env, r.Namespace+"-new", intercept)
+	r.ChangeProvider(tracker, next.storeURL())
+	return next
+}
+
+// storeURL puts the repository's URL into a new Secret, and returns the change that makes a provider use it.
+func (r *repository) storeURL() wrappers.ProviderChange {
+	r.T.Helper()
 	r.Create(&corev1.Secret{
 		ObjectMeta: metav1.ObjectMeta{Namespace: r.Namespace, Name: "moved"},
-		StringData: map[string]string{"url": next.creations.URL()},
+		StringData: map[string]string{"url": r.Gateway.URL(r.issuesPath())},
 	})
-	r.ChangeProvider(tracker, func(p *v1alpha1.NotificationProvider) { p.Spec.Ticket.URLFrom.SecretKeyRef.Name = "moved" })
-	return next
+	return func(p *v1alpha1.NotificationProvider) { p.Spec.Ticket.URLFrom.SecretKeyRef.Name = "moved" }
 }
 
 func testMoveWithBacklog(t *testing.T, g *gitea) {
@@ -52,7 +58,7 @@ func testMoveWithBacklog(t *testing.T, g *gitea) {
 
 func testCrashAfterMove(t *testing.T, g *gitea) {
 	t.Helper()
-	r := g.newRepository(t, nil)
+	r := g.newSilentRepository(t, nil)
 	m := r.StartManager()
 	r.Item(itemName, remindAndEscalate(tracker))
 	awaitSent(r.Env, itemName, v1alpha1.TransitionReminder)
@@ -98,7 +104,7 @@ func testCrashAfterMove(t *testing.T, g *gitea) {
 func testMoveAfterLostUpdate(t *testing.T, g *gitea) {
 	t.Helper()
 	var isDown atomic.Bool
-	r := g.newRepository(t, func(_ deliverytest.Call, forward func() deliverytest.Response) deliverytest.Response {
+	r := g.newSilentRepository(t, func(_ deliverytest.Call, forward func() deliverytest.Response) deliverytest.Response {
 		if isDown.Load() {
 			return deliverytest.Response{Drop: true}
 		}

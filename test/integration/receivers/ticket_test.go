@@ -12,6 +12,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
@@ -29,16 +30,29 @@ func TestTicketsInGitea(t *testing.T) {
 	t.Parallel()
 	g := startGitea(t)
 	for name, test := range map[string]func(*testing.T, *gitea){
-		"one closed issue":             testOneClosedIssue,
-		"restore before each step":     testRestoreBeforeEachStep,
-		"crash at each request":        testCrashAtEachRequest,
-		"an issue for each occurrence": testIssueForEachOccurrence,
-		"lost response to a creation":  testLostCreation,
-		"deleted issues":               testDeletedIssues,
-		"body fails for the closing":   testFailedClosingBody,
-		"new URL with a backlog":       testMoveWithBacklog,
-		"new URL and a crash":          testCrashAfterMove,
-		"new URL after a lost update":  testMoveAfterLostUpdate,
+		"a mail for each step":      testMailForEachStep,
+		"502 from a proxy":          testBadGateway,
+		"outage with a backlog":     testOutageWithBacklog,
+		"renamed repository":        testRenamedRepository,
+		"archived repository":       testArchivedRepository,
+		"restore at each step":      testRestoreAtEachStep,
+		"crash at each request":     testCrashAtEachRequest,
+		"renewed certificate":       testRenewedCertificate,
+		"next date in the manifest": testNextDateInManifest,
+		"undone completion":         testUndoneCompletion,
+		"replay of a held reminder": testReplayOfHeldReminder,
+		"user text stays text":      testUserTextStaysText,
+		"deleted issues":            testDeletedIssues,
+		"new URL with a backlog":    testMoveWithBacklog,
+
+		"no comments, one closed issue":            testOneClosedIssue,
+		"no comments, restore before each step":    testRestoreBeforeEachStep,
+		"no comments, crash after the creation":    testCrashAfterCreation,
+		"no comments, next occurrence":             testNextOccurrenceReopens,
+		"no comments, lost response to a creation": testLostCreation,
+		"no comments, body fails for the closing":  testFailedClosingBody,
+		"no comments, new URL and a crash":         testCrashAfterMove,
+		"no comments, new URL after a lost update": testMoveAfterLostUpdate,
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -49,7 +63,7 @@ func TestTicketsInGitea(t *testing.T) {
 
 func testOneClosedIssue(t *testing.T, g *gitea) {
 	t.Helper()
-	r := g.newRepository(t, nil)
+	r := g.newSilentRepository(t, nil)
 	r.StartManager(framework.WithActionPage(r.NewActionPage()))
 	r.StartManager()
 	r.Item(itemName, remindAndEscalate(tracker), func(it *v1alpha1.WorkItem) { it.Spec.Description = "Ask @ada" })
@@ -69,7 +83,7 @@ func testOneClosedIssue(t *testing.T, g *gitea) {
 // The backups are taken while a notification is pending, which onAmbiguous: Hold would otherwise hold.
 func testRestoreBeforeEachStep(t *testing.T, g *gitea) {
 	t.Helper()
-	r := g.newRepository(t, nil)
+	r := g.newSilentRepository(t, nil)
 	m := r.StartManager()
 	r.Item(itemName, remindAndEscalate(tracker))
 	awaitSent(r.Env, itemName, v1alpha1.TransitionReminder)
@@ -87,9 +101,9 @@ func testRestoreBeforeEachStep(t *testing.T, g *gitea) {
 	r.wantIssues("closed")
 }
 
-func testIssueForEachOccurrence(t *testing.T, g *gitea) {
+func testNextOccurrenceReopens(t *testing.T, g *gitea) {
 	t.Helper()
-	r := g.newRepository(t, nil)
+	r := g.newSilentRepository(t, nil)
 	r.StartManager()
 	r.Item(itemName, remindAndEscalate(tracker))
 	awaitSent(r.Env, itemName, v1alpha1.TransitionReminder)
@@ -106,15 +120,16 @@ func testIssueForEachOccurrence(t *testing.T, g *gitea) {
 	r.ChangeItem(itemName, wrappers.DueIn(-2*time.Minute))
 	r.EventuallyItem(itemName, "is overdue again", framework.Soon, func(it *v1alpha1.WorkItem) bool { return it.Status.Occurrence == 2 })
 	r.ChangeProvider(tracker, func(p *v1alpha1.NotificationProvider) { p.Spec.Suspend = false })
-	r.EventuallyItem(itemName, "has sent everything", framework.Soon, func(it *v1alpha1.WorkItem) bool {
-		return !slices.ContainsFunc(it.Status.Notifications, func(in v1alpha1.Intent) bool { return in.Phase != v1alpha1.NotificationSent })
+	awaitSent(r.Env, itemName, v1alpha1.TransitionOverdue)
+	r.EventuallyItem(itemName, "has nothing left to send", framework.Soon, func(it *v1alpha1.WorkItem) bool {
+		return !slices.ContainsFunc(it.Status.Notifications, func(in v1alpha1.Intent) bool { return intent.IsPending(in.Phase) })
 	})
-	r.wantIssues("closed", "open")
+	r.wantIssues("open")
 }
 
 func testLostCreation(t *testing.T, g *gitea) {
 	t.Helper()
-	r := g.newRepository(t, func(call deliverytest.Call, forward func() deliverytest.Response) deliverytest.Response {
+	r := g.newSilentRepository(t, func(call deliverytest.Call, forward func() deliverytest.Response) deliverytest.Response {
 		response := forward()
 		response.Drop = call.Nth == 1 // The first update is lost too, but needs no decision.
 		return response
@@ -129,7 +144,8 @@ func testLostCreation(t *testing.T, g *gitea) {
 
 	r.deleteIssue(1)
 	r.Decide(held, v1alpha1.DecisionReplay, "deleted the issue", "ada")
-	r.AwaitReported(itemName, v1alpha1.NotificationSent, 2)
+	awaitSent(r.Env, itemName, v1alpha1.TransitionEscalated)
+	r.EventuallyOutbox(held, "does not overwrite the escalation", framework.Soon, framework.HasReason(v1alpha1.ReasonOutdated))
 	advance(r.Env, complete, v1alpha1.TransitionCleared)
 	r.wantIssues("closed")
 }
@@ -159,7 +175,7 @@ func testDeletedIssues(t *testing.T, g *gitea) {
 // The fallback body has only a title, so the tracker would accept it and leave the issue open.
 func testFailedClosingBody(t *testing.T, g *gitea) {
 	t.Helper()
-	r := g.newRepository(t, nil)
+	r := g.newSilentRepository(t, nil)
 	r.ChangeProvider(tracker, func(p *v1alpha1.NotificationProvider) { p.Spec.Ticket.Body = "{'title': event.data.links[0].url}" })
 	r.StartManager()
 	r.Item(itemName, wrappers.Notify(tracker))

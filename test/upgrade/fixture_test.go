@@ -113,6 +113,12 @@ func writeFixture(env *framework.Env, commit string, info recording) {
 // recording.
 func restoreFixture(env *framework.Env, commit string, services *services) clock.WithTicker {
 	env.T.Helper()
+	return restoreSelected(env, commit, services, func(string) bool { return true })
+}
+
+// restoreSelected is like restoreFixture, but stores only the objects with selected names.
+func restoreSelected(env *framework.Env, commit string, services *services, isSelected func(name string) bool) clock.WithTicker {
+	env.T.Helper()
 	var receipts []string
 	if isAtLeast(commit, fourthRelease) {
 		var state receiverState
@@ -130,6 +136,9 @@ func restoreFixture(env *framework.Env, commit string, services *services) clock
 		readYAML(env.T, file, &objects, receipts...)
 		for _, content := range objects {
 			obj := &unstructured.Unstructured{Object: content}
+			if !isSelected(obj.GetName()) {
+				continue
+			}
 			services.redirect(env.T, obj)
 			served := putInEtcd(env, path.Join(kind.key, obj.GetNamespace(), obj.GetName()), obj)
 			checkFieldsKept(env.T, obj.GetKind()+" "+obj.GetName(), obj.Object, served.Object)

@@ -84,6 +84,7 @@ func (s *services) startUpdatableReceivers(server *deliverytest.Server) {
 	s.slackAPI = server.URL() + "/api/"
 	s.endpoints[ticketProvider] = server.Endpoint("/issues", deliverytest.None, s.tracker.create)
 	s.endpoints[editingProvider] = server.Endpoint("/api/chat.postMessage", deliverytest.None, s.workspace.PostMessage)
+	s.tracker.serveComments(server)
 	s.updates = map[string]*deliverytest.Endpoint{
 		ticketProvider:  server.Endpoint("/issues/*", deliverytest.None, s.tracker.update),
 		editingProvider: server.Endpoint("/api/chat.update", deliverytest.None, s.workspace.Update),

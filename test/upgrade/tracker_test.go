@@ -17,8 +17,9 @@ import (
 
 // issue is a ticket in the issueTracker.
 type issue struct {
-	Title string `json:"title"`
-	State string `json:"state"`
+	Title    string   `json:"title"`
+	State    string   `json:"state"`
+	Comments []string `json:"comments,omitempty"`
 }
 
 // issueTracker is a mock tracker that numbers its issues from 1, as GitHub does.
@@ -30,7 +31,7 @@ type issueTracker struct {
 func (tr *issueTracker) create(call deliverytest.Call) deliverytest.Response {
 	tr.mu.Lock()
 	defer tr.mu.Unlock()
-	var created issue
+	created := issue{State: "open"}
 	if err := json.Unmarshal(call.Body, &created); err != nil {
 		return deliverytest.Response{Status: http.StatusBadRequest}
 	}
@@ -52,6 +53,30 @@ func (tr *issueTracker) update(call deliverytest.Call) deliverytest.Response {
 		return deliverytest.Response{Status: http.StatusBadRequest}
 	}
 	return deliverytest.Response{}
+}
+
+// serveComments adds the comment endpoints of more issues than any test creates.
+func (tr *issueTracker) serveComments(server *deliverytest.Server) {
+	for number := 1; number <= 20; number++ {
+		server.Endpoint(fmt.Sprintf("/issues/%d/comments", number), deliverytest.None, func(call deliverytest.Call) deliverytest.Response {
+			return tr.addComment(number, call)
+		})
+	}
+}
+
+func (tr *issueTracker) addComment(number int, call deliverytest.Call) deliverytest.Response {
+	tr.mu.Lock()
+	defer tr.mu.Unlock()
+	if number > len(tr.issues) {
+		return deliverytest.Response{Status: http.StatusNotFound}
+	}
+	var comment struct{ Body string }
+	if err := json.Unmarshal(call.Body, &comment); err != nil {
+		return deliverytest.Response{Status: http.StatusBadRequest}
+	}
+	commented := &tr.issues[number-1]
+	commented.Comments = append(commented.Comments, comment.Body)
+	return deliverytest.Response{Status: http.StatusCreated, Body: "{}"}
 }
 
 func (tr *issueTracker) list() []issue {

@@ -1,0 +1,211 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package upgrade
+
+import (
+	"os"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/yaml"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/options"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
+	"github.com/workitem-operator/workitem-operator/test/util/framework"
+	"github.com/workitem-operator/workitem-operator/test/util/launch"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
+)
+
+// ticketTest follows the tickets of items whose titles are their names.
+type ticketTest struct {
+	*framework.Env
+	services *services
+}
+
+// useSample gives ticketProvider the spec of the Gitea sample, apart from its address and credential.
+func (tt ticketTest) useSample() {
+	tt.T.Helper()
+	text, err := os.ReadFile("../../config/samples/providers/gitea-issues.yaml")
+	tt.Await("reading the sample", err)
+	_, manifest, _ := strings.Cut(string(text), "\n---\n")
+	var sample v1alpha1.NotificationProvider
+	tt.Await("decoding the sample", yaml.UnmarshalStrict([]byte(manifest), &sample))
+	sample.Spec.Ticket.URL = tt.services.endpoints[ticketProvider].URL()
+	sample.Spec.Ticket.URLFrom = nil
+	sample.Spec.Ticket.Headers = nil
+	tt.ChangeProvider(ticketProvider, func(p *v1alpha1.NotificationProvider) { p.Spec = sample.Spec })
+}
+
+// wantTickets waits until an item has no pending notification to the tracker, and then checks its tickets. Each is given as
+// its state and the state in each comment, as in "closed overdue completed".
+func (tt ticketTest) wantTickets(name string, want ...string) {
+	tt.T.Helper()
+	tt.EventuallyItem(name, "has notified the tracker", framework.Later, func(item *v1alpha1.WorkItem) bool {
+		return isReconciled(item) && !slices.ContainsFunc(item.Status.Notifications, isPendingForTracker)
+	})
+	var got []string
+	for _, ticket := range tt.services.tracker.list() {
+		if !strings.Contains(ticket.Title, name) {
+			continue
+		}
+		words := []string{ticket.State}
+		for _, comment := range ticket.Comments {
+			words = append(words, strings.ToLower(statePattern.FindString(comment)))
+		}
+		got = append(got, strings.Join(words, " "))
+	}
+	if !slices.Equal(got, want) {
+		tt.T.Errorf("the tickets of %s are %q, want %q", name, got, want)
+	}
+}
+
+var statePattern = regexp.MustCompile(`(?i)overdue|snoozed|completed`)
+
+func isPendingForTracker(in v1alpha1.Intent) bool {
+	if in.ProviderName != ticketProvider {
+		return false
+	}
+	return in.Phase == v1alpha1.NotificationRecorded || in.Phase == v1alpha1.NotificationPending
+}
+
+func (tt ticketTest) countRequests() int { return len(tt.services.listReceived()[ticketProvider]) }
+
+// takeOverTickets restores the items that have tickets, calls resume to end the suspension of their provider, and starts a
+// manager. That must send the creation and the closing that were pending, and nothing else.
+func takeOverTickets(t *testing.T, resume func(ticketTest)) (ticketTest, plugin) {
+	t.Helper()
+	env := framework.NewPlane(t).New(t) // The fixture has a fixed namespace.
+	env.Namespace = namespace
+	env.Create(&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}})
+	tt := ticketTest{Env: env, services: startServices(env)}
+	clk := restoreSelected(env, fourthRelease, tt.services, func(name string) bool {
+		return name == ticketProvider || name == editingProvider || strings.Contains(name, "tracked-")
+	})
+	resume(tt)
+	env.StartManager(framework.WithClock(clk))
+	for name, state := range map[string]string{
+		"tracked-open": "open", "tracked-acknowledged": "open", "tracked-held": "open", "tracked-pending": "open",
+		"tracked-completed": "closed", "tracked-renewed": "closed", "tracked-closing": "closed",
+	} {
+		// The edit shows when the manager has reconciled the item.
+		env.ChangeItem(name, func(item *v1alpha1.WorkItem) { item.Spec.Description = "Edited after the upgrade" })
+		tt.wantTickets(name, state)
+	}
+	if got := tt.countRequests(); got != 2 {
+		t.Errorf("the tracker got %d creations and updates, want the 2 that were pending", got)
+	}
+	return tt, newCurrentPlugin(env, clk)
+}
+
+func endSnooze(item *v1alpha1.WorkItem) { deadline.SetSnooze(item, nil) }
+
+func remindNow(item *v1alpha1.WorkItem) { item.Spec.Reminders = []v1alpha1.Reminder{{Before: "365d"}} }
+
+func TestTicketsContinueWithAnUnchangedProvider(t *testing.T) {
+	t.Parallel()
+	tt, runPlugin := takeOverTickets(t, func(tt ticketTest) {
+		tt.ChangeProvider(ticketProvider, func(p *v1alpha1.NotificationProvider) { p.Spec.Suspend = false })
+	})
+	for _, name := range []string{"tracked-open", "tracked-pending"} {
+		runPlugin("snooze", name, "--for=2h")
+		tt.wantTickets(name, "closed")
+		tt.ChangeItem(name, endSnooze)
+		tt.wantTickets(name, "open")
+		runPlugin("complete", name)
+		tt.wantTickets(name, "closed")
+	}
+	runPlugin("reopen", "tracked-completed")
+	tt.wantTickets("tracked-completed", "open")
+	tt.ChangeItem("tracked-renewed", remindNow)
+	tt.wantTickets("tracked-renewed", "closed", "open")
+}
+
+func TestTicketsContinueAfterSwitchingToComments(t *testing.T) {
+	t.Parallel()
+	tt, runPlugin := takeOverTickets(t, ticketTest.useSample)
+	for _, name := range []string{"tracked-open", "tracked-pending"} {
+		runPlugin("snooze", name, "--for=2h")
+		tt.wantTickets(name, "open snoozed")
+		tt.ChangeItem(name, endSnooze)
+		tt.wantTickets(name, "open snoozed overdue")
+		runPlugin("complete", name)
+		tt.wantTickets(name, "closed snoozed overdue completed")
+	}
+	runPlugin("complete", "tracked-acknowledged")
+	tt.wantTickets("tracked-acknowledged", "closed completed")
+	runPlugin("reopen", "tracked-completed")
+	tt.wantTickets("tracked-completed", "open overdue")
+	tt.ChangeItem("tracked-renewed", remindNow)
+	tt.wantTickets("tracked-renewed", "closed", "open")
+}
+
+// 2d021a5c knows no comments. If it sent their outboxes, it would report edits that notify no one as Sent.
+func TestRollbackBlocksCommentsUntilTheyAreRenderedAgain(t *testing.T) {
+	t.Parallel()
+	binary := buildManager(t, fourthRelease)
+	env := framework.New(t)
+	tt := ticketTest{Env: env, services: startServices(env)}
+	r := &recorder{Env: env, services: tt.services}
+	r.createUpdatingProviders()
+	var old v1alpha1.NotificationProvider
+	env.Await("reading the provider", env.Client.Get(t.Context(), client.ObjectKey{Namespace: env.Namespace, Name: ticketProvider}, &old))
+	tt.useSample()
+	create := func(name string) {
+		env.Item(name, wrappers.Notify(ticketProvider), wrappers.Escalate(time.Hour, ticketProvider), func(item *v1alpha1.WorkItem) {
+			item.Spec.Title = name
+		})
+	}
+	changes := map[string]wrappers.ItemChange{
+		"escalated": func(item *v1alpha1.WorkItem) { item.Spec.Escalations[0].After.Duration = time.Second },
+		"moved":     wrappers.DueIn(day),
+		"completed": func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted },
+	}
+	current := env.StartManager()
+	for name := range changes {
+		create(name)
+		tt.wantTickets(name, "open")
+	}
+	current.Stop()
+
+	// Without a dispatcher, the outboxes stay pending.
+	current = env.StartManager(framework.Run(options.WorkItem))
+	create("created")
+	pending := []string{env.OutboxOf("created", ticketProvider).Name}
+	for name, change := range changes {
+		editAndAwait(env, name, change)
+		pending = append(pending, env.OutboxOf(name, ticketProvider).Name)
+	}
+	current.Stop()
+	before := tt.countRequests()
+
+	env.StartProcessWith(launch.Options{Name: "rolled-back", Binary: binary})
+	r.awaitCondition(v1alpha1.KindNotificationProvider, ticketProvider, v1alpha1.ReasonExpressionInvalid)
+	for _, name := range pending {
+		env.EventuallyOutbox(name, "is blocked", framework.Soon, framework.HasReason(v1alpha1.ReasonNotRequested))
+	}
+	if got := tt.countRequests() - before; got != 0 {
+		t.Fatalf("the release sent %d requests with the new sample, want none", got)
+	}
+
+	env.ChangeProvider(ticketProvider, func(p *v1alpha1.NotificationProvider) { p.Spec = old.Spec })
+	r.awaitCondition(v1alpha1.KindNotificationProvider, ticketProvider, v1alpha1.ReasonReconciled)
+	for _, name := range pending {
+		env.Await("deleting the blocked outbox", env.Client.Delete(t.Context(), env.GetOutbox(name)))
+		env.EventuallyOutbox(name, "is sent", framework.Later, framework.InPhase(v1alpha1.OutboxSent))
+	}
+	// The old manifest closes a ticket when its due time is moved.
+	for name, state := range map[string]string{"created": "open", "escalated": "open", "moved": "closed", "completed": "closed"} {
+		tt.wantTickets(name, state)
+	}
+	if got := tt.countRequests() - before; got != len(pending) {
+		t.Errorf("the release sent %d requests with the old manifest, want %d", got, len(pending))
+	}
+}

@@ -32,7 +32,9 @@ type record struct {
 	// health.Pause is meaningful only while pending is set. Otherwise status.pause applies.
 	health  providerhealth.State
 	pending *pendingWrite
-	failure *ExpressionFailure
+	// confirmed is the cached provider that showed the last change of the pause.
+	confirmed *v1alpha1.NotificationProvider
+	failure   *ExpressionFailure
 }
 
 // pendingWrite describes a change of the pause that the cached status does not show yet.
@@ -112,13 +114,23 @@ func (r *record) isAheadOf(provider *v1alpha1.NotificationProvider) bool {
 	return r.pending != nil && r.pending.generation > provider.Generation
 }
 
+// findPublishedPause returns status.pause. A request keeps the provider as it was at its start, and the pause may have been
+// written since. If that request is accepted, it must still end the pause.
+func (r *record) findPublishedPause(provider *v1alpha1.NotificationProvider) *v1alpha1.ProviderPause {
+	isSameSpec := r.confirmed != nil && r.confirmed.Generation == provider.Generation
+	if isSameSpec && kube.IsOlder(provider.ResourceVersion, r.confirmed.ResourceVersion) {
+		return r.confirmed.Status.Pause
+	}
+	return provider.Status.Pause
+}
+
 // mergeLocked returns the health of a provider, merged with status.pause. It drops a pending change that is
 // outdated or that the status shows.
 func (s *Store) mergeLocked(provider *v1alpha1.NotificationProvider) providerhealth.State {
 	r := s.records[provider.UID]
 	health := r.health
 	local := r.health.Pause
-	published := provider.Status.Pause
+	published := r.findPublishedPause(provider)
 	health.Pause = published
 	if r.pending == nil || r.isAheadOf(provider) {
 		return health
@@ -128,6 +140,7 @@ func (s *Store) mergeLocked(provider *v1alpha1.NotificationProvider) providerhea
 	isCached := r.pending.written != "" && !kube.IsOlder(provider.ResourceVersion, r.pending.written)
 	if isOutdated || isCached {
 		r.pending = nil
+		r.confirmed = provider.DeepCopy()
 		r.health.Pause = nil
 		s.records[provider.UID] = r
 		return health

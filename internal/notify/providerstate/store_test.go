@@ -80,6 +80,15 @@ func TestObservedPauseAppliesUntilTheStatusShowsIt(t *testing.T) {
 			},
 			makeProvider().ResourceVersion("5").Pause(forbidden).Obj(), "",
 		},
+		"an accepted request ends a pause that was published during the request": {
+			func(p *providerstate.Store) {
+				paused := makeProvider().ResourceVersion("9").Pause(forbidden).Obj()
+				setPause(p, bare, forbidden)
+				p.MarkWritten(paused, forbidden)
+				p.Health(paused)
+				accept(p, bare, noon.Add(time.Second))
+			}, makeProvider().ResourceVersion("9").Pause(forbidden).Obj(), "",
+		},
 		"an accepted request does not end EndpointGone": {
 			func(p *providerstate.Store) {
 				setPause(p, bare, newPause(outcome.ReasonEndpointGone, 1, 0))

@@ -2001,8 +2001,9 @@ spec:
                       minLength: 1
                       type: string
                       x-kubernetes-validations:
-                      - message: a previous URL must be an http or https URL without
-                          user information, a query or a fragment, for example https://api.github.com/repos/acme/old-name/issues
+                      - message: each entry of previousURLs must be an http or https
+                          URL without user information, a query or a fragment, for
+                          example https://api.github.com/repos/acme/old-name/issues
                         rule: self.matches('^https?://[^/?#@ ]+(/[^?# ]*)?$') && isURL(self)
                     maxItems: 8
                     type: array

@@ -92,7 +92,7 @@ type TicketProvider struct {
 // TicketURL is an address at which tickets were created.
 // +kubebuilder:validation:MinLength=1
 // +kubebuilder:validation:MaxLength=2048
-// +kubebuilder:validation:XValidation:rule=`self.matches('^https?://[^/?#@ ]+(/[^?# ]*)?$') && isURL(self)`,message="a previous URL must be an http or https URL without user information, a query or a fragment, for example https://api.github.com/repos/acme/old-name/issues"
+// +kubebuilder:validation:XValidation:rule=`self.matches('^https?://[^/?#@ ]+(/[^?# ]*)?$') && isURL(self)`,message="each entry of previousURLs must be an http or https URL without user information, a query or a fragment, for example https://api.github.com/repos/acme/old-name/issues"
 type TicketURL string
 
 // TicketComment configures the request that adds a comment to a ticket.

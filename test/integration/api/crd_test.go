@@ -176,6 +176,7 @@ func TestListsOfObjectsAreKeyedOrAtomic(t *testing.T) {
 		"notificationproviders.spec.email.to":                                       "set",
 		"notificationproviders.spec.webhook.headers":                                "name",
 		"notificationproviders.spec.ticket.headers":                                 "name",
+		"notificationproviders.spec.ticket.previousURLs":                            "set",
 		"notificationproviders.spec.quiet.weekly":                                   "atomic",
 		"notificationproviders.spec.quiet.weekly[].weekdays":                        "set",
 		"notificationproviders.spec.quiet.dates":                                    "atomic",

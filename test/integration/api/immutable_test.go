@@ -29,6 +29,7 @@ var validSpecChanges = map[string]string{
 
 	"payload.replyTo":            `{payload: {replyTo: C1/1}}`,
 	"payload.entry":              `{payload: {entry: {headline: Overdue}}}`,
+	"payload.ticket":             `{payload: {ticket: {comment: Overdue}}}`,
 	"payload.recipient":          `{payload: {recipient: "#payments"}}`,
 	"payload.expressionError":    `{payload: {expressionError: no such key}}`,
 	"payload.providerGeneration": `{payload: {providerGeneration: 7}}`,

@@ -46,6 +46,11 @@ var badChannels = map[string]invalidCase{
 	"Ticket without its member":    {`spec: {type: Ticket}`, "ticket", "must be set when type is Ticket"},
 	"a ticket without an ID field": badTicket(`updateMethod: PUT`, "ticket.idField", "Required value"),
 	"a nested ID field":            badTicket(`idField: issue.id`, "ticket.idField", "must be the name of a top-level field"),
+	"a comment without an update":  badTicket(`idField: id, comment: {body: "{}"}`, "ticket", "updateBody and comment must be set together"),
+	"a nested comment path": badTicket(`idField: id, updateBody: "{}", comment: {body: "{}", path: ../notes}`,
+		"ticket.comment.path", "must be one segment of a URL"),
+	"a previous URL with a token": badTicket(`idField: id, previousURLs: ["https://example.com/issues?token=1"]`,
+		"ticket.previousURLs[0]", "each entry of previousURLs must be an http or https URL"),
 	"a ticket with a headline": {
 		nonWebhookSpec(`type: Ticket, headline: event.id, ticket: {urlFrom: ` + secretRef + `, body: "{}", idField: id}`),
 		"spec", "headline and text must not be set when type is Ticket",

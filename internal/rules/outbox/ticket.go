@@ -186,6 +186,13 @@ func shouldYieldCreation(f Facts, other sibling, isOlder bool) (until time.Time,
 	if apiutil.IsFinished(&other.outbox.Status) && !mayBeReplayed {
 		return time.Time{}, false // The sibling gets no further attempt.
 	}
+	otherFacts := f
+	otherFacts.Outbox = other.outbox
+	if decideIgnoringOrder(otherFacts).Action == Finish {
+		// A revived reminder may have begun its attempt just before this one replaced it, and the cache may not show that yet.
+		// Finishing it needs its claim, and waits for no sibling.
+		return time.Time{}, true
+	}
 	otherRank := rankCreator(other.outbox)
 	ownRank := rankCreator(f.Outbox)
 	if otherRank == ownRank {

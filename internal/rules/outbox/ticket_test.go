@@ -63,6 +63,11 @@ func TestOneNotificationAtATimeMayCreateTheTicket(t *testing.T) {
 			s.add(v1alpha1.TransitionAcknowledged)
 			replay(s, first)
 		}, []int{0}},
+		"the first was revived, and may be in flight although it no longer applies": {func(s *siblings, first, _ box) {
+			first.Status = outbox.RecordRevival(first, s.now)
+			s.item.Status.Notifications[0].Occurrence = 1
+			s.numberDeadlines(1, 1)
+		}, nil},
 		"the second is in flight": {func(s *siblings, _, second box) {
 			second.Status, _ = outbox.BeginAttempt(second, s.provider, nil, "a", s.now)
 		}, []int{1}},

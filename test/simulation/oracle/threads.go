@@ -55,7 +55,7 @@ func checkEdits(messages []*message, report *Report) {
 }
 
 // omitRootCopies returns the messages without the edits that show a notification in the root of its thread too. They notify
-// no one. An edit of a root stays if its notification arrived nowhere else.
+// no one. The first edit of a root stays if its notification arrived nowhere else.
 func omitRootCopies(messages []*message) []*message {
 	return slices.DeleteFunc(slices.Clone(messages), func(m *message) bool {
 		if m.edited == "" {
@@ -63,6 +63,9 @@ func omitRootCopies(messages []*message) []*message {
 		}
 		hasReply := slices.ContainsFunc(messages, func(o *message) bool { return o.thread == m.edited })
 		arrivedElsewhere := slices.ContainsFunc(messages, func(o *message) bool { return o.isCopyOf(m) && o.edited != m.edited })
-		return hasReply && arrivedElsewhere
+		// If the edit of the reply fails, the retry gives the root the same text again, which no one can see.
+		earlier := messages[:slices.Index(messages, m)]
+		isRepeated := slices.ContainsFunc(earlier, func(o *message) bool { return o.isCopyOf(m) && o.edited == m.edited })
+		return hasReply && (arrivedElsewhere || isRepeated)
 	})
 }

@@ -25,9 +25,9 @@ import (
 var cachedAnnotations = []string{
 	v1alpha1.AnnotationCertificate, v1alpha1.AnnotationDecision, v1alpha1.AnnotationDecisionBy, v1alpha1.AnnotationDecisionReason,
 	v1alpha1.AnnotationDigestTime, v1alpha1.AnnotationLastApplied, v1alpha1.AnnotationObject, v1alpha1.AnnotationObjectDate,
-	v1alpha1.AnnotationOptionalResource, v1alpha1.AnnotationPreviousDate, v1alpha1.AnnotationReapplyTemplate,
-	v1alpha1.AnnotationReservation, v1alpha1.AnnotationResumedOccurrences, v1alpha1.AnnotationRetryNow,
-	v1alpha1.AnnotationTraceParent, v1alpha1.AnnotationWithdrawnDate,
+	v1alpha1.AnnotationObjectDeletionTime, v1alpha1.AnnotationOptionalResource, v1alpha1.AnnotationPreviousDate,
+	v1alpha1.AnnotationReapplyTemplate, v1alpha1.AnnotationReservation, v1alpha1.AnnotationResumedOccurrences,
+	v1alpha1.AnnotationRetryNow, v1alpha1.AnnotationTraceParent, v1alpha1.AnnotationWithdrawnDate,
 }
 
 // claimLabels is shared by the cached Leases that have exactly these labels.

@@ -64,6 +64,9 @@ const (
 	AnnotationPreviousDate = GroupName + "/previous-object-date"
 	// AnnotationWithdrawnDate replaces AnnotationObjectDate while the date is missing.
 	AnnotationWithdrawnDate = GroupName + "/withdrawn-object-date"
+	// AnnotationObjectDeletionTime contains when the source noticed that the item's object was deleted, in RFC 3339. It is removed when
+	// another object with the same name takes over the item.
+	AnnotationObjectDeletionTime = GroupName + "/object-deletion-time"
 	// AnnotationCertificate names the certificate that an item tracks, if its object can have several.
 	AnnotationCertificate = GroupName + "/certificate"
 	// AnnotationLastApplied contains digests of what the source last wrote, to recognize fields that a user changed.

@@ -18,6 +18,8 @@ const (
 	// ConditionNamespacesNotFound is True while a namespace in spec.certificates.namespaces does not exist. It is then also the
 	// reason of Ready, which is False.
 	ConditionNamespacesNotFound = "NamespacesNotFound"
+	// ConditionCertificatesReplaced is True while a CA certificate has no item because its object also has a later one that replaces it.
+	ConditionCertificatesReplaced = "CertificatesReplaced"
 )
 
 // The reasons of Ready on a WorkItemSource in addition to Reconciled, Suspended and ExpressionInvalid.

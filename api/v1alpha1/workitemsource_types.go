@@ -3,9 +3,7 @@
 
 package v1alpha1
 
-import (
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-)
+import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 // SourceResource identifies the Kubernetes resource that a source watches.
 // +kubebuilder:validation:XValidation:rule="!has(self.group) || self.group != 'workitem.dev'",message="group must not be workitem.dev, because a source cannot watch the operator's own resources"
@@ -161,6 +159,15 @@ type WorkItemSourceSpec struct {
 	// +kubebuilder:validation:Maximum=10000
 	LimitPerNamespace int32 `json:"limitPerNamespace,omitempty"`
 
+	// keepWithdrawn is how long an item with a missed deadline stays in reports after the source has
+	// withdrawn it, in weeks, days, hours and minutes, for example 104w. It must be between 1m and
+	// 520w, but such an item is always kept for 24 hours. Defaults to 400d.
+	// +optional
+	// +kubebuilder:validation:MinLength=2
+	// +kubebuilder:validation:MaxLength=16
+	// +kubebuilder:validation:XValidation:rule=`self.matches('^([0-9]{1,3}w)?([0-9]{1,4}d)?([0-9]{1,5}h)?([0-9]{1,7}m)?$') && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60 >= 60 && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60 <= 314496000`,message="keepWithdrawn must be a period such as 104w or 730d, between 1m and 520w"
+	KeepWithdrawn string `json:"keepWithdrawn,omitempty"`
+
 	// suspend stops the source from creating and updating items.
 	// +optional
 	Suspend bool `json:"suspend,omitempty"`
@@ -176,7 +183,8 @@ type WorkItemSourceStatus struct {
 	// conditions contains the Ready condition. Reconciling and Stalled are present only while they are
 	// True. ObjectsFailed is True while some objects cannot be processed, LimitReached while a
 	// namespace has more dates than limitPerNamespace, ItemsOutdated while open items have values
-	// from an earlier template, and NamespacesNotFound while certificates.namespaces lists a missing one.
+	// from an earlier template, NamespacesNotFound while certificates.namespaces lists a missing one,
+	// and CertificatesReplaced while a CA certificate has no item because a later one replaces it.
 	// +optional
 	// +listType=map
 	// +listMapKey=type

@@ -53,9 +53,7 @@ func (s *objectSync) createItem(ctx context.Context, task *datesource.Task) erro
 		if err := s.api.Get(ctx, client.ObjectKeyFromObject(item), found); err != nil {
 			return s.classifyError(item, err)
 		}
-		isOfSameSource := found.Labels[v1alpha1.LabelSource] == s.state.source.Name
-		isOfSameObject := found.Annotations[v1alpha1.AnnotationObject] == s.object.Name
-		if !isOfSameSource || !isOfSameObject {
+		if !s.hasItem(found) {
 			taken[item.Name] = true
 			continue // Try the next name.
 		}
@@ -64,6 +62,11 @@ func (s *objectSync) createItem(ctx context.Context, task *datesource.Task) erro
 		}
 		return errStaleCache // Another replica created it, or it was restored from a backup.
 	}
+}
+
+// hasItem reports whether this source created an item for the object, or for a deleted one with the same name.
+func (s *objectSync) hasItem(item *v1alpha1.WorkItem) bool {
+	return item.Labels[v1alpha1.LabelSource] == s.state.source.Name && item.Annotations[v1alpha1.AnnotationObject] == s.object.Name
 }
 
 // relistInterval is how long a live list of a namespace's items is reused. This process tracks the items that it
@@ -76,12 +79,12 @@ func (s *objectSync) hasUncachedItem(ctx context.Context) (bool, error) {
 	if err := s.findUncachedItems(ctx); err != nil {
 		return false, err
 	}
-	for _, key := range s.state.listUncached(s.namespace, s.object.UID) {
+	for _, key := range s.state.listUncached(s.namespace, s.object.Name) {
 		item := &v1alpha1.WorkItem{}
 		if err := s.api.Get(ctx, key, item); client.IgnoreNotFound(err) != nil {
 			return false, fmt.Errorf("reading WorkItem %s: %w", key.Name, err)
 		}
-		if item.Labels[v1alpha1.LabelSource] == s.state.source.Name && item.Labels[v1alpha1.LabelObjectUID] == s.object.UID {
+		if s.hasItem(item) {
 			return true, nil
 		}
 		s.state.releaseReservation(key) // The item was deleted or relabelled.
@@ -119,7 +122,7 @@ func (s *objectSync) findUncachedItems(ctx context.Context) error {
 	return nil
 }
 
-// listLiveItems returns the source's items in the namespace from the API server, each with the UID of its object.
+// listLiveItems returns the source's items in the namespace from the API server, each with the name of its object.
 func (s *objectSync) listLiveItems(ctx context.Context) (map[types.NamespacedName]string, error) {
 	labelled := client.MatchingLabels{v1alpha1.LabelSource: s.state.source.Name}
 	all := map[types.NamespacedName]string{}
@@ -133,7 +136,7 @@ func (s *objectSync) listLiveItems(ctx context.Context) (map[types.NamespacedNam
 		}
 		for i := range page.Items {
 			item := &page.Items[i]
-			all[client.ObjectKeyFromObject(item)] = item.Labels[v1alpha1.LabelObjectUID]
+			all[client.ObjectKeyFromObject(item)] = item.Annotations[v1alpha1.AnnotationObject]
 		}
 		next = page.Continue
 		if next == "" {
@@ -174,7 +177,7 @@ func (s *objectSync) reserveCapacity(ctx context.Context, item *v1alpha1.WorkIte
 		}
 	}
 	ns.remaining--
-	s.state.uncached[client.ObjectKeyFromObject(item)] = s.object.UID
+	s.state.uncached[client.ObjectKeyFromObject(item)] = s.object.Name
 	return true, nil
 }
 

@@ -108,8 +108,7 @@ func (s *objectSync) requeueWithin(delay time.Duration) {
 	}
 }
 
-// evaluateObject sets the task of an object that exists. It reports whether its items can be synced: an error
-// leaves them as they are.
+// evaluateObject sets the task of an object that exists. It reports whether its items can be synced.
 func (s *objectSync) evaluateObject() (shouldSync bool) {
 	if namespace := s.state.namespaces.getObject("", s.namespace); namespace != nil && namespace.GetDeletionTimestamp() != nil {
 		return false // The items are being deleted with their namespace.
@@ -127,8 +126,7 @@ func (s *objectSync) evaluateObject() (shouldSync bool) {
 			s.result.err = err
 		}
 	}
-	isDateKnown := s.task != nil || s.result.err == nil
-	return isDateKnown && s.namespace != ""
+	return s.namespace != ""
 }
 
 func (s *objectSync) syncItems(ctx context.Context) error {
@@ -137,12 +135,17 @@ func (s *objectSync) syncItems(ctx context.Context) error {
 		return err
 	}
 	for _, change := range steps.Change {
+		isWithdrawal := deadline.Of(change.From).IsActive() && !deadline.Of(change.To).IsActive()
+		if isWithdrawal && s.state.mayBeStale() {
+			s.requeueWithin(rejectionBackoff)
+			continue
+		}
 		patch := client.MergeFromWithOptions(change.From, client.MergeFromWithOptimisticLock{})
 		if err := s.client.Patch(ctx, change.To, patch); err != nil {
 			return s.classifyError(change.From, err)
 		}
 		s.versions.Observe(change.To, s.clock.Now())
-		if deadline.Of(change.From).IsActive() && !deadline.Of(change.To).IsActive() {
+		if isWithdrawal {
 			s.events.Eventf(change.To, nil, corev1.EventTypeNormal, reasonDateGone, actionCancel,
 				"Cancelled because %s was deleted, is no longer selected or no longer has this date", s.object.Name)
 		}
@@ -201,6 +204,9 @@ func (s *objectSync) listItemsOfOtherSources(ctx context.Context) ([]*v1alpha1.W
 // planSteps plans with the cached items, unless the plan may depend on what the cache has dropped: managed fields, or a
 // user's annotation that the template now sets too.
 func (s *objectSync) planSteps(ctx context.Context) (datesource.Steps, error) {
+	if s.task == nil && s.result.err != nil {
+		return datesource.PlanFailedObject(s.object, s.items, s.clock.Now()), nil
+	}
 	steps := s.state.rules.PlanSteps(s.object, s.task, s.items, s.clock.Now())
 	if s.task == nil {
 		return steps, nil // Without a date, no fields are merged.
@@ -236,10 +242,8 @@ func (s *objectSync) loadStored(ctx context.Context, isSelected func(*v1alpha1.W
 }
 
 func (s *objectSync) deleteItems(ctx context.Context, items []*v1alpha1.WorkItem) error {
-	reason := s.state.watchFailure().reason
-	mayBeStale := reason != "" && reason != v1alpha1.ReasonKindNotInstalled
-	if mayBeStale && len(items) > 0 {
-		s.requeueWithin(rejectionBackoff) // The date may have returned unnoticed.
+	if len(items) > 0 && s.state.mayBeStale() {
+		s.requeueWithin(rejectionBackoff)
 		return nil
 	}
 	for _, item := range items {

@@ -48,8 +48,11 @@ var dueDays = map[string]string{"1999-03-01": "1999-03-01", "15 Mar 2027": "2027
 type objectModel struct {
 	exists               bool
 	expires, owner, tier string
+	uid                  types.UID
 	// editedItem is the item that a user has snoozed and given the priority Critical.
 	editedItem types.UID
+	// hasMissedDeadline is set if the item has become overdue.
+	hasMissedDeadline bool
 }
 
 type simulation struct {
@@ -87,7 +90,7 @@ func newSimulation(t *testing.T, seed int) *simulation {
 	s := &simulation{fakeCluster: newFakeCluster(t), random: rand.New(rand.NewPCG(uint64(seed), 0))}
 	s.models = map[string]*objectModel{"a": {}, "b": {}, "c": {}}
 	s.spec = v1alpha1.WorkItemSourceSpec{
-		Resource: v1alpha1.SourceResource(configMaps), LimitPerNamespace: 10,
+		Resource: v1alpha1.SourceResource(configMaps), LimitPerNamespace: 10, KeepWithdrawn: "30h",
 		DueTimeExpression: correctExpression, AssigneeExpression: "object.metadata.annotations['owner']",
 	}
 	s.createSource()
@@ -116,6 +119,10 @@ func (s *simulation) takeRandomStep() {
 		s.logStep("delete object %s", name)
 		s.must(client.IgnoreNotFound(s.objects.Tracker().Delete(configMaps, "shop", name)))
 		s.models[name].exists = false
+		if pick(s, true, false) {
+			advanceTime(time.Second)
+			s.changeObject(name)
+		}
 	case 5, 6:
 		s.spec.DueTimeExpression = pick(s, correctExpression, correctExpression, correctExpression, optionalExpression, typoExpression, invalidExpression, "null")
 		s.spec.Selector = pick(s, nil, nil, &v1alpha1.Selector{MatchLabels: map[string]v1alpha1.LabelValue{"tier": "prod"}})
@@ -144,13 +151,16 @@ func (s *simulation) changeObject(name string) {
 	m := s.models[name]
 	m.expires = pick(s, append(slices.Sorted(maps.Keys(dueDays)), m.expires, "", "soon")...)
 	m.owner, m.tier = pick(s, "ada", "bob"), pick(s, "prod", "prod", "test")
+	if !m.exists {
+		m.uid = s.newUID()
+	}
 	s.logStep("set object %s to %+v", name, *m)
 	annotations := map[string]any{"owner": m.owner}
 	if m.expires != "" {
 		annotations["expires"] = m.expires
 	}
 	object := &unstructured.Unstructured{Object: map[string]any{"apiVersion": "v1", "kind": "ConfigMap", "metadata": map[string]any{
-		"namespace": "shop", "name": name, "uid": name, "resourceVersion": fmt.Sprint(len(s.steps)),
+		"namespace": "shop", "name": name, "uid": string(m.uid), "resourceVersion": fmt.Sprint(len(s.steps)),
 		"annotations": annotations, "labels": map[string]any{"tier": m.tier},
 	}}}
 	if m.exists {
@@ -168,6 +178,7 @@ func (s *simulation) changeItem(object string) {
 		s.logStep("delete the item of %s", object)
 		s.must(s.client.Delete(s.t.Context(), item))
 		s.models[object].editedItem = ""
+		s.models[object].hasMissedDeadline = false
 	default:
 		s.logStep("edit the item of %s", object)
 		item.Spec.Priority, item.Spec.SnoozedUntil = v1alpha1.PriorityCritical, &metav1.Time{Time: time.Now().AddDate(1, 0, 0)}
@@ -204,15 +215,16 @@ func (s *simulation) getItem(object string) *v1alpha1.WorkItem {
 	return &list.Items[0]
 }
 
-// settleAndCheck waits out all backoffs, stands in for the WorkItem controller, and checks the rule.
+// settleAndCheck waits out all backoffs and the wait for a successor, stands in for the WorkItem controller, and checks the rule.
 func (s *simulation) settleAndCheck() {
 	s.logStep("settle")
 	s.startReconciler("cm")
-	advanceTime(3 * time.Minute)
+	advanceTime(6 * time.Minute)
 	for name := range s.models {
 		if item := s.getItem(name); item != nil {
 			item.Status = lifecycle.NextStatus(lifecycle.Facts{Item: item, Now: time.Now()}, lifecycle.Evaluate(item, nil, time.Now())).Status
 			s.must(s.client.Status().Update(s.t.Context(), item))
+			s.models[name].hasMissedDeadline = item.Status.Occurrence > 0
 		}
 	}
 	advanceTime(10 * time.Second)
@@ -283,10 +295,35 @@ func (s *simulation) checkRecovery() {
 	s.rejectsWrites.Store(false)
 	s.setFault(noFault)
 	s.settleAndCheck()
-	advanceTime(20 * time.Hour) // The sequence itself takes less than two hours.
+	advanceTime(20 * time.Hour) // The sequence itself takes less than four hours.
 	s.settleAndCheck()
 	advanceTime(4 * time.Hour)
 	for name, m := range s.models {
+		item := s.getItem(name)
+		s.require(!m.hasMissedDeadline || item != nil, "the missed deadline of %s is lost", name)
+	}
+	advanceTime(6 * time.Hour)
+	for name, m := range s.models {
 		s.require(s.expectedDate(m) != "" || s.getItem(name) == nil, "the withdrawn item of %s did not expire", name)
 	}
+}
+
+func TestItemIsNotWithdrawnWhileASuccessorCouldBeUnnoticed(t *testing.T) {
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) {
+		s := newSimulation(t, 0)
+		s.spec.DueTimeExpression = "'2027-03-01'"
+		s.updateSource()
+		s.changeObject("a")
+		s.startReconciler("cm")
+		advanceTime(time.Minute)
+		s.must(s.objects.Tracker().Delete(configMaps, "shop", "a"))
+		advanceTime(time.Second)
+		s.setFault(everyRequestFails)
+		advanceTime(10 * time.Minute)
+		s.require(isOpen(s.getItem("a")), "the item is withdrawn while the watch fails")
+		s.setFault(noFault)
+		advanceTime(5 * time.Minute)
+		s.require(!isOpen(s.getItem("a")), "the item is still open after the watch has recovered")
+	})
 }

@@ -47,7 +47,7 @@ type sourceState struct {
 	pending map[types.NamespacedName]struct{}
 	// results has the result of each selected or failing object, by its request.
 	results map[types.NamespacedName]objectResult
-	// uncached maps items that exist on the API server, but may not be cached yet, to the UID of their object.
+	// uncached maps items that exist on the API server, but may not be cached yet, to the name of their object.
 	uncached map[types.NamespacedName]string
 	// namespaceStates has an entry for each namespace in which the source creates items.
 	namespaceStates map[string]*namespaceState
@@ -91,6 +91,12 @@ func (st *sourceState) watchFailure() watchFailure {
 		}
 	}
 	return watchFailure{}
+}
+
+// mayBeStale reports whether an object or its date may have returned unnoticed.
+func (st *sourceState) mayBeStale() bool {
+	reason := st.watchFailure().reason
+	return reason != "" && reason != v1alpha1.ReasonKindNotInstalled
 }
 
 // hasStarted reports whether objects may be reconciled.
@@ -179,7 +185,7 @@ func (st *sourceState) findObject(namespace, name string) *unstructured.Unstruct
 func (st *sourceState) toRuleObject(object *unstructured.Unstructured) *datesource.Object {
 	out := &datesource.Object{
 		Content: object.Object, Name: object.GetName(), UID: string(object.GetUID()), Labels: object.GetLabels(),
-		Namespace: map[string]any{},
+		CreationTime: object.GetCreationTimestamp().Time, Namespace: map[string]any{},
 	}
 	namespace := object
 	if st.objects[0].kind != namespaces {
@@ -210,12 +216,12 @@ func (st *sourceState) markCached(items []*v1alpha1.WorkItem) {
 }
 
 // listUncached returns the items of an object that may exist without being in the cache.
-func (st *sourceState) listUncached(namespace, uid string) []types.NamespacedName {
+func (st *sourceState) listUncached(namespace, object string) []types.NamespacedName {
 	st.mu.Lock()
 	defer st.mu.Unlock()
 	var items []types.NamespacedName
-	for item, objectUID := range st.uncached {
-		if objectUID == uid && item.Namespace == namespace {
+	for item, tracked := range st.uncached {
+		if tracked == object && item.Namespace == namespace {
 			items = append(items, item)
 		}
 	}

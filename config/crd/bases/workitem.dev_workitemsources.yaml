@@ -169,6 +169,21 @@ spec:
                 - message: itemNamespace must be a valid namespace name, for example
                     platform
                   rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+              keepWithdrawn:
+                description: |-
+                  keepWithdrawn is how long an item with a missed deadline stays in reports after the source has
+                  withdrawn it, in weeks, days, hours and minutes, for example 104w. It must be between 1m and
+                  520w, but such an item is always kept for 24 hours. Defaults to 400d.
+                maxLength: 16
+                minLength: 2
+                type: string
+                x-kubernetes-validations:
+                - message: keepWithdrawn must be a period such as 104w or 730d, between
+                    1m and 520w
+                  rule: self.matches('^([0-9]{1,3}w)?([0-9]{1,4}d)?([0-9]{1,5}h)?([0-9]{1,7}m)?$')
+                    && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60
+                    >= 60 && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60
+                    <= 314496000
               limitPerNamespace:
                 default: 1000
                 description: |-
@@ -675,7 +690,8 @@ spec:
                   conditions contains the Ready condition. Reconciling and Stalled are present only while they are
                   True. ObjectsFailed is True while some objects cannot be processed, LimitReached while a
                   namespace has more dates than limitPerNamespace, ItemsOutdated while open items have values
-                  from an earlier template, and NamespacesNotFound while certificates.namespaces lists a missing one.
+                  from an earlier template, NamespacesNotFound while certificates.namespaces lists a missing one,
+                  and CertificatesReplaced while a CA certificate has no item because a later one replaces it.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.

@@ -40,6 +40,13 @@ func (e *expression) hasCall(function string) bool {
 	return len(celast.MatchDescendants(root, celast.FunctionMatcher(function))) > 0
 }
 
+// hasVariable reports whether any part of the expression reads a variable.
+func (e *expression) hasVariable(name string) bool {
+	root := celast.NavigateAST(e.ast.NativeRep())
+	isVariable := func(node celast.NavigableExpr) bool { return node.AsIdent() == name }
+	return len(celast.MatchDescendants(root, isVariable)) > 0
+}
+
 // namespaceVariable replaces the variable namespace, which is a reserved word in CEL. It has the same length, so
 // positions in error messages stay correct.
 const namespaceVariable = "nameSpace"

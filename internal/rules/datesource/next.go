@@ -28,7 +28,7 @@ type Steps struct {
 	Change []Change
 	// Delete has the withdrawn items whose retention has expired.
 	Delete []*v1alpha1.WorkItem
-	// RequeueAfter is the time until the next retention expires or a further date needs an item; zero if there is none.
+	// RequeueAfter is the time until a wait or a retention ends, or a further date needs an item; zero if there is none.
 	RequeueAfter time.Duration
 	// IsOutdated reports that the open item keeps values from an earlier template.
 	IsOutdated bool
@@ -43,22 +43,61 @@ func (s *Source) PlanSteps(o *Object, task *Task, items []*v1alpha1.WorkItem, no
 		return Steps{Change: []Change{{From: items[i], To: restorePreviousDate(items[i])}}}
 	}
 	var steps Steps
+	var usable []*v1alpha1.WorkItem
+	for _, item := range items {
+		if IsRecordOnly(item, now) {
+			s.planObsoleteItem(&steps, o, item, now)
+		} else {
+			usable = append(usable, item)
+		}
+	}
 	var tasks []*Task
 	if task != nil {
-		allTasks := append([]*Task{task}, task.others...)
-		tasks, steps.RequeueAfter = selectTasks(allTasks, items, now)
+		var untilNextTask time.Duration
+		tasks, untilNextTask = selectTasks(append([]*Task{task}, task.others...), usable, now)
+		steps.requeueWithin(untilNextTask)
 	}
-	itemsByTask, unassigned := assignItems(tasks, items)
+	itemsByTask, unassigned := assignItems(tasks, usable)
 	for _, t := range tasks {
 		s.planTask(&steps, o, t, itemsByTask[t], now)
 	}
 	if task != nil && task.isIncomplete {
-		return steps // Some certificates were unreadable. An unassigned item may belong to one of them, and must not be withdrawn.
+		// Some certificates were unreadable. An unassigned item may belong to one of them, and must not be withdrawn.
+		for _, item := range unassigned {
+			steps.keepItem(o, item, now)
+		}
+		return steps
 	}
 	for _, item := range unassigned {
+		wait := remainingWait(item, o, now)
+		if wait > 0 && !wasWithdrawn(item) {
+			steps.addChange(item, recordObjectDeletion(item, o, now))
+			steps.requeueWithin(wait)
+			continue
+		}
 		s.planObsoleteItem(&steps, o, item, now)
 	}
 	return steps
+}
+
+// PlanFailedObject is PlanSteps for an object whose dueTimeExpression has failed. Its items keep their dates.
+func PlanFailedObject(o *Object, items []*v1alpha1.WorkItem, now time.Time) Steps {
+	var steps Steps
+	for _, item := range items {
+		steps.keepItem(o, item, now)
+	}
+	return steps
+}
+
+// keepItem adds the step for an item whose spec stays as it is. The object takes over an open item, so that its own deletion starts
+// a new wait.
+func (steps *Steps) keepItem(o *Object, item *v1alpha1.WorkItem, now time.Time) {
+	switch {
+	case isActive(item):
+		steps.addChange(item, takeOver(item, o))
+	case isFinishedByUser(item):
+		steps.addChange(item, recordObjectDeletion(item, o, now))
+	}
 }
 
 // planTask adds the steps for one task. items are the existing items that were assigned to the task. One of them becomes the
@@ -78,7 +117,7 @@ func (s *Source) planTask(steps *Steps, o *Object, task *Task, items []*v1alpha1
 		// Keep the item of an earlier date. If that item is open, a user may have reopened it on purpose.
 		isForEarlierDate := current != nil && isDueLater(current, item)
 		if isForEarlierDate && !wasWithdrawn(item) {
-			steps.addChange(item, item) // This only adds the annotations against pruning by Argo CD, if they are missing.
+			steps.keepItem(o, item, now)
 			continue
 		}
 		s.planObsoleteItem(steps, o, item, now)
@@ -97,7 +136,9 @@ func (s *Source) planObsoleteItem(steps *Steps, o *Object, item *v1alpha1.WorkIt
 	case wasWithdrawn(item): // The source withdrew the item, but a user has since reopened or completed it.
 		desired = releaseToUser(item)
 	case deadline.Of(item).IsActive():
-		desired = withdrawItem(item)
+		desired = withdrawItem(item, o)
+	default: // A user has finished the item.
+		desired = recordObjectDeletion(item, o, now)
 	}
 	steps.addChange(item, desired)
 }
@@ -121,6 +162,14 @@ func (s *Source) planDeletion(steps *Steps, item *v1alpha1.WorkItem, o *Object, 
 	wait := deleteAt.Sub(now)
 	if wait <= 0 {
 		steps.Delete = append(steps.Delete, item)
+		return
+	}
+	steps.requeueWithin(wait)
+}
+
+// requeueWithin schedules the next reconcile after wait, unless an earlier one is scheduled or wait is not positive.
+func (steps *Steps) requeueWithin(wait time.Duration) {
+	if wait <= 0 {
 		return
 	}
 	if steps.RequeueAfter == 0 || wait < steps.RequeueAfter {

@@ -116,6 +116,8 @@ type Object struct {
 	// Name, UID and Labels come from the object's metadata.
 	Name, UID string
 	Labels    map[string]string
+	// CreationTime is the object's metadata.creationTimestamp.
+	CreationTime time.Time
 	// NamespaceLabels are the labels of Namespace.
 	NamespaceLabels map[string]string
 

@@ -18,8 +18,7 @@ import (
 //
 // isOutdated is true if the item still has values from an earlier version of the template.
 func (s *Source) updateItem(item *v1alpha1.WorkItem, o *Object, task *Task) (updated *v1alpha1.WorkItem, isOutdated bool) {
-	updated = item.DeepCopy()
-	updated.Labels[v1alpha1.LabelObjectUID] = o.UID // A restored object has a new UID.
+	updated = takeOver(item, o)
 	setDate(updated, task.Date.String())
 	setCertificate(updated, task)
 	if isFinishedByUser(item) {

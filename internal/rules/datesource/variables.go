@@ -20,11 +20,11 @@ import (
 func (o *Object) SetItems(ownItems, otherItems []*v1alpha1.WorkItem, now time.Time) {
 	o.item = nil
 	o.otherSources = nil
-	if item := o.findLatestItem(ownItems); item != nil {
+	if item := o.findLatestItem(ownItems, now); item != nil {
 		o.item = map[string]any{"date": getItemDate(item), "reconcileTime": now}
 	}
 	for _, item := range otherItems {
-		if o.hasItem(item) {
+		if o.hasItem(item, now) {
 			o.otherSources = append(o.otherSources, item.Labels[v1alpha1.LabelSource])
 		}
 	}
@@ -37,10 +37,10 @@ func (o *Object) SetItems(ownItems, otherItems []*v1alpha1.WorkItem, now time.Ti
 //
 // An expression can return item.date to keep a date that the object has lost. That must still work after a user completes the
 // item, because any other date would create a new item and notify again.
-func (o *Object) findLatestItem(items []*v1alpha1.WorkItem) *v1alpha1.WorkItem {
+func (o *Object) findLatestItem(items []*v1alpha1.WorkItem, now time.Time) *v1alpha1.WorkItem {
 	var open, finished *v1alpha1.WorkItem
 	for _, item := range items {
-		if !o.hasItem(item) {
+		if !o.hasItem(item, now) {
 			continue
 		}
 		if !deadline.Of(item).IsActive() {
@@ -56,13 +56,18 @@ func (o *Object) findLatestItem(items []*v1alpha1.WorkItem) *v1alpha1.WorkItem {
 
 // hasItem reports whether an item belongs to the object. The caller has matched the item by the object's name, so the item may be
 // from a deleted object that had the same name.
-func (o *Object) hasItem(item *v1alpha1.WorkItem) bool {
+func (o *Object) hasItem(item *v1alpha1.WorkItem, now time.Time) bool {
 	if !hasDate(item) {
-		return false // The item is withdrawn.
+		// The item is withdrawn. Its date counts only if it was lost with its object, and a successor can still revive the item.
+		_, wasObjectDeleted := readObjectDeletion(item)
+		return wasObjectDeleted && !IsRecordOnly(item, now)
 	}
 	if deadline.Of(item).IsActive() {
 		return true // An open item counts even if it was created for a deleted object with the same name.
 	}
-	// The UID must match for a finished item, so that a new object with the same name does not inherit its date.
-	return item.Labels[v1alpha1.LabelObjectUID] == o.UID
+	if item.Labels[v1alpha1.LabelObjectUID] == o.UID {
+		return true
+	}
+	// A much later object must not inherit the date of a finished item, because it would never notify.
+	return remainingWait(item, o, now) > 0
 }

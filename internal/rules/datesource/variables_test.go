@@ -34,7 +34,7 @@ func TestExpressionsReadTheItemsOfTheirObject(t *testing.T) {
 		"two finished items":               {[]*v1alpha1.WorkItem{completed, item(first, "uid", v1alpha1.StateCancelled)}, first, "sources:other"},
 		"a withdrawn item":                 {[]*v1alpha1.WorkItem{item("", "uid", v1alpha1.StateCancelled)}, none, "sources:"},
 		"an open item of a predecessor":    {[]*v1alpha1.WorkItem{item(first, "old", v1alpha1.StateActive)}, first, "sources:other"},
-		"a finished item of a predecessor": {[]*v1alpha1.WorkItem{item(first, "old", v1alpha1.StateCompleted)}, none, "sources:"},
+		"a finished item of a predecessor": {[]*v1alpha1.WorkItem{item(first, "old", v1alpha1.StateCompleted)}, first, "sources:other"},
 	} {
 		object := &datesource.Object{Name: "web", UID: "uid"}
 		object.SetItems(tc.items, tc.items, time.Time{})

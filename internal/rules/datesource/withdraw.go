@@ -4,24 +4,23 @@
 package datesource
 
 import (
-	"time"
-
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
-	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
-
-// withdrawnRetention is how long a withdrawn item is kept in case its date returns.
-const withdrawnRetention = 24 * time.Hour
 
 // withdrawItem returns a cancelled copy of an item whose date is gone. The date moves from AnnotationObjectDate to
 // AnnotationWithdrawnDate. An item that a user cancels keeps AnnotationObjectDate, so the two cases can be told apart.
-func withdrawItem(item *v1alpha1.WorkItem) *v1alpha1.WorkItem {
+func withdrawItem(item *v1alpha1.WorkItem, o *Object) *v1alpha1.WorkItem {
 	withdrawn := item.DeepCopy()
 	withdrawn.Spec.State = v1alpha1.StateCancelled
 	withdrawn.Annotations[v1alpha1.AnnotationWithdrawnDate] = getItemDate(item)
 	delete(withdrawn.Annotations, v1alpha1.AnnotationObjectDate)
+	if o.Content != nil {
+		// A successor has had its chance and lacks the date. For example, a new scan no longer has the finding, so a later finding
+		// must not inherit item.date.
+		delete(withdrawn.Annotations, v1alpha1.AnnotationObjectDeletionTime)
+	}
 	return withdrawn
 }
 
@@ -90,33 +89,4 @@ func dropCarriedAcknowledgement(item *v1alpha1.WorkItem) {
 	if wasCarried := intent.IsSameOverduePeriod(item, item.Status.Occurrence, nextOccurrence); wasCarried {
 		delete(item.Annotations, v1alpha1.AnnotationResumedOccurrences)
 	}
-}
-
-// deletionTime returns when a withdrawn item may be deleted. A zero deleteAt means immediately.
-//
-// isKnown is false while the item must be kept in any case: the WorkItem controller has not yet recorded the cancellation, or a
-// notification is unfinished.
-func (s *Source) deletionTime(item *v1alpha1.WorkItem, o *Object) (deleteAt time.Time, isKnown bool) {
-	status := &item.Status
-	isCancellationRecorded := status.Phase == v1alpha1.PhaseCancelled && status.ObservedGeneration == item.Generation
-	if !isCancellationRecorded || !lifecycle.IsFullyDelivered(status) {
-		return time.Time{}, false
-	}
-	// The retention counts from TransitionTime, which is when the WorkItem controller recorded the cancellation.
-	if status.TransitionTime == nil || !s.shouldRetain(item, o) {
-		return time.Time{}, true
-	}
-	return status.TransitionTime.Add(withdrawnRetention), true
-}
-
-// shouldRetain reports whether a withdrawn item is worth keeping for withdrawnRetention, in case its date returns.
-func (s *Source) shouldRetain(item *v1alpha1.WorkItem, o *Object) bool {
-	if o.Content != nil {
-		return true // The object still exists.
-	}
-	if applied, _ := readLastApplied(item); applied.DateExpression != s.dateHash {
-		return true // The source was edited. With another spec.resource or spec.certificates, it may no longer see an existing object.
-	}
-	// The object was deleted, and is unlikely to return. Keep the item only if a user has acknowledged, snoozed or edited it.
-	return item.Spec.Acknowledgement != nil || deadline.Of(item).SnoozeEnd != nil || hasEditedFields(item)
 }

@@ -80,6 +80,7 @@ var badSources = map[string]invalidCase{
 	"a time of day with pm":                {`spec: {dueAt: "09 pm"}`, "spec.dueAt", timeOfDay},
 	"the Local time zone":                  {`spec: {timeZone: Local}`, "spec.timeZone", zoneName},
 	"an invalid namespace name":            {`spec: {itemNamespace: Platform}`, "spec.itemNamespace", "itemNamespace must be a valid namespace name"},
+	"keepWithdrawn in years":               {`spec: {keepWithdrawn: 2y}`, "spec.keepWithdrawn", "keepWithdrawn must be a period such as 104w"},
 	"a limit of 0":                         {`spec: {limitPerNamespace: 0}`, "spec.limitPerNamespace", "greater than or equal to 1"},
 	"a limit above the maximum":            {`spec: {limitPerNamespace: 10001}`, "spec.limitPerNamespace", "less than or equal to 10000"},
 	"labels without matchLabels":           {`spec: {selector: {app: web}}`, "spec.selector.app", "unknown field"},
@@ -158,7 +159,7 @@ func TestSchedulesAndSourcesAreAccepted(t *testing.T) {
 		{workSource, `spec: {` + secretResource + `, certificates: {namespaces: [shop, platform]}}`},
 		{workSource, `spec: {resource: {group: null, resource: namespaces}, itemNamespace: platform, template: null}`},
 		{workSource, `spec: {dueAt: "23:59", timeZone: Etc/GMT+5, titleExpression: "'a'", descriptionExpression: "'b'", assigneeExpression: "'c'", ` +
-			`limitPerNamespace: 10000, suspend: true, selector: {matchLabels: {app: web}}, ` +
+			`limitPerNamespace: 10000, keepWithdrawn: 520w, suspend: true, selector: {matchLabels: {app: web}}, ` +
 			`namespaceSelector: {matchExpressions: [{key: tier, operator: NotIn, values: [test]}, {key: example.com/a, operator: Exists}]}, ` + fullTemplate + `}`},
 	} {
 		if _, err := tt.kind.create(t, encode(t, tt.kind.withPatch(t, tt.patch)), dryRun); err != nil {

@@ -36,6 +36,8 @@ type renewalReplay struct {
 	items   map[string][]*v1alpha1.WorkItem
 	// seen is the Certificate as the planner last read it.
 	seen map[string]any
+	// recreations counts how often the Certificate was deleted and created again.
+	recreations int
 	// events lists when an item became overdue or was cancelled.
 	events []string
 }
@@ -91,7 +93,7 @@ func (r *renewalReplay) syncItems(name string) (hasWritten bool) {
 			others = append(others, items...)
 		}
 	}
-	object := &rules.Object{Name: "web", UID: "web", Content: r.seen}
+	object := &rules.Object{Name: "web", UID: fmt.Sprint(r.recreations), Content: r.seen}
 	object.SetItems(own, others, r.Now)
 	task, err := source.Evaluate(object)
 	if err != nil && (errors.Is(err, rules.ErrMissingField) || !errors.Is(err, rules.ErrNoDate)) {
@@ -105,6 +107,23 @@ func (r *renewalReplay) syncItems(name string) (hasWritten bool) {
 		r.items[name] = append(own, source.NewItem(object, task, "shop", func(string) bool { return false }))
 	}
 	return len(steps.Create) > 0 || len(steps.Change) > 0
+}
+
+// recreate deletes the Certificate and its Secret, and creates the Certificate again ten seconds later.
+func (r *renewalReplay) recreate() {
+	for name, source := range r.sources {
+		for _, change := range source.PlanSteps(&rules.Object{Name: "web"}, nil, r.items[name], r.Now).Change {
+			*change.From = *change.To
+		}
+	}
+	r.wait(10 * time.Second)
+	successor := certmanager.NewCertificate(r.Now, r.Lifetime)
+	successor.IsReadinessFirst = r.IsReadinessFirst
+	successor.OnWrite = r.reconcile
+	r.Certificate = successor
+	r.recreations++
+	r.reconcile()
+	r.Sync()
 }
 
 func (r *renewalReplay) wait(d time.Duration) {
@@ -178,6 +197,7 @@ func TestOverdueCertificateStaysOverdueUntilItIsIssued(t *testing.T) {
 			r.wait(130 * oneDay)
 			r.Sync()
 		},
+		"it is recreated":       func(r *renewalReplay) { r.recreate() },
 		"its Secret is deleted": func(r *renewalReplay) { r.DeleteSecret() },
 		"it gets a temporary certificate": func(r *renewalReplay) {
 			r.DeleteSecret()

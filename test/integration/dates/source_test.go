@@ -18,7 +18,6 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/utils/clock"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -38,10 +37,16 @@ const certManager = "cert-manager.io"
 // startSources starts a manager that runs only the source controller.
 func startSources(env *framework.Env, opts ...framework.ManagerOption) *framework.Manager {
 	env.T.Helper()
+	return startSourcesLater(env, 0, opts...)
+}
+
+// startSourcesLater is startSources with a clock that is ahead by offset.
+func startSourcesLater(env *framework.Env, offset time.Duration, opts ...framework.ManagerOption) *framework.Manager {
+	env.T.Helper()
 	env.T.Cleanup(func() { deleteSourceItems(env) })
 	return env.StartCustomManager(func(mgr ctrl.Manager, _ string) error {
 		recorder := kube.NewRecorder(mgr.GetEventRecorder("workitem-source"))
-		r := source.New(mgr, clock.RealClock{}, recorder)
+		r := source.New(mgr, framework.OffsetClock{Offset: offset}, recorder)
 		r.SetReadTLSSecrets(true)
 		return r.SetupWithManager(env.T.Context(), mgr, nil)
 	}, append(opts, framework.WatchAllNamespaces)...)
@@ -202,33 +207,6 @@ func TestRenewalReschedulesTheItem(t *testing.T) {
 	})
 }
 
-// When an object is deleted, its item is cancelled. The item is deleted only after every notified provider has
-// received the cancellation.
-func TestDeletingAnObjectCancelsAndDeletesItsItem(t *testing.T) {
-	env := framework.New(t)
-	installCertificateCRD(env, certManager)
-	pager := env.Provider("pager", nil, func(p *v1alpha1.NotificationProvider) { p.Spec.OnEnd = v1alpha1.EndTell })
-	web := createCertificate(env, certManager, "web", day(-1))
-	kept := createCertificate(env, certManager, "kept", day(-1))
-	env.StartManager()
-	startSources(env)
-	createSource(env, "certificates", func(s *v1alpha1.WorkItemSourceSpec) {
-		s.Template.Spec.Notify = []v1alpha1.NotifyTarget{{ProviderName: "pager"}}
-	})
-	env.AwaitCalls(pager, 2)
-	if err := env.Client.Delete(t.Context(), web); err != nil {
-		t.Fatal(err)
-	}
-	cleared := env.AwaitCalls(pager, 3)[2]
-	if body := string(cleared.Body); !strings.Contains(body, "dev.workitem.cleared.v1") || !strings.Contains(body, `"reason":"Cancelled"`) {
-		t.Errorf("the last request was %s", body)
-	}
-	left := awaitItems(env, "only the item of the other certificate is left", 1, nil)[0]
-	if left.Annotations[v1alpha1.AnnotationObject] != kept.GetName() || left.Spec.State != v1alpha1.StateActive {
-		t.Errorf("the remaining item is %+v", left)
-	}
-}
-
 // An item is kept while its Cleared notification needs a manual decision, because deleting the item would also delete
 // the outbox to replay.
 func TestItemIsKeptWhileResolvingItsIncidentIsRejected(t *testing.T) {
@@ -254,6 +232,9 @@ func TestItemIsKeptWhileResolvingItsIncidentIsRejected(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+	awaitItems(env, "the deletions are noticed", 2, hasDeletedObject)
+	m.Stop()
+	m = startSourcesLater(env, 401*oneDay)
 	env.AwaitCalls(pager, 4)
 	for _, name := range items {
 		env.EventuallyItem(name, "the Cleared notification is dead-lettered", framework.Soon, func(item *v1alpha1.WorkItem) bool {
@@ -319,7 +300,7 @@ func TestSourceWaitsForItsCRD(t *testing.T) {
 			t.Fatal(err)
 		}
 		awaitSource(env, src.Name, "waits again", isWaiting)
-		awaitItems(env, "the item is cancelled", 1, func(item *v1alpha1.WorkItem) bool { return item.Spec.State == v1alpha1.StateCancelled })
+		awaitItems(env, "the item waits for a successor", 1, hasDeletedObject)
 	}
 }
 

@@ -1,0 +1,61 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package datesource
+
+import (
+	"time"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+)
+
+// successorWait is how long the items of a deleted object wait for a successor, which is another object with the same name. Users
+// and controllers often change an object by deleting it and creating it again.
+const successorWait = 2 * time.Minute
+
+// isObjectDeleted reports whether the object that an item tracks is gone, even if o is a successor that has not taken over yet.
+func isObjectDeleted(item *v1alpha1.WorkItem, o *Object) bool {
+	return o.Content == nil || item.Labels[v1alpha1.LabelObjectUID] != o.UID
+}
+
+// readObjectDeletion returns when the source noticed that an item's object was deleted.
+func readObjectDeletion(item *v1alpha1.WorkItem) (at time.Time, isRecorded bool) {
+	at, err := time.Parse(time.RFC3339, item.Annotations[v1alpha1.AnnotationObjectDeletionTime])
+	return at, err == nil
+}
+
+// recordObjectDeletion returns a copy of an item with the time of its object's deletion, so that a restart of the planner neither
+// ends nor extends the wait. If there is nothing to record, it returns the item itself.
+func recordObjectDeletion(item *v1alpha1.WorkItem, o *Object, now time.Time) *v1alpha1.WorkItem {
+	_, isRecorded := readObjectDeletion(item)
+	if isRecorded || !isObjectDeleted(item, o) {
+		return item
+	}
+	recorded := item.DeepCopy()
+	recorded.Annotations[v1alpha1.AnnotationObjectDeletionTime] = now.UTC().Format(time.RFC3339)
+	return recorded
+}
+
+// remainingWait returns how much longer an item waits for a successor to take it over. It is zero if the item does not wait.
+func remainingWait(item *v1alpha1.WorkItem, o *Object, now time.Time) time.Duration {
+	if !isObjectDeleted(item, o) {
+		return 0
+	}
+	deleted, isRecorded := readObjectDeletion(item)
+	if !isRecorded {
+		return successorWait
+	}
+	end := deleted.Add(successorWait)
+	if o.CreationTime.After(deleted) && o.CreationTime.Before(end) {
+		end = o.CreationTime.Add(successorWait) // The successor came in time, but its controller may not have written the date yet.
+	}
+	return max(0, end.Sub(now))
+}
+
+// takeOver returns a copy of an item that tracks the given object.
+func takeOver(item *v1alpha1.WorkItem, o *Object) *v1alpha1.WorkItem {
+	taken := item.DeepCopy()
+	taken.Labels[v1alpha1.LabelObjectUID] = o.UID
+	delete(taken.Annotations, v1alpha1.AnnotationObjectDeletionTime)
+	return taken
+}

@@ -6,6 +6,7 @@ package source
 import (
 	"context"
 
+	"k8s.io/apimachinery/pkg/api/meta"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -35,7 +36,11 @@ func NewCollector(reader client.Reader) metrics.SourceCollector {
 			}
 		}
 		for _, src := range sources.Items {
-			problems[src.Name] = metrics.SourceProblems{FailedObjects: src.Status.Failed, OutdatedItems: src.Status.OutdatedItems}
+			problems[src.Name] = metrics.SourceProblems{
+				FailedObjects:           src.Status.Failed,
+				OutdatedItems:           src.Status.OutdatedItems,
+				HasReplacedCertificates: meta.IsStatusConditionTrue(src.Status.Conditions, v1alpha1.ConditionCertificatesReplaced),
+			}
 		}
 		return problems
 	}

@@ -35,6 +35,8 @@ var (
 // or has an error; an object whose title cannot be evaluated has both an item and an error.
 type objectResult struct {
 	isSelected, hasItem, isOutdated bool
+	// replaced describes the CA certificates that have no item.
+	replaced []string
 	// noDate wraps datesource.ErrNoDate if the object has no date.
 	noDate error
 	err    error
@@ -155,7 +157,10 @@ func (s *objectSync) syncItems(ctx context.Context) error {
 			return err
 		}
 	}
-	s.result.hasItem = s.task != nil
+	if s.task != nil {
+		s.result.hasItem = true
+		s.result.replaced = s.task.Replaced
+	}
 	s.result.isOutdated = steps.IsOutdated
 	if steps.RequeueAfter > 0 {
 		s.requeueWithin(steps.RequeueAfter)

@@ -36,6 +36,7 @@ var problemConditions = []string{
 	v1alpha1.ConditionLimitReached,
 	v1alpha1.ConditionItemsOutdated,
 	v1alpha1.ConditionNamespacesNotFound,
+	v1alpha1.ConditionCertificatesReplaced,
 }
 
 // updateStatus writes the status of a source if it has changed, at a limited rate.

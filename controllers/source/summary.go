@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datesource"
@@ -35,12 +36,14 @@ type summary struct {
 	missingField string
 	// missingNamespaces lists the entries of spec.certificates.namespaces that do not exist.
 	missingNamespaces []string
+	// replaced has the objects that contain each replaced certificate, because a bundle is often copied to every namespace.
+	replaced map[string]sets.Set[string]
 }
 
 func (st *sourceState) summarizeResults(items []v1alpha1.WorkItem) summary {
 	st.mu.Lock()
 	defer st.mu.Unlock()
-	s := summary{pending: len(st.pending)}
+	s := summary{pending: len(st.pending), replaced: map[string]sets.Set[string]{}}
 	for request, result := range st.results {
 		s.addResult(request, result)
 	}
@@ -80,6 +83,12 @@ func (s *summary) addResult(request types.NamespacedName, result objectResult) {
 	if errors.Is(result.noDate, datesource.ErrMissingField) {
 		s.missingField = max(s.missingField, result.noDate.Error()) // The example must not depend on the order of the results.
 	}
+	for _, certificate := range result.replaced {
+		if s.replaced[certificate] == nil {
+			s.replaced[certificate] = sets.New[string]()
+		}
+		s.replaced[certificate].Insert(formatObject(request))
+	}
 	if result.isOutdated {
 		s.outdated = append(s.outdated, formatObject(request))
 	}
@@ -118,7 +127,25 @@ func (s *summary) describeProblems(src *v1alpha1.WorkItemSource) map[string]stri
 	if len(s.missingNamespaces) > 0 {
 		problems[v1alpha1.ConditionNamespacesNotFound] = s.describeMissingNamespaces()
 	}
+	if len(s.replaced) > 0 {
+		problems[v1alpha1.ConditionCertificatesReplaced] = s.describeReplaced()
+	}
 	return problems
+}
+
+// describeReplaced lists all replaced certificates, up to the length limit of a message, because nothing else shows them.
+func (s *summary) describeReplaced() string {
+	var entries []string
+	for _, certificate := range slices.Sorted(maps.Keys(s.replaced)) {
+		objects := sets.List(s.replaced[certificate])
+		entry := certificate + " in " + joinExamples(objects, ", ")
+		if len(objects) > maxNamed {
+			entry += fmt.Sprintf(" and %d more", len(objects)-maxNamed)
+		}
+		entries = append(entries, entry)
+	}
+	return fmt.Sprintf("CA certificates that a later one with the same subject replaces have no item. "+
+		"If one is still in use, copy it to an object of its own. Found %d: %s", len(entries), strings.Join(entries, "; "))
 }
 
 func (s *summary) describeMissingNamespaces() string {

@@ -64,7 +64,7 @@ func TestExpiryOfBundles(t *testing.T) {
 	t.Parallel()
 	cases, key := newBundleCases(t)
 	for name, tc := range cases {
-		expiry, err := certificate.FindExpiry([]byte(tc.data))
+		expiry, err := new(certificate.Reader).FindExpiry([]byte(tc.data))
 		got := expiry.Format("2006")
 		if err != nil {
 			got, _, _ = strings.Cut(err.Error(), ";")
@@ -86,13 +86,13 @@ func FuzzFilter(f *testing.F) {
 	}
 	f.Fuzz(func(t *testing.T, data []byte) {
 		filtered := certificate.Filter(data)
-		if before, after := fmt.Sprint(certificate.FindExpiry(data)), fmt.Sprint(certificate.FindExpiry(filtered)); before != after {
+		if before, after := fmt.Sprint(new(certificate.Reader).FindExpiry(data)), fmt.Sprint(new(certificate.Reader).FindExpiry(filtered)); before != after {
 			t.Errorf("the result changes from %s to %s", before, after)
 		}
 		var bare string
 		for block, rest := pem.Decode(filtered); block != nil; block, rest = pem.Decode(rest) {
 			text := pemtest.EncodeBlock("CERTIFICATE", block.Bytes)
-			if _, err := certificate.FindExpiry([]byte(text)); err == nil || len(block.Bytes) == 0 {
+			if _, err := new(certificate.Reader).FindExpiry([]byte(text)); err == nil || len(block.Bytes) == 0 {
 				bare += text
 			}
 		}

@@ -9,6 +9,8 @@ import (
 	"regexp"
 	"slices"
 	"time"
+
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 )
 
 // maxExpiries limits the dates of one object.
@@ -29,22 +31,42 @@ func IsSameName(a, b string) bool {
 	return numberSuffix.ReplaceAllString(a, "") == numberSuffix.ReplaceAllString(b, "")
 }
 
-// FindExpiry returns the earliest expiry in PEM data. It ignores the old certificate of a CA if the data also has the CA's
-// renewed certificate.
-func FindExpiry(data []byte) (time.Time, error) {
+// Reader finds the expiries in PEM data, and records what it has left out.
+type Reader struct {
+	// Now decides which certificates have expired.
+	Now time.Time
+	// Replaced lists the CA certificates that were left out in favor of a later one.
+	Replaced []Expiry
+	// RecheckTime is when FindExpiry will return another result for the same data. It is zero if that never happens.
+	RecheckTime time.Time
+}
+
+// FindExpiry returns the earliest expiry in PEM data, without the CAs that have been replaced. It also skips an expired CA if a later
+// one has its subject. Such a certificate is often left in a bundle, and would hide the next expiry permanently.
+func (r *Reader) FindExpiry(data []byte) (time.Time, error) {
 	bundle, err := readBundle(data)
 	if err != nil {
 		return time.Time{}, err
 	}
-	current := dropReplaced(bundle, bundle) // This is never empty, because the certificate that expires last has no successor.
-	return slices.MinFunc(current, compareExpiry).expiry, nil
+	used := findIssuers(bundle)
+	current := r.dropReplaced(bundle, bundle, used)
+	slices.SortStableFunc(current, compareExpiry)
+	for hasLaterNamesake(current[0], current, used) { // This ends, because the certificate that expires last has no later one.
+		if !current[0].expiry.Before(r.Now) {
+			r.RecheckTime = apiutil.Earlier(r.RecheckTime, current[0].expiry.Add(time.Second))
+			break
+		}
+		r.addReplaced(current[0])
+		current = current[1:]
+	}
+	return current[0].expiry, nil
 }
 
 // ListExpiries returns the expiries of the leaves in PEM data, followed by those of the CAs that have not been replaced. A leaf is a
 // certificate that is not a CA. Together with an error, it returns the expiries of the certificates that it could read.
-func ListExpiries(data []byte) ([]Expiry, error) {
+func (r *Reader) ListExpiries(data []byte) ([]Expiry, error) {
 	bundle, err := readBundle(data)
-	leaves, cas := splitLeaves(dropReplaced(bundle, bundle))
+	leaves, cas := splitLeaves(r.dropReplaced(bundle, bundle, findIssuers(bundle)))
 	return nameExpiries(leaves, cas), err
 }
 
@@ -54,7 +76,7 @@ func ListExpiries(data []byte) ([]Expiry, error) {
 // The result lists the leaves, which are the server's own certificates, and then the CAs that expire before the last leaf. A CA
 // that expires later is omitted, because the server needs a new chain by then anyway. If some certificates are unreadable, the
 // result has the expiries of the others and comes with an error.
-func ListChainExpiries(chainData, caData []byte) ([]Expiry, error) {
+func (r *Reader) ListChainExpiries(chainData, caData []byte) ([]Expiry, error) {
 	chain, err := readBundle(chainData)
 	if len(chain) == 0 {
 		return nil, err
@@ -70,15 +92,19 @@ func ListChainExpiries(chainData, caData []byte) ([]Expiry, error) {
 		err = fmt.Errorf("only the chain is tracked, not all of its CAs, such as those in ca.crt: %w", caErr)
 	}
 
+	all := slices.Concat(chain, separateCAs)
+	leaves, chainCAs := splitLeaves(chain)
+	lastLeaf := slices.MaxFunc(leaves, compareExpiry) // The chain has a leaf by now.
+	outlastsLeaves := func(ca *summary) bool { return !ca.expiry.Before(lastLeaf.expiry) }
+	chainCAs = slices.DeleteFunc(chainCAs, outlastsLeaves)
+	separateCAs = slices.DeleteFunc(separateCAs, outlastsLeaves)
+
 	// Drop the CAs that were renewed. The server sends only the chain, so a CA in the chain needs its successor in the chain too.
 	// For a CA in caData, the successor can be in either list.
-	leaves, chainCAs := splitLeaves(dropReplaced(chain, chain))
-	separateCAs = dropReplaced(separateCAs, slices.Concat(chain, separateCAs))
-
-	lastLeaf := slices.MaxFunc(leaves, compareExpiry) // The chain has a leaf by now, and dropReplaced keeps every leaf.
-	outlastsLeaves := func(ca *summary) bool { return !ca.expiry.Before(lastLeaf.expiry) }
-	cas := slices.DeleteFunc(slices.Concat(chainCAs, separateCAs), outlastsLeaves)
-	return nameExpiries(leaves, cas), err
+	used := findIssuers(all)
+	chainCAs = r.dropReplaced(chainCAs, chain, used)
+	separateCAs = r.dropReplaced(separateCAs, all, used)
+	return nameExpiries(leaves, slices.Concat(chainCAs, separateCAs)), err
 }
 
 // findEndOfChain returns the server's own certificate: the first certificate that is not the issuer of another one in the chain.
@@ -101,59 +127,6 @@ func findEndOfChain(chain []*summary) *summary {
 func isLeaf(c *summary) bool { return c.isLeaf }
 
 func compareExpiry(a, b *summary) int { return a.expiry.Compare(b.expiry) }
-
-// dropReplaced returns a copy of certificates without the CAs that have a successor in bundle. During the rotation of a CA, the
-// data has both its old and its new certificate, and the expiry of the old certificate does not matter.
-//
-// A successor is a CA with the same subject and CA flag that expires later. If the old CA's key has signed another certificate in
-// bundle, the successor must also have the same key.
-func dropReplaced(certificates, bundle []*summary) []*summary {
-	// Record the latest expiry of each CA twice: once among all its certificates, and once among those with the same key.
-	type identity struct {
-		subject, keyID string
-		hasCAFlag      bool
-	}
-	const anyKey = ""
-	latestExpiry := map[identity]time.Time{}
-	for _, c := range bundle {
-		if c.isLeaf || c.subject == "" {
-			continue // Only a CA with a subject can be a successor.
-		}
-		withAnyKey := identity{subject: c.subject, keyID: anyKey, hasCAFlag: c.hasCAFlag}
-		withSameKey := identity{subject: c.subject, keyID: c.keyID, hasCAFlag: c.hasCAFlag}
-		for _, id := range []identity{withAnyKey, withSameKey} {
-			if c.expiry.After(latestExpiry[id]) {
-				latestExpiry[id] = c.expiry
-			}
-		}
-	}
-
-	isIssuingKey := findIssuingKeys(bundle)
-	isReplaced := func(c *summary) bool {
-		if c.isLeaf || c.hasNamesakeIssuer {
-			return false // This may be a server's certificate, which stays in use even if a later certificate has the same subject.
-		}
-		requiredKey := anyKey
-		if isIssuingKey[c.keyID] {
-			requiredKey = c.keyID // A successor with another key could not verify the certificates that c has signed.
-		}
-		successor := identity{subject: c.subject, keyID: requiredKey, hasCAFlag: c.hasCAFlag}
-		return latestExpiry[successor].After(c.expiry)
-	}
-	return slices.DeleteFunc(slices.Clone(certificates), isReplaced)
-}
-
-// findIssuingKeys returns the IDs of the keys that have signed a certificate in the bundle. Self-signed certificates do not
-// count.
-func findIssuingKeys(bundle []*summary) map[string]bool {
-	keyIDs := map[string]bool{}
-	for _, c := range bundle {
-		if c.issuerKeyID != "" && c.issuerKeyID != c.keyID {
-			keyIDs[c.issuerKeyID] = true
-		}
-	}
-	return keyIDs
-}
 
 // splitLeaves divides certificates into the leaves and the CAs.
 func splitLeaves(certificates []*summary) (leaves, cas []*summary) {
@@ -184,10 +157,7 @@ func nameExpiries(leaves, cas []*summary) []Expiry {
 		if slices.ContainsFunc(expiries, func(e Expiry) bool { return e.Time.Equal(c.expiry) }) {
 			continue
 		}
-		name := "certificate " + c.name
-		if !c.isLeaf {
-			name = "CA " + name
-		}
+		name := c.describe()
 		countByName[name]++
 		if countByName[name] > 1 {
 			name += fmt.Sprintf(" (%d)", countByName[name])

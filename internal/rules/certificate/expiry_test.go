@@ -69,12 +69,12 @@ func TestChainsListTheLeafAndEachEarlierCA(t *testing.T) {
 		"corrupt intermediate":        {append(joinPEM(leaf), joinPEM(root)[:200]...), nil, "shop 2030, certificate 2 in the data is corrupt"},
 		"reversed and marked as a CA": {joinPEM(old, issue(t, "CA shop", 2030, old)), nil, "shop 2030, CA root 2028"},
 	} {
-		if got := describeExpiries(certificate.ListChainExpiries(tc.chain, tc.cas)); got != tc.want {
+		if got := describeExpiries(new(certificate.Reader).ListChainExpiries(tc.chain, tc.cas)); got != tc.want {
 			t.Errorf("%s: got %q, want %q", name, got, tc.want)
 		}
 	}
 	bundle := joinPEM(root, issue(t, "CA gone", 2020, nil), old, issue(t, "pinned", 2021, root))
-	if got := describeExpiries(certificate.ListExpiries(bundle)); got != "pinned 2021, CA gone 2020, CA root 2040" {
+	if got := describeExpiries(new(certificate.Reader).ListExpiries(bundle)); got != "pinned 2021, CA gone 2020, CA root 2040" {
 		t.Errorf("a bundle with expired certificates: got %q", got)
 	}
 }
@@ -86,7 +86,7 @@ func TestEarliestExpiryIsNotHiddenByTheSameSubject(t *testing.T) {
 	for _, data := range [][]byte{
 		joinPEM(leaf, ca), joinPEM(ca, leaf), joinPEM(leaf, issue(t, "shop", 2028, ca)), joinPEM(issue(t, "CA shop", 2027, ca), ca),
 	} {
-		if got, err := certificate.FindExpiry(data); err != nil || got.Year() != 2027 {
+		if got, err := new(certificate.Reader).FindExpiry(data); err != nil || got.Year() != 2027 {
 			t.Errorf("got %s and %v, want 2027", got, err)
 		}
 	}

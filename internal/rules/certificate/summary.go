@@ -9,6 +9,7 @@ import (
 	"crypto/x509/pkix"
 	"encoding/asn1"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
@@ -16,8 +17,11 @@ import (
 
 // summary is what decides whether a certificate's expiry matters, and how a message names it.
 type summary struct {
-	name   string
-	expiry time.Time
+	name          string
+	start, expiry time.Time
+	// alternativeNames has the subject alternative names in a form that can be compared.
+	alternativeNames string
+	publicKey        string
 	// subject is empty if the certificate has only alternative names.
 	subject, issuer string
 	// keyID and issuerKeyID are empty if the certificate lacks these extensions.
@@ -92,6 +96,9 @@ func summarize(c *certificate) *summary {
 	isSignedByOtherKey := len(ext.issuerKeyID) > 0 && !bytes.Equal(ext.issuerKeyID, ext.keyID)
 	return &summary{
 		name:              apiutil.Shorten(findName(c, ext.alternativeNames), maxNameLength),
+		alternativeNames:  joinNames(ext.alternativeNames),
+		publicKey:         string(c.Body.PublicKey.Bytes),
+		start:             c.Body.Validity.NotBefore.UTC(),
 		expiry:            c.Body.Validity.NotAfter.UTC(),
 		subject:           string(c.Body.Subject.Bytes),
 		issuer:            string(c.Body.Issuer.Bytes),
@@ -101,6 +108,24 @@ func summarize(c *certificate) *summary {
 		isLeaf:            !ext.isCA && !isOldRoot,
 		hasNamesakeIssuer: isSelfIssued && isSignedByOtherKey,
 	}
+}
+
+// joinNames returns the same text for the same names in any order.
+func joinNames(names []asn1.RawValue) string {
+	encoded := make([]string, len(names))
+	for i, name := range names {
+		encoded[i] = string(name.FullBytes) // This includes the length, so the names need no separator.
+	}
+	slices.Sort(encoded)
+	return strings.Join(encoded, "")
+}
+
+// describe returns a phrase such as "certificate shop.example.com" or "CA certificate Example Root".
+func (c *summary) describe() string {
+	if c.isLeaf {
+		return "certificate " + c.name
+	}
+	return "CA certificate " + c.name
 }
 
 // findName returns the name by which a message refers to a certificate: the common name, or else an alternative name or the

@@ -6,9 +6,9 @@ package datesource
 import (
 	"encoding/base64"
 	"errors"
-	"reflect"
 
 	"cel.dev/cel-go/cel"
+	celast "cel.dev/cel-go/common/ast"
 	"cel.dev/cel-go/common/types"
 	"cel.dev/cel-go/common/types/ref"
 
@@ -25,46 +25,56 @@ const (
 	bytesPerCostUnit = 10
 )
 
+// readerVariable holds the certificate.Reader of an evaluation. No expression can name it, because it is not a valid identifier.
+const readerVariable = "@reader"
+
+var (
+	readerType   = cel.OpaqueType("reader")
+	expiriesType = cel.OpaqueType("expiries")
+)
+
+// declareReaderMacros adds readerVariable as the first argument to each call of a certificate function, because a CEL function
+// cannot read variables.
+func declareReaderMacros() cel.EnvOption {
+	var macros []cel.Macro
+	for _, function := range []string{expiryFunction, expiriesFunction} {
+		expand := func(factory cel.MacroExprFactory, _ celast.Expr, args []celast.Expr) (celast.Expr, *cel.Error) {
+			args = append([]celast.Expr{factory.NewIdent(readerVariable)}, args...)
+			return factory.NewCall(function, args...), nil
+		}
+		macros = append(macros, cel.GlobalVarArgMacro(function, expand))
+	}
+	return cel.Macros(macros...)
+}
+
 // declareExpiryFunction declares certificateExpiry(data). The data can be an optional, as in object.data[?'ca.crt'].
 func declareExpiryFunction() cel.EnvOption {
+	binding := cel.BinaryBinding(evaluateExpiry)
 	return cel.Function(expiryFunction,
-		cel.Overload("certificate_expiry_string", []*cel.Type{cel.StringType}, cel.TimestampType, cel.UnaryBinding(evaluateExpiry)),
-		cel.Overload("certificate_expiry_optional", []*cel.Type{cel.OptionalType(cel.StringType)}, cel.TimestampType,
-			cel.UnaryBinding(evaluateExpiry)))
+		cel.Overload("certificate_expiry_string", []*cel.Type{readerType, cel.StringType}, cel.TimestampType, binding),
+		cel.Overload("certificate_expiry_optional", []*cel.Type{readerType, cel.OptionalType(cel.StringType)}, cel.TimestampType, binding))
 }
 
 // declareExpiriesFunction declares certificateExpiries(data) and certificateExpiries(chain, cas).
 func declareExpiriesFunction() cel.EnvOption {
+	binding := cel.FunctionBinding(func(args ...ref.Val) ref.Val { return evaluateExpiries(args[0], args[1:]) })
 	// The result is dyn, so that a conditional can return null instead.
 	return cel.Function(expiriesFunction,
-		cel.Overload("certificate_expiries_bundle", []*cel.Type{cel.DynType}, cel.DynType, cel.FunctionBinding(evaluateExpiries)),
-		cel.Overload("certificate_expiries_chain", []*cel.Type{cel.DynType, cel.DynType}, cel.DynType,
-			cel.FunctionBinding(evaluateExpiries)))
+		cel.Overload("certificate_expiries_bundle", []*cel.Type{readerType, cel.DynType}, cel.DynType, binding),
+		cel.Overload("certificate_expiries_chain", []*cel.Type{readerType, cel.DynType, cel.DynType}, cel.DynType, binding))
 }
 
-// expiries is the result of certificateExpiries. It is opaque: an expression can only return it.
+// expiries is the result of certificateExpiries. An expression can only return it.
 type expiries struct {
 	list []certificate.Expiry
 	// err is set if some certificates are missing from the list.
 	err error
 }
 
-var expiriesType = cel.OpaqueType("expiries")
-
-// ConvertToNative implements ref.Val.
-func (e *expiries) ConvertToNative(reflect.Type) (any, error) { return nil, errors.ErrUnsupported }
-
-// ConvertToType implements ref.Val.
-func (e *expiries) ConvertToType(ref.Type) ref.Val { return types.NoSuchOverloadErr() }
-
-// Equal implements ref.Val.
-func (e *expiries) Equal(other ref.Val) ref.Val { return types.Bool(other == e) }
-
-// Type implements ref.Val.
-func (e *expiries) Type() ref.Type { return expiriesType }
-
-// Value implements ref.Val. CEL measures the result, so it must not be a ref.Val again.
-func (e *expiries) Value() any { return e.list }
+// unwrapReader returns the value of readerVariable. CEL checks argument types before a call.
+func unwrapReader(value ref.Val) *certificate.Reader {
+	return value.(*opaque[*certificate.Reader]).value
+}
 
 // unwrapText returns the string in an argument, which may be wrapped in an optional. ok is false if the optional is empty, or the
 // argument is not a string.
@@ -96,12 +106,12 @@ var errMissingKey = errors.New("the key is missing from the data; add it or fix 
 	"which the ca-bundles preset takes from the value of the label workitem.dev/ca-bundle")
 
 // evaluateExpiry implements certificateExpiry.
-func evaluateExpiry(value ref.Val) ref.Val {
+func evaluateExpiry(reader, value ref.Val) ref.Val {
 	data, err := decodeBundle(value)
 	if err != nil {
 		return types.WrapErr(err)
 	}
-	expiry, err := certificate.FindExpiry(data)
+	expiry, err := unwrapReader(reader).FindExpiry(data)
 	if err != nil {
 		return types.WrapErr(err)
 	}
@@ -111,25 +121,25 @@ func evaluateExpiry(value ref.Val) ref.Val {
 // evaluateExpiries implements certificateExpiries(data) and certificateExpiries(chain, cas). The call fails if no certificate is
 // readable. If a corrupt certificate follows readable ones, the call succeeds and the result carries the error, so that the
 // readable certificates still get their items.
-func evaluateExpiries(args ...ref.Val) ref.Val {
+func evaluateExpiries(reader ref.Val, args []ref.Val) ref.Val {
 	data, err := decodeBundle(args[0])
 	if err != nil {
 		return types.WrapErr(err)
 	}
 	var result expiries
 	if len(args) == 1 {
-		result.list, result.err = certificate.ListExpiries(data)
+		result.list, result.err = unwrapReader(reader).ListExpiries(data)
 	} else {
 		cas, err := decodeBundle(args[1])
 		if err != nil && !errors.Is(err, errMissingKey) { // The CAs are optional: not every Secret has ca.crt.
 			return types.WrapErr(err)
 		}
-		result.list, result.err = certificate.ListChainExpiries(data, cas)
+		result.list, result.err = unwrapReader(reader).ListChainExpiries(data, cas)
 	}
 	if len(result.list) == 0 {
 		return types.WrapErr(result.err)
 	}
-	return &result
+	return &opaque[expiries]{celType: expiriesType, value: result}
 }
 
 // expiryCost charges the functions by the size of their arguments, so that a loop cannot parse a large bundle thousands of times.

@@ -6,6 +6,7 @@ package datesource_test
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -147,5 +148,39 @@ func TestDateHashWithoutCertificatesIsStable(t *testing.T) {
 	item := newItem(t, mustCompile(t, newSource("object.status.notAfter")), march)
 	if got := item.Annotations[v1alpha1.AnnotationLastApplied]; !strings.Contains(got, `"dateExpression":"a44eaa1eee7a"`) {
 		t.Errorf("got %s", got)
+	}
+}
+
+func TestExpiredNamesakeDoesNotHideTheNextExpiry(t *testing.T) {
+	t.Parallel()
+	const day = 24 * time.Hour
+	var bundle string
+	for server, days := range map[string]int{"gone": -100, "ldap": 5, "db": 400} {
+		bundle += pemtest.IssueWithOpenSSL(t, pemtest.Request{
+			CommonName: "Example", IsCA: true, Expiry: deletionTime.AddDate(0, 0, days), Extensions: "subjectAltName = DNS:" + server,
+		}).Certificate
+	}
+	for _, lead := range []time.Duration{0, 30 * day} {
+		s := mustCompile(t, newSource(fmt.Sprintf("certificateExpiry(object.ca) - duration('%s')", lead)))
+		object := &datesource.Object{Name: "web", Content: map[string]any{"ca": bundle}}
+		object.SetItems(nil, nil, deletionTime)
+		task, err := s.Evaluate(object)
+		if err != nil || task.Due.Sub(deletionTime) != 5*day-lead {
+			t.Fatalf("got %+v and %v, want the expiry in five days", task, err)
+		}
+		if want := []string{"CA certificate Example (expiry 2026-09-23)"}; !slices.Equal(task.Replaced, want) {
+			t.Errorf("got the replaced certificates %q, want %q", task.Replaced, want)
+		}
+		item := s.NewItem(object, task, "shop", func(string) bool { return false })
+		if steps := syncItem(s, object, item, 6*day); len(steps.Change) > 0 {
+			t.Errorf("the overdue item moved to %s", item.Spec.DueTime)
+		}
+
+		item.Spec.State = v1alpha1.StateCancelled
+		wait := syncItem(s, object, item, 0).RequeueAfter
+		created := syncItem(s, object, item, wait).Create
+		if len(created) != 1 || created[0].Due.Sub(deletionTime) != 400*day-lead {
+			t.Errorf("got the tasks %+v after %s, want one for the next expiry", created, wait)
+		}
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"errors"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/certificate"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 )
 
@@ -36,7 +37,7 @@ func (s *Source) CheckEdit(items []*v1alpha1.WorkItem, objectOf func(*v1alpha1.W
 		}
 		// The expression may read item.reconcileTime. Any time will do, because only the presence of a date matters here.
 		object.SetItems([]*v1alpha1.WorkItem{item}, nil, item.CreationTimestamp.Time)
-		tasks, err := s.date.evaluateDates(object, s.zone)
+		tasks, err := s.date.evaluateDates(object, &certificate.Reader{}, s.zone)
 		if len(tasks) > 0 {
 			return nil
 		}

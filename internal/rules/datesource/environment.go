@@ -36,6 +36,8 @@ var environment = sync.OnceValues(func() (*cel.Env, error) {
 		cel.Variable("item", cel.DynType),
 		cel.Variable("otherSources", cel.ListType(cel.StringType)),
 		cel.Variable("certificate", cel.StringType),
+		cel.Variable(readerVariable, readerType),
+		declareReaderMacros(),
 		declareExpiryFunction(),
 		declareExpiriesFunction(),
 		ext.Bindings(),

@@ -11,6 +11,8 @@ import (
 	"time"
 	"unicode"
 	"unicode/utf8"
+
+	"github.com/workitem-operator/workitem-operator/internal/rules/certificate"
 )
 
 // Task holds the values derived from an object for its item.
@@ -21,6 +23,8 @@ type Task struct {
 	Due time.Time
 	// Title, Description and Assignee are the item's fields, sanitized to fit the API's limits.
 	Title, Description, Assignee string
+	// Replaced describes the object's CA certificates that get no item, because a later one replaces them.
+	Replaced []string
 
 	// textErrors has an entry for each text expression of the source, by field path: nil, ErrMissingField or another error.
 	textErrors map[string]error
@@ -29,6 +33,8 @@ type Task struct {
 	others      []*Task
 	// isIncomplete is set if an error hides some of the dates, whose items must then stay as they are.
 	isIncomplete bool
+	// recheckTime is when the unchanged object may have another date, or zero.
+	recheckTime time.Time
 }
 
 // ErrNoDate means that an object has no date.
@@ -45,7 +51,8 @@ var ErrMissingField = fmt.Errorf("%w because of a missing field", ErrNoDate)
 // if one of several certificates is corrupt, or if titleExpression failed. The task is then still usable. Of several errors, only
 // the last is returned.
 func (s *Source) Evaluate(o *Object) (*Task, error) {
-	candidates, dateErr := s.date.evaluateDates(o, s.zone)
+	reader := &certificate.Reader{Now: s.chooseReadingTime(o)}
+	candidates, dateErr := s.date.evaluateDates(o, reader, s.zone)
 	var lastErr error
 	if dateErr != nil {
 		lastErr = fieldError("dueTimeExpression", dateErr)
@@ -57,7 +64,7 @@ func (s *Source) Evaluate(o *Object) (*Task, error) {
 			lastErr = fmt.Errorf("dueTimeExpression: the date %s is not between 1970 and 9999", task.Date)
 			continue
 		}
-		if err := s.evaluateTexts(o, task); err != nil {
+		if err := s.evaluateTexts(o, &certificate.Reader{Now: reader.Now}, task); err != nil {
 			lastErr = err
 		}
 		tasks = append(tasks, task)
@@ -68,20 +75,42 @@ func (s *Source) Evaluate(o *Object) (*Task, error) {
 	first := tasks[0]
 	first.others = tasks[1:]
 	first.isIncomplete = dateErr != nil
+	first.recheckTime = reader.RecheckTime
+	for _, replaced := range reader.Replaced {
+		name := sanitizeText(replaced.Name, maxTitle, singleLine)
+		first.Replaced = append(first.Replaced, fmt.Sprintf("%s (expiry %s)", name, replaced.Time.Format(time.DateOnly)))
+	}
 	return first, lastErr
+}
+
+// chooseReadingTime returns the time at which certificateExpiry reads an object's certificates. That function skips some expired
+// CAs, so the time stands still at the date of an open item. Otherwise the item would move on just when it becomes overdue.
+func (s *Source) chooseReadingTime(o *Object) time.Time {
+	date, err := parseDate(o.openDate, s.zone)
+	if err != nil || date.at.After(o.now) {
+		return o.now
+	}
+	if !s.date.hasCall(expiryFunction) {
+		return o.now
+	}
+	tasks, err := s.date.evaluateDates(o, &certificate.Reader{Now: date.at}, s.zone)
+	if err != nil || tasks[0].Date.String() != o.openDate {
+		return o.now // The item's certificate was removed.
+	}
+	return date.at
 }
 
 // evaluateTexts sets the title, description and assignee of a task. Each field gets the result of its expression. If the
 // expression is unset, fails or returns no text, the field gets the template's value. The API requires a title, so a title that is
 // still blank gets a default. The error names the expressions that failed.
-func (s *Source) evaluateTexts(o *Object, task *Task) error {
+func (s *Source) evaluateTexts(o *Object, reader *certificate.Reader, task *Task) error {
 	task.textErrors = map[string]error{}
 	var failures []error
 	evaluateField := func(path string, e *expression, limit int, isMultiline bool) string {
 		if e == nil {
 			return ""
 		}
-		text, err := e.evaluateText(o, task.certificate)
+		text, err := e.evaluateText(o, reader, task.certificate)
 		task.textErrors[path] = err
 		if isFailure(err) {
 			expressionName := strings.TrimPrefix(path, "spec/") + "Expression"

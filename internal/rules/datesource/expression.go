@@ -14,6 +14,7 @@ import (
 	"cel.dev/cel-go/common/types"
 	"cel.dev/cel-go/common/types/ref"
 
+	"github.com/workitem-operator/workitem-operator/internal/rules/certificate"
 	celrules "github.com/workitem-operator/workitem-operator/internal/rules/expression"
 )
 
@@ -78,6 +79,8 @@ func rewriteNamespaceVariable(source string) string {
 var compileHints = []celrules.Hint{
 	{Substring: "undeclared reference", Suggestion: "the variables are object and namespace, plus item, otherSources and " +
 		"certificate, and strings must be quoted, as in 'Renew ' + object.metadata.name"},
+	{Substring: "overload for 'certificateExpir", Suggestion: "use certificateExpiry(data), certificateExpiries(data) or " +
+		"certificateExpiries(chain, cas) with strings; the argument reader is added automatically"},
 	{Substring: "token recognition error", Suggestion: "strings must be quoted and end on the same line"},
 	{Substring: "Syntax error", Suggestion: "strings must be quoted, as in 'Renew ' + object.metadata.name"},
 }
@@ -136,18 +139,19 @@ func newTypeError(want resultType, actual string) error {
 
 // evaluate runs the expression for an object, and unwraps an optional result. It returns ErrMissingField if the expression reads
 // a field that does not exist. certificateName is the value of the variable certificate, or empty if there is none.
-func (e *expression) evaluate(o *Object, certificateName string) (ref.Val, error) {
-	var certificate ref.Val = types.String(certificateName)
+func (e *expression) evaluate(o *Object, reader *certificate.Reader, certificateName string) (ref.Val, error) {
+	var name ref.Val = types.String(certificateName)
 	if certificateName == "" {
 		// In CEL, an error can be the value of a variable. Only an expression that reads the variable then fails.
-		certificate = types.NewErr("the variable certificate is set only if dueTimeExpression returns the result of certificateExpiries")
+		name = types.NewErr("the variable certificate is set only if dueTimeExpression returns the result of certificateExpiries")
 	}
 	result, _, err := e.program.Eval(map[string]any{
 		"object":          o.Content,
 		namespaceVariable: o.Namespace,
 		"item":            o.item,
 		"otherSources":    o.otherSources,
-		"certificate":     certificate,
+		"certificate":     name,
+		readerVariable:    &opaque[*certificate.Reader]{celType: readerType, value: reader},
 	})
 	if err != nil {
 		if strings.HasPrefix(err.Error(), "no such key") {
@@ -169,8 +173,8 @@ func (e *expression) evaluate(o *Object, certificateName string) (ref.Val, error
 // yields several dates. Each task has only its date and certificate name; Evaluate fills in the rest.
 //
 // If some certificates are unreadable, evaluateDates returns the tasks of the readable certificates together with an error.
-func (e *expression) evaluateDates(o *Object, zone *time.Location) (tasks []*Task, err error) {
-	result, err := e.evaluate(o, "")
+func (e *expression) evaluateDates(o *Object, reader *certificate.Reader, zone *time.Location) (tasks []*Task, err error) {
+	result, err := e.evaluate(o, reader, "")
 	if err != nil {
 		return nil, err
 	}
@@ -185,19 +189,20 @@ func (e *expression) evaluateDates(o *Object, zone *time.Location) (tasks []*Tas
 			return nil, err
 		}
 		return []*Task{{Date: date}}, nil
-	case *expiries:
-		for _, expiry := range value.list {
+	case *opaque[expiries]:
+		found := value.value
+		for _, expiry := range found.list {
 			name := sanitizeText(expiry.Name, maxTitle, singleLine)
 			tasks = append(tasks, &Task{Date: newInstantDate(expiry.Time), certificate: name})
 		}
-		return tasks, value.err
+		return tasks, found.err
 	}
 	return nil, newTypeError(resultDate, result.Type().TypeName())
 }
 
 // evaluateText runs the expression for a title, a description or an assignee. It returns "" if the result is null.
-func (e *expression) evaluateText(o *Object, certificateName string) (string, error) {
-	result, err := e.evaluate(o, certificateName)
+func (e *expression) evaluateText(o *Object, reader *certificate.Reader, certificateName string) (string, error) {
+	result, err := e.evaluate(o, reader, certificateName)
 	if err != nil {
 		return "", err
 	}

@@ -56,6 +56,7 @@ func (s *Source) PlanSteps(o *Object, task *Task, items []*v1alpha1.WorkItem, no
 		var untilNextTask time.Duration
 		tasks, untilNextTask = selectTasks(append([]*Task{task}, task.others...), usable, now)
 		steps.requeueWithin(untilNextTask)
+		steps.requeueWithin(task.recheckTime.Sub(now))
 	}
 	itemsByTask, unassigned := assignItems(tasks, usable)
 	for _, t := range tasks {

@@ -124,6 +124,9 @@ type Object struct {
 	// item and otherSources are the variables that SetItems sets.
 	item         map[string]any
 	otherSources []string
+	// now is the time of the reconcile, and openDate the date of the open item, if there is one. SetItems sets them too.
+	now      time.Time
+	openDate string
 }
 
 // Selects reports whether an object matches the source's selector and namespaceSelector.

@@ -20,8 +20,13 @@ import (
 func (o *Object) SetItems(ownItems, otherItems []*v1alpha1.WorkItem, now time.Time) {
 	o.item = nil
 	o.otherSources = nil
+	o.now = now
+	o.openDate = ""
 	if item := o.findLatestItem(ownItems, now); item != nil {
 		o.item = map[string]any{"date": getItemDate(item), "reconcileTime": now}
+		if isActive(item) {
+			o.openDate = getItemDate(item)
+		}
 	}
 	for _, item := range otherItems {
 		if o.hasItem(item, now) {

@@ -60,6 +60,8 @@ func (p PlannerCollector) Collect(ch chan<- prometheus.Metric) {
 type SourceProblems struct {
 	// FailedObjects and OutdatedItems come from its status. OrphanedItems are open items that outlived it.
 	FailedObjects, OutdatedItems, OrphanedItems int32
+	// HasReplacedCertificates is its condition CertificatesReplaced.
+	HasReplacedCertificates bool
 }
 
 // SourceCollector is a collector that counts the problems of each source, by name, at every scrape.
@@ -70,6 +72,8 @@ var (
 		"Number of objects whose WorkItem the source could not create or update.", []string{"source"}, nil)
 	outdatedItemsDesc = prometheus.NewDesc("workitem_source_outdated_items",
 		"Number of open WorkItems that have values from an earlier template of the source.", []string{"source"}, nil)
+	certificatesReplacedDesc = prometheus.NewDesc("workitem_source_certificates_replaced",
+		"1 while a CA certificate of the source has no WorkItem because a later one replaces it.", []string{"source"}, nil)
 	orphanedItemsDesc = prometheus.NewDesc("workitem_source_orphaned_items",
 		"Number of open WorkItems that are no longer updated because the source does not exist.", []string{"source"}, nil)
 )
@@ -79,6 +83,7 @@ func (SourceCollector) Describe(ch chan<- *prometheus.Desc) {
 	ch <- failedObjectsDesc
 	ch <- outdatedItemsDesc
 	ch <- orphanedItemsDesc
+	ch <- certificatesReplacedDesc
 }
 
 // Collect implements prometheus.Collector.
@@ -87,5 +92,8 @@ func (s SourceCollector) Collect(ch chan<- prometheus.Metric) {
 		ch <- prometheus.MustNewConstMetric(failedObjectsDesc, prometheus.GaugeValue, float64(n.FailedObjects), source)
 		ch <- prometheus.MustNewConstMetric(outdatedItemsDesc, prometheus.GaugeValue, float64(n.OutdatedItems), source)
 		ch <- prometheus.MustNewConstMetric(orphanedItemsDesc, prometheus.GaugeValue, float64(n.OrphanedItems), source)
+		if n.HasReplacedCertificates {
+			ch <- prometheus.MustNewConstMetric(certificatesReplacedDesc, prometheus.GaugeValue, 1, source)
+		}
 	}
 }

@@ -25,6 +25,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/controllers/source"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 	"github.com/workitem-operator/workitem-operator/test/util/launch"
@@ -348,6 +349,13 @@ func TestCABundlePresetFollowsARotation(t *testing.T) {
 	env.EventuallyItem(item.Name, "is open until the new CA expires", framework.Soon, func(it *v1alpha1.WorkItem) bool {
 		return isDueAt(never)(it) && it.Status.ObservedGeneration == it.Generation && it.Status.Phase == v1alpha1.PhaseOpen
 	})
+	awaitSource(env, name, "reports the replaced certificate", func(s *v1alpha1.WorkItemSource) bool {
+		want := "root (expiry " + day(200).Format(time.DateOnly) + ") in " + env.Namespace + "/trusted"
+		return strings.Contains(findCondition(s, v1alpha1.ConditionCertificatesReplaced).Message, want)
+	})
+	if problems := source.NewCollector(env.Client)()[name]; !problems.HasReplacedCertificates {
+		t.Errorf("got the metrics %+v, want a replaced certificate", problems)
+	}
 }
 
 func TestItemsSurviveAWrongNamespace(t *testing.T) {
@@ -355,7 +363,7 @@ func TestItemsSurviveAWrongNamespace(t *testing.T) {
 	certificate, key := pemtest.NewCertificate(t, "shop", day(40))
 	applyTLSSecret(env, "web", certificate, key, nil)
 	env.StartManager()
-	startSources(env)
+	planner := startSources(env)
 	itemsIn := func(namespace string) func(*v1alpha1.WorkItemSourceSpec) {
 		return func(s *v1alpha1.WorkItemSourceSpec) {
 			s.Resource, s.DueTimeExpression, s.ItemNamespace = v1alpha1.SourceResource{Resource: "namespaces"}, "'2099-01-01'", namespace
@@ -366,6 +374,11 @@ func TestItemsSurviveAWrongNamespace(t *testing.T) {
 
 	editSource(env, secrets.Name, tlsSecretSpec(other.Namespace))
 	editSource(env, reviews.Name, itemsIn(other.Namespace))
+	awaitItems(env, "the objects are missing", 2, func(it *v1alpha1.WorkItem) bool {
+		return hasDeletedObject(it) || isCancelled(it)
+	})
+	planner.Stop()
+	startSourcesLater(env, time.Hour)
 	awaitItems(env, "the items are withdrawn", 2, func(it *v1alpha1.WorkItem) bool { return it.Status.Phase == v1alpha1.PhaseCancelled })
 
 	editSource(env, secrets.Name, tlsSecretSpec(env.Namespace))

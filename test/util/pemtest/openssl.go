@@ -5,6 +5,7 @@ package pemtest
 
 import (
 	"cmp"
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -19,6 +20,10 @@ type Request struct {
 	CommonName string
 	Expiry     time.Time
 	IsCA       bool
+	// Start defaults to the year 2000.
+	Start time.Time
+	// Extensions are lines of an OpenSSL configuration that add to the defaults or override them.
+	Extensions string
 	// Issuer is nil for a self-signed certificate.
 	Issuer *Issued
 	// Key is an existing key, as for a cross-signed certificate. By default, a new one is generated.
@@ -42,12 +47,7 @@ default_md = sha256
 policy = policy
 [policy]
 commonName = supplied
-[leaf]
-basicConstraints = CA:FALSE
-subjectKeyIdentifier = hash
-authorityKeyIdentifier = keyid
-[authority]
-basicConstraints = critical,CA:TRUE
+[extensions]
 subjectKeyIdentifier = hash
 authorityKeyIdentifier = keyid
 `
@@ -79,7 +79,8 @@ func IssueWithOpenSSL(t *testing.T, r Request) *Issued {
 	}
 	write("index", "")
 	write("serial", "1000\n")
-	config := write("config", opensslConfig)
+	config := write("config", fmt.Sprintf("%sbasicConstraints = CA:%t\n%s\n", opensslConfig, r.IsCA, r.Extensions))
+	start := cmp.Or(r.Start, time.Date(2000, 1, 1, 0, 0, 0, 0, time.UTC))
 	key := cmp.Or(r.Key, run("genpkey", "-algorithm", "EC", "-pkeyopt", "ec_paramgen_curve:P-256"))
 	request := write("request", run("req", "-new", "-config", config, "-key", write("key", key), "-subj", "/CN="+r.CommonName))
 	signer := []string{"-selfsign", "-keyfile", "key"}
@@ -87,7 +88,7 @@ func IssueWithOpenSSL(t *testing.T, r Request) *Issued {
 		signer = []string{"-cert", write("issuer", r.Issuer.Certificate), "-keyfile", write("issuer-key", r.Issuer.Key)}
 	}
 	return &Issued{Key: key, Certificate: run(append([]string{
-		"ca", "-batch", "-notext", "-config", config, "-in", request, "-extensions", map[bool]string{false: "leaf", true: "authority"}[r.IsCA],
-		"-startdate", "20000101000000Z", "-enddate", r.Expiry.UTC().Format("20060102150405Z"),
+		"ca", "-batch", "-notext", "-config", config, "-in", request, "-extensions", "extensions",
+		"-startdate", start.UTC().Format("20060102150405Z"), "-enddate", r.Expiry.UTC().Format("20060102150405Z"),
 	}, signer...)...)}
 }

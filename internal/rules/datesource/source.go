@@ -4,6 +4,7 @@
 package datesource
 
 import (
+	"errors"
 	"fmt"
 	"time"
 
@@ -53,6 +54,11 @@ func Compile(src *v1alpha1.WorkItemSource) (*Source, error) {
 	s.date, err = compileField(spec, spec.DueTimeExpression, resultDate)
 	if err != nil {
 		return nil, fmt.Errorf("spec.dueTimeExpression: %w", err)
+	}
+	for _, invalid := range s.date.listInvalidDurations() {
+		if !invalid.isConditional { // No object can get a date.
+			return nil, errors.New("spec.dueTimeExpression: " + invalid.message)
+		}
 	}
 	s.title, err = compileField(spec, spec.TitleExpression, resultText)
 	if err != nil {

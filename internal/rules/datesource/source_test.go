@@ -126,7 +126,9 @@ func TestEvaluationErrorsAreReported(t *testing.T) {
 		"'01/03/2027'":            "day and month are ambiguous; write the year first: 2027-03-01 or 2027-01-03",
 		"object.spec.replicas":    "dueTimeExpression: the expression returns int, but must return a timestamp",
 		"object.spec.dnsNames[1]": "dueTimeExpression: line 1, column 21: index out of bounds",
-		"'1969-12-31'":            "is not between 1970 and 9999",
+		"timestamp(object.status.notAfter) + duration(object.status.odd)": "the largest unit of a duration is h",
+		"timestamp(object.status.odd)":                                    "append the time",
+		"'1969-12-31'":                                                    "is not between 1970 and 9999",
 	} {
 		task, err := mustCompile(t, newSource(expression)).Evaluate(newCertificate())
 		if task != nil || err == nil || errors.Is(err, datesource.ErrNoDate) || !strings.Contains(err.Error(), want) {

@@ -18,6 +18,9 @@ import (
 
 const unclosedQuoteHint = `close the string with a matching quote on the same line; use \n for a line break`
 
+// DurationHint is the fix for a string that CEL cannot convert to a duration.
+const DurationHint = "the largest unit of a duration is h, so write 365 days as duration('8760h')"
+
 // Hint maps a CEL error message to a suggested fix.
 type Hint struct {
 	// Substring is a substring of the CEL error message.
@@ -39,6 +42,8 @@ var commonHints = []Hint{
 	{"index out of bounds", "check size() first, as in parts.size() > 1 ? parts[1] : ''"},
 	{"index out of range", "check size() first, as in text.size() > 80 ? text.substring(0, 80) : text"},
 	{"no such key", "check for the key first, as in 'key' in map"},
+	{"from 'string' to 'duration'", DurationHint},
+	{"invalid RFC 3339 timestamp", "for a date such as 2027-03-01, append the time, as in timestamp(date + 'T00:00:00Z')"},
 	{"limit exceeded", "the expression is too expensive or its result is too long; simplify it"},
 }
 
@@ -69,7 +74,8 @@ func NewEvalError(ast *cel.Ast, err error) error {
 	if celErr, ok := errors.AsType[*types.Err](err); ok && celErr.NodeID() != 0 {
 		location = ast.NativeRep().SourceInfo().GetStartLocation(celErr.NodeID())
 	}
-	return newLocatedError(location, appendHint(err.Error(), commonHints))
+	text := strings.ReplaceAll(err.Error(), "'google.protobuf.Duration'", "'duration'")
+	return newLocatedError(location, appendHint(text, commonHints))
 }
 
 // newLocatedError prefixes text with the one-based line and column, if known.

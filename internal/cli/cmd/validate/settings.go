@@ -138,8 +138,14 @@ func (v *validator) checkSource(o object, src *v1alpha1.WorkItemSource) {
 	v.checkTemplate(o, &src.Spec.Template.Spec)
 	// The dates of a source can be any time ahead.
 	v.checkReminderUnits(o, "spec.template.spec", lifecycle.CheckReminderUnits(src.Spec.Template.Spec.Reminders, math.MaxInt64))
-	if _, err := datesource.Compile(src); err != nil {
+	compiled, err := datesource.Compile(src)
+	if err != nil {
 		v.addRuleError(o, err)
+		return
+	}
+	for _, warning := range compiled.ListWarnings() {
+		at, message := locateMessage(o, warning)
+		v.addWarning(checkSettings, at, message)
 	}
 }
 

@@ -139,9 +139,23 @@ func TestValidate_ReportsSettingsThatTheAPIServerAccepts(t *testing.T) {
 			formatObject("WorkItemSource", "a", source+", dueTimeExpression: object.a, timeZone: Berlin"), "", 1, "spec.timeZone: " + berlin,
 		},
 		"source expression": {formatObject("WorkItemSource", "a", source+", dueTimeExpression: objet.a"), "", 1, "a: spec.dueTimeExpression: "},
-		"provider zone":     {formatProvider("a", webhook+", timeZone: Berlin"), "", 1, "spec.timeZone: " + berlin},
-		"quiet zone":        {formatProvider("a", quiet+"Berlin, dates: ['2027-01-01']}"), "", 1, "spec.quiet.timeZone: " + berlin},
-		"always quiet":      {formatProvider("a", quiet+"UTC, weekly: [{from: '00:00', to: '24:00'}]}"), "", 1, "spec.quiet: covers all times"},
+		"days in a duration": {
+			formatObject("WorkItemSource", "a", source+`, dueTimeExpression: "timestamp(object.a) + duration('365d')"`), "", 1, "duration('8760h')",
+		},
+		"days in one branch": {
+			formatObject("WorkItemSource", "a", source+`, dueTimeExpression: "has(object.b) ? object.b : timestamp(object.a) + duration('-2w')"`),
+			"", 0, "duration('-336h')",
+		},
+		"days in a title": {
+			formatObject("WorkItemSource", "a", source+`, dueTimeExpression: object.a, titleExpression: "string(duration('1y'))"`),
+			"", 0, "warning: WorkItemSource a: spec.titleExpression: ",
+		},
+		"keepWithdrawn": {
+			formatObject("WorkItemSource", "a", source+", dueTimeExpression: object.a, keepWithdrawn: 12m"), "", 0, "m means minutes",
+		},
+		"provider zone": {formatProvider("a", webhook+", timeZone: Berlin"), "", 1, "spec.timeZone: " + berlin},
+		"quiet zone":    {formatProvider("a", quiet+"Berlin, dates: ['2027-01-01']}"), "", 1, "spec.quiet.timeZone: " + berlin},
+		"always quiet":  {formatProvider("a", quiet+"UTC, weekly: [{from: '00:00', to: '24:00'}]}"), "", 1, "spec.quiet: covers all times"},
 		"provider expression": {
 			formatProvider("a", "type: Slack, text: 'item.', slack: {webhookURLFrom: {secretKeyRef: {name: a, key: a}}}"), "", 1,
 			"spec.text: is invalid",

@@ -32,6 +32,7 @@ spec:
       ? timestamp(int(timestamp(object.metadata.creationTimestamp)) + (timeout > 0 ? [timeout / 2, 3600].min() : 3600))
       : null)))
   titleExpression: "'Approval ' + object.metadata.name + ' is blocking a pipeline'"
+  assigneeExpression: object.metadata.?annotations[?'workitem.dev/owner']
   template:
     spec:
       description: Approve or reject it before it times out.

@@ -79,6 +79,7 @@ spec:
       ? 'Automatic renewal is disabled by spec.renewal.policy. Renew it with cmctl renew, or enable renewal.'
       : 'If this item is overdue, cert-manager has not renewed it in time.'
     ) + ' See: kubectl -n ' + object.metadata.namespace + ' describe certificates.cert-manager.io ' + object.metadata.name
+  assigneeExpression: object.metadata.?annotations[?'workitem.dev/owner']
   template:
     spec:
       priority: High
@@ -142,6 +143,7 @@ spec:
       ? 'Automatic renewal is disabled by spec.renewal.policy. Renew it with cmctl renew, or enable renewal.'
       : 'If this item is overdue, cert-manager has not renewed it in time.'
     ) + ' See: kubectl -n ' + object.metadata.namespace + ' describe certificates.cert-manager.io ' + object.metadata.name
+  assigneeExpression: object.metadata.?annotations[?'workitem.dev/owner']
   template:
     spec:
       priority: High

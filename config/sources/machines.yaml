@@ -27,6 +27,7 @@ spec:
   dueTimeExpression: object.?status.certificatesExpiryDate
   dueAt: "09:00"
   titleExpression: "'The certificates of the machine ' + object.metadata.name + ' expire'"
+  assigneeExpression: object.metadata.?annotations[?'workitem.dev/owner']
   template:
     spec:
       priority: High

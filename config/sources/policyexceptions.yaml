@@ -25,6 +25,7 @@ spec:
   dueTimeExpression: object.metadata.?annotations[?'workitem.dev/end']
   dueAt: "09:00"
   titleExpression: "'The policy exception ' + object.metadata.name + ' ends'"
+  assigneeExpression: object.metadata.?annotations[?'workitem.dev/owner']
   template:
     spec:
       description: Delete it, or have it extended.
@@ -45,6 +46,7 @@ spec:
   dueTimeExpression: object.?spec.expiresAt.or(object.metadata.?annotations[?'workitem.dev/end'])
   dueAt: "09:00"
   titleExpression: "'The policy exception ' + object.metadata.name + ' ends'"
+  assigneeExpression: object.metadata.?annotations[?'workitem.dev/owner']
   template:
     spec:
       description: Delete it, or have it extended.

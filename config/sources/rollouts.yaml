@@ -34,6 +34,7 @@ spec:
       .filter(c, object.?spec.paused.orValue(false) && c.type == 'Paused' && c.status == 'True').map(c, timestamp(c.lastTransitionTime)),
       (byController + byUser).first().optMap(since, since + duration('24h')))))
   titleExpression: "'The rollout ' + object.metadata.name + ' is paused'"
+  assigneeExpression: object.metadata.?annotations[?'workitem.dev/owner']
   template:
     spec:
       description: Promote it, or abort it.

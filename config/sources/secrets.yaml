@@ -27,6 +27,7 @@ spec:
   dueTimeExpression: object.metadata.?annotations[?'workitem.dev/expires']
   dueAt: "09:00"
   titleExpression: "'The Secret ' + object.metadata.name + ' expires'"
+  assigneeExpression: object.metadata.?annotations[?'workitem.dev/owner']
   template:
     spec:
       priority: High

@@ -70,8 +70,8 @@ func TestPresetsCreateTheDocumentedItems(t *testing.T) {
 		"{apiVersion: policies.kyverno.io/v1, kind: PolicyException, metadata: {name: modern}, spec: {expiresAt: '2099-02-01T12:00:00Z', policyRefs: [{kind: ValidatingPolicy, name: no-root}]}}",
 		"{apiVersion: argoproj.io/v1alpha1, kind: Rollout, metadata: {name: paused}, spec: {}, status: {pauseConditions: [{reason: CanaryPauseStep, startTime: '" + at(5) + "'}]}}",
 		"{apiVersion: argoproj.io/v1alpha1, kind: Rollout, metadata: {name: running}, spec: {}, status: {phase: Healthy}}",
-		"{apiVersion: v1, kind: Secret, metadata: {name: token, annotations: {workitem.dev/expires: 2099-04-01}}, stringData: {token: secret}}",
-		"{apiVersion: cluster.x-k8s.io/v1beta2, kind: Machine, metadata: {name: first}" + machine + ", status: {certificatesExpiryDate: '" + at(70) + "'}}",
+		"{apiVersion: v1, kind: Secret, metadata: {name: token, annotations: {workitem.dev/expires: 2099-04-01, workitem.dev/owner: bob}}, stringData: {token: secret}}",
+		"{apiVersion: cluster.x-k8s.io/v1beta2, kind: Machine, metadata: {name: first, annotations: {workitem.dev/owner: eve}}" + machine + ", status: {certificatesExpiryDate: '" + at(70) + "'}}",
 		"{apiVersion: cluster.x-k8s.io/v1beta2, kind: Machine, metadata: {name: worker}" + machine + ", status: {phase: Running}}",
 		"{apiVersion: tekton.dev/v1beta1, kind: CustomRun, metadata: {name: given}, spec: {customRef: {kind: ApprovalTask}}, status: {completionTime: '" + at(0) + "'}}",
 		"{apiVersion: tekton.dev/v1beta1, kind: CustomRun, metadata: {name: loop}, spec: {customRef: {kind: PipelineLoop}}}",
@@ -134,8 +134,8 @@ func TestPresetsCreateTheDocumentedItems(t *testing.T) {
 		"Is the namespace " + env.Namespace + " still needed?: ada, due 2099-05-01T09:00:00Z",
 		"The policy exception legacy ends: Delete it, or have it extended., due 2099-03-01T09:00:00Z",
 		"The rollout paused is paused: Promote it, or abort it., due " + at(6),
-		"The Secret token expires: , due 2099-04-01T09:00:00Z",
-		"The certificates of the machine first expire: , due " + day(70).Format(time.DateOnly) + "T09:00:00Z",
+		"The Secret token expires: bob, due 2099-04-01T09:00:00Z",
+		"The certificates of the machine first expire: eve, due " + day(70).Format(time.DateOnly) + "T09:00:00Z",
 		"Approval deploy is blocking a pipeline: Approve or reject it before it times out., due " + approval.GetCreationTimestamp().Add(30*time.Minute).UTC().Format(time.RFC3339),
 	}
 	slices.Sort(want)

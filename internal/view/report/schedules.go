@@ -4,7 +4,6 @@
 package report
 
 import (
-	"fmt"
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -43,20 +42,3 @@ func (r *Report) AddSchedule(s *v1alpha1.WorkItemSchedule) error {
 
 // MarkUpcomingIncomplete adds a warning to the calendar's description, for readers who do not see the command's output.
 func (r *Report) MarkUpcomingIncomplete() { r.lacksUpcoming = true }
-
-// CheckRetention adds a warning if a schedule may have deleted items of the period. The schedule's age proves nothing, because a
-// restore resets it.
-func (r *Report) CheckRetention(s *v1alpha1.WorkItemSchedule) {
-	keep, err := datetime.ParsePeriod(s.Spec.KeepFinished)
-	if err != nil || !recurrence.HasSelectedWork(s, r.options.Selector) {
-		return
-	}
-	cutoff := r.ExportTime.Add(-keep)
-	if !r.options.Period.From.Before(cutoff) {
-		return
-	}
-	warning := fmt.Sprintf("Items of the schedule %s/%s that were finished before %s may be missing, because "+
-		"keepFinished is %s; increase it, or export more often.",
-		s.Namespace, s.Name, r.formatTime(cutoff, minuteLayout), s.Spec.KeepFinished)
-	r.Warnings = append(r.Warnings, warning)
-}

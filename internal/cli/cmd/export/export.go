@@ -14,6 +14,7 @@ import (
 	"path/filepath"
 
 	"github.com/spf13/cobra"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -83,6 +84,7 @@ func runExport(ctx context.Context, f *cmdutil.Factory, o *options) error {
 	if err != nil {
 		return err
 	}
+	checkSources(ctx, f, c, r)
 	applySchedules(f, r, o.format, schedules, schedulesErr)
 	if err := ctx.Err(); err != nil { // An interrupt must not replace the file with a calendar that lacks the schedules.
 		return err
@@ -103,6 +105,15 @@ func runExport(ctx context.Context, f *cmdutil.Factory, o *options) error {
 	}
 	fmt.Fprintf(f.MessageWriter(), "Exported %s to %s.\n", describeContent(r, o.format), o.file)
 	return nil
+}
+
+// checkSources adds the warnings about items that sources have deleted.
+func checkSources(ctx context.Context, f *cmdutil.Factory, c client.Client, r *report.Report) {
+	err := lister.ForEach(ctx, c, &v1alpha1.WorkItemSourceList{}, r.CheckSourceRetention)
+	if apierrors.IsForbidden(err) {
+		return // Sources are cluster-scoped, so this is normal for a user with roles in namespaces.
+	}
+	f.Warn("cannot check whether sources have deleted items of this period", err)
 }
 
 // applySchedules warns about deleted items, and adds upcoming due times to a calendar. listErr is only a warning, because a user may

@@ -168,3 +168,19 @@ func TestAShortRetentionIsReportedInEveryFormat(t *testing.T) {
 		}
 	}
 }
+
+func TestRetentionOfASourceIsReported(t *testing.T) {
+	t.Parallel()
+	s := &v1alpha1.WorkItemSource{}
+	s.Name = "exceptions"
+	s.Spec.KeepWithdrawn = "30d"
+	sh := clitest.NewShell(t, interceptor.Funcs{}, append(newItems(), s)...)
+	for flags, want := range map[string]bool{
+		"--period this-quarter": true, "-l workitem.dev/source": true, "--period this-month": false, "-l team=sre": false,
+	} {
+		_, errOut, code := sh.Run("export " + flags)
+		if code != 0 || strings.Contains(errOut, "the source exceptions withdrew before") != want {
+			t.Errorf("%s: want a warning: %t, got exit code %d and\n%s", flags, want, code, errOut)
+		}
+	}
+}

@@ -188,7 +188,7 @@ test-integration: ## Run all envtest suites. ENVTEST_K8S_VERSION=1.30 selects th
 	@$(RECEIVER_ENV) hack/test-tools.sh
 
 .PHONY: test-tools
-test-tools: bin/mailpit ## Install Chromium, Alertmanager, Gitea, ntfy and the other tools of the tests. Some checks are skipped without them.
+test-tools: bin/mailpit bin/helm ## Install Chromium, Alertmanager, Gitea, ntfy and the other tools of the tests. Some checks are skipped without them.
 	@$(RECEIVER_ENV) hack/test-tools.sh install
 
 .PHONY: test-fuzz

@@ -22,6 +22,8 @@ if [[ ${1:-} != install ]]; then
   has_express || echo 'Skipped the Node.js receiver test: Express is missing. Run make test-tools.'
   has_oidc_provider || echo 'Skipped the single sign-on test: oidc-provider is missing. Run make test-tools.'
   [[ -x bin/mailpit ]] || echo 'Skipped the Mailpit test: bin/mailpit is missing. Run make test-tools.'
+  [[ -x bin/helm ]] || echo 'Skipped the tests that move objects to Helm: bin/helm is missing. Run make test-tools.'
+  command -v jq >/dev/null || echo 'Skipped the tests that transfer field ownership: jq is missing. Run make test-tools.'
   for server in gitea ntfy; do
     [[ -x bin/$server ]] || echo "Skipped the tests with $server: bin/$server is missing. Run make test-tools."
   done

@@ -24,10 +24,6 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/term"
 )
 
-// fieldOwner is the field manager name. It must not start with "kubectl": Flux takes over the fields of such managers
-// and would revert them.
-const fieldOwner = "workitem-cli"
-
 // ClientFunc creates a client from the flags and the kubeconfig.
 type ClientFunc func(f *Factory) (client.WithWatch, error)
 
@@ -121,7 +117,7 @@ func newClient(f *Factory) (client.WithWatch, error) {
 	if err != nil {
 		return nil, fmt.Errorf("discovering API resources: %w", err)
 	}
-	c, err := client.NewWithWatch(config, client.Options{Scheme: Scheme(), Mapper: mapper, FieldOwner: fieldOwner})
+	c, err := client.NewWithWatch(config, client.Options{Scheme: Scheme(), Mapper: mapper, FieldOwner: ActionManager})
 	if err != nil {
 		return nil, fmt.Errorf("connecting to the API server: %w", err)
 	}

@@ -17,6 +17,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
@@ -122,7 +123,8 @@ func createItem(
 		return err
 	}
 	item.Namespace = namespace
-	isZoneOmitted, err := writeWithOptionalZone(item, func() error { return dry.WrapClient(c).Create(ctx, item) })
+	writer := client.WithFieldOwner(dry.WrapClient(c), cmdutil.DefinitionManager)
+	isZoneOmitted, err := writeWithOptionalZone(item, func() error { return writer.Create(ctx, item) })
 	if isZoneOmitted {
 		fmt.Fprintln(f.MessageWriter(), zoneOmittedWarning)
 	}

@@ -39,6 +39,10 @@ func (o *importOptions) applyPlan(ctx context.Context, im *importer.Import, plan
 		done = append(done, cancelled...)
 	}
 	stopProgress()
+	if err := o.divideOwnershipOfAll(ctx, done); err != nil {
+		// This is no failure, because the items are written and notify as they should.
+		fmt.Fprintf(o.MessageWriter(), "Warning: %v; run the command again before you move the items to Git\n", err)
+	}
 	if o.isZoneOmitted.Load() {
 		fmt.Fprintln(o.MessageWriter(), zoneOmittedWarning)
 	}
@@ -129,10 +133,13 @@ func sendChange(ctx context.Context, c client.Client, change *importer.Change) e
 		return nil
 	}
 	if change.Operation == importer.Created {
-		return c.Create(ctx, change.After)
+		return c.Create(ctx, change.After, client.FieldOwner(cmdutil.ImportManager))
 	}
 	patch := client.MergeFromWithOptions(change.Before, client.MergeFromWithOptimisticLock{})
-	return c.Patch(ctx, change.After, patch)
+	if change.Operation == importer.Cancelled {
+		return c.Patch(ctx, change.After, patch, client.FieldOwner(cmdutil.ActionManager)) // It changes no definition.
+	}
+	return c.Patch(ctx, change.After, patch, client.FieldOwner(cmdutil.ImportManager))
 }
 
 func isNamespaceMissing(err error) bool {

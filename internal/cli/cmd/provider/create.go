@@ -180,7 +180,7 @@ func writeObjects(ctx context.Context, f *cmdutil.Factory, w *writeOptions, name
 		if err != nil {
 			return err
 		}
-		writer := w.dry.WrapClient(c)
+		writer := client.WithFieldOwner(w.dry.WrapClient(c), cmdutil.DefinitionManager)
 		if w.replace {
 			err = replaceAll(ctx, writer, objects)
 		} else {

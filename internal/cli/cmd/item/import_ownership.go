@@ -1,0 +1,154 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package item
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"slices"
+
+	"golang.org/x/sync/errgroup"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+	"github.com/workitem-operator/workitem-operator/internal/cli/importer"
+	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
+)
+
+// divideOwnershipOfAll divides the ownership of every item, and returns the first error. It includes unchanged items,
+// which an interrupted import may have written.
+func (o *importOptions) divideOwnershipOfAll(ctx context.Context, changes []importer.Change) error {
+	if o.dry.IsEnabled() {
+		return nil
+	}
+	stopProgress := cmdutil.ShowProgress(ctx, o.Factory, "setting the field managers")
+	defer stopProgress()
+	group, ctx := errgroup.WithContext(ctx)
+	group.SetLimit(maxConcurrentWrites)
+	for _, change := range changes {
+		if findUpdateEntry(change.After, cmdutil.ImportManager) < 0 {
+			continue
+		}
+		group.Go(func() error {
+			err := divideOwnership(ctx, o.client, client.ObjectKeyFromObject(change.After))
+			if client.IgnoreNotFound(err) != nil {
+				return fmt.Errorf("could not set the field managers of %s: %w", change.After.Name, err)
+			}
+			return nil
+		})
+	}
+	return group.Wait()
+}
+
+// divideOwnership gives the fields that an import has written to the managers of definitions and of user actions. It
+// changes no value.
+//
+// A request has only one field manager, and a row cannot be written in two: an overdue row that is done would notify
+// between its definition and its completion. If the command ends before this step, no sync removes any of the row's
+// fields, and the next import divides them.
+func divideOwnership(ctx context.Context, c client.Client, key client.ObjectKey) (err error) {
+	for range resource.MaxWriteAttempts {
+		// The operator has usually written the status since the import's write, so that response is outdated.
+		item := &v1alpha1.WorkItem{}
+		if err := c.Get(ctx, key, item); err != nil {
+			return err
+		}
+		i := findUpdateEntry(item, cmdutil.ImportManager)
+		if i < 0 {
+			return nil // A concurrent import has divided it.
+		}
+		patch := client.MergeFromWithOptions(item.DeepCopy(), client.MergeFromWithOptimisticLock{})
+		if err := divideEntry(item, i); err != nil {
+			return err
+		}
+		err = c.Patch(ctx, item, patch)
+		if !apierrors.IsConflict(err) {
+			break
+		}
+	}
+	return err
+}
+
+// divideEntry removes entry i of an item's managedFields, and adds each of its fields to one of the two managers.
+func divideEntry(item *v1alpha1.WorkItem, i int) error {
+	imported := item.ManagedFields[i]
+	fields, err := decodeFields(imported)
+	if err != nil {
+		return err
+	}
+	definitions := fields.RecursiveDifference(listActionFields(item))
+	actions := fields.Difference(definitions)
+
+	item.ManagedFields = slices.Delete(item.ManagedFields, i, i+1)
+	if err := addFields(item, cmdutil.DefinitionManager, definitions, imported); err != nil {
+		return err
+	}
+	return addFields(item, cmdutil.ActionManager, actions, imported)
+}
+
+// listActionFields returns the fields that an import can write and that no sync may remove.
+func listActionFields(item *v1alpha1.WorkItem) *fieldpath.Set {
+	fields := fieldpath.NewSet(
+		fieldpath.MakePathOrDie("spec", "completion"),
+		fieldpath.MakePathOrDie("spec", "rescheduled"),
+		fieldpath.MakePathOrDie("spec", "lastAction"),
+		// The next import needs these two to find the item and to recognize the cells that have changed.
+		fieldpath.MakePathOrDie("metadata", "labels", v1alpha1.LabelImport),
+		fieldpath.MakePathOrDie("metadata", "annotations", v1alpha1.AnnotationLastImported),
+	)
+	// Active is the default, so it needs no protection. An owner would only conflict with a chart that finishes the item.
+	if item.Spec.State != v1alpha1.StateActive {
+		fields.Insert(fieldpath.MakePathOrDie("spec", "state"))
+	}
+	return fields
+}
+
+// addFields adds fields to a manager's entry, as if that manager had made the given write.
+func addFields(item *v1alpha1.WorkItem, manager string, fields *fieldpath.Set, write metav1.ManagedFieldsEntry) error {
+	if fields.Empty() {
+		return nil
+	}
+	entry := write
+	entry.Manager = manager
+	if i := findUpdateEntry(item, manager); i >= 0 {
+		existing := item.ManagedFields[i]
+		owned, err := decodeFields(existing)
+		if err != nil {
+			return err
+		}
+		fields = fields.Union(owned)
+		if entry.Time.Before(existing.Time) {
+			entry.Time = existing.Time // A user has acted since an interrupted import.
+		}
+		item.ManagedFields = slices.Delete(item.ManagedFields, i, i+1)
+	}
+	encoded, err := fields.ToJSON()
+	if err != nil {
+		return fmt.Errorf("encoding the fields of %s: %w", manager, err)
+	}
+	entry.FieldsV1 = metav1.NewFieldsV1(string(encoded))
+	item.ManagedFields = append(item.ManagedFields, entry)
+	return nil
+}
+
+// findUpdateEntry returns the index of the managedFields entry for a manager's creations and patches, or -1.
+func findUpdateEntry(item *v1alpha1.WorkItem, manager string) int {
+	return slices.IndexFunc(item.ManagedFields, func(entry metav1.ManagedFieldsEntry) bool {
+		isUpdate := entry.Operation == metav1.ManagedFieldsOperationUpdate && entry.Subresource == ""
+		return isUpdate && entry.Manager == manager
+	})
+}
+
+func decodeFields(entry metav1.ManagedFieldsEntry) (*fieldpath.Set, error) {
+	fields := fieldpath.NewSet()
+	if err := fields.FromJSON(bytes.NewReader(entry.FieldsV1.GetRawBytes())); err != nil {
+		return nil, fmt.Errorf("decoding the fields of %s: %w", entry.Manager, err)
+	}
+	return fields, nil
+}

@@ -124,6 +124,9 @@ func TestDashboardShowsFirstDeliveriesAndAllNamespaces(t *testing.T) {
 func (p *prometheus) checkDashboard() {
 	p.env.T.Helper()
 	for _, graph := range loadDashboard(p.env.T, p.env.Namespace, "1m").Panels {
+		if graph.Title == notReadyPanel || graph.Title == failedObjectsPanel {
+			continue // No planner runs here. TestDashboardShowsFailingSchedulesAndSources covers them.
+		}
 		for _, query := range graph.Targets {
 			if found, err := p.query(query.Expr); err != nil || len(found) == 0 {
 				p.env.T.Errorf("panel %q has no data for %s (%v)", graph.Title, query.Expr, err)

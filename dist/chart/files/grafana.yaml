@@ -31,7 +31,7 @@ data:
               "uid": "${datasource}"
             },
             "query": {
-              "query": "label_values({__name__=~\"workitem_(outboxes|items_untold|notification_oldest_wait_seconds|notification_attempts_total)\"}, namespace)",
+              "query": "label_values({__name__=~\"workitem_(outboxes|items_untold|notification_oldest_wait_seconds|notification_attempts_total|planner_not_ready)\"}, namespace)",
               "refId": "namespace"
             },
             "refresh": 2,
@@ -273,7 +273,7 @@ data:
         {
           "id": 3,
           "title": "Replicas",
-          "description": "Number of replicas per controller. The workitem controller marks items overdue, and the dispatcher sends notifications.",
+          "description": "Number of replicas per controller. The workitem controller marks items overdue, and the dispatcher sends notifications. The planner and the answer page are optional, so their controllers are shown if they ran in the last two days.",
           "type": "stat",
           "datasource": {
             "type": "prometheus",
@@ -292,7 +292,7 @@ data:
                 "type": "prometheus",
                 "uid": "${datasource}"
               },
-              "expr": "count by (controller) (workitem_controller_info) or 0 * absent(workitem_controller_info{controller=\"workitem\"}) or 0 * absent(workitem_controller_info{controller=\"dispatcher\"})",
+              "expr": "count by (controller) (workitem_controller_info) or 0 * absent(workitem_controller_info{controller=\"workitem\"}) or 0 * absent(workitem_controller_info{controller=\"dispatcher\"}) or 0 * max by (controller) (max_over_time(workitem_controller_info[2d]))",
               "legendFormat": "{{controller}}",
               "instant": true,
               "range": false
@@ -609,6 +609,114 @@ data:
               },
               "expr": "60 * sum by (outcome) ((workitem_notification_attempts_total{namespace=~\"$namespace\"} unless last_over_time(workitem_notification_attempts_total{namespace=~\"$namespace\"}[1h] offset $__rate_interval)) * 1000 / $__rate_interval_ms or rate(workitem_notification_attempts_total{namespace=~\"$namespace\"}[$__rate_interval]))",
               "legendFormat": "{{outcome}}"
+            }
+          ],
+          "fieldConfig": {
+            "defaults": {
+              "unit": "short",
+              "min": 0,
+              "custom": {
+                "fillOpacity": 30,
+                "lineWidth": 2,
+                "showPoints": "never",
+                "stacking": {
+                  "mode": "normal"
+                }
+              }
+            },
+            "overrides": []
+          },
+          "options": {
+            "legend": {
+              "displayMode": "list",
+              "placement": "bottom",
+              "showLegend": true,
+              "calcs": []
+            },
+            "tooltip": {
+              "mode": "multi",
+              "sort": "desc"
+            }
+          }
+        },
+        {
+          "id": 10,
+          "title": "Schedules and sources not ready",
+          "description": "Their Ready condition has the cause. Sources are cluster-scoped, so the namespace filter does not apply to them.",
+          "type": "timeseries",
+          "datasource": {
+            "type": "prometheus",
+            "uid": "${datasource}"
+          },
+          "gridPos": {
+            "x": 0,
+            "y": 22,
+            "w": 12,
+            "h": 9
+          },
+          "targets": [
+            {
+              "refId": "A",
+              "datasource": {
+                "type": "prometheus",
+                "uid": "${datasource}"
+              },
+              "expr": "sum by (kind, reason) (max by (kind, namespace, reason) (workitem_planner_not_ready{namespace=~\"$namespace\"} or workitem_planner_not_ready{kind=\"WorkItemSource\"}))",
+              "legendFormat": "{{kind}}: {{reason}}"
+            }
+          ],
+          "fieldConfig": {
+            "defaults": {
+              "unit": "short",
+              "min": 0,
+              "custom": {
+                "fillOpacity": 30,
+                "lineWidth": 2,
+                "showPoints": "never",
+                "stacking": {
+                  "mode": "normal"
+                }
+              }
+            },
+            "overrides": []
+          },
+          "options": {
+            "legend": {
+              "displayMode": "list",
+              "placement": "bottom",
+              "showLegend": true,
+              "calcs": []
+            },
+            "tooltip": {
+              "mode": "multi",
+              "sort": "desc"
+            }
+          }
+        },
+        {
+          "id": 11,
+          "title": "Objects that sources cannot track",
+          "description": "Objects in all namespaces whose item could not be created or updated. The status of the source has the cause.",
+          "type": "timeseries",
+          "datasource": {
+            "type": "prometheus",
+            "uid": "${datasource}"
+          },
+          "gridPos": {
+            "x": 12,
+            "y": 22,
+            "w": 12,
+            "h": 9
+          },
+          "targets": [
+            {
+              "refId": "A",
+              "datasource": {
+                "type": "prometheus",
+                "uid": "${datasource}"
+              },
+              "expr": "max by (source) (workitem_source_failed_objects) > 0",
+              "legendFormat": "{{source}}"
             }
           ],
           "fieldConfig": {

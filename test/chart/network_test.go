@@ -7,7 +7,6 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -42,13 +41,7 @@ func TestEveryNetworkPolicyAllowsTheAPIServerPorts(t *testing.T) {
 
 // TestServiceMeshValuesExtendEveryNetworkPolicy renders the values for Istio from the manual.
 func TestServiceMeshValuesExtendEveryNetworkPolicy(t *testing.T) {
-	page, err := os.ReadFile(root + "/docs/operations/helm.md")
-	if err != nil {
-		t.Fatal(err)
-	}
-	_, section, _ := strings.Cut(string(page), "### Istio\n")
-	_, block, _ := strings.Cut(section, "```yaml\n")
-	values, _, _ := strings.Cut(block, "```")
+	values := readDocumentedBlock(t, "helm.md", "### Istio", "yaml")
 	file := filepath.Join(t.TempDir(), "values.yaml")
 	if err := os.WriteFile(file, []byte(values), 0o600); err != nil {
 		t.Fatal(err)

@@ -84,6 +84,9 @@ func serve(ctx context.Context, cfg *rest.Config, opts options.Options) error {
 	if err := addMetrics(mgr, opts); err != nil {
 		return err
 	}
+	if err := startCRDCheck(ctx, mgr); err != nil {
+		return err
+	}
 	identity, err := newIdentity()
 	if err != nil {
 		return err

@@ -204,3 +204,13 @@ spec:
         summary: The WorkItem operator is missing RBAC permissions
         description: A replica is missing {{ $value }} required permissions{{ with $labels.namespace }} in namespace {{ . }}{{ end }}, so some of its API requests are denied.
         runbook_url: https://github.com/workitem-operator/workitem-operator/blob/main/docs/runbook.md#workitemrightsmissing
+    - alert: WorkItemCRDOutdated
+      expr: |-
+        max by (crd) (workitem_crd_missing_fields) > 0
+      for: 5m
+      labels:
+        severity: warning
+      annotations:
+        summary: A CRD is older than the WorkItem operator
+        description: The CRD {{ $labels.crd }} lacks {{ $value }} fields, which the API server drops from every write.
+        runbook_url: https://github.com/workitem-operator/workitem-operator/blob/main/docs/runbook.md#workitemcrdoutdated

@@ -19,11 +19,16 @@ import (
 // reports success.
 const Strict = client.FieldValidation(metav1.FieldValidationStrict)
 
-// OutdatedCRDError reports a write that was rejected because the installed CRD lacks some of its fields.
+// OutdatedCRDError reports that an installed CRD lacks some fields of this version.
 type OutdatedCRDError struct {
 	crd    string
 	fields []string
 	cause  error
+}
+
+// NewOutdatedCRDError returns the error for missing fields that were found without a rejected write.
+func NewOutdatedCRDError(crd string, fields []string) error {
+	return &OutdatedCRDError{crd: crd, fields: fields}
 }
 
 // Error omits the API server's message, which for a patch contains the whole object.
@@ -32,7 +37,7 @@ func (e *OutdatedCRDError) Error() string {
 		e.crd, strings.Join(e.fields, ", "))
 }
 
-// Unwrap returns the API server's error.
+// Unwrap returns the API server's error, if there is one.
 func (e *OutdatedCRDError) Unwrap() error { return e.cause }
 
 var (

@@ -298,6 +298,13 @@ func TestAlerts(t *testing.T) {
 			},
 			firing: []string{`WorkItemMemoryHigh", pod="a", severity="warning"`},
 		},
+		"a CRD is outdated": {
+			change: map[string]string{
+				`workitem_crd_missing_fields{crd="workitems.workitem.dev",pod="a"}`:       "2x120",
+				`workitem_crd_missing_fields{crd="workitemsources.workitem.dev",pod="a"}`: "0x120",
+			},
+			firing: []string{`WorkItemCRDOutdated", crd="workitems.workitem.dev", severity="warning"`},
+		},
 		"a permission is missing": {
 			change: map[string]string{`workitem_missing_rights{namespace="ops",pod="a"}`: "2x120"},
 			firing: []string{`WorkItemRightsMissing", namespace="ops", severity="warning"`},

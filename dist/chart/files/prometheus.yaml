@@ -209,6 +209,16 @@ spec:
       for: 5m
       labels:
         severity: warning
+    - alert: WorkItemCRDOutdated
+      annotations:
+        description: The CRD {{ $labels.crd }} lacks {{ $value }} fields, which the
+          API server drops from every write.
+        runbook_url: https://github.com/workitem-operator/workitem-operator/blob/main/docs/runbook.md#workitemcrdoutdated
+        summary: A CRD is older than the WorkItem operator
+      expr: max by (crd) (workitem_crd_missing_fields) > 0
+      for: 5m
+      labels:
+        severity: warning
 ---
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor

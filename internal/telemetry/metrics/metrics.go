@@ -86,6 +86,10 @@ var (
 		Name: "workitem_missing_rights",
 		Help: "Number of required RBAC permissions that this replica lacks, by namespace. An empty namespace means cluster scope.",
 	}, []string{"namespace"})
+	missingCRDFields = prometheus.NewGaugeVec(prometheus.GaugeOpts{
+		Name: "workitem_crd_missing_fields",
+		Help: "Number of fields of this replica's version that the installed CRD lacks. The API server drops them from writes.",
+	}, []string{"crd"})
 	controllerInfo = prometheus.NewGaugeVec(prometheus.GaugeOpts{
 		Name: "workitem_controller_info",
 		Help: "The controllers that this replica runs. The value is always 1.",
@@ -100,7 +104,8 @@ var (
 func Register(registry prometheus.Registerer) error {
 	collectors := []prometheus.Collector{
 		transitions, conflicts, attempts, finished, claims, transitionToSent, dueToCall, dueToAccepted, groupSize, inFlight,
-		breakerOpen, lateResults, deletionResolveFailures, answerRequests, missingPermissions, controllerInfo, buildInfo,
+		breakerOpen, lateResults, deletionResolveFailures, answerRequests, missingPermissions, missingCRDFields,
+		controllerInfo, buildInfo,
 	}
 	for _, c := range collectors {
 		if err := registry.Register(c); err != nil {
@@ -153,6 +158,11 @@ func SetControllers(controllers []string) {
 	for _, controller := range controllers {
 		controllerInfo.WithLabelValues(controller).Set(1)
 	}
+}
+
+// SetMissingCRDFields records how many fields an installed CRD lacks.
+func SetMissingCRDFields(crd string, count int) {
+	missingCRDFields.WithLabelValues(crd).Set(float64(count))
 }
 
 // RecordClaim counts an attempt to claim an outbox. result is created, renewed, takenOver, lost or

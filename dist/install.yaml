@@ -7278,13 +7278,24 @@ spec:
       object.metadata.?labels.orValue({}))
     message: this WorkItem gets its due time from its schedule or source; snooze it
       instead
-  - expression: object.metadata.?labels.orValue({}) == oldObject.metadata.?labels.orValue({})
-      && object.metadata.?annotations.orValue({}) == oldObject.metadata.?annotations.orValue({})
-      && object.metadata.?ownerReferences.orValue([]) == oldObject.metadata.?ownerReferences.orValue([])
+  - expression: variables.deniedChanges.size() == 0
+    message: changing labels or annotations that are not in this policy's exemptKeys
+      requires the workitem-editor role
+    messageExpression: '''the update changes '' + variables.deniedChanges.join('',
+      '') + ''. If you did not request that, a mutating admission '' + ''policy or
+      webhook did: ask an administrator to add its keys to exemptKeys in this policy
+      (Helm: policies.exemptKeys). '' + ''Changing other keys, or any that start with
+      workitem.dev/, requires the workitem-editor role'''
+  - expression: object.metadata.?ownerReferences.orValue([]) == oldObject.metadata.?ownerReferences.orValue([])
       && object.metadata.?finalizers.orValue([]) == oldObject.metadata.?finalizers.orValue([])
-    message: changing the labels, annotations, owner references or finalizers of this
-      WorkItem requires the workitem-editor role
+    message: changing the owner references or finalizers of this WorkItem requires
+      the workitem-editor role; if a mutating admission policy or webhook changes
+      them, ask an administrator to exclude WorkItems from it
   variables:
+  - expression: '[]'
+    name: exemptKeys
+  - expression: variables.exemptKeys.filter(key, !key.startsWith('workitem.dev/'))
+    name: ignoredKeys
   - expression: request.userInfo.username.matches('^system:serviceaccount:[^:]+:[^:]*workitem-operator-board[^:]*$')
       && (request.userInfo.username.startsWith('system:serviceaccount:workitem-system:')
       || authorizer.group('workitem.dev').resource('workitems').check('patch').allowed())
@@ -7296,6 +7307,24 @@ spec:
     name: spec
   - expression: dyn(oldObject.spec)
     name: oldSpec
+  - expression: object.metadata.?labels.orValue({})
+    name: labels
+  - expression: oldObject.metadata.?labels.orValue({})
+    name: oldLabels
+  - expression: variables.labels.filter(key, !(key in variables.oldLabels)) + variables.oldLabels.filter(key,
+      variables.labels[?key] != variables.oldLabels[?key])
+    name: changedLabels
+  - expression: object.metadata.?annotations.orValue({})
+    name: annotations
+  - expression: oldObject.metadata.?annotations.orValue({})
+    name: oldAnnotations
+  - expression: variables.annotations.filter(key, !(key in variables.oldAnnotations))
+      + variables.oldAnnotations.filter(key, variables.annotations[?key] != variables.oldAnnotations[?key])
+    name: changedAnnotations
+  - expression: variables.changedLabels.filter(key, !(key in variables.ignoredKeys)).map(key,
+      'the label ' + key) + variables.changedAnnotations.filter(key, !(key in variables.ignoredKeys)).map(key,
+      'the annotation ' + key)
+    name: deniedChanges
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy

@@ -27,6 +27,12 @@ spec:
     expression: >-
       !authorizer.group('workitem.dev').resource('workitems').namespace(request.namespace).name(request.name).check('update').allowed()
   variables:
+  # The keys of labels and annotations that mutating policies set. Validation runs after mutation, and cannot distinguish
+  # their changes from the user's. Overlays patch this variable by its index, so it must remain the first.
+  - name: exemptKeys
+    expression: "[]"
+  - name: ignoredKeys
+    expression: variables.exemptKeys.filter(key, !key.startsWith('workitem.dev/'))
   - name: board
     expression: >-
       request.userInfo.username.matches('^system:serviceaccount:[^:]+:[^:]*workitem-operator-board[^:]*$') &&
@@ -40,6 +46,26 @@ spec:
     expression: dyn(object.spec)
   - name: oldSpec
     expression: dyn(oldObject.spec)
+  - name: labels
+    expression: object.metadata.?labels.orValue({})
+  - name: oldLabels
+    expression: oldObject.metadata.?labels.orValue({})
+  - name: changedLabels
+    expression: >-
+      variables.labels.filter(key, !(key in variables.oldLabels)) +
+      variables.oldLabels.filter(key, variables.labels[?key] != variables.oldLabels[?key])
+  - name: annotations
+    expression: object.metadata.?annotations.orValue({})
+  - name: oldAnnotations
+    expression: oldObject.metadata.?annotations.orValue({})
+  - name: changedAnnotations
+    expression: >-
+      variables.annotations.filter(key, !(key in variables.oldAnnotations)) +
+      variables.oldAnnotations.filter(key, variables.annotations[?key] != variables.oldAnnotations[?key])
+  - name: deniedChanges
+    expression: >-
+      variables.changedLabels.filter(key, !(key in variables.ignoredKeys)).map(key, 'the label ' + key) +
+      variables.changedAnnotations.filter(key, !(key in variables.ignoredKeys)).map(key, 'the annotation ' + key)
   validations:
   - expression: >-
       variables.spec.all(field, field in variables.answers ||
@@ -52,13 +78,19 @@ spec:
       object.spec.?rescheduled == oldObject.spec.?rescheduled || !has(object.spec.rescheduled) ||
       !['workitem.dev/schedule', 'workitem.dev/source'].exists(label, label in object.metadata.?labels.orValue({}))
     message: this WorkItem gets its due time from its schedule or source; snooze it instead
+  # The answer page and the board recognize this denial by the word exemptKeys.
+  - expression: variables.deniedChanges.size() == 0
+    message: changing labels or annotations that are not in this policy's exemptKeys requires the workitem-editor role
+    messageExpression: >-
+      'the update changes ' + variables.deniedChanges.join(', ') + '. If you did not request that, a mutating admission ' +
+      'policy or webhook did: ask an administrator to add its keys to exemptKeys in this policy (Helm: policies.exemptKeys). ' +
+      'Changing other keys, or any that start with workitem.dev/, requires the workitem-editor role'
   - expression: >-
-      object.metadata.?labels.orValue({}) == oldObject.metadata.?labels.orValue({}) &&
-      object.metadata.?annotations.orValue({}) == oldObject.metadata.?annotations.orValue({}) &&
       object.metadata.?ownerReferences.orValue([]) == oldObject.metadata.?ownerReferences.orValue([]) &&
       object.metadata.?finalizers.orValue([]) == oldObject.metadata.?finalizers.orValue([])
     message: >-
-      changing the labels, annotations, owner references or finalizers of this WorkItem requires the workitem-editor role
+      changing the owner references or finalizers of this WorkItem requires the workitem-editor role; if a mutating admission
+      policy or webhook changes them, ask an administrator to exclude WorkItems from it
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

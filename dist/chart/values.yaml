@@ -102,6 +102,9 @@ crds:
 policies:
   # Install the ValidatingAdmissionPolicies that restrict writes by the operator and by users.
   enabled: true
+  # Keys of labels and annotations that a mutating policy sets on WorkItems. Responders, the answer page and the board may
+  # change them. Wildcards and keys that start with `workitem.dev/` are not allowed.
+  exemptKeys: []
 userRoles:
   # Create the ClusterRoles for users and for metrics scraping.
   enabled: true
@@ -130,6 +133,14 @@ resources:
     memory: 128Mi
   limits:
     memory: 512Mi
+# Pod security context, such as `runAsUser: 65532`. It is merged into defaults that meet the `restricted` Pod Security
+# Standard.
+podSecurityContext: {}
+# Container security context, which is merged in the same way.
+securityContext: {}
+# Additional labels for all objects and pods of the release. They cannot replace `app.kubernetes.io/name`, `component` or
+# `managed-by`.
+commonLabels: {}
 # Additional pod labels.
 podLabels: {}
 # Additional pod annotations.

@@ -4,6 +4,7 @@
 package chart
 
 import (
+	"maps"
 	"strings"
 	"testing"
 
@@ -17,6 +18,7 @@ func TestBoardMatchesKustomize(t *testing.T) {
 	kustomized := buildOverlay(t, "resources: [CONFIG/default]\ncomponents: [CONFIG/board]")
 	rendered := render(t, "--set", boardValues)
 	want, got := parseObjects(t, kustomized), parseObjects(t, rendered)
+	removeReleaseLabels(got)
 	for key := range want {
 		switch {
 		case got[key] == nil && !strings.HasPrefix(key, "Namespace"):
@@ -28,6 +30,8 @@ func TestBoardMatchesKustomize(t *testing.T) {
 		}
 	}
 	wantBoard, gotBoard := decodeDeployment(t, kustomized, "workitem-operator-board"), decodeDeployment(t, rendered, "workitem-operator-board")
+	maps.Copy(wantBoard.Labels, releaseLabels)
+	maps.Copy(wantBoard.Spec.Template.Labels, releaseLabels)
 	container := &wantBoard.Spec.Template.Spec.Containers[0]
 	container.Args, container.Env = gotBoard.Spec.Template.Spec.Containers[0].Args, gotBoard.Spec.Template.Spec.Containers[0].Env
 	if diff := cmp.Diff(wantBoard, gotBoard); diff != "" {

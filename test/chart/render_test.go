@@ -25,9 +25,9 @@ func TestChartPassesLint(t *testing.T) {
 	}
 }
 
-// TestChartMatchesKustomize compares every object for each installation variant in config/. Three differences are
-// expected: Helm creates the namespace, the CRDs are annotated so that Helm keeps them on uninstall, and the chart's
-// admission policies name its exact accounts.
+// TestChartMatchesKustomize compares every object for each installation variant in config/. Four differences are
+// expected: Helm creates the namespace, the CRDs are annotated so that Helm keeps them on uninstall, the chart's
+// admission policies name its exact accounts, and its objects have the labels of the release.
 func TestChartMatchesKustomize(t *testing.T) {
 	for dirs, values := range map[string][]string{
 		"default":                                nil,
@@ -50,6 +50,7 @@ func TestChartMatchesKustomize(t *testing.T) {
 			}
 			delete(want, "Namespace /"+namespace)
 			got := parseObjects(t, render(t, values...))
+			removeReleaseLabels(got)
 			for key, obj := range got {
 				annotations := obj.GetAnnotations()
 				if kept := annotations[resourcePolicyAnnotation] == "keep"; kept != (obj.GetKind() == "CustomResourceDefinition") {
@@ -194,6 +195,8 @@ func TestSchemaRejectsInvalidValues(t *testing.T) {
 		"a CIDR without a prefix":   "allowProviderCidrs={10.0.0.1}",
 		"a port out of range":       "networkPolicy.apiServerPorts={65536}",
 		"a string for a number":     "replicas=two",
+		"exempting a reserved key":  "policies.exemptKeys={workitem.dev/source}",
+		"exempting a wildcard":      "policies.exemptKeys={example.com/*}",
 		// Kubernetes reads both as a rule that allows all traffic.
 		"a rule with empty ports": "networkPolicy.extraIngress[0].ports=null",
 		"a misspelled rule":       "networkPolicy.extraEgress[0].port=15012",

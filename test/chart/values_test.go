@@ -180,3 +180,19 @@ func TestNamesFollowTheOverrides(t *testing.T) {
 }
 
 func isDeployment(obj *unstructured.Unstructured) bool { return obj.GetKind() == "Deployment" }
+
+func TestSecurityContextValuesExtendTheDefaults(t *testing.T) {
+	defaults := render(t, "--set", withPage, "--set", boardValues)
+	rendered := render(t, "--set", withPage, "--set", boardValues, "--set-json", `podSecurityContext={"runAsUser":1000660000}`,
+		"--set", "securityContext.runAsGroup=65532,securityContext.readOnlyRootFilesystem=false")
+	for _, suffix := range []string{"", "-planner", "-answers", "-board"} {
+		name := "workitem-operator" + suffix
+		want := decodeDeployment(t, defaults, name).Spec.Template.Spec
+		want.SecurityContext.RunAsUser = new(int64(1000660000))
+		want.Containers[0].SecurityContext.RunAsGroup = new(int64(65532))
+		want.Containers[0].SecurityContext.ReadOnlyRootFilesystem = new(false)
+		if diff := cmp.Diff(want, decodeDeployment(t, rendered, name).Spec.Template.Spec); diff != "" {
+			t.Errorf("the pod of %s differs (-want +got):\n%s", name, diff)
+		}
+	}
+}

@@ -45,13 +45,25 @@ parent chart removes it or if all of its keys are commented out.
 Renders a file in files/, generated from config/ by kustomize, with this release's resource names and namespace. The
 app.kubernetes.io/name label and the name of the leader election Lease do not change.
 */}}
-{{- define "workitem.generated" -}}
+{{- define "workitem.renamed" -}}
 {{- $root := index . 0 -}}
 {{- $fullname := include "workitem.fullname" $root -}}
 {{- $root.Files.Get (index . 1)
   | replace "ame: workitem-operator-" (printf "ame: %s-" $fullname)
   | replace "\n  name: workitem-operator\n" (printf "\n  name: %q\n" $fullname)
   | replace "namespace: workitem-system" (printf "namespace: %q" $root.Release.Namespace) -}}
+{{- end -}}
+
+{{/* Renders a file in files/ with this release's names and labels. */}}
+{{- define "workitem.generated" -}}
+{{- $root := index . 0 -}}
+{{- $documents := list -}}
+{{- range include "workitem.renamed" . | splitList "\n---\n" -}}
+{{- $object := fromYaml . -}}
+{{- $_ := include "workitem.mergeLabels" (list $root $object.metadata.labels) | fromYaml | set $object.metadata "labels" -}}
+{{- $documents = toYaml $object | append $documents -}}
+{{- end -}}
+{{- join "\n---\n" $documents -}}
 {{- end -}}
 
 {{/*
@@ -155,12 +167,10 @@ memory limit.
 {{- include "workitem.text" (.Values.answers | default dict).secretName | default (printf "%s-answers" (include "workitem.fullname" .)) -}}
 {{- end -}}
 
-{{/* The selector labels of a component. */}}
-{{- define "workitem.labels" -}}
-app.kubernetes.io/name: workitem-operator
-{{- with . }}
-app.kubernetes.io/component: {{ . }}
-{{- end }}
+{{/* The security context of every container. */}}
+{{- define "workitem.securityContext" -}}
+{{- $defaults := dict "allowPrivilegeEscalation" false "readOnlyRootFilesystem" true "capabilities" (dict "drop" (list "ALL")) -}}
+{{- .Values.securityContext | default dict | mergeOverwrite $defaults | toYaml -}}
 {{- end -}}
 
 {{/* The pod settings that all Deployments share. */}}
@@ -180,9 +190,8 @@ priorityClassName: {{ include "workitem.fullname" $root | quote }}
 priorityClassName: {{ include "workitem.text" $priority.name | quote }}
 {{- end }}
 securityContext:
-  runAsNonRoot: true
-  seccompProfile:
-    type: RuntimeDefault
+  {{- $defaults := dict "runAsNonRoot" true "seccompProfile" (dict "type" "RuntimeDefault") }}
+  {{- $root.Values.podSecurityContext | default dict | mergeOverwrite $defaults | toYaml | nindent 2 }}
 {{- with $root.Values.nodeSelector }}
 nodeSelector:
   {{- include "workitem.strings" (list .) | nindent 2 }}
@@ -202,7 +211,7 @@ affinity:
         topologyKey: kubernetes.io/hostname
         labelSelector:
           matchLabels:
-            {{- include "workitem.labels" $component | nindent 12 }}
+            {{- include "workitem.selectorLabels" $component | nindent 12 }}
   {{- end }}
 topologySpreadConstraints:
 {{- if $root.Values.topologySpreadConstraints }}
@@ -213,6 +222,6 @@ topologySpreadConstraints:
   whenUnsatisfiable: ScheduleAnyway
   labelSelector:
     matchLabels:
-      {{- include "workitem.labels" $component | nindent 6 }}
+      {{- include "workitem.selectorLabels" $component | nindent 6 }}
 {{- end }}
 {{- end -}}

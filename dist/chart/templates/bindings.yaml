@@ -16,7 +16,7 @@ metadata:
   name: {{ $fullname }}-{{ $role }}
   namespace: {{ include "workitem.text" . | quote }}
   labels:
-    {{- include "workitem.labels" "" | nindent 4 }}
+    {{- include "workitem.labels" (list $ "") | nindent 4 }}
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -32,7 +32,7 @@ kind: ClusterRoleBinding
 metadata:
   name: {{ $fullname }}-{{ $role }}
   labels:
-    {{- include "workitem.labels" "" | nindent 4 }}
+    {{- include "workitem.labels" (list $ "") | nindent 4 }}
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -49,7 +49,7 @@ kind: ClusterRoleBinding
 metadata:
   name: {{ $fullname }}-callers
   labels:
-    {{- include "workitem.labels" "" | nindent 4 }}
+    {{- include "workitem.labels" (list $ "") | nindent 4 }}
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -67,7 +67,7 @@ kind: ClusterRoleBinding
 metadata:
   name: {{ $fullname }}-sharing
   labels:
-    {{- include "workitem.labels" "" | nindent 4 }}
+    {{- include "workitem.labels" (list $ "") | nindent 4 }}
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -86,7 +86,7 @@ metadata:
   name: {{ $fullname }}-election
   namespace: {{ quote .Release.Namespace }}
   labels:
-    {{- include "workitem.labels" "" | nindent 4 }}
+    {{- include "workitem.labels" (list $ "") | nindent 4 }}
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role

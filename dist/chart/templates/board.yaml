@@ -4,7 +4,7 @@
 {{- end }}
 {{- $board := .Values.board }}
 {{- $name := printf "%s-board" (include "workitem.fullname" .) }}
-{{- $labels := include "workitem.labels" "board" }}
+{{- $selector := include "workitem.selectorLabels" "board" }}
 {{- $image := index .Chart.Annotations "workitem.dev/plugin-image" | default (print "ghcr.io/workitem-operator/kubectl-workitem:" .Chart.AppVersion) }}
 {{ include "workitem.generated" (list . "files/board-rbac.yaml") }}
 ---
@@ -14,7 +14,7 @@ metadata:
   name: {{ quote $name }}
   namespace: {{ quote .Release.Namespace }}
   labels:
-    {{- $labels | nindent 4 }}
+    {{- include "workitem.labels" (list $ "board") | nindent 4 }}
 ---
 apiVersion: v1
 kind: Service
@@ -22,10 +22,10 @@ metadata:
   name: {{ quote $name }}
   namespace: {{ quote .Release.Namespace }}
   labels:
-    {{- $labels | nindent 4 }}
+    {{- include "workitem.labels" (list $ "board") | nindent 4 }}
 spec:
   selector:
-    {{- $labels | nindent 4 }}
+    {{- $selector | nindent 4 }}
   ports:
   - name: http
     port: 80
@@ -37,14 +37,14 @@ metadata:
   name: {{ quote $name }}
   namespace: {{ quote .Release.Namespace }}
   labels:
-    {{- $labels | nindent 4 }}
+    {{- include "workitem.labels" (list $ "board") | nindent 4 }}
 spec:
   {{- if not (kindIs "invalid" .Values.replicas) }}
   replicas: {{ int .Values.replicas }}
   {{- end }}
   selector:
     matchLabels:
-      {{- $labels | nindent 6 }}
+      {{- $selector | nindent 6 }}
   strategy:
     type: RollingUpdate
     rollingUpdate:
@@ -53,7 +53,7 @@ spec:
   template:
     metadata:
       labels:
-        {{- include "workitem.strings" (list (fromYaml $labels) .Values.podLabels) | nindent 8 }}
+        {{- include "workitem.mergeLabels" (list $ (fromYaml $selector) .Values.podLabels) | nindent 8 }}
       {{- with .Values.podAnnotations }}
       annotations:
         {{- include "workitem.strings" (list .) | nindent 8 }}
@@ -102,11 +102,7 @@ spec:
         resources:
           {{- toYaml (.Values.resources | default dict) | nindent 10 }}
         securityContext:
-          allowPrivilegeEscalation: false
-          readOnlyRootFilesystem: true
-          capabilities:
-            drop:
-            - ALL
+          {{- include "workitem.securityContext" $ | nindent 10 }}
         volumeMounts:
         - name: secrets
           mountPath: /etc/workitem/board
@@ -123,13 +119,13 @@ metadata:
   name: {{ quote $name }}
   namespace: {{ quote .Release.Namespace }}
   labels:
-    {{- $labels | nindent 4 }}
+    {{- include "workitem.labels" (list $ "board") | nindent 4 }}
 spec:
   maxUnavailable: 1
   unhealthyPodEvictionPolicy: AlwaysAllow
   selector:
     matchLabels:
-      {{- $labels | nindent 6 }}
+      {{- $selector | nindent 6 }}
 {{- end }}
 {{- if include "workitem.on" (list . "networkPolicy") }}
 ---

@@ -17,7 +17,7 @@
 {{- $tls := $.Values.tlsSecretName }}
 {{- $commits := not (or $plans $answers (eq .component "dispatcher")) }}
 {{- $triggers := and $commits (include "workitem.on" (list $ "trigger")) }}
-{{- $labels := include "workitem.labels" .component | fromYaml }}
+{{- $selector := include "workitem.selectorLabels" .component | fromYaml }}
 ---
 apiVersion: v1
 kind: ServiceAccount
@@ -25,7 +25,7 @@ metadata:
   name: "{{ $fullname }}{{ .suffix }}"
   namespace: {{ quote $.Release.Namespace }}
   labels:
-    {{- include "workitem.labels" .component | nindent 4 }}
+    {{- include "workitem.labels" (list $ .component) | nindent 4 }}
   {{- with $.Values.serviceAccountAnnotations }}
   annotations:
     {{- include "workitem.strings" (list .) | nindent 4 }}
@@ -37,7 +37,7 @@ metadata:
   name: "{{ $fullname }}{{ .suffix }}"
   namespace: {{ quote $.Release.Namespace }}
   labels:
-    {{- include "workitem.labels" .component | nindent 4 }}
+    {{- include "workitem.labels" (list $ .component) | nindent 4 }}
 spec:
   {{- if $plans }}
   replicas: 1
@@ -46,7 +46,7 @@ spec:
   {{- end }}
   selector:
     matchLabels:
-      {{- include "workitem.labels" .component | nindent 6 }}
+      {{- include "workitem.selectorLabels" .component | nindent 6 }}
   strategy:
     type: RollingUpdate
     rollingUpdate:
@@ -55,7 +55,7 @@ spec:
   template:
     metadata:
       labels:
-        {{- include "workitem.strings" (list $labels $.Values.podLabels) | nindent 8 }}
+        {{- include "workitem.mergeLabels" (list $ $selector $.Values.podLabels) | nindent 8 }}
       annotations:
         {{- include "workitem.strings" (list $.Values.podAnnotations (dict "kubectl.kubernetes.io/default-container" "manager")) | nindent 8 }}
     spec:
@@ -179,11 +179,7 @@ spec:
         resources:
           {{- toYaml ($.Values.resources | default dict) | nindent 10 }}
         securityContext:
-          allowPrivilegeEscalation: false
-          readOnlyRootFilesystem: true
-          capabilities:
-            drop:
-            - ALL
+          {{- include "workitem.securityContext" $ | nindent 10 }}
         {{- if or $tls $keys $.Values.extraVolumeMounts }}
         volumeMounts:
         {{- if $tls }}
@@ -225,13 +221,13 @@ metadata:
   name: "{{ $fullname }}{{ .suffix }}"
   namespace: {{ quote $.Release.Namespace }}
   labels:
-    {{- include "workitem.labels" .component | nindent 4 }}
+    {{- include "workitem.labels" (list $ .component) | nindent 4 }}
 spec:
   maxUnavailable: 1
   unhealthyPodEvictionPolicy: AlwaysAllow
   selector:
     matchLabels:
-      {{- include "workitem.labels" .component | nindent 6 }}
+      {{- include "workitem.selectorLabels" .component | nindent 6 }}
 {{- end }}
 {{- if $measures }}
 ---
@@ -241,10 +237,10 @@ metadata:
   name: "{{ $fullname }}-metrics{{ .suffix }}"
   namespace: {{ quote $.Release.Namespace }}
   labels:
-    {{- include "workitem.labels" .component | nindent 4 }}
+    {{- include "workitem.labels" (list $ .component) | nindent 4 }}
 spec:
   selector:
-    {{- include "workitem.labels" .component | nindent 4 }}
+    {{- include "workitem.selectorLabels" .component | nindent 4 }}
   ports:
   - name: https
     port: 8443
@@ -258,10 +254,10 @@ metadata:
   name: "{{ $fullname }}-answers"
   namespace: {{ quote $.Release.Namespace }}
   labels:
-    {{- include "workitem.labels" .component | nindent 4 }}
+    {{- include "workitem.labels" (list $ .component) | nindent 4 }}
 spec:
   selector:
-    {{- include "workitem.labels" .component | nindent 4 }}
+    {{- include "workitem.selectorLabels" .component | nindent 4 }}
   ports:
   - name: http
     port: 80
@@ -275,10 +271,10 @@ metadata:
   name: "{{ $fullname }}-trigger{{ .suffix }}"
   namespace: {{ quote $.Release.Namespace }}
   labels:
-    {{- include "workitem.labels" .component | nindent 4 }}
+    {{- include "workitem.labels" (list $ .component) | nindent 4 }}
 spec:
   selector:
-    {{- include "workitem.labels" .component | nindent 4 }}
+    {{- include "workitem.selectorLabels" .component | nindent 4 }}
   ports:
   - name: https
     port: 443

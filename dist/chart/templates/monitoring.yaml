@@ -8,9 +8,9 @@
 {{- end }}
 {{- $root := . }}
 {{- range $files }}
-{{- range include "workitem.generated" (list $root (printf "files/%s.yaml" .)) | splitList "\n---\n" }}
+{{- range include "workitem.renamed" (list $root (printf "files/%s.yaml" .)) | splitList "\n---\n" }}
 {{- $object := fromYaml . }}
-{{- $_ := include "workitem.strings" (list $object.metadata.labels $monitoring.labels) | fromYaml | set $object.metadata "labels" }}
+{{- $_ := include "workitem.mergeLabels" (list $root $object.metadata.labels $monitoring.labels) | fromYaml | set $object.metadata "labels" }}
 ---
 {{ toYaml $object }}
 {{- end }}

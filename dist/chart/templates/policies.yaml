@@ -12,18 +12,19 @@
 {{- end }}
 {{- $isOperator := print "request.userInfo.username in " (toJson $operator) }}
 {{- $isPage := print "request.userInfo.username in " (toJson $page) }}
-{{- $identities := dict "is-operator" $isOperator "is-not-operator" (printf "!(%s)" $isOperator) "page" $isPage }}
+{{- $expressions := dict "is-operator" $isOperator "is-not-operator" (printf "!(%s)" $isOperator) "page" $isPage }}
 {{- $board := list }}
 {{- if include "workitem.board" . }}
 {{- $board = list (printf "system:serviceaccount:%s:%s-board" .Release.Namespace (include "workitem.fullname" .)) }}
 {{- end }}
-{{- $_ := print "request.userInfo.username in " (toJson $board) | set $identities "board" }}
-{{- $_ := include "workitem.userPrefix" . | toJson | set $identities "userPrefix" }}
+{{- $_ := print "request.userInfo.username in " (toJson $board) | set $expressions "board" }}
+{{- $_ := include "workitem.userPrefix" . | toJson | set $expressions "userPrefix" }}
+{{- $_ := (.Values.policies | default dict).exemptKeys | default list | toJson | set $expressions "exemptKeys" }}
 {{- $watched := include "workitem.watchNamespaces" . | fromJsonArray }}
 {{- range include "workitem.generated" (list . "files/policies.yaml") | splitList "\n---\n" }}
 {{- $object := fromYaml . }}
 {{- range concat ($object.spec.matchConditions | default list) ($object.spec.variables | default list) }}
-{{- $_ := get $identities .name | default .expression | set . "expression" }}
+{{- $_ := get $expressions .name | default .expression | set . "expression" }}
 {{- end }}
 {{- /* Another release may serve the other namespaces. The policy for Leases applies only to this release's accounts. */}}
 {{- if and $watched $object.spec.matchConstraints (not (hasSuffix "-leases" $object.metadata.name)) }}

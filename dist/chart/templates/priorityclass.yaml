@@ -4,7 +4,7 @@ kind: PriorityClass
 metadata:
   name: {{ include "workitem.fullname" . | quote }}
   labels:
-    {{- include "workitem.labels" "" | nindent 4 }}
+    {{- include "workitem.labels" (list $ "") | nindent 4 }}
 description: Priority for the WorkItem operator's pods.
 value: 1000000
 {{- end }}

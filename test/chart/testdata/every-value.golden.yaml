@@ -5,7 +5,13 @@ kind: PriorityClass
 metadata:
   name: "overdue"
   labels:
+    app.kubernetes.io/instance: workitem
+    app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: workitem-operator
+    app.kubernetes.io/part-of: workitem-operator
+    app.kubernetes.io/version: v1.2.3
+    cost-center: "4711"
+    helm.sh/chart: workitem-operator-0.0.0-dev
 description: Priority for the WorkItem operator's pods.
 value: 1000000
 
@@ -17,8 +23,14 @@ metadata:
   name: "overdue-workitem"
   namespace: "workitem-system"
   labels:
-    app.kubernetes.io/name: workitem-operator
     app.kubernetes.io/component: workitem
+    app.kubernetes.io/instance: workitem
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: workitem-operator
+    app.kubernetes.io/part-of: workitem-operator
+    app.kubernetes.io/version: v1.2.3
+    cost-center: "4711"
+    helm.sh/chart: workitem-operator-0.0.0-dev
   annotations:
     example.com/role: manager
 ---
@@ -29,8 +41,14 @@ metadata:
   name: "overdue-dispatcher"
   namespace: "workitem-system"
   labels:
-    app.kubernetes.io/name: workitem-operator
     app.kubernetes.io/component: dispatcher
+    app.kubernetes.io/instance: workitem
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: workitem-operator
+    app.kubernetes.io/part-of: workitem-operator
+    app.kubernetes.io/version: v1.2.3
+    cost-center: "4711"
+    helm.sh/chart: workitem-operator-0.0.0-dev
   annotations:
     example.com/role: manager
 ---
@@ -41,8 +59,14 @@ metadata:
   name: "overdue-answers"
   namespace: "workitem-system"
   labels:
-    app.kubernetes.io/name: workitem-operator
     app.kubernetes.io/component: answers
+    app.kubernetes.io/instance: workitem
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: workitem-operator
+    app.kubernetes.io/part-of: workitem-operator
+    app.kubernetes.io/version: v1.2.3
+    cost-center: "4711"
+    helm.sh/chart: workitem-operator-0.0.0-dev
   annotations:
     example.com/role: manager
 ---
@@ -51,7 +75,13 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
   labels:
+    app.kubernetes.io/instance: workitem
+    app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: workitem-operator
+    app.kubernetes.io/part-of: workitem-operator
+    app.kubernetes.io/version: v1.2.3
+    cost-center: "4711"
+    helm.sh/chart: workitem-operator-0.0.0-dev
   name: overdue-callers
 rules:
 - apiGroups:
@@ -82,7 +112,13 @@ kind: ClusterRoleBinding
 metadata:
   name: overdue-callers
   labels:
+    app.kubernetes.io/instance: workitem
+    app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: workitem-operator
+    app.kubernetes.io/part-of: workitem-operator
+    app.kubernetes.io/version: v1.2.3
+    cost-center: "4711"
+    helm.sh/chart: workitem-operator-0.0.0-dev
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -103,9 +139,15 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
   labels:
+    app.kubernetes.io/instance: workitem
+    app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: workitem-operator
+    app.kubernetes.io/part-of: workitem-operator
+    app.kubernetes.io/version: v1.2.3
+    cost-center: "4711"
+    helm.sh/chart: workitem-operator-0.0.0-dev
   name: overdue-election
-  namespace: "workitem-system"
+  namespace: workitem-system
 rules:
 - apiGroups:
   - coordination.k8s.io
@@ -127,7 +169,13 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
   labels:
+    app.kubernetes.io/instance: workitem
+    app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: workitem-operator
+    app.kubernetes.io/part-of: workitem-operator
+    app.kubernetes.io/version: v1.2.3
+    cost-center: "4711"
+    helm.sh/chart: workitem-operator-0.0.0-dev
   name: overdue-workitem
   namespace: "team-a"
 rules:
@@ -174,7 +222,13 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
   labels:
+    app.kubernetes.io/instance: workitem
+    app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: workitem-operator
+    app.kubernetes.io/part-of: workitem-operator
+    app.kubernetes.io/version: v1.2.3
+    cost-center: "4711"
+    helm.sh/chart: workitem-operator-0.0.0-dev
   name: overdue-dispatcher
   namespace: "team-a"
 rules:
@@ -240,7 +294,13 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
   labels:
+    app.kubernetes.io/instance: workitem
+    app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: workitem-operator
+    app.kubernetes.io/part-of: workitem-operator
+    app.kubernetes.io/version: v1.2.3
+    cost-center: "4711"
+    helm.sh/chart: workitem-operator-0.0.0-dev
   name: overdue-answers
   namespace: "team-a"
 rules:
@@ -257,7 +317,13 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
   labels:
+    app.kubernetes.io/instance: workitem
+    app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: workitem-operator
+    app.kubernetes.io/part-of: workitem-operator
+    app.kubernetes.io/version: v1.2.3
+    cost-center: "4711"
+    helm.sh/chart: workitem-operator-0.0.0-dev
   name: overdue-workitem
   namespace: "team-b"
 rules:
@@ -304,7 +370,13 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
   labels:
+    app.kubernetes.io/instance: workitem
+    app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: workitem-operator
+    app.kubernetes.io/part-of: workitem-operator
+    app.kubernetes.io/version: v1.2.3
+    cost-center: "4711"
+    helm.sh/chart: workitem-operator-0.0.0-dev
   name: overdue-dispatcher
   namespace: "team-b"
 rules:
@@ -370,7 +442,13 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
   labels:
+    app.kubernetes.io/instance: workitem
+    app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: workitem-operator
+    app.kubernetes.io/part-of: workitem-operator
+    app.kubernetes.io/version: v1.2.3
+    cost-center: "4711"
+    helm.sh/chart: workitem-operator-0.0.0-dev
   name: overdue-answers
   namespace: "team-b"
 rules:
@@ -382,7 +460,6 @@ rules:
   - get
   - patch
 
-
 ---
 # Source: workitem-operator/templates/bindings.yaml
 apiVersion: rbac.authorization.k8s.io/v1
@@ -391,7 +468,13 @@ metadata:
   name: overdue-answers
   namespace: "team-a"
   labels:
+    app.kubernetes.io/instance: workitem
+    app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: workitem-operator
+    app.kubernetes.io/part-of: workitem-operator
+    app.kubernetes.io/version: v1.2.3
+    cost-center: "4711"
+    helm.sh/chart: workitem-operator-0.0.0-dev
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -408,7 +491,13 @@ metadata:
   name: overdue-answers
   namespace: "team-b"
   labels:
+    app.kubernetes.io/instance: workitem
+    app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: workitem-operator
+    app.kubernetes.io/part-of: workitem-operator
+    app.kubernetes.io/version: v1.2.3
+    cost-center: "4711"
+    helm.sh/chart: workitem-operator-0.0.0-dev
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -425,7 +514,13 @@ metadata:
   name: overdue-dispatcher
   namespace: "team-a"
   labels:
+    app.kubernetes.io/instance: workitem
+    app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: workitem-operator
+    app.kubernetes.io/part-of: workitem-operator
+    app.kubernetes.io/version: v1.2.3
+    cost-center: "4711"
+    helm.sh/chart: workitem-operator-0.0.0-dev
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -442,7 +537,13 @@ metadata:
   name: overdue-dispatcher
   namespace: "team-b"
   labels:
+    app.kubernetes.io/instance: workitem
+    app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: workitem-operator
+    app.kubernetes.io/part-of: workitem-operator
+    app.kubernetes.io/version: v1.2.3
+    cost-center: "4711"
+    helm.sh/chart: workitem-operator-0.0.0-dev
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -459,7 +560,13 @@ metadata:
   name: overdue-workitem
   namespace: "team-a"
   labels:
+    app.kubernetes.io/instance: workitem
+    app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: workitem-operator
+    app.kubernetes.io/part-of: workitem-operator
+    app.kubernetes.io/version: v1.2.3
+    cost-center: "4711"
+    helm.sh/chart: workitem-operator-0.0.0-dev
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -476,7 +583,13 @@ metadata:
   name: overdue-workitem
   namespace: "team-b"
   labels:
+    app.kubernetes.io/instance: workitem
+    app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: workitem-operator
+    app.kubernetes.io/part-of: workitem-operator
+    app.kubernetes.io/version: v1.2.3
+    cost-center: "4711"
+    helm.sh/chart: workitem-operator-0.0.0-dev
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -493,7 +606,13 @@ metadata:
   name: overdue-election
   namespace: "workitem-system"
   labels:
+    app.kubernetes.io/instance: workitem
+    app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: workitem-operator
+    app.kubernetes.io/part-of: workitem-operator
+    app.kubernetes.io/version: v1.2.3
+    cost-center: "4711"
+    helm.sh/chart: workitem-operator-0.0.0-dev
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -511,8 +630,14 @@ metadata:
   name: "overdue-trigger-workitem"
   namespace: "workitem-system"
   labels:
-    app.kubernetes.io/name: workitem-operator
     app.kubernetes.io/component: workitem
+    app.kubernetes.io/instance: workitem
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: workitem-operator
+    app.kubernetes.io/part-of: workitem-operator
+    app.kubernetes.io/version: v1.2.3
+    cost-center: "4711"
+    helm.sh/chart: workitem-operator-0.0.0-dev
 spec:
   selector:
     app.kubernetes.io/name: workitem-operator
@@ -529,8 +654,14 @@ metadata:
   name: "overdue-answers"
   namespace: "workitem-system"
   labels:
-    app.kubernetes.io/name: workitem-operator
     app.kubernetes.io/component: answers
+    app.kubernetes.io/instance: workitem
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: workitem-operator
+    app.kubernetes.io/part-of: workitem-operator
+    app.kubernetes.io/version: v1.2.3
+    cost-center: "4711"
+    helm.sh/chart: workitem-operator-0.0.0-dev
 spec:
   selector:
     app.kubernetes.io/name: workitem-operator
@@ -548,8 +679,14 @@ metadata:
   name: "overdue-workitem"
   namespace: "workitem-system"
   labels:
-    app.kubernetes.io/name: workitem-operator
     app.kubernetes.io/component: workitem
+    app.kubernetes.io/instance: workitem
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: workitem-operator
+    app.kubernetes.io/part-of: workitem-operator
+    app.kubernetes.io/version: v1.2.3
+    cost-center: "4711"
+    helm.sh/chart: workitem-operator-0.0.0-dev
 spec:
   replicas: 3
   selector:
@@ -565,7 +702,13 @@ spec:
     metadata:
       labels:
         app.kubernetes.io/component: workitem
+        app.kubernetes.io/instance: workitem
+        app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/name: workitem-operator
+        app.kubernetes.io/part-of: workitem-operator
+        app.kubernetes.io/version: v1.2.3
+        cost-center: "4711"
+        helm.sh/chart: workitem-operator-0.0.0-dev
         team: platform
       annotations:
         example.com/note: "yes"
@@ -579,6 +722,7 @@ spec:
       priorityClassName: "overdue"
       securityContext:
         runAsNonRoot: true
+        runAsUser: 65532
         seccompProfile:
           type: RuntimeDefault
       nodeSelector:
@@ -668,10 +812,11 @@ spec:
             memory: 128Mi
         securityContext:
           allowPrivilegeEscalation: false
-          readOnlyRootFilesystem: true
           capabilities:
             drop:
             - ALL
+          readOnlyRootFilesystem: true
+          runAsGroup: 65532
         volumeMounts:
         - name: certificate
           mountPath: /etc/workitem/tls
@@ -701,8 +846,14 @@ metadata:
   name: "overdue-dispatcher"
   namespace: "workitem-system"
   labels:
-    app.kubernetes.io/name: workitem-operator
     app.kubernetes.io/component: dispatcher
+    app.kubernetes.io/instance: workitem
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: workitem-operator
+    app.kubernetes.io/part-of: workitem-operator
+    app.kubernetes.io/version: v1.2.3
+    cost-center: "4711"
+    helm.sh/chart: workitem-operator-0.0.0-dev
 spec:
   replicas: 3
   selector:
@@ -718,7 +869,13 @@ spec:
     metadata:
       labels:
         app.kubernetes.io/component: dispatcher
+        app.kubernetes.io/instance: workitem
+        app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/name: workitem-operator
+        app.kubernetes.io/part-of: workitem-operator
+        app.kubernetes.io/version: v1.2.3
+        cost-center: "4711"
+        helm.sh/chart: workitem-operator-0.0.0-dev
         team: platform
       annotations:
         example.com/note: "yes"
@@ -732,6 +889,7 @@ spec:
       priorityClassName: "overdue"
       securityContext:
         runAsNonRoot: true
+        runAsUser: 65532
         seccompProfile:
           type: RuntimeDefault
       nodeSelector:
@@ -811,10 +969,11 @@ spec:
             memory: 128Mi
         securityContext:
           allowPrivilegeEscalation: false
-          readOnlyRootFilesystem: true
           capabilities:
             drop:
             - ALL
+          readOnlyRootFilesystem: true
+          runAsGroup: 65532
         volumeMounts:
         - name: certificate
           mountPath: /etc/workitem/tls
@@ -844,8 +1003,14 @@ metadata:
   name: "overdue-answers"
   namespace: "workitem-system"
   labels:
-    app.kubernetes.io/name: workitem-operator
     app.kubernetes.io/component: answers
+    app.kubernetes.io/instance: workitem
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: workitem-operator
+    app.kubernetes.io/part-of: workitem-operator
+    app.kubernetes.io/version: v1.2.3
+    cost-center: "4711"
+    helm.sh/chart: workitem-operator-0.0.0-dev
 spec:
   replicas: 3
   selector:
@@ -861,7 +1026,13 @@ spec:
     metadata:
       labels:
         app.kubernetes.io/component: answers
+        app.kubernetes.io/instance: workitem
+        app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/name: workitem-operator
+        app.kubernetes.io/part-of: workitem-operator
+        app.kubernetes.io/version: v1.2.3
+        cost-center: "4711"
+        helm.sh/chart: workitem-operator-0.0.0-dev
         team: platform
       annotations:
         example.com/note: "yes"
@@ -875,6 +1046,7 @@ spec:
       priorityClassName: "overdue"
       securityContext:
         runAsNonRoot: true
+        runAsUser: 65532
         seccompProfile:
           type: RuntimeDefault
       nodeSelector:
@@ -962,10 +1134,11 @@ spec:
             memory: 128Mi
         securityContext:
           allowPrivilegeEscalation: false
-          readOnlyRootFilesystem: true
           capabilities:
             drop:
             - ALL
+          readOnlyRootFilesystem: true
+          runAsGroup: 65532
         volumeMounts:
         - name: certificate
           mountPath: /etc/workitem/tls

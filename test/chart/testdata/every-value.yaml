@@ -63,6 +63,12 @@ resources:
     cpu: 200m
   limits:
     memory: 1Gi
+podSecurityContext:
+  runAsUser: 65532
+securityContext:
+  runAsGroup: 65532
+commonLabels:
+  cost-center: 4711
 podLabels:
   team: platform
 podAnnotations:

@@ -33,6 +33,10 @@ func (h *handler) buildResultResponse(a submission, item *v1alpha1.WorkItem, d d
 	case resultRejected:
 		return notSavedResponse(http.StatusForbidden, "The cluster rejected the change.",
 			"Nothing was changed. Ask your cluster administrator to check the logs of this server.")
+	case resultMetadataMutated:
+		return notSavedResponse(http.StatusForbidden,
+			"The cluster rejected the change, because a mutating admission policy also changes the item's labels or annotations.",
+			"Nothing was changed. Ask your cluster administrator to add their keys to exemptKeys. The logs of this server name them.")
 	case resultOutdatedCRD:
 		return notSavedResponse(http.StatusServiceUnavailable, "The CRD workitems.workitem.dev is outdated.",
 			"Nothing was changed. Ask your cluster administrator to upgrade the CRDs of the WorkItem operator.")

@@ -6,6 +6,7 @@ package answers
 import (
 	"context"
 	"errors"
+	"strings"
 	"time"
 
 	"github.com/go-logr/logr"
@@ -53,6 +54,9 @@ const (
 	resultItemChanged
 	// resultRejected means that the API server rejected the read or the patch. Nothing was written.
 	resultRejected
+	// resultMetadataMutated means that the patch was denied because a mutating admission policy changed a label or an
+	// annotation. Nothing was written.
+	resultMetadataMutated
 	// resultOutdatedCRD means that the installed CRD lacks a field of the action. Nothing was written.
 	resultOutdatedCRD
 	// resultReadFailed means that the item could not be read from the API server. Nothing was written.
@@ -137,6 +141,11 @@ func (w itemWriter) attemptWrite(ctx context.Context, a submission) (*v1alpha1.W
 func classifyRejection(err error) result {
 	if _, ok := errors.AsType[*kube.OutdatedCRDError](err); ok {
 		return resultOutdatedCRD
+	}
+	// config/policy/answers.yaml mentions exemptKeys when it denies a change to labels or annotations. An action changes
+	// neither, so a mutating policy did.
+	if strings.Contains(err.Error(), "exemptKeys") {
+		return resultMetadataMutated
 	}
 	return resultRejected
 }

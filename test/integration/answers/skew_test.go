@@ -22,24 +22,10 @@ func TestActionPageReportsAnOutdatedCRD(t *testing.T) {
 	t.Parallel()
 	env := framework.NewPlane(t).New(t)
 	env.RemoveSpecFields(v1alpha1.KindWorkItem, "snoozedUntil", "acknowledgement", "completion")
-	item, site := env.Item("approve"), env.NewActionPage()
-	keys, err := site.ReadKeys()
-	if err != nil {
-		t.Fatal(err)
-	}
-	address := site.URL + "/a/" + signedlink.Grant{
-		Namespace: item.Namespace, Name: item.Name, UID: string(item.UID), Occurrence: 1, Provider: "pager", Since: time.Now(),
-	}.Token(keys)
+	item := env.Item("approve")
+	site := env.NewActionPage()
 	env.StartManager(framework.Run(options.Answers), framework.WithActionPage(site))
-	var page string
-	env.Eventually("the page opens", framework.Soon, func() error {
-		status, text := requestPage(t, address, nil)
-		page = text
-		if status != http.StatusOK {
-			return fmt.Errorf("%d: %s", status, text)
-		}
-		return nil
-	})
+	address, page := awaitItemPage(env, site, item)
 	buttons := regexp.MustCompile(`name="answer" value="([^"]+)"`).FindAllStringSubmatch(page, -1)
 	if len(buttons) < 3 {
 		t.Fatalf("the page does not offer to acknowledge, complete and snooze:\n%s", page)
@@ -53,4 +39,25 @@ func TestActionPageReportsAnOutdatedCRD(t *testing.T) {
 	if env.GetItem("approve").Generation != item.Generation {
 		t.Error("the item was changed")
 	}
+}
+
+// awaitItemPage waits until a link to an item opens, and returns its address and the page.
+func awaitItemPage(env *framework.Env, site *framework.ActionPage, item *v1alpha1.WorkItem) (address, page string) {
+	env.T.Helper()
+	keys, err := site.ReadKeys()
+	if err != nil {
+		env.T.Fatal(err)
+	}
+	address = site.URL + "/a/" + signedlink.Grant{
+		Namespace: item.Namespace, Name: item.Name, UID: string(item.UID), Occurrence: 1, Provider: "pager", Since: time.Now(),
+	}.Token(keys)
+	env.Eventually("the page opens", framework.Soon, func() error {
+		status, text := requestPage(env.T, address, nil)
+		page = text
+		if status != http.StatusOK {
+			return fmt.Errorf("%d: %s", status, text)
+		}
+		return nil
+	})
+	return address, page
 }

@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"github.com/go-logr/logr"
-	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/client-go/rest"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -19,7 +18,12 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
 )
 
-const checkInterval = time.Minute
+const (
+	// retryInterval applies while a CRD is outdated or cannot be checked.
+	retryInterval = time.Minute
+	// recheckInterval is long, because the schemas are large and are rarely downgraded while the operator runs.
+	recheckInterval = 10 * time.Minute
+)
 
 // Checker compares the installed CRDs with the embedded ones, and reports the result in the log and a metric. It does not
 // affect readiness, because most notifications are still delivered with an outdated CRD.
@@ -42,17 +46,28 @@ func New(client rest.Interface, log logr.Logger) (*Checker, error) {
 
 // Watch checks the CRDs now and then periodically, until ctx is done.
 func (c *Checker) Watch(ctx context.Context) {
-	wait.UntilWithContext(ctx, c.check, checkInterval)
+	for {
+		delay := retryInterval
+		if isUpToDate := c.check(ctx); isUpToDate {
+			delay = recheckInterval
+		}
+		select {
+		case <-time.After(delay):
+		case <-ctx.Done():
+			return
+		}
+	}
 }
 
-func (c *Checker) check(ctx context.Context) {
-	ctx, cancel := context.WithTimeout(ctx, checkInterval)
+func (c *Checker) check(ctx context.Context) (isUpToDate bool) {
+	ctx, cancel := context.WithTimeout(ctx, retryInterval)
 	defer cancel()
 	schemas, err := fetchSchemas(ctx, c.client)
 	if err != nil {
 		c.log.Info("Failed to check the CRDs, retrying", "cause", err.Error())
-		return
+		return false
 	}
+	isUpToDate = true
 	for _, d := range c.definitions {
 		installed, ok := schemas[schemaPrefix+d.Names.Kind]
 		if !ok {
@@ -60,7 +75,11 @@ func (c *Checker) check(ctx context.Context) {
 		}
 		missing := listMissingFields(d.Versions[0].Schema.Root, installed, "")
 		c.report(d.Names.Plural+"."+v1alpha1.GroupName, missing)
+		if len(missing) > 0 {
+			isUpToDate = false
+		}
 	}
+	return isUpToDate
 }
 
 func (c *Checker) report(name string, missing []string) {

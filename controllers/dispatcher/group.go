@@ -80,7 +80,8 @@ func (r *Reconciler) joinGroup(ctx context.Context, f outbox.Facts, key groupKey
 		return err
 	}
 	name := key.name()
-	wait := outbox.EndBeforeQuietHours(f, key.wait)
+	wait := outbox.ResumeGroupingWait(f, key.wait, r.startTime)
+	wait = outbox.EndBeforeQuietHours(f, wait)
 	readyAt := r.groups.Join(name, wait, newCandidate(f, 0), f.Now)
 	r.workers.enqueue(name)
 	cause := outbox.CauseQueued

@@ -86,6 +86,8 @@ type Reconciler struct {
 	peers   *peers
 	groups  flowcontrol.Groups
 	probes  probes
+	// startTime is when the reconciler was added to its manager.
+	startTime time.Time
 	// audit is nil if the audit log is disabled.
 	audit *audit.Log
 }

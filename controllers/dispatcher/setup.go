@@ -39,6 +39,7 @@ const (
 
 // SetupWithManager adds the reconciler, its indexes, its watches and its worker pool to a manager.
 func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager) error {
+	r.startTime = r.Clock.Now()
 	fields := mgr.GetFieldIndexer()
 	if err := fields.IndexField(ctx, &v1alpha1.NotificationOutbox{}, indexItem, indexByItem); err != nil {
 		return fmt.Errorf("indexing outboxes by WorkItem: %w", err)

@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
@@ -25,6 +27,9 @@ const (
 	GroupQueueTime = time.Minute
 	// quietLead is how long before quiet hours a group stops waiting. It leaves time to claim and send the members.
 	quietLead = 15 * time.Second
+	// minResumedWait is how long a new process collects the members of a group whose wait has already ended. Without it,
+	// the first member to be reconciled would be sent alone.
+	minResumedWait = 2 * time.Second
 	// maxGroupedFailures is how often a notification may fail before it is sent individually; see mayDependOnContent.
 	// Without a limit, one faulty notification would make each of its groups fail.
 	maxGroupedFailures = 3
@@ -49,6 +54,18 @@ func GroupingWait(f Facts) (wait time.Duration, isGrouped bool) {
 		return 0, true // A critical notification may share a message, but does not wait for others.
 	}
 	return f.Provider.Spec.Grouping.Wait.Duration, true
+}
+
+// ResumeGroupingWait returns what is left of the grouping wait of a notification that was due before this process started.
+// Groups are not stored, so each restart would otherwise begin the wait again. Any other notification gets the whole wait.
+func ResumeGroupingWait(f Facts, wait time.Duration, processStart time.Time) time.Duration {
+	dueSince := datetime.Later(f.Outbox.CreationTimestamp.Time, apiutil.TimeOf(f.Outbox.Status.NextAttemptTime))
+	if !dueSince.Before(processStart) {
+		return wait
+	}
+	left := wait - f.Now.Sub(dueSince)
+	left = max(left, minResumedWait)
+	return min(left, wait)
 }
 
 // EndBeforeQuietHours returns the grouping wait, shortened so that it ends before the provider's quiet hours begin. Otherwise

@@ -28,13 +28,13 @@ func (e explainer) explainGroupWait(f outbox.Facts) (Finding, bool) {
 			State: WaitingForGroup,
 			Why: f.Provider.Name + " collects notifications for up to " + wait.String() +
 				" to send them in one message (spec.grouping).",
-			Next:        "The wait ends no later than " + e.formatTime(end) + ", unless the operator restarts.",
+			Next:        "The wait ends no later than " + e.formatTime(end) + ".",
 			reassurance: "Nothing. To notify sooner, shorten spec.grouping.wait. Critical items do not wait.",
 		}.withTime(end), true
 	case e.Now.Sub(since) < longest:
 		return Finding{
 			State: Expected, Why: "The notification has been ready to be sent since " + e.formatTime(end) + ".",
-			Next:        "It is sent when the rate limit allows. If the operator has restarted, it first waits for its group again.",
+			Next:        "It is sent when the rate limit allows.",
 			reassurance: "Nothing. Check again in a minute.",
 		}, true
 	}

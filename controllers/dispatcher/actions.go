@@ -64,7 +64,13 @@ func (r *Reconciler) wait(ctx context.Context, f outbox.Facts, d outbox.Decision
 	if _, err := r.updateStatus(ctx, f.Outbox, st); err != nil {
 		return err
 	}
-	r.tracker.update(f.Outbox, func(known *record) { known.lastWaitWrite = f.Now })
+	r.tracker.update(f.Outbox, func(known *record) {
+		known.lastWaitWrite = f.Now
+		known.lastWaitCause = d.Cause
+		if d.Cause == outbox.CauseRateLimit {
+			known.lastRateLimitWrite = f.Now
+		}
+	})
 	r.reportWaiting(ctx, f, d)
 	return requeueAt(next, f.Now)
 }
@@ -72,8 +78,7 @@ func (r *Reconciler) wait(ctx context.Context, f outbox.Facts, d outbox.Decision
 // reportRateLimitAfter is the shortest wait for a rate limit that is worth a write.
 const reportRateLimitAfter = 10 * time.Second
 
-// shouldReportRateLimit reports whether an outbox without a slot waits so long for the rate limit that its status should
-// show it.
+// shouldReportRateLimit reports whether an outbox without a slot should show that it waits for the rate limit.
 func (r *Reconciler) shouldReportRateLimit(f outbox.Facts) bool {
 	backlog := r.limiter.EstimateBacklog(f.Provider)
 	if backlog == 0 || outbox.IsRateLimited(&f.Outbox.Status) {
@@ -87,11 +92,24 @@ func (r *Reconciler) shouldReportRateLimit(f outbox.Facts) bool {
 		return false
 	}
 	// A replica that sees another obstacle overwrites the reason, and the two must not take turns quickly.
+	if showsBlockOfSharedProvider(f.Outbox) {
+		return f.Now.Sub(known.lastRateLimitWrite) >= reportRateLimitAfter
+	}
 	if f.Now.Sub(known.lastWaitWrite) < reportRateLimitAfter {
 		return false
 	}
 	waited := f.Now.Sub(known.rateLimited)
 	return waited+backlog >= reportRateLimitAfter
+}
+
+// showsBlockOfSharedProvider reports whether an outbox shows a reason such as ProviderNotFound for a provider in another
+// namespace. A tenant cannot read that provider to see that the block has ended, so even a short wait is worth a write.
+func showsBlockOfSharedProvider(ob *v1alpha1.NotificationOutbox) bool {
+	if !apiutil.IsCrossNamespace(ob.Namespace, ob.Spec.ProviderName) {
+		return false
+	}
+	cause := outbox.RecordedCause(ob)
+	return cause.IsBlocking() && cause != outbox.CauseClaimRefused // Only the next claim shows whether a denial has ended.
 }
 
 // finish moves an outbox to a terminal phase without a request. It claims the outbox first. Otherwise another process

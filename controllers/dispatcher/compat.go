@@ -24,7 +24,11 @@ func (r *Reconciler) versionSkewDelay(f outbox.Facts) time.Duration {
 	if !mayBeWrittenByOlderReplica(f) {
 		return 0
 	}
-	return versionSkewBackoff - f.Now.Sub(r.tracker.get(f.Outbox).lastWaitWrite)
+	known := r.tracker.get(f.Outbox)
+	if known.lastWaitCause == outbox.CauseProviderNotFound && f.Provider != nil {
+		return 0 // This process found the provider missing too, and it has been restored since.
+	}
+	return versionSkewBackoff - f.Now.Sub(known.lastWaitWrite)
 }
 
 // mayBeWrittenByOlderReplica reports whether an outbox is blocked for a reason that an older version records by mistake.

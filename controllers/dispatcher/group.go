@@ -85,9 +85,10 @@ func (r *Reconciler) joinGroup(ctx context.Context, f outbox.Facts, key groupKey
 	readyAt := r.groups.Join(name, wait, newCandidate(f, 0), f.Now)
 	r.workers.enqueue(name)
 	cause := outbox.CauseQueued
+	isWorthReporting := f.Now.Sub(readyAt) >= outbox.GroupQueueTime || showsBlockOfSharedProvider(f.Outbox)
 	if f.Now.Before(readyAt) {
 		cause = outbox.CauseGrouping
-	} else if f.Now.Sub(readyAt) >= outbox.GroupQueueTime && r.shouldReportRateLimit(f) {
+	} else if isWorthReporting && r.shouldReportRateLimit(f) {
 		cause = outbox.CauseRateLimit
 	}
 	recheckAt := datetime.Later(readyAt, f.Now).Add(outbox.GroupQueueTime)

@@ -6,6 +6,7 @@ package simulation
 import (
 	"bufio"
 	"context"
+	"errors"
 	"io"
 	"net/http"
 	"net/http/httptest"
@@ -15,9 +16,11 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/cli-runtime/pkg/genericiooptions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
@@ -72,6 +75,9 @@ func renderViews(t *testing.T, s state) views {
 }
 
 func (s state) get(ctx context.Context, c client.WithWatch, key client.ObjectKey, obj client.Object, _ ...client.GetOption) error {
+	if s.isTenant && key.Namespace != itemNamespace {
+		return apierrors.NewForbidden(schema.GroupResource{}, key.Name, errors.New("the user is a tenant"))
+	}
 	if err := c.Get(ctx, key, obj); err != nil {
 		return err
 	}

@@ -31,6 +31,8 @@ type state struct {
 	item    *v1alpha1.WorkItem
 	// isSettled is true if a manager is running and has had time to record everything.
 	isSettled bool
+	// isTenant is true if the user may read only the item's namespace.
+	isTenant bool
 }
 
 // unfinished is an outbox of the item that has no result yet, with the dispatcher's next step.
@@ -156,7 +158,7 @@ func TestViewsAgreeWithTheDispatcher(t *testing.T) {
 	}
 }
 
-// Random plans hardly ever reach this state, because the outbox soon records the rate limit instead of the block.
+// Random plans hardly ever reach this state, because the outbox records the rate limit at once unless it has just done so.
 func TestViewsAgreeWhileAReleasedResolveWaitsForTheRateLimit(t *testing.T) {
 	t.Parallel()
 	items := []string{"a"}
@@ -165,6 +167,8 @@ func TestViewsAgreeWhileAReleasedResolveWaitsForTheRateLimit(t *testing.T) {
 		{kind: oracle.Create, items: items, policy: oracle.Policy{Notify: []string{oracle.Pager}}, wait: 10 * time.Second},
 		{kind: oracle.Unshare, provider: oracle.Pager, wait: time.Second},
 		{kind: oracle.Complete, items: items, wait: time.Second},
+		{kind: oracle.Repair, provider: oracle.Pager, wait: time.Second},
+		{kind: oracle.Unshare, provider: oracle.Pager, wait: time.Second},
 		{kind: oracle.Repair, provider: oracle.Pager, wait: 5 * time.Second},
 	}
 	hasEndedBlock := false
@@ -178,6 +182,41 @@ func TestViewsAgreeWhileAReleasedResolveWaitsForTheRateLimit(t *testing.T) {
 	}
 	if !hasEndedBlock {
 		t.Error("Want a state in which the outbox still records the block that has ended")
+	}
+}
+
+// A tenant cannot check the outbox's reason against the shared provider, so that reason must be current.
+func TestTenantSeesTheRateLimitOfARestoredProvider(t *testing.T) {
+	t.Parallel()
+	items := []string{"a"}
+	for _, block := range []oracle.Kind{oracle.Unshare, oracle.Suspend} {
+		for _, interval := range []time.Duration{20 * time.Second, time.Minute} {
+			t.Run(fmt.Sprint(block, " ", interval), func(t *testing.T) {
+				t.Parallel()
+				plan := []step{
+					{kind: oracle.SetRateLimit, provider: oracle.Pager, duration: interval, wait: time.Second},
+					{kind: oracle.Create, items: items, policy: oracle.Policy{Notify: []string{oracle.Pager}}, wait: 10 * time.Second},
+					{kind: block, provider: oracle.Pager, wait: time.Second},
+					{kind: oracle.Complete, items: items, wait: time.Second},
+					{kind: oracle.Repair, provider: oracle.Pager, wait: 5 * time.Second},
+				}
+				hasWaited := false
+				for _, s := range sampleStates(t, plan, map[string]bool{}) {
+					isReleased := slices.ContainsFunc(s.listUnfinished(), func(u unfinished) bool { return u.action == outbox.Attempt })
+					if !isReleased || s.item.Status.Phase != v1alpha1.PhaseCompleted {
+						continue
+					}
+					s.isTenant = true
+					checkViews(t, s)
+					if strings.Contains(renderViews(t, s).explanation, v1alpha1.ReasonWaitingForRateLimit) {
+						hasWaited = true
+					}
+				}
+				if !hasWaited {
+					t.Error("Want a state in which explain shows the rate limit")
+				}
+			})
+		}
 	}
 }
 

@@ -107,6 +107,8 @@ type reconciliation struct {
 	snapshot *snapshot
 	// failedDigests names the open digests that were not sent and are not retried.
 	failedDigests []string
+	// outdated names the open items that have values from an earlier template.
+	outdated []string
 	// requeueAt is the time of the next reconcile; zero means none.
 	requeueAt time.Time
 }
@@ -118,7 +120,7 @@ func (p *reconciliation) requeueBy(t time.Time) {
 
 func (p *reconciliation) run(ctx context.Context) error {
 	steps := []func(context.Context) error{
-		p.decideDueTimes, p.listItems, p.createDueItems, p.finishDigests, p.protectItems, p.deleteExpired,
+		p.decideDueTimes, p.listItems, p.createDueItems, p.finishDigests, p.protectItems, p.mergeTemplates, p.deleteExpired,
 	}
 	for _, step := range steps {
 		if err := step(ctx); err != nil {

@@ -52,8 +52,9 @@ func (p *reconciliation) commitStatus(ctx context.Context) error {
 	p.messages.RecordWrite(after.UID, before.Status.Conditions, after.Status.Conditions)
 	p.versions.Observe(after, p.clock.Now())
 	if before.Status.ObservedSchedule != after.Status.ObservedSchedule {
-		p.warnAboutOutdatedItems(after)
+		p.warnAboutChangedDueTimes(after)
 	}
+	p.warnAboutOutdatedItems(before, after)
 	p.events.WarnIfNotRestored(after, before.Status.ObservedGeneration)
 	logf.FromContext(ctx).V(1).Info("Updated status of WorkItemSchedule", "openItems", after.Status.OpenItems, "next", p.plan.Next)
 	for _, kind := range []string{v1alpha1.ConditionStalled, v1alpha1.ConditionMissedTimes, v1alpha1.ConditionMisleading} {
@@ -69,9 +70,9 @@ func (p *reconciliation) commitStatus(ctx context.Context) error {
 	return nil
 }
 
-// warnAboutOutdatedItems names the items that an edit leaves next to those of the new due times. They are not cancelled, because a user
+// warnAboutChangedDueTimes names the items that an edit leaves next to those of the new due times. They are not cancelled, because a user
 // may be working on them.
-func (p *reconciliation) warnAboutOutdatedItems(s *v1alpha1.WorkItemSchedule) {
+func (p *reconciliation) warnAboutChangedDueTimes(s *v1alpha1.WorkItemSchedule) {
 	if names := recurrence.ListOutdatedItems(s, p.items, p.now); len(names) > 0 {
 		p.events.Eventf(s, p.items[names[0]], corev1.EventTypeWarning, reasonDueTimesChanged, actionFollow,
 			"The schedule is no longer due at the time of %s, such as %s, and the new due times get their own items; "+
@@ -149,6 +150,11 @@ func (p *reconciliation) setConditions(st *v1alpha1.WorkItemScheduleStatus) {
 		set(v1alpha1.ConditionMissedTimes, metav1.ConditionTrue, v1alpha1.ConditionMissedTimes, missed)
 	} else if len(p.plan.Due) > 0 {
 		meta.RemoveStatusCondition(&st.Conditions, v1alpha1.ConditionMissedTimes)
+	}
+	if len(p.outdated) > 0 {
+		set(v1alpha1.ConditionItemsOutdated, metav1.ConditionTrue, v1alpha1.ConditionItemsOutdated, p.describeOutdatedItems())
+	} else {
+		meta.RemoveStatusCondition(&st.Conditions, v1alpha1.ConditionItemsOutdated)
 	}
 	if warnings := recurrence.ListAllWarnings(&p.schedule.Spec, p.now); len(warnings) > 0 {
 		set(v1alpha1.ConditionMisleading, metav1.ConditionTrue, v1alpha1.ConditionMisleading, strings.Join(warnings, ". "))

@@ -4,11 +4,13 @@
 package recurrence
 
 import (
+	"slices"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/itemfields"
 )
 
 // findStartTime returns when the rule in the status took effect, or zero if the schedule was suspended or invalid.
@@ -24,4 +26,15 @@ func findStartTime(status *v1alpha1.WorkItemScheduleStatus) time.Time {
 		return extended.LastTransitionTime.Time
 	}
 	return time.Time{}
+}
+
+// inferApplied reconstructs the record of the template for an item of 2d021a5c or earlier, from its managedFields.
+func inferApplied(item, desired *v1alpha1.WorkItem) map[string]string {
+	applied := itemfields.InferApplied(item, desired, "labels/"+v1alpha1.LabelSchedule)
+	// "schedule run-now" and "assign" have the same field manager, so only the history shows that edit.
+	isAssignment := func(a v1alpha1.ActionRecord) bool { return a.Type == v1alpha1.ActionAssigned }
+	if history := item.Status.History; history != nil && slices.ContainsFunc(history.Actions, isAssignment) {
+		applied[itemfields.Assignee] = itemfields.HashValue(desired.Spec.Assignee)
+	}
+	return applied
 }

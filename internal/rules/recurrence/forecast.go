@@ -112,7 +112,7 @@ func listTemplates(s *v1alpha1.WorkItemSchedule, selector labels.Selector) map[s
 		return templates // A digest is a summary of other items, and does not count as work.
 	}
 	for _, entry := range Entries(s) {
-		item := NewItem(s, entry, time.Time{}) // The labels do not depend on the due time.
+		item := renderItem(s, entry, time.Time{}) // The labels do not depend on the due time.
 		if selector.Matches(labels.Set(item.Labels)) {
 			templates[entry.Name] = item
 		}

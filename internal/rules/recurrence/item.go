@@ -127,11 +127,22 @@ func PendingEntries(s *v1alpha1.WorkItemSchedule, due time.Time) []v1alpha1.Sche
 // NewItem builds a schedule's item for a due time and an entry of spec.each. The item has no owner reference, because it must
 // remain as a record of the work after the schedule is deleted. Argo CD would prune such an item, so annotations protect it.
 func NewItem(s *v1alpha1.WorkItemSchedule, entry v1alpha1.ScheduledFor, due time.Time) *v1alpha1.WorkItem {
+	item := renderItem(s, entry, due)
+	if s.Spec.Digest == nil {
+		writeApplied(item, hashFields(renderTemplate(s, entry)))
+	}
+	return item
+}
+
+// renderItem is NewItem without the record of the template.
+func renderItem(s *v1alpha1.WorkItemSchedule, entry v1alpha1.ScheduledFor, due time.Time) *v1alpha1.WorkItem {
 	template := s.Spec.Template.DeepCopy()
 	meta := template.Metadata.ObjectMeta()
 	meta.Name = ItemName(s.Name, entry.Name, due)
 	meta.Namespace = s.Namespace
 	delete(meta.Labels, v1alpha1.LabelDigest) // A template must not turn an ordinary item into a digest.
+	delete(meta.Annotations, v1alpha1.AnnotationLastApplied)
+	delete(meta.Annotations, v1alpha1.AnnotationReapplyTemplate)
 	meta.Labels[v1alpha1.LabelSchedule] = LabelValue(s.Name)
 	if entry.Name != "" {
 		meta.Labels[v1alpha1.LabelEntry] = entry.Name

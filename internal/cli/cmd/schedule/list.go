@@ -101,11 +101,12 @@ func describeRule(spec *v1alpha1.WorkItemScheduleSpec) (rule, start, exclude str
 }
 
 // describeState returns the STATE and MESSAGE cells of a schedule. The message gives the reason why no items are
-// created, or reports missed due times or a misleading setting.
+// created, or reports missed due times, outdated items or a misleading setting.
 func describeState(s *v1alpha1.WorkItemSchedule) (state, message string) {
 	ready := meta.FindStatusCondition(s.Status.Conditions, v1alpha1.ConditionReady)
 	notice := cmp.Or(
 		meta.FindStatusCondition(s.Status.Conditions, v1alpha1.ConditionMissedTimes),
+		meta.FindStatusCondition(s.Status.Conditions, v1alpha1.ConditionItemsOutdated),
 		meta.FindStatusCondition(s.Status.Conditions, v1alpha1.ConditionMisleading),
 	)
 	if notice != nil {

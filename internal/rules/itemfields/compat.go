@@ -1,0 +1,54 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package itemfields
+
+import (
+	"encoding/json"
+	"slices"
+	"strings"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+)
+
+// InferApplied reconstructs the hashes of what a template last set, by field path, for an item from an earlier release that
+// did not record them. creatorPath is a field that only the item's creator writes.
+//
+// If no user has written a field, the item still has the template's value. If a user has, that value is lost, and the hash of
+// the desired value is used instead. That hash differs from the user's value, so the field counts as edited.
+func InferApplied(item, desired *v1alpha1.WorkItem, creatorPath string) map[string]string {
+	applied := map[string]string{}
+	for path, field := range List(desired, nil) {
+		isWrittenByUser := slices.ContainsFunc(item.ManagedFields, func(manager metav1.ManagedFieldsEntry) bool {
+			return ownsField(manager, path) && !ownsField(manager, creatorPath)
+		})
+		if isWrittenByUser {
+			applied[path] = field.Hash(desired)
+		} else {
+			applied[path] = field.Hash(item)
+		}
+	}
+	return applied
+}
+
+// ownsField reports whether an entry of managedFields lists a field. For the path labels/team, the entry must contain
+// {"f:metadata": {"f:labels": {"f:team": {}}}}.
+func ownsField(manager metav1.ManagedFieldsEntry, path string) bool {
+	if manager.FieldsV1 == nil {
+		return false
+	}
+	var owned map[string]any
+	if err := json.Unmarshal(manager.FieldsV1.GetRawBytes(), &owned); err != nil {
+		return false
+	}
+	keys := strings.SplitN(path, "/", 2) // The key of a label or an annotation can contain a slash itself.
+	if keys[0] != "spec" {
+		keys = slices.Insert(keys, 0, "metadata")
+	}
+	for _, key := range keys {
+		owned, _ = owned["f:"+key].(map[string]any)
+	}
+	return owned != nil
+}

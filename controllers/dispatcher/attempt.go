@@ -96,7 +96,8 @@ func (r *Reconciler) acquireClaim(ctx context.Context, f outbox.Facts, reserved 
 	}
 	held, err = r.claims.acquire(ctx, f.Outbox, leaseDuration(f.Provider), r.getOwnRequests(f.Outbox), reserved)
 	if denied, ok := errors.AsType[deniedError](err); ok {
-		denial := kube.NewRejection(denied, f.Now.Add(deniedClaimRetry))
+		delay := kube.ChooseRetryDelay(denied.error, deniedClaimRetry)
+		denial := kube.NewRejection(denied, f.Now.Add(delay))
 		r.tracker.update(f.Outbox, func(known *record) { known.denial = denial })
 		return nil, r.blockOnDeniedClaim(ctx, f, denial)
 	}
@@ -115,7 +116,9 @@ func (r *Reconciler) acquireClaim(ctx context.Context, f outbox.Facts, reserved 
 
 // blockOnDeniedClaim records that the API server denied the claim, and requeues the outbox for the next try.
 func (r *Reconciler) blockOnDeniedClaim(ctx context.Context, f outbox.Facts, denial kube.Rejection) error {
-	d := outbox.WaitFor(outbox.CauseClaimRefused, denial.Until).WithMessage(conditions.ClaimDenied.With(denial.Message))
+	hint := conditions.ExemptionHint(conditions.Leases, denial.Message)
+	message := conditions.ClaimDenied.With(denial.Message).Append(hint)
+	d := outbox.WaitFor(outbox.CauseClaimRefused, denial.Until).WithMessage(message)
 	return r.wait(ctx, f, d)
 }
 

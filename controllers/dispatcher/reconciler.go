@@ -78,14 +78,15 @@ type Options struct {
 type Reconciler struct {
 	Options
 	// health is Options.Pauses, whose exported name predates the rest of what it holds.
-	health  *providerstate.Store
-	tracker *tracker
-	claims  *claims
-	limiter *flowcontrol.Limiter
-	workers *workerPool
-	peers   *peers
-	groups  flowcontrol.Groups
-	probes  probes
+	health         *providerstate.Store
+	tracker        *tracker
+	claims         *claims
+	limiter        *flowcontrol.Limiter
+	workers        *workerPool
+	peers          *peers
+	groups         flowcontrol.Groups
+	probes         probes
+	rejectedWrites kube.RejectedWrites
 	// startTime is when the reconciler was added to its manager.
 	startTime time.Time
 	// audit is nil if the audit log is disabled.
@@ -297,6 +298,7 @@ func (r *Reconciler) updateStatus(
 	updated := ob.DeepCopy()
 	updated.Status = st
 	if err := r.Client.Status().Update(ctx, updated); err != nil {
+		r.rejectedWrites.Report(r.Events, ob, err)
 		return nil, err
 	}
 	r.trackVersion(updated)

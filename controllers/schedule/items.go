@@ -146,7 +146,7 @@ func (p *reconciliation) createItem(ctx context.Context, item *v1alpha1.WorkItem
 		return true, nil
 	case apierrors.IsAlreadyExists(err):
 		return false, p.resolveNameConflict(ctx, item)
-	case kube.IsPermanentRejection(err):
+	case kube.IsRejection(err):
 		p.recordRejection(item, "be created", err)
 		return false, nil
 	}
@@ -222,7 +222,7 @@ func (p *reconciliation) patchItem(ctx context.Context, after *v1alpha1.WorkItem
 		return true, nil
 	case apierrors.IsNotFound(err), apierrors.IsConflict(err):
 		return false, nil // The change triggers another reconcile.
-	case kube.IsPermanentRejection(err):
+	case kube.IsRejection(err):
 		p.recordRejection(before, action, err)
 		return false, nil
 	}
@@ -255,7 +255,7 @@ func (p *reconciliation) deleteExpired(ctx context.Context) error {
 				"workItem", klog.KObj(item), "keepFinished", p.schedule.Spec.KeepFinished)
 		case apierrors.IsNotFound(err), apierrors.IsConflict(err):
 			continue // The change triggers another reconcile.
-		case kube.IsPermanentRejection(err):
+		case kube.IsRejection(err):
 			p.recordRejection(item, "be deleted", err)
 		default:
 			return fmt.Errorf("deleting WorkItem %s: %w", item.Name, err)
@@ -266,7 +266,11 @@ func (p *reconciliation) deleteExpired(ctx context.Context) error {
 
 // recordRejection records that an item could not be written, and starts its backoff.
 func (p *reconciliation) recordRejection(item *v1alpha1.WorkItem, action string, err error) {
-	until := p.now.Add(rejectionBackoff)
+	delay := rejectionBackoff
+	if kube.IsRejection(err) {
+		delay = kube.ChooseRetryDelay(err, rejectionBackoff)
+	}
+	until := p.now.Add(delay)
 	p.requeueBy(until)
 	err = fmt.Errorf("WorkItem %s cannot %s: %w", item.Name, action, err)
 	message := p.rejections.Record(p.rejectionKey(item), err, until)

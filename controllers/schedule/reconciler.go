@@ -37,13 +37,14 @@ const (
 
 // Reconciler reconciles WorkItemSchedules.
 type Reconciler struct {
-	client     client.Client
-	api        client.Reader
-	clock      clock.WithTicker
-	events     kube.Recorder
-	versions   kube.Versions
-	rejections kube.Rejections
-	messages   kube.MessageGuard
+	client         client.Client
+	api            client.Reader
+	clock          clock.WithTicker
+	events         kube.Recorder
+	versions       kube.Versions
+	rejections     kube.Rejections
+	messages       kube.MessageGuard
+	rejectedWrites kube.RejectedWrites
 	// digestNamespaces lists the namespaces whose digests may select other namespaces.
 	digestNamespaces []string
 }

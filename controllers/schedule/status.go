@@ -17,6 +17,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/conditions"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/recurrence"
 )
@@ -47,6 +48,7 @@ func (p *reconciliation) commitStatus(ctx context.Context) error {
 		return nil
 	}
 	if err := p.client.Status().Update(ctx, after); err != nil {
+		p.rejectedWrites.Report(p.events, before, err)
 		return err
 	}
 	p.messages.RecordWrite(after.UID, before.Status.Conditions, after.Status.Conditions)
@@ -169,6 +171,9 @@ func (p *reconciliation) computeReadiness() (ready metav1.ConditionStatus, reaso
 	switch {
 	case p.invalid != nil:
 		return metav1.ConditionFalse, v1alpha1.ReasonScheduleInvalid, p.invalid.Error()
+	case conditions.IsPolicyDenial(p.rejection):
+		hint := conditions.ExemptionHint(conditions.WorkItems, p.rejection)
+		return metav1.ConditionFalse, v1alpha1.ReasonItemRefused, p.rejection + hint.String() + ", or make spec.template comply with it"
 	case p.rejection != "":
 		return metav1.ConditionFalse, v1alpha1.ReasonItemRefused, p.rejection
 	case p.schedule.Spec.Suspend:

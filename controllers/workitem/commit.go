@@ -36,6 +36,7 @@ func (p *reconciliation) commitStatus(ctx context.Context, plan lifecycle.Plan) 
 	p.auditStatus(ctx, &plan.Status)
 	requestedAt := p.clock.Now()
 	if err := p.client.Status().Update(ctx, item); err != nil {
+		p.rejectedWrites.Report(p.events, before, err)
 		return err
 	}
 	p.versions.Observe(item, p.clock.Now())
@@ -151,8 +152,8 @@ func (p *reconciliation) createOutbox(ctx context.Context, in v1alpha1.Intent) e
 		return p.observeOutbox(ctx, p.api, &in)
 	case apierrors.IsNotFound(err):
 		return nil // The namespace is gone.
-	case kube.IsPermanentRejection(err):
-		until := p.now.Add(rejectedRetry)
+	case kube.IsRejection(err):
+		until := p.now.Add(kube.ChooseRetryDelay(err, rejectedRetry))
 		p.facts.CreateErrors[in.OutboxName] = p.rejections.Record(key, err, until)
 		p.requeueBy(until)
 		return nil

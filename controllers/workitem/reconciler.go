@@ -60,6 +60,7 @@ type Reconciler struct {
 	reports    reportLimiter
 	// deletionFailures has the last failure to create a deletion resolve, by item.
 	deletionFailures kube.Rejections
+	rejectedWrites   kube.RejectedWrites
 	// answerURL is the URL of the answer page. If it is empty, messages contain no answer link.
 	answerURL string
 	// boardURL is the URL of the team board, to which digests link. It may be empty.

@@ -13,6 +13,8 @@ import (
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/workitem-operator/workitem-operator/internal/rules/conditions"
 )
 
 // maxMessageBytes is the length to which the API server's message is truncated.
@@ -88,4 +90,27 @@ func IsPermanentRejection(err error) bool {
 		return false
 	}
 	return code >= http.StatusBadRequest && code < http.StatusInternalServerError
+}
+
+// IsRejection reports whether a request certainly had no effect, for a reason that users need to see: a permanent rejection,
+// or a server error from admission.
+func IsRejection(err error) bool {
+	if IsPermanentRejection(err) {
+		return true
+	}
+	if !apierrors.IsInternalError(err) {
+		return false
+	}
+	return conditions.IsWebhookFailure(err.Error()) || conditions.IsPolicyDenial(err.Error())
+}
+
+// webhookRetry is short because a webhook often fails only while its pods restart.
+const webhookRetry = 5 * time.Second
+
+// ChooseRetryDelay returns how long to wait after an error for which IsRejection is true.
+func ChooseRetryDelay(err error, ifPermanent time.Duration) time.Duration {
+	if IsPermanentRejection(err) {
+		return ifPermanent
+	}
+	return webhookRetry
 }

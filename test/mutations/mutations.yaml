@@ -15,6 +15,7 @@ mutations:
     file: controllers/workitem/commit.go
     old: |-
       if err := p.client.Status().Update(ctx, item); err != nil {
+      		p.rejectedWrites.Report(p.events, before, err)
       		return err
       	}
     new: |-

@@ -127,7 +127,7 @@ func checkFinished(ctx context.Context, c client.Reader, written *v1alpha1.WorkI
 		return "", fmt.Errorf("it is still active, with the due time %s", printers.Timestamp(item.CurrentDueTime()))
 	}
 	if item.Status.ObservedGeneration < item.Generation {
-		return "the operator has not observed the change; check that it is running", nil
+		return "the operator has not observed the change; check that it is running and that the API server accepts its writes", nil
 	}
 	for i := range item.Status.Notifications {
 		in := &item.Status.Notifications[i]

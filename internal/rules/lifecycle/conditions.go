@@ -105,7 +105,7 @@ func readyCondition(st *v1alpha1.WorkItemStatus, f Facts) condition {
 	case len(conflicts) > 0:
 		return falseCondition(v1alpha1.ReasonOutboxNameTaken, conditions.OutboxNameConflict.With(strings.Join(conflicts, ", ")))
 	case len(denied) > 0:
-		return falseCondition(v1alpha1.ReasonOutboxRefused, conditions.OutboxCreateDenied.With(strings.Join(denied, "; ")))
+		return falseCondition(v1alpha1.ReasonOutboxRefused, describeDenial(conditions.OutboxCreateDenied, strings.Join(denied, "; ")))
 	case len(missing) > 0:
 		return falseCondition(v1alpha1.ReasonProviderNotFound, describeMissing(conditions.AwaitingProviders, f, missing))
 	}
@@ -142,7 +142,11 @@ func deletionResolveCondition(f Facts) condition {
 	if f.DeletionResolveError == "" {
 		return absentCondition()
 	}
-	return trueCondition(v1alpha1.ReasonOutboxRefused, conditions.DeletionResolveMissing.With(f.DeletionResolveError))
+	return trueCondition(v1alpha1.ReasonOutboxRefused, describeDenial(conditions.DeletionResolveMissing, f.DeletionResolveError))
+}
+
+func describeDenial(message conditions.Message, apiError string) conditions.Message {
+	return message.With(apiError).Append(conditions.ExemptionHint(conditions.Outboxes, apiError))
 }
 
 func describeMissing(message conditions.Message, f Facts, providers []string) conditions.Message {

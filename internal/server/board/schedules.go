@@ -136,7 +136,7 @@ func describeIdleSchedule(s *v1alpha1.WorkItemSchedule, specErr error) *ui.IdleS
 	case ready == nil:
 		return &ui.IdleSchedule{
 			State:      "Not reconciled yet",
-			Message:    "if this persists, check that the planner is running",
+			Message:    "if this persists, check that the planner is running and that the API server accepts its writes",
 			HasProblem: true,
 		}
 	case ready.Status != metav1.ConditionTrue:

@@ -7,12 +7,13 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/conditions"
 )
 
 // Resource names for suggested commands. They are fully qualified because a short name may belong to another CRD.
 const (
-	workItemsResource = "workitems.workitem.dev"
-	outboxesResource  = "notificationoutboxes.workitem.dev"
+	workItemsResource = conditions.WorkItems
+	outboxesResource  = conditions.Outboxes
 	providersResource = "notificationproviders.workitem.dev"
 )
 

@@ -20,6 +20,7 @@ import (
 // explainOutbox returns the finding for a notification that has an outbox.
 func (e explainer) explainOutbox(ob *v1alpha1.NotificationOutbox) Finding {
 	finding := e.explainNextAction(ob)
+	finding = e.preferRejectedWrite(finding, ob, outboxesResource)
 	finding.Why += describeRecipients(&ob.Status)
 	finding.Notification = snapshot.NotificationLabel(ob.Spec.IdempotencyKey)
 	return finding
@@ -264,7 +265,8 @@ func (e explainer) explainPendingDecision(ob *v1alpha1.NotificationOutbox) Findi
 	return Finding{
 		State: Deciding, Why: decision.By + " submitted the decision " + string(decision.Action) +
 			", which the operator has not applied yet.",
-		Next: "As soon as a replica holds the claim, it applies the decision or rejects it with an Event that gives the reason.",
-		Do:   "If this state persists, check that the operator is running.", Command: operatorPodsCommand,
+		Next:    "As soon as a replica holds the claim, it applies the decision or rejects it with an Event that gives the reason.",
+		Do:      "If this state persists, check that the operator is running and that the API server accepts its writes.",
+		Command: operatorPodsCommand,
 	}
 }

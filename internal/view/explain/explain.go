@@ -44,7 +44,8 @@ const (
 const (
 	// Expected means that the operator is expected to reconcile it shortly.
 	Expected = State(outbox.FindingExpected)
-	// NotWatched means that reconciliation is overdue: no operator is running, or none watches the namespace.
+	// NotWatched means that reconciliation is overdue: no operator is running, none watches the namespace, or the API
+	// server rejects its writes.
 	NotWatched State = "NotWatched"
 	// AwaitingRestore means that a restore has created the item, and has not written its status yet.
 	AwaitingRestore State = v1alpha1.ReasonAwaitingRestore
@@ -200,9 +201,8 @@ func (e explainer) explainAwaitingOperator(what string, since time.Time) Finding
 	return Finding{
 		State: NotWatched,
 		Why: what + " since " + e.formatTime(since) + ". The operator is not running or does not watch namespace " + e.Item.Namespace +
-			".",
-		Next: "Nothing happens until the operator is running and watches this namespace. " +
-			"It then catches up without losing notifications.",
+			", or the API server rejects its writes, for example because an admission webhook fails.",
+		Next: "Once the cause is fixed, the operator catches up without losing notifications.",
 		Do: "Check that the operator is running, that its log shows no errors, " +
 			"and that --watch-namespaces, if set, includes this namespace.",
 		Command: operatorPodsCommand,

@@ -166,7 +166,7 @@ func TestEachStateIsExplained(t *testing.T) {
 		},
 		"the namespace is not watched": {
 			stage: stage.New(noon.Add(-time.Hour), makeItem().Obj(), makeWebhookProvider().Obj()).AdvanceTime(time.Minute),
-			want:  explain.NotWatched, at: -1, contains: "since 2026-12-01T11:00:00Z, 60s ago. The operator is not running or does not watch namespace ops",
+			want:  explain.NotWatched, at: -1, contains: "since 2026-12-01T11:00:00Z, 60s ago. The operator is not running or does not watch namespace ops, or the API server rejects its writes",
 		},
 		"the operator stopped before the item was due": {
 			stage: stage.New(noon.Add(-time.Hour), makeItem().Obj(), makeWebhookProvider().Obj()).Reconcile().AdvanceTime(2 * time.Hour),

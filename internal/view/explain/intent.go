@@ -81,18 +81,14 @@ func (e explainer) explainMissingOutbox(in *v1alpha1.Intent, conflicting *v1alph
 	}
 	ready := meta.FindStatusCondition(e.Item.Status.Conditions, v1alpha1.ConditionReady)
 	if ready != nil && ready.Reason == v1alpha1.ReasonOutboxRefused {
-		return Finding{
-			State: State(ready.Reason), Why: "The API server rejected the outbox: " + ready.Message + ".",
-			Next:    "The operator retries every minute.",
-			Do:      "Fix the cause that the API server reports, such as an exceeded quota.",
-			Command: e.kubectlCommand("get resourcequota"),
-		}
+		return e.explainDenial(v1alpha1.ReasonOutboxRefused, outboxesResource, ready.Message)
 	}
 	since := cmp.Or(in.TransitionTime, &e.Item.CreationTimestamp).Time
 	if p := e.Provider(in.ProviderName); p != nil && p.CreationTimestamp.After(since) {
 		since = p.CreationTimestamp.Time
 	}
-	return e.explainAwaitingOperator("The notification has been waiting for its outbox", since)
+	finding := e.explainAwaitingOperator("The notification has been waiting for its outbox", since)
+	return e.preferRejectedWrite(finding, e.Item, workItemsResource)
 }
 
 // listPendingPredecessors returns the labels of the notifications that must finish before the follow-up notification in

@@ -79,13 +79,14 @@ func (e explainer) needsReconciliation(decision lifecycle.Decision) bool {
 // provider names.
 func (e explainer) explainUnreconciled() Finding {
 	finding := e.explainAwaitingOperator("The item has been waiting to be reconciled", e.unreconciledSince())
+	finding = e.preferRejectedWrite(finding, e.Item, workItemsResource)
 	finding.Why += " " + e.describeDeadline()
 	if !deadline.Of(e.Item).IsActive() {
 		return finding
 	}
 	hinted := e.addMissingProviderHints(finding, e.Item.Spec.Notify, e.Item.Spec.Escalations)
-	if finding.State == NotWatched {
-		// The missing operator is the more urgent problem.
+	if finding.Do != "" {
+		// What stops the operator is the more urgent problem.
 		hinted.Do = finding.Do
 		hinted.Command = finding.Command
 	}

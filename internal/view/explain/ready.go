@@ -181,7 +181,7 @@ func (e explainer) explainAwaitingClaim(f outbox.Facts, what string) Finding {
 		finding.State = ClaimLeft
 		finding.Why = what + " since " + e.formatTime(since) + ". " + holder + ", but no longer renews it."
 		finding.Next = "A replica takes over the claim after running for " + claim.DurationOf(lease, time.Minute).String() +
-			". If none does, the operator is not running or does not watch this namespace."
+			". If none does, the operator is not running or does not watch this namespace, or the API server rejects its writes."
 	}
 	return finding
 }

@@ -66,6 +66,7 @@ func (e explainer) explainCrossNamespace(f outbox.Facts, d outbox.Decision) Find
 		finding.Next += " If it has spec.grouping, the notification waits up to 10 minutes for others to share its message."
 	}
 	owner := apiutil.ProviderKey(ob.Namespace, name).Namespace
-	finding.Do = "If the delay persists, check that the operator is running, or contact the owners of namespace " + owner + "."
+	finding.Do = "If the delay persists, check that the operator is running and that the API server accepts its writes, " +
+		"or contact the owners of namespace " + owner + "."
 	return finding
 }

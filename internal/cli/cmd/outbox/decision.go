@@ -138,7 +138,7 @@ func (d *decisionOptions) waitForResults(ctx context.Context, pending []*pending
 	for _, p := range pending {
 		if p.latest == nil || outbox.ReadDecision(p.latest).Action != "" {
 			errs = append(errs, fmt.Errorf("timed out after %s waiting for the operator; it will apply the decision for %s when "+
-				"the current delivery attempt ends, or when it is running again", d.timeout, p.key.Name))
+				"the current delivery attempt ends, or when it is running and the API server accepts its writes", d.timeout, p.key.Name))
 			continue
 		}
 		result, _, err := d.describeResult(p)

@@ -25,6 +25,7 @@ func (p *reconciliation) gatherFacts(ctx context.Context) error {
 		Outboxes:         map[string]*v1alpha1.NotificationOutbox{},
 		AbsentOutboxes:   map[string]bool{},
 		MissingProviders: map[string]bool{},
+		SharedNamesakes:  map[string][]string{},
 		NameConflicts:    map[string]bool{},
 		CreateErrors:     map[string]string{},
 		Providers:        lifecycle.Providers{},

@@ -35,6 +35,7 @@ func (p *reconciliation) observeProviders(ctx context.Context) error {
 			found, err = p.findFormerlyShared(ctx, name)
 		case err == nil && found == nil && isNeeded[name]:
 			p.facts.MissingProviders[name] = true
+			p.facts.SharedNamesakes[name] = p.providers.ListNamesakes(ctx, p.item.Namespace, name)
 			if apiutil.IsCrossNamespace(p.item.Namespace, name) && p.providers.IsUnreadable(p.item.Namespace) {
 				p.facts.CannotReadNamespaces = true
 			}

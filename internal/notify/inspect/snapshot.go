@@ -173,6 +173,7 @@ func (l *SnapshotLoader) inNamespace() client.InNamespace {
 // Explain explains the snapshot. It loads the outboxes of other items only if the explanation depends on them.
 func (l *SnapshotLoader) Explain(ctx context.Context) explain.Explanation {
 	l.loadSharedProviders(ctx)
+	l.loadSharedNamesakes(ctx)
 	found := explain.Build(l.Snapshot)
 	if !found.NeedsOtherOutboxes() {
 		return found

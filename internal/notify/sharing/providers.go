@@ -80,6 +80,24 @@ func (p *Providers) FindIgnoringSharing(ctx context.Context, namespace, name str
 	return provider, nil
 }
 
+// ListNamesakes returns the references to the providers of this name that are shared with a namespace. They are only a hint, so
+// the result is empty if they cannot be determined.
+func (p *Providers) ListNamesakes(ctx context.Context, namespace, name string) []string {
+	var all v1alpha1.NotificationProviderList
+	if err := p.reader.List(ctx, &all, client.UnsafeDisableDeepCopy); err != nil {
+		return nil
+	}
+	isShared := func(provider v1alpha1.NotificationProvider) bool { return provider.Spec.SharedWith != nil }
+	if !slices.ContainsFunc(all.Items, isShared) {
+		return nil // An installation without shared providers must not start to watch namespaces.
+	}
+	labels, known, err := p.getLabels(ctx, namespace)
+	if err != nil || !known {
+		return nil
+	}
+	return apiutil.ListSharedNamesakes(all.Items, name, labels)
+}
+
 func (p *Providers) isWatched(namespace string) bool {
 	return len(p.watched) == 0 || slices.Contains(p.watched, namespace)
 }

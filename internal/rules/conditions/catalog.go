@@ -122,6 +122,9 @@ var PauseNextSteps = Message{". Pending notifications are sent when ", ". Waitin
 // askForExemption follows the denial of a resource by an admission policy. 2d021a5c writes no hint.
 var askForExemption = Message{"; ask a cluster administrator to exempt $1 from the admission policy", ""}
 
+// didYouMean lists shared providers that have the name of a missing one. 2d021a5c writes no hint.
+var didYouMean = Message{"; did you mean $1?", ""}
+
 // Hints about a missing provider in another namespace. fcd4b56 has no shared providers and writes no hint.
 var (
 	mustBeShared = Message{

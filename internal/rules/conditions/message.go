@@ -89,16 +89,19 @@ func (m Message) Choose(stored *metav1.Condition, reason string, generation int6
 // a word in the condition messages.
 func NamesMissingProvider(item *v1alpha1.WorkItem, provider string) bool {
 	return slices.ContainsFunc(item.Status.Conditions, func(c metav1.Condition) bool {
-		if c.Type == v1alpha1.ConditionIncidentUnresolved {
-			return false // It repeats the reason of an outbox, which can stay after the provider is back.
-		}
-		isAboutProviders := c.Type == v1alpha1.ConditionProviderMissing || c.Reason == v1alpha1.ReasonProviderNotFound
-		if !isAboutProviders {
+		if !isAboutMissingProviders(c) {
 			return false
 		}
 		words := strings.FieldsFunc(c.Message, func(r rune) bool { return strings.ContainsRune(" ,:;", r) })
 		return slices.Contains(words, provider)
 	})
+}
+
+func isAboutMissingProviders(c metav1.Condition) bool {
+	if c.Type == v1alpha1.ConditionIncidentUnresolved {
+		return false // It repeats the reason of an outbox, which can stay after the provider is back.
+	}
+	return c.Type == v1alpha1.ConditionProviderMissing || c.Reason == v1alpha1.ReasonProviderNotFound
 }
 
 // CutFrom removes this message, in any of its wordings, and everything after it from a stored text.

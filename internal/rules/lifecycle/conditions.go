@@ -151,7 +151,12 @@ func describeDenial(message conditions.Message, apiError string) conditions.Mess
 
 func describeMissing(message conditions.Message, f Facts, providers []string) conditions.Message {
 	hint := conditions.SharingHint(f.Item.Namespace, f.CannotReadNamespaces, providers...)
-	return message.With(strings.Join(providers, ", ")).Append(hint)
+	var namesakes []string
+	for _, name := range providers {
+		namesakes = append(namesakes, f.SharedNamesakes[name]...)
+	}
+	message = message.With(strings.Join(providers, ", ")).Append(hint)
+	return message.Append(conditions.NamesakeHint(namesakes))
 }
 
 func overdueCondition(st *v1alpha1.WorkItemStatus, item *v1alpha1.WorkItem) condition {

@@ -31,6 +31,8 @@ type Facts struct {
 	AbsentOutboxes map[string]bool
 	// MissingProviders is the set of providers that do not exist or are not shared with the item's namespace.
 	MissingProviders map[string]bool
+	// SharedNamesakes has, for a missing provider such as chat, the usable references such as platform/chat.
+	SharedNamesakes map[string][]string
 	// CannotReadNamespaces is true if the operator lacks permission to read namespace labels, so no provider counts as
 	// shared.
 	CannotReadNamespaces bool

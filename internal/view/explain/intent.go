@@ -170,6 +170,13 @@ func (e explainer) explainMissingProvider(name string) Finding {
 		Do:      "Create the provider, or fix its name in the item. This command lists the existing providers.",
 		Command: e.pluginCommand("provider list"),
 	}
+	if namesakes := e.listSharedNamesakes(name); len(namesakes) > 0 {
+		references := strings.Join(namesakes, " or ")
+		finding.Why += " A shared provider has that name: " + references + "."
+		finding.Do = "If you meant that provider, change the name in the item to " + references + "."
+		finding.Command = e.kubectlCommand("edit " + workItemsResource + " " + e.Item.Name)
+		return finding
+	}
 	var names []string
 	for i := range e.Providers {
 		names = append(names, e.Providers[i].Name)

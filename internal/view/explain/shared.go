@@ -31,6 +31,14 @@ func (e explainer) findUsableProvider(name string) *v1alpha1.NotificationProvide
 	return e.Provider(name)
 }
 
+// listSharedNamesakes returns the references to the shared providers that have the name of a missing one.
+func (e explainer) listSharedNamesakes(name string) []string {
+	if found := e.SharedNamesakes[name]; len(found) > 0 {
+		return found // The conditions may predate the sharing.
+	}
+	return conditions.ReadNamesakes(e.Item, name)
+}
+
 // explainNotShared returns the finding for a provider in another namespace that is not shared with the item's. The
 // finding is the same whether or not the provider exists.
 func (e explainer) explainNotShared(name string) Finding {

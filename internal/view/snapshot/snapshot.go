@@ -43,6 +43,9 @@ type Snapshot struct {
 	// SharedProviders are the providers that other namespaces are known to share with this one, by the name that the item
 	// uses. They are read only if an outbox is blocked.
 	SharedProviders map[string]*v1alpha1.NotificationProvider
+	// SharedNamesakes has, for a missing provider such as chat, the references such as platform/chat that the user can
+	// read and the item can use.
+	SharedNamesakes map[string][]string
 	// Events are the unexpired Events of the item and its outboxes.
 	Events []corev1.Event
 	// Unread lists the kinds that could not be read.

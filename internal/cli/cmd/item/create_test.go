@@ -158,6 +158,8 @@ func TestCreate_ChecksProvidersInOtherNamespaces(t *testing.T) {
 		{"closed/pager", "", true},
 		{"platform/pagr", "Note: notification provider platform/pagr does not exist; did you mean platform/pager?\n", true},
 		{"plat4m/pager", "Note: notification provider plat4m/pager does not exist; check the namespace and the name\n", true},
+		{"pager", "Note: notification provider pager does not exist; did you mean platform/pager?\n", true},
+		{"chat", "Note: notification provider chat does not exist; create it with \"kubectl workitem provider create\"\n", true},
 		{"ops/mial", "Note: notification provider ops/mial does not exist; did you mean ops/mail?\n", true},
 		{"platform/chat", "Note: notification provider platform/chat" + notShared, true},
 		{"platform/chat", "", false},

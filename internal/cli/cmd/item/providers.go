@@ -14,6 +14,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+	"github.com/workitem-operator/workitem-operator/internal/notify/inspect"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/view/snapshot"
@@ -36,8 +37,7 @@ func checkProviders(
 		at := slices.IndexFunc(candidates, func(p v1alpha1.NotificationProvider) bool { return p.Name == key.Name })
 		switch {
 		case at < 0:
-			prefix := strings.TrimSuffix(name, key.Name)
-			problem = "does not exist; " + suggestProvider(prefix, key.Name, candidates)
+			problem = "does not exist; " + suggestProvider(ctx, c, namespace, name, candidates)
 		case !canUseProvider(ctx, c, namespace, &candidates[at]):
 			problem = "is not shared with namespace " + namespace + "; its spec.sharedWith must match the labels of the namespace"
 		default:
@@ -76,8 +76,15 @@ func listProvidersByNamespace(
 	return readable
 }
 
-// suggestProvider returns the remedy for a name that none of the candidates has. prefix is "" or "NAMESPACE/".
-func suggestProvider(prefix, name string, candidates []v1alpha1.NotificationProvider) string {
+// suggestProvider returns the remedy for a reference that matches none of the candidates.
+func suggestProvider(ctx context.Context, c client.Client, namespace, reference string, candidates []v1alpha1.NotificationProvider) string {
+	name := apiutil.ProviderKey(namespace, reference).Name
+	prefix := strings.TrimSuffix(reference, name) // It is "" or "NAMESPACE/".
+	if prefix == "" {
+		if namesakes := inspect.ListSharedNamesakes(ctx, c, namespace, name); len(namesakes) > 0 {
+			return "did you mean " + strings.Join(namesakes, " or ") + "?"
+		}
+	}
 	var names []string
 	for i := range candidates {
 		names = append(names, candidates[i].Name)

@@ -13,6 +13,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/workitem-operator/workitem-operator/internal/rules/certificate"
+	"github.com/workitem-operator/workitem-operator/internal/rules/itemfields"
 )
 
 // Task holds the values derived from an object for its item.
@@ -119,9 +120,9 @@ func (s *Source) evaluateTexts(o *Object, reader *certificate.Reader, task *Task
 		return sanitizeText(text, limit, isMultiline)
 	}
 	// The API accepts line breaks in a title and a description, but not in an assignee.
-	title := evaluateField(fieldTitle, s.title, maxTitle, multiline)
-	description := evaluateField(fieldDescription, s.description, maxDescription, multiline)
-	assignee := evaluateField(fieldAssignee, s.assignee, maxAssignee, singleLine)
+	title := evaluateField(itemfields.Title, s.title, maxTitle, multiline)
+	description := evaluateField(itemfields.Description, s.description, maxDescription, multiline)
+	assignee := evaluateField(itemfields.Assignee, s.assignee, maxAssignee, singleLine)
 
 	template := &s.spec.Template.Spec
 	task.Title = cmp.Or(title, template.Title)

@@ -38,6 +38,15 @@ func (s *Source) NewItem(o *Object, task *Task, namespace string, isTaken func(n
 	return apiutil.ProtectFromPruning(item)
 }
 
+// reservedKeys are the labels and annotations in which a source keeps its state, and the label that would turn a task
+// into a digest. A template cannot set them.
+var reservedKeys = []string{
+	v1alpha1.LabelSource, v1alpha1.LabelObjectUID, v1alpha1.AnnotationObject, v1alpha1.AnnotationObjectDate,
+	v1alpha1.AnnotationPreviousDate, v1alpha1.AnnotationWithdrawnDate, v1alpha1.AnnotationLastApplied,
+	v1alpha1.AnnotationReapplyTemplate, v1alpha1.AnnotationResumedOccurrences, v1alpha1.AnnotationCertificate, v1alpha1.LabelDigest,
+	v1alpha1.AnnotationObjectDeletionTime,
+}
+
 // renderTemplate returns an item with the fields that the template and the expressions set.
 func (s *Source) renderTemplate(task *Task) *v1alpha1.WorkItem {
 	template := s.spec.Template.Spec.DeepCopy()

@@ -7,12 +7,10 @@ import (
 	"encoding/json"
 	"errors"
 	"maps"
-	"slices"
 	"strings"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/itemfields"
 )
 
 // lastApplied is the value of AnnotationLastApplied: the base of a three-way merge, as in kubectl apply. Unlike
@@ -63,15 +61,15 @@ func (s *Source) mergeFields(item *v1alpha1.WorkItem, task *Task, reapply bool) 
 	desired := s.renderTemplate(task)
 	applied, isRecorded := readLastApplied(item)
 	if !isRecorded {
-		applied.Fields = inferAppliedFields(item, desired)
+		applied.Fields = itemfields.InferApplied(item, desired, "annotations/"+v1alpha1.AnnotationObject)
 	}
 	hasNewResult := s.recordResults(&applied, task, desired)
-	for path, field := range listFields(desired, applied.Fields) {
+	for path, field := range itemfields.List(desired, applied.Fields) {
 		if isFailure(task.textErrors[path]) {
 			continue // The field's expression failed, so keep the last good value.
 		}
-		currentHash := field.hash(item)
-		desiredHash := field.hash(desired)
+		currentHash := field.Hash(item)
+		desiredHash := field.Hash(desired)
 		if currentHash == desiredHash && currentHash != "" {
 			// The field has the source's value, so it no longer counts as edited, even if a user has set that value.
 			// An empty field is not treated this way, so that the record still shows that a user removed the field.
@@ -85,7 +83,7 @@ func (s *Source) mergeFields(item *v1alpha1.WorkItem, task *Task, reapply bool) 
 		// upgrade of the operator must not change the item's spec.
 		hasResultChanged := isRecorded && hasNewResult[path]
 		if reapply || hasResultChanged {
-			field.copy(item, desired)
+			field.Copy(item, desired)
 			applied.Fields[path] = desiredHash
 		} else if currentHash != desiredHash {
 			isOutdated = true
@@ -100,6 +98,7 @@ func (s *Source) mergeFields(item *v1alpha1.WorkItem, task *Task, reapply bool) 
 // expression. It reports for each of these field paths whether the hash has changed.
 func (s *Source) recordResults(applied *lastApplied, task *Task, desired *v1alpha1.WorkItem) (hasNewResult map[string]bool) {
 	wereExpressionsEdited := applied.TextExpressions != s.textHash
+	fields := itemfields.List(desired, nil)
 	results := map[string]string{}
 	hasNewResult = map[string]bool{}
 	for path, err := range task.textErrors {
@@ -108,7 +107,7 @@ func (s *Source) recordResults(applied *lastApplied, task *Task, desired *v1alph
 			results[path] = previous // A failure is not a new result.
 			continue
 		}
-		results[path] = specFields[path].hash(desired)
+		results[path] = fields[path].Hash(desired)
 		// An expression that reads a missing field right after an edit probably has a typo, such as label.owner for labels.owner.
 		// Its result does not count as new, so the item keeps its value.
 		isTypo := wereExpressionsEdited && errors.Is(err, ErrMissingField)
@@ -125,9 +124,9 @@ func hasEditedFields(item *v1alpha1.WorkItem) bool {
 	if !isRecorded {
 		return false // Without the record of what the source wrote, there is nothing to compare with.
 	}
-	noTemplate := &v1alpha1.WorkItem{} // With an empty item, listFields lists only the labels and annotations in applied.Fields.
-	for path, field := range listFields(noTemplate, applied.Fields) {
-		if field.hash(item) != applied.Fields[path] {
+	noTemplate := &v1alpha1.WorkItem{} // With an empty item, itemfields.List lists only the labels and annotations in applied.Fields.
+	for path, field := range itemfields.List(noTemplate, applied.Fields) {
+		if field.Hash(item) != applied.Fields[path] {
 			return true
 		}
 	}
@@ -141,49 +140,4 @@ func NeedsManagedFields(item *v1alpha1.WorkItem) bool {
 		return false
 	}
 	return !isFinishedByUser(item) // The source does not update the spec of a finished item, so edits do not matter.
-}
-
-// inferAppliedFields reconstructs the hashes of what the source last wrote, for an item from an earlier release that did not
-// record them. The result is keyed by field path.
-//
-// If no user has written a field, the item still has the source's value. If a user has, the source's value is lost, and the hash
-// of the desired value is used instead. That hash differs from the user's value, so mergeFields recognizes the edit and keeps it.
-func inferAppliedFields(item, desired *v1alpha1.WorkItem) map[string]string {
-	applied := map[string]string{}
-	for path, field := range listFields(desired, nil) {
-		if isWrittenByUser(item, path) {
-			applied[path] = field.hash(desired)
-		} else {
-			applied[path] = field.hash(item)
-		}
-	}
-	return applied
-}
-
-// isWrittenByUser reports whether managedFields lists a field under a manager other than the source. Only the source writes
-// AnnotationObject, so any manager that does not own that annotation counts as a user.
-func isWrittenByUser(item *v1alpha1.WorkItem, path string) bool {
-	return slices.ContainsFunc(item.ManagedFields, func(manager metav1.ManagedFieldsEntry) bool {
-		return ownsField(manager, path) && !ownsField(manager, "annotations/"+v1alpha1.AnnotationObject)
-	})
-}
-
-// ownsField reports whether an entry of managedFields lists a field. For the path labels/team, the entry must contain
-// {"f:metadata": {"f:labels": {"f:team": {}}}}.
-func ownsField(manager metav1.ManagedFieldsEntry, path string) bool {
-	if manager.FieldsV1 == nil {
-		return false
-	}
-	var owned map[string]any
-	if err := json.Unmarshal(manager.FieldsV1.GetRawBytes(), &owned); err != nil {
-		return false
-	}
-	keys := strings.SplitN(path, "/", 2) // The key of a label or an annotation can contain a slash itself.
-	if keys[0] != "spec" {
-		keys = slices.Insert(keys, 0, "metadata")
-	}
-	for _, key := range keys {
-		owned, _ = owned["f:"+key].(map[string]any)
-	}
-	return owned != nil
 }

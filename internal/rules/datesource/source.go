@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/itemfields"
 )
 
 // Source is a compiled WorkItemSource. It is safe for concurrent use.
@@ -36,7 +37,7 @@ func Compile(src *v1alpha1.WorkItemSource) (*Source, error) {
 		name:     src.Name,
 		spec:     spec,
 		dateHash: hashDateSettings(spec),
-		textHash: hashValue([]string{spec.TitleExpression, spec.DescriptionExpression, spec.AssigneeExpression}),
+		textHash: itemfields.HashValue([]string{spec.TitleExpression, spec.DescriptionExpression, spec.AssigneeExpression}),
 	}
 	var err error
 	s.zone, err = time.LoadLocation(spec.TimeZone)
@@ -86,7 +87,7 @@ func hashDateSettings(spec *v1alpha1.WorkItemSourceSpec) string {
 	if spec.Certificates != nil {
 		settings = append(settings, spec.Certificates)
 	}
-	return hashValue(settings)
+	return itemfields.HashValue(settings)
 }
 
 // compileSelector compiles a selector of the spec. One that is not set selects everything.

@@ -24,6 +24,12 @@ func readObjectDeletion(item *v1alpha1.WorkItem) (at time.Time, isRecorded bool)
 	return at, err == nil
 }
 
+// IsAwaitingSuccessor reports whether the source is going to withdraw an open item unless a successor takes it over.
+func IsAwaitingSuccessor(item *v1alpha1.WorkItem) bool {
+	_, isRecorded := readObjectDeletion(item)
+	return isRecorded && !wasWithdrawn(item)
+}
+
 // recordObjectDeletion returns a copy of an item with the time of its object's deletion, so that a restart of the planner neither
 // ends nor extends the wait. If there is nothing to record, it returns the item itself.
 func recordObjectDeletion(item *v1alpha1.WorkItem, o *Object, now time.Time) *v1alpha1.WorkItem {

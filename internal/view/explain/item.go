@@ -48,20 +48,15 @@ func (e explainer) explainItem() Finding {
 	}
 	switch item.Status.Phase {
 	case v1alpha1.PhaseOpen:
-		return e.addEndedAcknowledgement(e.explainOpen(decision.IsAcknowledged))
+		finding := e.addEndedAcknowledgement(e.explainOpen(decision.IsAcknowledged))
+		return e.addDeletedObject(finding)
 	case v1alpha1.PhaseOverdue:
-		return e.addEndedAcknowledgement(e.explainOverdue(decision.IsAcknowledged))
+		finding := e.addEndedAcknowledgement(e.explainOverdue(decision.IsAcknowledged))
+		return e.addDeletedObject(finding)
 	case v1alpha1.PhaseCompleted, v1alpha1.PhaseCancelled:
 	}
 	if intent.IsWithdrawnBySource(item) {
-		return Finding{
-			State: State(item.Status.Phase),
-			Why: "The item's source withdrew it because " + item.Annotations[v1alpha1.AnnotationObject] +
-				" was deleted, is no longer selected or no longer has this date.",
-			Next:    "The item reopens if the date returns. Otherwise it is deleted within 24 hours.",
-			Do:      "If this is unexpected, check the object and the WorkItemSource.",
-			Command: "kubectl workitem source list -o wide",
-		}
+		return e.explainWithdrawn()
 	}
 	return Finding{
 		State: State(item.Status.Phase),

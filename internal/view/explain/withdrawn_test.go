@@ -45,3 +45,25 @@ func TestWithdrawnAndRestoredItemIsExplained(t *testing.T) {
 		t.Errorf("NEXT is %+v at %s", next, next.At)
 	}
 }
+
+func TestItemOfADeletedObjectIsExplained(t *testing.T) {
+	t.Parallel()
+	s := newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(200), 0)
+	expect := func(want string) {
+		t.Helper()
+		if got := fmt.Sprint(explain.Build(&s.Snapshot)); !strings.Contains(got, want) {
+			t.Errorf("got %s, want %q", got, want)
+		}
+	}
+	s.Item.Annotations = map[string]string{
+		v1alpha1.AnnotationObjectDate: "2026-12-01", v1alpha1.AnnotationObjectDeletionTime: s.Now.Format(time.RFC3339),
+	}
+	expect("withdraws the item after about 2 minutes")
+
+	s.UpdateSpec(func(item *v1alpha1.WorkItem) {
+		item.Spec.State = v1alpha1.StateCancelled
+		item.Annotations = map[string]string{v1alpha1.AnnotationWithdrawnDate: "2026-12-01"}
+	}).Reconcile()
+	s.Now = s.Now.Add(25 * time.Hour)
+	expect("it gets a new item")
+}

@@ -15,6 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/conditions"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datesource"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 )
@@ -47,7 +48,8 @@ func (s *objectSync) createItem(ctx context.Context, task *datesource.Task) erro
 		}
 		s.state.releaseReservation(client.ObjectKeyFromObject(item))
 		if !apierrors.IsAlreadyExists(err) {
-			return fmt.Errorf("creating the WorkItem: %w", err)
+			hint := conditions.ExemptionHint(conditions.WorkItems, err.Error())
+			return fmt.Errorf("creating the WorkItem: %w%s", err, hint)
 		}
 		found := &v1alpha1.WorkItem{}
 		if err := s.api.Get(ctx, client.ObjectKeyFromObject(item), found); err != nil {

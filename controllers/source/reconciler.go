@@ -47,15 +47,16 @@ const (
 
 // Reconciler reconciles WorkItemSources.
 type Reconciler struct {
-	client   client.Client
-	api      client.Reader
-	clock    clock.WithTicker
-	events   kube.Recorder
-	feeds    *feedRegistry
-	queue    workqueue.TypedRateLimitingInterface[ctrl.Request]
-	versions kube.Versions
-	messages kube.MessageGuard
-	warnings *warnings
+	client         client.Client
+	api            client.Reader
+	clock          clock.WithTicker
+	events         kube.Recorder
+	feeds          *feedRegistry
+	queue          workqueue.TypedRateLimitingInterface[ctrl.Request]
+	versions       kube.Versions
+	messages       kube.MessageGuard
+	warnings       *warnings
+	rejectedWrites kube.RejectedWrites
 	// canReadTLSSecrets is the value of --read-tls-secrets.
 	canReadTLSSecrets bool
 

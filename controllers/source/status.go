@@ -88,6 +88,7 @@ func (r *Reconciler) updateStatus(ctx context.Context, src *v1alpha1.WorkItemSou
 		return ctrl.Result{RequeueAfter: staleCacheDelay}, nil
 	}
 	if err != nil {
+		r.rejectedWrites.Report(r.events, src, err)
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
 	state.lastStatusWrite = now

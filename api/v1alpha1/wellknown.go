@@ -69,10 +69,10 @@ const (
 	AnnotationObjectDeletionTime = GroupName + "/object-deletion-time"
 	// AnnotationCertificate names the certificate that an item tracks, if its object can have several.
 	AnnotationCertificate = GroupName + "/certificate"
-	// AnnotationLastApplied contains digests of what the source last wrote, to recognize fields that a user changed.
+	// AnnotationLastApplied contains digests of what the source or schedule last wrote, to recognize fields that a user changed.
 	AnnotationLastApplied = GroupName + "/last-applied"
-	// AnnotationReapplyTemplate, set by a user, makes the source reapply its template without waiting for the
-	// date to move. The source removes it.
+	// AnnotationReapplyTemplate, set by a user, makes the source or schedule reapply its template immediately, and is
+	// then removed.
 	AnnotationReapplyTemplate = GroupName + "/reapply-template"
 	// AnnotationResumedOccurrences names occurrences that only a withdrawal separates, as "FIRST-LAST/ITEM-UID".
 	// An acknowledgement of one of them also applies to the later ones.

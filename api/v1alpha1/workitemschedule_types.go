@@ -3,9 +3,7 @@
 
 package v1alpha1
 
-import (
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-)
+import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 // WorkItemTemplateMetadata contains the labels and annotations of generated WorkItems.
 type WorkItemTemplateMetadata struct {
@@ -183,8 +181,8 @@ type WorkItemScheduleSpec struct {
 	// +optional
 	Digest *Digest `json:"digest,omitempty"`
 
-	// template describes the items to create. It must specify a title. Changes to the template do not
-	// affect existing items.
+	// template describes the items to create. It must specify a title. Open items keep their values
+	// until they are annotated with workitem.dev/reapply-template.
 	// +optional
 	Template WorkItemTemplate `json:"template,omitempty,omitzero"`
 }
@@ -211,8 +209,8 @@ type StartedDueTime struct {
 
 // WorkItemScheduleStatus is the observed state of a WorkItemSchedule.
 type WorkItemScheduleStatus struct {
-	// conditions contains the Ready condition. Stalled, MissedTimes, Misleading and ExtendedSyntax are
-	// present only while they are True. MissedTimes means that due times passed without items being
+	// conditions contains the Ready condition. Stalled, MissedTimes, Misleading, ItemsOutdated and
+	// ExtendedSyntax are present only while they are True. MissedTimes means that due times passed without items being
 	// created, for example because the operator was down. It is removed when the next items are created
 	// on time.
 	// +optional

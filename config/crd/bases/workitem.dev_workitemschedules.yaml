@@ -382,8 +382,8 @@ spec:
                 type: boolean
               template:
                 description: |-
-                  template describes the items to create. It must specify a title. Changes to the template do not
-                  affect existing items.
+                  template describes the items to create. It must specify a title. Open items keep their values
+                  until they are annotated with workitem.dev/reapply-template.
                 properties:
                   metadata:
                     description: metadata contains the labels and annotations of each
@@ -727,8 +727,8 @@ spec:
             properties:
               conditions:
                 description: |-
-                  conditions contains the Ready condition. Stalled, MissedTimes, Misleading and ExtendedSyntax are
-                  present only while they are True. MissedTimes means that due times passed without items being
+                  conditions contains the Ready condition. Stalled, MissedTimes, Misleading, ItemsOutdated and
+                  ExtendedSyntax are present only while they are True. MissedTimes means that due times passed without items being
                   created, for example because the operator was down. It is removed when the next items are created
                   on time.
                 items:

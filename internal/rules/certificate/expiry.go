@@ -35,6 +35,8 @@ func IsSameName(a, b string) bool {
 type Reader struct {
 	// Now decides which certificates have expired.
 	Now time.Time
+	// Tracked is the expiry that has an open item. FindExpiry keeps returning it, so that the item can become overdue.
+	Tracked time.Time
 	// Replaced lists the CA certificates that were left out in favor of a later one.
 	Replaced []Expiry
 	// RecheckTime is when FindExpiry will return another result for the same data. It is zero if that never happens.
@@ -52,11 +54,16 @@ func (r *Reader) FindExpiry(data []byte) (time.Time, error) {
 	current := r.dropReplaced(bundle, bundle, used)
 	slices.SortStableFunc(current, compareExpiry)
 	for hasLaterNamesake(current[0], current, used) { // This ends, because the certificate that expires last has no later one.
-		if !current[0].expiry.Before(r.Now) {
-			r.RecheckTime = apiutil.Earlier(r.RecheckTime, current[0].expiry.Add(time.Second))
+		first := current[0]
+		if !first.expiry.Before(r.Now) {
+			r.RecheckTime = apiutil.Earlier(r.RecheckTime, first.expiry.Add(time.Second))
 			break
 		}
-		r.addReplaced(current[0])
+		wasRenewedLate := hasSuccessor(first, current, used, r.Now)
+		if first.expiry.Equal(r.Tracked) && !wasRenewedLate {
+			break
+		}
+		r.addReplaced(first)
 		current = current[1:]
 	}
 	return current[0].expiry, nil

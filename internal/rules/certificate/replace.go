@@ -3,7 +3,10 @@
 
 package certificate
 
-import "slices"
+import (
+	"slices"
+	"time"
+)
 
 // dropReplaced returns a copy of certificates without the CAs that have a successor among candidates, and adds those to r.Replaced.
 // During the rotation of a CA, the data has both its old and its new certificate, and the expiry of the old one does not matter.
@@ -12,7 +15,7 @@ import "slices"
 func (r *Reader) dropReplaced(certificates, candidates []*summary, used issuers) []*summary {
 	var kept []*summary
 	for _, c := range certificates {
-		if hasSuccessor(c, candidates, used) {
+		if hasSuccessor(c, candidates, used, c.expiry) {
 			r.addReplaced(c)
 		} else {
 			kept = append(kept, c)
@@ -27,11 +30,12 @@ func (r *Reader) addReplaced(c *summary) {
 	}
 }
 
-func hasSuccessor(c *summary, candidates []*summary, used issuers) bool {
+// hasSuccessor reports whether one of the candidates can replace c, and starts no later than latestStart.
+func hasSuccessor(c *summary, candidates []*summary, used issuers, latestStart time.Time) bool {
 	needsSameKey := used.mayHaveSigned(c)
 	return slices.ContainsFunc(candidates, func(later *summary) bool {
-		if later.start.After(c.expiry) {
-			return false // Neither is valid in between.
+		if later.start.After(latestStart) {
+			return false
 		}
 		if later.alternativeNames != c.alternativeNames {
 			return false // These are two servers. OpenSSL marks a self-signed certificate as a CA by default.

@@ -155,12 +155,12 @@ func TestExpiredNamesakeDoesNotHideTheNextExpiry(t *testing.T) {
 	t.Parallel()
 	const day = 24 * time.Hour
 	var bundle string
-	for server, days := range map[string]int{"gone": -100, "ldap": 5, "db": 400} {
+	for server, days := range map[string]int{"gone": -10, "ldap": 5, "db": 400} {
 		bundle += pemtest.IssueWithOpenSSL(t, pemtest.Request{
 			CommonName: "Example", IsCA: true, Expiry: deletionTime.AddDate(0, 0, days), Extensions: "subjectAltName = DNS:" + server,
 		}).Certificate
 	}
-	for _, lead := range []time.Duration{0, 30 * day} {
+	for _, lead := range []time.Duration{0, 30 * day, -2 * day} {
 		s := mustCompile(t, newSource(fmt.Sprintf("certificateExpiry(object.ca) - duration('%s')", lead)))
 		object := &datesource.Object{Name: "web", Content: map[string]any{"ca": bundle}}
 		object.SetItems(nil, nil, deletionTime)
@@ -168,7 +168,7 @@ func TestExpiredNamesakeDoesNotHideTheNextExpiry(t *testing.T) {
 		if err != nil || task.Due.Sub(deletionTime) != 5*day-lead {
 			t.Fatalf("got %+v and %v, want the expiry in five days", task, err)
 		}
-		if want := []string{"CA certificate Example (expiry 2026-09-23)"}; !slices.Equal(task.Replaced, want) {
+		if want := []string{"CA certificate Example (expiry 2026-12-22)"}; !slices.Equal(task.Replaced, want) {
 			t.Errorf("got the replaced certificates %q, want %q", task.Replaced, want)
 		}
 		item := s.NewItem(object, task, "shop", func(string) bool { return false })
@@ -182,5 +182,27 @@ func TestExpiredNamesakeDoesNotHideTheNextExpiry(t *testing.T) {
 		if len(created) != 1 || created[0].Due.Sub(deletionTime) != 400*day-lead {
 			t.Errorf("got the tasks %+v after %s, want one for the next expiry", created, wait)
 		}
+	}
+}
+
+func TestLateRenewalOfACAMovesItsOverdueItem(t *testing.T) {
+	t.Parallel()
+	issue := func(fromDay, untilDay int) string {
+		return pemtest.IssueWithOpenSSL(t, pemtest.Request{
+			CommonName: "root", IsCA: true, Start: deletionTime.AddDate(0, 0, fromDay), Expiry: deletionTime.AddDate(0, 0, untilDay),
+		}).Certificate
+	}
+	s := mustCompile(t, newSource("certificateExpiry(object.ca)"))
+	expired := issue(-400, -2)
+	object := &datesource.Object{Name: "web", Content: map[string]any{"ca": expired}}
+	task, err := s.Evaluate(object)
+	if err != nil {
+		t.Fatal(err)
+	}
+	item := s.NewItem(object, task, "shop", func(string) bool { return false })
+	object.Content["ca"] = expired + issue(-1, 400)
+	syncItem(s, object, item, 0)
+	if want := deletionTime.AddDate(0, 0, 400); !item.Spec.DueTime.Time.Equal(want) {
+		t.Errorf("the item is due at %s, want %s", item.Spec.DueTime, want)
 	}
 }

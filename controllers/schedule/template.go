@@ -10,6 +10,7 @@ import (
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -35,8 +36,12 @@ func (p *reconciliation) mergeTemplates(ctx context.Context) error {
 func (p *reconciliation) mergeTemplate(ctx context.Context, cached *v1alpha1.WorkItem) (isOutdated bool, err error) {
 	// Every change that a merge makes also changes an annotation: the request or the record.
 	merged, isOutdated := recurrence.MergeTemplate(p.schedule, cached)
-	if maps.Equal(merged.Annotations, cached.Annotations) || p.isBackingOff(cached) {
+	if maps.Equal(merged.Annotations, cached.Annotations) {
 		return isOutdated, nil
+	}
+	isOutdatedUntilWritten := isOutdated || !equality.Semantic.DeepEqual(merged.Spec, cached.Spec)
+	if p.isBackingOff(cached) {
+		return isOutdatedUntilWritten, nil
 	}
 	// The cache drops managedFields and most annotations, which show what a user has edited.
 	live := &v1alpha1.WorkItem{}
@@ -51,8 +56,11 @@ func (p *reconciliation) mergeTemplate(ctx context.Context, cached *v1alpha1.Wor
 	if maps.Equal(merged.Annotations, live.Annotations) {
 		return isOutdated, nil
 	}
-	_, err = p.patchItem(ctx, merged, "be updated")
-	return isOutdated, err
+	isWritten, err := p.patchItem(ctx, merged, "be updated")
+	if !isWritten {
+		return isOutdatedUntilWritten, err
+	}
+	return isOutdated, nil
 }
 
 // describeOutdatedItems returns the message of ItemsOutdated. There must be an outdated item.

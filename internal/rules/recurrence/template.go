@@ -86,8 +86,11 @@ func shouldFollowTemplate(s *v1alpha1.WorkItemSchedule, item *v1alpha1.WorkItem)
 //
 // isOutdated is true if the annotation would change the returned item.
 func MergeTemplate(s *v1alpha1.WorkItemSchedule, item *v1alpha1.WorkItem) (merged *v1alpha1.WorkItem, isOutdated bool) {
-	merged = item.DeepCopy()
 	_, shouldReapply := item.Annotations[v1alpha1.AnnotationReapplyTemplate]
+	if !shouldReapply && !shouldFollowTemplate(s, item) {
+		return item, false // A schedule can have years of finished items, which need no copy.
+	}
+	merged = item.DeepCopy()
 	delete(merged.Annotations, v1alpha1.AnnotationReapplyTemplate)
 	if !shouldFollowTemplate(s, item) {
 		return merged, false

@@ -8,6 +8,7 @@ import (
 	"fmt"
 
 	"k8s.io/client-go/discovery"
+	"k8s.io/utils/clock"
 	ctrl "sigs.k8s.io/controller-runtime"
 
 	"github.com/workitem-operator/workitem-operator/internal/kube/crdcheck"
@@ -24,6 +25,6 @@ func startCRDCheck(ctx context.Context, mgr ctrl.Manager) error {
 	if err != nil {
 		return fmt.Errorf("creating the CRD check: %w", err)
 	}
-	go checker.Watch(ctx)
+	go checker.Watch(ctx, clock.RealClock{})
 	return nil
 }

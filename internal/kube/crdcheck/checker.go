@@ -12,6 +12,7 @@ import (
 
 	"github.com/go-logr/logr"
 	"k8s.io/client-go/rest"
+	"k8s.io/utils/clock"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
@@ -45,15 +46,13 @@ func New(client rest.Interface, log logr.Logger) (*Checker, error) {
 }
 
 // Watch checks the CRDs now and then periodically, until ctx is done.
-func (c *Checker) Watch(ctx context.Context) {
+func (c *Checker) Watch(ctx context.Context, clk clock.Clock) {
 	for {
 		delay := retryInterval
 		if isUpToDate := c.check(ctx); isUpToDate {
 			delay = recheckInterval
 		}
-		select {
-		case <-time.After(delay):
-		case <-ctx.Done():
+		if !kube.Sleep(clk, delay, ctx.Done()) {
 			return
 		}
 	}

@@ -55,7 +55,7 @@ func (s *objectSync) createItem(ctx context.Context, task *datesource.Task) erro
 		if err := s.api.Get(ctx, client.ObjectKeyFromObject(item), found); err != nil {
 			return s.classifyError(item, err)
 		}
-		if !s.hasItem(found) {
+		if !s.isItemOfObject(found) {
 			taken[item.Name] = true
 			continue // Try the next name.
 		}
@@ -66,8 +66,8 @@ func (s *objectSync) createItem(ctx context.Context, task *datesource.Task) erro
 	}
 }
 
-// hasItem reports whether this source created an item for the object, or for a deleted one with the same name.
-func (s *objectSync) hasItem(item *v1alpha1.WorkItem) bool {
+// isItemOfObject reports whether this source created an item for the object, or for a deleted one with the same name.
+func (s *objectSync) isItemOfObject(item *v1alpha1.WorkItem) bool {
 	return item.Labels[v1alpha1.LabelSource] == s.state.source.Name && item.Annotations[v1alpha1.AnnotationObject] == s.object.Name
 }
 
@@ -86,7 +86,7 @@ func (s *objectSync) hasUncachedItem(ctx context.Context) (bool, error) {
 		if err := s.api.Get(ctx, key, item); client.IgnoreNotFound(err) != nil {
 			return false, fmt.Errorf("reading WorkItem %s: %w", key.Name, err)
 		}
-		if s.hasItem(item) {
+		if s.isItemOfObject(item) {
 			return true, nil
 		}
 		s.state.releaseReservation(key) // The item was deleted or relabelled.

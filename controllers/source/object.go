@@ -138,7 +138,7 @@ func (s *objectSync) syncItems(ctx context.Context) error {
 	}
 	for _, change := range steps.Change {
 		isWithdrawal := deadline.Of(change.From).IsActive() && !deadline.Of(change.To).IsActive()
-		if isWithdrawal && s.state.mayBeStale() {
+		if isWithdrawal && s.state.mayBeStale(s.namespace) {
 			s.requeueWithin(rejectionBackoff)
 			continue
 		}
@@ -210,7 +210,7 @@ func (s *objectSync) listItemsOfOtherSources(ctx context.Context) ([]*v1alpha1.W
 // user's annotation that the template now sets too.
 func (s *objectSync) planSteps(ctx context.Context) (datesource.Steps, error) {
 	if s.task == nil && s.result.err != nil {
-		return datesource.PlanFailedObject(s.object, s.items, s.clock.Now()), nil
+		return s.state.rules.PlanFailedObject(s.object, s.items, s.clock.Now()), nil //nolint:nilerr // The status reports it.
 	}
 	steps := s.state.rules.PlanSteps(s.object, s.task, s.items, s.clock.Now())
 	if s.task == nil {
@@ -247,7 +247,7 @@ func (s *objectSync) loadStored(ctx context.Context, isSelected func(*v1alpha1.W
 }
 
 func (s *objectSync) deleteItems(ctx context.Context, items []*v1alpha1.WorkItem) error {
-	if len(items) > 0 && s.state.mayBeStale() {
+	if len(items) > 0 && s.state.mayBeStale(s.namespace) {
 		s.requeueWithin(rejectionBackoff)
 		return nil
 	}

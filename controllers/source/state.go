@@ -93,10 +93,15 @@ func (st *sourceState) watchFailure() watchFailure {
 	return watchFailure{}
 }
 
-// mayBeStale reports whether an object or its date may have returned unnoticed.
-func (st *sourceState) mayBeStale() bool {
-	reason := st.watchFailure().reason
-	return reason != "" && reason != v1alpha1.ReasonKindNotInstalled
+// mayBeStale reports whether an object in a namespace, or its date, may have returned unnoticed.
+func (st *sourceState) mayBeStale(namespace string) bool {
+	return slices.ContainsFunc(st.listFeeds(), func(fd *feed) bool {
+		if fd.namespace != "" && fd.namespace != namespace {
+			return false
+		}
+		reason := fd.currentFailure().reason
+		return reason != "" && reason != v1alpha1.ReasonKindNotInstalled
+	})
 }
 
 // hasStarted reports whether objects may be reconciled.

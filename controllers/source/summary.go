@@ -144,8 +144,8 @@ func (s *summary) describeReplaced() string {
 		}
 		entries = append(entries, entry)
 	}
-	return fmt.Sprintf("CA certificates that a later one with the same subject replaces have no item. "+
-		"If one is still in use, copy it to an object of its own. Found %d: %s", len(entries), strings.Join(entries, "; "))
+	return fmt.Sprintf("a CA certificate has no item if its object has a later one with the same subject. "+
+		"If one is still in use, copy it to an object of its own. Treated as replaced (%d): %s", len(entries), strings.Join(entries, "; "))
 }
 
 func (s *summary) describeMissingNamespaces() string {

@@ -19,8 +19,8 @@ import (
 type invalidDuration struct {
 	// message has the fix.
 	message string
-	// isConditional is set if the expression may have a result without the call.
-	isConditional bool
+	// isAlwaysEvaluated is set if the expression cannot have a result without the call.
+	isAlwaysEvaluated bool
 }
 
 func (e *expression) listInvalidDurations() []invalidDuration {
@@ -35,23 +35,23 @@ func (e *expression) listInvalidDurations() []invalidDuration {
 			continue
 		}
 		if types.IsError(text.ConvertToType(types.DurationType)) {
-			found = append(found, invalidDuration{message: explainDuration(string(text)), isConditional: isConditional(call)})
+			found = append(found, invalidDuration{message: explainDuration(string(text)), isAlwaysEvaluated: isAlwaysEvaluated(call)})
 		}
 	}
 	return found
 }
 
-// isConditional reports whether a node is inside anything other than additions and subtractions.
-func isConditional(node celast.NavigableExpr) bool {
+// isAlwaysEvaluated reports whether a node is inside only additions and subtractions. Anything else may be a condition.
+func isAlwaysEvaluated(node celast.NavigableExpr) bool {
 	parent, hasParent := node.Parent()
 	if !hasParent {
-		return false
+		return true
 	}
 	function := parent.AsCall().FunctionName()
 	if function != operators.Add && function != operators.Subtract {
-		return true
+		return false
 	}
-	return isConditional(parent)
+	return isAlwaysEvaluated(parent)
 }
 
 func explainDuration(text string) string {

@@ -82,10 +82,14 @@ func (s *Source) PlanSteps(o *Object, task *Task, items []*v1alpha1.WorkItem, no
 }
 
 // PlanFailedObject is PlanSteps for an object whose dueTimeExpression has failed. Its items keep their dates.
-func PlanFailedObject(o *Object, items []*v1alpha1.WorkItem, now time.Time) Steps {
+func (s *Source) PlanFailedObject(o *Object, items []*v1alpha1.WorkItem, now time.Time) Steps {
 	var steps Steps
 	for _, item := range items {
-		steps.keepItem(o, item, now)
+		if isWithdrawn(item) {
+			s.planDeletion(&steps, item, o, now)
+		} else {
+			steps.keepItem(o, item, now)
+		}
 	}
 	return steps
 }
@@ -134,10 +138,18 @@ func (s *Source) planObsoleteItem(steps *Steps, o *Object, item *v1alpha1.WorkIt
 	switch {
 	case isWithdrawn(item):
 		s.planDeletion(steps, item, o, now)
+		if o.Content != nil && hasInheritableDate(item, now) {
+			// A successor lacks the date. For example, a new scan no longer has the finding, so a later one must not inherit item.date.
+			wait := o.timeToGetDate(now)
+			steps.requeueWithin(wait)
+			if wait == 0 {
+				desired = takeOver(item, o)
+			}
+		}
 	case wasWithdrawn(item): // The source withdrew the item, but a user has since reopened or completed it.
 		desired = releaseToUser(item)
 	case deadline.Of(item).IsActive():
-		desired = withdrawItem(item, o)
+		desired = withdrawItem(item)
 	default: // A user has finished the item.
 		desired = recordObjectDeletion(item, o, now)
 	}

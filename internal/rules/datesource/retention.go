@@ -16,15 +16,15 @@ import (
 const (
 	// revivalPeriod is how long a withdrawn item reopens if its date returns.
 	revivalPeriod = 24 * time.Hour
-	// defaultKeepWithdrawn leaves a month to export the report of the previous year.
-	defaultKeepWithdrawn = 400 * 24 * time.Hour
+	// DefaultKeepWithdrawn leaves a month to export the report of the previous year.
+	DefaultKeepWithdrawn = 400 * 24 * time.Hour
 )
 
 // RecordRetention returns how long a source keeps a withdrawn item that has missed a deadline.
 func RecordRetention(spec *v1alpha1.WorkItemSourceSpec) time.Duration {
 	keep, err := datetime.ParsePeriod(spec.KeepWithdrawn)
 	if err != nil {
-		return defaultKeepWithdrawn // The field is unset, because the API server rejects an invalid value.
+		return DefaultKeepWithdrawn // The field is unset, because the API server rejects an invalid value.
 	}
 	return max(keep, revivalPeriod)
 }

@@ -57,7 +57,7 @@ func Compile(src *v1alpha1.WorkItemSource) (*Source, error) {
 		return nil, fmt.Errorf("spec.dueTimeExpression: %w", err)
 	}
 	for _, invalid := range s.date.listInvalidDurations() {
-		if !invalid.isConditional { // No object can get a date.
+		if invalid.isAlwaysEvaluated { // No object can get a date.
 			return nil, errors.New("spec.dueTimeExpression: " + invalid.message)
 		}
 	}

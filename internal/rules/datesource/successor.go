@@ -53,9 +53,20 @@ func remainingWait(item *v1alpha1.WorkItem, o *Object, now time.Time) time.Durat
 	}
 	end := deleted.Add(successorWait)
 	if o.CreationTime.After(deleted) && o.CreationTime.Before(end) {
-		end = o.CreationTime.Add(successorWait) // The successor came in time, but its controller may not have written the date yet.
+		return o.timeToGetDate(now) // The successor came in time.
 	}
 	return max(0, end.Sub(now))
+}
+
+// timeToGetDate returns how much longer a new object may be waiting for its controller to write the date, or zero.
+func (o *Object) timeToGetDate(now time.Time) time.Duration {
+	return max(0, o.CreationTime.Add(successorWait).Sub(now))
+}
+
+// hasInheritableDate reports whether a withdrawn item has lost its date together with its object, and a successor can still revive it.
+func hasInheritableDate(item *v1alpha1.WorkItem, now time.Time) bool {
+	_, wasObjectDeleted := readObjectDeletion(item)
+	return wasObjectDeleted && !IsRecordOnly(item, now)
 }
 
 // takeOver returns a copy of an item that tracks the given object.

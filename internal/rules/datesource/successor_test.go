@@ -90,6 +90,29 @@ func TestSuccessorInheritsTheDateForALimitedTime(t *testing.T) {
 	}
 }
 
+func TestLaterFindingDoesNotInheritAnEarlierDate(t *testing.T) {
+	t.Parallel()
+	s := mustCompile(t, newSource("object.?status.notAfter.optMap(found, item.?date.orValue(found))"))
+	withdrawn := newItem(t, s, march)
+	syncItem(s, newDeletedObject(), withdrawn, 0)
+	syncItem(s, newDeletedObject(), withdrawn, 2*time.Minute)
+	report := newSuccessor(time.Hour)
+	wait := syncItem(s, report, withdrawn, time.Hour).RequeueAfter
+	syncItem(s, report, withdrawn, time.Hour+wait)
+
+	report.Content["status"] = map[string]any{"notAfter": june}
+	syncItem(s, report, withdrawn, 10*time.Hour)
+	if date := withdrawn.Annotations[v1alpha1.AnnotationObjectDate]; date != june || wait != 2*time.Minute {
+		t.Errorf("got %s and a wait of %s, want the new date after 2 minutes without one", date, wait)
+	}
+
+	// No planner has recorded when this item's object was deleted.
+	completed := newItem(t, s, march, withState(v1alpha1.StateCompleted))
+	if steps := syncItem(s, report, completed, 10*time.Hour); len(steps.Create) != 1 {
+		t.Errorf("got %+v, want a new item beside the completed one", steps)
+	}
+}
+
 func TestRetentionAfterTheObjectIsDeleted(t *testing.T) {
 	t.Parallel()
 	const day = 24 * time.Hour
@@ -126,6 +149,9 @@ func TestRetentionAfterTheObjectIsDeleted(t *testing.T) {
 		}
 		if steps := syncItem(s, newDeletedObject(), item, tc.want); len(steps.Delete) != 1 {
 			t.Errorf("%s: got %+v after %s, want a deletion", name, steps, tc.want)
+		}
+		if steps := s.PlanFailedObject(newSuccessor(0), []*v1alpha1.WorkItem{item}, deletionTime.Add(tc.want+day)); len(steps.Delete) != 1 {
+			t.Errorf("%s: got %+v for a failing successor, want a deletion", name, steps)
 		}
 	}
 }

@@ -63,9 +63,7 @@ func (o *Object) findLatestItem(items []*v1alpha1.WorkItem, now time.Time) *v1al
 // from a deleted object that had the same name.
 func (o *Object) hasItem(item *v1alpha1.WorkItem, now time.Time) bool {
 	if !hasDate(item) {
-		// The item is withdrawn. Its date counts only if it was lost with its object, and a successor can still revive the item.
-		_, wasObjectDeleted := readObjectDeletion(item)
-		return wasObjectDeleted && !IsRecordOnly(item, now)
+		return hasInheritableDate(item, now) // The item is withdrawn.
 	}
 	if deadline.Of(item).IsActive() {
 		return true // An open item counts even if it was created for a deleted object with the same name.
@@ -74,5 +72,5 @@ func (o *Object) hasItem(item *v1alpha1.WorkItem, now time.Time) bool {
 		return true
 	}
 	// A much later object must not inherit the date of a finished item, because it would never notify.
-	return remainingWait(item, o, now) > 0
+	return remainingWait(item, o, now) > 0 && o.timeToGetDate(now) > 0
 }

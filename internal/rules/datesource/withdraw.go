@@ -11,16 +11,11 @@ import (
 
 // withdrawItem returns a cancelled copy of an item whose date is gone. The date moves from AnnotationObjectDate to
 // AnnotationWithdrawnDate. An item that a user cancels keeps AnnotationObjectDate, so the two cases can be told apart.
-func withdrawItem(item *v1alpha1.WorkItem, o *Object) *v1alpha1.WorkItem {
+func withdrawItem(item *v1alpha1.WorkItem) *v1alpha1.WorkItem {
 	withdrawn := item.DeepCopy()
 	withdrawn.Spec.State = v1alpha1.StateCancelled
 	withdrawn.Annotations[v1alpha1.AnnotationWithdrawnDate] = getItemDate(item)
 	delete(withdrawn.Annotations, v1alpha1.AnnotationObjectDate)
-	if o.Content != nil {
-		// A successor has had its chance and lacks the date. For example, a new scan no longer has the finding, so a later finding
-		// must not inherit item.date.
-		delete(withdrawn.Annotations, v1alpha1.AnnotationObjectDeletionTime)
-	}
 	return withdrawn
 }
 

@@ -33,11 +33,12 @@ func (r *Report) CheckRetention(s *v1alpha1.WorkItemSchedule) {
 
 // CheckSourceRetention adds a warning if a source may have deleted missed deadlines of the period.
 func (r *Report) CheckSourceRetention(s *v1alpha1.WorkItemSource) {
-	cutoff := r.ExportTime.Add(-datesource.RecordRetention(&s.Spec))
+	keep := datesource.RecordRetention(&s.Spec)
+	cutoff := r.ExportTime.Add(-keep)
 	if !r.options.Period.From.Before(cutoff) {
 		return
 	}
-	if s.Spec.KeepWithdrawn == "" && s.CreationTimestamp.After(cutoff) {
+	if keep >= datesource.DefaultKeepWithdrawn && s.CreationTimestamp.After(cutoff) {
 		return // Otherwise every export without a period would warn about every new source.
 	}
 	itemLabels := labels.Merge(s.Spec.Template.Metadata.ObjectMeta().Labels, labels.Set{v1alpha1.LabelSource: s.Name})

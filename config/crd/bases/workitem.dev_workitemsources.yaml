@@ -173,7 +173,7 @@ spec:
                 description: |-
                   keepWithdrawn is how long an item with a missed deadline stays in reports after the source has
                   withdrawn it, in weeks, days, hours and minutes, for example 104w. It must be between 1m and
-                  520w, but such an item is always kept for 24 hours. Defaults to 400d.
+                  520w, but such an item is kept for at least 24 hours. Defaults to 400d.
                 maxLength: 16
                 minLength: 2
                 type: string

@@ -7,6 +7,7 @@ import (
 	"flag"
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -148,15 +149,20 @@ func TestReplacingObjectsSendsNothing(t *testing.T) {
 		env.AwaitCalls(pager, i+1)
 	}
 
-	for range 10 {
-		for _, name := range names {
-			deleteConfigMap(env, name)
+	// In larger batches, a slow machine could take longer than an item waits.
+	for batch := range slices.Chunk(names, 100) {
+		for range 10 {
+			for _, name := range batch {
+				deleteConfigMap(env, name)
+			}
+			awaitItems(env, "the deletions are noticed", len(names), func(item *v1alpha1.WorkItem) bool {
+				return hasDeletedObject(item) == slices.Contains(batch, item.Annotations[v1alpha1.AnnotationObject])
+			})
+			for _, name := range batch {
+				createConfigMap(env, name, formatDay(-2))
+			}
+			awaitItems(env, "the successors have the items", len(names), func(item *v1alpha1.WorkItem) bool { return !hasDeletedObject(item) })
 		}
-		awaitItems(env, "the deletions are noticed", len(names), hasDeletedObject)
-		for _, name := range names {
-			createConfigMap(env, name, formatDay(-2))
-		}
-		awaitItems(env, "the successors have the items", len(names), func(item *v1alpha1.WorkItem) bool { return !hasDeletedObject(item) })
 	}
 
 	awaitResync(env, src.Name)

@@ -195,7 +195,10 @@ func (m *moveToGit) transferOwnership(manager string) {
 	_, section, _ := strings.Cut(readDocsPage(m.T, "guides/gitops.md"), "### Transferring field ownership\n")
 	commands := shellBlock.FindStringSubmatch(section)[1]
 	commands = strings.Replace(commands, "manager=helm", "manager="+manager, 1)
-	m.expect("set -e\n"+commands+commands, 0, "patched")
+	// A chart can also have objects that do not exist yet.
+	const addNewObject = `printf '\n---\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: new}\n' | cat manifests.yaml - >all.yaml` + "\n"
+	commands = strings.Replace(commands, "manifests.yaml", "all.yaml", 1)
+	m.expect("set -e\n"+addNewObject+commands+commands, 0, "patched")
 }
 
 // mergeFieldManagers leaves objects as the plugin of 2d021a5c did, which wrote everything as workitem-cli.

@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
@@ -160,6 +161,16 @@ func (e explainer) explainFinishedIntent(in *v1alpha1.Intent, why string) Findin
 }
 
 func (e explainer) explainMissingProvider(name string) Finding {
+	finding := e.explainProviderReference(name)
+	hasTemplate := e.Item.Labels[v1alpha1.LabelSchedule] != "" || e.Item.Labels[v1alpha1.LabelSource] != ""
+	if hasTemplate && !apiutil.IsDigest(e.Item) {
+		finding.Do += " If the item's template has the right provider by now, annotate the item with " +
+			v1alpha1.AnnotationReapplyTemplate + "=true."
+	}
+	return finding
+}
+
+func (e explainer) explainProviderReference(name string) Finding {
 	if e.isCrossNamespace(name) {
 		return e.explainNotShared(name)
 	}

@@ -67,3 +67,15 @@ func TestItemOfADeletedObjectIsExplained(t *testing.T) {
 	s.Now = s.Now.Add(25 * time.Hour)
 	expect("it gets a new item")
 }
+
+func TestMissingProviderOfAGeneratedItemNamesTheRepair(t *testing.T) {
+	t.Parallel()
+	s := newOverdueStage(makeWebhookProvider().Obj())
+	s.Providers = nil
+	for label, want := range map[string]bool{v1alpha1.LabelSchedule: true, v1alpha1.LabelSource: true, "team": false} {
+		s.Item.Labels = map[string]string{label: "reviews"}
+		if got := fmt.Sprint(explain.Build(&s.Snapshot)); strings.Contains(got, v1alpha1.AnnotationReapplyTemplate) != want {
+			t.Errorf("with the label %s: got %s, want the repair: %t", label, got, want)
+		}
+	}
+}

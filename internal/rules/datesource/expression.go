@@ -81,6 +81,7 @@ var compileHints = []celrules.Hint{
 		"certificate, and strings must be quoted, as in 'Renew ' + object.metadata.name"},
 	{Substring: "overload for 'certificateExpir", Suggestion: "use certificateExpiry(data), certificateExpiries(data) or " +
 		"certificateExpiries(chain, cas) with strings; the argument reader is added automatically"},
+	{Substring: "'_+_' applied to '(timestamp, ", Suggestion: "add a duration in hours, such as duration('2160h') for 90 days"},
 	{Substring: "token recognition error", Suggestion: "strings must be quoted and end on the same line"},
 	{Substring: "Syntax error", Suggestion: "strings must be quoted, as in 'Renew ' + object.metadata.name"},
 }

@@ -108,6 +108,7 @@ func TestCompileRejectsInvalidSpec(t *testing.T) {
 		"spec.assigneeExpression: the expression returns timestamp, but must return a string": func(s *v1alpha1.WorkItemSourceSpec) { s.AssigneeExpression = "timestamp('2027-03-01T00:00:00Z')" },
 		"spec.titleExpression: line 1, column 1: ":                                            func(s *v1alpha1.WorkItemSourceSpec) { s.TitleExpression = "'Renew" },
 		"unknown time zone Europe/Belin":                                                      func(s *v1alpha1.WorkItemSourceSpec) { s.TimeZone = "Europe/Belin" },
+		"duration('2160h') for 90 days":                                                       func(s *v1alpha1.WorkItemSourceSpec) { s.DueTimeExpression = "timestamp(object.a) + '90d'" },
 		"spec.selector: ": func(s *v1alpha1.WorkItemSourceSpec) {
 			s.Selector = &v1alpha1.Selector{MatchExpressions: []v1alpha1.SelectorRequirement{{Key: "a", Operator: "Is"}}}
 		},

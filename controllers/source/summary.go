@@ -144,7 +144,7 @@ func (s *summary) describeReplaced() string {
 		}
 		entries = append(entries, entry)
 	}
-	return fmt.Sprintf("a CA certificate has no item if its object has a later one with the same subject. "+
+	return fmt.Sprintf("some certificates have no open item because their object has a later one with the same subject. "+
 		"If one is still in use, copy it to an object of its own. Treated as replaced (%d): %s", len(entries), strings.Join(entries, "; "))
 }
 

@@ -37,6 +37,8 @@ type Reader struct {
 	Now time.Time
 	// Tracked is the expiry that has an open item. FindExpiry keeps returning it, so that the item can become overdue.
 	Tracked time.Time
+	// CanSkipLeaves makes FindExpiry treat an expired leaf like an expired CA.
+	CanSkipLeaves bool
 	// Replaced lists the CA certificates that were left out in favor of a later one.
 	Replaced []Expiry
 	// RecheckTime is when FindExpiry will return another result for the same data. It is zero if that never happens.
@@ -53,7 +55,7 @@ func (r *Reader) FindExpiry(data []byte) (time.Time, error) {
 	used := findIssuers(bundle)
 	current := r.dropReplaced(bundle, bundle, used)
 	slices.SortStableFunc(current, compareExpiry)
-	for hasLaterNamesake(current[0], current, used) { // This ends, because the certificate that expires last has no later one.
+	for r.hasLaterNamesake(current[0], current, used) { // This ends, because the certificate that expires last has no later one.
 		first := current[0]
 		if !first.expiry.Before(r.Now) {
 			r.RecheckTime = apiutil.Earlier(r.RecheckTime, first.expiry.Add(time.Second))

@@ -44,8 +44,13 @@ func hasSuccessor(c *summary, candidates []*summary, used issuers, latestStart t
 	})
 }
 
-// hasLaterNamesake is a weaker form of hasSuccessor, for a CA whose expiry would otherwise hide all later dates.
-func hasLaterNamesake(c *summary, candidates []*summary, used issuers) bool {
+// hasLaterNamesake is a weaker form of hasSuccessor, for a certificate whose expiry would otherwise hide all later dates.
+func (r *Reader) hasLaterNamesake(c *summary, candidates []*summary, used issuers) bool {
+	if c.isLeaf && r.CanSkipLeaves {
+		return slices.ContainsFunc(candidates, func(later *summary) bool {
+			return later.subject == c.subject && later.expiry.After(c.expiry)
+		})
+	}
 	needsSameKey := used.keyIDs[c.keyID]
 	return slices.ContainsFunc(candidates, func(later *summary) bool { return isLaterNamesake(later, c, needsSameKey) })
 }

@@ -185,6 +185,26 @@ func TestExpiredNamesakeDoesNotHideTheNextExpiry(t *testing.T) {
 	}
 }
 
+func TestFinishingAnExpiredLeafRevealsItsNamesake(t *testing.T) {
+	t.Parallel()
+	var bundle string
+	for _, days := range []int{-2, 20} {
+		bundle += pemtest.IssueWithOpenSSL(t, pemtest.Request{CommonName: "shop", Expiry: deletionTime.AddDate(0, 0, days)}).Certificate
+	}
+	s := mustCompile(t, newSource("certificateExpiry(object.chain)"))
+	object := &datesource.Object{Name: "web", Content: map[string]any{"chain": bundle}}
+	object.SetItems(nil, nil, deletionTime)
+	task, err := s.Evaluate(object)
+	if err != nil || !task.Due.Before(deletionTime) {
+		t.Fatalf("got %+v and %v, want the expired leaf", task, err)
+	}
+	item := s.NewItem(object, task, "shop", func(string) bool { return false })
+	item.Spec.State = v1alpha1.StateCancelled
+	if created := syncItem(s, object, item, 0).Create; len(created) != 1 || !created[0].Due.After(deletionTime) {
+		t.Errorf("got the tasks %+v, want one for the next expiry", created)
+	}
+}
+
 func TestLateRenewalOfACAMovesItsOverdueItem(t *testing.T) {
 	t.Parallel()
 	issue := func(fromDay, untilDay int) string {

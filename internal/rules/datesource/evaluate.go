@@ -52,7 +52,8 @@ var ErrMissingField = fmt.Errorf("%w because of a missing field", ErrNoDate)
 // if one of several certificates is corrupt, or if titleExpression failed. The task is then still usable. Of several errors, only
 // the last is returned.
 func (s *Source) Evaluate(o *Object) (*Task, error) {
-	reader := &certificate.Reader{Now: o.now, Tracked: s.findTrackedExpiry(o)}
+	tracked := s.findTrackedExpiry(o)
+	reader := o.newReader(tracked)
 	candidates, dateErr := s.date.evaluateDates(o, reader, s.zone)
 	var lastErr error
 	if dateErr != nil {
@@ -65,7 +66,7 @@ func (s *Source) Evaluate(o *Object) (*Task, error) {
 			lastErr = fmt.Errorf("dueTimeExpression: the date %s is not between 1970 and 9999", task.Date)
 			continue
 		}
-		if err := s.evaluateTexts(o, &certificate.Reader{Now: reader.Now, Tracked: reader.Tracked}, task); err != nil {
+		if err := s.evaluateTexts(o, o.newReader(tracked), task); err != nil {
 			lastErr = err
 		}
 		tasks = append(tasks, task)
@@ -82,30 +83,6 @@ func (s *Source) Evaluate(o *Object) (*Task, error) {
 		first.Replaced = append(first.Replaced, fmt.Sprintf("%s (expiry %s)", name, replaced.Time.Format(time.DateOnly)))
 	}
 	return first, lastErr
-}
-
-// findTrackedExpiry returns the expiry from which certificateExpiry has computed the date of an object's open item, if that function
-// would now skip it. Otherwise it returns zero. An expression can shift the expiry, so the candidates have to be tried.
-func (s *Source) findTrackedExpiry(o *Object) time.Time {
-	if o.openDate == "" || !s.date.hasCall(expiryFunction) {
-		return time.Time{}
-	}
-	hasOpenDate := func(reader *certificate.Reader) bool {
-		tasks, err := s.date.evaluateDates(o, reader, s.zone)
-		return err == nil && tasks[0].Date.String() == o.openDate
-	}
-	untracked := &certificate.Reader{Now: o.now}
-	if hasOpenDate(untracked) {
-		return time.Time{}
-	}
-	const maxCandidates = 10 // Each one costs an evaluation. The latest expiries come last.
-	candidates := untracked.Replaced[max(0, len(untracked.Replaced)-maxCandidates):]
-	for _, skipped := range candidates {
-		if hasOpenDate(&certificate.Reader{Now: o.now, Tracked: skipped.Time}) {
-			return skipped.Time
-		}
-	}
-	return time.Time{}
 }
 
 // evaluateTexts sets the title, description and assignee of a task. Each field gets the result of its expression. If the

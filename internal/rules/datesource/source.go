@@ -134,6 +134,8 @@ type Object struct {
 	// now is the time of the reconcile, and openDate the date of the open item, if there is one. SetItems sets them too.
 	now      time.Time
 	openDate string
+	// hasFinishedItem is set if a user has completed or cancelled one of the items.
+	hasFinishedItem bool
 }
 
 // Selects reports whether an object matches the source's selector and namespaceSelector.

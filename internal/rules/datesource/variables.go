@@ -22,6 +22,7 @@ func (o *Object) SetItems(ownItems, otherItems []*v1alpha1.WorkItem, now time.Ti
 	o.otherSources = nil
 	o.now = now
 	o.openDate = ""
+	o.hasFinishedItem = slices.ContainsFunc(ownItems, isFinishedByUser)
 	if item := o.findLatestItem(ownItems, now); item != nil {
 		o.item = map[string]any{"date": getItemDate(item), "reconcileTime": now}
 		if isActive(item) {

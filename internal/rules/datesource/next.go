@@ -157,7 +157,7 @@ func (s *Source) planObsoleteItem(steps *Steps, o *Object, item *v1alpha1.WorkIt
 }
 
 // addChange adds an update if an item differs from its desired state. It first adds the annotations that keep Argo CD from
-// pruning the item to the desired state. So addChange(item, item) updates an item that lacks these annotations.
+// pruning the item to the desired state. So it also updates an item that only lacks these annotations.
 func (steps *Steps) addChange(item, desired *v1alpha1.WorkItem) {
 	desired = apiutil.ProtectFromPruning(desired)
 	if !equality.Semantic.DeepEqual(item, desired) {

@@ -20,12 +20,10 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/notify/inspect"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
-	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 	"github.com/workitem-operator/workitem-operator/internal/view/diagram"
 	"github.com/workitem-operator/workitem-operator/internal/view/display"
-	"github.com/workitem-operator/workitem-operator/internal/view/report"
 )
 
 // itemPage is the cached page of one item.
@@ -213,39 +211,5 @@ func (b *server) buildFacts(item *v1alpha1.WorkItem) []ui.Fact {
 	add("Acknowledged by", display.AcknowledgedBy(item, b.Clock.Now()))
 	add("Assignee", item.Spec.Assignee)
 	add("Priority", string(item.Spec.Priority))
-	return out
-}
-
-// buildHistory returns the user actions and finished notifications of an item, newest first.
-func buildHistory(item *v1alpha1.WorkItem, now time.Time) ui.History {
-	recorded := history.Of(item, now)
-	out := ui.History{Limits: report.Notice}
-	if dropped := int(recorded.DroppedActions) + int(recorded.DroppedDeliveries); dropped > 0 {
-		out.Limits += " " + apiutil.Pluralize(dropped, "older record was", "older records were") + " dropped."
-	}
-	for i := range recorded.Deliveries {
-		delivery := &recorded.Deliveries[i]
-		out.Records = append(out.Records, ui.Record{
-			At:      apiutil.TimeOf(delivery.Time).Local(),
-			Summary: report.NewNotification(delivery).Summarize(),
-			Due:     apiutil.TimeOf(delivery.DueTime).Local(),
-		})
-	}
-	// NewAction converts times to UTC. The page finds such timestamps in a summary, and shows them in the user's time zone.
-	formatTime := func(at time.Time) string { return at.Format(time.RFC3339) }
-	for i := range recorded.Actions {
-		action := &recorded.Actions[i]
-		reported := report.NewAction(recorded.Actions, i)
-		out.Records = append(out.Records, ui.Record{
-			At:      apiutil.TimeOf(history.TimeOf(action)).Local(),
-			Summary: reported.Summarize(formatTime),
-			Note:    reported.Note,
-			Due:     apiutil.TimeOf(action.DueTime).Local(),
-		})
-	}
-	// Sort oldest first and then reverse, instead of sorting newest first. Two actions in the same second have equal times, and
-	// reversing puts the one that was recorded later on top.
-	slices.SortStableFunc(out.Records, func(a, b ui.Record) int { return a.At.Compare(b.At) })
-	slices.Reverse(out.Records)
 	return out
 }

@@ -35,6 +35,8 @@ type server struct {
 	// scope describes which items are shown, for the page heading.
 	scope         string
 	allNamespaces bool
+	// userPrefix starts the names of the team board's users. The pages omit it.
+	userPrefix string
 	// token is part of every URL. It prevents other users of this machine from reading the pages.
 	token string
 	// selector is the label selector, which also applies to the items that schedules will create.

@@ -66,7 +66,6 @@ func (user *viewer) isListed(e itemquery.Entry) bool {
 // personalize extends the overview that both boards share with the parts for a signed-in user: the user's name, the "My items"
 // link, the download links, and notes that explain why items may be missing.
 func (user *viewer) personalize(page *ui.Board, v *view) {
-	page.User = user.Name
 	page.Views = user.listViews(v)
 	if page.List != nil {
 		user.addDownloads(page, v)

@@ -22,6 +22,8 @@ type User struct {
 	// Name and Groups start with Options.Prefix. Role bindings refer to the user by these names.
 	Name   string   `json:"name"`
 	Groups []string `json:"groups,omitempty"`
+	// DisplayName is the user's full name. It may be empty.
+	DisplayName string `json:"displayName,omitempty"`
 	// Aliases are the other names under which items may be assigned to the user. They grant no permissions.
 	Aliases []string `json:"aliases,omitempty"`
 }

@@ -47,8 +47,7 @@ var LivePolicy = strings.NewReplacer(
 
 // Board is the overview page. It shows either a List or Months.
 type Board struct {
-	// User is the name of the signed-in user, if any.
-	User string
+	Frame Frame
 	// Downloads link to exports of the results, and DownloadLabel introduces them.
 	Downloads     []Link
 	DownloadLabel string

@@ -13,6 +13,7 @@ import (
 // Delivery is the page that shows the notifications of one work item: their providers, attempts and the processes that
 // sent them. Timestamps in its texts must be in UTC, as in 2026-12-01T12:00:00Z.
 type Delivery struct {
+	Frame Frame
 	// BoardURL is the URL of the overview page.
 	BoardURL string
 	// State is a short label such as Overdue. IsOverdue is true if the item's phase is Overdue.

@@ -10,6 +10,7 @@ import (
 
 // Item is the answer page of one work item. Its strings are unescaped user input.
 type Item struct {
+	Frame Frame
 	// Result is the result of the submitted action, or nil if there was none.
 	Result *ActionResult
 	// Handover is set if the item has a new assignee.
@@ -42,6 +43,8 @@ type Item struct {
 	BoardURL string
 	// User is the name of the signed-in user. It is empty if the page was opened with an answer link.
 	User string
+	// EditURL is empty if the user cannot edit the item. Origin is a sentence on where the item is defined.
+	EditURL, Origin string
 	// Records replaces History for a signed-in user.
 	Records *History
 }
@@ -51,6 +54,8 @@ type ActionResult struct {
 	// IsSuccess is true if the action was applied.
 	IsSuccess bool
 	Message   Sentence
+	// Warnings describe what the user may not expect about the action.
+	Warnings []Sentence
 }
 
 // Fact is a labelled detail of an item.
@@ -131,6 +136,7 @@ func (i Item) Write(w io.Writer) error { return render(w, itemTemplate, i) }
 
 // Confirmation asks whether to take an action that silences a due time.
 type Confirmation struct {
+	Frame Frame
 	Title string
 	// Label is the action in lower case, such as "snooze".
 	Label       string

@@ -125,6 +125,7 @@ type Sentence struct {
 
 // Notice is a page that shows a single status message.
 type Notice struct {
+	Frame Frame
 	// Title is the heading above Message.
 	Title   string
 	Message Sentence

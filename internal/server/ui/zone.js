@@ -7,6 +7,7 @@ const localizeTimes = (() => {
   }).map(([name, parts]) => [name, new Intl.DateTimeFormat("en-GB", parts)]));
   const {timeZone} = formats[""].resolvedOptions();
   return page => {
+    if (document.body.dataset.zone) return;
     for (const t of page.querySelectorAll("time")) {
       t.textContent = formats[t.className].format(new Date(t.dateTime));
       t.title = t.dateTime;

@@ -106,7 +106,7 @@ func (s *site) openBrowser(name string, width int64) keyboard {
 	k.press("Sign in")
 	k.fill("email", s.email(name))
 	browser.Submit(k.tab, s.T)
-	k.expect("Signed in as oidc:" + s.email(name))
+	k.expect(s.email(name))
 	return k
 }
 
@@ -156,6 +156,8 @@ func TestTeamUsesTheBoardWithAnIndependentProvider(t *testing.T) {
 	bob.fill("Assignee", "cy")
 	bob.press("Reassign")
 	bob.expect("Assigned to cy by oidc:" + s.email("bob"))
+	bob.focus(s.email("bob"))
+	browser.Do(bob.tab, t, chromedp.KeyEvent(kb.Enter))
 	bob.press("Sign out")
 	bob.expect("Sign in to see")
 

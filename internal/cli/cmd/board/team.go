@@ -52,11 +52,7 @@ The board's Deployment runs this command. It serves plain HTTP, so put it behind
 	flags.StringVar(&o.URL, "url", "", "external `URL` of the board; the redirect URI is URL/callback")
 	flags.StringVar(&o.address, "bind-address", ":8080", "`address` to listen on")
 	flags.StringVar(&o.clusterName, "cluster-name", "", "cluster `name` that the pages show")
-	flags.StringVar(&o.Issuer, "oidc-issuer", "", "issuer `URL` of the identity provider")
-	flags.StringVar(&o.ClientID, "oidc-client-id", "", "client `ID` of the board")
-	flags.StringVar(&o.UsernameClaim, "oidc-username-claim", "email", "`claim` of the ID token with the user's name")
-	flags.StringVar(&o.GroupsClaim, "oidc-groups-claim", "groups", "`claim` of the ID token with the user's groups")
-	flags.StringVar(&o.Prefix, "oidc-prefix", "oidc:", "`prefix` of user and group names in role bindings")
+	addOIDCFlags(flags, &o.Options)
 	flags.StringVar(&o.secretDir, "secret-dir", "", "`directory` with the files client-secret, session-key and, optionally, ca.crt")
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
 		required := []string{o.URL, o.Issuer, o.ClientID, o.secretDir}

@@ -1,0 +1,49 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package board
+
+import (
+	"slices"
+	"time"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/history"
+	"github.com/workitem-operator/workitem-operator/internal/server/ui"
+	"github.com/workitem-operator/workitem-operator/internal/view/report"
+)
+
+// buildHistory returns the user actions and finished notifications of an item, newest first.
+func buildHistory(item *v1alpha1.WorkItem, now time.Time) ui.History {
+	recorded := history.Of(item, now)
+	out := ui.History{Limits: report.Notice}
+	if dropped := int(recorded.DroppedActions) + int(recorded.DroppedDeliveries); dropped > 0 {
+		out.Limits += " " + apiutil.Pluralize(dropped, "older record was", "older records were") + " dropped."
+	}
+	for i := range recorded.Deliveries {
+		sent := &recorded.Deliveries[i]
+		out.Records = append(out.Records, ui.Record{
+			At:      apiutil.TimeOf(sent.Time).Local(),
+			Summary: report.NewNotification(sent).Summarize(),
+			Due:     apiutil.TimeOf(sent.DueTime).Local(),
+		})
+	}
+	// NewAction converts times to UTC. The page finds such timestamps in a summary, and shows them in the user's time zone.
+	formatTime := func(at time.Time) string { return at.Format(time.RFC3339) }
+	for i := range recorded.Actions {
+		record := &recorded.Actions[i]
+		reported := report.NewAction(recorded.Actions, i)
+		out.Records = append(out.Records, ui.Record{
+			At:      apiutil.TimeOf(history.TimeOf(record)).Local(),
+			Summary: reported.Summarize(formatTime),
+			Note:    reported.Note,
+			Due:     apiutil.TimeOf(record.DueTime).Local(),
+		})
+	}
+	// Sort oldest first and then reverse, instead of sorting newest first. Two actions in the same second have equal times, and
+	// reversing puts the one that was recorded later on top.
+	slices.SortStableFunc(out.Records, func(a, b ui.Record) int { return a.At.Compare(b.At) })
+	slices.Reverse(out.Records)
+	return out
+}

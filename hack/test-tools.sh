@@ -13,6 +13,8 @@ has_alertmanager() { command -v prometheus-alertmanager >/dev/null; }
 has_flask() { "$PYTHON" -c 'import flask' 2>/dev/null; }
 has_express() { node -e 'require("express")' 2>/dev/null; }
 has_oidc_provider() { node -e 'require.resolve("oidc-provider")' 2>/dev/null; }
+has_axe() { node -e 'require.resolve("axe-core")' 2>/dev/null; }
+has_node_modules() { has_express && has_oidc_provider && has_axe; }
 
 if [[ ${1:-} != install ]]; then
   has_chromium || echo 'Skipped the browser tests: chromium is missing. Run make test-tools.'
@@ -21,6 +23,7 @@ if [[ ${1:-} != install ]]; then
   has_flask || echo 'Skipped the Python receiver test: Flask is missing. Run make test-tools.'
   has_express || echo 'Skipped the Node.js receiver test: Express is missing. Run make test-tools.'
   has_oidc_provider || echo 'Skipped the single sign-on test: oidc-provider is missing. Run make test-tools.'
+  has_axe || echo 'Skipped the accessibility tests: axe-core is missing. Run make test-tools.'
   [[ -x bin/mailpit ]] || echo 'Skipped the Mailpit test: bin/mailpit is missing. Run make test-tools.'
   [[ -x bin/helm ]] || echo 'Skipped the tests that move objects to Helm: bin/helm is missing. Run make test-tools.'
   command -v jq >/dev/null || echo 'Skipped the tests that transfer field ownership: jq is missing. Run make test-tools.'
@@ -46,7 +49,7 @@ has_alertmanager || packages+=(prometheus-alertmanager)
 has_flask || packages+=(python3-flask)
 command -v jq >/dev/null || packages+=(jq)
 command -v shellcheck >/dev/null || packages+=(shellcheck)
-{ has_express && has_oidc_provider; } || command -v npm >/dev/null || packages+=(npm)
+has_node_modules || command -v npm >/dev/null || packages+=(npm)
 if ((${#packages[@]} > 0)); then
   if ! can_install_packages; then
     echo "Install these Debian packages or their equivalents, then run make test-tools again: ${packages[*]}" >&2
@@ -61,8 +64,8 @@ if ((${#packages[@]} > 0)); then
   "${as_root[@]}" apt-get install -qq --no-install-recommends "${packages[@]}" >/dev/null
 fi
 # npm removes the packages that a command does not name.
-{ has_express && has_oidc_provider; } ||
-  npm install --prefix bin --no-save --no-audit --no-fund --ignore-scripts express@5.1.0 oidc-provider@8.8.1
+has_node_modules ||
+  npm install --prefix bin --no-save --no-audit --no-fund --ignore-scripts express@5.1.0 oidc-provider@8.8.1 axe-core@4.14.1
 
 # Gitea and ntfy cannot be built with go install.
 if [[ -n $(type -P micromamba mamba conda) ]]; then

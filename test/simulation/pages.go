@@ -10,9 +10,11 @@ import (
 	"html"
 	"io"
 	"net/http"
+	"net/http/cookiejar"
 	"net/http/httptest"
 	"net/url"
 	"regexp"
+	"slices"
 	"strings"
 	"time"
 
@@ -124,7 +126,8 @@ func (s *session) visitBoard(ctx context.Context, visit func(browser) error) err
 }
 
 func browseBoard(ctx context.Context, address string, cookies []*http.Cookie) browser {
-	c := &http.Client{Transport: &http.Transport{DisableKeepAlives: true}}
+	jar, _ := cookiejar.New(nil) // This cannot fail.
+	c := &http.Client{Jar: jar, Transport: &http.Transport{DisableKeepAlives: true}}
 	return func(path string, form url.Values) (page, error) {
 		req, err := newPageRequest(ctx, "http://"+address+path, form)
 		if err != nil {
@@ -144,7 +147,7 @@ func browseBoard(ctx context.Context, address string, cookies []*http.Cookie) br
 }
 
 var (
-	formPattern      = regexp.MustCompile(`(?s)<form[^>]*aria-label="(?:Actions|Confirmation)".*?</form>`)
+	formPattern      = regexp.MustCompile(`(?s)<form.*?</form>`)
 	inputPattern     = regexp.MustCompile(`<input[^>]*>`)
 	attributePattern = regexp.MustCompile(`([a-z-]+)="([^"]*)"`)
 	newsPattern      = regexp.MustCompile(`(?s)<p class="news[^>]*>(.*?)</p>`)
@@ -153,12 +156,13 @@ var (
 
 // readForm returns what a browser in a time zone submits when a button is selected, or nil if the page has no such button.
 func (p page) readForm(button string, zone *time.Location) url.Values {
-	form := formPattern.FindString(p.html)
-	if !strings.Contains(form, `name="answer" value="`+button+`"`) {
+	forms := formPattern.FindAllString(p.html, -1)
+	index := slices.IndexFunc(forms, func(form string) bool { return strings.Contains(form, `name="answer" value="`+button+`"`) })
+	if index < 0 {
 		return nil
 	}
 	values := url.Values{"answer": {button}}
-	for _, input := range inputPattern.FindAllString(form, -1) {
+	for _, input := range inputPattern.FindAllString(forms[index], -1) {
 		attributes := map[string]string{}
 		for _, match := range attributePattern.FindAllStringSubmatch(input, -1) {
 			attributes[match[1]] = html.UnescapeString(match[2])

@@ -29,6 +29,19 @@ func (who actor) isUser() bool { return who.user != nil }
 
 func (who actor) isLink() bool { return who.user == nil }
 
+// isAllowed reports whether the actor may take this kind of action.
+func (who actor) isAllowed(kind string) bool {
+	isResponder := who.isUser() && who.user.CanAct
+	switch kind {
+	case actionAssign, actionCancel:
+		return isResponder && who.user.CanEdit
+	case actionReschedule:
+		return isResponder
+	default:
+		return isResponder || who.isLink()
+	}
+}
+
 // identify returns the actor as the rules know it.
 func (who actor) identify() action.Actor {
 	if who.isUser() {

@@ -10,23 +10,31 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 )
 
-// buildConfirmation returns the page that asks the user to confirm a snooze, a renewal or a completion. The page lists the
-// warnings and the consequence, and has a form that submits the action again. The caller adds the form's seal.
+// buildConfirmation returns the page that asks the user to confirm an action. The page lists the warnings and the consequence,
+// and has a form that submits the action again. The caller adds the form's seal.
 func (a submission) buildConfirmation(item *v1alpha1.WorkItem, applied action.Result) ui.Confirmation {
-	page := ui.Confirmation{
-		Title:  item.Spec.Title,
-		Action: a.kind,
-		Name:   a.rawName,
-		Note:   a.rawNote,
-		Zone:   a.zone.String(),
+	page := ui.Confirmation{Title: item.Spec.Title, Action: a.kind, Fields: map[string]string{"zone": a.zone.String()}}
+	for _, name := range []string{fieldName, fieldNote, fieldNext, fieldDue, fieldUntil, fieldAssignee} {
+		page.Fields[name] = a.fields.Get(name)
 	}
 	for _, warning := range applied.Warnings {
 		page.Problems = append(page.Problems, describeWarning(warning, applied.OldDue)...)
 	}
-	// The page gets its times in the server's time zone, and its script converts them to the browser's.
-	snoozeEnd, isSnooze := a.findSnoozeEnd(item)
 	switch {
-	case isSnooze:
+	case a.kind == actionAssign:
+		page.Label = "hand over"
+		page.Problems = append(page.Problems, describeUnknownOwner(a.assignee))
+		page.Consequence = ui.Sentence{
+			Before: "Without an owner whom the team's notification settings know, messages go to the team's default recipients.",
+		}
+	case a.kind == actionCancel:
+		page.Label = "cancel it"
+		page.Consequence = ui.Sentence{Before: "If you cancel it, no more reminders or notifications are sent for this due time."}
+	case a.kind == actionReschedule:
+		page.Label = "change the date"
+		page.Consequence = ui.Sentence{Before: "If you change the date, the item is due on", At: applied.NewDue.Local(), After: "."}
+	case a.isSnooze():
+		snoozeEnd, _ := a.findSnoozeEnd(item, a.receivedAt) // An invalid date is rejected before a confirmation.
 		page.Label = "snooze"
 		page.Consequence = ui.Sentence{Before: "No notification is sent until", At: snoozeEnd.Local(), After: ". These are postponed:"}
 		page.Postponed = listSteps(item, a.receivedAt)
@@ -35,11 +43,11 @@ func (a submission) buildConfirmation(item *v1alpha1.WorkItem, applied action.Re
 		page.Label = "renew"
 		page.Consequence = ui.Sentence{Before: "If you renew the item, it is next due on", At: applied.NewDue.Local(), After: "."}
 		// The form always has this field, and an empty one would end the item.
-		page.NextDate = apiutil.FormatTimestamp(applied.NewDue)
+		page.Fields[fieldNext] = apiutil.FormatTimestamp(applied.NewDue)
 		if a.hasMisplacedDefault(item) {
 			page.Problems = append(page.Problems, ui.Sentence{Before: "In your time zone, the renewal interval ends on another day."})
 		} else if a.hasNextDate() {
-			page.NextDate = *a.nextDate
+			page.Fields[fieldNext] = a.fields.Get(fieldNext)
 		}
 
 	case applied.HasWarning(action.EndsRenewals):

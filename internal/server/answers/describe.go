@@ -22,10 +22,14 @@ func (a submission) describeSuccess(item *v1alpha1.WorkItem, undone history.Undo
 	due := d.Due
 	switch {
 	case a.kind == actionAssign && a.assignee == "":
-		return ui.Sentence{Before: "Saved. The item has no assignee."}
+		return ui.Sentence{Before: "Saved. The item has no owner."}
 	case a.kind == actionAssign:
-		return ui.Sentence{Before: "Saved. The assignee is now " + a.assignee + "."}
+		return ui.Sentence{Before: "Saved. The owner is now " + a.assignee + "."}
 
+	case a.kind == actionReschedule:
+		return ui.Sentence{Before: "Saved. The item is now due on", At: due.Time, After: "."}
+	case a.kind == actionCancel:
+		return ui.Sentence{Before: "Cancelled. Reminders and escalation have stopped."}
 	case a.kind == actionComplete && !isActive:
 		return ui.Sentence{Before: "Marked as done. Reminders and escalation have stopped."}
 	// The item is still active after the completion, so it was renewed. A link gets this message only if the completed due

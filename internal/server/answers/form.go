@@ -13,8 +13,6 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
-	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 )
 
 // maxFormBytes limits the request body. It allows for a name and a note of maximum length in any script.
@@ -92,27 +90,4 @@ func parseTimeZone(name string) *time.Location {
 		return time.Local
 	}
 	return zone
-}
-
-// buildForm returns the form for an item, with the actions that the actor's scope currently permits.
-func (h *handler) buildForm(item *v1alpha1.WorkItem, now time.Time, who actor) *ui.Form {
-	state := observeState(item, now)
-	form := &ui.Form{
-		Seal:          sealState(state, now, who),
-		NextDate:      buildNextDateField(item, now),
-		CanUndoSnooze: canUndoSnooze(item, who, now),
-	}
-	if findScope(item, who, now) == scopeAll { // No other scope permits acknowledging, releasing or snoozing.
-		form.AcknowledgeFor = describeAcknowledgementPeriod(h.acknowledgeFor)
-		form.CanRelease = canRelease(item, who, now)
-		form.Snoozes, form.LateSnoozes = listSnoozes(item, who, now)
-	}
-	return form
-}
-
-func describeAcknowledgementPeriod(period time.Duration) string {
-	if period == 24*time.Hour {
-		return "24 hours" // "1 day" could mean until midnight.
-	}
-	return datetime.DescribePeriod(period)
 }

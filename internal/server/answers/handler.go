@@ -4,10 +4,12 @@
 package answers
 
 import (
+	"cmp"
 	"context"
 	"net/http"
 	"net/url"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -174,12 +176,14 @@ func (h *handler) handleGet(ctx context.Context, who actor) response {
 // buildActionPage returns the page for an item, with the form and the controls that the actor may use.
 func (h *handler) buildActionPage(item *v1alpha1.WorkItem, who actor, now time.Time) ui.Item {
 	page := buildItemPage(item, h.clusterName, now)
-	page.Form = h.buildForm(item, now, who)
-	if who.isLink() {
-		page.Handover = describeReassignment(item, who, now)
-		page.BoardURL = h.boardURL
-	} else {
-		addUserControls(&page, item, who.user, now)
+	page.Actions = h.buildActions(item, who, now)
+	if who.isUser() {
+		who.user.Decorate(item, &page)
+		return page
+	}
+	page.Handover = describeReassignment(item, who, now)
+	if h.boardURL != "" {
+		page.BoardURL = strings.TrimSuffix(h.boardURL, "/") + "/items/" + item.Namespace + "/" + item.Name
 	}
 	return page
 }
@@ -202,24 +206,36 @@ func (h *handler) handlePost(req *http.Request, parseErr error, who actor) respo
 	if rejection, isRejected := a.validate(); isRejected {
 		return rejection
 	}
-	if who.isUser() && !who.user.isAllowed(a.kind) {
+	if !who.isAllowed(a.kind) {
 		return notSavedResponse(http.StatusForbidden, "Your roles do not permit this action.",
-			"Acting on an item requires the workitem-responder role, and reassigning it the workitem-editor role.")
+			"Acting on an item requires the workitem-responder role, and handing it over or cancelling it the workitem-editor role.")
+	}
+	if req.PostForm.Has("back") {
+		return h.returnToForm(req.Context(), a)
 	}
 	item, d := h.writeAction(req.Context(), a)
 	return h.buildResultResponse(a, item, d)
+}
+
+// returnToForm shows the item with what the user entered, after the user has declined a confirmation.
+func (h *handler) returnToForm(ctx context.Context, a submission) response {
+	resp := h.handleGet(ctx, a.actor)
+	if page, isItem := resp.page.(ui.Item); isItem {
+		a.restoreInput(page.Actions)
+		resp.status = http.StatusPreconditionRequired // For a POST, 200 would mean that the action was saved.
+	}
+	return resp
 }
 
 // readSubmission converts the fields of a form to a submission. pageState and openedAt come from the form's verified seal.
 func (h *handler) readSubmission(form url.Values, who actor, pageState itemState, openedAt time.Time) submission {
 	a := submission{
 		actor:          who,
-		kind:           form.Get("answer"),
-		name:           sanitizeName(form.Get("name")),
-		note:           buildNote(form.Get("name"), form.Get("note")),
-		rawName:        form.Get("name"),
-		rawNote:        form.Get("note"),
-		assignee:       sanitizeName(form.Get("assignee")),
+		kind:           cmp.Or(form.Get("answer"), form.Get("back")),
+		name:           sanitizeName(form.Get(fieldName)),
+		note:           buildNote(form.Get(fieldName), form.Get(fieldNote)),
+		fields:         form,
+		assignee:       sanitizeName(form.Get(fieldAssignee)),
 		zone:           parseTimeZone(form.Get("zone")),
 		pageState:      pageState,
 		openedAt:       openedAt,
@@ -227,19 +243,20 @@ func (h *handler) readSubmission(form url.Values, who actor, pageState itemState
 		acknowledgeFor: h.acknowledgeFor,
 		shouldConfirm:  form.Has("ask"),
 	}
-	if form.Has("next") {
-		a.nextDate = new(form.Get("next"))
+	if a.kind == answerFinish {
+		a.kind = actionComplete
+		a.fields.Set(fieldNext, "")
 	}
 	return a
 }
 
 // validate checks the lengths of the fields and the kind of the action. If a check fails, it returns the response that explains why.
 func (a submission) validate() (rejection response, isRejected bool) {
-	if isTooLong(a.name, maxNameLength) || isTooLong(sanitizeNote(a.rawNote), maxNoteLength) {
+	if isTooLong(a.name, maxNameLength) || isTooLong(sanitizeNote(a.fields.Get(fieldNote)), maxNoteLength) {
 		return notSavedResponse(http.StatusBadRequest, "The name or the note is too long.", "Go back and shorten it."), true
 	}
 	if isTooLong(a.assignee, maxAssigneeLength) {
-		return notSavedResponse(http.StatusBadRequest, "The assignee is too long.", "Go back and shorten it."), true
+		return notSavedResponse(http.StatusBadRequest, "The owner's name is too long.", "Go back and shorten it."), true
 	}
 	if !a.isSupported() {
 		return notSavedResponse(http.StatusBadRequest, "The requested action is not supported.", a.actor.describeRestart()), true

@@ -263,8 +263,8 @@ func TestSnoozeViaLink(t *testing.T) {
 				}
 				status, page := s.request(http.MethodGet, s.grant.Token(keys), nil)
 				s.expectPage(status, page, http.StatusOK, "Snoozed until")
-				if got := listButtons(page); got != "done undo" {
-					s.Errorf("the page offers %q, want only done and undo", got)
+				if got := listButtons(page); got != "done done undo" {
+					s.Errorf("the page offers %q, want only to complete, renew and undo", got)
 				}
 			})
 		})
@@ -574,7 +574,7 @@ func TestRequestsAreRateLimitedPerLink(t *testing.T) {
 func TestPageListsRepeats(t *testing.T) {
 	runWithFixture(t, func(s *fixture) {
 		_, page := s.request(http.MethodGet, s.grant.Token(keys), nil)
-		if !strings.Contains(page, "Repeat notification to <strong>pager</strong></span>") || !strings.Contains(page, "repeats every hour.") {
+		if !strings.Contains(page, "Repeat notification to <strong>pager</strong> <small>") || !strings.Contains(page, "repeats every hour.") {
 			s.Errorf("want the next repeat and the interval:\n%s", page)
 		}
 	}, func(i *v1alpha1.WorkItem) { i.Spec.RepeatEvery = "1h" })

@@ -30,20 +30,25 @@ func (a submission) decide(item *v1alpha1.WorkItem) decision {
 	}
 	d := decision{applied: action.Apply(item, request)}
 	switch {
-	case a.kind == actionComplete && !d.applied.IsChanged():
-		// The item is active and the form names its due time, so only the next due date can be wrong.
+	case a.kind == actionComplete && !d.applied.IsChanged(), a.kind == actionReschedule && d.applied.Refusal != action.NotRefused:
+		// The item is active and the form names its due time, so only the entered date can be wrong.
 		d.result = resultInvalidDate
-		d.dateErr = describeNextDateRefusal(d.applied, a.zone)
+		d.dateErr = a.describeDateRefusal(d.applied)
 	case d.applied.IsAlreadyApplied():
 		d.result = resultWritten
 	case !d.applied.IsChanged():
 		d.result = resultItemChanged
-	case a.shouldConfirm && len(d.applied.Warnings) > 0, a.hasMisplacedDefault(item):
+	case a.shouldConfirm && a.isDoubtful(item, d.applied):
 		d.result = resultUnconfirmed
 	default:
 		d.result = resultNeedsWrite
 	}
 	return d
+}
+
+// isDoubtful reports whether there is a reason to doubt that the user wants the action.
+func (a submission) isDoubtful(item *v1alpha1.WorkItem, applied action.Result) bool {
+	return len(applied.Warnings) > 0 || a.hasMisplacedDefault(item) || a.hasUnknownOwner()
 }
 
 // checkPreconditions returns resultNeedsWrite if the actor may submit the form, and the item is still as the page showed it.

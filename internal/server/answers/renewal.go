@@ -4,8 +4,6 @@
 package answers
 
 import (
-	"errors"
-	"fmt"
 	"strings"
 	"time"
 
@@ -14,28 +12,24 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/action"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
-	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 )
 
-// buildNextDateField returns the field for the next due date, or nil if the item cannot be renewed. If the item has a default
-// next due time, the field is filled in with its date.
-func buildNextDateField(item *v1alpha1.WorkItem, now time.Time) *ui.NextDate {
-	if item.CurrentDueTime() == nil || !deadline.CanReschedule(item) {
-		return nil
-	}
+// buildNextDateField returns the field for the next due date. If the item has a default next due time, the field is filled in
+// with its date.
+func buildNextDateField(item *v1alpha1.WorkItem, now time.Time) *ui.Input {
+	field := &ui.Input{Type: "date", Name: fieldNext, Label: "Renew until"}
 	next, offsetTime := findSuggestedNext(item, now)
 	if next == nil {
-		return &ui.NextDate{} // An empty field, in which the user can enter a date.
+		return field
 	}
-	// Value is the day in the server's time zone. The page's script replaces it with the day in the browser's time zone, which
-	// action.Complete recognizes as the default.
-	return &ui.NextDate{
-		Value:      next.Local().Format(time.DateOnly),
-		Default:    apiutil.FormatTimestamp(next),
-		OffsetTime: apiutil.FormatTimestamp(offsetTime),
-	}
+	// Value is the day in the server's time zone. The answer page's script replaces it with the day in the browser's time zone,
+	// which action.Complete recognizes as the default.
+	field.Value = next.Local().Format(time.DateOnly)
+	field.Default = apiutil.FormatTimestamp(next)
+	field.OffsetTime = apiutil.FormatTimestamp(offsetTime)
+	return field
 }
 
 // findSuggestedNext returns the next due time that a page suggests, or nil. The browser shows its day with the UTC offset that
@@ -58,7 +52,7 @@ func findSuggestedNext(item *v1alpha1.WorkItem, now time.Time) (next, offsetTime
 
 // hasNextDate reports whether the user entered a next due date.
 func (a submission) hasNextDate() bool {
-	return a.nextDate != nil && strings.TrimSpace(*a.nextDate) != ""
+	return strings.TrimSpace(a.fields.Get(fieldNext)) != ""
 }
 
 // hasMisplacedDefault reports whether the user has left a suggested date in the form that is not the default in the browser's
@@ -75,7 +69,7 @@ func (a submission) hasMisplacedDefault(item *v1alpha1.WorkItem) bool {
 	}
 	_, offset := offsetTime.In(a.zone).Zone()
 	shownDay := suggested.In(time.FixedZone("", offset)).Format(time.DateOnly) // As the page's script computes it.
-	return *a.nextDate == shownDay && shownDay != actual.In(a.zone).Format(time.DateOnly)
+	return a.fields.Get(fieldNext) == shownDay && shownDay != actual.In(a.zone).Format(time.DateOnly)
 }
 
 // parseCompletion reads the field for the next due date. The text of an error is shown to the user.
@@ -83,51 +77,21 @@ func (a submission) parseCompletion(item *v1alpha1.WorkItem) (action.Complete, e
 	if a.hasMisplacedDefault(item) {
 		return action.Complete{}, nil
 	}
-	if a.nextDate == nil { // The request has no date field, for example because a script sent it, so the default applies.
+	if !a.fields.Has(fieldNext) { // The request has no date field, for example because a script sent it, so the default applies.
 		return action.Complete{}, nil
 	}
-	if !a.hasNextDate() { // The user left the field empty, which means not to renew the item.
+	if !a.hasNextDate() { // An empty field means not to renew the item.
 		return action.Complete{IsFinal: true}, nil
 	}
-	at, isDay, err := datetime.Parse(*a.nextDate, a.zone)
-	if errors.Is(err, datetime.ErrFormat) {
-		return action.Complete{}, errors.New("write the date with the year first, such as 2027-03-01")
-	}
-	return action.Complete{Next: &action.Date{Time: at, IsDay: isDay}}, err
+	next, err := a.parseDate(fieldNext)
+	return action.Complete{Next: &next}, err
 }
 
-// describeNextDateRefusal explains why an item cannot be renewed to the next due date.
-func describeNextDateRefusal(refused action.Result, zone *time.Location) error {
-	formatDay := func(at *metav1.Time) string { return at.In(zone).Format("2 January 2006") }
-	switch refused.Refusal { //nolint:exhaustive // The other refusals are not about the date.
-	case action.NoDueTime:
-		return errors.New("this item has no due time to renew")
-	case action.GeneratedDueTime:
-		return errors.New("this item gets its dates from a schedule or a source")
-	case action.InThePast:
-		return fmt.Errorf("%s is in the past", formatDay(refused.NewDue))
-	default:
-		return fmt.Errorf("%s is not after the current due date, %s", formatDay(refused.NewDue), formatDay(refused.OldDue))
-	}
-}
-
-// matchesNextDate reports whether a completed item is next due on the day that the user entered. If the days differ, the
-// user has submitted a corrected date, and the form is not a mere resubmission. The result is true if the user entered no
-// date.
-func (a submission) matchesNextDate(item *v1alpha1.WorkItem) bool {
-	if !a.hasNextDate() {
-		return true
-	}
-	next, isDay, err := datetime.Parse(*a.nextDate, a.zone)
-	if err != nil {
+// hasIgnoredNextDate reports whether a request has a next due date that its action does not use. A script can send both, and so
+// can a page that was opened before an upgrade.
+func (a submission) hasIgnoredNextDate(item *v1alpha1.WorkItem) bool {
+	if a.kind == actionComplete || !a.hasNextDate() {
 		return false
 	}
-	if !deadline.Of(item).IsActive() {
-		return false // The item was completed without a next date.
-	}
-	if !isDay { // A day is midnight UTC, which is still the day before in America.
-		next = next.In(a.zone)
-	}
-	due := apiutil.TimeOf(item.CurrentDueTime()).In(a.zone)
-	return next.Format(time.DateOnly) == due.Format(time.DateOnly)
+	return a.fields.Get(fieldNext) != buildNextDateField(item, a.openedAt).Value
 }

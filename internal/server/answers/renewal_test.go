@@ -71,7 +71,7 @@ func TestRenewalIsWrittenOnceAndCanBeUndone(t *testing.T) {
 		if item := s.getItem(); s.writes != 2 || !item.CurrentDueTime().Equal(due) || !deadline.Of(item).IsActive() {
 			s.Errorf("%d writes, %+v", s.writes, item.Spec)
 		}
-		s.expectButtons("have done hour tomorrow week")
+		s.expectButtons("done finish have snooze hour tomorrow week")
 	}, withEarlyReminder, renewYearly)
 }
 
@@ -96,7 +96,7 @@ func TestSnoozePastTheDueTimeNeedsConfirmationAndCanBeUndone(t *testing.T) {
 	runWithFixture(t, func(s *fixture) {
 		s.reconcileAfter(0)
 		s.reconcileAfter(87 * day)
-		s.expectButtons("have done hour tomorrow due week")
+		s.expectButtons("done done have snooze hour tomorrow due week")
 		seal := s.openPage()
 		status, page := s.submitForm(seal, "week", "ask", "true")
 		s.expectPage(status, page, http.StatusPreconditionRequired, "Overdue notification to pager")

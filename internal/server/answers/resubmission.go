@@ -25,11 +25,15 @@ func (a submission) isApplied(item *v1alpha1.WorkItem) bool {
 		return a.isUndoApplied(item)
 	case actionAssign:
 		return item.Spec.Assignee == a.assignee
+	case actionReschedule:
+		return a.isLastAction(item, v1alpha1.ActionRescheduled) && a.isDueOn(item, fieldDue)
+	case actionCancel:
+		return a.isLastAction(item, v1alpha1.ActionCancelled) && deadline.Of(item).IsCancelled()
 	case actionRelease:
 		return a.isReleaseApplied(item)
 	}
-	if option, isSnooze := a.findSnoozeOption(); isSnooze {
-		return a.isSnoozeApplied(item, option)
+	if a.isSnooze() {
+		return a.isSnoozeApplied(item)
 	}
 	return a.isAcknowledgementApplied(item)
 }
@@ -53,17 +57,29 @@ func (a submission) isCompletionApplied(item *v1alpha1.WorkItem) bool {
 	if completion.By != a.actor.recordedName() || completion.Note != a.note {
 		return false
 	}
-	return a.isSincePageOpened(completion.Time) && a.matchesNextDate(item)
+	if a.hasNextDate() && !a.isDueOn(item, fieldNext) {
+		return false // The user has submitted a corrected date.
+	}
+	isFinal := a.fields.Has(fieldNext) && !a.hasNextDate()
+	if isFinal && deadline.Of(item).IsActive() {
+		return false // The user has renewed the item, and now wants to close it.
+	}
+	return a.isSincePageOpened(completion.Time)
+}
+
+// isLastAction reports whether the item's last action has this type, and was taken by this actor since the page was opened.
+func (a submission) isLastAction(item *v1alpha1.WorkItem, actionType v1alpha1.ActionType) bool {
+	last := item.Spec.LastAction
+	if last == nil || last.Type != actionType {
+		return false
+	}
+	return last.By == a.actor.recordedName() && a.isSincePageOpened(last.Time)
 }
 
 // isUndoApplied reports whether this actor has undone something since the page was opened, and the item was not
 // completed again afterward.
 func (a submission) isUndoApplied(item *v1alpha1.WorkItem) bool {
-	last := item.Spec.LastAction
-	if last == nil || last.Type != v1alpha1.ActionReopened {
-		return false
-	}
-	if last.By != a.actor.recordedName() || !a.isSincePageOpened(last.Time) {
+	if !a.isLastAction(item, v1alpha1.ActionReopened) {
 		return false
 	}
 	completion := deadline.LastCompletion(item)
@@ -84,7 +100,7 @@ func (a submission) isReleaseApplied(item *v1alpha1.WorkItem) bool {
 
 // isSnoozeApplied reports whether an earlier submission of this form could have set the item's snooze. The snooze must end
 // at a time that fits the selected option. If the action has a note, the item must have that note too.
-func (a submission) isSnoozeApplied(item *v1alpha1.WorkItem, option snoozeOption) bool {
+func (a submission) isSnoozeApplied(item *v1alpha1.WorkItem) bool {
 	until := deadline.Of(item).SnoozeEnd
 	if until == nil {
 		return false
@@ -97,8 +113,14 @@ func (a submission) isSnoozeApplied(item *v1alpha1.WorkItem, option snoozeOption
 	}
 	// The snooze counts from the first submission, whose time is unknown. If the page was opened at 10:00 and the form is
 	// resubmitted at 10:05, a snooze of one hour ends between 11:00 and 11:05.
-	earliest := option.endTime(item, a.openedAt, a.zone)
-	latest := option.endTime(item, a.receivedAt, a.zone)
+	earliest, err := a.findSnoozeEnd(item, a.openedAt)
+	if err != nil {
+		return false
+	}
+	latest, err := a.findSnoozeEnd(item, a.receivedAt)
+	if err != nil {
+		return false
+	}
 	return !until.Time.Before(earliest) && !until.After(latest)
 }
 

@@ -25,11 +25,10 @@ func (h *handler) buildResultResponse(a submission, item *v1alpha1.WorkItem, d d
 	case resultUnconfirmed:
 		page := a.buildConfirmation(item, d.applied)
 		// Keep the first page's seal, so that a change of the item since that page is still detected.
-		page.Seal = sealState(a.pageState, a.openedAt, a.actor)
+		page.Fields["seal"] = sealState(a.pageState, a.openedAt, a.actor)
 		return response{http.StatusPreconditionRequired, page}
 	case resultInvalidDate:
-		message := ui.Sentence{Before: "Nothing was saved. Check the next due date: " + d.dateErr.Error() + "."}
-		return response{http.StatusUnprocessableEntity, h.buildRetryPage(a, item, message)}
+		return response{http.StatusUnprocessableEntity, h.buildRetryPage(a, item, a.describeInvalidDate(d.dateErr))}
 	case resultRejected:
 		return notSavedResponse(http.StatusForbidden, "The cluster rejected the change.",
 			"Nothing was changed. Ask your cluster administrator to check the logs of this server.")
@@ -57,7 +56,7 @@ func (h *handler) buildSuccessPage(a submission, item *v1alpha1.WorkItem, applie
 	}
 	page := h.buildActionPage(item, a.actor, a.receivedAt)
 	page.Result = &ui.ActionResult{IsSuccess: true, Message: a.describeSuccess(item, applied.Undone)}
-	page.Warnings = append(page.Warnings, listResultWarnings(applied)...)
+	page.Result.Warnings = a.listResultWarnings(item, applied)
 	return page
 }
 
@@ -72,8 +71,8 @@ func (a submission) buildSuccessNotice(item *v1alpha1.WorkItem, applied action.R
 		IsNeutral:   obsoletePage.IsNeutral,
 		IsSuccess:   true,
 		Message:     a.describeSuccess(item, applied.Undone),
-		Warnings:    listResultWarnings(applied),
-		Name:        a.rawName, // The undo button submits the name again, in a hidden field.
+		Warnings:    a.listResultWarnings(item, applied),
+		Name:        a.name, // The undo button submits the name again, in a hidden field.
 	}
 	// If the undo has made the item overdue again, that starts a new occurrence, and this link belongs to the old one.
 	if a.kind == actionUndo && observeState(item, a.receivedAt).phase == v1alpha1.PhaseOverdue {
@@ -98,11 +97,6 @@ func (h *handler) buildTooLatePage(a submission, item *v1alpha1.WorkItem) ui.Pag
 func (h *handler) buildRetryPage(a submission, item *v1alpha1.WorkItem, message ui.Sentence) ui.Item {
 	page := h.buildActionPage(item, a.actor, a.receivedAt)
 	page.Result = &ui.ActionResult{Message: message}
-	page.Form.Name = a.rawName
-	page.Form.Note = a.rawNote
-	if page.Form.NextDate != nil && a.nextDate != nil {
-		// Leave Default empty, or the page's script would overwrite the date that the user entered.
-		page.Form.NextDate = &ui.NextDate{Value: *a.nextDate}
-	}
+	a.restoreInput(page.Actions)
 	return page
 }

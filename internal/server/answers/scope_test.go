@@ -79,7 +79,7 @@ func TestReminderLinkNeverAppliesToALaterDueTime(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			runWithFixture(t, func(s *fixture) {
 				s.reconcileAfter(0)
-				s.expectButtons("have done hour tomorrow week")
+				s.expectButtons("done done have snooze hour tomorrow week")
 				s.changeItem(func(spec *v1alpha1.WorkItemSpec) {
 					spec.DueTime = timeIn(100 * day)
 					change(spec)
@@ -106,9 +106,9 @@ func TestReminderLinkFollowsItsDueTimeUntilTheNextOccurrence(t *testing.T) {
 	runWithFixture(t, func(s *fixture) {
 		s.reconcileAfter(0)
 		s.reconcileAfter(91 * day)
-		s.expectButtons("have done hour tomorrow week")
+		s.expectButtons("have done done snooze hour tomorrow week")
 		s.changeItem(func(spec *v1alpha1.WorkItemSpec) { spec.SnoozedUntil = timeIn(day) })
-		s.expectButtons("done")
+		s.expectButtons("done done")
 		s.reconcileAfter(day)
 		s.expectButtons("")
 		s.changeItem(func(spec *v1alpha1.WorkItemSpec) { spec.SnoozedUntil = timeIn(day) })
@@ -129,7 +129,7 @@ func TestLinkDoesNotApplyToAnUnknownDueTimeAfterARestore(t *testing.T) {
 
 func TestAcknowledgementEndsAndCanBeRenewed(t *testing.T) {
 	runWithFixture(t, func(s *fixture) {
-		const unacknowledged, acknowledged = "have done hour tomorrow week", "have done release hour tomorrow week"
+		const unacknowledged, acknowledged = "have done done snooze hour tomorrow week", "done done have snooze hour tomorrow week release"
 		status, page := s.request(http.MethodGet, s.grant.Token(keys), nil)
 		s.expectPage(status, page, http.StatusOK, "Pauses escalation for 24 hours")
 		first := s.openPage()

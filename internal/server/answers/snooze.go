@@ -4,6 +4,7 @@
 package answers
 
 import (
+	"fmt"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -17,6 +18,9 @@ import (
 // snoozeUntilDue is the option that silences the remaining reminders.
 const snoozeUntilDue = "due"
 
+// morningHour is when a snooze until a day ends.
+const morningHour = 9
+
 // snoozeOption is a snooze duration that the form offers.
 type snoozeOption struct {
 	value, label string
@@ -29,7 +33,7 @@ type snoozeOption struct {
 var snoozeOptions = []snoozeOption{
 	{"hour", "1 hour", false, func(now time.Time) time.Time { return now.Add(time.Hour) }},
 	{"tomorrow", "Tomorrow, 09:00", true, func(now time.Time) time.Time {
-		return time.Date(now.Year(), now.Month(), now.Day()+1, 9, 0, 0, 0, now.Location())
+		return time.Date(now.Year(), now.Month(), now.Day()+1, morningHour, 0, 0, 0, now.Location())
 	}},
 	{"week", "1 week", false, func(now time.Time) time.Time { return now.AddDate(0, 0, 7) }},
 	{snoozeUntilDue, "Until it is due", false, nil},
@@ -42,6 +46,29 @@ func (s snoozeOption) endTime(item *v1alpha1.WorkItem, now time.Time, zone *time
 		return apiutil.TimeOf(item.CurrentDueTime())
 	}
 	return s.until(now.In(zone)).UTC().Truncate(time.Minute)
+}
+
+// findSnoozeEnd returns the end of the submitted snooze, if it starts at now. The text of an error is shown to the user.
+func (a submission) findSnoozeEnd(item *v1alpha1.WorkItem, now time.Time) (time.Time, error) {
+	if option, isPredefined := a.findSnoozeOption(); isPredefined {
+		if a.fields.Get(fieldUntil) != "" {
+			return time.Time{}, fmt.Errorf("you entered one, but chose “%s”. Select “Snooze”, or clear the date", option.label)
+		}
+		return option.endTime(item, now, a.zone), nil
+	}
+
+	date, err := a.parseDate(fieldUntil)
+	if err != nil {
+		return time.Time{}, err
+	}
+	until := date.Time
+	if date.IsDay {
+		until = time.Date(until.Year(), until.Month(), until.Day(), morningHour, 0, 0, 0, a.zone)
+	}
+	if !until.After(now) {
+		return time.Time{}, fmt.Errorf("%s is in the past", until.In(a.zone).Format("2 January 2006, 15:04"))
+	}
+	return until.UTC().Truncate(time.Second), nil
 }
 
 // listSnoozes returns the buttons for the snooze options that would have an effect, in two groups. A late snooze ends after

@@ -4,6 +4,7 @@
 package answers
 
 import (
+	"net/url"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -15,16 +16,32 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
-// Values of the form field "answer". The snooze values are in snoozeOptions.
+// Values of the form field "answer". The predefined snoozes are in snoozeOptions.
 const (
 	actionAcknowledge = "have"
 	actionRelease     = "release"
 	actionComplete    = "done"
 	actionAssign      = "assign"
 	actionUndo        = "undo"
+	actionSnooze      = "snooze"
+	actionReschedule  = "reschedule"
+	actionCancel      = "cancel"
+	// answerFinish is actionComplete with an empty next due date. A hidden field cannot express that: a script that copies all
+	// hidden fields of the page would end the items that it means to renew.
+	answerFinish = "finish"
 )
 
-// submission is an acknowledgement, release, completion, snooze, reassignment or undo that was submitted through the form.
+// The fields that a user can fill in.
+const (
+	fieldName     = "name"
+	fieldNote     = "note"
+	fieldNext     = "next"
+	fieldDue      = "due"
+	fieldUntil    = "until"
+	fieldAssignee = "assignee"
+)
+
+// submission is an action that was submitted through a form.
 type submission struct {
 	actor actor
 	// kind is one of the action constants or the value of a snoozeOption.
@@ -33,13 +50,11 @@ type submission struct {
 	name string
 	// note is the text to record. It starts with name, as in "Ada: Renewed early".
 	note string
-	// rawName and rawNote are the two fields as they were submitted, for showing them again in the next form.
-	rawName, rawNote string
+	// fields are the values as they were submitted.
+	fields url.Values
 	// assignee is the text of the field that reassigns the item.
 	assignee string
-	// nextDate is the text of the field for the next due date, or nil if the form has none.
-	nextDate *string
-	// zone is the time zone of the user's browser.
+	// zone is the time zone that the answer page sent, or else the server's.
 	zone *time.Location
 	// pageState is the state that the page showed when it was rendered at openedAt.
 	pageState itemState
@@ -53,7 +68,7 @@ type submission struct {
 	shouldConfirm bool
 }
 
-// findSnoozeOption returns the selected snooze option. ok is false if the action is not a snooze.
+// findSnoozeOption returns the selected predefined snooze. ok is false for any other action.
 func (a submission) findSnoozeOption() (option snoozeOption, ok bool) {
 	for _, option := range snoozeOptions {
 		if option.value == a.kind {
@@ -65,33 +80,23 @@ func (a submission) findSnoozeOption() (option snoozeOption, ok bool) {
 
 func (a submission) isSnooze() bool {
 	_, ok := a.findSnoozeOption()
-	return ok
+	return ok || a.kind == actionSnooze
 }
 
-// isSupported reports whether the action's kind is known and is available to the actor. Only a signed-in user can reassign
-// an item.
+// isSupported reports whether the action's kind is known and is available to the actor.
 func (a submission) isSupported() bool {
 	switch a.kind {
 	case actionAcknowledge, actionRelease, actionComplete, actionUndo:
 		return true
-	case actionAssign:
+	case actionAssign, actionReschedule, actionCancel:
 		return a.actor.isUser()
 	default:
 		return a.isSnooze()
 	}
 }
 
-// findSnoozeEnd returns the end of the selected snooze. ok is false if the action is not a snooze.
-func (a submission) findSnoozeEnd(item *v1alpha1.WorkItem) (until time.Time, ok bool) {
-	option, ok := a.findSnoozeOption()
-	if !ok {
-		return time.Time{}, false
-	}
-	return option.endTime(item, a.receivedAt, a.zone), true
-}
-
 // buildRequest translates the form for action.Apply. The spec of the item must be the one that the page showed. The text of
-// an error, which means that the next due date is malformed, is shown to the user.
+// an error, which means that a date cannot be used, is shown to the user.
 func (a submission) buildRequest(item *v1alpha1.WorkItem) (action.Request, error) {
 	request := a.actor.newRequest(item, a.receivedAt.In(a.zone))
 	request.Note = a.note
@@ -100,9 +105,10 @@ func (a submission) buildRequest(item *v1alpha1.WorkItem) (action.Request, error
 		request.Actor = link
 	}
 
-	if until, isSnooze := a.findSnoozeEnd(item); isSnooze {
+	if a.isSnooze() {
+		until, err := a.findSnoozeEnd(item, a.receivedAt)
 		request.Action = action.Snooze{Until: &metav1.Time{Time: until}, ShowsNote: true}
-		return request, nil
+		return request, err
 	}
 	var err error
 	switch a.kind {
@@ -115,6 +121,10 @@ func (a submission) buildRequest(item *v1alpha1.WorkItem) (action.Request, error
 		}
 	case actionComplete:
 		request.Action, err = a.parseCompletion(item)
+	case actionReschedule:
+		request.Action, err = a.parseRescheduling(item)
+	case actionCancel:
+		request.Action = action.Cancel{}
 	case actionUndo:
 		request.Action = action.Undo{What: a.findUndoButton(item)}
 	case actionRelease:

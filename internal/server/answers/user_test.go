@@ -4,6 +4,7 @@
 package answers
 
 import (
+	"net/url"
 	"testing"
 	"time"
 
@@ -29,11 +30,11 @@ func newUserAction(kind string) (*v1alpha1.WorkItem, submission) {
 
 func TestSecondRenewalInARowNeedsConfirmation(t *testing.T) {
 	item, a := newUserAction(actionComplete)
-	a.nextDate = new("2029-01-10")
+	a.fields = url.Values{"next": {"2029-01-10"}}
 	if got := a.decide(item).result; got != resultUnconfirmed {
 		t.Fatalf("got the result %v, want a confirmation", got)
 	}
-	if c := a.buildConfirmation(item, a.decide(item).applied); c.NextDate != *a.nextDate || !c.Problems[0].At.Equal(item.CurrentDueTime().Time) {
+	if c := a.buildConfirmation(item, a.decide(item).applied); c.Fields["next"] != "2029-01-10" || !c.Problems[0].At.Equal(item.CurrentDueTime().Time) {
 		t.Errorf("got the confirmation %+v", c)
 	}
 	a.receivedAt = renewedAt.AddDate(0, 11, 0)

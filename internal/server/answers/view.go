@@ -16,7 +16,6 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
-	"github.com/workitem-operator/workitem-operator/internal/view/display"
 )
 
 // maxHistory is the maximum number of past notifications on a page.
@@ -34,16 +33,17 @@ func buildItemPage(item *v1alpha1.WorkItem, cluster string, now time.Time) ui.It
 		Due:         apiutil.TimeOf(d.Due).Local(),
 		Warnings:    listItemWarnings(item),
 		Description: strings.TrimSpace(normalizeNewlines(spec.Description)),
-		Name:        item.Namespace + "/" + item.Name,
-		Facts:       listFacts(item, cluster),
+		Facts:       listFacts(item),
+		Details:     listDetails(item, cluster),
 		Upcoming:    listUpcoming(item, now),
 		History:     listHistory(item),
 	}
 	if d.IsSnoozedAt(now) {
 		page.SnoozedUntil = d.SnoozeEnd.Local()
-		if d.StateAt(now) == deadline.Missed { // The label "Snoozed" does not show that the work is late.
-			page.Lateness = display.RelativeTime(d.Due, now)
-		}
+	}
+	if d.IsActive() && d.Due != nil {
+		page.Distance = ui.DescribeDistance(d.Due.Time, now.Local())
+		page.IsLate = d.StateAt(now) == deadline.Missed
 	}
 	for _, link := range spec.Links {
 		title := cmp.Or(strings.TrimSpace(link.Title), link.URL)
@@ -77,14 +77,30 @@ func describeState(d deadline.Deadline, phase v1alpha1.WorkItemPhase, now time.T
 	}
 }
 
-// listFacts returns the optional details of an item that have a value.
-func listFacts(item *v1alpha1.WorkItem, cluster string) []ui.Fact {
+// listFacts returns what every reader should know about an item.
+func listFacts(item *v1alpha1.WorkItem) []ui.Fact {
 	facts := []ui.Fact{
-		{Name: "Entry", Value: item.Labels[v1alpha1.LabelEntry]}, // The entry of a schedule's spec.each that the item is for.
-		{Name: "Assignee", Value: item.Spec.Assignee},
-		{Name: "Priority", Value: string(item.Spec.Priority)},
-		{Name: "Cluster", Value: cluster},
+		{Name: "For", Value: item.Labels[v1alpha1.LabelEntry]}, // The entry of a schedule's spec.each.
+		{Name: "Owner", Value: item.Spec.Assignee},
+		{Name: "Team", Value: item.Namespace},
 	}
+	if item.Spec.Priority != v1alpha1.PriorityNormal {
+		facts = append(facts, ui.Fact{Name: "Priority", Value: string(item.Spec.Priority)})
+	}
+	return omitEmpty(facts)
+}
+
+// listDetails returns what an administrator needs to find an item.
+func listDetails(item *v1alpha1.WorkItem, cluster string) []ui.Fact {
+	return omitEmpty([]ui.Fact{
+		{Name: "WorkItem", Value: item.Namespace + "/" + item.Name},
+		{Name: "Cluster", Value: cluster},
+		{Name: "Schedule", Value: item.Labels[v1alpha1.LabelSchedule]},
+		{Name: "Source", Value: item.Labels[v1alpha1.LabelSource]},
+	})
+}
+
+func omitEmpty(facts []ui.Fact) []ui.Fact {
 	return slices.DeleteFunc(facts, func(fact ui.Fact) bool { return fact.Value == "" })
 }
 

@@ -38,7 +38,7 @@ func describeWarning(warning action.Warning, due *metav1.Time) []ui.Sentence {
 			After: ", with more than half of its renewal interval still ahead. Its date may already have been updated.",
 		}
 	case action.FarAhead:
-		sentence = ui.Sentence{Before: fmt.Sprintf("The next due date is more than %d years away.", action.MaxYearsAhead)}
+		sentence = ui.Sentence{Before: fmt.Sprintf("The date is more than %d years away.", action.MaxYearsAhead)}
 	case action.DiscardsDropped:
 		sentence = ui.Sentence{
 			Before: "This discards the due time", At: warning.Times[0].Local(), After: ", which a manifest or an import has replaced.",
@@ -50,7 +50,7 @@ func describeWarning(warning action.Warning, due *metav1.Time) []ui.Sentence {
 	case action.MovedBySource:
 		sentence = ui.Sentence{
 			Before: "The source of this work item has moved it to", At: dueAt,
-			After: ". Marking it as done applies to the previous date, and the source creates a new item for this one.",
+			After: ". Your action applies to the previous date, and the source creates a new item for this one.",
 		}
 	case action.UnknownZone:
 		sentence = ui.Sentence{
@@ -58,11 +58,13 @@ func describeWarning(warning action.Warning, due *metav1.Time) []ui.Sentence {
 		}
 	case action.OtherDayInZone:
 		sentence = ui.Sentence{
-			Before: fmt.Sprintf("In the time zone of this work item, %s, the next due date is %s, not %s.",
+			Before: fmt.Sprintf("In the time zone of this work item, %s, the new due date is %s, not %s.",
 				warning.Zone, warning.Times[0].Format("2 January 2006"), warning.Times[1].Format("2 January 2006")),
 		}
-	case action.MovedSinceNotification, action.RenewedSinceNotification, action.MovedBeforeCompletion, action.ShiftsSeries:
-		return nil // A page always names the due time, and does not reschedule.
+	case action.ShiftsSeries:
+		sentence = ui.Sentence{Before: "Later due dates move too. The next renewal will lead to", At: warning.Times[1], After: "."}
+	case action.MovedSinceNotification, action.RenewedSinceNotification, action.MovedBeforeCompletion:
+		return nil // A page always names the due time.
 	}
 	return []ui.Sentence{sentence}
 }
@@ -82,11 +84,14 @@ func describeSkipped(times []time.Time) []ui.Sentence {
 
 // listResultWarnings returns the warnings that still matter after an action was written. A request that does not ask for
 // confirmation learns of them only here.
-func listResultWarnings(applied action.Result) []ui.Sentence {
+func (a submission) listResultWarnings(item *v1alpha1.WorkItem, applied action.Result) []ui.Sentence {
 	stillRelevant := []action.WarningKind{
 		action.SkipsDueTimes, action.DiscardsDropped, action.ManifestSetsState, action.UnknownZone, action.OtherDayInZone,
 	}
 	var sentences []ui.Sentence
+	if a.hasIgnoredNextDate(item) {
+		sentences = append(sentences, ui.Sentence{Before: "The next due date that you entered was not saved. To save it, use “Renew”."})
+	}
 	for _, warning := range applied.Warnings {
 		if slices.Contains(stillRelevant, warning.Kind) {
 			sentences = append(sentences, describeWarning(warning, applied.OldDue)...)
@@ -101,7 +106,7 @@ func listItemWarnings(item *v1alpha1.WorkItem) []ui.Sentence {
 	if d := deadline.Of(item); d.Warning == deadline.DueTimeDropped {
 		dropped := ui.Sentence{Before: "A manifest or an import has replaced the due time", At: d.Dropped.Local(), After: ", which a user set."}
 		if deadline.FindDroppedRenewal(item) != nil {
-			dropped.After += " Mark the item as done again to renew it to that time."
+			dropped.After += " Renew the item again to restore that time."
 		}
 		sentences = append(sentences, dropped)
 	}

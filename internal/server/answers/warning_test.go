@@ -156,7 +156,7 @@ func TestManifestThatSetsTheStateCausesWarnings(t *testing.T) {
 func TestSnoozedItemShowsHowLateItIs(t *testing.T) {
 	runWithFixture(t, func(s *fixture) {
 		s.submitForm(s.openPage(), "week")
-		s.expectOnPage("(13d ago)")
+		s.expectOnPage("(13 days late)")
 		s.expectOnPage("Snoozed until")
 		status, page := s.submitForm(s.openPage(), "undo")
 		s.expectPage(status, page, http.StatusOK, "The snooze has ended.")

@@ -44,7 +44,7 @@ const (
 	resultLinkExpired
 	// resultUnconfirmed means that the user has to confirm the action. Nothing was written.
 	resultUnconfirmed
-	// resultInvalidDate means that the next due date cannot be used. Nothing was written.
+	// resultInvalidDate means that the entered date cannot be used. Nothing was written.
 	resultInvalidDate
 	// resultLinkObsolete means that the link no longer applies to the item. For a signed-in user, it means that the item is
 	// completed, cancelled or deleted.

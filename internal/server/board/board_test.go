@@ -60,7 +60,7 @@ const address = "http://127.0.0.1:8001/TOKEN/"
 // assertContainsInOrder checks that the page body contains texts in the given order.
 func assertContainsInOrder(t *testing.T, page string, texts ...string) {
 	t.Helper()
-	_, rest, _ := strings.Cut(page, "<body>")
+	_, rest, _ := strings.Cut(page, "<body")
 	for _, text := range texts {
 		_, after, ok := strings.Cut(rest, text)
 		if !ok {

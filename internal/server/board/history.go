@@ -15,11 +15,12 @@ import (
 )
 
 // buildHistory returns the user actions and finished notifications of an item, newest first.
-func buildHistory(item *v1alpha1.WorkItem, now time.Time) ui.History {
+func (b *server) buildHistory(item *v1alpha1.WorkItem) ui.History {
+	now := b.Clock.Now()
 	recorded := history.Of(item, now)
-	out := ui.History{Limits: report.Notice}
+	var out ui.History
 	if dropped := int(recorded.DroppedActions) + int(recorded.DroppedDeliveries); dropped > 0 {
-		out.Limits += " " + apiutil.Pluralize(dropped, "older record was", "older records were") + " dropped."
+		out.Limits = apiutil.Pluralize(dropped, "older record was", "older records were") + " dropped."
 	}
 	for i := range recorded.Deliveries {
 		sent := &recorded.Deliveries[i]
@@ -29,11 +30,11 @@ func buildHistory(item *v1alpha1.WorkItem, now time.Time) ui.History {
 			Due:     apiutil.TimeOf(sent.DueTime).Local(),
 		})
 	}
-	// NewAction converts times to UTC. The page finds such timestamps in a summary, and shows them in the user's time zone.
-	formatTime := func(at time.Time) string { return at.Format(time.RFC3339) }
+	formatTime := func(at time.Time) string { return at.In(now.Location()).Format("2 Jan 2006, 15:04") }
 	for i := range recorded.Actions {
 		record := &recorded.Actions[i]
 		reported := report.NewAction(recorded.Actions, i)
+		reported.By = b.describeUser(reported.By)
 		out.Records = append(out.Records, ui.Record{
 			At:      apiutil.TimeOf(history.TimeOf(record)).Local(),
 			Summary: reported.Summarize(formatTime),

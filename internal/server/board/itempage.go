@@ -24,6 +24,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 	"github.com/workitem-operator/workitem-operator/internal/view/diagram"
 	"github.com/workitem-operator/workitem-operator/internal/view/display"
+	"github.com/workitem-operator/workitem-operator/internal/view/report"
 )
 
 // itemPage is the cached page of one item.
@@ -174,8 +175,9 @@ func (b *server) buildItemPage(ctx context.Context, key client.ObjectKey, loader
 		Facts:       b.buildFacts(item),
 		Advice:      *diagram.NewAdvice(&explanation.Findings[0]), // Findings always starts with the item as a whole.
 		Description: item.Spec.Description,
-		History:     buildHistory(item, b.Clock.Now()),
+		History:     b.buildHistory(item),
 	}
+	page.History.Limits = strings.TrimSpace(report.Notice + " " + page.History.Limits)
 	for _, link := range item.Spec.Links {
 		page.Links = append(page.Links, ui.Link{Title: cmp.Or(strings.TrimSpace(link.Title), link.URL), URL: link.URL})
 	}

@@ -249,5 +249,5 @@ func TestReassignmentKeepsEveryWarning(t *testing.T) {
 	item := clitest.MakeAcknowledgedItem("ada", func(*v1alpha1.Acknowledgement) {})
 	item.Labels = map[string]string{v1alpha1.LabelSchedule: "weekly"}
 	page := openTeam(t, clitest.NewShell(t, interceptor.Funcs{}, item))("items/ops/x")
-	assertContainsInOrder(t, page, "a change can end the acknowledgement", "for this item only")
+	assertContainsInOrder(t, page, "A change can end the acknowledgement", "this deadline only")
 }

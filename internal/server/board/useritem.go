@@ -4,88 +4,119 @@
 package board
 
 import (
-	"cmp"
+	"context"
 	"net/http"
+	"slices"
 
+	"k8s.io/apimachinery/pkg/util/validation"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/server/answers"
 	"github.com/workitem-operator/workitem-operator/internal/server/signin"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
-	"github.com/workitem-operator/workitem-operator/internal/view/snapshot"
+	"github.com/workitem-operator/workitem-operator/internal/view/report"
 )
 
 // serveUserItem returns the page of an item, with the actions that the user's roles allow. A POST request submits one of those
-// actions, which is applied before the page is built.
+// actions. If the action is saved, serveUserItem sends a redirect and returns no page.
 func (t *teamBoard) serveUserItem(
 	w http.ResponseWriter, req *http.Request, user *signin.User, key client.ObjectKey,
 ) (int, ui.Page, error) {
-	ctx := req.Context()
-	// As on the overview, a user may see an item if they may list the items of its namespace.
-	readable, err := t.access.filterNamespaces(ctx, user, itemsResource, map[string]bool{key.Namespace: true})
+	item, err := t.findVisibleItem(req.Context(), user, key)
 	if err != nil {
 		return 0, nil, err
 	}
-	// The cached item only supplies the name and the UID. t.pages reads the current item from the API server.
-	item := lookup[*v1alpha1.WorkItem](t.items, key)
-	if item == nil || !readable[key.Namespace] {
+	if item == nil {
 		// A missing item and a forbidden item get the same response, so that the user cannot find out which items exist.
 		return http.StatusNotFound, ui.Notice{
-			Title:    "Work item not found",
-			Message:  ui.Sentence{Before: "This work item does not exist, or your roles do not let you see it."},
-			Advice:   "Nothing was changed.",
-			BoardURL: "/",
+			Title:    "Deadline not found",
+			Message:  ui.Sentence{Before: "This deadline does not exist, or your roles do not let you see it."},
+			Advice:   "Nothing was changed. If a message led you here, ask your administrator for access to the team " + key.Namespace + ".",
+			BoardURL: findListURL(req),
 		}, nil
 	}
+	permitted, err := t.checkItemPermissions(req.Context(), user, key)
+	if err != nil {
+		return 0, nil, err
+	}
+	permitted.Decorate = func(item *v1alpha1.WorkItem, page *ui.Item) {
+		page.Frame = t.buildUserFrame(user)
+		page.ListURL = findListURL(req)
+		t.decorateItem(item, page)
+	}
 
-	// The verb patch lets a user act on the item, for example acknowledge it. Changing the assignee needs the verb update, which
-	// the role workitem-editor has and workitem-responder lacks.
+	status, response := t.pages.Handle(w, req, item, permitted)
+	switch page := response.(type) {
+	case ui.Notice:
+		page.Link = &ui.Link{Title: "Back to the deadline", URL: keepList(req, formatItemPath(key))}
+		response = page
+	case ui.Confirmation:
+		page.Frame = t.buildUserFrame(user)
+		response = page
+	case ui.Item:
+		if page.Result == nil {
+			page.Result = t.takeFlash(w, req, key)
+		} else if page.Result.IsSuccess {
+			t.redirectToItem(w, req, key, *page.Result)
+			return 0, nil, nil
+		}
+		response = page
+	}
+	return status, response, nil
+}
+
+// findVisibleItem returns an item, which may be out of date and lack its history. It returns nil if the item does not exist, or
+// if the user may not list the items of its namespace.
+func (t *teamBoard) findVisibleItem(ctx context.Context, user *signin.User, key client.ObjectKey) (*v1alpha1.WorkItem, error) {
+	nameErrors := slices.Concat(validation.IsDNS1123Label(key.Namespace), validation.IsDNS1123Subdomain(key.Name))
+	if len(nameErrors) > 0 {
+		return nil, nil
+	}
+	readable, err := t.access.filterNamespaces(ctx, user, itemsResource, map[string]bool{key.Namespace: true})
+	if err != nil || !readable[key.Namespace] {
+		return nil, err
+	}
+	if item := lookup[*v1alpha1.WorkItem](t.items, key); item != nil {
+		return item, nil
+	}
+
+	// An item that was just added may not have reached the mirror.
+	ctx, cancel := context.WithTimeout(ctx, readTimeout)
+	defer cancel()
+	item := &v1alpha1.WorkItem{}
+	if err := t.Client.Get(ctx, key, item); err != nil {
+		return nil, client.IgnoreNotFound(err)
+	}
+	return item, nil
+}
+
+// checkItemPermissions returns what a user may do with an item. The role workitem-responder has the verb patch, and
+// workitem-editor also has update.
+func (t *teamBoard) checkItemPermissions(ctx context.Context, user *signin.User, key client.ObjectKey) (*answers.User, error) {
 	canAct, err := t.access.isAllowed(ctx, user, "patch", itemsResource, key)
 	if err != nil {
-		return 0, nil, err
+		return nil, err
 	}
-	canAssign, err := t.access.isAllowed(ctx, user, "update", itemsResource, key)
+	canEdit, err := t.access.isAllowed(ctx, user, "update", itemsResource, key)
 	if err != nil {
-		return 0, nil, err
+		return nil, err
 	}
-	permitted := &answers.User{Name: user.Name, CanAct: canAct, CanAssign: canAssign, Decorate: t.decorateItem}
-	status, page := t.pages.Handle(w, req, item, permitted)
-	if itemPage, isItem := page.(ui.Item); isItem {
-		itemPage.Frame = t.buildUserFrame(user)
-		itemPage.Result = cmp.Or(itemPage.Result, t.takeFlash(w, req, key))
-		page = itemPage
+	permitted := &answers.User{Name: user.Name, CanAct: canAct, CanEdit: canEdit}
+	if canEdit {
+		permitted.Owners = t.listOwners(key.Namespace)
 	}
-	return status, page, nil
+	return permitted, nil
 }
 
-// decorateItem adds the history to the page of an item. If the page lets the user change the assignee, decorateItem also warns
-// when a manifest would revert that change, or when later items would not inherit it.
+// decorateItem adds what only a signed-in user may see to the page of an item.
 func (t *teamBoard) decorateItem(item *v1alpha1.WorkItem, page *ui.Item) {
-	page.Records = new(buildHistory(item, t.Clock.Now()))
-	if page.Form == nil || page.Form.Assignment == nil {
-		return
+	now := t.Clock.Now()
+	page.Records = new(t.buildHistory(item))
+	page.Details = append(page.Details, ui.Fact{Name: "History", Value: report.Notice})
+	page.Problems = listProblems(item, now)
+	page.Warnings = append(page.Warnings, listWarnings(item, now)...)
+	if page.Acknowledgement != nil {
+		page.Acknowledgement.By = t.describeUser(page.Acknowledgement.By)
 	}
-	field := page.Form.Assignment
-	limit := describeAssignmentLimit(item)
-	if field.Warning != "" && limit != "" {
-		field.Warning += "; "
-	}
-	field.Warning += limit
-}
-
-// describeAssignmentLimit returns why a new assignee would not last, or "".
-func describeAssignmentLimit(item *v1alpha1.WorkItem) string {
-	// Check whether kubectl apply, Helm, Flux or Argo CD last wrote spec.assignee. If no manager owns the field,
-	// write.Manager is empty.
-	write, _ := snapshot.LastWrite(item, "spec", "assignee")
-	if snapshot.IsManifestManager(write.Manager) {
-		return "set by a manifest, whose next sync reverts a change here"
-	}
-	isFromScheduleOrSource := !deadline.CanReschedule(item)
-	if isFromScheduleOrSource {
-		return "for this item only, not for later ones of its schedule or source"
-	}
-	return ""
 }

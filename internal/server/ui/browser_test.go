@@ -4,11 +4,11 @@
 package ui_test
 
 import (
-	_ "embed"
 	"fmt"
 	"io"
 	"net/http"
 	"net/http/httptest"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -20,11 +20,6 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 	"github.com/workitem-operator/workitem-operator/test/util/browser"
 )
-
-// accessibilityScript returns the accessibility problems of a page.
-//
-//go:embed testdata/accessibility.js
-var accessibilityScript string
 
 // document is a renderable page.
 type document = interface{ Write(w io.Writer) error }
@@ -46,10 +41,14 @@ func TestPagesAreAccessible(t *testing.T) {
 	for name, page := range pages {
 		address, _ := servePage(t, page)
 		browser.Do(tab, t, browser.SetView(browser.View{Width: 1280, Scale: 1, Zone: "Asia/Kolkata"}), chromedp.Navigate(address))
+		isLocal := `[...document.querySelectorAll("body:not([data-zone]) time")].every(t => t.textContent.includes("17:30"))`
+		if !browser.Evaluate[bool](tab, t, isLocal) {
+			t.Errorf("%s names no time zone, and is not in the browser's", name)
+		}
 		for _, view := range []browser.View{{Width: 320, Scale: 1}, {Width: 640, Scale: 2, Dark: true}, {Width: 1280, Scale: 1}} {
 			view.Zone = "Asia/Kolkata"
 			browser.Do(tab, t, browser.SetView(view))
-			if found := browser.Evaluate[[]string](tab, t, accessibilityScript); len(found) > 0 {
+			if found := browser.FindViolations(tab, t); len(found) > 0 {
 				t.Errorf("%s, %+v:\n%s", name, view, strings.Join(found, "\n"))
 			}
 		}
@@ -112,6 +111,28 @@ func TestBoardRefreshesInPlace(t *testing.T) {
 	browser.Evaluate[chromedp.Void](tab, t, "scrollTo(0, document.body.scrollHeight)")
 	replace(nil)
 	waitFor(`(box => box.height > 0 && box.top >= 0 && box.bottom <= innerHeight)(document.getElementById("ended").getBoundingClientRect())`)
+}
+
+func TestActionKeepsWhatWasTypedInAnotherForm(t *testing.T) {
+	t.Parallel()
+	tab := browser.StartForTest(t)
+	address, _ := servePage(t, fullItem(""))
+	browser.Do(tab, t, chromedp.Navigate(address))
+	browser.Evaluate[chromedp.Void](tab, t, `document.querySelector("[name=note]").focus()`)
+	browser.Do(tab, t, chromedp.KeyEvent("Asked for a quote"))
+	got := browser.Evaluate[[]string](tab, t, `(() => {
+		let question = "";
+		window.confirm = text => { question = text; return false; };
+		const [snooze, handOver] = document.forms;
+		snooze.until.value = "2027-03-01";
+		handOver.closest("details").open = true;
+		handOver.requestSubmit();
+		return [question, document.activeElement.value, handOver.note.value];
+	})()`)
+	want := []string{"This action does not save what you entered under “Snooze until”. Continue?", "2027-03-01", "Asked for a quote"}
+	if !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
 }
 
 func fullConfirmation(text string) ui.Confirmation {

@@ -3,8 +3,9 @@
 
 // Package ui renders the HTML for the answer page and the board.
 //
-// Each page is a self-contained document that loads no other resources. It works without JavaScript, which is used only
-// to show times in the user's time zone and to refresh live pages in place. User input is escaped. Serve pages with
+// Each page is a self-contained document that loads no other resources. It works without JavaScript, which shows the
+// answer page in the user's time zone, guards unsaved input and refreshes live pages in place.
+// User input is escaped. Serve pages with
 // Policy or LivePolicy as the Content-Security-Policy header.
 package ui
 
@@ -24,7 +25,12 @@ var (
 	//go:embed style.css
 	style string
 	//go:embed zone.js
-	script string
+	zoneScript string
+	// actionsScript shares the name and the note between an item's forms, and asks before one form discards the input of another.
+	//
+	//go:embed actions.js
+	actionsScript string
+	script        = zoneScript + actionsScript
 	//go:embed layout.html
 	layout string
 	//go:embed item.html
@@ -55,7 +61,6 @@ func cspHash(text string) string {
 //
 //   - time formats a time in full: Monday, 2 January 2006, 15:04 MST.
 //   - day abbreviates the weekday and the month: Mon 2 Jan 2006, 15:04 MST.
-//   - when omits the weekday and the year: 2 Jan, 15:04 MST.
 //   - clock shows only the time of day: 15:04:05 MST.
 //   - dated formats the timestamps within a sentence.
 //   - known reports whether a time is non-zero.
@@ -63,7 +68,6 @@ func cspHash(text string) string {
 func NewTemplate(page string) *template.Template {
 	t := template.New("layout").Funcs(template.FuncMap{
 		"time":  func(t time.Time) template.HTML { return timeElement(t, "", FormatTime(t)) },
-		"when":  func(t time.Time) template.HTML { return timeElement(t, "when", t.Format("2 Jan, 15:04 MST")) },
 		"day":   func(t time.Time) template.HTML { return timeElement(t, "day", t.Format("Mon 2 Jan 2006, 15:04 MST")) },
 		"clock": func(t time.Time) template.HTML { return timeElement(t, "clock", t.Format("15:04:05 MST")) },
 		"dated": renderTimestamps,

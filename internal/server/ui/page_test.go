@@ -24,13 +24,18 @@ func fullItem(text string) ui.Item {
 		Result: &ui.ActionResult{Message: ui.Sentence{Before: text, At: noon, After: text}}, State: text, Title: text, Due: noon, SnoozedUntil: noon,
 		Facts: []ui.Fact{{Name: "Assignee", Value: text}}, Description: text + "\n" + text, Links: []ui.Link{{Title: text, URL: "https://wiki.example.com/?a=1&b=" + "2"}},
 		Acknowledgement: &ui.Acknowledgement{By: text, Since: noon, Until: noon, Note: text},
-		Form: &ui.Form{
-			Seal: "1.Open", Name: text, Note: text, AcknowledgeFor: "24 hours", CanRelease: true, CanUndoSnooze: true,
-			Snoozes:     []ui.Snooze{{Value: "tomorrow", Label: "Tomorrow, 09:00", Zone: "UTC"}},
-			LateSnoozes: []ui.Snooze{{Value: "week", Label: "1 week"}}, NextDate: &ui.NextDate{Value: text},
-		},
+		Problems:        []ui.Problem{{Text: text, Cause: text}}, Warnings: []ui.Sentence{{Before: text}}, Origin: text, EditURL: "edit", ListURL: "/",
+		Actions: &ui.Actions{Seal: "1.Open", ShouldAskName: true, Name: text, Note: text, Owners: []string{text}, Forms: []ui.Form{
+			{
+				Title: "Snooze", Effect: text, IsOpen: true, Hints: []string{text},
+				Input:       &ui.Input{Type: "date", Name: "until", Label: "Snooze until", Value: text},
+				Snoozes:     []ui.Snooze{{Value: "tomorrow", Label: "Tomorrow, 09:00", Zone: "UTC"}},
+				LateSnoozes: []ui.Snooze{{Value: "week", Label: "1 week"}},
+			},
+			{Title: "Hand over", Input: &ui.Input{Type: "text", Name: "assignee", Label: "New owner", Value: text}},
+		}},
 		Handover: &ui.Sentence{Before: text},
-		Upcoming: []ui.Event{{Description: text}}, Name: "ops/" + text,
+		Upcoming: []ui.Event{{Description: text}}, Details: []ui.Fact{{Name: "WorkItem", Value: text}},
 		History: []ui.Event{{At: noon, Recipient: text, Description: text, Problem: text}},
 	}
 }

@@ -3,7 +3,7 @@ const localizeTimes = (() => {
   const date = {weekday: "short", ...day, year: "numeric"};
   const formats = Object.fromEntries(Object.entries({
     "": {weekday: "long", day: "numeric", month: "long", year: "numeric", ...time, timeZoneName: "short"},
-    when: {...day, ...time}, day: {...date, ...time}, moment: {...date, ...clock}, clock,
+    day: {...date, ...time}, moment: {...date, ...clock}, clock,
   }).map(([name, parts]) => [name, new Intl.DateTimeFormat("en-GB", parts)]));
   const {timeZone} = formats[""].resolvedOptions();
   return page => {
@@ -13,6 +13,9 @@ const localizeTimes = (() => {
       t.title = t.dateTime;
     }
     if (!timeZone) return;
+    const footer = document.getElementById("browser-zone");
+    footer.textContent = "Dates and times are in the time zone " + timeZone + ".";
+    footer.hidden = page.querySelector("time") === null;
     for (const field of page.querySelectorAll("input[name=zone]")) field.value = timeZone;
     for (const field of page.querySelectorAll("input[data-default]")) {
       const offset = new Date(field.dataset.due).getTimezoneOffset() * 60000;

@@ -38,9 +38,9 @@ func TestDigestsGroupsAndTheAnswerPageLinkToTheBoard(t *testing.T) {
 		return slices.ContainsFunc(inbox.Mails()[earlier:], func(mail []byte) bool { return strings.Contains(string(mail), "Open the board") })
 	}
 	if send([]string{"single"}) {
-		t.Error("an ordinary message links to the board")
+		t.Error("an ordinary message links to the list of the board")
 	}
-	if status, page := requestPage(t, extractLink(t, inbox.Mails()[0]), nil); status != http.StatusOK || !strings.Contains(page, `href="`+board+`"`) {
+	if status, page := requestPage(t, extractLink(t, inbox.Mails()[0]), nil); status != http.StatusOK || !strings.Contains(page, `href="`+board+"/items/"+env.Namespace+`/single"`) {
 		t.Errorf("the answer page has the status %d and no link:\n%s", status, page)
 	}
 	if !send([]string{"digest"}, wrappers.Digest) {

@@ -31,7 +31,11 @@ func TestActionPageReportsAnOutdatedCRD(t *testing.T) {
 		t.Fatalf("the page does not offer to acknowledge, complete and snooze:\n%s", page)
 	}
 	for _, button := range buttons {
-		status, text := requestPage(t, address, url.Values{"seal": {extractSeal(t, page)}, "answer": {button[1]}})
+		form := url.Values{"seal": {extractSeal(t, page)}, "answer": {button[1]}}
+		if button[1] == "snooze" {
+			form.Set("until", "2090-01-01")
+		}
+		status, text := requestPage(t, address, form)
 		if status != http.StatusServiceUnavailable || !strings.Contains(text, "workitems.workitem.dev is outdated") {
 			t.Errorf("%s: got the status %d, want 503 and the name of the CRD:\n%s", button[1], status, text)
 		}

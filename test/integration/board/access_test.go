@@ -98,6 +98,7 @@ func TestRejectedActionsChangeNothing(t *testing.T) {
 	editor.expect(page, form, http.StatusForbidden, "another user or for another item")
 	responder.expect(s.itemURL("other"), form, http.StatusForbidden, "another user or for another item")
 	responder.expect(page, responder.fillForm(page, "assign", "assignee", "bob"), http.StatusForbidden, "workitem-editor")
+	responder.expect(page, responder.fillForm(page, "cancel"), http.StatusForbidden, "workitem-editor")
 	responder.expect(page, responder.fillForm(page, "done", "next", "2020-01-01"), http.StatusUnprocessableEntity, "is in the past")
 
 	outage := s.api.Wire.Inject(func(r *wire.Request) bool { return r.Verb != "watch" }, 1000, wire.Unreachable())
@@ -137,11 +138,14 @@ func TestEveryActionWorksOnEveryKindOfItem(t *testing.T) {
 		{"taken", "Acknowledgement released.", "release"},
 		{"late", "Snoozed until", "week", "note", "Waiting"},
 		{"late", "Undone.", "undo"},
-		{"late", "The assignee is now bob", "assign", "assignee", "bob"},
-		{"late", "has no assignee", "assign", "assignee", ""},
+		{"late", "The owner is now bob", "assign", "assignee", "bob"},
+		{"late", "has no owner", "assign", "assignee", ""},
 		{"late", "next due on", "done", "next", "2090-01-01"},
 		{"late", "next due on", "done", "next", "2091-01-01"},
 		{"late", "2090", "undo"},
+		{"late", "is now due on", "reschedule", "due", "2089-01-01"},
+		{"late", "Snoozed until", "snooze", "until", "2089-02-01"},
+		{"late", "Cancelled.", "cancel"},
 	} {
 		page := s.itemURL(step[0])
 		before := s.GetItem(step[0]).Generation

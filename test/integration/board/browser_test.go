@@ -75,6 +75,15 @@ func (k keyboard) press(text string) {
 	browser.Submit(k.tab, k.t)
 }
 
+// open expands a menu or an action, unless it is open.
+func (k keyboard) open(text string) {
+	k.t.Helper()
+	k.focus(text)
+	if !browser.Evaluate[bool](k.tab, k.t, "document.activeElement.parentElement.open") {
+		browser.Do(k.tab, k.t, chromedp.KeyEvent(kb.Enter))
+	}
+}
+
 func (k keyboard) fill(label, text string) {
 	k.t.Helper()
 	k.focus(label)
@@ -138,32 +147,37 @@ func TestTeamUsesTheBoardWithAnIndependentProvider(t *testing.T) {
 	ada.press("My items")
 	ada.expect("1 overdue", "!Signing key")
 	ada.press("Support contract")
-	ada.expect("!Reassign", "!Your name")
+	ada.expect("!Hand over", "!Your name")
+	awaitReconciled()
 	ada.fill("Note", "Asked for a quote")
-	for _, step := range [][2]string{
-		{"Acknowledge", "Acknowledged."}, {"1 week", "Snoozed until"}, {"Undo snooze", "Undone."}, {"Mark as done", "The item is next due on"},
+	ada.press("Acknowledge")
+	ada.expect("Acknowledged.")
+	for _, step := range []struct{ action, button, want string }{
+		{"Snooze", "1 week", "Snoozed until"}, {"Undo snooze", "Undo snooze", "Undone."}, {"Renew", "Renew until", "The item is next due on"},
 	} {
 		awaitReconciled()
-		ada.press(step[0])
-		ada.expect(step[1])
+		ada.open(step.action)
+		ada.press(step.button)
+		ada.expect(step.want)
 	}
-	ada.expect("Completed by oidc:"+s.email("ada"), "by oidc:"+s.email("ada")+": Asked for a quote", "!unverified")
+	ada.expect("Completed by "+s.email("ada"), "by "+s.email("ada")+": Asked for a quote", "!unverified", "!oidc:")
 	browser.Do(ada.tab, t, chromedp.Navigate(fmt.Sprintf("%s/items/%s/merger", s.url, otherTeam.Namespace)))
-	ada.expect("Work item not found", "!Merger")
+	ada.expect("Deadline not found", "!Merger")
 
 	bob := s.openBrowser("bob", 1280)
 	bob.press("Signing key")
-	bob.fill("Assignee", "cy")
-	bob.press("Reassign")
-	bob.expect("Assigned to cy by oidc:" + s.email("bob"))
-	bob.focus(s.email("bob"))
-	browser.Do(bob.tab, t, chromedp.KeyEvent(kb.Enter))
+	bob.open("Hand over")
+	bob.fill("New owner", "cy")
+	bob.press("Hand over")
+	bob.press("Yes, hand over")
+	bob.expect("Assigned to cy by " + s.email("bob"))
+	bob.open(s.email("bob"))
 	bob.press("Sign out")
 	bob.expect("Sign in to see")
 
 	cy := s.openBrowser("cy", 1280)
 	cy.press("Support contract")
-	cy.expect("You can view this item", "Completed by oidc:"+s.email("ada"), "!Mark as done")
+	cy.expect("You can view this deadline", "Completed by "+s.email("ada"), "!Mark as done")
 
 	s.openBrowser("eve", 390).expect("No work items", "ask your cluster administrator", "!contract", "!Merger")
 }

@@ -1,0 +1,57 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package board_test
+
+import (
+	"strings"
+	"testing"
+
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/cli/clitest"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
+)
+
+func TestItemPageNamesDeliveryProblems(t *testing.T) {
+	t.Parallel()
+	mailed := func(owner string, recipient v1alpha1.Recipient) wrappers.ItemChange {
+		return func(item *v1alpha1.WorkItem) {
+			edit(item, day(1), func(deadline.Author) { item.Spec.Assignee = owner })
+			item.Status.History.Deliveries = []v1alpha1.DeliveryRecord{{
+				Transition: v1alpha1.TransitionReminder, ProviderName: "mail", Recipient: recipient,
+				Result: v1alpha1.NotificationSent, Time: clitest.MetaTime(day(2)),
+			}}
+		}
+	}
+	stuck := func(phase v1alpha1.NotificationPhase) wrappers.ItemChange {
+		return func(item *v1alpha1.WorkItem) {
+			item.Status.Notifications = []v1alpha1.Intent{{ProviderName: "mail", Phase: phase, TransitionTime: clitest.MetaTime(day(2))}}
+		}
+	}
+	for name, tc := range map[string]struct {
+		change wrappers.ItemChange
+		want   string
+	}{
+		"the owner's address":  {mailed("Ada@example.com", "ada@example.com"), ""},
+		"a mapped name":        {mailed("Carla Rossi", "c.rossi@example.com"), ""},
+		"a channel":            {mailed("Carla Rossi", "#finance"), ""},
+		"an unknown name":      {mailed("Carla Rossi", "finance@example.com"), "went to finance@example.com"},
+		"a mistyped address":   {mailed("ada@exmaple.com", "finance@example.com"), "its owner, ada@exmaple.com"},
+		"a failed delivery":    {stuck(v1alpha1.NotificationDeadLettered), "to mail could not be delivered"},
+		"an ambiguous attempt": {stuck(v1alpha1.NotificationHeld), "to mail may not have arrived"},
+		"a late delivery":      {stuck(v1alpha1.NotificationPending), "to mail has not been delivered yet"},
+		"no provider":          {func(item *v1alpha1.WorkItem) { item.Spec.Notify = nil }, "No one is notified"},
+	} {
+		item := makeContract("x", day(90))
+		item.Spec.Notify = []v1alpha1.NotifyTarget{{ProviderName: "mail"}}
+		tc.change(item)
+		page := openTeam(t, clitest.NewShell(t, interceptor.Funcs{}, item))("items/ops/x")
+		_, problems, hasProblems := strings.Cut(page, `id="problems"`)
+		if hasProblems != (tc.want != "") || !strings.Contains(problems, tc.want) {
+			t.Errorf("%s: want %q, got %s", name, tc.want, problems)
+		}
+	}
+}

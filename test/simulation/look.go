@@ -74,7 +74,7 @@ var (
 	columnGapPattern = regexp.MustCompile(` {2,}`)
 	timestampPattern = regexp.MustCompile(`\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:Z|[+-]\d\d:\d\d)`)
 	eventPattern     = regexp.MustCompile(`DTSTART:(\w+)`)
-	finishedPattern  = regexp.MustCompile(`(?m)^\S+ +(Completed|Cancelled) `)
+	finishedPattern  = regexp.MustCompile(`(?m)^\S+ +(?:(Completed|Cancelled)|Reopened) `)
 	statePattern     = regexp.MustCompile(`<p class="state[^>]*>([^<]*)`)
 	duePattern       = regexp.MustCompile(`Due <time datetime="([^"]*)"`)
 	rowPattern       = regexp.MustCompile(`(?s)<tbody>(.*?)</tr>`)
@@ -122,7 +122,10 @@ func (v *viewReader) readExplanation(ctx context.Context) {
 
 func (v *viewReader) readTimeline(ctx context.Context) {
 	text := v.run(ctx, "timeline", longItemName)
-	view := oracle.ItemView{Name: "timeline", State: findGroup(finishedPattern, text), Text: text}
+	view := oracle.ItemView{Name: "timeline", Text: text}
+	for _, line := range finishedPattern.FindAllStringSubmatch(text, -1) {
+		view.State = line[1] // The last line counts, and Reopened has no state.
+	}
 	if view.State == "" { // As with explain, a finished item need not have a date.
 		view.Dates = listTimestamps(text)
 	}

@@ -8,6 +8,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"net/http"
+	"net/url"
 	"strings"
 	"time"
 
@@ -27,13 +28,17 @@ type request struct {
 }
 
 // buttons has the actions that the pages offer.
-var buttons = map[oracle.Kind]string{oracle.Complete: "done", oracle.Snooze: "week", oracle.Acknowledge: "have", oracle.Reopen: "undo"}
+var buttons = map[oracle.Kind]string{
+	oracle.Complete: "done", oracle.Snooze: "week", oracle.Acknowledge: "have", oracle.Reopen: "undo",
+	oracle.Move: "reschedule", oracle.Cancel: "cancel",
+}
 
 func (l *longRun) newRequest(s longStep) request {
 	due := l.readItem().CurrentDueTime().UTC()
 	m := l.findMessage(s.messageAge)
 	r := request{Command: oracle.Command{Kind: s.kind, Via: s.via}, user: s.user, link: m.link}
-	if buttons[s.kind] == "" || (s.via == oracle.Link && m.link == "") {
+	needsSignIn := s.kind == oracle.Move || s.kind == oracle.Cancel
+	if s.via == oracle.Link && (m.link == "" || needsSignIn) {
 		r.Via = oracle.Plugin
 	}
 	hasDueFlag := s.kind != oracle.Move && s.kind != oracle.Reopen
@@ -60,7 +65,7 @@ func (l *longRun) act(ctx context.Context, r request, shouldCompare bool) error 
 	if err != nil {
 		return err
 	}
-	if shouldCompare && buttons[r.Kind] != "" {
+	if shouldCompare {
 		e.Specs, err = l.compareFrontends(ctx, r)
 		if err != nil {
 			return err
@@ -108,11 +113,11 @@ func (r request) listArgs() []string {
 	case oracle.Acknowledge:
 		args = []string{"ack", longItemName, "--for", "24h", "--take-over"}
 	case oracle.Move:
-		args = []string{"reschedule", longItemName, "--to", formatTimestamp(r.Date)}
+		return []string{"reschedule", longItemName, "--to", formatTimestamp(r.Date)}
 	case oracle.Reopen:
 		return []string{"reopen", longItemName}
 	case oracle.Cancel:
-		args = []string{"cancel", longItemName}
+		args = []string{"cancel", longItemName, "--yes"}
 	}
 	if !r.Named.IsZero() {
 		args = append(args, "--due", formatTimestamp(r.Named))
@@ -123,6 +128,9 @@ func (r request) listArgs() []string {
 // submit opens a page and selects the request's button. If the page asks, the user confirms, unless the request is a repeat.
 func (r request) submit(browse browser, path string, e *oracle.Entry) error {
 	button := buttons[r.Kind]
+	if r.Kind == oracle.Snooze && r.Via == oracle.Board {
+		button = "snooze" // Links use the predefined snooze, so that both forms are covered.
+	}
 	e.Text = button
 	if r.Via == oracle.Link {
 		e.Text += " in the message for " + formatTimestamp(r.Named)
@@ -137,12 +145,7 @@ func (r request) submit(browse browser, path string, e *oracle.Entry) error {
 		return nil
 	}
 	e.IsOffered = true
-	if r.IsFinal {
-		form.Set("next", "")
-	}
-	if !r.Date.IsZero() {
-		form.Set("next", r.Date.Format(time.DateOnly))
-	}
+	r.fillDate(form)
 	e.Text += " next=" + form.Get("next")
 	p, err = browse(path, form)
 	e.IsWarned = p.status != http.StatusOK
@@ -162,6 +165,20 @@ func (r request) submit(browse browser, path string, e *oracle.Entry) error {
 		return fmt.Errorf("the page responds with %d", p.status)
 	}
 	return err
+}
+
+// fillDate enters the request's date into its form.
+func (r request) fillDate(form url.Values) {
+	switch {
+	case r.Kind == oracle.Move:
+		form.Set("due", formatTimestamp(r.Date))
+	case form.Get("answer") == "snooze":
+		form.Set("until", formatTimestamp(time.Now().In(r.user.zone).AddDate(0, 0, 7)))
+	case r.IsFinal:
+		form.Set("next", "")
+	case !r.Date.IsZero():
+		form.Set("next", r.Date.Format(time.DateOnly))
+	}
 }
 
 // compareFrontends returns the spec that each frontend writes if a request is about the current due time. It omits a page

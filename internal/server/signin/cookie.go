@@ -16,7 +16,6 @@ import (
 
 const (
 	sessionCookie = "workitem-session"
-	loginCookie   = "workitem-login"
 	// A long value is split into several cookies, called parts.
 	// Browsers drop a cookie over 4 KiB, and proxies such as nginx reject a header over 8 KiB.
 	maxPartLength = 3600

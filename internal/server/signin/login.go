@@ -4,15 +4,12 @@
 package signin
 
 import (
-	"cmp"
-	"context"
 	"crypto/rand"
 	"errors"
 	"fmt"
 	"net/http"
-	"slices"
+	"net/url"
 	"strings"
-	"time"
 
 	"github.com/coreos/go-oidc/v3/oidc"
 	"golang.org/x/oauth2"
@@ -20,19 +17,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 )
 
-const (
-	callbackPath = "/callback"
-	// loginLifetime is how long a user has to sign in at the identity provider.
-	loginLifetime = 15 * time.Minute
-)
-
-// login is a sign-in that has not finished. The browser keeps it in a cookie while the user is at the identity provider.
-type login struct {
-	// These random values tie the callback (State), the ID token (Nonce) and the code exchange (Verifier) to this sign-in.
-	State, Nonce, Verifier string
-	// Next is the path to return to.
-	Next string
-}
+const callbackPath = "/callback"
 
 // loginError is a failed sign-in. message is for the user, and cause for the log.
 type loginError struct {
@@ -57,39 +42,19 @@ func newInvalidTokenError(cause error) *loginError {
 		"check the board's log.", cause}
 }
 
-// discover returns the identity provider and the OAuth 2.0 configuration for it. The provider's metadata is cached after
-// the first successful request.
-func (s *Server) discover(ctx context.Context) (*oidc.Provider, *oauth2.Config, error) {
-	provider := s.provider.Load()
-	if provider == nil {
-		var err error
-		provider, err = oidc.NewProvider(oidc.ClientContext(ctx, s.client), s.Issuer)
-		if err != nil {
-			return nil, nil, fmt.Errorf("discovering the identity provider: %w", err)
+// newRejectionError describes a callback that has an OAuth error instead of a code. The page does not show the error, because
+// its text comes from the URL.
+func (s *Server) newRejectionError(query url.Values) *loginError {
+	cause := errors.New(s.formatOAuthError(query.Get("error"), query.Get("error_description")))
+	if query.Get("error") == "invalid_scope" {
+		return &loginError{
+			status: http.StatusForbidden,
+			message: "The identity provider denied the sign-in because of the board's settings. Ask your cluster administrator to " +
+				"check the board's log.",
+			cause: fmt.Errorf("%w; allow the scopes for the client, or set --oidc-scopes", cause),
 		}
-		s.provider.Store(provider)
 	}
-	config := &oauth2.Config{
-		ClientID:     s.ClientID,
-		ClientSecret: s.ClientSecret,
-		Endpoint:     provider.Endpoint(),
-		RedirectURL:  s.URL + callbackPath,
-		Scopes:       selectScopes(provider),
-	}
-	return provider, config, nil
-}
-
-// selectScopes returns the scopes to request. Some identity providers send the user's groups only with the scope "groups",
-// and others reject that scope. It is therefore requested only if the provider advertises it.
-func selectScopes(provider *oidc.Provider) []string {
-	scopes := []string{oidc.ScopeOpenID, "email", "profile"}
-	var metadata struct {
-		Scopes []string `json:"scopes_supported"`
-	}
-	if err := provider.Claims(&metadata); err == nil && slices.Contains(metadata.Scopes, "groups") {
-		scopes = append(scopes, "groups")
-	}
-	return scopes
+	return &loginError{http.StatusForbidden, "The identity provider denied the sign-in.", cause}
 }
 
 // startLogin stores a new sign-in in a cookie, and redirects the browser to the identity provider.
@@ -100,10 +65,11 @@ func (s *Server) startLogin(w http.ResponseWriter, req *http.Request) {
 		s.failLogin(w, newUnavailableError(err), pending.Next)
 		return
 	}
-	if err := s.writeCookie(w, loginCookie, pending, loginLifetime); err != nil {
+	if err := s.storeLogin(w, pending); err != nil {
 		s.failLogin(w, newUnavailableError(err), pending.Next)
 		return
 	}
+	s.pruneLogins(w, req)
 	providerURL := config.AuthCodeURL(pending.State, oidc.Nonce(pending.Nonce), oauth2.S256ChallengeOption(pending.Verifier))
 	http.Redirect(w, req, providerURL, http.StatusFound)
 }
@@ -120,17 +86,15 @@ func readReturnPath(req *http.Request) string {
 	return path
 }
 
-// finishLogin handles the identity provider's redirect back to the site. The redirect must belong to the sign-in that this
+// finishLogin handles the identity provider's redirect back to the site. The redirect must belong to a sign-in that this
 // browser started. On success, the user gets a session and returns to the page that they asked for.
 func (s *Server) finishLogin(w http.ResponseWriter, req *http.Request) {
-	var pending login
-	err := s.readCookie(req, loginCookie, &pending)
-	if err != nil || pending.State != req.URL.Query().Get("state") {
-		const message = "The sign-in has expired, or was started in another tab or at another address."
+	pending, err := s.takeLogin(w, req)
+	if err != nil {
+		const message = "The sign-in has expired, or was started in another browser or at another address."
 		s.failLogin(w, &loginError{http.StatusBadRequest, message, err}, "/")
 		return
 	}
-	s.deleteCookie(w, loginCookie)
 
 	user, failure := s.authenticate(req, pending)
 	if failure != nil {
@@ -144,6 +108,7 @@ func (s *Server) finishLogin(w http.ResponseWriter, req *http.Request) {
 		s.failLogin(w, &loginError{http.StatusForbidden, message, err}, pending.Next)
 		return
 	}
+	s.pruneLogins(w, req)
 	http.Redirect(w, req, s.URL+pending.Next, http.StatusSeeOther)
 }
 
@@ -152,7 +117,7 @@ func (s *Server) authenticate(req *http.Request, pending login) (*User, *loginEr
 	ctx := oidc.ClientContext(req.Context(), s.client)
 	query := req.URL.Query()
 	if query.Has("error") {
-		return nil, &loginError{http.StatusForbidden, "The identity provider denied the sign-in.", errors.New(query.Get("error"))}
+		return nil, s.newRejectionError(query)
 	}
 	provider, config, err := s.discover(ctx)
 	if err != nil {
@@ -160,41 +125,31 @@ func (s *Server) authenticate(req *http.Request, pending login) (*User, *loginEr
 	}
 	token, err := config.Exchange(ctx, query.Get("code"), oauth2.VerifierOption(pending.Verifier))
 	if err != nil {
-		return nil, newUnavailableError(redactExchangeError(err))
+		return nil, newUnavailableError(s.redactExchangeError(err))
 	}
 	claims, err := s.verifyIDToken(ctx, provider, token, pending.Nonce)
 	if err != nil {
 		return nil, newInvalidTokenError(err)
 	}
-	return s.readUser(claims)
-}
 
-// redactExchangeError makes the error of a token request safe to log. If the identity provider rejects the request, the
-// error can include the response body, and the body may echo the client secret. The result then has only the OAuth error
-// code or the HTTP status.
-func redactExchangeError(err error) error {
-	rejection, isRejection := errors.AsType[*oauth2.RetrieveError](err)
-	if !isRejection {
-		return err
+	userInfoErr := s.addUserInfo(ctx, provider, token, claims)
+	if userInfoErr != nil && !claims.has(s.UsernameClaim) {
+		return nil, newUnavailableError(userInfoErr)
 	}
-	return fmt.Errorf("the token request failed with %s", cmp.Or(rejection.ErrorCode, rejection.Response.Status))
-}
-
-// verifyIDToken returns the claims of the ID token in a token response. It fails unless the ID token is valid for this
-// client and has the nonce of this sign-in.
-func (s *Server) verifyIDToken(ctx context.Context, provider *oidc.Provider, token *oauth2.Token, nonce string) (map[string]any, error) {
-	rawIDToken, _ := token.Extra("id_token").(string) // A missing ID token becomes "", which Verify rejects.
-	verifier := provider.Verifier(&oidc.Config{ClientID: s.ClientID, Now: s.Clock.Now})
-	idToken, err := verifier.Verify(ctx, rawIDToken)
-	if err != nil {
-		return nil, err
+	user, failure := s.readUser(claims)
+	if failure != nil {
+		return nil, failure
 	}
-	if idToken.Nonce != nonce {
-		return nil, errors.New("the ID token has another nonce")
+	if userInfoErr != nil {
+		// The token names the user, and a role may be bound to that name.
+		s.Log.Info("Signing in a user with only the claims of the ID token", "user", user.Name, "cause", userInfoErr)
+		if s.lacksGroups(claims) {
+			user.GroupsProblem = GroupsUnavailable
+		}
 	}
-	var claims map[string]any
-	if err := idToken.Claims(&claims); err != nil {
-		return nil, err
+	if claims.isWithheld(s.GroupsClaim) {
+		s.Log.Info("Signing in a user without groups, because the identity provider sent an overage claim", "user", user.Name)
+		user.GroupsProblem = GroupsOverage
 	}
-	return claims, nil
+	return user, nil
 }

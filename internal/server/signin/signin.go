@@ -6,6 +6,7 @@
 package signin
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"crypto/tls"
 	"crypto/x509"
@@ -41,11 +42,15 @@ type Options struct {
 	// CA has the PEM certificates that verify the identity provider's certificate. If it is empty, public CAs are trusted.
 	CA                         []byte
 	UsernameClaim, GroupsClaim string
-	// Prefix starts every user and group name, so that none equals a name from another authenticator.
-	Prefix     string
-	SessionKey []byte
-	Clock      clock.PassiveClock
-	Log        logr.Logger
+	// Scopes replace the default scopes. The scope openid is always requested.
+	Scopes []string
+	// Prefix starts every user name, so that none equals a name from another authenticator.
+	Prefix string
+	// GroupsPrefix does the same for group names. It defaults to Prefix.
+	GroupsPrefix string
+	SessionKey   []byte
+	Clock        clock.PassiveClock
+	Log          logr.Logger
 }
 
 // Server signs users in and out.
@@ -60,6 +65,7 @@ type Server struct {
 // New validates the options and returns a Server.
 func New(options Options) (*Server, error) {
 	options.URL = strings.TrimSuffix(options.URL, "/")
+	options.GroupsPrefix = cmp.Or(options.GroupsPrefix, options.Prefix)
 	if err := options.validate(); err != nil {
 		return nil, err
 	}
@@ -83,12 +89,15 @@ func (o *Options) validate() error {
 	if o.ClientID == "" || o.ClientSecret == "" || o.UsernameClaim == "" {
 		return errors.New("the client ID, the client secret and the username claim must not be empty")
 	}
-	// Every user and group name gets o.Prefix. The result must never look like a Kubernetes system account or the actor of
+	// Every user and group name gets a prefix. The result must never look like a Kubernetes system account or the actor of
 	// an answer link. With the prefix "sys", for example, the group "tem:masters" would become "system:masters". This check
 	// also rejects an empty prefix, which overlaps with every string.
 	if overlaps(o.Prefix, systemPrefix) || overlaps(o.Prefix, apiutil.LinkActorPrefix) {
 		return fmt.Errorf("invalid prefix %q: it must not be empty, or overlap with %q or %q",
 			o.Prefix, systemPrefix, apiutil.LinkActorPrefix)
+	}
+	if overlaps(o.GroupsPrefix, systemPrefix) {
+		return fmt.Errorf("invalid groups prefix %q: it must not overlap with %q", o.GroupsPrefix, systemPrefix)
 	}
 	if len(o.SessionKey) < minKeyLength {
 		return errors.New(`the session key is shorter than 32 bytes; generate one with "openssl rand -hex 32"`)
@@ -131,7 +140,7 @@ func parseSecureURL(text string) *url.URL {
 func overlaps(a, b string) bool { return strings.HasPrefix(a, b) || strings.HasPrefix(b, a) }
 
 // Protect returns a handler that calls next only for signed-in users, and asks the others to sign in. It serves /login,
-// /callback and /logout itself, and rejects forms from other sites.
+// /callback, /signed-in and /logout itself, and rejects forms from other sites.
 func (s *Server) Protect(next func(http.ResponseWriter, *http.Request, *User)) http.Handler {
 	mux := http.NewServeMux()
 	mux.HandleFunc("GET /login", s.startLogin)
@@ -141,6 +150,10 @@ func (s *Server) Protect(next func(http.ResponseWriter, *http.Request, *User)) h
 		user := &User{}
 		if err := s.readCookie(req, sessionCookie, user); err != nil {
 			askToSignIn(w, req)
+			return
+		}
+		if req.URL.Path == signedInPath {
+			confirmSignIn(w)
 			return
 		}
 		next(w, req, user)
@@ -161,12 +174,11 @@ func (s *Server) logout(w http.ResponseWriter, req *http.Request) {
 // may come from a form, and the page's Content-Security-Policy (form-action 'self') makes the browser silently block a
 // form's redirect to the identity provider.
 func askToSignIn(w http.ResponseWriter, req *http.Request) {
-	var notice ui.Notice
 	if req.Method == http.MethodPost {
-		notice = ui.Notice{Title: "Action not saved", Message: ui.Sentence{Before: "Your session has ended. Sign in and try again."}}
-	} else {
-		notice = ui.Notice{Title: "Work items", Message: ui.Sentence{Before: "Sign in to see your team's work items."}, IsNeutral: true}
+		returnUnsavedForm(w, req)
+		return
 	}
+	notice := ui.Notice{Title: "Your deadlines", Message: ui.Sentence{Before: "Sign in to see your team's deadlines."}, IsNeutral: true}
 	offerLogin(w, http.StatusUnauthorized, notice, req.URL.RequestURI())
 }
 
@@ -176,9 +188,10 @@ func rejectCrossSiteForm(w http.ResponseWriter, _ *http.Request) {
 	})
 }
 
+func buildLoginURL(returnPath string) string { return "/login?next=" + url.QueryEscape(returnPath) }
+
 // offerLogin responds with a notice and a "Sign in" link. After signing in, the user is sent to returnPath.
 func offerLogin(w http.ResponseWriter, status int, notice ui.Notice, returnPath string) {
-	query := url.Values{"next": {returnPath}}
-	notice.Link = &ui.Link{Title: "Sign in", URL: "/login?" + query.Encode()}
+	notice.Link = &ui.Link{Title: "Sign in", URL: buildLoginURL(returnPath)}
 	_ = ui.Respond(w, status, ui.Policy, notice) // A notice always renders.
 }

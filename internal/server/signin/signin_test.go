@@ -31,6 +31,7 @@ func TestUnsafeOptionsAreRejected(t *testing.T) {
 		"no prefix":           func(o *signin.Options) { o.Prefix = "" },
 		"a reserved prefix":   func(o *signin.Options) { o.Prefix = "system:oidc:" },
 		"part of one":         func(o *signin.Options) { o.Prefix = "li" },
+		"reserved groups":     func(o *signin.Options) { o.GroupsPrefix = "sys" },
 		"a short key":         func(o *signin.Options) { o.SessionKey = []byte("short") },
 		"a CA without PEM":    func(o *signin.Options) { o.CA = []byte("text") },
 	} {

@@ -4,11 +4,12 @@
 package signin
 
 import (
-	"fmt"
 	"net/http"
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 )
 
 const (
@@ -17,15 +18,27 @@ const (
 	systemPrefix = "system:"
 )
 
+// GroupsProblem is the reason why a user's groups are unknown.
+type GroupsProblem string
+
+const (
+	// GroupsOverage means that the identity provider left the groups out, as Entra ID does for a user with more than 200.
+	GroupsOverage GroupsProblem = "overage"
+	// GroupsUnavailable means that the ID token has no groups, and that the UserInfo request failed.
+	GroupsUnavailable GroupsProblem = "unavailable"
+)
+
 // User is a signed-in user.
 type User struct {
-	// Name and Groups start with Options.Prefix. Role bindings refer to the user by these names.
+	// Name and Groups start with their prefixes. Role bindings refer to the user by these names.
 	Name   string   `json:"name"`
 	Groups []string `json:"groups,omitempty"`
 	// DisplayName is the user's full name. It may be empty.
 	DisplayName string `json:"displayName,omitempty"`
 	// Aliases are the other names under which items may be assigned to the user. They grant no permissions.
 	Aliases []string `json:"aliases,omitempty"`
+	// GroupsProblem is set if the user may be in groups that did not arrive.
+	GroupsProblem GroupsProblem `json:"groupsProblem,omitempty"`
 }
 
 // StartSession signs a user in. It fails if the user's name, groups and aliases do not fit into the cookies.
@@ -33,33 +46,34 @@ func (s *Server) StartSession(w http.ResponseWriter, user *User) error {
 	return s.writeCookie(w, sessionCookie, user, sessionLifetime)
 }
 
-// readUser returns the user whom the claims of an ID token describe. It rejects a user who has no usable name, or whose
-// email address is marked as unverified.
-func (s *Server) readUser(claims map[string]any) (*User, *loginError) {
-	name, _ := claims[s.UsernameClaim].(string)
+// readUser returns the user whom the claims describe. It rejects a user who has no usable name. As the API server does, it
+// rejects an unverified email address only if that address is the user's name.
+func (s *Server) readUser(claims claimSet) (*User, *loginError) {
+	name := claims.readText(s.UsernameClaim)
 	if !isUsableName(name) {
 		return nil, &loginError{
 			status:  http.StatusForbidden,
 			message: "The identity provider sent no usable name in the claim " + s.UsernameClaim + ".",
 		}
 	}
-	if isEmailUnverified(claims) {
+	if s.UsernameClaim == emailClaim && claims.isEmailUnverified() {
 		return nil, &loginError{status: http.StatusForbidden, message: "Your email address is not verified at the identity provider."}
 	}
-	return &User{Name: s.Prefix + name, Groups: s.readGroups(claims), Aliases: s.readAliases(claims)}, nil
+	return &User{
+		Name:        s.Prefix + name,
+		Groups:      s.readGroups(claims),
+		Aliases:     s.readAliases(claims),
+		DisplayName: strings.TrimSpace(claims.readText("name")),
+	}, nil
 }
 
-// isEmailUnverified reports whether the identity provider marks the user's email address as unverified.
-func isEmailUnverified(claims map[string]any) bool {
-	verified := claims["email_verified"]
-	if verified == nil {
-		return false // Some identity providers omit the claim.
-	}
-	return fmt.Sprint(verified) != "true" // Some send a string instead of a boolean.
+// lacksGroups reports whether a groups claim is configured but missing. An empty list is not missing.
+func (s *Server) lacksGroups(claims claimSet) bool {
+	return s.GroupsClaim != "" && !claims.has(s.GroupsClaim)
 }
 
-// readGroups returns the user's groups, each with s.Prefix in front. The groups claim can be a list or a single name.
-func (s *Server) readGroups(claims map[string]any) []string {
+// readGroups returns the user's groups, each with s.GroupsPrefix in front. The groups claim can be a list or a single name.
+func (s *Server) readGroups(claims claimSet) []string {
 	values, isList := claims[s.GroupsClaim].([]any)
 	if !isList {
 		values = []any{claims[s.GroupsClaim]}
@@ -68,7 +82,7 @@ func (s *Server) readGroups(claims map[string]any) []string {
 	for _, value := range values {
 		group, _ := value.(string)
 		if isUsableName(group) {
-			groups = append(groups, s.Prefix+group)
+			groups = append(groups, s.GroupsPrefix+group)
 		}
 	}
 	return groups
@@ -76,10 +90,14 @@ func (s *Server) readGroups(claims map[string]any) []string {
 
 // readAliases returns the distinct names under which items may be assigned to the user, such as the email address.
 // Unlike names and groups, aliases get no prefix, because they grant no permissions.
-func (s *Server) readAliases(claims map[string]any) []string {
-	var aliases []string
-	for _, claim := range []string{s.UsernameClaim, "email", "preferred_username", "name"} {
-		alias, _ := claims[claim].(string)
+func (s *Server) readAliases(claims claimSet) []string {
+	aliases := []string{claims.readText(s.UsernameClaim)}
+	for _, claim := range []string{emailClaim, "preferred_username", "name"} {
+		alias := claims.readText(claim)
+		isAddress := apiutil.IsSameAssignee(alias, claims.readText(emailClaim)) // Providers also copy it to the other claims.
+		if isAddress && claims.isEmailUnverified() {
+			continue
+		}
 		if isUsableName(alias) && !slices.Contains(aliases, alias) {
 			aliases = append(aliases, alias)
 		}

@@ -13,7 +13,10 @@ import (
 func addOIDCFlags(flags *pflag.FlagSet, o *signin.Options) {
 	flags.StringVar(&o.Issuer, "oidc-issuer", "", "issuer `URL` of the identity provider")
 	flags.StringVar(&o.ClientID, "oidc-client-id", "", "client `ID` of the board")
-	flags.StringVar(&o.UsernameClaim, "oidc-username-claim", "email", "`claim` of the ID token with the user's name")
-	flags.StringVar(&o.GroupsClaim, "oidc-groups-claim", "groups", "`claim` of the ID token with the user's groups")
+	flags.StringVar(&o.UsernameClaim, "oidc-username-claim", "email", "`claim` with the user's name")
+	flags.StringVar(&o.GroupsClaim, "oidc-groups-claim", "groups", "`claim` with the user's groups")
 	flags.StringVar(&o.Prefix, "oidc-prefix", "oidc:", "`prefix` of user and group names in role bindings")
+	flags.StringVar(&o.GroupsPrefix, "oidc-groups-prefix", "", "`prefix` of group names, if it differs from --oidc-prefix")
+	flags.StringSliceVar(&o.Scopes, "oidc-scopes", nil,
+		"`scopes` to request besides openid (default: email, profile and, if advertised, groups)")
 }

@@ -3,6 +3,7 @@
 
 // Usage: node provider.cjs PORT REDIRECT_URI CLIENT_ID CLIENT_SECRET
 // Runs oidc-provider, which accepts any email address. Its own sign-in page would load fonts from the internet.
+// As by default, its ID tokens have only the subject, and the address is in the UserInfo response.
 const http = require("node:http");
 const [port, redirect, id, secret] = process.argv.slice(2);
 
@@ -10,7 +11,6 @@ import(require.resolve("oidc-provider")).then(({default: Provider}) => {
   const provider = new Provider(`http://localhost:${port}`, {
     clients: [{client_id: id, client_secret: secret, redirect_uris: [redirect]}],
     claims: {email: ["email", "email_verified"]},
-    conformIdTokenClaims: false,
     pkce: {required: () => true},
     features: {devInteractions: {enabled: false}},
     findAccount: (_, sub) => ({accountId: sub, claims: () => ({sub, email: sub, email_verified: true})}),

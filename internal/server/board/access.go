@@ -35,7 +35,7 @@ const (
 // authorizer checks the permissions of users with SubjectAccessReviews.
 type authorizer struct {
 	reviewer *auth.Reviewer
-	// cache maps a listKey to whether listing is allowed.
+	// cache maps a listKey to whether listing is allowed. It also has a noAccessKey for each user who was logged.
 	cache *cache.Expiring
 }
 

@@ -130,6 +130,18 @@ func (t *teamBoard) routeUser(w http.ResponseWriter, req *http.Request, user *si
 	if err != nil {
 		return 0, nil, err
 	}
+	if len(viewer.itemNamespaces) == 0 {
+		page, err := t.explainNoAccess(req.Context(), user, req.URL.Query().Get("namespace"))
+		if err != nil {
+			return 0, nil, err
+		}
+		if page != nil && isDownload {
+			return http.StatusForbidden, page, nil // An empty file would suggest that nothing is due.
+		}
+		if page != nil {
+			return http.StatusOK, page, nil // The user may have a role in a namespace that has no items yet.
+		}
+	}
 	viewer.isMineOnly = req.URL.Query().Get(paramMine) == "true"
 	inv = inv.filterFor(viewer)
 
@@ -145,5 +157,6 @@ func (t *teamBoard) routeUser(w http.ResponseWriter, req *http.Request, user *si
 	status, page := t.serveOverview(req.Context(), inv, v, parseErr)
 	page.Frame = t.buildUserFrame(user)
 	viewer.personalize(&page, v)
-	return status, page, nil
+	err = t.warnAboutMissingGroups(req.Context(), &page, user, viewer.itemNamespaces)
+	return status, page, err
 }

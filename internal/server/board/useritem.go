@@ -28,13 +28,8 @@ func (t *teamBoard) serveUserItem(
 		return 0, nil, err
 	}
 	if item == nil {
-		// A missing item and a forbidden item get the same response, so that the user cannot find out which items exist.
-		return http.StatusNotFound, ui.Notice{
-			Title:    "Deadline not found",
-			Message:  ui.Sentence{Before: "This deadline does not exist, or your roles do not let you see it."},
-			Advice:   "Nothing was changed. If a message led you here, ask your administrator for access to the team " + key.Namespace + ".",
-			BoardURL: findListURL(req),
-		}, nil
+		page, err := t.explainMissingItem(req, user, key)
+		return http.StatusNotFound, page, err
 	}
 	permitted, err := t.checkItemPermissions(req.Context(), user, key)
 	if err != nil {
@@ -64,6 +59,20 @@ func (t *teamBoard) serveUserItem(
 		response = page
 	}
 	return status, response, nil
+}
+
+// explainMissingItem returns the same page for a missing and a forbidden item, so that a user cannot find out which items exist.
+func (t *teamBoard) explainMissingItem(req *http.Request, user *signin.User, key client.ObjectKey) (ui.Page, error) {
+	page, err := t.explainNoAccess(req.Context(), user, key.Namespace)
+	if page != nil || err != nil {
+		return page, err
+	}
+	return ui.Notice{
+		Title:    "Deadline not found",
+		Message:  ui.Sentence{Before: "This deadline does not exist, or your roles do not let you see it."},
+		Advice:   "Nothing was changed. If a message led you here, ask your administrator for access to its team.",
+		BoardURL: findListURL(req),
+	}, nil
 }
 
 // findVisibleItem returns an item, which may be out of date and lack its history. It returns nil if the item does not exist, or

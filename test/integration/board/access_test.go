@@ -53,7 +53,11 @@ func TestOutsiderSeesNoTitleCountOrSchedule(t *testing.T) {
 	s.start(map[string]idp.Account{})
 	outsider, viewer := s.signIn("outsider"), s.signIn("viewer")
 	for _, path := range overviews {
-		page := strings.ReplaceAll(outsider.expect(s.url+path, nil, http.StatusOK, ""), s.email("outsider"), "")
+		status := http.StatusOK
+		if isDownload := strings.Contains(path, "."); isDownload {
+			status = http.StatusForbidden
+		}
+		page := strings.ReplaceAll(outsider.expect(s.url+path, nil, status, "No access"), s.email("outsider"), "")
 		if leak := regexp.MustCompile(`Secret|audit|paused|` + s.Namespace + `|\d (overdue|item|schedule)|<(td|dd)[^>]*>[1-9]`).FindString(page); leak != "" {
 			t.Errorf("%s shows %q:\n%s", path, leak, page)
 		}

@@ -179,5 +179,5 @@ func TestTeamUsesTheBoardWithAnIndependentProvider(t *testing.T) {
 	cy.press("Support contract")
 	cy.expect("You can view this deadline", "Completed by "+s.email("ada"), "!Mark as done")
 
-	s.openBrowser("eve", 390).expect("No work items", "ask your cluster administrator", "!contract", "!Merger")
+	s.openBrowser("eve", 390).expect("No access", "Ask your administrator", "!contract", "!Merger")
 }

@@ -4,6 +4,7 @@
 package board
 
 import (
+	"context"
 	"crypto/rand"
 	"crypto/rsa"
 	"net/http"
@@ -14,10 +15,14 @@ import (
 	"testing"
 	"time"
 
+	"github.com/chromedp/cdproto/cdp"
+	"github.com/chromedp/cdproto/emulation"
+	"github.com/chromedp/chromedp"
 	rbacv1 "k8s.io/api/rbac/v1"
 	"k8s.io/apimachinery/pkg/util/uuid"
 
 	"github.com/workitem-operator/workitem-operator/internal/server/signin"
+	"github.com/workitem-operator/workitem-operator/test/util/browser"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 	"github.com/workitem-operator/workitem-operator/test/util/idp"
 )
@@ -113,6 +118,78 @@ func TestExpiredSessionSavesNothingAndLeadsBackToTheItem(t *testing.T) {
 	_, link, _ := strings.Cut(page, `id="next" href="`)
 	link, _, _ = strings.Cut(link, `"`)
 	v.expect(s.url+link, nil, http.StatusOK, "Mark as done")
+}
+
+func TestNoteSurvivesAnEndedSessionWithoutJavaScript(t *testing.T) {
+	s := newSite(t)
+	s.startOIDCProvider()
+	s.Item("renew")
+	s.bind("responder", rbacv1.UserKind, s.email("ada"))
+	s.startReplica(s.url)
+	ada := s.openBrowser("ada", 390)
+	disableScripts := chromedp.Func(func(ctx context.Context, tab *chromedp.Target) error {
+		_, err := cdp.Call(ctx, tab, emulation.SetScriptExecutionDisabled, emulation.SetScriptExecutionDisabledParams{Value: true})
+		return err
+	})
+	browser.Do(ada.tab, t, disableScripts, chromedp.Navigate(s.itemURL("renew")))
+	const note = `Asked "Müller & <b>Söhne</b>"`
+	const acknowledge = `document.querySelector('button[value="have"]')`
+	browser.Evaluate[string](ada.tab, t, acknowledge+".form.elements.note.value = `"+note+"`")
+
+	secondTab, closeTab := chromedp.NewContext(ada.tab)
+	defer closeTab()
+	submit := func(tab context.Context, button string) {
+		t.Helper()
+		click := chromedp.Func(func(context.Context, *chromedp.Target) error {
+			browser.Evaluate[bool](tab, t, button+".click(), true")
+			return nil
+		})
+		if _, err := chromedp.RunResponse(tab, click); err != nil {
+			t.Fatal(err)
+		}
+	}
+	browser.Do(secondTab, t, chromedp.Navigate(s.itemURL("renew")))
+	submit(secondTab, `document.querySelector('form[action="/logout"] button')`)
+
+	const submitAgain = `document.querySelector("main button")`
+	for _, button := range []string{acknowledge, submitAgain} { // Submitting too early loses nothing either.
+		submit(ada.tab, button)
+		ada.expect("Your session has ended", note)
+	}
+	signInURL := browser.Evaluate[string](ada.tab, t, `document.querySelector('a[target="_blank"]').href`)
+	browser.Do(secondTab, t, chromedp.Navigate(signInURL))
+	if title := browser.Evaluate[string](secondTab, t, "document.title"); title != "You are signed in" {
+		t.Fatalf("got the page %q, want a confirmation of the sign-in", title)
+	}
+	s.expectUnchanged("renew")
+
+	submit(ada.tab, submitAgain)
+	if got := s.GetItem("renew").Spec.Acknowledgement; got == nil || got.Note != note {
+		t.Errorf("got the acknowledgement %+v, want the note %q", got, note)
+	}
+}
+
+func TestUserWhoseGroupsMatchNoRoleIsToldSo(t *testing.T) {
+	s := newSite(t)
+	s.Item("renew")
+	s.bind("responder", rbacv1.GroupKind, "finance")
+	s.start(map[string]idp.Account{
+		"no groups":           {Claims: map[string]any{"email": s.email("ada")}},
+		"path":                {Claims: map[string]any{"email": s.email("ada"), "groups": []string{"/finance"}}},
+		"overage":             {Claims: map[string]any{"email": s.email("ada"), "hasgroups": true}},
+		"viewer with overage": {Claims: map[string]any{"email": s.email("viewer"), "hasgroups": true}},
+	})
+	for account, want := range map[string]string{"no groups": "No groups arrived", "path": "oidc:/finance", "overage": "too many groups"} {
+		v := s.signIn(account)
+		page := v.expect(s.url, nil, http.StatusOK, want)
+		v.expect(s.url+"/months", nil, http.StatusOK, "No access")
+		v.expect(s.url+"/report.csv", nil, http.StatusForbidden, "oidc:"+s.email("ada"))
+		for _, item := range []string{"renew", "missing"} {
+			v.expect(s.itemURL(item), nil, http.StatusNotFound, page)
+		}
+	}
+	s.signIn("viewer with overage").expect(s.url, nil, http.StatusOK, "Some of your deadlines may be missing")
+	s.signIn("viewer").expect(s.url, nil, http.StatusOK, "personal access to: "+s.Namespace)
 }
 
 func TestSessionAndFormWorkOnAnotherReplicaWhileTheIdentityProviderIsDown(t *testing.T) {

@@ -4,6 +4,7 @@
 package simulation
 
 import (
+	"cmp"
 	"context"
 	"encoding/csv"
 	"encoding/json"
@@ -77,7 +78,9 @@ var (
 	finishedPattern  = regexp.MustCompile(`(?m)^\S+ +(?:(Completed|Cancelled)|Reopened) `)
 	statePattern     = regexp.MustCompile(`<p class="state[^>]*>([^<]*)`)
 	duePattern       = regexp.MustCompile(`Due <time datetime="([^"]*)"`)
-	rowPattern       = regexp.MustCompile(`(?s)<tbody>(.*?)</tr>`)
+	rowPattern       = regexp.MustCompile(`(?s)<tr class="row(.*?)</tr>`)
+	headingPattern   = regexp.MustCompile(`<th scope="rowgroup"[^>]*><h2>([^<]*) <`)
+	dateCellPattern  = regexp.MustCompile(`<td class="date">(.*?)</td>`)
 	phasePattern     = regexp.MustCompile(`<span class="phase">([^<]*)`)
 	relativePattern  = regexp.MustCompile(`<span class="relative">([^<]*)`)
 )
@@ -157,9 +160,15 @@ func (v *viewReader) readBoard(browse browser, due time.Time) {
 		return "?phase=All&due-from=" + first.Format(time.DateOnly) + "&due-to=" + last.Format(time.DateOnly)
 	}
 	v.readItemPage("the board's item page", v.get(browse, boardItemPath))
-	row := findGroup(rowPattern, v.get(browse, "/"+filter(due, due)))
+	list := v.get(browse, "/"+filter(due, due))
+	row := findGroup(rowPattern, list)
+	// Only a snoozed or finished row names its state. For the others, the user reads the heading, such as Overdue or Later.
+	state := cmp.Or(findGroup(phasePattern, row), findGroup(headingPattern, list))
+	if row != "" && state == "" {
+		v.err = errors.Join(v.err, errors.New("the board's list shows no state"))
+	}
 	v.Items = append(v.Items, oracle.ItemView{
-		Name: "the board's list for the due date", State: findGroup(phasePattern, row), Dates: listTimestamps(row),
+		Name: "the board's list for the due date", State: state, Dates: listTimestamps(findGroup(dateCellPattern, row)),
 		RelativeDue: findGroup(relativePattern, row),
 	})
 	v.MonthDownload = v.readRows(v.get(browse, "/report.csv"+filter(v.Month, v.Month.AddDate(0, 1, -1))), time.UTC)

@@ -64,6 +64,8 @@ type Query struct {
 	Words      []string
 	Phases     []v1alpha1.WorkItemPhase
 	Priorities []v1alpha1.WorkItemPriority
+	// Namespaces is not set by Parse, because "list" leaves the choice of a namespace to the API server.
+	Namespaces []string
 	// Assignee points to the empty string to select unassigned items.
 	Assignee     *string
 	Acknowledged *bool
@@ -92,7 +94,15 @@ func (q *Query) IsMatch(e Entry) bool {
 	if q.Acknowledged != nil && *q.Acknowledged != e.IsAcknowledged {
 		return false
 	}
+	if !q.HasNamespace(e.Item.Namespace) {
+		return false
+	}
 	return q.HasAssignee(e) && q.isInDueRange(e.Due) && q.hasWords(e.Item)
+}
+
+// HasNamespace reports whether a namespace passes the namespace filter.
+func (q *Query) HasNamespace(namespace string) bool {
+	return len(q.Namespaces) == 0 || slices.Contains(q.Namespaces, namespace)
 }
 
 // HasAssignee reports whether an entry passes the assignee filter.

@@ -127,37 +127,37 @@ func TestBoard_WorksInABrowserWithTenThousandItems(t *testing.T) {
 	}
 	server := httptest.NewServer(newLargeBoard(t))
 	t.Cleanup(server.Close)
-	browser.Do(tab, t, browser.SetView(browser.View{Width: 360, Scale: 1, Zone: "UTC"}), chromedp.Navigate(server.URL+"/TOKEN/"))
+	browser.Do(tab, t, browser.SetView(browser.View{Width: 1280, Scale: 1, Zone: "UTC"}), chromedp.Navigate(server.URL+"/TOKEN/"))
 
-	expect("h1", "3000 overdue, 3000 unacknowledged")
-	expect("tbody tr", "item-2999")
-	expect("tbody tr", "Critical")
-	expect("tbody time", "1 Dec 2026")
+	expect("#summary", "3000 overdue, 3000 unacknowledged")
+	expect(".row", "certificate 7000")
+	expect(".row", "Critical")
+	expect("tbody time", "Today")
 	if seen := browser.Evaluate[struct{ Rows, Distinct int }](tab, t, collectRows); seen.Rows != largeCount || seen.Distinct != largeCount {
 		t.Errorf("the pages have %+v, want each of the %d items once", seen, largeCount)
 	}
 	follow("Last")
-	expect("caption", "9901 to 10000 of 10000 items")
+	expect("caption", "9901 to 10000 of 10000 deadlines")
 
-	follow("Due")
-	expect("[aria-sort=ascending]", "Due")
-	expect("tbody tr", "item-0000")
-	follow("Due")
+	follow("Due date")
+	expect("[aria-sort=ascending]", "Due date")
+	expect(".row", "certificate 9999")
+	follow("Due date")
 	follow("Next")
-	expect("[aria-sort=descending]", "Due")
-	expect("tbody tr", "item-9899")
+	expect("[aria-sort=descending]", "Due date")
+	expect(".row", "certificate 0100")
 
 	search("<b>Registrar")
-	expect("tbody tr:only-child", "item-7777")
-	expect("#hidden", "The filters hide 3000 overdue items.")
-	expect("[aria-sort=descending]", "Due")
+	expect("tbody tr:only-child", "certificate 2222")
+	expect("#hidden", "The filters hide 3000 overdue deadlines.")
+	expect("[aria-sort=descending]", "Due date")
 	follow("Clear filters")
 
 	follow("Months")
 	expect("tbody tr:nth-child(4) th", "February 2027")
 	expect("tbody tr:nth-child(4) td", "672") // 28 days of 24 items.
 	follow("February 2027")
-	expect("caption", "1 to 100 of 672 items")
+	expect("caption", "1 to 100 of 672 deadlines")
 	expect("tbody time", "1 Feb 2027")
 	if errs := consoleErrors(); len(errs) > 0 {
 		t.Errorf("the console has errors: %s", errs)
@@ -169,12 +169,31 @@ func TestBoard_WorksInABrowserWithTenThousandItems(t *testing.T) {
 	browser.Do(tab, t, chromedp.Navigate(server.URL+"/TOKEN/"))
 	search("item-0042")
 	expect("noscript a", "Reload")
-	expect("tbody tr:only-child", "item-0042")
+	expect(".group + .row:last-child", "certificate 9957")
 
 	// The check above would also pass if the browser reported no errors at all.
 	browser.Do(tab, t, chromedp.Navigate(server.URL+"/TOKEN/?page=0"))
 	if len(consoleErrors()) == 0 {
 		t.Error("the console has no error for an invalid request")
+	}
+}
+
+func TestListFitsAPhone(t *testing.T) {
+	t.Parallel()
+	tab := browser.StartForTest(t)
+	get := openTeamWith(t, makeDeadline("finance", "audit", "carla.rossi-bianchi@finance.example.com", -1), makeDeadline("legal", "lease", "", 4))
+	page := get("")
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { fmt.Fprint(w, page) }))
+	t.Cleanup(server.Close)
+	browser.Do(tab, t, browser.SetView(browser.View{Width: 390, Scale: 1, Zone: "Pacific/Honolulu"}), chromedp.Navigate(server.URL))
+	for want, condition := range map[string]string{
+		"the first row in the upper half of the screen": `document.querySelector(".row").getBoundingClientRect().bottom < 844 / 2`,
+		"the whole address on one line":                 `(e => e.offsetHeight < 30 && e.scrollWidth <= e.clientWidth)(document.querySelector(".owner bdi"))`,
+		"the date in the board's time zone":             `document.querySelector(".date").innerText === "30 Nov"`,
+	} {
+		if !browser.Evaluate[bool](tab, t, condition) {
+			t.Errorf("want %s", want)
+		}
 	}
 }
 

@@ -7,6 +7,7 @@ import (
 	"bytes"
 	"context"
 	"io"
+	"maps"
 	"net/http"
 	"time"
 
@@ -21,8 +22,8 @@ import (
 
 // download is a file format in which the team board exports the items that match the filters.
 type download struct {
-	path, label, contentType string
-	write                    func(*report.Report, io.Writer) error
+	path, label, hint, contentType string
+	write                          func(*report.Report, io.Writer) error
 }
 
 // exportTimeout is shorter than the server's write timeout, so that there is time to send an error page.
@@ -34,10 +35,12 @@ const maxListsByNamespace = 10
 const calendarPath = "calendar.ics"
 
 var downloads = []download{
-	{"report.html", "report", "text/html", (*report.Report).WriteHTML},
-	{"report.csv", "spreadsheet", "text/csv", func(r *report.Report, w io.Writer) error { return r.WriteCSV(w, ',') }},
-	{calendarPath, "calendar", "text/calendar", (*report.Report).WriteCalendar},
+	{"report.html", "Report", "To read or print", "text/html", (*report.Report).WriteHTML},
+	{"report.csv", "Spreadsheet", "A CSV file", "text/csv", writeCSV},
+	{calendarPath, "Calendar", "Also includes scheduled work", "text/calendar", (*report.Report).WriteCalendar},
 }
+
+func writeCSV(r *report.Report, w io.Writer) error { return r.WriteCSV(w, ',') }
 
 func findDownload(path string) (download, bool) {
 	for _, d := range downloads {
@@ -87,7 +90,8 @@ func (t *teamBoard) export(ctx context.Context, file download, inv *inventory, v
 	})
 
 	// The items come from the API server, because the mirror omits their histories.
-	namespaces := viewer.itemNamespaces
+	namespaces := maps.Clone(viewer.itemNamespaces)
+	maps.DeleteFunc(namespaces, func(namespace string, _ bool) bool { return !v.query.HasNamespace(namespace) })
 	if len(namespaces) > maxListsByNamespace {
 		// List the whole cluster once instead of each namespace. The Filter above drops the items that the viewer may not see.
 		namespaces = map[string]bool{metav1.NamespaceAll: true}
@@ -103,6 +107,9 @@ func (t *teamBoard) export(ctx context.Context, file download, inv *inventory, v
 		out.MarkUpcomingIncomplete()
 	}
 	for _, f := range inv.schedules {
+		if !v.query.HasNamespace(f.schedule.Namespace) {
+			continue
+		}
 		out.CheckRetention(f.schedule) // Adds a warning if the schedule's keepFinished may have deleted items.
 		if file.path != calendarPath {
 			continue // Only the calendar includes scheduled work.

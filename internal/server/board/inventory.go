@@ -4,6 +4,7 @@
 package board
 
 import (
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -95,30 +96,45 @@ func (inv *inventory) count(isCounted func(itemquery.Entry) bool) (n int) {
 	return n
 }
 
-// summarize returns the heading of the board.
-func (inv *inventory) summarize() string {
-	if len(inv.entries) == 0 {
-		return "No work items"
+// listTeams returns the namespaces that have entries, sorted.
+func (inv *inventory) listTeams() []string {
+	teams := map[string]bool{}
+	for _, entry := range inv.entries {
+		teams[entry.Item.Namespace] = true
 	}
+	return slices.Sorted(maps.Keys(teams))
+}
+
+// summarizeOverdue counts the overdue work, as in "3 overdue, 2 unacknowledged, 1 snoozed". It returns "" if there is none.
+// The board never claims that nothing is overdue, because the user may lack a role, or own work under another name.
+func (inv *inventory) summarizeOverdue() string {
 	var parts []string
 	add := func(label string, isCounted func(itemquery.Entry) bool) {
 		if n := inv.count(isCounted); n > 0 {
 			parts = append(parts, strconv.Itoa(n)+" "+label)
 		}
 	}
-	add("overdue", isOverdue)
-	add("unacknowledged", func(e itemquery.Entry) bool { return isOverdue(e) && !e.IsAcknowledged })
-	add("past due and snoozed", func(e itemquery.Entry) bool {
-		d := deadline.Of(e.Item)
-		return d.StateAt(inv.now) == deadline.Missed && d.IsSnoozedAt(inv.now)
-	})
-	if len(parts) == 0 {
-		return "No overdue items"
-	}
+	add("overdue", inv.isOverdue)
+	add("unacknowledged", func(e itemquery.Entry) bool { return e.Phase == v1alpha1.PhaseOverdue && !e.IsAcknowledged })
+	add("snoozed", func(e itemquery.Entry) bool { return inv.isOverdue(e) && deadline.Of(e.Item).IsSnoozedAt(inv.now) })
 	return strings.Join(parts, ", ")
 }
 
-func isOverdue(e itemquery.Entry) bool { return e.Phase == v1alpha1.PhaseOverdue }
+// isOverdue reports whether unfinished work is past its due time. Unlike the phase Overdue, that includes a snoozed item, and
+// one that its schedule has failed to create.
+func (inv *inventory) isOverdue(e itemquery.Entry) bool {
+	if e.Phase == v1alpha1.PhaseOverdue {
+		return true
+	}
+	if isFinished(e) || e.Due.IsZero() {
+		return false
+	}
+	return !e.Due.After(inv.now)
+}
+
+func isFinished(e itemquery.Entry) bool {
+	return e.Phase == v1alpha1.PhaseCompleted || e.Phase == v1alpha1.PhaseCancelled
+}
 
 func isScheduled(e itemquery.Entry) bool { return e.Phase == itemquery.PhaseScheduled }
 

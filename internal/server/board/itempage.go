@@ -57,7 +57,8 @@ const (
 const overviewLink = "../../"
 
 // serveItem returns the local board's page of one item. Pages are cached, and a stale page is first rebuilt from the API server.
-func (b *server) serveItem(ctx context.Context, key client.ObjectKey) (int, ui.Page) {
+// listURL leads back to the list from which the user came.
+func (b *server) serveItem(ctx context.Context, key client.ObjectKey, listURL string) (int, ui.Page) {
 	entry := b.ensureItemPage(key)
 	entry.mu.Lock()
 	defer entry.mu.Unlock()
@@ -68,7 +69,7 @@ func (b *server) serveItem(ctx context.Context, key client.ObjectKey) (int, ui.P
 		entry.err = b.refreshItem(ctx, entry, key)
 		entry.attemptTime = b.Clock.Now()
 	}
-	return b.cachedResponse(entry, key)
+	return b.cachedResponse(entry, key, listURL)
 }
 
 // ensureItemPage returns the cache entry of an item, and creates it if there is none.
@@ -101,27 +102,34 @@ func (b *server) evictItemPages() {
 
 // cachedResponse returns the status and the page for the last attempt to read an item. If that attempt failed but an earlier one
 // succeeded, the user gets the earlier page with a warning. A deleted item always gets an error page.
-func (b *server) cachedResponse(entry *itemPage, key client.ObjectKey) (int, ui.Page) {
+func (b *server) cachedResponse(entry *itemPage, key client.ObjectKey, listURL string) (int, ui.Page) {
+	frame := b.buildFrame(overviewLink)
+	frame.Views = []ui.Choice{{Label: "List", Value: listURL}, {Label: "Months", Value: overviewLink + monthsPath}}
+	page := entry.page
+	page.Frame = frame
+	page.BoardURL = listURL
 	switch {
 	case entry.err == nil:
-		return http.StatusOK, entry.page
+		return http.StatusOK, page
 	case apierrors.IsNotFound(entry.err):
 		return http.StatusNotFound, ui.LiveNotice{
-			Title:    "Work item not found",
+			Frame:    frame,
+			Title:    "Deadline not found",
 			Message:  ui.Sentence{Before: key.String() + " does not exist. It may have been deleted."},
-			BoardURL: overviewLink,
+			BoardURL: listURL,
 		}
 	case entry.readTime.IsZero(): // No read has succeeded, so there is no earlier page.
 		message, _ := apierror.Describe(entry.err, b.APIServer)
 		return http.StatusBadGateway, ui.LiveNotice{
-			Title:    "Cannot load this work item",
+			Frame:    frame,
+			Title:    "Cannot load this deadline",
 			Message:  ui.Sentence{Before: apiutil.Capitalize(message) + "."},
-			BoardURL: overviewLink,
+			Advice:   "Check your connection to the cluster. This page keeps trying.",
+			BoardURL: listURL,
 		}
 	}
-	stale := entry.page
-	stale.Warning = b.describeStaleness(entry.readTime, entry.err)
-	return http.StatusOK, stale
+	page.Warning = b.describeStaleness(entry.readTime, entry.err)
+	return http.StatusOK, page
 }
 
 // isStale reports whether the cached page of an item must be rebuilt. The more likely the page is to have changed, the sooner it
@@ -167,7 +175,6 @@ func (b *server) buildItemPage(ctx context.Context, key client.ObjectKey, loader
 	item := loader.Snapshot.Item
 	explanation := loader.Explain(ctx)
 	page := ui.Delivery{
-		BoardURL:    overviewLink,
 		State:       cmp.Or(string(item.Status.Phase), "Not reconciled yet"),
 		IsOverdue:   item.Status.Phase == v1alpha1.PhaseOverdue,
 		Title:       item.Spec.Title,
@@ -184,7 +191,9 @@ func (b *server) buildItemPage(ctx context.Context, key client.ObjectKey, loader
 	d := deadline.Of(item)
 	if d.Due != nil {
 		page.Due = d.Due.Local()
-		page.RelativeDue = display.RelativeTime(d.Due, b.Clock.Now())
+		if d.IsActive() {
+			page.RelativeDue = ui.DescribeDistance(d.Due.Time, b.Clock.Now())
+		}
 	}
 	if d.IsSnoozedAt(b.Clock.Now()) {
 		page.State = snoozedLabel
@@ -211,7 +220,10 @@ func (b *server) buildFacts(item *v1alpha1.WorkItem) []ui.Fact {
 		}
 	}
 	add("Acknowledged by", display.AcknowledgedBy(item, b.Clock.Now()))
-	add("Assignee", item.Spec.Assignee)
-	add("Priority", string(item.Spec.Priority))
+	add("Owner", item.Spec.Assignee)
+	add("Team", item.Namespace)
+	if item.Spec.Priority != v1alpha1.PriorityNormal {
+		add("Priority", string(item.Spec.Priority))
+	}
 	return out
 }

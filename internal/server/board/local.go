@@ -117,14 +117,21 @@ func (b *server) route(req *http.Request) (int, ui.Page) {
 	if path == listPath || path == monthsPath {
 		inv := b.loadInventory()
 		v, parseErr := parseView(path, req.URL.RawQuery, inv.now)
-		return b.serveOverview(req.Context(), inv, v, parseErr)
+		status, page := b.serveOverview(req.Context(), inv, v, parseErr)
+		page.Frame = b.buildFrame("./")
+		page.Frame.Views = []ui.Choice{
+			{Label: "List", Value: v.buildURL(listPath, nil), IsSelected: path == listPath},
+			{Label: "Months", Value: v.buildURL(monthsPath, nil), IsSelected: path == monthsPath},
+		}
+		return status, page
 	}
 	if key, ok := parseItemPath(path); ok {
-		return b.serveItem(req.Context(), key)
+		return b.serveItem(req.Context(), key, overviewLink+strings.TrimPrefix(findListURL(req), "/"))
 	}
 	return http.StatusNotFound, ui.Notice{
-		Title:   "Page not found",
-		Message: ui.Sentence{Before: "The board has no page at this URL."},
+		Title:    "Page not found",
+		Message:  ui.Sentence{Before: "The board has no page at this URL."},
+		BoardURL: "/" + b.token + "/",
 	}
 }
 

@@ -6,7 +6,6 @@ package board
 import (
 	"time"
 
-	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/itemquery"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 )
@@ -23,36 +22,23 @@ func endOfFinalMonth(now time.Time) time.Time {
 	return startOfNext.Add(-time.Second)
 }
 
-// buildMonths returns the table that counts the matching work by due time. It has a row for the overdue items, one for any
-// other work that is past due, one for each month, and one for all later work.
+// buildMonths returns the table that counts the matching work by due time. It has a row for the overdue work, one for each
+// month, and one for all later work.
 //
 // Finished items never match: for this page, parseView ignores the phase parameter and selects activePhases.
 func buildMonths(inv *inventory, v *view) *ui.Months {
 	overdue := ui.Period{
 		Label:     "Overdue",
 		IsOverdue: true,
-		URL:       v.buildURL(listPath, map[string]string{itemquery.ParamPhase: string(v1alpha1.PhaseOverdue)}),
-	}
-	// This work is not overdue, because it is snoozed or a schedule has failed to create its item.
-	pastDue := ui.Period{
-		Label: "Past due, snoozed or scheduled",
-		URL: v.buildURL(listPath, map[string]string{
-			itemquery.ParamPhase: string(v1alpha1.PhaseOpen + "," + itemquery.PhaseScheduled),
-			itemquery.ParamDueTo: "now",
-		}),
+		URL:       v.buildURL(listPath, map[string]string{itemquery.ParamDueTo: "now"}),
 	}
 	upcoming := listPeriods(inv.now, v)
 	for _, entry := range inv.listAll() {
 		if entry.Due.IsZero() || !v.query.IsMatch(entry) {
 			continue
 		}
-		var period *ui.Period
-		switch {
-		case isOverdue(entry):
-			period = &overdue
-		case !entry.Due.After(inv.now):
-			period = &pastDue
-		default:
+		period := &overdue
+		if !inv.isOverdue(entry) {
 			period = &upcoming[findPeriodIndex(entry.Due, inv.now)]
 		}
 		period.Total++
@@ -63,14 +49,7 @@ func buildMonths(inv *inventory, v *view) *ui.Months {
 			period.Scheduled++
 		}
 	}
-	out := &ui.Months{
-		Caption: "Unfinished work by month, in the board's time zone (" + inv.now.Format("MST") + ")",
-		Periods: []ui.Period{overdue},
-	}
-	if pastDue.Total > 0 {
-		out.Periods = append(out.Periods, pastDue)
-	}
-	out.Periods = append(out.Periods, upcoming...)
+	out := &ui.Months{Periods: append([]ui.Period{overdue}, upcoming...)}
 	for _, period := range out.Periods {
 		out.Largest = max(out.Largest, period.Total)
 	}
@@ -98,7 +77,7 @@ func listPeriods(now time.Time, v *view) []ui.Period {
 		// The link sets no phase, so that a download from the list has the month's finished deadlines too.
 		filters := map[string]string{itemquery.ParamDueFrom: firstDay.Format(time.DateOnly)}
 		if isCurrentMonth {
-			filters[itemquery.ParamDueFrom] = "now" // Other rows count the work that is past due.
+			filters[itemquery.ParamDueFrom] = "now" // The first row counts the overdue work.
 		}
 		if isLater {
 			periods[i].Label = "Later"

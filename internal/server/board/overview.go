@@ -22,29 +22,34 @@ import (
 // parseView. After an error, the page shows the filter form and the error, but no results.
 func (b *server) serveOverview(ctx context.Context, inv *inventory, v *view, parseErr error) (int, ui.Board) {
 	out := ui.Board{
-		Scope:   b.scope,
-		Summary: inv.summarize(),
-		Warning: b.describeStaleMirrors(),
-		Form:    v.buildForm(parseErr),
-		Views: []ui.Choice{
-			{Label: "Items", Value: v.buildURL(listPath, nil), IsSelected: v.path == listPath},
-			{Label: "Months", Value: v.buildURL(monthsPath, nil), IsSelected: v.path == monthsPath},
-		},
+		Title:       "All deadlines",
+		Scope:       b.scope,
+		Summary:     inv.summarizeOverdue(),
+		Warning:     b.describeStaleMirrors(),
+		Toolbar:     v.buildToolbar(parseErr),
 		IsReloading: v.params.Has(paramReload),
 		ReloadURL:   v.buildReloadToggleURL(),
 	}
+	out.Toolbar.Teams = v.buildTeamMenu(inv.listTeams())
 	if parseErr != nil {
-		out.Alerts = []ui.Note{{ID: "invalid", Text: apiutil.Capitalize(parseErr.Error()) + ".", LinkText: "Show all items", URL: "./"}}
+		resetURL := v.withoutFilters().buildURL(v.path, map[string]string{itemquery.ParamSortBy: ""})
+		out.Alerts = []ui.Note{{ID: "invalid", Text: describeInvalidURL(parseErr), LinkText: "Clear filters", URL: resetURL}}
 		return http.StatusBadRequest, out
 	}
+	out.URL = v.buildCurrentURL()
 	if v.path == monthsPath {
+		out.Title = "Deadlines by month"
 		out.Months = buildMonths(inv, v)
 		out.Notes = noteUndatedItems(inv, v)
 	} else {
 		out.List = b.buildList(ctx, inv, v)
+		if out.List == nil {
+			out.Empty = explainEmptyList(v)
+		}
 		out.Notes = noteFinishedItems(inv, v)
 	}
-	out.Alerts = listAlerts(inv, v)
+	out.Hints = listFilterHints(inv, v)
+	out.Alerts = noteStalledSchedules(inv)
 	out.IdleSchedules = inv.listIdleSchedules()
 	out.Notes = append(out.Notes, b.listScheduleNotes(inv, v)...)
 	return http.StatusOK, out
@@ -66,39 +71,53 @@ func (b *server) describeStaleMirrors() string {
 	return ""
 }
 
-// listAlerts returns an alert for each problem that the user could miss in the results: overdue items that the filters hide, an
-// assignee that may be misspelled, and schedules that fail to create their items.
-func listAlerts(inv *inventory, v *view) (alerts []ui.Note) {
-	hidden := inv.count(func(e itemquery.Entry) bool { return isOverdue(e) && !v.query.IsMatch(e) })
+// explainEmptyList returns what to show in place of a list without rows.
+func explainEmptyList(v *view) *ui.EmptyList {
+	if v.hasFilters() {
+		return &ui.EmptyList{
+			Title:  "No deadlines match",
+			Advice: "Check the spelling, or use fewer filters.",
+			Link:   &ui.Link{Title: "Clear filters", URL: v.buildResetURL()},
+		}
+	}
+	return &ui.EmptyList{Title: "No open deadlines"}
+}
+
+// listFilterHints reports how the filters could mislead: they hide overdue work, or name an owner that may be misspelled.
+func listFilterHints(inv *inventory, v *view) (hints []ui.Note) {
+	hidden := inv.count(func(e itemquery.Entry) bool { return inv.isOverdue(e) && !v.query.IsMatch(e) })
 	if hidden > 0 {
-		alerts = append(alerts, ui.Note{
+		hints = append(hints, ui.Note{
 			ID:       "hidden",
-			Text:     "The filters hide " + apiutil.Pluralize(hidden, "overdue item", "overdue items") + ".",
-			LinkText: "Show all overdue items",
-			URL:      "./?" + itemquery.ParamPhase + "=" + string(v1alpha1.PhaseOverdue),
+			Text:     "The filters hide " + apiutil.Pluralize(hidden, "overdue deadline", "overdue deadlines") + ".",
+			LinkText: "Show all overdue",
+			URL:      v.withoutFilters().buildURL(listPath, map[string]string{itemquery.ParamDueTo: "now"}),
 		})
 	}
 
 	assignee := v.query.Assignee
 	isNameGiven := assignee != nil && *assignee != "" // An empty name selects the unassigned items.
 	if isNameGiven && inv.count(v.query.HasAssignee) == 0 {
-		alerts = append(alerts, ui.Note{
+		hints = append(hints, ui.Note{
 			ID:   "assignee",
-			Text: "No item is assigned to “" + *assignee + "”. Check the spelling, or search for part of a name.",
+			Text: "No deadline has the owner “" + *assignee + "”. Check the spelling, or search for part of a name.",
 		})
 	}
+	return hints
+}
 
+// noteStalledSchedules returns an alert if any schedules fail to create their items, and nil otherwise.
+func noteStalledSchedules(inv *inventory) []ui.Note {
 	stalled := filter(inv.listIdleSchedules(), func(s ui.IdleSchedule) bool { return s.HasProblem })
-	if len(stalled) > 0 {
-		alerts = append(alerts, ui.Note{
-			ID: "stalled",
-			Text: apiutil.Pluralize(len(stalled),
-				"schedule is not creating its items.", "schedules are not creating their items."),
-			LinkText: "Show the cause",
-			URL:      "#schedules",
-		})
+	if len(stalled) == 0 {
+		return nil
 	}
-	return alerts
+	return []ui.Note{{
+		ID:       "stalled",
+		Text:     apiutil.Pluralize(len(stalled), "schedule is not creating its deadlines.", "schedules are not creating their deadlines."),
+		LinkText: "Show the cause",
+		URL:      "#schedules",
+	}}
 }
 
 // noteUndatedItems returns a note for the months view, which cannot count items without a due time. The note gives the number of
@@ -113,8 +132,8 @@ func noteUndatedItems(inv *inventory, v *view) []ui.Note {
 	// The link sorts by due time in descending order, which puts the items without a due time first.
 	return []ui.Note{{
 		ID:       "undated",
-		Text:     "Not counted: " + apiutil.Pluralize(n, "item", "items") + " without a due time.",
-		LinkText: "Show items without a due time first",
+		Text:     "Not counted: " + apiutil.Pluralize(n, "deadline", "deadlines") + " without a due date.",
+		LinkText: "List them first",
 		URL:      v.buildURL(listPath, map[string]string{itemquery.ParamSortBy: "-" + string(itemquery.SortByDue)}),
 	}}
 }
@@ -133,9 +152,9 @@ func noteFinishedItems(inv *inventory, v *view) []ui.Note {
 	}
 	return []ui.Note{{
 		ID:       "finished",
-		Text:     "Not listed: " + apiutil.Pluralize(n, "completed or cancelled item", "completed or cancelled items") + ".",
-		LinkText: "Show finished items",
-		URL:      v.buildURL(listPath, map[string]string{itemquery.ParamPhase: "Completed,Cancelled"}),
+		Text:     "Not listed: " + apiutil.Pluralize(n, "completed or cancelled deadline", "completed or cancelled deadlines") + ".",
+		LinkText: "Show finished",
+		URL:      v.buildURL(listPath, map[string]string{itemquery.ParamPhase: finishedPhases}),
 	}}
 }
 
@@ -155,7 +174,7 @@ func (b *server) listScheduleNotes(inv *inventory, v *view) (notes []ui.Note) {
 	if v.path == listPath && !v.query.HasDueRange() {
 		return append(notes, ui.Note{
 			ID:   "later",
-			Text: "Only the next due time of each schedule is listed. Filter by due time to see more.",
+			Text: "Only the next date of each schedule is listed. Filter by due date to see more.",
 		})
 	}
 	// The months view, and a list that is filtered by due time, use the whole forecast of each schedule. A forecast ends with the
@@ -169,11 +188,11 @@ func (b *server) listScheduleNotes(inv *inventory, v *view) (notes []ui.Note) {
 		if f.OmittedFrom.IsZero() {
 			continue // This forecast was not cut off at maxScheduledItems.
 		}
-		name := b.formatName(f.schedule.Namespace, f.schedule.Name)
-		from := f.OmittedFrom.UTC().Format(time.RFC3339) // The page shows a UTC timestamp in the user's time zone.
+		title := f.schedule.Spec.Template.Spec.Title
+		from := f.OmittedFrom.UTC().Format(time.RFC3339) // The page shows a UTC timestamp in the board's time zone.
 		notes = append(notes, ui.Note{
 			ID:   "truncated-" + strconv.Itoa(i),
-			Text: "The schedule " + name + " has too many due times to show. Its work is omitted from " + from + ".",
+			Text: "The schedule “" + title + "” has too many dates to show. Its work is omitted from " + from + ".",
 		})
 	}
 	return notes

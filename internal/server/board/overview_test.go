@@ -44,7 +44,7 @@ func assertPage(t *testing.T, b *board.Server, path string, rows int, texts ...s
 // findLink returns the path of the link with the given text.
 func findLink(t *testing.T, page, text string) string {
 	t.Helper()
-	found := regexp.MustCompile(`href="\./([^"]*)"[^>]*>` + text + `</a>`).FindStringSubmatch(page)
+	found := regexp.MustCompile(`href="\./([^"]*)"[^>]*>` + text + `<`).FindStringSubmatch(page)
 	if found == nil {
 		t.Fatalf("the page has no link %q", text)
 	}
@@ -54,16 +54,16 @@ func findLink(t *testing.T, page, text string) string {
 func TestBoard_ReportsWhatTheFiltersHide(t *testing.T) {
 	t.Parallel()
 	b := newBoard(t, interceptor.Funcs{}, append(sampleItems(), wrappers.MakeWorkItem("undated", "ops").Obj())...)
-	page := assertPage(t, b, "?search=very", 1, "2 overdue", `value="very"`, "The filters hide 1 overdue item.", "d-very-late")
-	page = assertPage(t, b, findLink(t, page, "Show all overdue items"), 2)
+	page := assertPage(t, b, "?search=very", 1, "2 overdue", `value="very"`, "The filters hide 1 overdue deadline.", "d-very-late")
+	page = assertPage(t, b, findLink(t, page, "Show all overdue"), 2)
 	if strings.Contains(page, "filters hide") {
 		t.Error("the page of all overdue items reports hidden ones")
 	}
-	page = assertPage(t, b, "?search=done", 0, "No items match the filters.", "Not listed: 1 completed or cancelled item.")
-	assertPage(t, b, findLink(t, page, "Show finished items"), 1, "a-done", "Completed")
-	assertPage(t, b, findLink(t, page, "Clear filters"), 5, "b-later", "undated", "No due time")
-	assertPage(t, b, "?assignee=adda", 0, "The filters hide 2 overdue items.", "No item is assigned to “adda”")
-	assertPage(t, b, "months", 15, "Not counted: 1 item without a due time.")
+	page = assertPage(t, b, "?search=done", 0, "No deadlines match", "Not listed: 1 completed or cancelled deadline.")
+	assertPage(t, b, findLink(t, page, "Show finished"), 1, "a-done", "Completed")
+	assertPage(t, b, findLink(t, page, "Clear filters"), 5, "b-later", "undated", "No due date")
+	assertPage(t, b, "?assignee=adda", 0, "The filters hide 2 overdue deadlines.", "No deadline has the owner “adda”")
+	assertPage(t, b, "months", 15, "Not counted: 1 deadline without a due date.")
 	assertPage(t, b, "?page=9", 5, "d-very-late")
 }
 
@@ -72,15 +72,15 @@ func TestBoard_FormKeepsEveryFilterOfTheURL(t *testing.T) {
 	b := newBoard(t, interceptor.Funcs{}, sampleItems()...)
 	assertPage(t, b, "?phase=open&phase=overdue&priority=normal&due-from=2026-12-01&due-to=1h&sort-by=-due", 3,
 		`<option value="open,overdue" selected>`, `<option value="Normal" selected>`, `type="date" name="due-from" value="2026-12-01"`,
-		`type="text" name="due-to" value="1h"`, `type="hidden" name="sort-by" value="-due"`, `aria-sort="descending"`, "e-soon", "c-late")
+		`type="text" name="due-to" value="1h"`, `<option value="-due" selected>`, `aria-sort="descending"`, "e-soon", "c-late")
 }
 
 func TestBoard_RejectsInvalidFilters(t *testing.T) {
 	t.Parallel()
 	b := newBoard(t, interceptor.Funcs{}, sampleItems()...)
 	for path, want := range map[string]string{
-		"?phase=overdeu": "Invalid phase value", "?due-to=soon": `value="soon" aria-invalid="true"`, "?page=0": "Invalid page value",
-		"?sort-by=size": "Invalid sort-by value", "months?priority=urgent": "Invalid priority value", "?search=100%": "The URL is malformed",
+		"?phase=overdeu": "“Status” cannot be “overdeu”", "?due-to=soon": `value="soon" aria-invalid="true"`, "?page=0": "Invalid page value",
+		"?sort-by=size": "“Sort by” cannot be", "months?priority=urgent": "“Priority” cannot be", "?search=100%": "The URL is malformed",
 	} {
 		if status, _ := fetchPage(t, b, http.MethodGet, address+path); status != http.StatusBadRequest {
 			t.Errorf("%s: got status %d", path, status)
@@ -122,8 +122,8 @@ func TestBoard_ShowsScheduledWorkThatHasNoItem(t *testing.T) {
 	created := recurrence.NewItem(s, s.Spec.Each[0], time.Date(2026, 12, 15, 12, 0, 0, 0, time.UTC))
 	b := newBoard(t, interceptor.Funcs{}, s, created)
 
-	assertPage(t, b, "", 3, "items/ops/"+created.Name, "From schedule patch, for web", "Scheduled", "2026-12-15T12:00:00Z",
-		"From schedule patch, for db", "2027-01-15T12:00:00Z", "Only the next due time of each schedule is listed.")
+	assertPage(t, b, "", 3, "items/ops/"+created.Name, "Scheduled", "for web", "2026-12-15T12:00:00Z",
+		"Scheduled", "for db", "2027-01-15T12:00:00Z", "Only the next date of each schedule is listed.")
 	months := assertPage(t, b, "months", 15, "December 2026", "<td>2</td><td>0</td><td>1</td>", "December 2027", "<td>2</td><td>0</td><td>2</td>",
 		"Later", "<td>0</td>", "Scheduled work after December 2027 is omitted")
 	assertPage(t, b, findLink(t, months, "December 2026"), 2)
@@ -135,9 +135,9 @@ func TestBoard_ShowsScheduledWorkThatHasNoItem(t *testing.T) {
 func TestBoard_ForecastFollowsTheClock(t *testing.T) {
 	t.Parallel()
 	b := newBoard(t, interceptor.Funcs{}, makeSchedule("tick", "*/10 * * * *"))
-	assertPage(t, b, "", 1, "in 10m", "2026-12-01T09:10:00Z")
+	assertPage(t, b, "", 1, "in 10 minutes", "2026-12-01T09:10:00Z")
 	b.Clock.(*clocktesting.FakeClock).Step(25 * time.Minute)
-	assertPage(t, b, "", 1, "5m ago", "2026-12-01T09:20:00Z", "Item not created yet")
+	assertPage(t, b, "", 1, "1 overdue", "Not created by its schedule yet", "5 minutes late", "2026-12-01T09:20:00Z")
 }
 
 func TestBoard_DoesNotForecastIdleSchedules(t *testing.T) {
@@ -147,8 +147,8 @@ func TestBoard_DoesNotForecastIdleSchedules(t *testing.T) {
 	suspended.Spec.Suspend, unseen.Status, digest.Spec.Digest = true, v1alpha1.WorkItemScheduleStatus{}, &v1alpha1.Digest{Within: "30d"}
 	refused.Status.Conditions[0].Status, refused.Status.Conditions[0].Message = metav1.ConditionFalse, "quota exceeded"
 	b := newBoard(t, interceptor.Funcs{}, suspended, refused, unseen, digest, makeSchedule("a-invalid", "61 * * * *"))
-	page := assertPage(t, b, "?due-from=now", 0, "3 schedules are not creating their items.", "Title of a-invalid", "Stalled", "61",
-		"Title of b-refused", "Stalled", "quota exceeded", "Title of c-unseen", "Not reconciled yet", "Title of d-paused", "Suspended")
+	page := assertPage(t, b, "?due-from=now", 0, "3 schedules are not creating their deadlines.", "Title of a-invalid", "Stalled", "61",
+		"Title of b-refused", "Stalled", "quota exceeded", "Title of c-unseen", "Not started yet", "Title of d-paused", "Suspended")
 	if strings.Contains(page, "Title of summary") {
 		t.Error("the board shows a digest schedule")
 	}
@@ -157,7 +157,7 @@ func TestBoard_DoesNotForecastIdleSchedules(t *testing.T) {
 func TestBoard_BoundsTheForecastOfAFrequentSchedule(t *testing.T) {
 	t.Parallel()
 	b := newBoard(t, interceptor.Funcs{}, makeSchedule("tick", "* * * * *"))
-	assertPage(t, b, "months", 15, "December 2026", "<td>2000</td>", "The schedule tick has too many due times", "2026-12-02T18:21:00Z")
+	assertPage(t, b, "months", 15, "December 2026", "<td>2000</td>", "The schedule “Title of tick” has too many dates", "2026-12-02T18:21:00Z")
 }
 
 func TestBoard_AppliesTheSelectorToTheItemsOfSchedules(t *testing.T) {
@@ -166,7 +166,7 @@ func TestBoard_AppliesTheSelectorToTheItemsOfSchedules(t *testing.T) {
 	theirs.Labels = map[string]string{"team": "sre"}
 	ours.Spec.Template.Metadata.Labels = map[string]v1alpha1.LabelValue{"team": "sre"}
 	b := openBoard(t, clitest.NewShell(t, interceptor.Funcs{}, ours, theirs).Client, labels.SelectorFromSet(theirs.Labels))
-	assertPage(t, b, "", 1, "From schedule ours")
+	assertPage(t, b, "", 1, "Title of ours")
 }
 
 func TestBoard_WorksWithoutSchedules(t *testing.T) {
@@ -230,23 +230,22 @@ func makeSnoozedItem(name string, dueInDays, snoozeDays int) *v1alpha1.WorkItem 
 func TestBoard_ShowsTheDueTimeAndTheSnoozeSeparately(t *testing.T) {
 	t.Parallel()
 	b := newBoard(t, interceptor.Funcs{}, makeSnoozedItem("late", -13, 7))
-	assertPage(t, b, "", 1, "<h1>1 past due and snoozed</h1>", "Snoozed", "until", "2026-12-08T09:00:00Z", "13d ago", "2026-11-18T09:00:00Z")
-	assertPage(t, b, "items/ops/late", 0, "Due", "2026-11-18T09:00:00Z", "13d ago", "Snoozed until", "2026-12-08T09:00:00Z")
+	assertPage(t, b, "", 1, ">1 overdue, 1 snoozed<", "Snoozed", "until", "2026-12-08T09:00:00Z", "13 days late", "2026-11-18T09:00:00Z")
+	assertPage(t, b, "items/ops/late", 0, "Due", "2026-11-18T09:00:00Z", "13 days late", "Snoozed until", "2026-12-08T09:00:00Z")
 	assertPage(t, b, "?due-to=2026-11-30", 1)
 	assertPage(t, b, "?due-from=2026-12-01", 0)
-	assertPage(t, b, "?phase=Overdue", 0)
+	assertPage(t, b, "?phase=Overdue", 0, "The filters hide 1 overdue deadline.")
 
 	b = newBoard(t, interceptor.Funcs{}, append(sampleItems(), makeSnoozedItem("late", -13, 7), makeSnoozedItem("early", 3, 7))...)
-	assertPage(t, b, "", 6, "<h1>2 overdue, 2 unacknowledged, 1 past due and snoozed</h1>")
+	assertPage(t, b, "", 6, ">3 overdue, 2 unacknowledged, 1 snoozed<")
 }
 
 func TestBoard_CountsSnoozedItemsByTheirDueTime(t *testing.T) {
 	t.Parallel()
 	b := newBoard(t, interceptor.Funcs{}, makeSnoozedItem("late", -13, 7), makeSnoozedItem("early", 3, 45), makeSnoozedItem("ended", -9, -1))
-	months := assertPage(t, b, "months", 16,
-		"Overdue", "<td>1</td>", "Past due", "<td>1</td>", "December 2026", "<td>1</td>", "January 2027</th>\n<td>0</td>")
-	assertPage(t, b, findLink(t, months, "Overdue"), 1, "items/ops/ended")
-	assertPage(t, b, findLink(t, months, "Past due[^<]*"), 1, "items/ops/late")
+	months := assertPage(t, b, "months", 15,
+		"Overdue", "<td>2</td>", "December 2026", "<td>1</td>", "January 2027</th>\n<td>0</td>")
+	assertPage(t, b, findLink(t, months, "Overdue"), 2, "items/ops/ended", "items/ops/late")
 	assertPage(t, b, findLink(t, months, "December 2026"), 1, "items/ops/early")
 }
 
@@ -255,12 +254,12 @@ func TestBoard_RowNamesADueTimeThatAManifestDropped(t *testing.T) {
 	item := wrappers.MakeWorkItem("contract", "ops").Due(clitest.Now).Obj()
 	deadline.Renew(item, clitest.MetaTime(clitest.Now.AddDate(1, 0, 0)), deadline.Author{Time: clitest.Now})
 	item.Spec.DueTime = clitest.MetaTime(clitest.Now.AddDate(0, 0, 2))
-	assertPage(t, newBoard(t, interceptor.Funcs{}, item), "", 1, "2026-12-03T09:00:00Z", "replaced", "2027-12-01T09:00:00Z")
+	assertPage(t, newBoard(t, interceptor.Funcs{}, item), "", 1, "replaced", "2027-12-01T09:00:00Z", "2026-12-03T09:00:00Z")
 }
 
 func TestBoard_RowShowsAMissingProvider(t *testing.T) {
 	t.Parallel()
 	item := wrappers.MakeWorkItem("contract", "ops").Due(clitest.Now.AddDate(0, 0, 2)).Notify("slakc").Obj()
 	item.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionProviderMissing, Status: metav1.ConditionTrue}}
-	assertPage(t, newBoard(t, interceptor.Funcs{}, item), "", 1, `class="problem"`, "Provider not found")
+	assertPage(t, newBoard(t, interceptor.Funcs{}, item), "", 1, "Notification channel missing")
 }

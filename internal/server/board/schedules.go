@@ -135,7 +135,7 @@ func describeIdleSchedule(s *v1alpha1.WorkItemSchedule, specErr error) *ui.IdleS
 		return &ui.IdleSchedule{State: "Stalled", Message: specErr.Error(), HasProblem: true}
 	case ready == nil:
 		return &ui.IdleSchedule{
-			State:      "Not reconciled yet",
+			State:      "Not started yet",
 			Message:    "if this persists, check that the planner is running and that the API server accepts its writes",
 			HasProblem: true,
 		}

@@ -88,7 +88,7 @@ func (s *selection) describe() string {
 		if param == itemquery.ParamPhase {
 			continue // parts already has the phase, under the name "status".
 		}
-		if slices.Contains(itemquery.FilterParams, param) {
+		if slices.Contains(filterParams, param) {
 			parts = append(parts, param+" "+params.Get(param))
 		}
 	}

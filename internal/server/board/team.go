@@ -37,7 +37,7 @@ type teamBoard struct {
 
 func newTeamBoard(o TeamOptions) *teamBoard {
 	t := &teamBoard{
-		server: &server{Options: o.Options, scope: "Work items", allNamespaces: true},
+		server: &server{Options: o.Options, scope: o.ClusterName, allNamespaces: true},
 		access: &authorizer{reviewer: o.Reviewer, cache: cache.NewExpiringWithClock(o.Clock)},
 		pages: answers.NewUserPages(answers.Options{
 			Reader: o.Client, Writer: o.Client, ClusterName: o.ClusterName, Clock: clock.RealClock{}, Log: o.Log,
@@ -51,9 +51,6 @@ func newTeamBoard(o TeamOptions) *teamBoard {
 	if o.Sessions != nil {
 		t.userPrefix = o.Sessions.Prefix
 		t.isHTTPS = strings.HasPrefix(o.Sessions.URL, "https:")
-	}
-	if o.ClusterName != "" {
-		t.scope += " in " + o.ClusterName
 	}
 	return t
 }
@@ -101,8 +98,8 @@ func (t *teamBoard) isWithinRateLimit(user *signin.User) bool {
 	return limiter.AllowN(t.Clock.Now(), 1)
 }
 
-// routeUser returns the status and the page for a request to the team board. For a download, routeUser writes the file to w
-// itself and returns a nil page.
+// routeUser returns the status and the page for a request to the team board. For a download or a redirect, routeUser
+// writes to w itself and returns a nil page.
 func (t *teamBoard) routeUser(w http.ResponseWriter, req *http.Request, user *signin.User) (int, ui.Page, error) {
 	if !t.isWithinRateLimit(user) {
 		return http.StatusTooManyRequests, ui.Notice{
@@ -115,48 +112,13 @@ func (t *teamBoard) routeUser(w http.ResponseWriter, req *http.Request, user *si
 	if key, ok := parseItemPath(path); ok {
 		return t.serveUserItem(w, req, user, key)
 	}
-	isOverview := path == listPath || path == monthsPath
-	file, isDownload := findDownload(path)
-	if !isOverview && !isDownload {
-		return http.StatusNotFound, ui.Notice{
-			Title:    "Page not found",
-			Message:  ui.Sentence{Before: "The board has no page at this URL."},
-			BoardURL: "/",
-		}, nil
+	_, isDownload := findDownload(path)
+	if path == listPath || path == monthsPath || isDownload {
+		return t.serveUserOverview(w, req, user, path)
 	}
-
-	inv := t.loadInventory()
-	viewer, err := t.authorize(req.Context(), user, inv)
-	if err != nil {
-		return 0, nil, err
-	}
-	if len(viewer.itemNamespaces) == 0 {
-		page, err := t.explainNoAccess(req.Context(), user, req.URL.Query().Get("namespace"))
-		if err != nil {
-			return 0, nil, err
-		}
-		if page != nil && isDownload {
-			return http.StatusForbidden, page, nil // An empty file would suggest that nothing is due.
-		}
-		if page != nil {
-			return http.StatusOK, page, nil // The user may have a role in a namespace that has no items yet.
-		}
-	}
-	viewer.isMineOnly = req.URL.Query().Get(paramMine) == "true"
-	inv = inv.filterFor(viewer)
-
-	if isDownload {
-		// A download takes the same filters as the list, so parse its URL as that of the list. If the filters are invalid, the
-		// user gets the list page with the error instead of a file.
-		path = listPath
-	}
-	v, parseErr := parseView(path, req.URL.RawQuery, inv.now)
-	if isDownload && parseErr == nil {
-		return 0, nil, t.sendDownload(req.Context(), w, file, inv, viewer, v)
-	}
-	status, page := t.serveOverview(req.Context(), inv, v, parseErr)
-	page.Frame = t.buildUserFrame(user)
-	viewer.personalize(&page, v)
-	err = t.warnAboutMissingGroups(req.Context(), &page, user, viewer.itemNamespaces)
-	return status, page, err
+	return http.StatusNotFound, ui.Notice{
+		Title:    "Page not found",
+		Message:  ui.Sentence{Before: "The board has no page at this URL."},
+		BoardURL: "/",
+	}, nil
 }

@@ -229,8 +229,8 @@ func TestPeriodCanBeDownloadedAfterAllItsItemsWereRenewed(t *testing.T) {
 	t.Parallel()
 	get := openTeam(t, clitest.NewShell(t, interceptor.Funcs{}, renew(makeContract("renewed", day(20)), day(19), day(400))))
 	page := get("?due-from=2026-11-01&due-to=2026-11-30")
-	assertContainsInOrder(t, page, "No items match the filters.", "deadlines of this period")
-	assertContainsInOrder(t, get(findLink(t, page, "report")), "2026-11-01 to 2026-11-30", "status All", "ops/renewed", "Completed on time")
+	assertContainsInOrder(t, page, "deadlines of this period", "No deadlines match")
+	assertContainsInOrder(t, get(findLink(t, page, "Report")), "2026-11-01 to 2026-11-30", "status All", "ops/renewed", "Completed on time")
 }
 
 func TestDownloadOfAMonthHasItsFinishedDeadlines(t *testing.T) {
@@ -239,7 +239,7 @@ func TestDownloadOfAMonthHasItsFinishedDeadlines(t *testing.T) {
 	get := openTeam(t, clitest.NewShell(t, interceptor.Funcs{}, renewed, makeContract("untouched", day(51))))
 	december := get(findLink(t, get("months"), "December 2026"))
 	want := []string{"renewed 12-20 Completed on time", "untouched 12-21 Open"}
-	if diff := cmp.Diff(want, summarizeRows(t, get(findLink(t, december, "spreadsheet")))); diff != "" {
+	if diff := cmp.Diff(want, summarizeRows(t, get(findLink(t, december, "Spreadsheet")))); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
 }

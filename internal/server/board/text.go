@@ -6,21 +6,17 @@ package board
 import (
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"github.com/workitem-operator/workitem-operator/internal/kube/apierror"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
-	"github.com/workitem-operator/workitem-operator/internal/view/display"
 )
 
 // describeStaleness reports when the data on a page was last current, and why it cannot be refreshed. The time is in UTC,
-// because the page finds only UTC timestamps in a text when it converts them to the user's time zone.
+// because the page finds only UTC timestamps in a text when it formats them.
 func (b *server) describeStaleness(since time.Time, cause error) string {
-	at := &metav1.Time{Time: since}
 	message, _ := apierror.Describe(cause, b.APIServer)
-	return "This page is out of date. It was last updated at " + since.UTC().Format(time.RFC3339) + ", " +
-		display.RelativeTime(at, b.Clock.Now()) + ". " + apiutil.Capitalize(message) + "."
+	return "This page is out of date. It was last updated at " + since.UTC().Format(time.RFC3339) + ". " +
+		apiutil.Capitalize(message) + "."
 }
 
 // formatName returns the name of an object, with its namespace if the board shows several.
@@ -38,13 +34,13 @@ const snoozedLabel = "Snoozed"
 func describeWarning(d deadline.Deadline) string {
 	switch d.Warning {
 	case deadline.DueTimeDropped:
-		return "A manifest or an import replaced the due time " + d.Dropped.UTC().Format(time.RFC3339) + ", which a user had set."
+		return "An update from Git or a spreadsheet replaced the due date " + d.Dropped.UTC().Format(time.RFC3339) + ", which a user had set."
 	case deadline.NotRenewed:
-		return "Completed without a next due time, although it has a renewal interval."
+		return "Completed without a next due date, although it has a renewal interval."
 	case deadline.CompletionOutdated:
-		return "Still active, because it was completed for an earlier due time."
+		return "Still open, because it was completed for an earlier due date."
 	case deadline.DueTimeCompleted:
-		return "The due time in its manifest is ignored, because it was already completed."
+		return "The due date from Git or a spreadsheet is ignored, because it was already completed."
 	case deadline.NoWarning:
 	}
 	return ""

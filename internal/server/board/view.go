@@ -4,6 +4,7 @@
 package board
 
 import (
+	"cmp"
 	"errors"
 	"maps"
 	"net/url"
@@ -14,7 +15,6 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/itemquery"
-	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 )
 
 // The paths of the two views, and the URL parameters that are not part of an itemquery.Query.
@@ -26,12 +26,16 @@ const (
 	paramReload = "reload"
 	// paramMine selects the items of the signed-in user.
 	paramMine = "mine"
+	// paramTeam selects the items of one or more namespaces.
+	paramTeam = "namespace"
 )
 
 var (
 	// activePhases are listed unless the user selects others.
 	activePhases = []v1alpha1.WorkItemPhase{v1alpha1.PhaseOverdue, v1alpha1.PhaseOpen, itemquery.PhaseScheduled}
 	allPhases    = append(slices.Clone(activePhases), v1alpha1.PhaseCompleted, v1alpha1.PhaseCancelled)
+	// filterParams are the parameters that "Clear filters" removes.
+	filterParams = append(slices.Clone(itemquery.FilterParams), paramTeam)
 	// listOnlyParams are ignored by the months view, whose rows already divide the work by phase and due time.
 	listOnlyParams = []string{itemquery.ParamPhase, itemquery.ParamDueFrom, itemquery.ParamDueTo, itemquery.ParamSortBy}
 )
@@ -44,12 +48,19 @@ type view struct {
 	params url.Values
 	query  itemquery.Query
 	page   int
+	// isStart is true for the URL of the list without a query.
+	isStart bool
 }
 
 // parseView returns the view that a URL selects. If the URL is invalid, parseView returns a partly filled view with the error,
 // because the error page still shows the navigation links and the filter form.
 func parseView(path, rawQuery string, now time.Time) (*view, error) {
 	v := &view{path: path, params: url.Values{}, page: 1}
+	v.isStart = path == listPath && rawQuery == ""
+	if _, isDownload := findDownload(path); isDownload {
+		// A download takes the same filters as the list. If they are invalid, the user gets the list with the error instead of a file.
+		v.path = listPath
+	}
 	params, err := url.ParseQuery(rawQuery) // After an error, params still has the well-formed parameters.
 	for name, values := range params {
 		text := strings.TrimSpace(strings.Join(values, ",")) // phase=Open&phase=Overdue means phase=Open,Overdue.
@@ -69,6 +80,9 @@ func parseView(path, rawQuery string, now time.Time) (*view, error) {
 	v.query, err = itemquery.Parse(v.params, allPhases, now)
 	if len(v.query.Phases) == 0 {
 		v.query.Phases = activePhases
+	}
+	if teams := v.params.Get(paramTeam); teams != "" {
+		v.query.Namespaces = strings.Split(strings.ToLower(teams), ",")
 	}
 	return v, err
 }
@@ -97,14 +111,22 @@ func (v *view) buildURL(path string, changes map[string]string) string {
 	return "./" + path + "?" + params.Encode()
 }
 
-// buildResetURL returns a link to the view without filters.
-func (v *view) buildResetURL() string {
-	changes := map[string]string{}
-	for _, name := range itemquery.FilterParams {
-		changes[name] = ""
-	}
-	return v.buildURL(v.path, changes)
+// buildCurrentURL returns a link to the view itself.
+func (v *view) buildCurrentURL() string {
+	return v.buildURL(v.path, map[string]string{paramPage: v.params.Get(paramPage)})
 }
+
+// withoutFilters returns a copy of the view whose links have no filters.
+func (v *view) withoutFilters() *view {
+	unfiltered := &view{path: v.path, params: maps.Clone(v.params)}
+	for _, name := range filterParams {
+		unfiltered.params.Del(name)
+	}
+	return unfiltered
+}
+
+// buildResetURL returns a link to the view without filters.
+func (v *view) buildResetURL() string { return v.withoutFilters().buildURL(v.path, nil) }
 
 // buildReloadToggleURL returns a link that turns automatic reloading on or off, and stays on the same page of the list.
 func (v *view) buildReloadToggleURL() string {
@@ -118,78 +140,15 @@ func (v *view) buildReloadToggleURL() string {
 	return v.buildURL(v.path, changes)
 }
 
-func (v *view) hasFilters() bool { return slices.ContainsFunc(itemquery.FilterParams, v.params.Has) }
-
-// buildForm returns the filter form, filled in with the values from the URL. parseErr is the error from parseView, or nil. If
-// parseErr names a URL parameter, the field for that parameter is marked as invalid.
-func (v *view) buildForm(parseErr error) ui.FilterForm {
-	phases := append(slices.Clone(allPhases), itemquery.AllPhases)
-	fields := []ui.Field{
-		{Name: itemquery.ParamSearch, Label: "Search", Type: "search"},
-		{Name: itemquery.ParamPhase, Label: "Status", Choices: listChoices("Unfinished", phases)},
-		{Name: itemquery.ParamPriority, Label: "Priority", Choices: listChoices("Any", itemquery.Priorities)},
-		{Name: itemquery.ParamAssignee, Label: "Assignee", Type: "text"},
-		{Name: itemquery.ParamAcknowledged, Label: "Acknowledged", Choices: []ui.Choice{
-			{Label: "Any"}, {Label: "Yes", Value: "true"}, {Label: "No", Value: "false"},
-		}},
-		{Name: itemquery.ParamDueFrom, Label: "Due from", Type: "date"},
-		{Name: itemquery.ParamDueTo, Label: "Due to", Type: "date"},
+// encodeReturnQuery returns the query for a link that leaves the list, with which the next page can link back to it.
+func (v *view) encodeReturnQuery() string {
+	if v.isStart || v.path != listPath {
+		return ""
 	}
-	invalid, _ := errors.AsType[*itemquery.ValueError](parseErr)
-	var form ui.FilterForm
-	for _, field := range fields {
-		if v.isApplicable(field.Name) {
-			field.IsInvalid = invalid != nil && invalid.Param == field.Name
-			form.Fields = append(form.Fields, fillField(field, v.params.Get(field.Name)))
-		}
-	}
-
-	// Submitting the form replaces all URL parameters, so hidden fields must carry over the sort order and "My items". An invalid
-	// sort order is not carried over, because the user cannot correct a hidden field.
-	order := v.params.Get(itemquery.ParamSortBy)
-	isOrderValid := v.query.SortBy != "" // Parsing leaves SortBy empty for an unknown sort key.
-	if order != "" && isOrderValid {
-		form.Fields = append(form.Fields, ui.Field{Name: itemquery.ParamSortBy, Type: "hidden", Value: order})
-	}
-	if v.params.Get(paramMine) == "true" {
-		form.Fields = append(form.Fields, ui.Field{Name: paramMine, Type: "hidden", Value: "true"})
-	}
-	if v.hasFilters() {
-		form.ResetURL = v.buildResetURL()
-	}
-	return form
+	return "?" + url.Values{paramList: {v.params.Encode()}}.Encode()
 }
 
-// listChoices returns the options of a select element. The first one, unsetLabel, turns the filter off.
-func listChoices[T ~string](unsetLabel string, values []T) []ui.Choice {
-	choices := []ui.Choice{{Label: unsetLabel}}
-	for _, value := range values {
-		choices = append(choices, ui.Choice{Label: string(value), Value: string(value)})
-	}
-	return choices
-}
+func (v *view) hasFilters() bool { return slices.ContainsFunc(filterParams, v.params.Has) }
 
-// fillField returns the field with its value set from the URL. A URL can hold values that a date picker or a select element
-// cannot show, so fillField changes the field to fit the value. Otherwise the user would not see the filter, and submitting the
-// form would drop the filter.
-func fillField(field ui.Field, value string) ui.Field {
-	field.Value = value
-	if field.Type == "date" && value != "" {
-		if _, err := time.Parse(time.DateOnly, value); err != nil {
-			field.Type = "text" // A date picker cannot show a relative time such as 30d.
-		}
-	}
-	if field.Choices == nil {
-		return field
-	}
-	for i, choice := range field.Choices {
-		if strings.EqualFold(choice.Value, value) { // The filters ignore case, so priority=high selects High.
-			field.Choices[i].IsSelected = true
-			return field
-		}
-	}
-	// No option matches the value, for example because the URL lists two phases: Completed,Cancelled. Add an option for it.
-	label := strings.ReplaceAll(value, ",", ", ")
-	field.Choices = append(field.Choices, ui.Choice{Label: label, Value: value, IsSelected: true})
-	return field
-}
+// sortKey returns the key by which the list is sorted.
+func (v *view) sortKey() itemquery.SortKey { return cmp.Or(v.query.SortBy, itemquery.SortByUrgency) }

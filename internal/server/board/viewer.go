@@ -6,6 +6,7 @@ package board
 import (
 	"context"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
@@ -20,8 +21,10 @@ type viewer struct {
 	// itemNamespaces are the namespaces that contain items and in which the user may list items. scheduleNamespaces is the same
 	// for schedules.
 	itemNamespaces, scheduleNamespaces map[string]bool
-	// isMineOnly is true if the user has chosen "My items".
+	// isMineOnly is true if the user has chosen "Mine".
 	isMineOnly bool
+	// othersOverdue counts the overdue work that the user may see, and that "Mine" omits.
+	othersOverdue int
 }
 
 // authorize returns the user as a viewer, with the namespaces in which the user may list items and schedules. Each check can cost
@@ -47,7 +50,7 @@ func (t *teamBoard) authorize(ctx context.Context, user *signin.User, inv *inven
 	return &viewer{User: user, itemNamespaces: itemNamespaces, scheduleNamespaces: scheduleNamespaces}, nil
 }
 
-// isListed reports whether an entry belongs on the user's overview. The user must be allowed to see the entry and, if "My items"
+// isListed reports whether an entry belongs on the user's overview. The user must be allowed to see the entry and, if "Mine"
 // is selected, must be its assignee.
 func (user *viewer) isListed(e itemquery.Entry) bool {
 	if !user.itemNamespaces[e.Item.Namespace] {
@@ -56,72 +59,101 @@ func (user *viewer) isListed(e itemquery.Entry) bool {
 	if isScheduled(e) && !user.scheduleNamespaces[e.Item.Namespace] {
 		return false // The entry previews a future item, so it would reveal a schedule that the user may not list.
 	}
-	if !user.isMineOnly {
-		return true
-	}
+	return !user.isMineOnly || user.isOwner(e)
+}
+
+func (user *viewer) isOwner(e itemquery.Entry) bool {
 	isAssignee := func(name string) bool { return apiutil.IsSameAssignee(name, e.Item.Spec.Assignee) }
 	return isAssignee(user.Name) || slices.ContainsFunc(user.Aliases, isAssignee)
 }
 
-// personalize extends the overview that both boards share with the parts for a signed-in user: the user's name, the "My items"
-// link, the download links, and notes that explain why items may be missing.
-func (user *viewer) personalize(page *ui.Board, v *view) {
-	page.Views = user.listViews(v)
-	if page.List != nil {
-		user.addDownloads(page, v)
+// selectEntries chooses between "Mine" and "Team", and returns that part of the inventory. A user who has unfinished work starts
+// on "Mine". Any other URL without the parameter, such as a bookmark with filters, means "Team".
+func (user *viewer) selectEntries(all *inventory, v *view) *inventory {
+	team := all.filterFor(user)
+	if v.isStart {
+		user.isMineOnly = slices.ContainsFunc(team.entries, func(e itemquery.Entry) bool { return user.isOwner(e) && !isFinished(e) })
+	} else {
+		user.isMineOnly = v.params.Get(paramMine) == "true"
 	}
-	if len(user.itemNamespaces) == 0 {
-		// The user sees no items. Either none exist, or the user lacks a role.
-		page.Notes = append(page.Notes, ui.Note{
-			ID: "access",
-			Text: "If you expect items here, ask your cluster administrator to grant " + user.Name +
-				" the role workitem-viewer or workitem-responder in your team's namespace.",
-		})
-		return
+	// The page's links and its refresh name the choice. Otherwise, clearing the filters of "Team" would lead to "Mine".
+	v.params.Set(paramMine, strconv.FormatBool(user.isMineOnly))
+	if !user.isMineOnly {
+		return team
+	}
+	user.othersOverdue = team.count(func(e itemquery.Entry) bool { return team.isOverdue(e) && !user.isOwner(e) })
+	return team.filterFor(user)
+}
+
+// personalize extends the overview that both boards share with the parts for a signed-in user.
+func (user *viewer) personalize(page *ui.Board, v *view) {
+	page.Frame.Views = user.listViews(v)
+	if v.path == listPath {
+		page.Title = "Team deadlines"
+	}
+	if page.List != nil || page.Empty != nil {
+		addDownloads(&page.Toolbar, v)
 	}
 	if user.isMineOnly {
-		page.Scope += ", assigned to you"
-		// Under "My items", the page was built without the items of other users. If ada also filters by the assignee bob, the
-		// page has the alert "No item is assigned to bob" even if bob has items. Remove that alert.
-		page.Alerts = slices.DeleteFunc(page.Alerts, func(alert ui.Note) bool { return alert.ID == "assignee" })
-		// Name is omitted, because Aliases has the same name without the sign-in prefix.
-		page.Notes = append(page.Notes, ui.Note{
-			ID:   "mine",
-			Text: "Your items are those assigned to " + strings.Join(user.Aliases, " or ") + ".",
-		})
+		user.explainMine(page, v)
 	}
+}
+
+// explainMine makes clear that a page has only the user's work. Overdue work can be assigned to a name that the board does not
+// know as the user's, such as a misspelled address.
+func (user *viewer) explainMine(page *ui.Board, v *view) {
+	page.Title = "My deadlines"
+	if page.List != nil {
+		page.List.IsMine = true
+	}
+	// If ada also filters by the owner bob, the page has the hint that bob has no deadline, even if he has.
+	page.Hints = slices.DeleteFunc(page.Hints, func(hint ui.Note) bool { return hint.ID == "assignee" })
+
+	teamURL := v.withoutFilters().buildURL(listPath, map[string]string{paramMine: "false"})
+	if user.othersOverdue > 0 {
+		others := apiutil.Pluralize(user.othersOverdue, "other deadline in your teams is", "other deadlines in your teams are")
+		page.Hints = append(page.Hints, ui.Note{ID: "others", Text: others + " overdue.", LinkText: "Show team deadlines", URL: teamURL})
+	}
+
+	// Name is omitted, because Aliases has the same name without the sign-in prefix.
+	definition := "Your deadlines are those whose owner is " + strings.Join(user.Aliases, " or ") + "."
+	if page.Empty != nil && !v.hasFilters() {
+		page.Empty = &ui.EmptyList{
+			Title:  "No open deadline is assigned to you",
+			Advice: definition,
+			Link:   &ui.Link{Title: "Show team deadlines", URL: teamURL},
+		}
+		return
+	}
+	if page.Empty != nil {
+		page.Empty = &ui.EmptyList{
+			Title:  "None of your deadlines match",
+			Advice: "The one that you are looking for may have another owner.",
+			Link:   &ui.Link{Title: "Search team deadlines", URL: v.buildURL(listPath, map[string]string{paramMine: "false"})},
+		}
+	}
+	page.Notes = append(page.Notes, ui.Note{ID: "mine", Text: definition})
 }
 
 // listViews returns the links to the three views of the team board, and marks the current one.
 func (user *viewer) listViews(v *view) []ui.Choice {
 	mine := map[string]string{paramMine: "true"}
-	team := map[string]string{paramMine: ""} // An empty value removes the parameter.
+	team := map[string]string{paramMine: "false"}
 	return []ui.Choice{
-		{Label: "My items", Value: v.buildURL(listPath, mine), IsSelected: v.path == listPath && user.isMineOnly},
-		{Label: "Team's items", Value: v.buildURL(listPath, team), IsSelected: v.path == listPath && !user.isMineOnly},
-		{Label: "Months", Value: v.buildURL(monthsPath, team), IsSelected: v.path == monthsPath && !user.isMineOnly},
+		{Label: "Mine", Value: v.buildURL(listPath, mine), IsSelected: v.path == listPath && user.isMineOnly},
+		{Label: "Team", Value: v.buildURL(listPath, team), IsSelected: v.path == listPath && !user.isMineOnly},
+		{Label: "Months", Value: v.buildURL(monthsPath, team), IsSelected: v.path == monthsPath},
 	}
 }
 
-// addDownloads adds the links that export the list with its current filters. If the user may see any schedules, the list can
-// include scheduled work, so a note explains which download has it too.
-func (user *viewer) addDownloads(page *ui.Board, v *view) {
-	switch {
-	case v.query.HasDueRange():
-		// The period can have deadlines even if the list is empty, as when all its items were renewed.
-		page.DownloadLabel = "Download the deadlines of this period"
-	case len(page.List.Rows) > 0:
-		page.DownloadLabel = "Download these items"
-	default:
-		return
+// addDownloads adds the links that export the list with its current filters. An empty list has them too, because a period can
+// have deadlines although all its items were renewed.
+func addDownloads(toolbar *ui.Toolbar, v *view) {
+	toolbar.DownloadHint = "The deadlines in this list. For a whole period, such as a year, first set its dates under Filters."
+	if v.query.HasDueRange() {
+		toolbar.DownloadHint = "The deadlines of this period that match the filters, even if they have since been renewed."
 	}
 	for _, file := range downloads {
-		page.Downloads = append(page.Downloads, ui.Link{Title: file.label, URL: v.buildURL(file.path, nil)})
-	}
-	if len(user.scheduleNamespaces) > 0 {
-		page.Notes = append(page.Notes, ui.Note{
-			ID:   "downloads",
-			Text: "Of the downloads, only the calendar includes scheduled work.",
-		})
+		toolbar.Downloads = append(toolbar.Downloads, ui.Download{Label: file.label, Hint: file.hint, URL: v.buildURL(file.path, nil)})
 	}
 }

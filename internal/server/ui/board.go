@@ -13,7 +13,7 @@ import (
 var (
 	//go:embed board.css
 	boardStyle string
-	// boardScript refreshes a page in place. It leaves the filter form alone, because the user may be typing there. The script
+	// boardScript refreshes a page in place. It leaves the toolbar alone, because the user may be typing there. The script
 	// must have no comments: html/template would remove them, and the script would no longer match its hash in LivePolicy.
 	//
 	//go:embed board.js
@@ -27,8 +27,15 @@ var (
 	// "reload" reloads the whole page in a browser without JavaScript.
 	liveRefreshBlocks = `{{define "reload"}}<noscript><meta http-equiv="refresh" content="10"></noscript>{{end}}
 {{define "style"}}<style>` + boardStyle + `</style>{{end}}
-{{define "live"}}<p class="news bad" id="ended" role="alert" hidden>` +
-		`The board is not responding, so this page may be out of date. If you started it with kubectl, run that command again.</p>
+{{define "live"}}<div role="alert">
+<p class="news bad connection" id="ended" hidden>The board is not responding, so this page may be out of date.
+{{if .Frame.User}}If this lasts, contact your administrator.{{else}}Run "kubectl workitem board" again.{{end}}</p>
+{{- if .Frame.User}}
+<p class="news bad connection" id="signed-out" hidden>Your session has ended, so this page may be out of date.
+<a href="/login" target="_blank">Sign in again in a new tab</a></p>
+<p class="news bad connection" id="changed" hidden>Your access has changed. Reload this page.</p>
+{{- end}}
+</div>
 <script>` + boardScript + `</script>{{end}}`
 	// alwaysReloadBlock adds "reload" to a page unconditionally. A reload discards typed text, so only pages without a form use
 	// it.
@@ -48,22 +55,22 @@ var LivePolicy = strings.NewReplacer(
 // Board is the overview page. It shows either a List or Months.
 type Board struct {
 	Frame Frame
-	// Downloads link to exports of the results, and DownloadLabel introduces them.
-	Downloads     []Link
-	DownloadLabel string
-	// Scope describes which items the board shows, such as "Namespace ops".
-	Scope string
-	// Summary is a short status summary, which the filters do not affect.
+	// URL is the address from which the page refreshes itself. If it is empty, the page uses its own.
+	URL string
+	// Title names the view. Scope, such as "Namespace ops", may be empty.
+	Title, Scope string
+	// Summary counts the overdue work, regardless of the filters. It may be empty.
 	Summary string
 	// Warning reports that the data is stale or incomplete. It is empty otherwise.
 	Warning string
-	// Views link to the list and to the months.
-	Views []Choice
-	Form  FilterForm
-	// Alerts precede the results and Notes follow them.
-	Alerts, Notes []Note
-	// List and Months are both nil if the filters are invalid.
+	Toolbar Toolbar
+	// NewURL leads to the form that adds a deadline. It is empty if the user cannot add one.
+	NewURL string
+	// Alerts and the less urgent Hints precede the results. Notes follow them.
+	Alerts, Hints, Notes []Note
+	// One of List, Empty and Months is set, unless the filters are invalid.
 	List   *List
+	Empty  *EmptyList
 	Months *Months
 	// IdleSchedules are the schedules whose upcoming work is not shown.
 	IdleSchedules []IdleSchedule
@@ -80,14 +87,34 @@ type Choice struct {
 	IsSelected   bool
 }
 
-// FilterForm is the form that filters a Board.
-type FilterForm struct {
-	Fields []Field
+// Toolbar is the search and the menus of a Board.
+type Toolbar struct {
+	// Action is the URL of the view without a query.
+	Action string
+	Search string
+	// Teams is nil if there is no team to choose.
+	Teams *TeamMenu
+	// Fields are in the Filters menu. Hidden are submitted with them.
+	Fields, Hidden []Field
+	// Applied has a link for each field that is set, which clears that field.
+	Applied []Link
 	// ResetURL removes all filters. It is empty if none is set.
 	ResetURL string
+	// Downloads are exports of the results, and DownloadHint describes their content.
+	Downloads    []Download
+	DownloadHint string
 }
 
-// Field is a control of a FilterForm.
+// TeamMenu filters a Board by team.
+type TeamMenu struct {
+	Selected string
+	Choices  []Choice
+}
+
+// Download is a link to a file.
+type Download struct{ Label, Hint, URL string }
+
+// Field is a control of a Toolbar.
 type Field struct {
 	Name, Label, Value string
 	// Type is the type of an input element. A field with Choices is a select element instead.
@@ -104,10 +131,31 @@ type List struct {
 	// Caption reports which rows of how many are shown.
 	Caption string
 	Columns []Column
-	Rows    []Row
+	Groups  []Group
+	// IsMine is true if the user owns all rows, so that a phone can omit the owner.
+	IsMine bool
+	// ItemQuery, such as "?list=page%3D2", is appended to the link of each row.
+	ItemQuery string
 	// Page counts from 1. The URLs are empty where there is no such page.
 	Page, Pages                             int
 	FirstURL, PreviousURL, NextURL, LastURL string
+}
+
+// Group is a part of a List.
+type Group struct {
+	// Label is empty if the list has no headings.
+	Label string
+	// Total counts the group's rows on all pages.
+	Total     int
+	IsOverdue bool
+	Rows      []Row
+}
+
+// EmptyList replaces a List that has no rows.
+type EmptyList struct {
+	// Without Advice, the page explains how deadlines are added.
+	Title, Advice string
+	Link          *Link
 }
 
 // Column is a column heading of a List.
@@ -122,35 +170,36 @@ type Column struct {
 type Row struct {
 	// Link is the URL of the item's page. It is empty if a schedule has yet to create the item.
 	Link string
-	// Title is user input. Name is the name of the item or its schedule, with the namespace where needed.
-	Title, Name string
-	// Phase is a short label such as Overdue.
-	Phase string
-	// Priority is highlighted if IsImportant is set.
-	Priority    string
-	IsImportant bool
-	// Due is the due time relative to now, and DueTime the absolute time. Both may be unset.
-	Due     string
-	DueTime time.Time
-	// IsOverdue is true in the phase Overdue. IsPastDue is also true during a snooze.
-	IsOverdue, IsPastDue bool
-	// SnoozeEnd is zero unless the item is snoozed.
-	SnoozeEnd time.Time
+	// Subject distinguishes the items of a schedule with spec.each, which can share a title and a due time.
+	Title, Subject string
+	// Outcome is Completed or Cancelled for a finished item. Other items have a Distance, such as "in 3 days".
+	Outcome, Distance string
+	IsOverdue         bool
+	// Due is nil without a due time, and SnoozeEnd without a snooze.
+	Due, SnoozeEnd *Day
+	// Team is empty if the list has no such column, and Priority if it is Normal.
+	Team, Owner, Priority string
+	// AcknowledgedBy is empty if the item is unacknowledged.
+	AcknowledgedBy string
 	// Warning is a sentence about the deadline, or empty. Its timestamps are in UTC.
 	Warning string
-	// AcknowledgedBy is empty if the item is unacknowledged, and Assignee if it is unassigned.
-	AcknowledgedBy, Assignee string
-	// Next describes the next scheduled notification, if any.
-	Next string
-	// DeliveryStatus summarizes the item's notifications. HasProblem is true if one has failed, is blocked or is being retried,
-	// which turns the status into a link to the item's page.
-	DeliveryStatus string
-	HasProblem     bool
+	// Problem is a short label for what keeps the notifications from arriving, or empty.
+	Problem string
+}
+
+// Day is a time with a short label, such as "30 Dec".
+type Day struct {
+	At    time.Time
+	Label string
+}
+
+// NewDay labels a time in the time zone of now.
+func NewDay(at, now time.Time) *Day {
+	return &Day{At: at.In(now.Location()), Label: DescribeDay(at, now)}
 }
 
 // Months counts the unfinished work by due time.
 type Months struct {
-	Caption string
 	Periods []Period
 	// Largest is the highest Total, which scales the bars.
 	Largest int

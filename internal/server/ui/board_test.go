@@ -19,30 +19,41 @@ import (
 func livePages(text string) map[string]interface{ Write(w io.Writer) error } {
 	advice := diagram.Advice{Why: text, Next: text, Do: text, Command: text}
 	process := diagram.Process{Letter: "A", Color: 1, Name: text}
-	notes := []ui.Note{{ID: "note", Text: text, LinkText: text, URL: "./"}}
+	notes := []ui.Note{{ID: "invalid", Text: text, LinkText: text, URL: "./"}}
+	frame := ui.Frame{HomeURL: "./", User: "Ada", Login: text, Zone: "UTC"}
+	choices := []ui.Choice{{Label: text, Value: "./", IsSelected: true}}
 	board := ui.Board{
-		Scope: text, Summary: text, Warning: text, Alerts: notes, Notes: notes, ReloadURL: "./",
-		Views:         []ui.Choice{{Label: "Items", Value: "./", IsSelected: true}, {Label: "Months", Value: "./months"}},
+		Frame: frame, Title: text, Scope: text, Summary: text, Warning: text, Alerts: notes, ReloadURL: "./", NewURL: "/new",
 		IdleSchedules: []ui.IdleSchedule{{Title: text, Name: text, State: "Stalled", Message: text, HasProblem: true}},
-		Form: ui.FilterForm{ResetURL: "./", Fields: []ui.Field{
-			{Name: "search", Label: "Search", Type: "search", Value: text},
-			{Name: "phase", Label: "Status", Choices: []ui.Choice{{Label: text, Value: text, IsSelected: true}}, IsInvalid: true},
-			{Name: "due-to", Label: "Due to", Type: "date"},
-			{Name: "sort-by", Type: "hidden", Value: text},
-		}},
+		Toolbar: ui.Toolbar{
+			Search: text, ResetURL: "./", Teams: &ui.TeamMenu{Selected: text, Choices: choices},
+			Applied: []ui.Link{{Title: text, URL: "./"}}, Hidden: []ui.Field{{Name: "namespace", Value: text}},
+			Downloads: []ui.Download{{Label: "Report", Hint: text, URL: "./"}}, DownloadHint: text,
+			Fields: []ui.Field{
+				{Name: "assignee", Label: "Owner", Type: "text", Value: text},
+				{Name: "phase", Label: "Status", Choices: choices, IsInvalid: true},
+				{Name: "due-to", Label: "Due to", Type: "date"},
+			},
+		},
 	}
 	months := board
-	months.Months = &ui.Months{Caption: text, Largest: 10000, Periods: []ui.Period{{Label: "September 2027", URL: "./", Total: 10000}}}
+	months.Months = &ui.Months{Largest: 10000, Periods: []ui.Period{{Label: "September 2027", URL: "./", Total: 10000}}}
+	empty := board
+	empty.Empty = &ui.EmptyList{Title: text, Advice: text, Link: &ui.Link{Title: text, URL: "./"}}
+	today := ui.NewDay(noon, noon)
 	board.List = &ui.List{
 		Caption: text, Page: 2, Pages: 3, FirstURL: "./", PreviousURL: "./", NextURL: "./", LastURL: "./",
-		Columns: []ui.Column{{Label: "Item", URL: "./", Order: "ascending"}, {Label: "Notifications"}},
-		Rows: []ui.Row{{Title: text, Name: text, Phase: "Scheduled", DeliveryStatus: text}, {
-			Link: "items/ops/a", Title: text, Name: text, Phase: text, Priority: text, IsImportant: true, Due: text, DueTime: noon, IsOverdue: true,
-			AcknowledgedBy: text, Assignee: text, Next: text, DeliveryStatus: text, HasProblem: true,
-		}},
+		Columns: []ui.Column{
+			{Label: "Deadline", URL: "./", Order: "ascending"}, {Label: "Status"}, {Label: "Due date"},
+			{Label: "Team"}, {Label: "Owner"}, {Label: "Priority"},
+		},
+		Groups: []ui.Group{{Label: "Overdue", Total: 2, IsOverdue: true, Rows: []ui.Row{{Title: text, Subject: text, Team: text}, {
+			Link: "items/ops/a", Title: text, Distance: "3 hours late", IsOverdue: true, Due: today, SnoozeEnd: today,
+			Team: text, Owner: text, Priority: "Critical", AcknowledgedBy: text, Warning: text, Problem: text,
+		}}}},
 	}
 	return map[string]interface{ Write(w io.Writer) error }{
-		"board": board, "months": months,
+		"board": board, "months": months, "empty": empty,
 		"notice": ui.LiveNotice{Title: text, Message: ui.Sentence{Before: text}, Advice: text, BoardURL: "../../"},
 		"delivery": ui.Delivery{
 			BoardURL: "../../", State: text, IsOverdue: true, Due: noon, RelativeDue: text, Title: text, Name: text, Warning: text, Facts: []ui.Fact{{Name: text, Value: text}}, Advice: advice,

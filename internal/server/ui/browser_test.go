@@ -12,10 +12,8 @@ import (
 	"strings"
 	"sync"
 	"testing"
-	"time"
 
 	"github.com/chromedp/chromedp"
-	"github.com/chromedp/chromedp/kb"
 
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 	"github.com/workitem-operator/workitem-operator/test/util/browser"
@@ -75,42 +73,6 @@ func servePage(t *testing.T, page document) (address string, replace func(docume
 		defer mu.Unlock()
 		page = next
 	}
-}
-
-// Typed text and keyboard focus survive a refresh, and a warning is visible once refreshing stops.
-func TestBoardRefreshesInPlace(t *testing.T) {
-	t.Parallel()
-	tab := browser.StartForTest(t)
-	board := func(summary string, items ...string) ui.Board {
-		list := &ui.List{}
-		for _, item := range items {
-			list.Rows = append(list.Rows, ui.Row{Link: item, Title: item, DueTime: noon})
-		}
-		return ui.Board{Summary: summary, List: list, Form: ui.FilterForm{Fields: []ui.Field{{Name: "search", Label: "Search", Type: "search"}}}}
-	}
-	address, replace := servePage(t, board("1 overdue", "mine"))
-	waitFor := func(condition string) {
-		t.Helper()
-		poll := chromedp.Poll[chromedp.Void](condition, chromedp.WithPollingInterval(50*time.Millisecond), chromedp.WithPollingTimeout(2*time.Minute))
-		if err := chromedp.Do(tab, poll); err != nil {
-			t.Fatalf("waiting for %s: %v", condition, err)
-		}
-	}
-	browser.Do(tab, t, browser.SetView(browser.View{Width: 390, Scale: 1, Zone: "Asia/Kolkata"}), chromedp.Navigate(address), chromedp.KeyEvent(kb.Tab+"cert"))
-	replace(board("2 overdue", "mine", "other"))
-	waitFor(`document.querySelector("h1").innerText === "2 overdue"`)
-	browser.Do(tab, t, chromedp.KeyEvent("ificate"))
-	if typed := browser.Evaluate[string](tab, t, "document.activeElement.value"); typed != "certificate" {
-		t.Errorf("the focused field has %q after a refresh, want certificate", typed)
-	}
-	browser.Do(tab, t, chromedp.KeyEvent(kb.Tab+kb.Tab))
-	waitFor(`document.activeElement.id === "mine"`)
-	replace(board("40 overdue", append(strings.Split(strings.Repeat("other ", 39), " ")[:39], "mine")...))
-	waitFor(`document.querySelector("h1").innerText === "40 overdue" && document.title.startsWith("40")`)
-	waitFor(`document.activeElement.id === "mine" && document.activeElement.closest("tr").querySelector("time").innerText.includes("17:30")`)
-	browser.Evaluate[chromedp.Void](tab, t, "scrollTo(0, document.body.scrollHeight)")
-	replace(nil)
-	waitFor(`(box => box.height > 0 && box.top >= 0 && box.bottom <= innerHeight)(document.getElementById("ended").getBoundingClientRect())`)
 }
 
 func TestActionKeepsWhatWasTypedInAnotherForm(t *testing.T) {

@@ -18,5 +18,5 @@ func FindZoneName(now time.Time) string {
 	if _, name, ok := strings.Cut(target, "zoneinfo/"); ok {
 		return name
 	}
-	return "local (UTC" + now.Format("-07:00") + " at export)"
+	return "local (UTC" + now.Format("-07:00 on 2006-01-02") + ")"
 }

@@ -144,7 +144,7 @@ func TestTeamUsesTheBoardWithAnIndependentProvider(t *testing.T) {
 	ada.expect("2 overdue", "Support contract", "Signing key", "!Merger")
 	ada.press("Months")
 	ada.expect("Unfinished work by month")
-	ada.press("My items")
+	ada.press("Mine")
 	ada.expect("1 overdue", "!Signing key")
 	ada.press("Support contract")
 	ada.expect("!Hand over", "!Your name")

@@ -86,7 +86,7 @@ func TestBoard(t *testing.T) {
 	term.Provider("ops-webhook", nil, wrappers.KeyedIdempotency(v1alpha1.DialectIETF))
 	address := term.startBoard()
 	term.checkGolden("board")
-	term.awaitPage(address, "No overdue items")
+	term.awaitPage(address, "No open deadlines")
 
 	term.StartManager(framework.Run(options.WorkItem))
 	term.Item("renew-ingress-certificate", wrappers.Notify("ops-webhook"))
@@ -112,8 +112,8 @@ func TestBoardSearchesItemsAndScheduledWork(t *testing.T) {
 	createReconciledSchedule(term, "paused", func(s *v1alpha1.WorkItemSchedule) { s.Spec.Suspend = true })
 
 	// No operator is running, so the items have no status.
-	term.awaitPage(address+"?search=registrar", "2 overdue", "items/"+term.Namespace+"/renew", "The filters hide 1 overdue item.")
-	term.awaitPage(address+"?phase=Scheduled", "<caption>2 items", "From schedule access-review, for billing", "paused: no items are created")
+	term.awaitPage(address+"?search=registrar", "2 overdue", "items/"+term.Namespace+"/renew", "The filters hide 1 overdue deadline.")
+	term.awaitPage(address+"?phase=Scheduled", "<caption>2 deadlines", "for billing", "paused: no items are created")
 	term.awaitPage(address+"months?search=access", "<td>2</td><td>0</td><td>2</td>")
 	term.awaitPage(address+"items/"+term.Namespace+"/renew", "Ask the registrar")
 }

@@ -1,0 +1,136 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package board
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/notify/inspect"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
+	"github.com/workitem-operator/workitem-operator/internal/rules/diagnosis"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
+	"github.com/workitem-operator/workitem-operator/internal/rules/itemquery"
+	"github.com/workitem-operator/workitem-operator/internal/server/ui"
+	"github.com/workitem-operator/workitem-operator/internal/view/display"
+)
+
+// providerReadTimeout bounds how long an unavailable API server delays the list.
+const providerReadTimeout = 2 * time.Second
+
+// buildRows returns a row for each entry. The local board may read an item's providers from the API server. All rows share one
+// timeout, so that an unavailable API server delays the page only once.
+func (b *server) buildRows(ctx context.Context, inv *inventory, entries []itemquery.Entry) (rows []ui.Row) {
+	b.mu.Lock() // Guards b.forecaster.
+	defer b.mu.Unlock()
+	ctx, stop := context.WithTimeout(ctx, providerReadTimeout)
+	defer stop()
+	for _, entry := range entries {
+		rows = append(rows, b.buildRow(ctx, inv, entry))
+	}
+	return rows
+}
+
+// buildRow returns the row of an existing item, or of an item that a schedule has yet to create. The caller holds b.mu.
+func (b *server) buildRow(ctx context.Context, inv *inventory, entry itemquery.Entry) ui.Row {
+	item := entry.Item
+	row := ui.Row{
+		Title:     item.Spec.Title,
+		Subject:   item.Labels[v1alpha1.LabelEntry],
+		IsOverdue: inv.isOverdue(entry),
+		Owner:     b.describeUser(item.Spec.Assignee),
+	}
+	if b.allNamespaces {
+		row.Team = item.Namespace
+	}
+	if entry.Priority() != v1alpha1.PriorityNormal {
+		row.Priority = string(entry.Priority())
+	}
+	if !entry.Due.IsZero() {
+		row.Due = ui.NewDay(entry.Due, inv.now)
+	}
+	switch {
+	case isFinished(entry):
+		row.Outcome = string(entry.Phase)
+	case entry.Due.IsZero():
+		row.Distance = "No due date"
+	default:
+		row.Distance = ui.DescribeDistance(entry.Due, inv.now)
+	}
+	if isScheduled(entry) {
+		if row.IsOverdue {
+			row.Problem = "Not created by its schedule yet"
+		}
+		return row
+	}
+
+	row.Link = "items/" + item.Namespace + "/" + item.Name
+	d := deadline.Of(item)
+	if d.IsSnoozedAt(inv.now) {
+		row.SnoozeEnd = ui.NewDay(d.SnoozeEnd.Time, inv.now)
+		if ui.CountDays(inv.now, d.SnoozeEnd.Time) == 0 {
+			row.SnoozeEnd.Label = row.SnoozeEnd.At.Format("15:04") // "Until today" would not say when.
+		}
+	}
+	if entry.IsAcknowledged {
+		row.AcknowledgedBy = b.describeUser(display.AcknowledgedBy(item, inv.now))
+	}
+	row.Warning = describeWarning(d)
+	row.Problem = b.describeDeliveryProblem(entry, b.loadNotice(ctx, item))
+	return row
+}
+
+// loadNotice returns the delivery state of an item. The local board takes the item's outboxes and providers into account. The
+// team board may not read those objects, so it uses only the item. The caller holds b.mu.
+func (b *server) loadNotice(ctx context.Context, item *v1alpha1.WorkItem) diagnosis.Notice {
+	now := b.Clock.Now()
+	if !b.hasOutboxes() {
+		return b.forecaster.Notified(item, func(string) *v1alpha1.NotificationOutbox { return nil }, now)
+	}
+	findOutbox := func(name string) *v1alpha1.NotificationOutbox {
+		return lookup[*v1alpha1.NotificationOutbox](b.outboxes, client.ObjectKey{Namespace: item.Namespace, Name: name})
+	}
+	err := b.forecaster.Load(ctx, b.Client, item, findOutbox, now)
+	b.Warn(inspect.IncompleteStatusWarning, err) // Warn does nothing if err is nil.
+	return b.forecaster.Notified(item, findOutbox, now)
+}
+
+var problemsByNotice = map[diagnosis.Notice]string{
+	diagnosis.NoticeDeadLettered: "Notification failed",
+	diagnosis.NoticeHeld:         "Notification unconfirmed",
+	diagnosis.NoticeSuspended:    "Notifications paused",
+	diagnosis.NoticeWaiting:      "Notification blocked",
+	diagnosis.NoticeRetrying:     "Notification delayed",
+}
+
+// describeDeliveryProblem returns a label for what keeps an item's notifications from arriving, or "" if all is well.
+func (b *server) describeDeliveryProblem(entry itemquery.Entry, notice diagnosis.Notice) string {
+	if problem, ok := problemsByNotice[notice]; ok {
+		return problem
+	}
+	if meta.IsStatusConditionTrue(entry.Item.Status.Conditions, v1alpha1.ConditionProviderMissing) {
+		return "Notification channel missing" // No notification may be waiting for it yet.
+	}
+	if notice == diagnosis.NoticePending && slices.ContainsFunc(entry.Item.Status.Notifications, b.isDelayed) {
+		return "Notification delayed" // The team board reads no outboxes, so this is how it learns of a block or a retry.
+	}
+	if isFinished(entry) || entry.Due.IsZero() {
+		return ""
+	}
+	if notice == diagnosis.NoticeNobody {
+		return "No overdue notification set up"
+	}
+	return ""
+}
+
+// isDelayed reports whether a notification has been pending for longer than a delivery usually takes.
+func (b *server) isDelayed(in v1alpha1.Intent) bool {
+	return intent.IsPending(in.Phase) && b.Clock.Since(apiutil.TimeOf(in.TransitionTime)) >= usualDeliveryTime
+}

@@ -24,7 +24,7 @@ import (
 const TimeExamples = `17:00, tomorrow, "monday 14:00", 14d, 3mo, 2027-03-01 or "2027-03-01 09:00"`
 
 // DefaultTimeOfDay is used when a date is given without a time.
-const DefaultTimeOfDay = 9 * time.Hour
+const DefaultTimeOfDay = datetime.DefaultTimeOfDay
 
 // TimeFlags is a future time given by --for or --until.
 type TimeFlags struct {

@@ -12,6 +12,9 @@ import (
 	"time"
 )
 
+// DefaultTimeOfDay is when an item is due if a user gives only a day.
+const DefaultTimeOfDay = 9 * time.Hour
+
 // dayLayouts are tried after separators have become spaces. They include both orders of day and month, so an ambiguous date gives two
 // results. Two-digit years are unsupported because they fit any position.
 var dayLayouts = []string{

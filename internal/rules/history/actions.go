@@ -48,7 +48,7 @@ func recordActions(h *v1alpha1.History, item *v1alpha1.WorkItem, now time.Time) 
 			recorded.Until = declared.action.Until // The user has only shortened or extended an acknowledgement.
 			continue
 		}
-		added = append(added, declared.action)
+		added = append(added, splitReassignment(declared.action, item)...)
 	}
 	// Then add the changes that no new declaration describes, such as a due time edited in a manifest. Their user is
 	// unknown.
@@ -60,6 +60,21 @@ func recordActions(h *v1alpha1.History, item *v1alpha1.WorkItem, now time.Time) 
 	}
 	appendActions(h, added, item, now)
 	h.Observed = nextObserved
+}
+
+// splitReassignment returns two records for a rescheduling that also names a new assignee, and otherwise only the action. The
+// board's form can change both at once, and spec.lastAction has only one type.
+func splitReassignment(action v1alpha1.ActionRecord, item *v1alpha1.WorkItem) []v1alpha1.ActionRecord {
+	namesAssignee := action.Type == v1alpha1.ActionRescheduled && action.Assignee != ""
+	isNewAssignee := action.Assignee == item.Spec.Assignee && action.Assignee != item.Status.Assignee
+	if !namesAssignee || !isNewAssignee {
+		return []v1alpha1.ActionRecord{action}
+	}
+	assigned := v1alpha1.ActionRecord{
+		Type: v1alpha1.ActionAssigned, By: action.By, Time: action.Time, DueTime: action.NewDueTime, Assignee: action.Assignee,
+	}
+	action.Assignee = ""
+	return []v1alpha1.ActionRecord{action, assigned}
 }
 
 // appendActions fills in the remaining fields of new actions, and appends them to a history, oldest first. If the history

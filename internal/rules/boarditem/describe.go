@@ -1,0 +1,75 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package boarditem
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
+)
+
+// Describe returns a line for each step that notifies a provider, such as "7 days before: remind via mail".
+func (s Settings) Describe() []string {
+	var steps []string
+	earliestFirst := func(a, b v1alpha1.Reminder) int { return cmp.Compare(measureLeadTime(b), measureLeadTime(a)) }
+	for _, reminder := range slices.SortedFunc(slices.Values(s.Reminders), earliestFirst) {
+		targets := reminder.Notify
+		if len(targets) == 0 {
+			targets = s.Notify
+		}
+		if len(targets) > 0 {
+			steps = append(steps, DescribeLength(reminder.Before)+" before: remind via "+DescribeTargets(targets))
+		}
+	}
+	if len(s.Notify) > 0 {
+		steps = append(steps, "When due: notify via "+DescribeTargets(s.Notify))
+	}
+	for _, step := range s.Escalations {
+		when := "When due"
+		if step.After.Duration > 0 {
+			when = datetime.DescribePeriod(step.After.Duration) + " late"
+		}
+		steps = append(steps, when+": escalate via "+DescribeTargets(step.Notify))
+	}
+	canRepeat := len(s.Notify) > 0 || len(s.Escalations) > 0
+	if s.RepeatEvery != "" && canRepeat {
+		steps = append(steps, "While overdue: repeat every "+strings.TrimPrefix(DescribeLength(s.RepeatEvery), "1 "))
+	}
+	return steps
+}
+
+func measureLeadTime(reminder v1alpha1.Reminder) time.Duration {
+	lead, _ := datetime.ParseLeadTime(reminder.Before) // The API server has validated it.
+	return lead.Longest()
+}
+
+// DescribeTargets returns the sorted names of providers.
+func DescribeTargets(targets []v1alpha1.NotifyTarget) string {
+	var names []string
+	for _, target := range targets {
+		names = append(names, target.ProviderName)
+	}
+	slices.Sort(names)
+	return strings.Join(names, " and ")
+}
+
+// DescribeLength spells out a lead time or an interval: 3mo is "3 months", and 2w is "14 days".
+func DescribeLength(text string) string {
+	if period, err := datetime.ParsePeriod(text); err == nil {
+		return datetime.DescribePeriod(period)
+	}
+	if months, err := strconv.Atoi(strings.TrimSuffix(text, "mo")); err == nil {
+		return apiutil.Pluralize(months, "month", "months")
+	}
+	if years, err := strconv.Atoi(strings.TrimSuffix(text, "y")); err == nil {
+		return apiutil.Pluralize(years, "year", "years")
+	}
+	return text
+}

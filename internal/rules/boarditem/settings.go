@@ -1,0 +1,92 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package boarditem
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+)
+
+// Settings are the fields of an item that decide who is notified, and when.
+type Settings struct {
+	Notify      []v1alpha1.NotifyTarget
+	Reminders   []v1alpha1.Reminder
+	RepeatEvery string
+	Escalations []v1alpha1.EscalationStep
+}
+
+// ReadSettings returns the settings of an item. They point into the item.
+func ReadSettings(item *v1alpha1.WorkItem) Settings {
+	spec := &item.Spec
+	return Settings{Notify: spec.Notify, Reminders: spec.Reminders, RepeatEvery: spec.RepeatEvery, Escalations: spec.Escalations}
+}
+
+// Offer is a set of settings that a new item can have.
+type Offer struct {
+	Settings Settings
+	// ID is the same on every replica, and for settings that differ only in spelling or order.
+	ID string
+	// Count is the number of items that have the settings.
+	Count int
+}
+
+// ListOffers returns the distinct settings of one namespace's items, with the most common first.
+func ListOffers(items []*v1alpha1.WorkItem) []Offer {
+	byID := map[string]Offer{}
+	hasMissingProvider := map[string]bool{}
+	for _, item := range items {
+		if apiutil.IsDigest(item) {
+			continue
+		}
+		if !deadline.Of(item).IsActive() {
+			continue // A finished item does not report that its provider was deleted.
+		}
+		settings := ReadSettings(item)
+		steps := settings.Describe()
+		if len(steps) == 0 {
+			continue
+		}
+		id := strings.TrimPrefix(apiutil.Hash(strings.Join(steps, "\n")), "sha256:")
+		byID[id] = Offer{Settings: settings, ID: id, Count: byID[id].Count + 1}
+		if meta.IsStatusConditionTrue(item.Status.Conditions, v1alpha1.ConditionProviderMissing) {
+			hasMissingProvider[id] = true // One report is enough, because a new item has no condition yet.
+		}
+	}
+	var offers []Offer
+	for id, offer := range byID {
+		if !hasMissingProvider[id] {
+			offers = append(offers, offer)
+		}
+	}
+	slices.SortFunc(offers, func(a, b Offer) int { return cmp.Or(cmp.Compare(b.Count, a.Count), cmp.Compare(a.ID, b.ID)) })
+	return offers
+}
+
+// FindFirstNotification returns what an item would send first if it were created now. ok is false if it would send nothing.
+func FindFirstNotification(item *v1alpha1.WorkItem, now time.Time) (first lifecycle.Upcoming, ok bool) {
+	item = item.DeepCopy()
+	item.CreationTimestamp = *apiutil.Timestamp(now)
+	item.Generation = 1
+	item.UID = "preview"
+	for _, firing := range lifecycle.Evaluate(item, nil, now).Fired {
+		if len(firing.Notify) > 0 {
+			return lifecycle.Upcoming{Firing: firing, At: now}, true
+		}
+	}
+	for upcoming := range lifecycle.Forecast(item, nil, now) {
+		if len(upcoming.Notify) > 0 {
+			return upcoming, true
+		}
+	}
+	return lifecycle.Upcoming{}, false
+}

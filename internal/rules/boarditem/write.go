@@ -1,0 +1,113 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package boarditem
+
+import (
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/action"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
+)
+
+// Submission is a form whose values have passed validation.
+type Submission struct {
+	Values Values
+	// User is the user's name in Kubernetes.
+	User string
+	// Time is the current time in the board's time zone.
+	Time time.Time
+}
+
+// NewItem returns the item to create, without a name or a namespace.
+func (s Submission) NewItem(settings Settings) *v1alpha1.WorkItem {
+	item := &v1alpha1.WorkItem{}
+	item.Labels = map[string]string{Label: "true"}
+	item.Annotations = map[string]string{AnnotationAddedBy: s.User}
+	item.Spec = v1alpha1.WorkItemSpec{
+		DueTime: s.resolveDueTime(nil), Assignee: s.Values[FieldOwner],
+		Notify: settings.Notify, Reminders: settings.Reminders, RepeatEvery: settings.RepeatEvery, Escalations: settings.Escalations,
+	}
+	s.setDefinition(item)
+	return item.DeepCopy() // The settings belong to another item.
+}
+
+// EditDefinition returns a copy of an item with the fields for which there is no user action, and records the user.
+func (s Submission) EditDefinition(item *v1alpha1.WorkItem) *v1alpha1.WorkItem {
+	item = item.DeepCopy()
+	s.setDefinition(item)
+	metav1.SetMetaDataAnnotation(&item.ObjectMeta, AnnotationEditedBy, s.User)
+	metav1.SetMetaDataAnnotation(&item.ObjectMeta, AnnotationEditTime, s.Time.UTC().Format(time.RFC3339))
+	return item
+}
+
+// ApplyActions returns a copy of an active item with the owner and the date. It reassigns and reschedules the item as the
+// plugin does. A change of spec.dueTime would instead look like a manifest that overrides a renewal.
+func (s Submission) ApplyActions(item *v1alpha1.WorkItem) *v1alpha1.WorkItem {
+	item = item.DeepCopy()
+	isReassigned := s.isChanged(item, FieldOwner)
+	if isReassigned {
+		request := action.Request{Action: action.Assign{Assignee: s.Values[FieldOwner]}, Actor: action.User{Name: s.User}, Time: s.Time}
+		if result := action.Apply(item, request); result.IsChanged() {
+			item.Spec = *result.Spec
+		}
+	}
+	if !s.isChanged(item, FieldDate) {
+		return item
+	}
+	// action.Reschedule rejects a date that has passed, but a correction may have to name one.
+	deadline.Reschedule(item, s.resolveDueTime(item.CurrentDueTime()), s.Time)
+	deadline.Attribute(item, v1alpha1.ActionRescheduled, deadline.Author{By: s.User, Time: s.Time})
+	if isReassigned {
+		item.Spec.LastAction.Assignee = item.Spec.Assignee // The history then attributes both changes to the user.
+	}
+	return item
+}
+
+func (s Submission) isChanged(item *v1alpha1.WorkItem, field string) bool {
+	return s.Values[field] != ReadValues(item, s.Time.Location())[field]
+}
+
+// setDefinition leaves unchanged texts alone, because the form has normalized their white space.
+func (s Submission) setDefinition(item *v1alpha1.WorkItem) {
+	if s.isChanged(item, FieldTitle) {
+		item.Spec.Title = s.Values[FieldTitle]
+	}
+	if s.isChanged(item, FieldDescription) {
+		item.Spec.Description = s.Values[FieldDescription]
+	}
+	item.Spec.Priority = v1alpha1.WorkItemPriority(s.Values[FieldPriority])
+	s.setRenewal(&item.Spec)
+}
+
+func (s Submission) setRenewal(spec *v1alpha1.WorkItemSpec) {
+	every := s.Values[FieldRenewal]
+	if every == "" {
+		spec.Renewal = nil
+		return
+	}
+	if spec.Renewal != nil {
+		spec.Renewal.Every = every
+		return
+	}
+	spec.Renewal = &v1alpha1.Renewal{Every: every}
+	// Without a zone, 1 March in Auckland would be 28 February for a user in UTC, and be renewed to 29 February in a leap year.
+	zone := s.Time.Location().String()
+	if _, isKnown := datetime.LoadZone(zone); isKnown {
+		spec.Renewal.TimeZone = zone
+	}
+}
+
+// resolveDueTime returns the entered day, at the time of day of the former due time if there is one.
+func (s Submission) resolveDueTime(former *metav1.Time) *metav1.Time {
+	due, _ := datetime.ParseFrom(s.Values[FieldDate], s.Time, datetime.DefaultTimeOfDay) // Validate has checked the date.
+	if former != nil {
+		due = datetime.AtTimeOfDay(due, former.In(s.Time.Location()))
+	}
+	return apiutil.Timestamp(due)
+}

@@ -98,6 +98,7 @@ dist: manifests ## Generate dist/install.yaml, dist/crds.yaml and the chart's fi
 	$(KUSTOMIZE) build config/answers/network >$(CHART)/files/answers-network.yaml
 	$(KUSTOMIZE) build config/board/network >$(CHART)/files/board-network.yaml
 	$(KUSTOMIZE) build config/board/rbac >$(CHART)/files/board-rbac.yaml
+	$(KUSTOMIZE) build config/board-editing >$(CHART)/files/board-editing.yaml
 	@for role in answers callers dispatcher election planner sharing users workitem; do \
 	  $(KUSTOMIZE) build config/rbac/$$role >$(CHART)/files/roles/$$role.yaml; \
 	done

@@ -7254,6 +7254,10 @@ metadata:
 spec:
   failurePolicy: Fail
   matchConditions:
+  - expression: request.operation == 'UPDATE' || (request.userInfo.username.matches('^system:serviceaccount:[^:]+:[^:]*workitem-operator-board[^:]*$')
+      && (request.userInfo.username.startsWith('system:serviceaccount:workitem-system:')
+      || authorizer.group('workitem.dev').resource('workitems').check('patch').allowed()))
+    name: is-update-or-board
   - expression: '!authorizer.group(''workitem.dev'').resource(''workitems'').namespace(request.namespace).name(request.name).check(''update'').allowed()'
     name: lacks-update-permission
   matchConstraints:
@@ -7263,31 +7267,39 @@ spec:
       apiVersions:
       - v1alpha1
       operations:
+      - CREATE
       - UPDATE
       resources:
       - workitems
   validations:
-  - expression: variables.spec.all(field, field in variables.answers || (field in
-      variables.oldSpec && variables.spec[field] == variables.oldSpec[field])) &&
-      variables.oldSpec.all(field, field in variables.answers || field in variables.spec)
+  - expression: '!variables.creates || (variables.changesOnlyAllowedFields && variables.isFromBoard
+      && ''workitem.dev/added-by'' in variables.annotations)'
+    message: the board can only create an active WorkItem with the fields of its form,
+      notification settings, the label workitem.dev/board=true and the annotation
+      workitem.dev/added-by
+  - expression: variables.creates || variables.wasFromBoard || !variables.isFromBoard
+    message: making this WorkItem editable on the board requires the workitem-editor
+      role
+  - expression: variables.creates || variables.changesOnlyAllowedFields
     message: you can only change state, completion, acknowledgement, snoozedUntil,
       rescheduled and lastAction on this WorkItem; changing other fields requires
       the workitem-editor role
-  - expression: object.spec.?rescheduled == oldObject.spec.?rescheduled || !has(object.spec.rescheduled)
-      || !['workitem.dev/schedule', 'workitem.dev/source'].exists(label, label in
-      object.metadata.?labels.orValue({}))
+  - expression: variables.creates || object.spec.?rescheduled == oldObject.spec.?rescheduled
+      || !has(object.spec.rescheduled) || !['workitem.dev/schedule', 'workitem.dev/source'].exists(label,
+      label in object.metadata.?labels.orValue({}))
     message: this WorkItem gets its due time from its schedule or source; snooze it
       instead
   - expression: variables.deniedChanges.size() == 0
     message: changing labels or annotations that are not in this policy's exemptKeys
       requires the workitem-editor role
-    messageExpression: '''the update changes '' + variables.deniedChanges.join('',
-      '') + ''. If you did not request that, a mutating admission '' + ''policy or
-      webhook did: ask an administrator to add its keys to exemptKeys in this policy
-      (Helm: policies.exemptKeys). '' + ''Changing other keys, or any that start with
-      workitem.dev/, requires the workitem-editor role'''
-  - expression: object.metadata.?ownerReferences.orValue([]) == oldObject.metadata.?ownerReferences.orValue([])
-      && object.metadata.?finalizers.orValue([]) == oldObject.metadata.?finalizers.orValue([])
+    messageExpression: '(variables.creates ? ''the new item has '' : ''the update
+      changes '') + variables.deniedChanges.join('', '') + ''. If you did not request
+      that, a mutating admission '' + ''policy or webhook did: ask an administrator
+      to add its keys to exemptKeys in this policy (Helm: policies.exemptKeys). ''
+      + ''Changing other keys, or any that start with workitem.dev/, requires the
+      workitem-editor role'''
+  - expression: object.metadata.?ownerReferences.orValue([]) == variables.old.metadata.?ownerReferences.orValue([])
+      && object.metadata.?finalizers.orValue([]) == variables.old.metadata.?finalizers.orValue([])
     message: changing the owner references or finalizers of this WorkItem requires
       the workitem-editor role; if a mutating admission policy or webhook changes
       them, ask an administrator to exclude WorkItems from it
@@ -7300,31 +7312,68 @@ spec:
       && (request.userInfo.username.startsWith('system:serviceaccount:workitem-system:')
       || authorizer.group('workitem.dev').resource('workitems').check('patch').allowed())
     name: board
+  - expression: request.operation == 'CREATE'
+    name: creates
+  - expression: 'variables.creates ? dyn({''metadata'': dyn({}), ''spec'': dyn({''state'':
+      ''Active''})}) : dyn(oldObject)'
+    name: old
+  - expression: '[variables.old.metadata, dyn(object.metadata)].map(m, m.?labels[?''workitem.dev/board''].orValue('''')
+      == ''true'' && ![''workitem.dev/import'', ''workitem.dev/schedule'', ''workitem.dev/source''].exists(key,
+      key in m.labels) && ![''kubectl.kubernetes.io/last-applied-configuration'',
+      ''meta.helm.sh/release-name'', ''argocd.argoproj.io/tracking-id''] .exists(key,
+      key in m.?annotations.orValue({})) && !m.?managedFields.orValue([]).exists(f,
+      f.operation == ''Apply'' && f.?fieldsV1[?''f:spec''][?''f:title''].hasValue()))'
+    name: fromBoard
+  - expression: variables.fromBoard[0]
+    name: wasFromBoard
+  - expression: variables.fromBoard[1]
+    name: isFromBoard
+  - expression: variables.board && variables.wasFromBoard && authorizer.group('workitem.dev').resource('workitems').namespace(request.namespace).check('create').allowed()
+    name: edits
+  - expression: '[''assignee'', ''description'', ''dueTime'', ''priority'', ''renewal'',
+      ''title'']'
+    name: formFields
   - expression: '[''acknowledgement'', ''completion'', ''lastAction'', ''rescheduled'',
       ''snoozedUntil'', ''state''] + (variables.board ? [''assignee''] : [])'
     name: answers
+  - expression: 'variables.creates ? variables.formFields + [''escalations'', ''notify'',
+      ''reminders'', ''repeatEvery''] : variables.answers + (variables.edits ? variables.formFields
+      : [])'
+    name: allowedFields
+  - expression: 'variables.ignoredKeys + (variables.creates ? [''workitem.dev/board'']
+      : [])'
+    name: allowedLabels
+  - expression: 'variables.ignoredKeys + (variables.creates ? [''workitem.dev/added-by'']
+      : []) + (variables.edits ? [''workitem.dev/edited-by'', ''workitem.dev/edit-time'']
+      : [])'
+    name: allowedAnnotations
   - expression: dyn(object.spec)
     name: spec
-  - expression: dyn(oldObject.spec)
+  - expression: variables.old.spec
     name: oldSpec
   - expression: object.metadata.?labels.orValue({})
     name: labels
-  - expression: oldObject.metadata.?labels.orValue({})
+  - expression: variables.old.metadata.?labels.orValue({})
     name: oldLabels
   - expression: variables.labels.filter(key, !(key in variables.oldLabels)) + variables.oldLabels.filter(key,
       variables.labels[?key] != variables.oldLabels[?key])
     name: changedLabels
   - expression: object.metadata.?annotations.orValue({})
     name: annotations
-  - expression: oldObject.metadata.?annotations.orValue({})
+  - expression: variables.old.metadata.?annotations.orValue({})
     name: oldAnnotations
   - expression: variables.annotations.filter(key, !(key in variables.oldAnnotations))
       + variables.oldAnnotations.filter(key, variables.annotations[?key] != variables.oldAnnotations[?key])
     name: changedAnnotations
-  - expression: variables.changedLabels.filter(key, !(key in variables.ignoredKeys)).map(key,
-      'the label ' + key) + variables.changedAnnotations.filter(key, !(key in variables.ignoredKeys)).map(key,
+  - expression: variables.changedLabels.filter(key, !(key in variables.allowedLabels)).map(key,
+      'the label ' + key) + variables.changedAnnotations.filter(key, !(key in variables.allowedAnnotations)).map(key,
       'the annotation ' + key)
     name: deniedChanges
+  - expression: variables.spec.all(field, field in variables.allowedFields || (field
+      in variables.oldSpec && variables.spec[field] == variables.oldSpec[field]))
+      && variables.oldSpec.all(field, field in variables.allowedFields || field in
+      variables.spec)
+    name: changesOnlyAllowedFields
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
@@ -7334,6 +7383,11 @@ metadata:
   name: workitem-operator-completions
 spec:
   failurePolicy: Fail
+  matchConditions:
+  - expression: request.operation == 'UPDATE' || (request.userInfo.username.matches('^system:serviceaccount:[^:]+:[^:]*workitem-operator-board[^:]*$')
+      && (request.userInfo.username.startsWith('system:serviceaccount:workitem-system:')
+      || authorizer.group('workitem.dev').resource('workitems').check('patch').allowed()))
+    name: is-update-or-board
   matchConstraints:
     resourceRules:
     - apiGroups:
@@ -7341,6 +7395,7 @@ spec:
       apiVersions:
       - v1alpha1
       operations:
+      - CREATE
       - UPDATE
       resources:
       - workitems
@@ -7358,6 +7413,11 @@ spec:
       || object.spec.?lastAction.?by.orValue(request.userInfo.username) == request.userInfo.username'
     message: spec.lastAction.by must be your own user name
     messageExpression: '"spec.lastAction.by must be your own user name, " + request.userInfo.username'
+  - expression: '!variables.board || [''workitem.dev/added-by'', ''workitem.dev/edited-by''].all(key,
+      object.metadata.?annotations[?key].orValue('''').startsWith(variables.userPrefix)
+      || object.metadata.?annotations[?key].orValue('''') == (request.operation ==
+      ''UPDATE'' ? oldObject.metadata.?annotations[?key].orValue('''') : ''''))'
+    message: the board can only record user names that start with this policy's userPrefix
   - expression: '!variables.page || ((!variables.completed || variables.completes
       || variables.undoesCompletion) && (!variables.rescheduled || variables.renews
       || variables.undoesCompletion) && (!variables.acknowledged || object.spec.?acknowledgement.?by.orValue('''').startsWith(''link:''))
@@ -7378,13 +7438,13 @@ spec:
     name: board
   - expression: '"oidc:"'
     name: userPrefix
-  - expression: object.spec.?completion != oldObject.spec.?completion
+  - expression: request.operation == 'UPDATE' && object.spec.?completion != oldObject.spec.?completion
     name: completed
-  - expression: object.spec.?acknowledgement != oldObject.spec.?acknowledgement
+  - expression: request.operation == 'UPDATE' && object.spec.?acknowledgement != oldObject.spec.?acknowledgement
     name: acknowledged
-  - expression: object.spec.?lastAction != oldObject.spec.?lastAction
+  - expression: request.operation == 'UPDATE' && object.spec.?lastAction != oldObject.spec.?lastAction
     name: attributed
-  - expression: object.spec.?rescheduled != oldObject.spec.?rescheduled
+  - expression: request.operation == 'UPDATE' && object.spec.?rescheduled != oldObject.spec.?rescheduled
     name: rescheduled
   - expression: 'variables.attributed ? object.spec.?lastAction.?type.orValue('''')
       : '''''

@@ -4,6 +4,9 @@
 # Restricts users who can patch but not update a WorkItem to completing, cancelling, reopening, snoozing,
 # acknowledging, renewing and rescheduling it. RBAC alone cannot restrict individual fields. The board can also
 # reassign, after it has checked that its user is an editor.
+#
+# With the role in config/board-editing, the board can create items with the label workitem.dev/board, and edit those.
+# Its creations are checked here and not in a policy of their own, so that one list of exemptKeys covers them too.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -19,10 +22,17 @@ spec:
       apiVersions:
       - v1alpha1
       operations:
+      - CREATE
       - UPDATE
       resources:
       - workitems
   matchConditions:
+  - name: is-update-or-board
+    expression: >-
+      request.operation == 'UPDATE' ||
+      (request.userInfo.username.matches('^system:serviceaccount:[^:]+:[^:]*workitem-operator-board[^:]*$') &&
+      (request.userInfo.username.startsWith('system:serviceaccount:workitem-system:') ||
+      authorizer.group('workitem.dev').resource('workitems').check('patch').allowed()))
   - name: lacks-update-permission
     expression: >-
       !authorizer.group('workitem.dev').resource('workitems').namespace(request.namespace).name(request.name).check('update').allowed()
@@ -38,18 +48,54 @@ spec:
       request.userInfo.username.matches('^system:serviceaccount:[^:]+:[^:]*workitem-operator-board[^:]*$') &&
       (request.userInfo.username.startsWith('system:serviceaccount:workitem-system:') ||
       authorizer.group('workitem.dev').resource('workitems').check('patch').allowed())
+  - name: creates
+    expression: request.operation == 'CREATE'
+  # A creation is checked as a change to an empty, active item.
+  - name: old
+    expression: >-
+      variables.creates ? dyn({'metadata': dyn({}), 'spec': dyn({'state': 'Active'})}) : dyn(oldObject)
+  # Whether the item belongs to the board before and after the request. The label alone does not decide that, because not
+  # every tool removes it when it takes an item over. boarditem.FindOrigin has the same rule.
+  - name: fromBoard
+    expression: >-
+      [variables.old.metadata, dyn(object.metadata)].map(m,
+      m.?labels[?'workitem.dev/board'].orValue('') == 'true' &&
+      !['workitem.dev/import', 'workitem.dev/schedule', 'workitem.dev/source'].exists(key, key in m.labels) &&
+      !['kubectl.kubernetes.io/last-applied-configuration', 'meta.helm.sh/release-name', 'argocd.argoproj.io/tracking-id']
+      .exists(key, key in m.?annotations.orValue({})) &&
+      !m.?managedFields.orValue([]).exists(f, f.operation == 'Apply' && f.?fieldsV1[?'f:spec'][?'f:title'].hasValue()))
+  - name: wasFromBoard
+    expression: variables.fromBoard[0]
+  - name: isFromBoard
+    expression: variables.fromBoard[1]
+  - name: edits
+    expression: >-
+      variables.board && variables.wasFromBoard &&
+      authorizer.group('workitem.dev').resource('workitems').namespace(request.namespace).check('create').allowed()
+  - name: formFields
+    expression: "['assignee', 'description', 'dueTime', 'priority', 'renewal', 'title']"
   - name: answers
     expression: >-
       ['acknowledgement', 'completion', 'lastAction', 'rescheduled', 'snoozedUntil', 'state'] +
       (variables.board ? ['assignee'] : [])
+  - name: allowedFields
+    expression: >-
+      variables.creates ? variables.formFields + ['escalations', 'notify', 'reminders', 'repeatEvery'] :
+      variables.answers + (variables.edits ? variables.formFields : [])
+  - name: allowedLabels
+    expression: "variables.ignoredKeys + (variables.creates ? ['workitem.dev/board'] : [])"
+  - name: allowedAnnotations
+    expression: >-
+      variables.ignoredKeys + (variables.creates ? ['workitem.dev/added-by'] : []) +
+      (variables.edits ? ['workitem.dev/edited-by', 'workitem.dev/edit-time'] : [])
   - name: spec
     expression: dyn(object.spec)
   - name: oldSpec
-    expression: dyn(oldObject.spec)
+    expression: variables.old.spec
   - name: labels
     expression: object.metadata.?labels.orValue({})
   - name: oldLabels
-    expression: oldObject.metadata.?labels.orValue({})
+    expression: variables.old.metadata.?labels.orValue({})
   - name: changedLabels
     expression: >-
       variables.labels.filter(key, !(key in variables.oldLabels)) +
@@ -57,37 +103,49 @@ spec:
   - name: annotations
     expression: object.metadata.?annotations.orValue({})
   - name: oldAnnotations
-    expression: oldObject.metadata.?annotations.orValue({})
+    expression: variables.old.metadata.?annotations.orValue({})
   - name: changedAnnotations
     expression: >-
       variables.annotations.filter(key, !(key in variables.oldAnnotations)) +
       variables.oldAnnotations.filter(key, variables.annotations[?key] != variables.oldAnnotations[?key])
   - name: deniedChanges
     expression: >-
-      variables.changedLabels.filter(key, !(key in variables.ignoredKeys)).map(key, 'the label ' + key) +
-      variables.changedAnnotations.filter(key, !(key in variables.ignoredKeys)).map(key, 'the annotation ' + key)
+      variables.changedLabels.filter(key, !(key in variables.allowedLabels)).map(key, 'the label ' + key) +
+      variables.changedAnnotations.filter(key, !(key in variables.allowedAnnotations)).map(key, 'the annotation ' + key)
+  - name: changesOnlyAllowedFields
+    expression: >-
+      variables.spec.all(field, field in variables.allowedFields ||
+      (field in variables.oldSpec && variables.spec[field] == variables.oldSpec[field])) &&
+      variables.oldSpec.all(field, field in variables.allowedFields || field in variables.spec)
   validations:
   - expression: >-
-      variables.spec.all(field, field in variables.answers ||
-      (field in variables.oldSpec && variables.spec[field] == variables.oldSpec[field])) &&
-      variables.oldSpec.all(field, field in variables.answers || field in variables.spec)
+      !variables.creates ||
+      (variables.changesOnlyAllowedFields && variables.isFromBoard && 'workitem.dev/added-by' in variables.annotations)
+    message: >-
+      the board can only create an active WorkItem with the fields of its form, notification settings, the label
+      workitem.dev/board=true and the annotation workitem.dev/added-by
+  # Erasing the managed fields would otherwise take an item back from Git.
+  - expression: variables.creates || variables.wasFromBoard || !variables.isFromBoard
+    message: making this WorkItem editable on the board requires the workitem-editor role
+  - expression: variables.creates || variables.changesOnlyAllowedFields
     message: >-
       you can only change state, completion, acknowledgement, snoozedUntil, rescheduled and lastAction on this WorkItem;
       changing other fields requires the workitem-editor role
   - expression: >-
-      object.spec.?rescheduled == oldObject.spec.?rescheduled || !has(object.spec.rescheduled) ||
+      variables.creates || object.spec.?rescheduled == oldObject.spec.?rescheduled || !has(object.spec.rescheduled) ||
       !['workitem.dev/schedule', 'workitem.dev/source'].exists(label, label in object.metadata.?labels.orValue({}))
     message: this WorkItem gets its due time from its schedule or source; snooze it instead
   # The answer page and the board recognize this denial by the word exemptKeys.
   - expression: variables.deniedChanges.size() == 0
     message: changing labels or annotations that are not in this policy's exemptKeys requires the workitem-editor role
     messageExpression: >-
-      'the update changes ' + variables.deniedChanges.join(', ') + '. If you did not request that, a mutating admission ' +
+      (variables.creates ? 'the new item has ' : 'the update changes ') +
+      variables.deniedChanges.join(', ') + '. If you did not request that, a mutating admission ' +
       'policy or webhook did: ask an administrator to add its keys to exemptKeys in this policy (Helm: policies.exemptKeys). ' +
       'Changing other keys, or any that start with workitem.dev/, requires the workitem-editor role'
   - expression: >-
-      object.metadata.?ownerReferences.orValue([]) == oldObject.metadata.?ownerReferences.orValue([]) &&
-      object.metadata.?finalizers.orValue([]) == oldObject.metadata.?finalizers.orValue([])
+      object.metadata.?ownerReferences.orValue([]) == variables.old.metadata.?ownerReferences.orValue([]) &&
+      object.metadata.?finalizers.orValue([]) == variables.old.metadata.?finalizers.orValue([])
     message: >-
       changing the owner references or finalizers of this WorkItem requires the workitem-editor role; if a mutating admission
       policy or webhook changes them, ask an administrator to exclude WorkItems from it
@@ -109,7 +167,8 @@ spec:
 # The answer page sets by to "link:" followed by the provider that sent the link. It can acknowledge, snooze, complete
 # and renew items, and undo what a link did. It is identified like the operator in leases.yaml.
 #
-# The board sets by to the name of its signed-in user. userPrefix must equal its flag --oidc-prefix.
+# The board sets by to the name of its signed-in user, as it does the annotations that record who added or edited an
+# item. Its creations are therefore checked too. userPrefix must equal its flag --oidc-prefix.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -125,9 +184,17 @@ spec:
       apiVersions:
       - v1alpha1
       operations:
+      - CREATE
       - UPDATE
       resources:
       - workitems
+  matchConditions:
+  - name: is-update-or-board
+    expression: >-
+      request.operation == 'UPDATE' ||
+      (request.userInfo.username.matches('^system:serviceaccount:[^:]+:[^:]*workitem-operator-board[^:]*$') &&
+      (request.userInfo.username.startsWith('system:serviceaccount:workitem-system:') ||
+      authorizer.group('workitem.dev').resource('workitems').check('patch').allowed()))
   variables:
   - name: page
     expression: >-
@@ -142,13 +209,13 @@ spec:
   - name: userPrefix
     expression: '"oidc:"'
   - name: completed
-    expression: object.spec.?completion != oldObject.spec.?completion
+    expression: request.operation == 'UPDATE' && object.spec.?completion != oldObject.spec.?completion
   - name: acknowledged
-    expression: object.spec.?acknowledgement != oldObject.spec.?acknowledgement
+    expression: request.operation == 'UPDATE' && object.spec.?acknowledgement != oldObject.spec.?acknowledgement
   - name: attributed
-    expression: object.spec.?lastAction != oldObject.spec.?lastAction
+    expression: request.operation == 'UPDATE' && object.spec.?lastAction != oldObject.spec.?lastAction
   - name: rescheduled
-    expression: object.spec.?rescheduled != oldObject.spec.?rescheduled
+    expression: request.operation == 'UPDATE' && object.spec.?rescheduled != oldObject.spec.?rescheduled
   - name: action
     expression: "variables.attributed ? object.spec.?lastAction.?type.orValue('') : ''"
   - name: oldDueTimes
@@ -198,6 +265,12 @@ spec:
     message: spec.lastAction.by must be your own user name
     messageExpression: >-
       "spec.lastAction.by must be your own user name, " + request.userInfo.username
+  - expression: >-
+      !variables.board || ['workitem.dev/added-by', 'workitem.dev/edited-by'].all(key,
+      object.metadata.?annotations[?key].orValue('').startsWith(variables.userPrefix) ||
+      object.metadata.?annotations[?key].orValue('') ==
+      (request.operation == 'UPDATE' ? oldObject.metadata.?annotations[?key].orValue('') : ''))
+    message: the board can only record user names that start with this policy's userPrefix
   - expression: >-
       !variables.page ||
       ((!variables.completed || variables.completes || variables.undoesCompletion) &&

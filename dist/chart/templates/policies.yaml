@@ -18,6 +18,7 @@
 {{- $board = list (printf "system:serviceaccount:%s:%s-board" .Release.Namespace (include "workitem.fullname" .)) }}
 {{- end }}
 {{- $_ := print "request.userInfo.username in " (toJson $board) | set $expressions "board" }}
+{{- $_ := print "request.operation == 'UPDATE' || " $expressions.board | set $expressions "is-update-or-board" }}
 {{- $_ := include "workitem.userPrefix" . | toJson | set $expressions "userPrefix" }}
 {{- $_ := (.Values.policies | default dict).exemptKeys | default list | toJson | set $expressions "exemptKeys" }}
 {{- $watched := include "workitem.watchNamespaces" . | fromJsonArray }}

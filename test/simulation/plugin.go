@@ -13,6 +13,7 @@ import (
 
 	"github.com/spf13/cobra"
 	authenticationv1 "k8s.io/api/authentication/v1"
+	authorizationv1 "k8s.io/api/authorization/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -114,6 +115,9 @@ func (*session) Watch(context.Context, client.ObjectList, ...client.ListOption) 
 
 // Create implements client.Client for the review with which the plugin looks up the user's name.
 func (s *session) Create(_ context.Context, obj client.Object, _ ...client.CreateOption) error {
+	if _, ok := obj.(*authorizationv1.SelfSubjectAccessReview); ok {
+		return nil // The board lacks the role for editing.
+	}
 	review, ok := obj.(*authenticationv1.SelfSubjectReview)
 	if !ok {
 		return s.store.create(obj)

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/boarditem"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 )
 
@@ -23,6 +24,7 @@ func (im *Import) merge(item *v1alpha1.WorkItem, entry *Entry) (kept []string) {
 		// The item is new or is being adopted, so start with an empty record. The item can still have an old record if a user
 		// removed the import label.
 		base = record{Cells: map[string]string{}, Flags: map[string]string{}}
+		delete(item.Labels, boarditem.Label) // From now on, the item is edited in the file.
 	}
 	if base.isCancelledAsMissing(item) {
 		item.Spec.State = v1alpha1.StateActive // --cancel-missing cancelled the item, and its row is back in the file.

@@ -26,7 +26,7 @@ import (
 const (
 	itemsResource     = "workitems"
 	schedulesResource = "workitemschedules"
-	// accessTTL is how long a user can still read after losing a role. Permissions to write are never cached.
+	// accessTTL is how long a user can still read, and see buttons, after losing a role. Each write is checked without the cache.
 	accessTTL = 30 * time.Second
 	// maxConcurrentReviews limits the access reviews that one request runs at the same time.
 	maxConcurrentReviews = 16
@@ -35,15 +35,15 @@ const (
 // authorizer checks the permissions of users with SubjectAccessReviews.
 type authorizer struct {
 	reviewer *auth.Reviewer
-	// cache maps a listKey to whether listing is allowed. It also has a noAccessKey for each user who was logged.
+	// cache maps a decisionKey to whether the request is allowed. It also holds editingKey and each noAccessKey.
 	cache *cache.Expiring
 }
 
-// listKey identifies a cached decision on whether a user may list a resource in a namespace.
-type listKey struct {
+// decisionKey identifies a cached decision on whether a user may apply a verb to a resource in a namespace.
+type decisionKey struct {
 	// user is a hash of the name and the groups.
-	user                [sha256.Size]byte
-	resource, namespace string
+	user                      [sha256.Size]byte
+	verb, resource, namespace string
 }
 
 // isAllowed asks the API server whether a user may apply a verb, such as patch, to the object that key names. A key without a
@@ -62,13 +62,13 @@ func (a *authorizer) isAllowed(
 	return err == nil, err
 }
 
-// canList reports whether a user may list key.resource in key.namespace. It caches the decision, even a denial, for accessTTL.
+// isAllowedCached is isAllowed for all objects in key.namespace. It caches the decision, even a denial, for accessTTL.
 // key.user must be the hash of the same user.
-func (a *authorizer) canList(ctx context.Context, user *signin.User, key listKey) (bool, error) {
+func (a *authorizer) isAllowedCached(ctx context.Context, user *signin.User, key decisionKey) (bool, error) {
 	if cached, ok := a.cache.Get(key); ok {
 		return cached == true, nil
 	}
-	isAllowed, err := a.isAllowed(ctx, user, "list", key.resource, client.ObjectKey{Namespace: key.namespace})
+	isAllowed, err := a.isAllowed(ctx, user, key.verb, key.resource, client.ObjectKey{Namespace: key.namespace})
 	if err != nil {
 		return false, err
 	}
@@ -76,18 +76,25 @@ func (a *authorizer) canList(ctx context.Context, user *signin.User, key listKey
 	return isAllowed, nil
 }
 
-// filterNamespaces returns the subset of namespaces in which a user may list a resource. It checks the cluster-wide permission
-// first, because that can save one access review for each namespace.
+// filterNamespaces returns the subset of namespaces in which a user may list a resource.
 func (a *authorizer) filterNamespaces(
 	ctx context.Context, user *signin.User, resource string, namespaces map[string]bool,
 ) (map[string]bool, error) {
+	return a.filterByVerb(ctx, user, "list", resource, namespaces)
+}
+
+// filterByVerb returns the subset of namespaces in which a user may apply a verb to a resource. It checks the cluster-wide
+// permission first, because that can save one access review for each namespace.
+func (a *authorizer) filterByVerb(
+	ctx context.Context, user *signin.User, verb, resource string, namespaces map[string]bool,
+) (map[string]bool, error) {
 	// Permissions depend on the groups as well as the name, so the cache key covers both.
 	userHash := sha256.Sum256(fmt.Appendf(nil, "%q%q", user.Name, user.Groups))
-	canListAll, err := a.canList(ctx, user, listKey{user: userHash, resource: resource, namespace: metav1.NamespaceAll})
+	isAllowedEverywhere, err := a.isAllowedCached(ctx, user, decisionKey{user: userHash, verb: verb, resource: resource, namespace: metav1.NamespaceAll})
 	if err != nil {
 		return nil, err
 	}
-	if canListAll {
+	if isAllowedEverywhere {
 		return namespaces, nil
 	}
 
@@ -97,7 +104,7 @@ func (a *authorizer) filterNamespaces(
 	group.SetLimit(maxConcurrentReviews)
 	for namespace := range namespaces {
 		group.Go(func() error {
-			isAllowed, err := a.canList(ctx, user, listKey{user: userHash, resource: resource, namespace: namespace})
+			isAllowed, err := a.isAllowedCached(ctx, user, decisionKey{user: userHash, verb: verb, resource: resource, namespace: namespace})
 			if isAllowed {
 				mu.Lock()
 				defer mu.Unlock()

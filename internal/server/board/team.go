@@ -109,6 +109,14 @@ func (t *teamBoard) routeUser(w http.ResponseWriter, req *http.Request, user *si
 		}, nil
 	}
 	path := strings.TrimPrefix(req.URL.Path, "/")
+	if path == newPath {
+		status, page := t.serveNewItem(w, req, user)
+		return status, page, nil
+	}
+	if key, ok := parseEditPath(path); ok {
+		status, page := t.serveItemEdit(w, req, user, key)
+		return status, page, nil
+	}
 	if key, ok := parseItemPath(path); ok {
 		return t.serveUserItem(w, req, user, key)
 	}

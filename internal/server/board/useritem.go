@@ -38,6 +38,9 @@ func (t *teamBoard) serveUserItem(
 	permitted.Decorate = func(item *v1alpha1.WorkItem, page *ui.Item) {
 		page.Frame = t.buildUserFrame(user)
 		page.ListURL = findListURL(req)
+		if permitted.CanEdit {
+			page.EditURL = t.findEditURL(req, item)
+		}
 		t.decorateItem(item, page)
 	}
 
@@ -123,6 +126,7 @@ func (t *teamBoard) decorateItem(item *v1alpha1.WorkItem, page *ui.Item) {
 	now := t.Clock.Now()
 	page.Records = new(t.buildHistory(item))
 	page.Details = append(page.Details, ui.Fact{Name: "History", Value: report.Notice})
+	page.Origin = t.describeOrigin(item)
 	page.Problems = listProblems(item, now)
 	page.Warnings = append(page.Warnings, listWarnings(item, now)...)
 	if page.Acknowledgement != nil {

@@ -40,6 +40,9 @@ func (t *teamBoard) serveUserOverview(w http.ResponseWriter, req *http.Request, 
 	status, page := t.serveOverview(ctx, inv, v, parseErr)
 	page.Frame = t.buildUserFrame(user)
 	viewer.personalize(&page, v)
+	if t.canAdd(ctx, user, viewer.itemNamespaces) {
+		page.NewURL = "/" + newPath + v.encodeReturnQuery()
+	}
 	err = t.warnAboutMissingGroups(ctx, &page, user, viewer.itemNamespaces)
 	return status, page, err
 }

@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	rbacv1 "k8s.io/api/rbac/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -26,7 +27,9 @@ func markAsAdded(item *v1alpha1.WorkItem) {
 	item.Annotations = map[string]string{boarditem.AnnotationAddedBy: "oidc:eve"}
 }
 
-func (s *site) asBoard() client.Client { return s.As("system:serviceaccount:" + system + ":" + account) }
+func (s *site) asBoard() client.Client {
+	return s.As("system:serviceaccount:" + system + ":" + account)
+}
 
 func (s *site) runKubectl(stdin string, args ...string) string {
 	s.T.Helper()
@@ -37,11 +40,12 @@ func (s *site) runKubectl(stdin string, args ...string) string {
 	return out
 }
 
-// setEditing installs or removes the role for editing. The role is cluster-wide, so it outlasts the test.
+// setEditing installs or removes the role for editing.
 func (s *site) setEditing(isEnabled bool) {
 	s.T.Helper()
 	if isEnabled {
 		s.runKubectl("", "apply", "-k", root+"/config/board-editing")
+		s.T.Cleanup(s.unbindEditingRole)
 	} else {
 		s.runKubectl("", "delete", "--ignore-not-found", "-k", root+"/config/board-editing")
 	}
@@ -53,6 +57,16 @@ func (s *site) setEditing(isEnabled bool) {
 		}
 		return nil
 	})
+}
+
+// unbindEditingRole keeps the cluster-wide role from affecting later tests.
+func (s *site) unbindEditingRole() {
+	ctx, stop := framework.CleanupContext()
+	defer stop()
+	binding := &rbacv1.ClusterRoleBinding{ObjectMeta: metav1.ObjectMeta{Name: account + "-editing"}}
+	if err := s.Client.Delete(ctx, binding); client.IgnoreNotFound(err) != nil {
+		s.T.Error(err)
+	}
 }
 
 func (s *site) tryPatch(c client.Client, name, patch string) error {

@@ -1,0 +1,208 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package board
+
+import (
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"fmt"
+	"maps"
+	"net/http"
+	"net/url"
+	"regexp"
+	"slices"
+	"strings"
+
+	"golang.org/x/text/unicode/norm"
+	"k8s.io/klog/v2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/kube"
+	"github.com/workitem-operator/workitem-operator/internal/rules/boarditem"
+	"github.com/workitem-operator/workitem-operator/internal/server/signin"
+	"github.com/workitem-operator/workitem-operator/internal/server/ui"
+)
+
+const (
+	newPath = "new"
+
+	fieldTeam          = "namespace"
+	fieldNotifications = "notifications"
+	// fieldStep is the button that the user has selected on the preview.
+	fieldStep = "step"
+	stepAdd   = "add"
+	stepBack  = "back"
+
+	noSettingsMessage = "A new deadline copies its notifications from one of the team's open deadlines, and there is none to copy from. " +
+		"Ask your administrator to set up the first one."
+)
+
+// addition is a request to add an item. That takes two pages, the fields and the preview, because the choice of notifications
+// depends on the team and the date. Each page carries the other's values, so the server stores nothing in between.
+type addition struct {
+	itemForm
+
+	team, offerID string
+	// teams are the namespaces with items in which the user may add one, sorted.
+	teams []string
+}
+
+// serveNewItem returns a page of the form for a new item. After saving, it redirects and returns no page.
+func (t *teamBoard) serveNewItem(w http.ResponseWriter, req *http.Request, user *signin.User) (int, ui.Page) {
+	ctx, cancel := context.WithTimeout(req.Context(), formTimeout)
+	defer cancel()
+	a := &addition{itemForm: t.readItemForm(w, req, user)}
+	a.team = req.FormValue(fieldTeam)
+	a.offerID = req.PostFormValue(fieldNotifications)
+	if !a.isSubmitted() {
+		if err := a.open(ctx); err != nil {
+			return a.showNotice(err)
+		}
+		return a.showFields(nil)
+	}
+
+	if err := a.check(ctx); err != nil {
+		return a.showFields(err)
+	}
+	switch req.PostFormValue(fieldStep) {
+	case stepBack:
+		return a.showFields(nil)
+	case stepAdd:
+		key, err := a.create(ctx)
+		if err != nil {
+			return a.showPreview(err)
+		}
+		t.redirectToItem(w, req, key, ui.ActionResult{Message: ui.Sentence{Before: "Deadline added."}, IsSuccess: true})
+		return 0, nil
+	}
+	return a.showPreview(nil)
+}
+
+// open prepares the empty form, or returns why the user gets none.
+func (a *addition) open(ctx context.Context) error {
+	if err := a.loadTeams(ctx); err != nil {
+		return err
+	}
+	candidates := a.teams
+	if a.team != "" {
+		if err := a.board.requireEditor(ctx, a.user, "create", client.ObjectKey{Namespace: a.team}); err != nil {
+			return err
+		}
+		candidates = []string{a.team}
+	}
+	if len(candidates) == 0 {
+		// The board cannot list namespaces, so it does not know whether the user is the editor of an empty one.
+		return &formError{
+			http.StatusForbidden,
+			"Only editors can add a deadline, and only to a team that already has one. Ask your administrator for the role, " +
+				"or to set up your team's first deadline.",
+		}
+	}
+	if !slices.ContainsFunc(candidates, a.hasOffers) {
+		return &formError{http.StatusOK, noSettingsMessage}
+	}
+	list, _ := url.ParseQuery(a.req.URL.Query().Get(paramList)) // An invalid query preselects nothing.
+	if listed := list.Get(fieldTeam); slices.Contains(candidates, listed) {
+		a.team = listed
+	}
+	if len(candidates) == 1 {
+		a.team = candidates[0]
+	}
+	return nil
+}
+
+func (a *addition) loadTeams(ctx context.Context) error {
+	if err := a.board.requireEditing(ctx); err != nil {
+		return err
+	}
+	withItems := map[string]bool{}
+	for _, entry := range a.board.loadInventory().entries {
+		withItems[entry.Item.Namespace] = true
+	}
+	readable, err := a.board.access.filterNamespaces(ctx, a.user, itemsResource, withItems)
+	if err != nil {
+		return err
+	}
+	writable, err := a.board.access.filterByVerb(ctx, a.user, "create", itemsResource, readable)
+	a.teams = slices.Sorted(maps.Keys(writable))
+	return err
+}
+
+// check verifies the user's permission and the fields.
+func (a *addition) check(ctx context.Context) error {
+	if err := a.loadTeams(ctx); err != nil {
+		return err
+	}
+	a.problems = boarditem.Validate(a.Values)
+	if a.team == "" {
+		a.problems[fieldTeam] = "Choose a team."
+		return errInvalidFields
+	}
+	if err := a.board.requireEditor(ctx, a.user, "create", client.ObjectKey{Namespace: a.team}); err != nil {
+		return err
+	}
+	if !a.hasValidToken {
+		return errExpiredForm
+	}
+	if !a.hasOffers(a.team) {
+		a.problems[fieldTeam] = noSettingsMessage
+	}
+	if len(a.problems) > 0 {
+		return errInvalidFields
+	}
+	return nil
+}
+
+func (a *addition) hasOffers(team string) bool { return len(a.listOffers(team)) > 0 }
+
+func (a *addition) listOffers(team string) []boarditem.Offer {
+	var items []*v1alpha1.WorkItem
+	for _, entry := range a.board.loadInventory().entries {
+		if entry.Item.Namespace == team && !isScheduled(entry) {
+			items = append(items, entry.Item)
+		}
+	}
+	return boarditem.ListOffers(items)
+}
+
+func (a *addition) isChosen(offer boarditem.Offer) bool { return offer.ID == a.offerID }
+
+func (a *addition) create(ctx context.Context) (client.ObjectKey, error) {
+	offers := a.listOffers(a.team)
+	chosen := slices.IndexFunc(offers, a.isChosen)
+	if chosen < 0 {
+		return client.ObjectKey{}, &formError{http.StatusConflict, "Not saved yet. Those notifications are no longer available, so choose again."}
+	}
+	item := a.NewItem(offers[chosen].Settings)
+	item.Namespace = a.team
+	item.Name = a.deriveName()
+	key := client.ObjectKeyFromObject(item)
+	if err := a.board.Client.Create(ctx, item, client.FieldOwner(definitionManager), kube.Strict); err != nil {
+		return key, client.IgnoreAlreadyExists(err)
+	}
+	a.board.log.Info("Added WorkItem", "workItem", klog.KObj(item), "by", a.User)
+	return key, nil
+}
+
+var (
+	accentPattern  = regexp.MustCompile(`\p{Mn}`)
+	nonWordPattern = regexp.MustCompile(`[^a-z0-9]+`)
+)
+
+// deriveName returns a name such as office-lease-3fa85f6457. A repeated submission gets the same name on every replica, and so
+// creates nothing. The hash also covers the values, because a user may go back in the browser to enter the next deadline.
+func (a *addition) deriveName() string {
+	const (
+		maxSlugLength = 40
+		hashBytes     = 5
+	)
+	slug := strings.ToLower(norm.NFD.String(a.Values[boarditem.FieldTitle]))
+	slug = accentPattern.ReplaceAllString(slug, "")
+	slug = nonWordPattern.ReplaceAllString(slug, "-")
+	slug = strings.Trim(slug[:min(len(slug), maxSlugLength)], "-")
+	hash := sha256.Sum256(fmt.Appendf(nil, "%q%q%q", a.token, a.Values, a.offerID)) // fmt sorts the keys of a map.
+	return fmt.Sprintf("%s-%x", cmp.Or(slug, "deadline"), hash[:hashBytes])
+}

@@ -1,0 +1,102 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package board
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/boarditem"
+	"github.com/workitem-operator/workitem-operator/internal/server/ui"
+)
+
+func (a *addition) showNotice(err error) (int, ui.Page) {
+	status, message := a.explain(err)
+	return status, ui.Notice{Title: "Cannot add a deadline", Message: ui.Sentence{Before: message}, IsNeutral: true, BoardURL: findListURL(a.req)}
+}
+
+// showFields returns the first page. err may be nil.
+func (a *addition) showFields(err error) (int, ui.Page) {
+	status, message := a.explain(err)
+	page := a.buildFields()
+	page.Heading = "New deadline"
+	page.Button = "Continue"
+	page.BackURL = findListURL(a.req)
+	page.Failure = message
+	page.Hidden[fieldNotifications] = a.offerID
+
+	// The chosen team stays selected even if the user's teams could not be loaded.
+	if !slices.Contains(a.teams, a.team) {
+		page.Teams = []ui.Choice{{Label: cmp.Or(a.team, "Choose a team"), Value: a.team, IsSelected: true}}
+	}
+	owners := []string{a.board.describeUser(a.User)}
+	for _, team := range a.teams {
+		page.Teams = append(page.Teams, ui.Choice{Label: team, Value: team, IsSelected: team == a.team})
+		owners = append(owners, a.board.listOwners(team)...)
+	}
+	slices.Sort(owners)
+	page.Owners = slices.Compact(owners)
+	return status, page
+}
+
+// showPreview returns the second page. err may be nil.
+func (a *addition) showPreview(err error) (int, ui.Page) {
+	status, message := a.explain(err)
+	item := a.NewItem(boarditem.Settings{})
+	page := ui.DeadlinePreview{
+		Frame:   a.board.buildUserFrame(a.user),
+		Failure: message,
+		Warning: strings.TrimSpace(describeDoubtfulDate(item, a.Time) + " " + a.describeUnknownOwner()),
+		Title:   item.Spec.Title,
+		Due:     item.Spec.DueTime.In(a.Time.Location()),
+		Facts: []ui.Fact{
+			{Name: "Owner", Value: item.Spec.Assignee},
+			{Name: "Team", Value: a.team},
+			{Name: "Renews", Value: describeRenewalChoice(a.Values[boarditem.FieldRenewal])},
+			{Name: "Priority", Value: string(item.Spec.Priority)},
+		},
+		Hidden: maps.Clone(a.Values),
+	}
+	page.Hidden[fieldToken] = a.token
+	page.Hidden[fieldTeam] = a.team
+
+	offers := a.listOffers(a.team)
+	selected := max(slices.IndexFunc(offers, a.isChosen), 0) // The default is the most common one.
+	for i, offer := range offers {
+		page.Options = append(page.Options, ui.NotificationOption{
+			ID:         offer.ID,
+			Usage:      "Used by " + apiutil.Pluralize(offer.Count, "deadline", "deadlines") + " of this team.",
+			Steps:      offer.Settings.Describe(),
+			First:      describeFirstNotification(a.NewItem(offer.Settings), a.Time),
+			IsSelected: i == selected,
+		})
+	}
+	return status, page
+}
+
+// describeUnknownOwner warns of a possible typo, or returns "". The board cannot check an owner against a provider's recipients.
+func (a *addition) describeUnknownOwner() string {
+	isOwner := func(name string) bool { return apiutil.IsSameAssignee(name, a.Values[boarditem.FieldOwner]) }
+	if isOwner(a.board.describeUser(a.User)) || slices.ContainsFunc(a.board.listOwners(a.team), isOwner) {
+		return ""
+	}
+	return "This owner has no other deadline in the team. Check the spelling, or notifications may not reach them."
+}
+
+func describeFirstNotification(item *v1alpha1.WorkItem, now time.Time) ui.Sentence {
+	first, ok := boarditem.FindFirstNotification(item, now)
+	if !ok {
+		return ui.Sentence{Before: "No notification would be sent for this date."}
+	}
+	via := ", via " + boarditem.DescribeTargets(first.Notify) + "."
+	if !first.At.After(now) {
+		return ui.Sentence{Before: "First notification: as soon as you add the deadline" + via}
+	}
+	return ui.Sentence{Before: "First notification:", At: first.At.In(now.Location()), After: via}
+}

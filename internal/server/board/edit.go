@@ -1,0 +1,228 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package board
+
+import (
+	"context"
+	"maps"
+	"net/http"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/api/equality"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/klog/v2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/kube"
+	"github.com/workitem-operator/workitem-operator/internal/rules/boarditem"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
+	"github.com/workitem-operator/workitem-operator/internal/server/answers"
+	"github.com/workitem-operator/workitem-operator/internal/server/signin"
+	"github.com/workitem-operator/workitem-operator/internal/server/ui"
+)
+
+const (
+	editSuffix = "/edit"
+	// shownPrefix starts the names of the hidden fields with the values from which the user started.
+	shownPrefix = "shown-"
+	// fieldWarnedDate has a date about which the form has warned. Submitting it again confirms it.
+	fieldWarnedDate = "warned-date"
+)
+
+// itemEdit is a request to edit an item. It detects concurrent edits by value, because the resourceVersion also changes with
+// every notification.
+type itemEdit struct {
+	itemForm
+
+	key        client.ObjectKey
+	shown      boarditem.Values
+	warnedDate string
+	// item is the item as last read. It is nil until the user's permission is confirmed.
+	item *v1alpha1.WorkItem
+}
+
+// parseEditPath returns the item that a path of the form items/NAMESPACE/NAME/edit names.
+func parseEditPath(path string) (key client.ObjectKey, ok bool) {
+	itemPath, ok := strings.CutSuffix(path, editSuffix)
+	if !ok {
+		return client.ObjectKey{}, false
+	}
+	return parseItemPath(itemPath)
+}
+
+// serveItemEdit returns the form of an existing item. After saving, it redirects and returns no page.
+func (t *teamBoard) serveItemEdit(w http.ResponseWriter, req *http.Request, user *signin.User, key client.ObjectKey) (int, ui.Page) {
+	ctx, cancel := context.WithTimeout(req.Context(), formTimeout)
+	defer cancel()
+	e := &itemEdit{itemForm: t.readItemForm(w, req, user), key: key}
+	if !e.isSubmitted() {
+		if err := e.load(ctx); err != nil {
+			return e.showNotice(err)
+		}
+		e.Values = boarditem.ReadValues(e.item, e.Time.Location())
+		e.shown = e.Values
+		return e.showFields(nil)
+	}
+
+	e.shown = boarditem.NewValues(func(field string) string { return req.PostFormValue(shownPrefix + field) })
+	e.warnedDate = req.PostFormValue(fieldWarnedDate)
+	err := e.save(ctx)
+	for apierrors.IsConflict(err) {
+		err = e.save(ctx) // This reads the item and decides again, until ctx ends.
+	}
+	if err != nil {
+		return e.showFields(err)
+	}
+	t.redirectToItem(w, req, key, ui.ActionResult{Message: ui.Sentence{Before: "Changes saved."}, IsSuccess: true})
+	return 0, nil
+}
+
+// load reads the item, and returns an error unless the user can edit it.
+func (e *itemEdit) load(ctx context.Context) error {
+	if err := e.board.requireEditing(ctx); err != nil {
+		return err
+	}
+	if err := e.board.requireEditor(ctx, e.user, "update", e.key); err != nil {
+		return err
+	}
+	item := &v1alpha1.WorkItem{}
+	err := e.board.Client.Get(ctx, e.key, item)
+	if apierrors.IsNotFound(err) {
+		return &formError{http.StatusNotFound, "This deadline does not exist. It may have been deleted."}
+	}
+	if err != nil {
+		return err
+	}
+	e.item = item
+	return e.board.requireEditable(item)
+}
+
+func (t *teamBoard) requireEditable(item *v1alpha1.WorkItem) error {
+	if boarditem.FindOrigin(item) != boarditem.FromBoard {
+		return &formError{http.StatusForbidden, t.describeOrigin(item)}
+	}
+	if !deadline.Of(item).IsActive() {
+		return &formError{http.StatusConflict, "This deadline is completed or cancelled. Reopen it to edit it."}
+	}
+	return nil
+}
+
+func (e *itemEdit) save(ctx context.Context) error {
+	if err := e.load(ctx); err != nil {
+		return err
+	}
+	if !e.hasValidToken {
+		return errExpiredForm
+	}
+	if err := e.rebase(); err != nil {
+		return err
+	}
+	if maps.Equal(e.Values, e.shown) {
+		return nil // The user has changed nothing, or has submitted the form twice.
+	}
+	if err := e.check(); err != nil {
+		return err
+	}
+
+	// A move to Git takes over the definitions and must leave the user actions, so they need different field managers. If only
+	// the first patch succeeds, the user gets the form back, and submitting it again writes the rest. The definition comes first,
+	// so that a new owner's notification has the new title.
+	if err := e.patch(ctx, e.EditDefinition(e.item), definitionManager); err != nil {
+		return err
+	}
+	if err := e.patch(ctx, e.ApplyActions(e.item), answers.FieldManager); err != nil {
+		return err
+	}
+	e.board.log.Info("Edited WorkItem", "workItem", klog.KObj(e.item), "by", e.User)
+	return nil
+}
+
+// rebase applies the user's changes to the item's current values, which become the form's starting point. A conflict is thus
+// reported once, and the user can then overwrite the other value.
+func (e *itemEdit) rebase() error {
+	current := boarditem.ReadValues(e.item, e.Time.Location())
+	merged, conflicts := boarditem.Merge(e.shown, e.Values, current)
+	e.Values = merged
+	e.shown = current
+	if len(conflicts) == 0 {
+		return nil
+	}
+	e.problems = boarditem.Problems{}
+	for _, field := range conflicts {
+		value := current[field]
+		if field == boarditem.FieldRenewal {
+			value = describeRenewalChoice(value)
+		}
+		e.problems[field] = "Changed in the meantime to “" + value + "”."
+	}
+	return &formError{http.StatusConflict, "Not saved yet. The marked fields have changed since you opened this form. Save again to overwrite them."}
+}
+
+func (e *itemEdit) check() error {
+	e.problems = boarditem.ValidateEdit(e.item, e.Values, e.Time.Location())
+	if len(e.problems) > 0 {
+		return errInvalidFields
+	}
+	date := e.Values[boarditem.FieldDate]
+	if date == e.shown[boarditem.FieldDate] || date == e.warnedDate {
+		return nil
+	}
+	warning := describeDoubtfulDate(e.ApplyActions(e.item), e.Time)
+	if warning == "" {
+		return nil
+	}
+	e.warnedDate = date
+	e.problems[boarditem.FieldDate] = warning
+	return &formError{http.StatusOK, "Not saved yet. If the due date is right, save again."}
+}
+
+// patch writes the difference from e.item, and fails with a conflict if that is outdated.
+func (e *itemEdit) patch(ctx context.Context, updated *v1alpha1.WorkItem, manager string) error {
+	if equality.Semantic.DeepEqual(e.item, updated) {
+		return nil
+	}
+	patch := client.MergeFromWithOptions(e.item, client.MergeFromWithOptimisticLock{})
+	if err := e.board.Client.Patch(ctx, updated, patch, client.FieldOwner(manager), kube.Strict); err != nil {
+		return err
+	}
+	e.item = updated
+	e.shown = boarditem.ReadValues(updated, e.Time.Location())
+	return nil
+}
+
+func (e *itemEdit) showNotice(err error) (int, ui.Page) {
+	status, message := e.explain(err)
+	notice := ui.Notice{Title: "Cannot edit this deadline", Message: ui.Sentence{Before: message}, IsNeutral: true, BoardURL: findListURL(e.req)}
+	if e.item != nil {
+		notice.Link = &ui.Link{Title: "Back to the deadline", URL: keepList(e.req, formatItemPath(e.key))}
+	}
+	return status, notice
+}
+
+// showFields returns the form. err may be nil.
+func (e *itemEdit) showFields(err error) (int, ui.Page) {
+	status, message := e.explain(err)
+	page := e.buildFields()
+	page.Heading = "Edit deadline"
+	page.Button = "Save"
+	page.BackURL = keepList(e.req, formatItemPath(e.key))
+	page.Failure = message
+	page.Hidden[fieldWarnedDate] = e.warnedDate
+	for field, value := range e.shown {
+		page.Hidden[shownPrefix+field] = value
+	}
+	if e.item == nil {
+		return status, page
+	}
+	page.Owners = e.board.listOwners(e.key.Namespace)
+	page.Notifications = boarditem.ReadSettings(e.item).Describe()
+	if e.item.Spec.Renewal != nil {
+		page.DateHint = "A new date also moves later renewals. "
+	}
+	if deadline.Of(e.item).IsSnoozedAt(e.Time) {
+		page.DateHint += "Changing the date ends the snooze."
+	}
+	return status, page
+}

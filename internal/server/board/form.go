@@ -1,0 +1,121 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package board
+
+import (
+	"crypto/hmac"
+	"crypto/rand"
+	"crypto/sha256"
+	"encoding/base64"
+	"fmt"
+	"net/http"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/action"
+	"github.com/workitem-operator/workitem-operator/internal/rules/boarditem"
+	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
+	"github.com/workitem-operator/workitem-operator/internal/server/signin"
+	"github.com/workitem-operator/workitem-operator/internal/server/ui"
+	"github.com/workitem-operator/workitem-operator/internal/view/report"
+)
+
+const (
+	// definitionManager is the field manager of the plugin's definitions. With it, an item moves to Git as the plugin's items
+	// do: the sync removes the board's label, and any other definition that the manifest lacks.
+	definitionManager = "kubectl-workitem"
+	// formTimeout limits the requests to the API server that one form causes.
+	formTimeout = 10 * time.Second
+	// maxFormBytes is far above a valid form's size, so that a user gets a long text back to shorten it.
+	maxFormBytes = 1 << 20
+	fieldToken   = "token"
+)
+
+// itemForm is what a request to add an item and one to edit it have in common.
+type itemForm struct {
+	boarditem.Submission
+
+	board    *teamBoard
+	req      *http.Request
+	user     *signin.User
+	problems boarditem.Problems
+	// token is unique to one opening of the form, and valid for only one user. hasValidToken is false if it is a new one.
+	token         string
+	hasValidToken bool
+}
+
+// readItemForm reads a submitted form. For a GET request, or a body that is too large, all fields are empty.
+func (t *teamBoard) readItemForm(w http.ResponseWriter, req *http.Request, user *signin.User) itemForm {
+	req.Body = http.MaxBytesReader(w, req.Body, maxFormBytes)
+	now := t.Clock.Now()
+	if zone, ok := datetime.LoadZone(report.FindZoneName(now)); ok {
+		now = now.In(zone) // An item stores the name of the zone, which must not be "Local".
+	}
+	f := itemForm{board: t, req: req, user: user, token: req.PostFormValue(fieldToken)}
+	f.Submission = boarditem.Submission{Values: boarditem.NewValues(req.PostFormValue), User: user.Name, Time: now}
+
+	nonce, _, _ := strings.Cut(f.token, ".")
+	f.hasValidToken = hmac.Equal([]byte(f.token), []byte(f.signToken(nonce)))
+	if !f.hasValidToken {
+		f.token = f.signToken(rand.Text())
+	}
+	return f
+}
+
+func (f *itemForm) signToken(nonce string) string {
+	mac := hmac.New(sha256.New, f.board.key)
+	fmt.Fprintf(mac, "form:%q%q", f.User, nonce)
+	return nonce + "." + base64.RawURLEncoding.EncodeToString(mac.Sum(nil))
+}
+
+func (f *itemForm) isSubmitted() bool { return f.req.Method == http.MethodPost }
+
+func (f *itemForm) buildFields() ui.DeadlineForm {
+	page := ui.DeadlineForm{
+		Frame: f.board.buildUserFrame(f.user), Values: f.Values, Problems: f.problems, Hidden: map[string]string{fieldToken: f.token},
+	}
+	for _, priority := range boarditem.Priorities {
+		name := string(priority)
+		page.Priorities = append(page.Priorities, ui.Choice{Label: name, Value: name, IsSelected: name == f.Values[boarditem.FieldPriority]})
+	}
+	intervals := []string{"", "1w", "2w", "1mo", "2mo", "90d", "3mo", "6mo", "1y", "18mo", "2y", "3y", "4y", "5y", "10y"}
+	chosen := f.Values[boarditem.FieldRenewal]
+	if !slices.Contains(intervals, chosen) {
+		intervals = append(intervals, chosen) // An administrator may have set it.
+	}
+	for _, every := range intervals {
+		page.Renewals = append(page.Renewals, ui.Choice{Label: describeRenewalChoice(every), Value: every, IsSelected: every == chosen})
+	}
+	return page
+}
+
+// explain returns the status and the message for the result of a submission, which may be nil.
+func (f *itemForm) explain(err error) (status int, message string) {
+	if err == nil {
+		return http.StatusOK, ""
+	}
+	failure := f.board.explainFormError(f.req, err)
+	return failure.status, failure.message
+}
+
+func describeRenewalChoice(every string) string {
+	if every == "" {
+		return "Never"
+	}
+	return "Every " + strings.TrimPrefix(boarditem.DescribeLength(every), "1 ")
+}
+
+// describeDoubtfulDate returns why an item's date may be a typo, or "".
+func describeDoubtfulDate(item *v1alpha1.WorkItem, now time.Time) string {
+	due := item.CurrentDueTime()
+	if !due.After(now) {
+		return due.In(now.Location()).Format("2 January 2006, 15:04") + " has passed, so the deadline will be overdue at once."
+	}
+	if action.IsFarAhead(due, now) {
+		return fmt.Sprintf("This date is more than %d years away. Check the year.", action.MaxYearsAhead)
+	}
+	return ""
+}

@@ -132,7 +132,7 @@ func removeIdentities(policy *unstructured.Unstructured) {
 		value, _, _ := unstructured.NestedFieldNoCopy(policy.Object, "spec", field)
 		entries, _ := value.([]any)
 		for _, entry := range entries {
-			if named := entry.(map[string]any); slices.Contains([]any{"is-operator", "is-not-operator", "page", "board"}, named["name"]) {
+			if named := entry.(map[string]any); slices.Contains([]any{"is-operator", "is-not-operator", "page", "board", "is-update-or-board"}, named["name"]) {
 				delete(named, "expression")
 			}
 		}

@@ -34,9 +34,7 @@ func (p *reconciliation) renderPayload(
 ) (v1alpha1.Payload, error) {
 	event := message.NewEvent(item, in)
 	event.Data.Cluster = p.clusterName
-	if event.Data.Digest && p.boardURL != "" {
-		event.Data.Links = append(event.Data.Links, message.Link{Title: message.BoardTitle, URL: p.boardURL})
-	}
+	event = addBoardLinks(event, item, p.boardURL)
 	earlier := p.findEarlierMessages(item, in)
 	replyTo, recipient := p.findThread(earlier, intent.CapabilitiesOf(target).UpdatesInPlace)
 	event.ReplacesMessage = event.IsFollowUp() && provider.CanEdit(target, replyTo)

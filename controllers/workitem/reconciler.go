@@ -63,7 +63,7 @@ type Reconciler struct {
 	rejectedWrites   kube.RejectedWrites
 	// answerURL is the URL of the answer page. If it is empty, messages contain no answer link.
 	answerURL string
-	// boardURL is the URL of the team board, to which digests link. It may be empty.
+	// boardURL is the URL of the team board, to which messages link. It may be empty.
 	boardURL string
 	// clusterName identifies the cluster in messages. It may be empty.
 	clusterName string
@@ -84,7 +84,7 @@ func New(c client.Client, api client.Reader, clk clock.WithTicker, recorder kube
 // LinkTo sets the URL of the answer page that messages link to. Call it before the first reconciliation.
 func (r *Reconciler) LinkTo(address string) { r.answerURL = address }
 
-// SetBoardURL makes digests link to the team board.
+// SetBoardURL makes messages link to the team board.
 func (r *Reconciler) SetBoardURL(address string) { r.boardURL = address }
 
 // SetClusterName sets the cluster name that messages show. Call it before the first reconciliation.

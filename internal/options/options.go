@@ -133,7 +133,7 @@ func (o *Options) Bind(fs *flag.FlagSet) {
 	fs.StringVar(&o.AnswerURL, "answer-url", "",
 		"The external URL of the answer page, such as https://workitems.example.com. If set, notifications include an answer link.")
 	fs.Func("board-url",
-		"The external URL of the team board. If set, digests, grouped messages and the answer page link to it.", o.setBoardURL)
+		"The external URL of the team board. If set, messages and the answer page link to their items on it.", o.setBoardURL)
 	fs.StringVar(&o.AnswerKeyDir, "answer-key-dir", "",
 		"The directory that contains the signing keys for answer links, usually a mounted Secret. The files are reloaded when they change.")
 	fs.StringVar(&o.AnswerAddress, "answer-bind-address", ":8082", "The address the answer page binds to.")

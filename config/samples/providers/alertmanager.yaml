@@ -53,6 +53,7 @@ spec:
           'due_time': event.data.dueTime,
           'priority': event.data.priority
         },
+        ?'generatorURL': event.data.?boardURL,
         'startsAt': event.time,
         'endsAt':
           event.data.transition == 'Cleared' ? event.time :

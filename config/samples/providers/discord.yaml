@@ -33,7 +33,8 @@ spec:
             .replace('\\', '\\\\').replace('*', '\\*').replace('`', '\\`').replace('[', '\\[').replace('<', '\\<')
             .replace(' _', ' \\_').replace('\n_', '\n\\_').replace('~~', '\\~\\~').replace('||', '\\|\\|')
             .replace('# ', '\\# ').replace('> ', '\\> ')
-          + (has(event.data.links)
+          + (has(event.data.boardURL) && event.data.boardURL.size() <= 400 ? '\n<' + event.data.boardURL + '>'
+            : has(event.data.links)
             ? [event.data.links[0].url.replace('<', '%3C').replace('>', '%3E')].map(url, url.size() <= 400 ? '\n<' + url + '>' : '')[0]
             : ''),
         'allowed_mentions': {'parse': []}

@@ -35,6 +35,9 @@ spec:
             (event.data.headline + '\nDue ' + event.data.dueTime + '\n\n' + event.data.description)
               .replace('&', '&amp;').replace('<', '&lt;').replace('>', '&gt;').replace('\n', '<br>')
           }})]
+          + (has(event.data.boardURL) && !event.data.digest ? [dyn({'buttonList': {'buttons': [{
+            'text': 'Open on the board', 'onClick': {'openLink': {'url': event.data.boardURL}}
+          }]}})] : [])
           + event.data.links.map(link, dyn({'buttonList': {'buttons': [{
             'text': has(link.title) ? link.title : link.url, 'onClick': {'openLink': {'url': link.url}}
           }]}}))

@@ -34,6 +34,8 @@ spec:
         'alert_uid': event.data.transition == 'Test' ? event.id : event.data.uid + ':' + string(event.data.occurrence),
         'state': event.data.transition == 'Cleared' ? 'ok' : 'alerting',
         'title': event.data.headline.replace('<', '<\u2060'),
-        'message': 'Due ' + event.data.dueTime + '\n\n' + event.data.description.replace('<', '<\u2060'),
+        'message':
+          'Due ' + event.data.dueTime + '\n\n' + event.data.description.replace('<', '<\u2060')
+          + (has(event.data.boardURL) && !event.data.digest ? '\n\n' + event.data.boardURL : ''),
         'link_to_upstream_details': has(event.data.links) ? event.data.links[0].url.replace('<', '%3C').replace('>', '%3E') : ''
       }

@@ -41,6 +41,7 @@ spec:
         'message': [event.data.headline.replace('<', '<\u2060')].map(t, t.size() > 128 ? t.substring(0, 128) + '…' : t)[0],
         'description':
           (event.data.title + '\nDue ' + event.data.dueTime + '\n\n' + event.data.description).replace('<', '<\u2060')
+          + (has(event.data.boardURL) && !event.data.digest ? '\n\n' + event.data.boardURL : '')
           + event.data.links.map(link, '\n\n' + link.url.replace('<', '%3C').replace('>', '%3E')).join(),
         'priority': {'Critical': 'P1', 'High': 'P2', 'Normal': 'P3', 'Low': 'P4'}[event.data.priority],
         'entity': event.data.namespace + '/' + event.data.name,

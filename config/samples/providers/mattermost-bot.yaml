@@ -42,5 +42,6 @@ spec:
           + (event.data.headline + '\n\n'
             + (event.data.description.size() > 1000 ? event.data.description.substring(0, 1000) + '…' : event.data.description))
             .replace('\r\n', '\n').replace('\r', '\n').replace('\n', '\n    ')
+          + (has(event.data.boardURL) && !event.data.digest ? '\n\n' + event.data.boardURL : '')
           + event.data.links.map(link, '\n\n' + link.url.replace('<', '%3C').replace('>', '%3E')).join()
       }

@@ -32,5 +32,6 @@ spec:
           'Due ' + event.data.dueTime + '\n\n    '
           + (event.data.headline + '\n\n' + event.data.description)
             .replace('\r\n', '\n').replace('\r', '\n').replace('\n', '\n    ')
+          + (has(event.data.boardURL) && !event.data.digest ? '\n\n' + event.data.boardURL : '')
           + event.data.links.map(link, '\n\n' + link.url.replace('<', '%3C').replace('>', '%3E')).join()
       }

@@ -35,6 +35,7 @@ spec:
         'title': 'Work items',
         'priority': event.data.transition in ['Acknowledged', 'Cleared']
           ? 2 : {'Low': 2, 'Normal': 3, 'High': 4, 'Critical': 5}[event.data.priority],
+        ?'click': event.data.?boardURL,
         'message':
           event.data.headline + '\nDue ' + event.data.dueTime + '\n\n'
           + (event.data.description.size() > 300 ? event.data.description.substring(0, 300) + '…' : event.data.description)

@@ -30,6 +30,7 @@ spec:
     body: |-
       {
         'title': event.data.transition + ', due ' + event.data.dueTime,
+        ?'url': event.data.boardURL.size() <= 512 ? event.data.?boardURL : optional.none(),
         'message': event.data.headline + '\n'
           + (event.data.description.size() > 170 ? event.data.description.substring(0, 170) + '…' : event.data.description)
           + (has(event.data.links) && event.data.links[0].url.size() <= 300 ? '\n' + event.data.links[0].url : '')

@@ -35,5 +35,6 @@ spec:
         'subject': event.data.headline,
         'text':
           event.data.headline + '\nDue ' + event.data.dueTime + '\n\n' + event.data.description
+          + (has(event.data.boardURL) && !event.data.digest ? '\n\n' + event.data.boardURL : '')
           + event.data.links.map(link, '\n\n' + link.url).join()
       }

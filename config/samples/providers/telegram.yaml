@@ -30,7 +30,8 @@ spec:
       {
         'text':
           event.data.headline + '\nDue ' + event.data.dueTime + '\n\n'
-          + (event.data.description.size() > 1000 ? event.data.description.substring(0, 1000) + '…' : event.data.description)
+          + (event.data.description.size() > 700 ? event.data.description.substring(0, 700) + '…' : event.data.description)
+          + (has(event.data.boardURL) && !event.data.digest ? '\n\n' + event.data.boardURL : '')
           + (has(event.data.links) ? '\n\n' + event.data.links[0].url : ''),
         'link_preview_options': {'is_disabled': true}
       }

@@ -95,6 +95,7 @@ func TestLargestItemFitsInAnOutbox(t *testing.T) {
 			data := &event.Data
 			data.Namespace, data.Name, data.Entry = strings.Repeat("n", 63), strings.Repeat("i", 253), strings.Repeat("e", 63)
 			data.Assignee, data.Cluster, data.AnswerURL = strings.Repeat(c, 253), strings.Repeat(c, 100), link
+			data.BoardURL = longestBoardURL
 			data.Reason, data.CompletedBy, data.CompletionNote = "Completed", data.Assignee, data.Description
 			data.Cause, data.AcknowledgedBy, data.AcknowledgementNote = "Reassigned", data.Assignee, data.Description
 			for _, kind := range append([]v1alpha1.ProviderType{v1alpha1.ProviderWebhook}, humanTypes...) {

@@ -155,6 +155,13 @@ func TestSamplesMatchServiceAPIs(t *testing.T) {
 						t.Errorf("maximum length of %q, link of %d: got %+v", unit, length, got)
 					}
 				}
+				long.Data.Links[0].URL = long.Data.Links[1].URL
+				for _, length := range []int{len(longestBoardURL), 400} {
+					long.Data.BoardURL = longestBoardURL[:length]
+					if got := providerSample.send(t, server, long); got.Class != outcome.Accepted {
+						t.Errorf("maximum length of %q, board link of %d: got %+v, want it accepted", unit, length, got)
+					}
+				}
 			}
 			isAccepting = false
 			if got := providerSample.send(t, server, newEvent(message.TypeOverdue, "Renew", "")); got.Class != outcome.Rejected || got.Reason != s.throttleReason {

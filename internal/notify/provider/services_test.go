@@ -278,8 +278,10 @@ func telegram(call deliverytest.Call) deliverytest.Response {
 }
 
 func pushover(call deliverytest.Call) deliverytest.Response {
-	m, err := decodeStrict[struct{ Title, Message string }](call)
+	m, err := decodeStrict[struct{ Title, Message, URL string }](call)
 	switch {
+	case len(m.URL) > 512:
+		return badRequest(`{"url":"is too long","status":0}`)
 	case call.Query != "token=app&user=ada":
 		return badRequest(`{"user":"invalid","errors":["user identifier is not a valid user"],"status":0}`)
 	case err != nil || m.Message == "" || utf8.RuneCountInString(m.Message) > 1024 || utf8.RuneCountInString(m.Title) > 250:

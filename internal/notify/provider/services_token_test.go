@@ -37,8 +37,8 @@ func newTokenService(scheme string, handler deliverytest.Script, visibleText fun
 
 func ntfy(call deliverytest.Call) deliverytest.Response {
 	m, err := decodeStrict[struct {
-		Topic, Title, Message string
-		Priority              int
+		Topic, Title, Message, Click string
+		Priority                     int
 	}](call)
 	if err != nil || m.Topic == "" || m.Priority < 1 || m.Priority > 5 || len(m.Message) > 4096 || len(call.Body) > 8192 {
 		return badRequest("%v, %d bytes", err, len(m.Message))
@@ -116,6 +116,7 @@ func alertmanager(call deliverytest.Call) deliverytest.Response {
 	alerts, err := decodeStrict[[]struct {
 		Labels, Annotations map[string]string
 		StartsAt, EndsAt    time.Time
+		GeneratorURL        string
 	}](call)
 	if err != nil {
 		return badRequest("%v", err)

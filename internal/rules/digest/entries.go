@@ -29,6 +29,15 @@ func (q *Query) assigneeFilter(entry v1alpha1.ScheduledFor) (assignee string, is
 	return assignee, entry.Name != ""
 }
 
+// FindListedAssignee is like assigneeFilter, for a digest that was already created.
+func FindListedAssignee(item *v1alpha1.WorkItem) (assignee string, isFiltered bool) {
+	entry := item.Labels[v1alpha1.LabelEntry]
+	if entry == unassignedEntry {
+		return "", true
+	}
+	return strings.TrimSpace(item.Spec.Assignee), entry != ""
+}
+
 // ListOtherAssignees expands the wildcard "*" in spec.each. It returns an entry for each assignee who has matching items
 // and is not covered by another entry of spec.each. All unassigned items share one entry. The result is sorted by name.
 func (q *Query) ListOtherAssignees(work Work, now time.Time) []v1alpha1.ScheduledFor {

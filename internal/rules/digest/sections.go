@@ -81,8 +81,8 @@ func rankPriority(item *v1alpha1.WorkItem) int {
 type lineFormatter func(*v1alpha1.WorkItem, *section) string
 
 // formatSections returns the list of a digest, with a weightedLength of at most limit. Each section has a heading and the
-// items that fit. A line such as "… and 12 more." counts the other items. The result is "" if there are no sections.
-func formatSections(sections []section, limit int, formatLine lineFormatter) string {
+// items that fit. A line such as "… and 12 more." counts the other items. The list is "" if there are no sections.
+func formatSections(sections []section, limit int, formatLine lineFormatter) (list string, rows []Row) {
 	lines := selectLines(sections, limit, formatLine)
 	var out strings.Builder
 	for _, s := range sections {
@@ -91,6 +91,7 @@ func formatSections(sections []section, limit int, formatLine lineFormatter) str
 		for _, item := range s.items {
 			if line, fits := lines[item]; fits {
 				out.WriteString(line)
+				rows = append(rows, newRow(item))
 			} else {
 				omitted++
 			}
@@ -100,7 +101,7 @@ func formatSections(sections []section, limit int, formatLine lineFormatter) str
 		}
 		out.WriteString("\n")
 	}
-	return out.String()
+	return out.String(), rows
 }
 
 func formatHeading(s section) string { return fmt.Sprintf("%s (%d)\n", s.heading, len(s.items)) }

@@ -38,6 +38,8 @@ type Summary struct {
 	Title, Description string
 	// Overdue, Upcoming and Snoozed count the matching items, including those that did not fit. Each item counts once.
 	Overdue, Upcoming, Snoozed int
+	// Rows are the items that Description lists, in order.
+	Rows []Row
 }
 
 // Work is what a digest chooses from.
@@ -77,22 +79,22 @@ func (q *Query) Summarize(entry v1alpha1.ScheduledFor, work Work, now time.Time)
 		{heading: "Snoozed", items: snoozed},
 	})
 	showAssignee := !isFiltered // The digest of one assignee names them in its title.
-	summary.Description = q.formatDescription(sections, work.Omissions, showAssignee, now)
+	summary.Description, summary.Rows = q.formatDescription(sections, work.Omissions, showAssignee, now)
 	return summary
 }
 
 // formatDescription returns the text of a digest. The list gets the room that the introduction and the footer leave.
-func (q *Query) formatDescription(sections []section, omissions []error, showAssignee bool, now time.Time) string {
+func (q *Query) formatDescription(sections []section, omissions []error, showAssignee bool, now time.Time) (string, []Row) {
 	introduction := q.formatIntroduction()
 	footer := q.formatFooter(omissions, now)
 	listLimit := maxWeightedLength - weightedLength(introduction+footer)
-	list := formatSections(sections, listLimit, func(item *v1alpha1.WorkItem, s *section) string {
+	list, rows := formatSections(sections, listLimit, func(item *v1alpha1.WorkItem, s *section) string {
 		return q.formatLine(item, s, showAssignee, now)
 	})
 	if list == "" {
 		list = "No items are overdue or due within " + datetime.DescribePeriod(q.within) + ".\n\n"
 	}
-	return introduction + list + footer
+	return introduction + list + footer, rows
 }
 
 // isOverdue reports whether both the due time and any snooze have passed. The item must have a due time.
@@ -173,8 +175,11 @@ func (q *Query) formatLine(item *v1alpha1.WorkItem, s *section, showAssignee boo
 	if item.Status.Phase == itemquery.PhaseScheduled {
 		details = append(details, "scheduled") // The item is only a preview of one that its schedule will create.
 	}
-	title := cmp.Or(toLine(item.Spec.Title, maxItemTitle), "Untitled")
-	return message.Bullet + title + " (" + strings.Join(details, ", ") + ")"
+	return message.Bullet + formatItemTitle(item) + " (" + strings.Join(details, ", ") + ")"
+}
+
+func formatItemTitle(item *v1alpha1.WorkItem) string {
+	return cmp.Or(toLine(item.Spec.Title, maxItemTitle), "Untitled")
 }
 
 // formatName returns the name to show next to an item's title, or "". A name that a user chose is shown, because kubectl

@@ -5,6 +5,7 @@ package digest_test
 
 import (
 	"fmt"
+	"reflect"
 	"regexp"
 	"slices"
 	"strconv"
@@ -85,7 +86,10 @@ Snoozed (1)
 • Audit (item, due Sat 5 Jan 09:00, snoozed until Fri 8 Mar 09:00)
 
 As of Mon 7 Jan 2030 09:00 (Europe/Berlin).`
-	if got != want {
+	for _, title := range []string{"Renew • the certificate", "Rotate", "Untitled", "Upgrade", "Audit"} {
+		want.Rows = append(want.Rows, digest.Row{Title: title, Item: "shop/item"})
+	}
+	if !reflect.DeepEqual(got, want) {
 		t.Errorf("got %+v\nwant %+v", got, want)
 	}
 }
@@ -110,7 +114,7 @@ func TestSummaryOmitsItemsThatDoNotMatch(t *testing.T) {
 		Title:       "Deadlines: 0 overdue, 0 due within 36 hours",
 		Description: "No items are overdue or due within 36 hours.\n\nAs of Mon 7 Jan 2030 09:00 (Europe/Berlin).",
 	}
-	if got != want {
+	if !reflect.DeepEqual(got, want) {
 		t.Errorf("got %+v\nwant %+v", got, want)
 	}
 }

@@ -22,7 +22,15 @@ type Section struct {
 	// Text is the heading of Items, or a paragraph if there are none.
 	Text string
 	// Items are the lines of the list, without their Bullet.
-	Items []string
+	Items []Row
+}
+
+// Row is a line of a digest that lists an item.
+type Row struct {
+	// Link is the title at the start of the line. It is zero if the line has no link.
+	Link Link
+	// Text is the rest of the line.
+	Text string
 }
 
 // isDigest reports whether the event delivers a digest, as opposed to a follow-up that refers to one.
@@ -58,14 +66,15 @@ func truncateList(e Event, fits func(Event) bool) Event {
 
 // splitSections recovers the structure of a digest from its description. A line with a Bullet belongs to the section
 // before it. Any other line that is not blank starts a section.
-func splitSections(description string) []Section {
+func splitSections(description string, linksByLine map[int]Link) []Section {
 	var sections []Section
-	for line := range strings.SplitSeq(description, "\n") {
+	for i, line := range strings.Split(description, "\n") {
 		item, isItem := strings.CutPrefix(line, Bullet)
 		switch {
 		case isItem && len(sections) > 0:
 			last := &sections[len(sections)-1]
-			last.Items = append(last.Items, item)
+			link := linksByLine[i]
+			last.Items = append(last.Items, Row{Link: link, Text: strings.TrimPrefix(item, link.Title)})
 		case strings.TrimSpace(line) != "":
 			sections = append(sections, Section{Text: line})
 		}

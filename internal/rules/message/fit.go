@@ -11,11 +11,20 @@ const ellipsis = "…"
 // Fit encodes an event in at most limit bytes, and removes as little as possible. It first truncates the notes, the
 // description and the custom text, then drops links from the end, and finally truncates the headline. No other field is
 // shortened, so limit must leave room for the largest values that the API server accepts for those fields.
+//
+// A digest loses the links of its last rows before any text. The link to the board is dropped only if nothing else helps.
 func Fit(e Event, limit int, encode func(Event) string) string {
+	for len(e.rowLinks) > 0 && len(encode(e)) > limit {
+		e.rowLinks = e.rowLinks[:len(e.rowLinks)-1]
+	}
 	body := encodeTruncated(e, limit, encode)
 	for len(body) > limit && len(e.Data.Links) > 0 {
 		e.Data.Links = e.Data.Links[:len(e.Data.Links)-1]
 		body = encodeTruncated(e, limit, encode) // e still has its full texts, for which there is now more room.
+	}
+	if len(body) > limit && e.Data.BoardURL != "" {
+		e.Data.BoardURL = ""
+		body = encodeTruncated(e, limit, encode)
 	}
 	return body
 }

@@ -18,9 +18,6 @@ type Group struct {
 	BoardURL string
 }
 
-// BoardTitle is the text of a link to the team board.
-const BoardTitle = "Open the board"
-
 // Entry is one notification in a Group. All fields are plain text, as in a Notice.
 type Entry struct {
 	// Headline is the headline that was rendered for the single notification.
@@ -62,6 +59,18 @@ func (g Group) describeState() string {
 	case v1alpha1.TransitionOverdue:
 	}
 	return "overdue"
+}
+
+// LinksOf returns the links of an entry, starting with the main one.
+func (g Group) LinksOf(entry Entry) []Link {
+	var links []Link
+	if entry.AnswerURL != "" {
+		links = append(links, Link{Title: AnswerTitle, URL: entry.AnswerURL})
+	}
+	if g.BoardURL != "" {
+		links = append(links, Link{Title: BoardItemTitle, URL: BoardItemURL(g.BoardURL, entry.Item)})
+	}
+	return links
 }
 
 // IsFollowUp reports whether the group only updates earlier messages and needs no action.

@@ -75,6 +75,8 @@ type Event struct {
 	isRenewed bool
 	// ticket has the details that only the comment of a ticket shows.
 	ticket ticketDetails
+	// rowLinks are the pages of the items that a digest lists; see WithRowLinks.
+	rowLinks []Link
 }
 
 // Data describes the work item of an Event.
@@ -108,6 +110,8 @@ type Data struct {
 	Acknowledges string `json:"acknowledges,omitempty"`
 	// AnswerURL is the answer link, on which the recipient can act on the item. It may be empty.
 	AnswerURL string `json:"answerURL,omitempty"`
+	// BoardURL is the item's page on the team board, or a list for a digest. It is empty without a board, and in a test event.
+	BoardURL string `json:"boardURL,omitempty"`
 	// Headline is a one-line summary for display. It is empty until Event.In is called.
 	Headline string `json:"headline,omitempty"`
 	// Cluster is the name of the cluster, if the manager has one.

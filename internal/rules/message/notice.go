@@ -29,11 +29,15 @@ type Notice struct {
 	Description string
 	// Sections is the structure of a digest's Description, for services that can format lists. It is otherwise empty.
 	Sections []Section
-	// Links are the item's links. Each has a title.
+	// RowLinks are the links of the titles in a digest, by the index of their line in Description.
+	RowLinks map[int]Link
+	// MainLink is the link to show as a button. It may be nil.
+	MainLink *Link
+	// Links are the other links. Each has a title.
 	Links []Link
 	// Actions are the commands that have an effect on the item in this state.
 	Actions []Action
-	// AnswerURL is the answer link, which offers the actions in a browser. It may be empty.
+	// AnswerURL is the answer link, which offers the actions in a browser. It may be empty, and is otherwise the MainLink.
 	AnswerURL string
 }
 
@@ -77,8 +81,10 @@ func (e Event) Notice() Notice {
 	lineBreaks := strings.NewReplacer("\r\n", "\n", "\r", "\n")
 	n.Description = strings.TrimSpace(lineBreaks.Replace(n.Description))
 	if e.isDigest() {
-		n.Sections = splitSections(n.Description)
+		n.RowLinks = matchRowLinks(n.Description, e.rowLinks)
+		n.Sections = splitSections(n.Description, n.RowLinks)
 	}
+	e.arrangeLinks(&n)
 	return n
 }
 

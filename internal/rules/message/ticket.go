@@ -71,6 +71,7 @@ func (e Event) TicketDescription() string {
 		"**"+e.describeTicketState()+"**",
 		formatCodeBlock(e.Data.Description),
 		formatFacts(e.listTicketFacts()),
+		e.formatBoardLink(),
 		formatLinks(e.Data.Links),
 		formatActions(e.listActions()),
 		"_This was the state when the issue was opened. If there are comments, the latest has the current due time and commands. "+
@@ -89,7 +90,7 @@ func (e Event) TicketComment() string {
 		heading += " by " + name
 	}
 	note := cmp.Or(e.ticket.note, e.Data.CompletionNote, e.Data.AcknowledgementNote)
-	comment := joinBlocks(heading, formatCodeBlock(note), formatFacts(e.listTicketFacts()))
+	comment := joinBlocks(heading, formatCodeBlock(note), formatFacts(e.listTicketFacts()), e.formatBoardLink())
 	if e.Data.DeadlineEnded {
 		return comment
 	}
@@ -99,6 +100,13 @@ func (e Event) TicketComment() string {
 		actions = slices.DeleteFunc(actions, func(action Action) bool { return action.Label != completeLabel })
 	}
 	return joinBlocks(comment, formatActions(actions))
+}
+
+func (e Event) formatBoardLink() string {
+	if e.Data.BoardURL == "" {
+		return ""
+	}
+	return BoardItemTitle + ": " + formatLinks([]Link{{URL: e.Data.BoardURL}})
 }
 
 func (e Event) isTask() bool { return e.Type != TypeTest && !e.isDigest() }

@@ -20,6 +20,7 @@ func FillDigest(item *v1alpha1.WorkItem, summary digest.Summary, now time.Time) 
 	item.Annotations[v1alpha1.AnnotationDigestTime] = now.UTC().Format(time.RFC3339)
 	item.Spec.Title = summary.Title
 	item.Spec.Description = summary.Description
+	digest.RecordRows(item, summary.Rows)
 }
 
 const (

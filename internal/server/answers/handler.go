@@ -9,11 +9,11 @@ import (
 	"net/http"
 	"net/url"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
+	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 	"github.com/workitem-operator/workitem-operator/internal/server/signedlink"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
@@ -182,9 +182,7 @@ func (h *handler) buildActionPage(item *v1alpha1.WorkItem, who actor, now time.T
 		return page
 	}
 	page.Handover = describeReassignment(item, who, now)
-	if h.boardURL != "" {
-		page.BoardURL = strings.TrimSuffix(h.boardURL, "/") + "/items/" + item.Namespace + "/" + item.Name
-	}
+	page.BoardURL = message.BoardItemURL(h.boardURL, item.Namespace+"/"+item.Name)
 	return page
 }
 

@@ -38,7 +38,7 @@ func TestDigestsGroupsAndTheAnswerPageLinkToTheBoard(t *testing.T) {
 		return slices.ContainsFunc(inbox.Mails()[earlier:], func(mail []byte) bool { return strings.Contains(string(mail), "Open the board") })
 	}
 	if send([]string{"single"}) {
-		t.Error("an ordinary message links to the list of the board")
+		t.Error("an ordinary message links to the list, want only a link to its item")
 	}
 	if status, page := requestPage(t, extractLink(t, inbox.Mails()[0]), nil); status != http.StatusOK || !strings.Contains(page, `href="`+board+"/items/"+env.Namespace+`/single"`) {
 		t.Errorf("the answer page has the status %d and no link:\n%s", status, page)

@@ -21,7 +21,7 @@ type Card struct {
 	Summary string
 	// Text has one line per element. Buttons are rendered as their title followed by the URL, and mentions as @ID.
 	Text string
-	// Notified are the IDs of the mentioned users, and Links the URLs of the buttons.
+	// Notified are the IDs of the mentioned users, and Links the URLs of the buttons and links.
 	Notified, Links []string
 }
 
@@ -51,9 +51,16 @@ type cardEntity struct {
 type cardElement struct {
 	Type, Spacing, Text string
 	Separator, Wrap     bool
-	Inlines             []struct{ Type, Text, Size, Weight, FontType string }
-	Actions             []struct{ Type, Title, URL string }
+	Inlines             []cardRun
+	Actions             []cardAction
 }
+
+type cardRun struct {
+	Type, Text, Size, Weight, FontType string
+	SelectAction                       *cardAction
+}
+
+type cardAction struct{ Type, Title, URL string }
 
 // cardFormula matches the formulas that clients expand to a date or time in a TextRun.
 var cardFormula = regexp.MustCompile(`\{\{(DATE|TIME)\([^)]*\)\}\}`)
@@ -106,6 +113,9 @@ func (c *Card) addElement(e cardElement, entities []cardEntity) error {
 				return fmt.Errorf("an inline of type %q", run.Type)
 			}
 			c.Text += cardFormula.ReplaceAllString(run.Text, "a date")
+			if run.SelectAction != nil {
+				c.Links = append(c.Links, run.SelectAction.URL)
+			}
 		}
 	case e.Type == "ActionSet" && len(e.Actions) > 0 && len(e.Actions) <= 6:
 		for _, action := range e.Actions {

@@ -25,28 +25,29 @@ var groupTemplate = template.Must(template.Must(htmlTemplate.Clone()).Parse(grou
 
 // groupPage is the content of a grouped message.
 type groupPage struct {
-	Headline, AnswerTitle string
-	BoardTitle, BoardURL  string
-	Rows                  []groupRow
+	Headline             string
+	BoardTitle, BoardURL string
+	Rows                 []groupRow
 }
 
 type groupRow struct {
 	message.Entry
 	// Urgency is the entry's priority if that makes the email important.
 	Urgency string
+	// Links start with the main one.
+	Links []message.Link
 }
 
 // renderGroup renders a grouped message. The subject contains no user text.
 func renderGroup(group message.Group) (body string, fits bool) {
 	page := groupPage{
-		Headline:    group.Headline(),
-		AnswerTitle: message.AnswerTitle,
-		BoardTitle:  message.BoardTitle,
-		BoardURL:    group.BoardURL,
+		Headline:   group.Headline(),
+		BoardTitle: message.BoardTitle,
+		BoardURL:   group.BoardURL,
 	}
 	c := content{Subject: page.Headline}
 	for _, entry := range group.Entries {
-		row := groupRow{Entry: entry}
+		row := groupRow{Entry: entry, Links: group.LinksOf(entry)}
 		if priority := string(entry.Priority); isUrgent(priority) && !group.IsFollowUp() {
 			row.Urgency = priority
 			c.Importance = "high"
@@ -68,8 +69,8 @@ func renderGroupText(page groupPage) string {
 		if row.Urgency != "" {
 			fmt.Fprintf(&b, "  Priority: %s\n", row.Urgency)
 		}
-		if row.AnswerURL != "" {
-			fmt.Fprintf(&b, "  %s: %s\n", page.AnswerTitle, row.AnswerURL)
+		for _, link := range row.Links {
+			fmt.Fprintf(&b, "  %s: %s\n", link.Title, link.URL)
 		}
 	}
 	if page.BoardURL != "" {

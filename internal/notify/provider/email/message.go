@@ -59,8 +59,8 @@ func renderText(notice message.Notice) string {
 	if notice.Description != "" {
 		fmt.Fprintf(&b, "\n%s\n", notice.Description)
 	}
-	if notice.AnswerURL != "" {
-		fmt.Fprintf(&b, "\n%s:\n%s\n", message.AnswerTitle, notice.AnswerURL)
+	if notice.MainLink != nil {
+		fmt.Fprintf(&b, "\n%s:\n%s\n", notice.MainLink.Title, notice.MainLink.URL)
 	}
 	for _, link := range notice.Links {
 		if link.Title == link.URL {
@@ -103,8 +103,8 @@ func accentColor(event message.Event) string {
 func renderHTML(notice message.Notice, accent string) string {
 	page := struct {
 		message.Notice
-		Accent, AnswerTitle string
-	}{notice, accent, message.AnswerTitle}
+		Accent string
+	}{notice, accent}
 	return executeTemplate(htmlTemplate, page)
 }
 

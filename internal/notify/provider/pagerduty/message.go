@@ -84,10 +84,9 @@ func newTriggerEvent(event message.Event, severity string) triggerEvent {
 		summary += ". Resolve this incident; no other action is needed."
 	}
 	t := triggerEvent{
-		Action:    actionTrigger,
-		DedupKey:  cmp.Or(event.IncidentKey, event.ID),
-		Client:    "WorkItem operator",
-		ClientURL: notice.AnswerURL,
+		Action:   actionTrigger,
+		DedupKey: cmp.Or(event.IncidentKey, event.ID),
+		Client:   "WorkItem operator",
 		Payload: payload{
 			Summary:   apiutil.Shorten(summary, maxSummaryLength),
 			Source:    data.Namespace + "/" + data.Name,
@@ -97,6 +96,9 @@ func newTriggerEvent(event message.Event, severity string) triggerEvent {
 			Class:     data.Transition,
 			Details:   buildDetails(notice),
 		},
+	}
+	if notice.MainLink != nil {
+		t.ClientURL = notice.MainLink.URL
 	}
 	for _, l := range notice.Links {
 		t.Links = append(t.Links, link{Href: l.URL, Text: l.Title})

@@ -12,12 +12,7 @@ func renderGroup(group message.Group, isQuiet bool) (body string, fits bool) {
 	headline := group.Headline()
 	elements := []part{bold(headline)}
 	for _, entry := range group.Entries {
-		lines := "\n• " + entry.Line() + "\n   " + entry.Item
-		if entry.AnswerURL == "" {
-			elements = append(elements, text(lines))
-		} else {
-			elements = append(elements, text(lines+"  "), part{Type: "link", Text: message.AnswerTitle, URL: entry.AnswerURL})
-		}
+		elements = append(elements, renderEntry(entry, group.LinksOf(entry))...)
 		if mention, ok := renderMention(entry.Recipient); ok && !isQuiet {
 			elements = append(elements, text("  "), mention)
 		}
@@ -27,6 +22,22 @@ func renderGroup(group message.Group, isQuiet bool) (body string, fits bool) {
 	}
 	body = message.MustJSON(payload{Text: headline, Blocks: []part{block(section(elements...))}})
 	return body, escapedLength(body) <= maxBody
+}
+
+func renderEntry(entry message.Entry, links []message.Link) []part {
+	const gap = "  "
+	lines := "\n• " + entry.Line() + "\n   " + entry.Item
+	if len(links) == 0 {
+		return []part{text(lines)}
+	}
+	elements := []part{text(lines + gap)}
+	for i, link := range links {
+		if i > 0 {
+			elements = append(elements, text(gap))
+		}
+		elements = append(elements, part{Type: "link", Text: link.Title, URL: link.URL})
+	}
+	return elements
 }
 
 // renderMention returns the rich text element that mentions a recipient. ok is false if the recipient is not a mention.

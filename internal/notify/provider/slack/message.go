@@ -100,13 +100,13 @@ func encodeNotice(n message.Notice, hasButton bool) string {
 	// Slack treats these three as control characters even when markup is disabled.
 	escaped := strings.NewReplacer("&", "&amp;", "<", "&lt;", ">", "&gt;").Replace(n.Headline)
 	out := payload{Text: escaped, Blocks: []part{block(renderSummary(n))}}
-	if n.AnswerURL != "" {
+	if n.MainLink != nil {
 		// The button is not enough, because the channel shows a broadcast reply without its attachments.
-		links := []message.Link{{Title: message.AnswerTitle, URL: n.AnswerURL}}
+		links := []message.Link{*n.MainLink}
 		out.Blocks = append(out.Blocks, block(renderLinks(links)))
 	}
 	if n.Description != "" {
-		out.Blocks = append(out.Blocks, block(section(text(n.Description))))
+		out.Blocks = append(out.Blocks, block(renderSpans(n.Spans())))
 	}
 	if len(n.Links) > 0 {
 		out.Blocks = append(out.Blocks, block(renderLinks(n.Links)))
@@ -118,10 +118,10 @@ func encodeNotice(n message.Notice, hasButton bool) string {
 		}
 		out.Blocks = append(out.Blocks, block(actions...))
 	}
-	if n.AnswerURL != "" && hasButton {
+	if n.MainLink != nil && hasButton {
 		out.Attachments = []attachment{{
-			Fallback: message.AnswerTitle + ": " + n.AnswerURL,
-			Actions:  []button{{Type: "button", Text: message.AnswerTitle, URL: n.AnswerURL, Style: "primary"}},
+			Fallback: n.MainLink.Title + ": " + n.MainLink.URL,
+			Actions:  []button{{Type: "button", Text: n.MainLink.Title, URL: n.MainLink.URL, Style: "primary"}},
 		}}
 	}
 	return message.MustJSON(out)
@@ -140,6 +140,18 @@ func renderSummary(n message.Notice) part {
 	}
 	if facts.Len() > 0 {
 		elements = append(elements, text(facts.String()))
+	}
+	return section(elements...)
+}
+
+func renderSpans(spans []message.Span) part {
+	var elements []part
+	for _, span := range spans {
+		if span.URL == "" {
+			elements = append(elements, text(span.Text))
+		} else {
+			elements = append(elements, part{Type: "link", Text: span.Text, URL: span.URL})
+		}
 	}
 	return section(elements...)
 }

@@ -10,7 +10,7 @@ import (
 )
 
 // renderGroup renders a grouped message. A headline has its own block, which confines bidirectional control characters.
-// Answer links are buttons, because some clients ignore the action of a TextRun.
+// Links are buttons, because some clients ignore the action of a TextRun.
 func renderGroup(group message.Group) (body string, fits bool) {
 	headline := group.Headline()
 	elements := []element{heading(headline)}
@@ -27,13 +27,12 @@ func renderGroup(group message.Group) (body string, fits bool) {
 				mentions = append(mentions, mention)
 			}
 		}
-		if entry.AnswerURL != "" {
-			elements = append(elements, answerButton("Small", entry.AnswerURL))
+		if links := group.LinksOf(entry); len(links) > 0 {
+			elements = append(elements, buttons("Small", links...))
 		}
 	}
 	if group.BoardURL != "" {
-		openBoard := action{Type: "Action.OpenUrl", Title: message.BoardTitle, URL: group.BoardURL}
-		elements = append(elements, element{Type: "ActionSet", Actions: []action{openBoard}})
+		elements = append(elements, buttons("", message.Link{Title: message.BoardTitle, URL: group.BoardURL}))
 	}
 	body = encodeCard(headline, elements, mentions)
 	return body, len(body) <= maxBody

@@ -71,6 +71,8 @@ type run struct {
 	Size   string `json:"size,omitempty"`
 	Weight string `json:"weight,omitempty"`
 	Font   string `json:"fontType,omitempty"`
+	// Open makes the text a link. Some clients ignore it, so a message must not depend on it.
+	Open *action `json:"selectAction,omitempty"`
 }
 
 // action is an Action.OpenUrl: a button that opens a page.
@@ -114,20 +116,16 @@ func renderElements(notice message.Notice) []element {
 		elements = append(elements, labelledLine(fact.Name, run{Text: fact.Value}))
 	}
 	if notice.Description != "" {
-		elements = append(elements, paragraph("", run{Text: notice.Description}))
+		elements = append(elements, renderSpans(notice.Spans()))
 	}
 	for _, command := range notice.Actions {
 		elements = append(elements, labelledLine(command.Label, run{Text: command.Command, Font: "Monospace"}))
 	}
-	if notice.AnswerURL != "" {
-		elements = append(elements, answerButton("", notice.AnswerURL))
+	if notice.MainLink != nil {
+		elements = append(elements, buttons("", *notice.MainLink))
 	}
 	for links := range slices.Chunk(notice.Links, maxActions) {
-		set := element{Type: "ActionSet"}
-		for _, link := range links {
-			set.Actions = append(set.Actions, action{Type: "Action.OpenUrl", Title: link.Title, URL: link.URL})
-		}
-		elements = append(elements, set)
+		elements = append(elements, buttons("", links...))
 	}
 	return elements
 }
@@ -136,9 +134,24 @@ func heading(text string) element {
 	return paragraph("", run{Text: text, Size: "Medium", Weight: "Bolder"})
 }
 
-func answerButton(spacing, url string) element {
-	open := action{Type: "Action.OpenUrl", Title: message.AnswerTitle, URL: url}
-	return element{Type: "ActionSet", Spacing: spacing, Actions: []action{open}}
+func buttons(spacing string, links ...message.Link) element {
+	set := element{Type: "ActionSet", Spacing: spacing}
+	for _, link := range links {
+		set.Actions = append(set.Actions, action{Type: "Action.OpenUrl", Title: link.Title, URL: link.URL})
+	}
+	return set
+}
+
+func renderSpans(spans []message.Span) element {
+	var runs []run
+	for _, span := range spans {
+		text := run{Text: span.Text}
+		if span.URL != "" {
+			text.Open = &action{Type: "Action.OpenUrl", Title: message.BoardItemTitle, URL: span.URL}
+		}
+		runs = append(runs, text)
+	}
+	return paragraph("", runs...)
 }
 
 // labelledLine returns a line with a bold label.

@@ -10,6 +10,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"net/mail"
+	"regexp"
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
@@ -105,6 +106,31 @@ func newMailChannel(server *channels.MailServer) channel {
 	}
 	effects := func() int { return len(received()) }
 	return channel{name: "email", extension: ".eml", await: server.WaitForMessages, received: received, effects: effects}
+}
+
+// boardLink matches the URL of an item on the board.
+var boardLink = regexp.MustCompile(`(?m)^http://\S+/items/\S+`)
+
+// newCompanyMailChannel is like newMailChannel, but shows the recipient and the link to the board instead of the key.
+func newCompanyMailChannel(server *channels.MailServer) channel {
+	c := newMailChannel(server)
+	c.received = func() []message {
+		var all []message
+		for _, raw := range server.Mails() {
+			all = append(all, message{text: describeCompanyMail(raw), raw: raw})
+		}
+		return all
+	}
+	return c
+}
+
+func describeCompanyMail(raw []byte) string {
+	m, err := mail.ReadMessage(bytes.NewReader(raw))
+	if err != nil {
+		return err.Error()
+	}
+	subject, text, _ := channels.ReadMail(m)
+	return fmt.Sprintf("%q to %s, %s", subject, m.Header.Get("To"), boardLink.FindString(text))
 }
 
 // countMessages sums the requests, side effects and distinct notifications of the given channels.

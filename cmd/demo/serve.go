@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
+	"github.com/workitem-operator/workitem-operator/test/util/channels"
 	"github.com/workitem-operator/workitem-operator/test/util/launch"
 )
 
@@ -34,9 +35,17 @@ func serve(ctx context.Context) (err error) {
 	if err := s.startManager(ctx, flags...); err != nil {
 		return err
 	}
-	mon := s.watch(ctx, allEvents, newWebhookChannel(ops, "/ops"), newWebhookChannel(pager, "/pager"))
+	mail, err := channels.StartMailServer(ctx, channels.NoTLS)
+	if err != nil {
+		return err
+	}
+	defer mail.Close()
+	mon := s.watch(ctx, allEvents, newWebhookChannel(ops, "/ops"), newWebhookChannel(pager, "/pager"), newCompanyMailChannel(mail))
 	defer mon.stop()
 	if err := s.kubectl(ctx, nil, "create", "namespace", namespace); err != nil {
+		return err
+	}
+	if err := s.createCompany(ctx, mail.Port()); err != nil {
 		return err
 	}
 	stopBoard, err := s.startBoard(ctx, board)
@@ -45,7 +54,8 @@ func serve(ctx context.Context) (err error) {
 	}
 	defer stopBoard()
 	s.printUsage()
-	s.out.printLine("To try the team board, open http://%s and sign in as a test user.\n", board)
+	s.out.printLine("To try the team board, open http://%s and sign in as ada.", board)
+	s.out.printLine("The example company's emails are printed here, each with its link to the board.\n")
 	select {
 	case <-ctx.Done():
 		s.out.printLine("\nStopping.")

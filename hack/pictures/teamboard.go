@@ -7,29 +7,35 @@ import (
 	"context"
 	"crypto/rand"
 	"errors"
+	"fmt"
+	"os/exec"
 	"path/filepath"
 
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
-	rbacv1 "k8s.io/api/rbac/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/workitem-operator/workitem-operator/test/util/channels"
+	"github.com/workitem-operator/workitem-operator/test/util/company"
 	"github.com/workitem-operator/workitem-operator/test/util/idp"
 	"github.com/workitem-operator/workitem-operator/test/util/launch"
 )
 
 // drawTeamBoard signs in to the team board and takes screenshots of its pages. The README shows the list.
 func (s *environment) drawTeamBoard(tab context.Context) (err error) {
-	binding := &rbacv1.RoleBinding{
-		ObjectMeta: metav1.ObjectMeta{Namespace: team, Name: "ada"},
-		RoleRef:    rbacv1.RoleRef{Kind: "ClusterRole", Name: "cluster-admin"},
-		Subjects:   []rbacv1.Subject{{Kind: rbacv1.UserKind, Name: "oidc:ada@example.com"}},
-	}
-	if err := s.client.Create(tab, binding); err != nil {
+	mail, err := channels.StartMailServer(tab, channels.NoTLS)
+	if err != nil {
 		return err
 	}
-	ada := idp.Account{Claims: map[string]any{"email": "ada@example.com", "preferred_username": "ada"}}
-	provider, err := idp.Start(map[string]idp.Account{"ada": ada})
+	defer mail.Close()
+	manager, err := s.startManager(tab)
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, manager.Stop()) }()
+	if err := s.createCompany(tab, mail.Port()); err != nil {
+		return err
+	}
+	provider, err := idp.Start(company.Accounts())
 	if err != nil {
 		return err
 	}
@@ -57,14 +63,23 @@ func (s *environment) drawTeamBoard(tab context.Context) (err error) {
 	if _, err := chromedp.RunResponse(tab, chromedp.KeyEvent(kb.Enter)); err != nil {
 		return err
 	}
-	for name, path := range map[string]string{"mine": "/?mine=true", "months": "/months", "item": "/items/" + team + "/" + renewal} {
+	for name, path := range map[string]string{"mine": "/?mine=true", "months": "/months", "item": company.ShowcasePath} {
 		if _, err := captureViews(tab, url+path, "team-"+name); err != nil {
 			return err
 		}
 	}
-	list, err := captureViews(tab, url, "team-board")
+	list, err := captureViews(tab, url+"/?mine=false", "team-board")
 	if err != nil {
 		return err
 	}
 	return save(list["desktop-light"], "team-board.png")
+}
+
+func (s *environment) createCompany(ctx context.Context, mailPort int32) error {
+	//nolint:gosec // The arguments are this program's own.
+	apply := exec.CommandContext(ctx, s.plane.KubectlPath(), "--kubeconfig", s.plane.Kubeconfig(), "apply", "-k", "config/rbac/users")
+	if out, err := apply.CombinedOutput(); err != nil {
+		return fmt.Errorf("creating the roles: %w\n%s", err, out)
+	}
+	return company.Create(ctx, s.client, mailPort)
 }

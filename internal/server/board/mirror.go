@@ -5,6 +5,8 @@ package board
 
 import (
 	"context"
+	"errors"
+	"reflect"
 	"sync"
 	"time"
 
@@ -17,19 +19,19 @@ import (
 	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/workitem-operator/workitem-operator/internal/kube"
 	"github.com/workitem-operator/workitem-operator/internal/kube/lister"
 )
+
+var errNoWatchResponse = errors.New("the API server did not respond to a watch request")
 
 // mirror is an informer cache that tracks whether it is stale. One watch serves any number of readers, which must not
 // modify the objects.
 type mirror struct {
-	// ListWatch is embedded because the mirror itself is the informer's data source. The informer looks for the method
-	// IsWatchListSemanticsUnSupported on that source.
-	*cache.ListWatch
-
 	source   *lister.ListWatcher
 	informer cache.SharedIndexInformer
 	clock    clock.PassiveClock
+	log      logr.Logger
 	// firstList receives the result of the first list, after its last page or an error.
 	firstList     chan error
 	firstListOnce sync.Once
@@ -42,14 +44,14 @@ type mirror struct {
 
 // newMirror returns a mirror of the objects that source selects. example is an empty object of their type. To save memory, the
 // mirror removes the managed fields from each object, and then calls trim to remove any other fields that the board does not
-// need.
+// need. It does so page by page, so a list never holds all objects in full.
 func newMirror[T client.Object](source *lister.ListWatcher, example T, clk clock.PassiveClock, trim func(T)) *mirror {
 	m := &mirror{source: source, clock: clk, firstList: make(chan error, 1)}
-	m.ListWatch = &cache.ListWatch{ListWithContextFunc: m.listPage, WatchFuncWithContext: m.startWatch}
-	m.informer = cache.NewSharedIndexInformer(m, example, 0, cache.Indexers{}) // 0 disables periodic resyncs.
+	listWatch := &cache.ListWatch{ListWithContextFunc: m.listPage, WatchFuncWithContext: m.startWatch}
+	m.informer = kube.NewInformer(listWatch, example, 0, cache.Indexers{}) // 0 disables periodic resyncs.
 
 	// The two setters below fail only after the informer has started.
-	ignoreError := func(context.Context, *cache.Reflector, error) {} // The pages show these errors, so do not log them.
+	ignoreError := func(context.Context, *cache.Reflector, error) {} // recordResult reports these errors.
 	_ = m.informer.SetWatchErrorHandlerWithContext(ignoreError)
 	_ = m.informer.SetTransform(func(obj any) (any, error) {
 		if typed, ok := obj.(T); ok {
@@ -61,7 +63,7 @@ func newMirror[T client.Object](source *lister.ListWatcher, example T, clk clock
 	return m
 }
 
-// listPage reads one page of objects for the informer, and records whether the request succeeded. When the first list has reached
+// listPage reads one page of objects for the informer, and records the result of a whole list. When the first list has reached
 // its last page or has failed, listPage passes the result to Start, which is waiting for it.
 func (m *mirror) listPage(ctx context.Context, raw metav1.ListOptions) (runtime.Object, error) {
 	options := *m.source.Options
@@ -72,9 +74,9 @@ func (m *mirror) listPage(ctx context.Context, raw metav1.ListOptions) (runtime.
 
 	page := m.source.List.DeepCopyObject().(client.ObjectList) // source.List is an empty list of the right type.
 	err := m.source.Client.List(ctx, page, &options)
-	m.recordResult(err)
 	hasListEnded := err != nil || page.GetContinue() == ""
 	if hasListEnded {
+		m.recordResult(ctx, err)
 		m.firstListOnce.Do(func() { m.firstList <- err })
 	}
 	return page, err
@@ -83,13 +85,19 @@ func (m *mirror) listPage(ctx context.Context, raw metav1.ListOptions) (runtime.
 // startWatch starts a watch for the informer, and records whether that succeeded.
 func (m *mirror) startWatch(ctx context.Context, raw metav1.ListOptions) (watch.Interface, error) {
 	w, err := m.source.WatchWithContext(ctx, raw)
-	m.recordResult(err)
+	// After a timeout or a dropped connection, client-go returns an empty watch instead of an error, and the informer tries again.
+	if reflect.TypeOf(w) == reflect.TypeOf(watch.NewEmptyWatch()) {
+		m.recordResult(ctx, errNoWatchResponse)
+		return w, nil
+	}
+	m.recordResult(ctx, err)
 	return w, err
 }
 
 // Start runs the mirror in the background until ctx ends. Start returns when the mirror holds all objects, or when the first list
-// fails. After such a failure, the mirror keeps retrying in the background.
+// fails. After such a failure, the mirror keeps retrying in the background. It logs only if ctx has a logger.
 func (m *mirror) Start(ctx context.Context) error {
+	m.log = logr.FromContextOrDiscard(ctx)
 	go m.informer.RunWithContext(klog.NewContext(ctx, logr.Discard()))
 	select {
 	case <-ctx.Done():
@@ -100,17 +108,19 @@ func (m *mirror) Start(ctx context.Context) error {
 		}
 	}
 	// The list has been read, but the informer may not have stored its objects yet.
-	cache.WaitForCacheSync(ctx.Done(), m.informer.HasSynced)
+	select {
+	case <-ctx.Done():
+	case <-m.informer.HasSyncedChecker().Done():
+	}
 	return ctx.Err()
 }
 
-// IsWatchListSemanticsUnSupported disables streaming lists: the informer does a paginated list and then watches. Start
-// depends on this, because it waits for a result from listPage, which a streaming list would not call.
-func (*mirror) IsWatchListSemanticsUnSupported() bool { return true }
-
 // recordResult records whether a request to the API server succeeded. The mirror is stale from the first failure until the next
 // success.
-func (m *mirror) recordResult(err error) {
+func (m *mirror) recordResult(ctx context.Context, err error) {
+	if ctx.Err() != nil {
+		return // The board is shutting down, which cancels its requests.
+	}
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	m.cause = err
@@ -118,6 +128,7 @@ func (m *mirror) recordResult(err error) {
 		m.since = time.Time{}
 	} else if m.since.IsZero() {
 		m.since = m.clock.Now()
+		m.log.Info("Failed to update a cache", "cause", err.Error())
 	}
 }
 
@@ -126,6 +137,12 @@ func (m *mirror) StaleSince() (since time.Time, cause error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	return m.since, m.cause
+}
+
+// IsStale reports whether the last list or watch has failed.
+func (m *mirror) IsStale() bool {
+	_, cause := m.StaleSince()
+	return cause != nil
 }
 
 // Objects returns all cached objects.

@@ -4,8 +4,6 @@
 package controllers
 
 import (
-	"crypto/tls"
-
 	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/labels"
@@ -72,16 +70,8 @@ func ManagerOptions(o options.Options) ctrl.Options {
 }
 
 func metricsOptions(o options.Options) metricsserver.Options {
-	opts := metricsserver.Options{BindAddress: o.MetricsAddress}
 	if o.MetricsSecure {
-		opts.SecureServing = true
-		opts.CertDir = o.MetricsCertDir
-		opts.FilterProvider = auth.NewMetricsFilter
-		opts.TLSOpts = []func(*tls.Config){func(c *tls.Config) {
-			c.MinVersion = tls.VersionTLS12
-			// Scrapes do not need HTTP/2, whose streams are cheap for a client to open and expensive to serve.
-			c.NextProtos = []string{"http/1.1"}
-		}}
+		return auth.SecureMetricsOptions(o.MetricsAddress, o.MetricsCertDir)
 	}
-	return opts
+	return metricsserver.Options{BindAddress: o.MetricsAddress}
 }

@@ -30,6 +30,9 @@ func listCollectors(t *testing.T) []prometheus.Collector {
 	if err := metrics.Register(list); err != nil {
 		t.Fatal(err)
 	}
+	if err := metrics.RegisterBoard(list, nil); err != nil {
+		t.Fatal(err)
+	}
 	return append(list.collectors, metrics.OutboxCollector{}, metrics.PlannerCollector{}, metrics.SourceCollector(nil), metrics.UndeliveredCollector{})
 }
 

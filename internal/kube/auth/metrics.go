@@ -4,6 +4,7 @@
 package auth
 
 import (
+	"crypto/tls"
 	"errors"
 	"net/http"
 
@@ -12,6 +13,22 @@ import (
 	"k8s.io/client-go/rest"
 	metricsserver "sigs.k8s.io/controller-runtime/pkg/metrics/server"
 )
+
+// SecureMetricsOptions returns the options of a metrics server with HTTPS and NewMetricsFilter. If certDir is empty, the
+// certificate is self-signed.
+func SecureMetricsOptions(address, certDir string) metricsserver.Options {
+	return metricsserver.Options{
+		BindAddress:    address,
+		SecureServing:  true,
+		CertDir:        certDir,
+		FilterProvider: NewMetricsFilter,
+		TLSOpts: []func(*tls.Config){func(c *tls.Config) {
+			c.MinVersion = tls.VersionTLS12
+			// Scrapes do not need HTTP/2, whose streams are cheap for a client to open and expensive to serve.
+			c.NextProtos = []string{"http/1.1"}
+		}},
+	}
+}
 
 // NewMetricsFilter returns a metrics server filter that admits users whose ClusterRole allows get on the requested path, such as
 // /metrics, through nonResourceURLs. It responds with 401 without a valid token, 403 without the permission, and 500 if

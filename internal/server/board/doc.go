@@ -8,5 +8,6 @@
 //
 // +kubebuilder:rbac:groups=workitem.dev,resources=workitems,verbs=get;list;watch;patch
 // +kubebuilder:rbac:groups=workitem.dev,resources=workitemschedules,verbs=list;watch
+// +kubebuilder:rbac:groups=authentication.k8s.io,resources=tokenreviews,verbs=create
 // +kubebuilder:rbac:groups=authorization.k8s.io,resources=subjectaccessreviews,verbs=create
 package board

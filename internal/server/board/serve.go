@@ -7,12 +7,13 @@ import (
 	"context"
 	"fmt"
 	"net"
-	"net/http"
 	"time"
 
 	"github.com/go-logr/logr"
+	"golang.org/x/sync/errgroup"
 	"k8s.io/apimachinery/pkg/labels"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	metricsserver "sigs.k8s.io/controller-runtime/pkg/metrics/server"
 
 	"github.com/workitem-operator/workitem-operator/internal/kube/auth"
 	"github.com/workitem-operator/workitem-operator/internal/server/answers"
@@ -24,6 +25,8 @@ type TeamOptions struct {
 	Options
 	// Address is the address to listen on.
 	Address string
+	// Metrics serves the metrics on another port. It may be nil.
+	Metrics metricsserver.Server
 	// ClusterName is shown on the pages. It may be empty.
 	ClusterName string
 	// AcknowledgeFor is how long an acknowledgement lasts. Zero selects 24 hours.
@@ -37,19 +40,30 @@ type TeamOptions struct {
 	Log      logr.Logger
 }
 
-// ServeTeam loads the items of all namespaces into a cache, and then serves the team board until ctx is done.
+// ServeTeam serves the team board until ctx is done. It responds to probes at once, and to users when it has cached the items of
+// all namespaces.
 func ServeTeam(ctx context.Context, o TeamOptions) error {
-	t := newTeamBoard(o)
-	if err := t.startMirrors(ctx, &client.ListOptions{LabelSelector: labels.Everything()}); err != nil {
-		return err
-	}
 	listener, err := (&net.ListenConfig{}).Listen(ctx, "tcp", o.Address)
 	if err != nil {
 		return fmt.Errorf("starting the board server: %w", err)
 	}
-	mux := http.NewServeMux()
-	mux.HandleFunc("/healthz", func(w http.ResponseWriter, _ *http.Request) { fmt.Fprintln(w, "ok") })
-	mux.Handle("/", o.Sessions.Protect(t.serveUser))
-	o.Log.Info("Serving the board", "address", listener.Addr().String())
-	return answers.Serve(ctx, listener, mux)
+	t := newTeamBoard(o)
+	group, ctx := errgroup.WithContext(ctx)
+	probes := &health{loaded: make(chan struct{}), stopping: ctx.Done()}
+	handler := probes.wrap(measureRequests(o.Clock, o.Sessions.Protect(t.serveUser)))
+
+	group.Go(func() error { return answers.Serve(ctx, listener, handler) })
+	group.Go(func() error {
+		if err := t.startMirrors(logr.NewContext(ctx, o.Log), &client.ListOptions{LabelSelector: labels.Everything()}); err != nil {
+			return err
+		}
+		close(probes.loaded)
+		o.Log.Info("Serving the board", "address", listener.Addr().String())
+		if o.Metrics == nil {
+			return nil
+		}
+		// The metrics start last, so that a replica that never loads its items counts as absent.
+		return t.serveMetrics(ctx, o.Metrics)
+	})
+	return group.Wait()
 }

@@ -100,13 +100,17 @@ var (
 	}, []string{"version", "commit", "goversion", "platform"})
 )
 
-// Register registers all metrics except the collectors that need a cache, such as OutboxCollector.
+// Register registers the manager's metrics except the collectors that need a cache, such as OutboxCollector.
 func Register(registry prometheus.Registerer) error {
-	collectors := []prometheus.Collector{
+	return registerWithInfo(registry,
 		transitions, conflicts, attempts, finished, claims, transitionToSent, dueToCall, dueToAccepted, groupSize, inFlight,
 		breakerOpen, lateResults, deletionResolveFailures, answerRequests, missingPermissions, missingCRDFields,
-		controllerInfo, buildInfo,
-	}
+	)
+}
+
+// registerWithInfo registers collectors, and the metrics that describe every replica.
+func registerWithInfo(registry prometheus.Registerer, collectors ...prometheus.Collector) error {
+	collectors = append(collectors, controllerInfo, buildInfo)
 	for _, c := range collectors {
 		if err := registry.Register(c); err != nil {
 			return err

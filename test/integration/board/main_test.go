@@ -16,6 +16,7 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+	"time"
 
 	rbacv1 "k8s.io/api/rbac/v1"
 	"k8s.io/apimachinery/pkg/types"
@@ -30,6 +31,8 @@ const (
 	root, system = "../../..", "workitem-system"
 	account      = "workitem-operator-board"
 	sessionKey   = "0123456789abcdef0123456789abcdef"
+	// startTimeout leaves time to list 10,000 items on a busy machine.
+	startTimeout = 5 * time.Minute
 )
 
 func TestMain(m *testing.M) {
@@ -42,6 +45,8 @@ type site struct {
 	url, issuer, plugin string
 	// api carries the board's requests to the API server.
 	api *launch.Proxy
+	// flags are the additional flags of the replicas that start from now on.
+	flags []string
 }
 
 func newSite(t *testing.T) *site {
@@ -93,9 +98,9 @@ func (s *site) startReplica(address string) *launch.Board {
 	dir := s.T.TempDir()
 	kubeconfig := filepath.Join(dir, "kubeconfig")
 	s.WriteKubeconfig(kubeconfig, s.api.Config())
-	board, err := launch.StartBoard(s.Within(framework.Later), launch.BoardOptions{
+	board, err := launch.StartBoard(s.Within(startTimeout), launch.BoardOptions{
 		Plugin: s.plugin, Dir: dir, Kubeconfig: kubeconfig, URL: s.url, Address: strings.TrimPrefix(address, "http://"),
-		Issuer: s.issuer, ClientID: idp.ClientID, ClientSecret: idp.ClientSecret, SessionKey: sessionKey,
+		Issuer: s.issuer, ClientID: idp.ClientID, ClientSecret: idp.ClientSecret, SessionKey: sessionKey, Args: s.flags,
 		Log: func(line string) {
 			s.T.Log(line)
 			if strings.Contains(line, idp.ClientSecret) || strings.Contains(line, sessionKey) {

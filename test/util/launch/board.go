@@ -22,6 +22,8 @@ type BoardOptions struct {
 	// URL is the external one, and Address the one to listen on.
 	URL, Address                               string
 	Issuer, ClientID, ClientSecret, SessionKey string
+	// Args are additional flags.
+	Args []string
 	// Log gets each line that the board prints.
 	Log func(line string)
 }
@@ -41,6 +43,7 @@ func StartBoard(ctx context.Context, o BoardOptions) (*Board, error) {
 	}
 	cmd := exec.CommandContext(context.WithoutCancel(ctx), o.Plugin, "team-board", "--kubeconfig", o.Kubeconfig, "--cache-dir", o.Dir,
 		"--url", o.URL, "--bind-address", o.Address, "--oidc-issuer", o.Issuer, "--oidc-client-id", o.ClientID, "--secret-dir", o.Dir)
+	cmd.Args = append(cmd.Args, o.Args...)
 	output, err := cmd.StderrPipe()
 	if err == nil {
 		err = cmd.Start()

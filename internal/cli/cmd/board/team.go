@@ -30,6 +30,8 @@ import (
 type teamOptions struct {
 	signin.Options
 	address, secretDir, clusterName string
+	acknowledgeFor                  time.Duration
+	metrics                         metricsFlags
 }
 
 // NewTeamCommand returns the "team-board" command.
@@ -54,10 +56,19 @@ The board's Deployment runs this command. It serves plain HTTP, so put it behind
 	flags.StringVar(&o.clusterName, "cluster-name", "", "cluster `name` that the pages show")
 	addOIDCFlags(flags, &o.Options)
 	flags.StringVar(&o.secretDir, "secret-dir", "", "`directory` with the files client-secret, session-key and, optionally, ca.crt")
+	flags.DurationVar(&o.acknowledgeFor, "acknowledge-for", 24*time.Hour, "`duration` of an acknowledgement, in whole minutes")
+	o.metrics.addTo(flags)
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
 		required := []string{o.URL, o.Issuer, o.ClientID, o.secretDir}
 		if slices.Contains(required, "") {
 			return cmdutil.UsageErrorf("the board requires sign-in: specify --url, --oidc-issuer, --oidc-client-id and --secret-dir")
+		}
+		if o.acknowledgeFor <= 0 || o.acknowledgeFor%time.Minute != 0 {
+			return cmdutil.UsageErrorf("invalid --acknowledge-for %s: use a positive number of whole minutes, such as 30m or 72h",
+				o.acknowledgeFor)
+		}
+		if err := o.metrics.validate(); err != nil {
+			return err
 		}
 		// Go silently uses UTC instead of an unknown time zone.
 		zone := os.Getenv("TZ")
@@ -117,17 +128,23 @@ func (o *teamOptions) run(ctx context.Context, f *cmdutil.Factory) error {
 	if err != nil {
 		return err
 	}
+	metrics, err := o.metrics.newServer(config, httpClient)
+	if err != nil {
+		return err
+	}
 	c, err := f.Client()
 	if err != nil {
 		return err
 	}
 	return board.ServeTeam(ctx, board.TeamOptions{
-		Options:     newOptions(f, c),
-		Address:     o.address,
-		ClusterName: o.clusterName,
-		Sessions:    sessions,
-		SessionKey:  o.SessionKey,
-		Reviewer:    reviewer,
-		Log:         o.Log,
+		Options:        newOptions(f, c),
+		Address:        o.address,
+		ClusterName:    o.clusterName,
+		AcknowledgeFor: o.acknowledgeFor,
+		Metrics:        metrics,
+		Sessions:       sessions,
+		SessionKey:     o.SessionKey,
+		Reviewer:       reviewer,
+		Log:            o.Log,
 	})
 }

@@ -22,6 +22,8 @@ split: false
 watchNamespaces: []
 # The cluster name that notifications and the answer page show, such as `prod-eu`.
 clusterName: ""
+# How long an acknowledgement on the answer page or the team board lasts, such as `30m` or `72h`. Defaults to 24 hours.
+acknowledgeFor: ""
 # CIDR ranges that providers can connect to although they are blocked by default, such as `100.64.0.0/10`.
 allowProviderCidrs: []
 # Seconds that in-flight requests have to finish during graceful shutdown. The pod's termination grace period is 20
@@ -90,9 +92,15 @@ board:
   groupsClaim: groups
   # Prefix of user and group names in role bindings.
   prefix: "oidc:"
+  # Prefix of group names, if it differs from `board.prefix`.
+  groupsPrefix: ""
+  # Scopes to request with `openid`. Defaults to `email`, `profile` and, if the provider advertises it, `groups`.
+  scopes: []
+  # Let editors add and edit deadlines on the board. This allows the board's ServiceAccount to create WorkItems.
+  editing: false
   # Secret with `client-secret`, `session-key` and, optionally, `ca.crt`. Defaults to `<release>-operator-board`.
   secretName: ""
-  # Time zone of the months and the downloads, such as `Europe/Berlin`. Defaults to UTC.
+  # Time zone of all dates on the board and in its downloads, such as `Europe/Berlin`. Defaults to UTC.
   timeZone: ""
   # Full name of the kubectl plugin's image. Defaults to the image of the chart's version, regardless of `image.repository`.
   image: ""

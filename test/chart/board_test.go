@@ -5,6 +5,7 @@ package chart
 
 import (
 	"maps"
+	"slices"
 	"strings"
 	"testing"
 
@@ -34,6 +35,7 @@ func TestBoardMatchesKustomize(t *testing.T) {
 	maps.Copy(wantBoard.Spec.Template.Labels, releaseLabels)
 	container := &wantBoard.Spec.Template.Spec.Containers[0]
 	container.Args, container.Env = gotBoard.Spec.Template.Spec.Containers[0].Args, gotBoard.Spec.Template.Spec.Containers[0].Env
+	container.EnvFrom = nil
 	if diff := cmp.Diff(wantBoard, gotBoard); diff != "" {
 		t.Errorf("the Deployment differs (-kustomize +chart):\n%s", diff)
 	}
@@ -49,10 +51,55 @@ func TestBoardPrefixReachesThePolicy(t *testing.T) {
 	}
 }
 
+func TestBoardValuesBecomeFlags(t *testing.T) {
+	for value, want := range map[string]string{
+		"metrics.enabled=true":       "--metrics-secure",
+		"tlsSecretName=tls":          "--metrics-cert-dir=/etc/workitem/tls",
+		"board.scopes={email,roles}": "--oidc-scopes=email,roles",
+		"board.groupsPrefix=group:":  "--oidc-groups-prefix=group:",
+	} {
+		board := decodeDeployment(t, render(t, "--set", boardValues, "--set", value), "workitem-operator-board")
+		if args := board.Spec.Template.Spec.Containers[0].Args; !slices.Contains(args, want) {
+			t.Errorf("with %s: got %v, want %s", value, args, want)
+		}
+	}
+}
+
+func TestBoardWithoutMetricsHasOnePort(t *testing.T) {
+	rendered := render(t, "--set", boardValues+",metrics.enabled=false,tlsSecretName=tls", "--show-only", "templates/board.yaml")
+	for _, unwanted := range []string{"--metrics", "metrics-board", "containerPort: 8443", "certificate"} {
+		if strings.Contains(rendered, unwanted) {
+			t.Errorf("the board has %q, want nothing for metrics", unwanted)
+		}
+	}
+}
+
+func TestBoardAndAnswerPageAcknowledgeForTheSamePeriod(t *testing.T) {
+	for values, want := range map[string]string{
+		"acknowledgeFor=null":                                       "",
+		"acknowledgeFor=1h30m":                                      "1h30m",
+		"extraArgs={--answer-acknowledge-for=4h}":                   "4h",
+		"acknowledgeFor=1h,extraArgs={--answer-acknowledge-for=4h}": "4h",
+	} {
+		rendered := render(t, "--set", boardValues+",answers.enabled=true,answers.url=https://workitems.example.com", "--set", values)
+		for component, flag := range map[string]string{"board": "--acknowledge-for=", "answers": "--answer-acknowledge-for="} {
+			got := ""
+			for _, arg := range decodeDeployment(t, rendered, "workitem-operator-"+component).Spec.Template.Spec.Containers[0].Args {
+				if period, ok := strings.CutPrefix(arg, flag); ok {
+					got = period
+				}
+			}
+			if got != want {
+				t.Errorf("with %s: %s has the period %q, want %q", values, component, got, want)
+			}
+		}
+	}
+}
+
 func TestBoardRequiresItsSettings(t *testing.T) {
 	for value, want := range map[string]string{
 		"board.url=": "board.url is required", "board.issuer=": "board.issuer is required", "board.clientID=": "board.clientID is required",
-		"watchNamespaces={team-a}": "cannot be combined",
+		"watchNamespaces={team-a}": "cannot be combined", "acknowledgeFor=3d": "acknowledgeFor", "acknowledgeFor=0m": "acknowledgeFor",
 	} {
 		if _, err := helm(t, "template", release, chartDir, "--set", boardValues, "--set", value); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("with %s: got %v, want %q", value, err, want)

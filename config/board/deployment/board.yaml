@@ -27,6 +27,23 @@ spec:
     app.kubernetes.io/component: board
     app.kubernetes.io/name: workitem-operator
 ---
+apiVersion: v1
+kind: Service
+metadata:
+  labels:
+    app.kubernetes.io/component: board
+    app.kubernetes.io/name: workitem-operator
+  name: workitem-operator-metrics-board
+  namespace: workitem-system
+spec:
+  ports:
+  - name: https
+    port: 8443
+    targetPort: metrics
+  selector:
+    app.kubernetes.io/component: board
+    app.kubernetes.io/name: workitem-operator
+---
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -69,6 +86,8 @@ spec:
         - --oidc-issuer=$(OIDC_ISSUER)
         - --oidc-client-id=$(OIDC_CLIENT_ID)
         - --secret-dir=/etc/workitem/board
+        - --metrics-bind-address=:8443
+        - --metrics-secure
         env:
         - name: BOARD_URL
           valueFrom:
@@ -85,19 +104,31 @@ spec:
             configMapKeyRef:
               key: clientID
               name: workitem-operator-board
+        # For the optional key TZ. An entry in env with valueFrom would conflict with an overlay that gives TZ a value.
+        envFrom:
+        - configMapRef:
+            name: workitem-operator-board
         image: ghcr.io/workitem-operator/kubectl-workitem:dev
         # New connections keep arriving until every node has observed that the pod is terminating.
         lifecycle:
           preStop:
             sleep:
               seconds: 5
+        livenessProbe:
+          httpGet:
+            path: /healthz
+            port: http
+          periodSeconds: 20
+          timeoutSeconds: 5
         name: board
         ports:
         - containerPort: 8080
           name: http
+        - containerPort: 8443
+          name: metrics
         readinessProbe:
           httpGet:
-            path: /healthz
+            path: /readyz
             port: http
           periodSeconds: 5
           timeoutSeconds: 5

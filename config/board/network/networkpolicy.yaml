@@ -19,6 +19,7 @@ spec:
   ingress:
   - ports:
     - port: http
+    - port: metrics
   # Allow only DNS, the usual ports of the API server, and HTTPS.
   egress:
   - ports:

@@ -1,17 +1,14 @@
 # SPDX-FileCopyrightText: The WorkItem Operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# Exposes the board through an Ingress. Replace the host name and the ingress class.
+# Exposes the board through an Ingress. Replace the host name, and set ingressClassName if the cluster has no default class.
+# docs/operations/board.md lists what the proxy must allow.
 apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata:
   name: workitem-board
   namespace: workitem-system
-  annotations:
-    # The session cookies of a user with many groups exceed the default of 4k.
-    nginx.ingress.kubernetes.io/proxy-buffer-size: 16k
 spec:
-  ingressClassName: nginx
   tls:
   - hosts:
     - board.example.com

@@ -21,6 +21,7 @@ spec:
   ingress:
   - ports:
     - port: http
+    - port: metrics
   podSelector:
     matchLabels:
       app.kubernetes.io/component: board

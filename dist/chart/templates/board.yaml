@@ -5,6 +5,15 @@
 {{- $board := .Values.board }}
 {{- $name := printf "%s-board" (include "workitem.fullname" .) }}
 {{- $selector := include "workitem.selectorLabels" "board" }}
+{{- $measures := include "workitem.on" (list . "metrics") }}
+{{- $tls := and $measures (include "workitem.text" .Values.tlsSecretName) }}
+{{- /* On the answer page, a flag in extraArgs overrides the value, so it does here too. */}}
+{{- $acknowledgeFor := .Values.acknowledgeFor }}
+{{- range .Values.extraArgs | default list }}
+{{- if hasPrefix "--answer-acknowledge-for=" . }}
+{{- $acknowledgeFor = trimPrefix "--answer-acknowledge-for=" . }}
+{{- end }}
+{{- end }}
 {{- $image := index .Chart.Annotations "workitem.dev/plugin-image" | default (print "ghcr.io/workitem-operator/kubectl-workitem:" .Chart.AppVersion) }}
 {{ include "workitem.generated" (list . "files/board-rbac.yaml") }}
 ---
@@ -30,6 +39,23 @@ spec:
   - name: http
     port: 80
     targetPort: http
+{{- if $measures }}
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: "{{ include "workitem.fullname" . }}-metrics-board"
+  namespace: {{ quote .Release.Namespace }}
+  labels:
+    {{- include "workitem.labels" (list $ "board") | nindent 4 }}
+spec:
+  selector:
+    {{- $selector | nindent 4 }}
+  ports:
+  - name: https
+    port: 8443
+    targetPort: metrics
+{{- end }}
 ---
 apiVersion: apps/v1
 kind: Deployment
@@ -77,8 +103,24 @@ spec:
         - {{ $board.usernameClaim | default "email" | print "--oidc-username-claim=" | quote }}
         - {{ $board.groupsClaim | default "groups" | print "--oidc-groups-claim=" | quote }}
         - {{ include "workitem.userPrefix" . | print "--oidc-prefix=" | quote }}
+        {{- with $board.groupsPrefix }}
+        - {{ print "--oidc-groups-prefix=" . | quote }}
+        {{- end }}
+        {{- with $board.scopes }}
+        - {{ join "," . | print "--oidc-scopes=" | quote }}
+        {{- end }}
         {{- with include "workitem.text" .Values.clusterName }}
         - {{ print "--cluster-name=" . | quote }}
+        {{- end }}
+        {{- with $acknowledgeFor }}
+        - {{ print "--acknowledge-for=" . | quote }}
+        {{- end }}
+        {{- if $measures }}
+        - --metrics-bind-address=:8443
+        - --metrics-secure
+        {{- end }}
+        {{- if $tls }}
+        - --metrics-cert-dir=/etc/workitem/tls
         {{- end }}
         env:
         {{- include "workitem.env" . | trim | nindent 8 }}
@@ -89,13 +131,23 @@ spec:
         ports:
         - name: http
           containerPort: 8080
+        {{- if $measures }}
+        - name: metrics
+          containerPort: 8443
+        {{- end }}
         lifecycle:
           preStop:
             sleep:
               seconds: 5
-        readinessProbe:
+        livenessProbe:
           httpGet:
             path: /healthz
+            port: http
+          periodSeconds: 20
+          timeoutSeconds: 5
+        readinessProbe:
+          httpGet:
+            path: /readyz
             port: http
           periodSeconds: 5
           timeoutSeconds: 5
@@ -107,10 +159,20 @@ spec:
         - name: secrets
           mountPath: /etc/workitem/board
           readOnly: true
+        {{- if $tls }}
+        - name: certificate
+          mountPath: /etc/workitem/tls
+          readOnly: true
+        {{- end }}
       volumes:
       - name: secrets
         secret:
           secretName: {{ include "workitem.text" $board.secretName | default $name | quote }}
+      {{- if $tls }}
+      - name: certificate
+        secret:
+          secretName: {{ quote $tls }}
+      {{- end }}
 {{- if include "workitem.on" (list . "podDisruptionBudget") }}
 ---
 apiVersion: policy/v1

@@ -83,6 +83,9 @@ spec:
         {{- end }}
         {{- else if $answers }}
         - --controllers=answers
+        {{- with $.Values.acknowledgeFor }}
+        - --answer-acknowledge-for={{ . }}
+        {{- end }}
         {{- else if $.Values.split }}
         - --controllers={{ .component }}
         {{- end }}

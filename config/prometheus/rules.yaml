@@ -147,6 +147,42 @@ spec:
         summary: The answer page is down
         description: No replica is serving the answer page, so the answer links in notifications do not work.
         runbook_url: https://github.com/workitem-operator/workitem-operator/blob/main/docs/runbook.md#workitemanswersabsent
+    - alert: WorkItemBoardAbsent
+      # The team board is optional, so the same conditions apply as for the planner.
+      expr: |-
+        max by (job, namespace, controller) (max_over_time(workitem_controller_info{controller="board"}[2d]))
+          unless on (job, namespace, controller) workitem_controller_info
+          and on (job, namespace) up
+      for: 5m
+      labels:
+        severity: warning
+      annotations:
+        summary: The team board is down
+        description: Prometheus cannot find a replica of the team board, so links to the board may not work.
+        runbook_url: https://github.com/workitem-operator/workitem-operator/blob/main/docs/runbook.md#workitemboardabsent
+    - alert: WorkItemBoardStale
+      # Each replica has its own cache, and stays ready while that is stale.
+      expr: |-
+        max by (job, namespace, pod, kind) (workitem_board_cache_stale) > 0
+      for: 5m
+      labels:
+        severity: warning
+      annotations:
+        summary: The team board shows outdated data
+        description: Pod {{ $labels.pod }} cannot update its cache of {{ $labels.kind }} objects.
+        runbook_url: https://github.com/workitem-operator/workitem-operator/blob/main/docs/runbook.md#workitemboardstale
+    - alert: WorkItemBoardSignInFails
+      # A successful sign-in shows that the failures concern single users. increase() extrapolates, so 2.5 means three.
+      expr: |-
+        sum by (job, namespace) (increase(workitem_board_sign_ins_total{outcome=~"rejected|unavailable"}[30m])) > 2.5
+          unless sum by (job, namespace) (increase(workitem_board_sign_ins_total{outcome="succeeded"}[30m])) > 0
+      for: 5m
+      labels:
+        severity: warning
+      annotations:
+        summary: Users cannot sign in to the team board
+        description: Several sign-ins have failed in the last 30 minutes, and none has succeeded.
+        runbook_url: https://github.com/workitem-operator/workitem-operator/blob/main/docs/runbook.md#workitemboardsigninfails
     - alert: WorkItemPlannerStuck
       expr: |-
         max by (kind, namespace, reason) (workitem_planner_not_ready) > 0

@@ -101,7 +101,7 @@ func writeYAML(t *testing.T, dir, name string, value any) string {
 	return path
 }
 
-// healthy holds one hour of metrics from two healthy replicas and a planner.
+// healthy holds one hour of metrics from two healthy replicas, a planner and a board.
 var healthy = map[string]string{
 	`up{pod="a"}`: "1x120",
 	`workitem_controller_info{controller="workitem",pod="a"}`:   "1x120",
@@ -110,6 +110,7 @@ var healthy = map[string]string{
 	`workitem_controller_info{controller="dispatcher",pod="b"}`: "1x120",
 	`workitem_controller_info{controller="schedule",pod="p"}`:   "1x120",
 	`workitem_controller_info{controller="source",pod="p"}`:     "1x120",
+	`workitem_controller_info{controller="board",pod="t"}`:      "1x120",
 	leaderSeries("a"):                      "1x120",
 	leaderSeries("b"):                      "0x120",
 	`workitem_missing_rights{pod="a"}`:     "0x120",
@@ -147,6 +148,10 @@ func leaderSeries(pod string) string {
 
 func waitSeries(provider, reason string) string {
 	return fmt.Sprintf("workitem_notification_oldest_wait_seconds{namespace=%q,provider=%q,reason=%q,pod=%q}", "ops", provider, reason, "a")
+}
+
+func signInSeries(outcome, pod string) string {
+	return fmt.Sprintf("workitem_board_sign_ins_total{outcome=%q,pod=%q}", outcome, pod)
 }
 
 func unresolvedSeries(reason, pod string) string {
@@ -267,6 +272,30 @@ func TestAlerts(t *testing.T) {
 		"the answer page is down": {
 			change: map[string]string{`workitem_controller_info{controller="answers",pod="q"}`: "1 1 stale"},
 			firing: []string{`WorkItemAnswersAbsent", controller="answers", severity="warning"`},
+		},
+		"the board is down": {
+			change: map[string]string{`workitem_controller_info{controller="board",pod="t"}`: "1 1 stale"},
+			firing: []string{`WorkItemBoardAbsent", controller="board", severity="warning"`},
+		},
+		"the board was never installed": {change: map[string]string{`workitem_controller_info{controller="board",pod="t"}`: ""}},
+		"one board has a stale cache, and another relists": {
+			change: map[string]string{
+				`workitem_board_cache_stale{kind="WorkItem",pod="t"}`: "1x120",
+				`workitem_board_cache_stale{kind="WorkItem",pod="u"}`: "0x57 1x3 0x50",
+			},
+			firing: []string{`WorkItemBoardStale", kind="WorkItem", pod="t", severity="warning"`},
+		},
+		"three sign-ins fail": {
+			change: map[string]string{
+				signInSeries("unavailable", "t"): "0x10 2x110", signInSeries("rejected", "u"): "0x10 1x110", signInSeries("succeeded", "t"): "7x120",
+			},
+			firing: []string{`WorkItemBoardSignInFails", severity="warning"`},
+		},
+		"two sign-ins fail, and many expire": {
+			change: map[string]string{signInSeries("unavailable", "t"): "0x10 2x110", signInSeries("expired", "t"): "0+1x120"},
+		},
+		"one user is rejected while another signs in": {
+			change: map[string]string{signInSeries("rejected", "t"): "0+1x120", signInSeries("succeeded", "u"): "0x10 1x110"},
 		},
 		"the planner was never installed": {
 			change: map[string]string{`workitem_controller_info{controller="schedule",pod="p"}`: "", `workitem_controller_info{controller="source",pod="p"}`: ""},

@@ -62,7 +62,7 @@ func checkPanel(t *testing.T, title string, series map[string]string, want map[s
 	for labels, value := range want {
 		samples = append(samples, map[string]any{"labels": labels, "value": value})
 	}
-	for _, graph := range loadDashboard(t, "ops", "1m").Panels {
+	for _, graph := range loadDashboard(t, "ops", "2m").Panels {
 		if graph.Title == title {
 			checks = append(checks, map[string]any{"expr": graph.Targets[0].Expr, "eval_time": "1h", "exp_samples": samples})
 		}

@@ -127,6 +127,9 @@ func (p *prometheus) checkDashboard() {
 		if graph.Title == notReadyPanel || graph.Title == failedObjectsPanel {
 			continue // No planner runs here. TestDashboardShowsFailingSchedulesAndSources covers them.
 		}
+		if strings.HasPrefix(graph.Title, "Board ") {
+			continue // No board runs here. TestDashboardShowsTheBoard covers them.
+		}
 		for _, query := range graph.Targets {
 			if found, err := p.query(query.Expr); err != nil || len(found) == 0 {
 				p.env.T.Errorf("panel %q has no data for %s (%v)", graph.Title, query.Expr, err)

@@ -151,6 +151,41 @@ spec:
       for: 5m
       labels:
         severity: warning
+    - alert: WorkItemBoardAbsent
+      annotations:
+        description: Prometheus cannot find a replica of the team board, so links
+          to the board may not work.
+        runbook_url: https://github.com/workitem-operator/workitem-operator/blob/main/docs/runbook.md#workitemboardabsent
+        summary: The team board is down
+      expr: |-
+        max by (job, namespace, controller) (max_over_time(workitem_controller_info{controller="board"}[2d]))
+          unless on (job, namespace, controller) workitem_controller_info
+          and on (job, namespace) up
+      for: 5m
+      labels:
+        severity: warning
+    - alert: WorkItemBoardStale
+      annotations:
+        description: Pod {{ $labels.pod }} cannot update its cache of {{ $labels.kind
+          }} objects.
+        runbook_url: https://github.com/workitem-operator/workitem-operator/blob/main/docs/runbook.md#workitemboardstale
+        summary: The team board shows outdated data
+      expr: max by (job, namespace, pod, kind) (workitem_board_cache_stale) > 0
+      for: 5m
+      labels:
+        severity: warning
+    - alert: WorkItemBoardSignInFails
+      annotations:
+        description: Several sign-ins have failed in the last 30 minutes, and none
+          has succeeded.
+        runbook_url: https://github.com/workitem-operator/workitem-operator/blob/main/docs/runbook.md#workitemboardsigninfails
+        summary: Users cannot sign in to the team board
+      expr: |-
+        sum by (job, namespace) (increase(workitem_board_sign_ins_total{outcome=~"rejected|unavailable"}[30m])) > 2.5
+          unless sum by (job, namespace) (increase(workitem_board_sign_ins_total{outcome="succeeded"}[30m])) > 0
+      for: 5m
+      labels:
+        severity: warning
     - alert: WorkItemPlannerStuck
       annotations:
         description: '{{ $value }} {{ $labels.kind }} objects{{ with $labels.namespace

@@ -4,7 +4,6 @@
 package board
 
 import (
-	"bytes"
 	"context"
 	"io"
 	"maps"
@@ -13,6 +12,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -26,8 +26,12 @@ type download struct {
 	write                          func(*report.Report, io.Writer) error
 }
 
-// exportTimeout is shorter than the server's write timeout, so that there is time to send an error page.
-const exportTimeout = 20 * time.Second
+const (
+	// exportTimeout limits the time to wait for other exports and to read the items.
+	exportTimeout = 3 * time.Minute
+	// downloadTimeout replaces the server's write timeout. It leaves time to send the file or an error page.
+	downloadTimeout = exportTimeout + 2*time.Minute
+)
 
 // maxListsByNamespace is the most namespaces that an export lists one by one. For more, it lists the whole cluster.
 const maxListsByNamespace = 10
@@ -55,6 +59,8 @@ func findDownload(path string) (download, bool) {
 func (t *teamBoard) sendDownload(
 	ctx context.Context, w http.ResponseWriter, file download, inv *inventory, viewer *viewer, v *view,
 ) error {
+	// Connections use the real clock. If this fails, the shorter timeout of the server applies.
+	_ = http.NewResponseController(w).SetWriteDeadline(clock.RealClock{}.Now().Add(downloadTimeout))
 	content, err := t.export(ctx, file, inv, viewer, v)
 	if err != nil {
 		return err
@@ -63,13 +69,13 @@ func (t *teamBoard) sendDownload(
 	w.Header().Set("Content-Disposition", `attachment; filename="`+file.path+`"`)
 	w.Header().Set("Cache-Control", "no-store")
 	w.Header().Set("X-Content-Type-Options", "nosniff")
-	_, _ = content.WriteTo(w) // An error means that the client has disconnected.
+	_, _ = io.Copy(w, content) // An error means that the client has disconnected.
 	return nil
 }
 
 // export returns the content of a download: the deadlines that the viewer may see and that match the filters of v. An export
 // holds the histories of its items in memory, so it first waits until no other export is running.
-func (t *teamBoard) export(ctx context.Context, file download, inv *inventory, viewer *viewer, v *view) (*bytes.Buffer, error) {
+func (t *teamBoard) export(ctx context.Context, file download, inv *inventory, viewer *viewer, v *view) (io.Reader, error) {
 	ctx, stop := context.WithTimeout(ctx, exportTimeout)
 	defer stop()
 	select {
@@ -120,7 +126,5 @@ func (t *teamBoard) export(ctx context.Context, file download, inv *inventory, v
 		}
 	}
 
-	var content bytes.Buffer
-	err := file.write(out, &content)
-	return &content, err
+	return spool(func(w io.Writer) error { return file.write(out, w) })
 }

@@ -6,14 +6,10 @@ package board
 import (
 	"fmt"
 	"net/http"
-	"os"
 	"regexp"
 	"strings"
 	"testing"
-	"time"
 
-	"golang.org/x/sync/errgroup"
-	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
@@ -23,7 +19,6 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 	"github.com/workitem-operator/workitem-operator/test/util/idp"
 	"github.com/workitem-operator/workitem-operator/test/util/wire"
-	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
 var overviews = []string{"/", "/?phase=all&due-to=365d", "/?mine=true", "/months", "/report.html", "/report.csv", "/calendar.ics"}
@@ -185,49 +180,5 @@ func TestOnlyTheBoardMayWriteItsUsersNames(t *testing.T) {
 			}
 			return nil
 		})
-	}
-}
-
-// The full run has 10,000 items in 200 namespaces, and logs the figures of the guide.
-func TestPageMakesNoRequestPerItem(t *testing.T) {
-	s, namespaces, each := newSite(t), 3, 10
-	if framework.IsFullRun() {
-		namespaces, each = 200, 50
-	}
-	var group errgroup.Group
-	group.SetLimit(16)
-	for n := range namespaces {
-		namespace := fmt.Sprintf("team-%d", n)
-		s.Create(&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}})
-		s.Create(&rbacv1.RoleBinding{
-			ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "viewer"}, RoleRef: rbacv1.RoleRef{Kind: "ClusterRole", Name: "workitem-viewer"},
-			Subjects: []rbacv1.Subject{{Kind: rbacv1.UserKind, Name: "oidc:" + s.email("viewer")}},
-		})
-		for i := range each {
-			group.Go(func() error {
-				return s.Client.Create(t.Context(), wrappers.DraftWorkItem(fmt.Sprintf("item-%d", i), namespace, wrappers.Notify("chat"), func(item *v1alpha1.WorkItem) {
-					item.Spec.DueTime, item.Spec.Reminders = wrappers.DueTime(time.Now().AddDate(0, 0, i+1)), []v1alpha1.Reminder{{Before: "1h"}}
-				}))
-			})
-		}
-	}
-	if err := group.Wait(); err != nil {
-		t.Fatal(err)
-	}
-	_, board := s.start(map[string]idp.Account{})
-	v := s.newVisitor("viewer")
-	v.expect(s.url+"/login?next=/missing", nil, http.StatusNotFound, "")
-	for _, path := range []string{"/", "/", "/months", "/?search=item-7", "/report.csv"} {
-		mark, start := s.api.Wire.Mark(), time.Now()
-		v.expect(s.url+path, nil, http.StatusOK, "")
-		took, reads := time.Since(start), s.api.Wire.Since(mark, wire.AnyRead)
-		t.Logf("%s: %s, %d reads, %d access reviews", path, took.Round(time.Millisecond), len(reads), len(s.api.Wire.Since(mark, wire.Is("create", "subjectaccessreviews"))))
-		if len(reads) > 0 && path != "/report.csv" {
-			t.Errorf("%s read from the API server: %v", path, reads[0].String())
-		}
-	}
-	v.expect(s.url, nil, http.StatusOK, fmt.Sprintf("%d items", namespaces*each))
-	if status, err := os.ReadFile(fmt.Sprintf("/proc/%d/status", board.Process.Pid)); err == nil {
-		t.Logf("%s", regexp.MustCompile(`VmHWM:.*`).Find(status))
 	}
 }

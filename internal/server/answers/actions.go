@@ -9,6 +9,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/action"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/history"
@@ -112,6 +113,12 @@ func buildSnoozeForm(item *v1alpha1.WorkItem, who actor, now time.Time) ui.Form 
 		Input: &ui.Input{Type: "date", Name: fieldUntil, Label: "Snooze until"},
 	}
 	form.Snoozes, form.LateSnoozes = listSnoozes(item, who, now)
+	shortest := action.Snooze{Until: apiutil.Timestamp(now.Add(time.Minute))}
+	if who.try(item, shortest, now).Refusal == action.NoEffect {
+		form.Hints = []ui.Sentence{{
+			Before: "No notification is due before", At: findNextNotificationTime(item, now), After: ", so a snooze must end later.",
+		}}
+	}
 	return form
 }
 

@@ -99,7 +99,10 @@ func (a submission) describeConflict(item *v1alpha1.WorkItem, refusal action.Ref
 		// is due next week. Otherwise, the chosen end has passed, as when the user submits "Until it is due" after the due
 		// time. That case gets one of the general messages below.
 		if due := apiutil.TimeOf(item.CurrentDueTime()); due.After(a.receivedAt) {
-			return ui.Sentence{Before: notSaved + "the item is not due until", At: due, After: ". Choose a longer snooze."}
+			return ui.Sentence{
+				Before: notSaved + "there is nothing to snooze, because no notification is due before",
+				At:     findNextNotificationTime(item, a.receivedAt), After: ".",
+			}
 		}
 	}
 	if a.kind == actionRelease && !canRelease(item, a.actor, a.receivedAt) {

@@ -284,7 +284,8 @@ func TestReminderLinkIsValidForNextOccurrence(t *testing.T) {
 		}
 		seal := s.openPage()
 		status, page := s.submitForm(seal, "hour")
-		s.expectPage(status, page, http.StatusConflict, "Your action was not saved: the item is not due until Monday, 3 January 2000, 00:00 UTC. Choose a longer snooze.")
+		s.expectPage(status, page, http.StatusConflict, "Your action was not saved: there is nothing to snooze")
+		s.expectPage(status, page, http.StatusConflict, "No notification is due before Monday, 3 January 2000, 00:00 UTC, so a snooze must end later.")
 		status, page = s.submitForm(seal, "have")
 		s.expectPage(status, page, http.StatusOK, "If the item is not done by Monday, 3 January 2000, 00:00 UTC, overdue notifications are still sent")
 		if ack := s.getItem().Spec.Acknowledgement; ack.Phase != v1alpha1.PhaseOpen || ack.Occurrence != 1 {

@@ -22,13 +22,13 @@ func buildHandoverForm(item *v1alpha1.WorkItem, now time.Time) ui.Form {
 		Input: &ui.Input{Type: "text", Name: fieldAssignee, Label: "New owner"},
 	}
 	if observeState(item, now).isAcknowledged {
-		form.Hints = append(form.Hints, "A change can end the acknowledgement.")
+		form.Hints = append(form.Hints, ui.Sentence{Before: "A change can end the acknowledgement."})
 	}
 	write, _ := snapshot.LastWrite(item, "spec", "assignee") // If no manager owns the field, write.Manager is empty.
 	if snapshot.IsManifestManager(write.Manager) {
-		form.Hints = append(form.Hints, "The owner is set in Git or another file, whose next sync reverts a change here.")
+		form.Hints = append(form.Hints, ui.Sentence{Before: "The owner is set in Git or another file, whose next sync reverts a change here."})
 	} else if !deadline.CanReschedule(item) {
-		form.Hints = append(form.Hints, "This applies to this deadline only, not to later ones of its schedule or source.")
+		form.Hints = append(form.Hints, ui.Sentence{Before: "This applies to this deadline only, not to later ones of its schedule or source."})
 	}
 	return form
 }

@@ -12,6 +12,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/action"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 )
 
@@ -97,4 +99,15 @@ func listSnoozes(item *v1alpha1.WorkItem, who actor, now time.Time) (ordinary, l
 		}
 	}
 	return ordinary, late
+}
+
+// findNextNotificationTime returns when an item that is not due yet notifies next, unless it is snoozed or acknowledged.
+func findNextNotificationTime(item *v1alpha1.WorkItem, now time.Time) time.Time {
+	item = item.DeepCopy()
+	item.Spec.Acknowledgement = nil
+	deadline.SetSnooze(item, nil)
+	for upcoming := range lifecycle.Forecast(item, nil, now) {
+		return upcoming.At
+	}
+	return apiutil.TimeOf(item.CurrentDueTime())
 }

@@ -25,7 +25,7 @@ type Form struct {
 	// Input is nil if the action needs no value.
 	Input *Input
 	// Hints name limits and side effects.
-	Hints []string
+	Hints []Sentence
 	// LateSnoozes are the snooze options that end after an upcoming due time. Snoozes are the other options.
 	Snoozes, LateSnoozes []Snooze
 	IsOpen               bool

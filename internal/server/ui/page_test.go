@@ -27,7 +27,7 @@ func fullItem(text string) ui.Item {
 		Problems:        []ui.Problem{{Text: text, Cause: text}}, Warnings: []ui.Sentence{{Before: text}}, Origin: text, EditURL: "edit", ListURL: "/",
 		Actions: &ui.Actions{Seal: "1.Open", ShouldAskName: true, Name: text, Note: text, Owners: []string{text}, Forms: []ui.Form{
 			{
-				Title: "Snooze", Effect: text, IsOpen: true, Hints: []string{text},
+				Title: "Snooze", Effect: text, IsOpen: true, Hints: []ui.Sentence{{Before: text}},
 				Input:       &ui.Input{Type: "date", Name: "until", Label: "Snooze until", Value: text},
 				Snoozes:     []ui.Snooze{{Value: "tomorrow", Label: "Tomorrow, 09:00", Zone: "UTC"}},
 				LateSnoozes: []ui.Snooze{{Value: "week", Label: "1 week"}},

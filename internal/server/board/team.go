@@ -76,6 +76,10 @@ func (t *teamBoard) serveUser(w http.ResponseWriter, req *http.Request, user *si
 		notice.Frame = t.buildUserFrame(user)
 		page = notice
 	}
+	if req.Method == http.MethodPost {
+		// The page is a confirmation, a preview or an error. With no-store, going back to it would ask to resubmit the form.
+		w.Header().Set("Cache-Control", "private, no-cache")
+	}
 	if err := ui.Respond(w, status, ui.LivePolicy, page); err != nil {
 		t.log.Error(err, "Failed to render a page", "path", req.URL.Path)
 	}

@@ -167,6 +167,7 @@ func (s *Server) Protect(next func(http.ResponseWriter, *http.Request, *User)) h
 // expires.
 func (s *Server) logout(w http.ResponseWriter, req *http.Request) {
 	s.deleteCookie(w, sessionCookie)
+	w.Header().Set("Clear-Site-Data", `"cache"`) // The browser keeps the responses to forms for its Back button.
 	http.Redirect(w, req, "/", http.StatusSeeOther)
 }
 

@@ -8,6 +8,7 @@ import (
 	"io"
 	"net/http"
 	"net/http/httptest"
+	"net/url"
 	"slices"
 	"strings"
 	"sync"
@@ -35,6 +36,8 @@ func TestPagesAreAccessible(t *testing.T) {
 	}
 	pages["undo"] = ui.Notice{Title: "Completed", Message: ui.Sentence{Before: "Done."}, UndoCommand: "kubectl workitem reopen renew -n ops"}
 	pages["undo button"] = ui.Notice{Title: "Completed", Message: ui.Sentence{Before: "Done."}, UndoSeal: "1.Open"}
+	pages["no access"] = ui.NoAccess{User: "oidc:ada@example.com", Groups: []string{"oidc:/finance"}, Cause: "Overage.", Remedy: "Send fewer."}
+	pages["ended session"] = ui.UnsavedForm{Fields: url.Values{"note": {"Asked for a quote"}}, SignInURL: "/login", DiscardURL: "/login"}
 	pages["confirmation"] = fullConfirmation("Renew the certificate")
 	for name, page := range pages {
 		address, _ := servePage(t, page)

@@ -5,6 +5,7 @@ package ui
 
 import (
 	"bytes"
+	"cmp"
 	"io"
 	"net/http"
 	"strconv"
@@ -21,7 +22,7 @@ func Respond(w http.ResponseWriter, status int, policy string, page Page) error 
 	header.Set("Content-Security-Policy", policy)
 	header.Set("Cross-Origin-Resource-Policy", "same-origin")
 	header.Set("Referrer-Policy", "no-referrer") // The URL may contain a token.
-	header.Set("Cache-Control", "no-store")
+	header.Set("Cache-Control", cmp.Or(header.Get("Cache-Control"), "no-store"))
 	header.Set("X-Robots-Tag", "noindex, nofollow")
 	header.Set("X-Content-Type-Options", "nosniff")
 	header.Set("X-Frame-Options", "DENY")

@@ -50,6 +50,16 @@ func (s *site) startOIDCProvider() {
 	s.T.Fatal("oidc-provider did not start")
 }
 
+// startManager starts the operator with its shipped account.
+func (s *site) startManager() {
+	s.T.Helper()
+	manager := s.Proxy("manager")
+	if err := manager.SetTarget(s.Account(system, "workitem-operator")); err != nil {
+		s.T.Fatal(err)
+	}
+	s.StartProcessWith(launch.Options{Name: "manager", Proxy: manager, Flags: []string{"--board-url=" + s.url}})
+}
+
 // keyboard uses a page without a mouse.
 type keyboard struct {
 	tab context.Context //nolint:containedctx // chromedp identifies a tab by a context.
@@ -112,21 +122,22 @@ func (s *site) openBrowser(name string, width int64) keyboard {
 	s.T.Helper()
 	k := keyboard{browser.StartForTest(s.T), s.T}
 	browser.Do(k.tab, s.T, browser.SetView(browser.View{Width: width, Scale: 1, Zone: "Europe/Berlin"}), chromedp.Navigate(s.url))
-	k.press("Sign in")
-	k.fill("email", s.email(name))
-	browser.Submit(k.tab, s.T)
-	k.expect(s.email(name))
+	k.signIn(s.email(name))
 	return k
+}
+
+func (k keyboard) signIn(email string) {
+	k.t.Helper()
+	k.press("Sign in")
+	k.fill("email", email)
+	browser.Submit(k.tab, k.t)
+	k.expect(email)
 }
 
 func TestTeamUsesTheBoardWithAnIndependentProvider(t *testing.T) {
 	s, otherTeam := newSite(t), framework.New(t)
 	s.startOIDCProvider()
-	manager := s.Proxy("manager")
-	if err := manager.SetTarget(s.Account(system, "workitem-operator")); err != nil {
-		t.Fatal(err)
-	}
-	s.StartProcessWith(launch.Options{Name: "manager", Proxy: manager})
+	s.startManager()
 	s.Item("contract", func(item *v1alpha1.WorkItem) {
 		item.Spec.Title, item.Spec.Assignee, item.Spec.Renewal = "Support contract", s.email("ada"), &v1alpha1.Renewal{Every: "1y"}
 	})
@@ -141,6 +152,8 @@ func TestTeamUsesTheBoardWithAnIndependentProvider(t *testing.T) {
 	}
 
 	ada := s.openBrowser("ada", 390)
+	ada.expect("My deadlines", "1 overdue", "1 other deadline", "!Signing key")
+	ada.press("Team")
 	ada.expect("2 overdue", "Support contract", "Signing key", "!Merger")
 	ada.press("Months")
 	ada.expect("Unfinished work by month")

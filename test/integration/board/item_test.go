@@ -6,9 +6,12 @@ package board
 import (
 	"net/http"
 	"net/url"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
@@ -56,4 +59,18 @@ func TestHandoverSuggestsTheOwnersOfTheTeam(t *testing.T) {
 	v.expect(page, handOver(""), http.StatusPreconditionRequired, "You entered no owner")
 	s.expectUnchanged("contract")
 	v.expect(page, handOver("carla@example.com"), http.StatusOK, "The owner is now carla@example.com")
+}
+
+func TestItemPageNamesAMisspelledProvider(t *testing.T) {
+	s := newSite(t)
+	s.startManager()
+	s.Item("contract", wrappers.Notify("mial"))
+	s.EventuallyItem("contract", "reports the provider", framework.Soon, func(it *v1alpha1.WorkItem) bool {
+		return meta.IsStatusConditionTrue(it.Status.Conditions, v1alpha1.ConditionProviderMissing)
+	})
+	s.start(map[string]idp.Account{})
+	page := s.signIn("viewer").expect(s.itemURL("contract"), nil, http.StatusOK, "Needs attention")
+	if !regexp.MustCompile(`does not exist.*mial`).MatchString(page) {
+		t.Errorf("the page does not name the missing provider:\n%s", page)
+	}
 }

@@ -15,8 +15,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/chromedp/cdproto/cdp"
-	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/chromedp"
 	rbacv1 "k8s.io/api/rbac/v1"
 	"k8s.io/apimachinery/pkg/util/uuid"
@@ -127,11 +125,7 @@ func TestNoteSurvivesAnEndedSessionWithoutJavaScript(t *testing.T) {
 	s.bind("responder", rbacv1.UserKind, s.email("ada"))
 	s.startReplica(s.url)
 	ada := s.openBrowser("ada", 390)
-	disableScripts := chromedp.Func(func(ctx context.Context, tab *chromedp.Target) error {
-		_, err := cdp.Call(ctx, tab, emulation.SetScriptExecutionDisabled, emulation.SetScriptExecutionDisabledParams{Value: true})
-		return err
-	})
-	browser.Do(ada.tab, t, disableScripts, chromedp.Navigate(s.itemURL("renew")))
+	browser.Do(ada.tab, t, browser.DisableScripts(), chromedp.Navigate(s.itemURL("renew")))
 	const note = `Asked "Müller & <b>Söhne</b>"`
 	const acknowledge = `document.querySelector('button[value="have"]')`
 	browser.Evaluate[string](ada.tab, t, acknowledge+".form.elements.note.value = `"+note+"`")

@@ -102,6 +102,14 @@ func Submit(tab context.Context, t *testing.T) {
 	}
 }
 
+// DisableScripts returns an action that turns off the scripts of pages. Evaluate still works.
+func DisableScripts() chromedp.Action[chromedp.Void] {
+	return chromedp.Func(func(ctx context.Context, tab *chromedp.Target) error {
+		_, err := cdp.Call(ctx, tab, emulation.SetScriptExecutionDisabled, emulation.SetScriptExecutionDisabledParams{Value: true})
+		return err
+	})
+}
+
 // View describes the emulated display.
 type View struct {
 	// Width is the window width in pixels, and Scale the device scale factor.

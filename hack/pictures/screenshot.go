@@ -21,10 +21,10 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/browser"
 )
 
-// Sizes in CSS pixels. cropHeight is the height of the phone screenshots in the README.
+// Sizes in CSS pixels. cropHeight is the height of the screenshots in the README.
 const (
 	phone      = 362
-	desktop    = 900
+	desktop    = 1200
 	cropHeight = 840
 )
 
@@ -34,10 +34,15 @@ func savePhoneView(tab context.Context, url, name string) error {
 	if err != nil {
 		return err
 	}
-	top := image.NewNRGBA(image.Rect(0, 0, 2*phone, 2*cropHeight))
+	return save(cropTop(shots["phone-light"], 2*cropHeight), name+".png")
+}
+
+// cropTop returns the top of a picture, and pads a shorter one.
+func cropTop(picture image.Image, height int) image.Image {
+	top := image.NewNRGBA(image.Rect(0, 0, picture.Bounds().Dx(), height))
 	paint.Draw(top, top.Bounds(), image.White, image.Point{}, paint.Src)
-	paint.Draw(top, top.Bounds(), shots["phone-light"], image.Point{}, paint.Src)
-	return save(top, name+".png")
+	paint.Draw(top, top.Bounds(), picture, image.Point{}, paint.Src)
+	return top
 }
 
 // views are the display settings for screenshots.
@@ -86,7 +91,7 @@ func save(picture image.Image, name string) error {
 
 // reducePalette reduces an image to its most frequent colours. The others come from anti-aliased text.
 func reducePalette(picture image.Image) image.Image {
-	const colours = 64
+	const colours = 256
 	counts := map[color.Color]int{}
 	bounds := picture.Bounds()
 	for y := bounds.Min.Y; y < bounds.Max.Y; y++ {

@@ -63,7 +63,7 @@ func (s *environment) drawTeamBoard(tab context.Context) (err error) {
 	if _, err := chromedp.RunResponse(tab, chromedp.KeyEvent(kb.Enter)); err != nil {
 		return err
 	}
-	for name, path := range map[string]string{"mine": "/?mine=true", "months": "/months", "item": company.ShowcasePath} {
+	for name, path := range map[string]string{"mine": "/?mine=true", "months": "/months", "new": "/new"} {
 		if _, err := captureViews(tab, url+path, "team-"+name); err != nil {
 			return err
 		}
@@ -72,7 +72,12 @@ func (s *environment) drawTeamBoard(tab context.Context) (err error) {
 	if err != nil {
 		return err
 	}
-	return save(list["desktop-light"], "team-board.png")
+	item, err := captureViews(tab, url+company.ShowcasePath, "team-item")
+	if err != nil {
+		return err
+	}
+	listErr := save(cropTop(list["desktop-light"], cropHeight), "team-board.png")
+	return errors.Join(listErr, save(item["desktop-light"], "team-item.png"))
 }
 
 func (s *environment) createCompany(ctx context.Context, mailPort int32) error {

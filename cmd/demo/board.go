@@ -47,7 +47,7 @@ func (s *environment) startBoard(ctx context.Context, address string) (stop func
 
 // createCompany creates the deadlines that the board shows. They have their own namespaces, which the tutorial does not list.
 func (s *environment) createCompany(ctx context.Context, mailPort int32) error {
-	if err := s.kubectl(ctx, nil, "apply", "-k", filepath.Join(s.root, "config", "rbac", "users")); err != nil {
+	if err := s.kubectl(ctx, "apply", "-k", filepath.Join(s.root, "config", "rbac", "users")); err != nil {
 		return err
 	}
 	s.out.printLine("\nCreating the deadlines of an example company.")

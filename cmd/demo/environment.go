@@ -115,10 +115,9 @@ func (s *environment) close() error {
 }
 
 // kubectl prints a kubectl command and runs it.
-func (s *environment) kubectl(ctx context.Context, stdin io.Reader, args ...string) error {
+func (s *environment) kubectl(ctx context.Context, args ...string) error {
 	s.out.printCommand("kubectl", args)
 	cmd := s.newKubectlCommand(ctx, args...)
-	cmd.Stdin = stdin
 	cmd.Stdout = s.out
 	cmd.Stderr = s.out
 	if err := cmd.Run(); err != nil {

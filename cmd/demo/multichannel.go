@@ -42,7 +42,7 @@ func renderMultichannel(chat string, mail *channels.MailServer, due time.Time) (
 // completeItem completes the shared item as its assignee would, and returns the result of waitForDelivery.
 func (s *environment) completeItem(ctx context.Context, mon *monitor) (items, notifications int, err error) {
 	const patch = `{"spec":{"state":"Completed"}}`
-	err = s.kubectl(ctx, nil, "-n", namespace, "patch", "workitems.workitem.dev", sharedItem, "--type=merge", "-p", patch)
+	err = s.kubectl(ctx, "-n", namespace, "patch", "workitems.workitem.dev", sharedItem, "--type=merge", "-p", patch)
 	if err != nil {
 		return 0, 0, err
 	}

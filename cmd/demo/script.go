@@ -76,7 +76,7 @@ func (s *environment) runSamples(ctx context.Context, raced channel) error {
 	if err != nil {
 		return err
 	}
-	if err := s.kubectl(ctx, nil, "-n", namespace, "get", "workitems.workitem.dev"); err != nil {
+	if err := s.kubectl(ctx, "-n", namespace, "get", "workitems.workitem.dev"); err != nil {
 		return err
 	}
 	if err := s.saveMessages(ops, posts, mails); err != nil {

@@ -42,7 +42,7 @@ func serve(ctx context.Context) (err error) {
 	defer mail.Close()
 	mon := s.watch(ctx, allEvents, newWebhookChannel(ops, "/ops"), newWebhookChannel(pager, "/pager"), newCompanyMailChannel(mail))
 	defer mon.stop()
-	if err := s.kubectl(ctx, nil, "create", "namespace", namespace); err != nil {
+	if err := s.kubectl(ctx, "create", "namespace", namespace); err != nil {
 		return err
 	}
 	if err := s.createCompany(ctx, mail.Port()); err != nil {

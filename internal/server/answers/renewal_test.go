@@ -96,7 +96,7 @@ func TestSnoozePastTheDueTimeNeedsConfirmationAndCanBeUndone(t *testing.T) {
 	runWithFixture(t, func(s *fixture) {
 		s.reconcileAfter(0)
 		s.reconcileAfter(87 * day)
-		s.expectButtons("done done have snooze hour tomorrow due week")
+		s.expectButtons("done have snooze hour tomorrow due week")
 		seal := s.openPage()
 		status, page := s.submitForm(seal, "week", "ask", "true")
 		s.expectPage(status, page, http.StatusPreconditionRequired, "Overdue notification to pager")

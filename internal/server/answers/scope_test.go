@@ -6,6 +6,7 @@ package answers_test
 import (
 	"net/http"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -26,7 +27,7 @@ func listButtons(page string) string {
 	for _, found := range regexp.MustCompile(`name="answer" value="(\w+)"`).FindAllStringSubmatch(page, -1) {
 		values = append(values, found[1])
 	}
-	return strings.Join(values, " ")
+	return strings.Join(slices.Compact(values), " ") // "Mark as done" and "Renew" can have the same value.
 }
 
 // changeItem changes the spec a minute later, and commits the status that the controller would write.
@@ -79,7 +80,7 @@ func TestReminderLinkNeverAppliesToALaterDueTime(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			runWithFixture(t, func(s *fixture) {
 				s.reconcileAfter(0)
-				s.expectButtons("done done have snooze hour tomorrow week")
+				s.expectButtons("done have snooze hour tomorrow week")
 				s.changeItem(func(spec *v1alpha1.WorkItemSpec) {
 					spec.DueTime = timeIn(100 * day)
 					change(spec)
@@ -106,9 +107,9 @@ func TestReminderLinkFollowsItsDueTimeUntilTheNextOccurrence(t *testing.T) {
 	runWithFixture(t, func(s *fixture) {
 		s.reconcileAfter(0)
 		s.reconcileAfter(91 * day)
-		s.expectButtons("have done done snooze hour tomorrow week")
+		s.expectButtons("have done snooze hour tomorrow week")
 		s.changeItem(func(spec *v1alpha1.WorkItemSpec) { spec.SnoozedUntil = timeIn(day) })
-		s.expectButtons("done done")
+		s.expectButtons("done")
 		s.reconcileAfter(day)
 		s.expectButtons("")
 		s.changeItem(func(spec *v1alpha1.WorkItemSpec) { spec.SnoozedUntil = timeIn(day) })
@@ -129,7 +130,7 @@ func TestLinkDoesNotApplyToAnUnknownDueTimeAfterARestore(t *testing.T) {
 
 func TestAcknowledgementEndsAndCanBeRenewed(t *testing.T) {
 	runWithFixture(t, func(s *fixture) {
-		const unacknowledged, acknowledged = "have done done snooze hour tomorrow week", "done done have snooze hour tomorrow week release"
+		const unacknowledged, acknowledged = "have done snooze hour tomorrow week", "done have snooze hour tomorrow week release"
 		status, page := s.request(http.MethodGet, s.grant.Token(keys), nil)
 		s.expectPage(status, page, http.StatusOK, "Pauses escalation for 24 hours")
 		first := s.openPage()

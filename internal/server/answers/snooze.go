@@ -12,6 +12,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/action"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
@@ -21,7 +22,7 @@ import (
 const snoozeUntilDue = "due"
 
 // morningHour is when a snooze until a day ends.
-const morningHour = 9
+const morningHour = int(datetime.DefaultTimeOfDay / time.Hour)
 
 // snoozeOption is a snooze duration that the form offers.
 type snoozeOption struct {

@@ -105,7 +105,7 @@ func (a *addition) open(ctx context.Context) error {
 		return &formError{http.StatusOK, noSettingsMessage}
 	}
 	list, _ := url.ParseQuery(a.req.URL.Query().Get(paramList)) // An invalid query preselects nothing.
-	if listed := list.Get(fieldTeam); slices.Contains(candidates, listed) {
+	if listed := list.Get(paramTeam); slices.Contains(candidates, listed) {
 		a.team = listed
 	}
 	if len(candidates) == 1 {
@@ -118,11 +118,7 @@ func (a *addition) loadTeams(ctx context.Context) error {
 	if err := a.board.requireEditing(ctx); err != nil {
 		return err
 	}
-	withItems := map[string]bool{}
-	for _, entry := range a.board.loadInventory().entries {
-		withItems[entry.Item.Namespace] = true
-	}
-	readable, err := a.board.access.filterNamespaces(ctx, a.user, itemsResource, withItems)
+	readable, err := a.board.access.filterNamespaces(ctx, a.user, itemsResource, a.board.loadInventory().findTeams())
 	if err != nil {
 		return err
 	}

@@ -25,6 +25,7 @@ func (a *addition) showNotice(err error) (int, ui.Page) {
 func (a *addition) showFields(err error) (int, ui.Page) {
 	status, message := a.explain(err)
 	page := a.buildFields()
+	page.IsNew = true
 	page.Heading = "New deadline"
 	page.Button = "Continue"
 	page.BackURL = findListURL(a.req)

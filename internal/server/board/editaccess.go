@@ -66,8 +66,8 @@ func (t *teamBoard) requireEditing(ctx context.Context) error {
 	return nil
 }
 
-// requireEditor checks, without the cache, that a user may apply a verb to an item or in a namespace. The user must also be
-// allowed to list, because the forms show the owners and settings of other items.
+// requireEditor checks that a user may apply a verb to an item or in a namespace. That check is not
+// cached. The user must also be allowed to list, because the forms show the owners and settings of other items.
 func (t *teamBoard) requireEditor(ctx context.Context, user *signin.User, verb string, key client.ObjectKey) error {
 	canWrite, err := t.access.isAllowed(ctx, user, verb, itemsResource, key)
 	if err != nil {

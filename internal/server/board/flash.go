@@ -31,6 +31,7 @@ func (t *teamBoard) redirectToItem(w http.ResponseWriter, req *http.Request, key
 		payload := base64.RawURLEncoding.EncodeToString(encoded)
 		t.setFlash(w, key, payload+"."+t.signFlash(payload), flashMaxAge)
 	}
+	//nolint:gosec // The path starts with /items/, and only its query comes from the request.
 	http.Redirect(w, req, keepList(req, formatItemPath(key)), http.StatusSeeOther)
 }
 
@@ -56,6 +57,7 @@ func (t *teamBoard) takeFlash(w http.ResponseWriter, req *http.Request, key clie
 }
 
 func (t *teamBoard) setFlash(w http.ResponseWriter, key client.ObjectKey, value string, maxAge int) {
+	//nolint:gosec // Only a board on the loopback interface can use plain HTTP.
 	http.SetCookie(w, &http.Cookie{
 		Name: flashCookie, Value: value, Path: formatItemPath(key), MaxAge: maxAge,
 		Secure: t.isHTTPS, HttpOnly: true, SameSite: http.SameSiteLaxMode,

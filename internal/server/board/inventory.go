@@ -97,12 +97,14 @@ func (inv *inventory) count(isCounted func(itemquery.Entry) bool) (n int) {
 }
 
 // listTeams returns the namespaces that have entries, sorted.
-func (inv *inventory) listTeams() []string {
+func (inv *inventory) listTeams() []string { return slices.Sorted(maps.Keys(inv.findTeams())) }
+
+func (inv *inventory) findTeams() map[string]bool {
 	teams := map[string]bool{}
 	for _, entry := range inv.entries {
 		teams[entry.Item.Namespace] = true
 	}
-	return slices.Sorted(maps.Keys(teams))
+	return teams
 }
 
 // summarizeOverdue counts the overdue work, as in "3 overdue, 2 unacknowledged, 1 snoozed". It returns "" if there is none.

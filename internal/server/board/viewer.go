@@ -30,11 +30,7 @@ type viewer struct {
 // authorize returns the user as a viewer, with the namespaces in which the user may list items and schedules. Each check can cost
 // an access review, so only the namespaces that occur in the inventory are checked.
 func (t *teamBoard) authorize(ctx context.Context, user *signin.User, inv *inventory) (*viewer, error) {
-	withItems := map[string]bool{}
-	for _, entry := range inv.entries {
-		withItems[entry.Item.Namespace] = true
-	}
-	itemNamespaces, err := t.access.filterNamespaces(ctx, user, itemsResource, withItems)
+	itemNamespaces, err := t.access.filterNamespaces(ctx, user, itemsResource, inv.findTeams())
 	if err != nil {
 		return nil, err
 	}

@@ -11,7 +11,6 @@ import (
 	"net/url"
 	"slices"
 	"strings"
-	"sync"
 	"testing"
 
 	"github.com/chromedp/chromedp"
@@ -40,7 +39,7 @@ func TestPagesAreAccessible(t *testing.T) {
 	pages["ended session"] = ui.UnsavedForm{Fields: url.Values{"note": {"Asked for a quote"}}, SignInURL: "/login", DiscardURL: "/login"}
 	pages["confirmation"] = fullConfirmation("Renew the certificate")
 	for name, page := range pages {
-		address, _ := servePage(t, page)
+		address := servePage(t, page)
 		browser.Do(tab, t, browser.SetView(browser.View{Width: 1280, Scale: 1, Zone: "Asia/Kolkata"}), chromedp.Navigate(address))
 		isLocal := `[...document.querySelectorAll("body:not([data-zone]) time")].every(t => t.textContent.includes("17:30"))`
 		if !browser.Evaluate[bool](tab, t, isLocal) {
@@ -56,32 +55,21 @@ func TestPagesAreAccessible(t *testing.T) {
 	}
 }
 
-// servePage serves a page. replace swaps in another page, or stops the server if given nil.
-func servePage(t *testing.T, page document) (address string, replace func(document)) {
+// servePage serves a page.
+func servePage(t *testing.T, page document) (address string) {
 	t.Helper()
-	var mu sync.Mutex
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
-		mu.Lock()
-		defer mu.Unlock()
 		w.Header().Set("Content-Security-Policy", ui.LivePolicy)
 		_ = page.Write(w)
 	}))
 	t.Cleanup(server.Close)
-	return server.URL, func(next document) {
-		if next == nil {
-			server.Close()
-			return
-		}
-		mu.Lock()
-		defer mu.Unlock()
-		page = next
-	}
+	return server.URL
 }
 
 func TestActionKeepsWhatWasTypedInAnotherForm(t *testing.T) {
 	t.Parallel()
 	tab := browser.StartForTest(t)
-	address, _ := servePage(t, fullItem(""))
+	address := servePage(t, fullItem(""))
 	browser.Do(tab, t, chromedp.Navigate(address))
 	browser.Evaluate[chromedp.Void](tab, t, `document.querySelector("[name=note]").focus()`)
 	browser.Do(tab, t, chromedp.KeyEvent("Asked for a quote"))

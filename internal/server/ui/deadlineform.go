@@ -22,6 +22,7 @@ var (
 // DeadlineForm is the page on which a user enters a new deadline or edits one.
 type DeadlineForm struct {
 	Frame           Frame
+	IsNew           bool
 	Heading, Button string
 	BackURL         string
 	// Failure is why the form was not saved.

@@ -14,7 +14,6 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/boarditem"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
-	"github.com/workitem-operator/workitem-operator/test/util/launch"
 	"github.com/workitem-operator/workitem-operator/test/util/wire"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
@@ -56,11 +55,7 @@ func TestConcurrentEditsAreMergedOrReported(t *testing.T) {
 func TestEditsNotifyOnlyForANewDate(t *testing.T) {
 	s := newEditingSite(t)
 	mail := s.Provider("mail", nil)
-	proxy := s.Proxy("manager")
-	if err := proxy.SetTarget(s.Account(system, "workitem-operator")); err != nil {
-		t.Fatal(err)
-	}
-	s.StartProcessWith(launch.Options{Name: "manager", Proxy: proxy})
+	s.startManager()
 	editor := s.startAsEditor()
 	name := s.previewDeadline(editor, "date", formatDayIn(10)).want(http.StatusOK, "as soon as you add").confirm()
 	s.AwaitReported(name, v1alpha1.NotificationSent, 1)

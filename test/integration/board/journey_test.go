@@ -76,8 +76,8 @@ func (p person) typeDate(label string, day time.Time) {
 
 func (p person) goBack() {
 	p.t.Helper()
-	back := chromedp.Func(func(context.Context, *chromedp.Target) error {
-		browser.Evaluate[chromedp.Void](p.tab, p.t, "history.back()")
+	back := chromedp.Func(func(tab context.Context, _ *chromedp.Target) error {
+		browser.Evaluate[chromedp.Void](tab, p.t, "history.back()")
 		return nil
 	})
 	if _, err := chromedp.RunResponse(p.tab, back); err != nil {

@@ -149,6 +149,7 @@ func (a submission) restoreInput(actions *ui.Actions) {
 	}
 	if input := actions.Forms[submitted].Input; input != nil {
 		input.Value = a.fields.Get(input.Name)
+		input.IsUnsaved = true
 		// With a default, the page's script would overwrite the value.
 		input.Default = ""
 		input.OffsetTime = ""

@@ -58,7 +58,7 @@ func TestDecliningAConfirmationKeepsTheInput(t *testing.T) {
 		status, page := s.submitForm(seal, "done", "next", "2201-01-01", "ask", "true")
 		s.expectPage(status, page, http.StatusPreconditionRequired, `name="back" value="done"`)
 		status, page = s.submitForm(seal, "", "back", "done", "next", "2201-01-01")
-		s.expectPage(status, page, http.StatusPreconditionRequired, `type="date" name="next" value="2201-01-01"`)
+		s.expectPage(status, page, http.StatusPreconditionRequired, `type="date" name="next" value="2201-01-01" data-unsaved`)
 		if s.writes != 0 {
 			s.Errorf("got %d writes, want none", s.writes)
 		}

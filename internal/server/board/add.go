@@ -54,7 +54,7 @@ type addition struct {
 func (t *teamBoard) serveNewItem(w http.ResponseWriter, req *http.Request, user *signin.User) (int, ui.Page) {
 	ctx, cancel := context.WithTimeout(req.Context(), formTimeout)
 	defer cancel()
-	a := &addition{itemForm: t.readItemForm(w, req, user)}
+	a := &addition{itemForm: t.readItemForm(req, user)}
 	a.team = req.FormValue(fieldTeam)
 	a.offerID = req.PostFormValue(fieldNotifications)
 	if !a.isSubmitted() {

@@ -56,7 +56,7 @@ func parseEditPath(path string) (key client.ObjectKey, ok bool) {
 func (t *teamBoard) serveItemEdit(w http.ResponseWriter, req *http.Request, user *signin.User, key client.ObjectKey) (int, ui.Page) {
 	ctx, cancel := context.WithTimeout(req.Context(), formTimeout)
 	defer cancel()
-	e := &itemEdit{itemForm: t.readItemForm(w, req, user), key: key}
+	e := &itemEdit{itemForm: t.readItemForm(req, user), key: key}
 	if !e.isSubmitted() {
 		if err := e.load(ctx); err != nil {
 			return e.showNotice(err)

@@ -29,9 +29,7 @@ const (
 	definitionManager = "kubectl-workitem"
 	// formTimeout limits the requests to the API server that one form causes.
 	formTimeout = 10 * time.Second
-	// maxFormBytes is far above a valid form's size, so that a user gets a long text back to shorten it.
-	maxFormBytes = 1 << 20
-	fieldToken   = "token"
+	fieldToken  = "token"
 )
 
 // itemForm is what a request to add an item and one to edit it have in common.
@@ -48,8 +46,7 @@ type itemForm struct {
 }
 
 // readItemForm reads a submitted form. For a GET request, or a body that is too large, all fields are empty.
-func (t *teamBoard) readItemForm(w http.ResponseWriter, req *http.Request, user *signin.User) itemForm {
-	req.Body = http.MaxBytesReader(w, req.Body, maxFormBytes)
+func (t *teamBoard) readItemForm(req *http.Request, user *signin.User) itemForm {
 	now := t.Clock.Now()
 	if zone, ok := datetime.LoadZone(report.FindZoneName(now)); ok {
 		now = now.In(zone) // An item stores the name of the zone, which must not be "Local".

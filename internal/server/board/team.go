@@ -57,6 +57,7 @@ func newTeamBoard(o TeamOptions) *teamBoard {
 
 // serveUser responds to the request of a signed-in user.
 func (t *teamBoard) serveUser(w http.ResponseWriter, req *http.Request, user *signin.User) {
+	req.Body = http.MaxBytesReader(w, req.Body, signin.MaxFormBytes)
 	status, page, err := t.routeUser(w, req, user)
 	// routeUser fails only if an access review or an export fails, so no action has been applied.
 	if err != nil {
@@ -74,6 +75,12 @@ func (t *teamBoard) serveUser(w http.ResponseWriter, req *http.Request, user *si
 	}
 	if notice, isNotice := page.(ui.Notice); isNotice {
 		notice.Frame = t.buildUserFrame(user)
+		isTemporary := status == http.StatusServiceUnavailable || status == http.StatusTooManyRequests
+		if isTemporary && req.Method == http.MethodPost {
+			_ = req.ParseForm() // A malformed form has nothing to keep.
+			notice.RetryFields = req.PostForm
+			notice.Link = nil // It would discard what the user entered.
+		}
 		page = notice
 	}
 	if req.Method == http.MethodPost {

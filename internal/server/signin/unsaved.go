@@ -12,14 +12,14 @@ import (
 const (
 	// signedInPath is where the sign-in for an unsaved form ends.
 	signedInPath = "/signed-in"
-	// maxFormBytes allows for every form of the board, with texts of maximum length in any script.
-	maxFormBytes = 256 << 10
+	// MaxFormBytes is far above the size of a valid form, so that a user gets a long text back to shorten it.
+	MaxFormBytes = 1 << 20
 )
 
 // returnUnsavedForm responds to a form that was posted without a session. The server stores nothing, and a long text does not
 // fit into a cookie. The page therefore holds the form's fields while the user signs in from another tab.
 func returnUnsavedForm(w http.ResponseWriter, req *http.Request) {
-	req.Body = http.MaxBytesReader(w, req.Body, maxFormBytes)
+	req.Body = http.MaxBytesReader(w, req.Body, MaxFormBytes)
 	if err := req.ParseForm(); err != nil || len(req.PostForm) == 0 {
 		notice := ui.Notice{Title: "Action not saved", Message: ui.Sentence{Before: "Your session has ended. Sign in and try again."}}
 		offerLogin(w, http.StatusUnauthorized, notice, req.URL.RequestURI())

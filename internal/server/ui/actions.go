@@ -39,6 +39,8 @@ type Input struct {
 	// zone.js recomputes Value from Default, with the browser's UTC offset at OffsetTime. Both are in RFC 3339, and are empty
 	// if the user entered Value.
 	Default, OffsetTime string
+	// IsUnsaved is true if the user entered Value on the previous page.
+	IsUnsaved bool
 }
 
 // Snooze is one snooze option.

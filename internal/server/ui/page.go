@@ -16,6 +16,7 @@ import (
 	"fmt"
 	"html/template"
 	"io"
+	"net/url"
 	"regexp"
 	"strings"
 	"time"
@@ -149,6 +150,8 @@ type Notice struct {
 	IsSuccess, IsNeutral bool
 	// BoardURL is the URL of the overview page, if there is one.
 	BoardURL string
+	// RetryFields are those of a form that the user can submit again.
+	RetryFields url.Values
 	// Link is an optional next step. Its URL is relative.
 	Link *Link
 }

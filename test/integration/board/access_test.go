@@ -102,6 +102,8 @@ func TestRejectedActionsChangeNothing(t *testing.T) {
 
 	outage := s.api.Wire.Inject(func(r *wire.Request) bool { return r.Verb != "watch" }, 1000, wire.Unreachable())
 	responder.expect(page, form, http.StatusServiceUnavailable, "The cluster is not responding")
+	form.Set("note", "Signed")
+	responder.expect(page, form, http.StatusServiceUnavailable, `name="note" value="Signed"`)
 	s.newVisitor("viewer").expect(s.url+"/login", nil, http.StatusServiceUnavailable, "The cluster is not responding")
 	outage.Remove()
 

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/test/simulation/oracle"
 )
 
@@ -187,6 +188,9 @@ func (l *longRun) compareFrontends(ctx context.Context, r request) (map[oracle.F
 	r.Named = l.readItem().CurrentDueTime().UTC()
 	latest := l.findMessage(0)
 	r.link = latest.link
+	if r.Kind == oracle.Move && !isOrdinaryMove(l.readItem(), r.Date) {
+		return nil, nil
+	}
 	frontends := []oracle.Frontend{oracle.Plugin, oracle.Board}
 	if latest.due.Equal(r.Named) {
 		frontends = append(frontends, oracle.Link)
@@ -214,4 +218,13 @@ func (l *longRun) compareFrontends(ctx context.Context, r request) (map[oracle.F
 		specs[via] = string(encoded)
 	}
 	return specs, nil
+}
+
+// isOrdinaryMove reports whether the plugin and the board both accept a due time. Only the board, which asks first, accepts one
+// that has passed. Only the plugin accepts one that is already completed.
+func isOrdinaryMove(item *v1alpha1.WorkItem, to time.Time) bool {
+	if previous := deadline.Of(item).Previous; previous != nil && !to.After(previous.DueTime.Time) {
+		return false
+	}
+	return to.After(time.Now())
 }

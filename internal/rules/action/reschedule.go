@@ -16,6 +16,8 @@ import (
 // so discards a due time that a manifest has dropped.
 type Reschedule struct {
 	To Date
+	// IsCorrection means that the stored date was wrong. The right one may have passed, but cannot be a completed one.
+	IsCorrection bool
 }
 
 func (a Reschedule) apply(c *change) Refusal {
@@ -35,7 +37,11 @@ func (a Reschedule) apply(c *change) Refusal {
 	isMove := !to.Equal(d.Due)
 	confirmsDueTime := !isMove && d.Dropped != nil
 	restoresDropped := to.Equal(d.Dropped)
-	if !to.After(c.Time) && !confirmsDueTime && !restoresDropped {
+	if a.IsCorrection && d.Previous != nil && !d.Previous.DueTime.Before(to) {
+		return NotAfterDueTime
+	}
+	mayHavePassed := a.IsCorrection || confirmsDueTime || restoresDropped
+	if !to.After(c.Time) && !mayHavePassed {
 		return InThePast
 	}
 	if isMove || confirmsDueTime || d.IsSnoozedPastDue() {

@@ -13,6 +13,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 )
@@ -70,6 +71,18 @@ func ValidateEdit(item *v1alpha1.WorkItem, values Values, zone *time.Location) P
 	current := ReadValues(item, zone)
 	maps.DeleteFunc(problems, func(field, _ string) bool { return values[field] == current[field] })
 	return problems
+}
+
+// DescribeDoubtfulOwner returns why an owner may be a typo, or "". The board reads no providers, so it can only compare the name
+// with the known owners of the team.
+func DescribeDoubtfulOwner(owner string, known []string) string {
+	if owner == "" {
+		return "You entered no owner."
+	}
+	if slices.ContainsFunc(known, func(name string) bool { return apiutil.IsSameAssignee(name, owner) }) {
+		return ""
+	}
+	return "“" + owner + "” has no other deadline in the team. Check the spelling, or notifications may not reach them."
 }
 
 // isBlank also recognizes a text that has only invisible characters, such as a zero-width space.

@@ -12,7 +12,6 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/action"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
-	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 )
 
 // Submission is a form whose values have passed validation.
@@ -52,21 +51,25 @@ func (s Submission) ApplyActions(item *v1alpha1.WorkItem) *v1alpha1.WorkItem {
 	item = item.DeepCopy()
 	isReassigned := s.isChanged(item, FieldOwner)
 	if isReassigned {
-		request := action.Request{Action: action.Assign{Assignee: s.Values[FieldOwner]}, Actor: action.User{Name: s.User}, Time: s.Time}
-		if result := action.Apply(item, request); result.IsChanged() {
-			item.Spec = *result.Spec
-		}
+		s.apply(item, action.Assign{Assignee: s.Values[FieldOwner]})
 	}
 	if !s.isChanged(item, FieldDate) {
 		return item
 	}
-	// action.Reschedule rejects a date that has passed, but a correction may have to name one.
-	deadline.Reschedule(item, s.resolveDueTime(item.CurrentDueTime()), s.Time)
-	deadline.Attribute(item, v1alpha1.ActionRescheduled, deadline.Author{By: s.User, Time: s.Time})
+	due := s.resolveDueTime(item.CurrentDueTime())
+	s.apply(item, action.Reschedule{To: action.Date{Time: due.Time}, IsCorrection: true})
 	if isReassigned {
 		item.Spec.LastAction.Assignee = item.Spec.Assignee // The history then attributes both changes to the user.
 	}
 	return item
+}
+
+// apply changes an item. Validation has ruled out a refusal.
+func (s Submission) apply(item *v1alpha1.WorkItem, a action.Action) {
+	result := action.Apply(item, action.Request{Action: a, Actor: action.User{Name: s.User}, Time: s.Time})
+	if result.IsChanged() {
+		item.Spec = *result.Spec
+	}
 }
 
 func (s Submission) isChanged(item *v1alpha1.WorkItem, field string) bool {

@@ -23,15 +23,18 @@ func (a submission) buildConfirmation(item *v1alpha1.WorkItem, applied action.Re
 	switch {
 	case a.kind == actionAssign:
 		page.Label = "hand over"
-		page.Problems = append(page.Problems, describeUnknownOwner(a.assignee))
+		page.Problems = append(page.Problems, ui.Sentence{Before: a.describeDoubtfulOwner()})
 		page.Consequence = ui.Sentence{
-			Before: "Without an owner whom the team's notification settings know, messages go to the team's default recipients.",
+			Before: "If no address is set up for the owner, messages go to the team's default recipients.",
 		}
 	case a.kind == actionCancel:
 		page.Label = "cancel it"
-		page.Consequence = ui.Sentence{Before: "If you cancel it, no more reminders or notifications are sent for this due time."}
+		page.Consequence = ui.Sentence{Before: "If you cancel it, it is not renewed, and no more notifications are sent for it."}
 	case a.kind == actionReschedule:
 		page.Label = "change the date"
+		if a.isMoveIntoThePast(applied) {
+			page.Problems = append(page.Problems, ui.Sentence{Before: "This date has passed, so the deadline will be overdue at once."})
+		}
 		page.Consequence = ui.Sentence{Before: "If you change the date, the item is due on", At: applied.NewDue.Local(), After: "."}
 	case a.isSnooze():
 		snoozeEnd, _ := a.findSnoozeEnd(item, a.receivedAt) // An invalid date is rejected before a confirmation.
@@ -53,7 +56,7 @@ func (a submission) buildConfirmation(item *v1alpha1.WorkItem, applied action.Re
 	case applied.HasWarning(action.EndsRenewals):
 		page.Label = "mark as done"
 		page.Consequence = ui.Sentence{
-			Before: "If you mark it as done without one, no more reminders or notifications are ever sent for it.",
+			Before: "If you mark it as done, no more reminders or notifications are ever sent for it. To continue them, use “Renew”.",
 		}
 
 	default:

@@ -38,7 +38,7 @@ func (a submission) parseRescheduling(item *v1alpha1.WorkItem) (action.Reschedul
 		return action.Reschedule{}, errors.New("this item has no due time to change")
 	}
 	to, err := a.parseDate(fieldDue)
-	return action.Reschedule{To: to}, err
+	return action.Reschedule{To: to, IsCorrection: true}, err
 }
 
 // isDueOn reports whether an item is active, and is due on the day in a date field.
@@ -55,6 +55,20 @@ func (a submission) isDueOn(item *v1alpha1.WorkItem, field string) bool {
 	return day.Format(time.DateOnly) == due.Format(time.DateOnly)
 }
 
+// isDateRefused reports whether an action failed because of the entered date. The item is active and the form names its due
+// time, so a completion or a move has no other reason to fail.
+func (a submission) isDateRefused(applied action.Result) bool {
+	if a.kind == actionReschedule {
+		return applied.Refusal != action.NotRefused
+	}
+	return a.kind == actionComplete && !applied.IsChanged()
+}
+
+// isMoveIntoThePast reports whether the user corrects the due time to one that has passed.
+func (a submission) isMoveIntoThePast(applied action.Result) bool {
+	return a.kind == actionReschedule && !applied.NewDue.After(a.receivedAt)
+}
+
 // describeDateRefusal explains why an item cannot be renewed or moved to the entered date.
 func (a submission) describeDateRefusal(refused action.Result) error {
 	formatDay := func(at *metav1.Time) string { return at.In(a.zone).Format("2 January 2006") }
@@ -68,6 +82,9 @@ func (a submission) describeDateRefusal(refused action.Result) error {
 			return fmt.Errorf("the item keeps its time of day, and %s has passed today", refused.NewDue.In(a.zone).Format("15:04"))
 		}
 		return fmt.Errorf("%s is in the past", formatDay(refused.NewDue))
+	}
+	if a.kind == actionReschedule {
+		return fmt.Errorf("%s is not after the date that was last marked as done", formatDay(refused.NewDue))
 	}
 	remedy := "If the current date is wrong, use “Change the due date”"
 	if a.actor.isLink() {

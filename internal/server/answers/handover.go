@@ -4,11 +4,10 @@
 package answers
 
 import (
-	"slices"
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/boarditem"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 	"github.com/workitem-operator/workitem-operator/internal/view/snapshot"
@@ -24,6 +23,9 @@ func buildHandoverForm(item *v1alpha1.WorkItem, now time.Time) ui.Form {
 	if observeState(item, now).isAcknowledged {
 		form.Hints = append(form.Hints, ui.Sentence{Before: "A change can end the acknowledgement."})
 	}
+	if d := deadline.Of(item); d.IsSnoozedAt(now) && !d.IsSnoozedPastDue() {
+		form.Hints = append(form.Hints, ui.Sentence{Before: "A new owner ends the snooze."})
+	}
 	write, _ := snapshot.LastWrite(item, "spec", "assignee") // If no manager owns the field, write.Manager is empty.
 	if snapshot.IsManifestManager(write.Manager) {
 		form.Hints = append(form.Hints, ui.Sentence{Before: "The owner is set in Git or another file, whose next sync reverts a change here."})
@@ -33,18 +35,10 @@ func buildHandoverForm(item *v1alpha1.WorkItem, now time.Time) ui.Form {
 	return form
 }
 
-// hasUnknownOwner reports whether the user hands an item over to a name that no item of its namespace has, or to no one. The
-// board reads no providers, so that is its only sign of a typo.
-func (a submission) hasUnknownOwner() bool {
+// describeDoubtfulOwner returns why the owner of a handover may be a typo, or "".
+func (a submission) describeDoubtfulOwner() string {
 	if a.kind != actionAssign {
-		return false
+		return ""
 	}
-	return !slices.ContainsFunc(a.actor.user.Owners, func(owner string) bool { return apiutil.IsSameAssignee(owner, a.assignee) })
-}
-
-func describeUnknownOwner(owner string) ui.Sentence {
-	if owner == "" {
-		return ui.Sentence{Before: "You entered no owner."}
-	}
-	return ui.Sentence{Before: "“" + owner + "” owns no other deadline of this team. Check the spelling."}
+	return boarditem.DescribeDoubtfulOwner(a.assignee, a.actor.user.Owners)
 }

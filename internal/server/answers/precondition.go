@@ -30,8 +30,7 @@ func (a submission) decide(item *v1alpha1.WorkItem) decision {
 	}
 	d := decision{applied: action.Apply(item, request)}
 	switch {
-	case a.kind == actionComplete && !d.applied.IsChanged(), a.kind == actionReschedule && d.applied.Refusal != action.NotRefused:
-		// The item is active and the form names its due time, so only the entered date can be wrong.
+	case a.isDateRefused(d.applied):
 		d.result = resultInvalidDate
 		d.dateErr = a.describeDateRefusal(d.applied)
 	case d.applied.IsAlreadyApplied():
@@ -48,7 +47,10 @@ func (a submission) decide(item *v1alpha1.WorkItem) decision {
 
 // isDoubtful reports whether there is a reason to doubt that the user wants the action.
 func (a submission) isDoubtful(item *v1alpha1.WorkItem, applied action.Result) bool {
-	return len(applied.Warnings) > 0 || a.hasMisplacedDefault(item) || a.hasUnknownOwner()
+	if a.kind == actionCancel || len(applied.Warnings) > 0 {
+		return true
+	}
+	return a.isMoveIntoThePast(applied) || a.hasMisplacedDefault(item) || a.describeDoubtfulOwner() != ""
 }
 
 // checkPreconditions returns resultNeedsWrite if the actor may submit the form, and the item is still as the page showed it.

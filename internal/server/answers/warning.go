@@ -29,7 +29,7 @@ func describeWarning(warning action.Warning, due *metav1.Time) []ui.Sentence {
 	case action.NotDueYet:
 		sentence = ui.Sentence{Before: "This work item is not due until", At: dueAt, After: "."}
 	case action.EndsRenewals:
-		sentence = ui.Sentence{Before: "This work item is renewed regularly, but you entered no next due date."}
+		sentence = ui.Sentence{Before: "This work item is renewed regularly, and this ends the renewals."}
 	case action.JustRenewed:
 		sentence = ui.Sentence{Before: "This work item was already renewed, and is not due until", At: dueAt, After: "."}
 	case action.RenewsEarly:

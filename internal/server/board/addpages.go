@@ -36,10 +36,10 @@ func (a *addition) showFields(err error) (int, ui.Page) {
 	if !slices.Contains(a.teams, a.team) {
 		page.Teams = []ui.Choice{{Label: cmp.Or(a.team, "Choose a team"), Value: a.team, IsSelected: true}}
 	}
-	owners := []string{a.board.describeUser(a.User)}
+	var owners []string
 	for _, team := range a.teams {
 		page.Teams = append(page.Teams, ui.Choice{Label: team, Value: team, IsSelected: team == a.team})
-		owners = append(owners, a.board.listOwners(team)...)
+		owners = append(owners, a.board.listOwners(team, a.user)...)
 	}
 	slices.Sort(owners)
 	page.Owners = slices.Compact(owners)
@@ -53,7 +53,7 @@ func (a *addition) showPreview(err error) (int, ui.Page) {
 	page := ui.DeadlinePreview{
 		Frame:   a.board.buildUserFrame(a.user),
 		Failure: message,
-		Warning: strings.TrimSpace(describeDoubtfulDate(item, a.Time) + " " + a.describeUnknownOwner()),
+		Warning: strings.TrimSpace(describeDoubtfulDate(item, a.Time) + " " + a.describeDoubtfulOwner(a.team)),
 		Title:   item.Spec.Title,
 		Due:     item.Spec.DueTime.In(a.Time.Location()),
 		Facts: []ui.Fact{
@@ -79,15 +79,6 @@ func (a *addition) showPreview(err error) (int, ui.Page) {
 		})
 	}
 	return status, page
-}
-
-// describeUnknownOwner warns of a possible typo, or returns "". The board cannot check an owner against a provider's recipients.
-func (a *addition) describeUnknownOwner() string {
-	isOwner := func(name string) bool { return apiutil.IsSameAssignee(name, a.Values[boarditem.FieldOwner]) }
-	if isOwner(a.board.describeUser(a.User)) || slices.ContainsFunc(a.board.listOwners(a.team), isOwner) {
-		return ""
-	}
-	return "This owner has no other deadline in the team. Check the spelling, or notifications may not reach them."
 }
 
 func describeFirstNotification(item *v1alpha1.WorkItem, now time.Time) ui.Sentence {

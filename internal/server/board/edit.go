@@ -27,8 +27,8 @@ const (
 	editSuffix = "/edit"
 	// shownPrefix starts the names of the hidden fields with the values from which the user started.
 	shownPrefix = "shown-"
-	// fieldWarnedDate has a date about which the form has warned. Submitting it again confirms it.
-	fieldWarnedDate = "warned-date"
+	// warnedPrefix starts those with a value about which the form has warned. Submitting it again confirms it.
+	warnedPrefix = "warned-"
 )
 
 // itemEdit is a request to edit an item. It detects concurrent edits by value, because the resourceVersion also changes with
@@ -36,9 +36,9 @@ const (
 type itemEdit struct {
 	itemForm
 
-	key        client.ObjectKey
-	shown      boarditem.Values
-	warnedDate string
+	key    client.ObjectKey
+	shown  boarditem.Values
+	warned boarditem.Values
 	// item is the item as last read. It is nil until the user's permission is confirmed.
 	item *v1alpha1.WorkItem
 }
@@ -67,7 +67,7 @@ func (t *teamBoard) serveItemEdit(w http.ResponseWriter, req *http.Request, user
 	}
 
 	e.shown = boarditem.NewValues(func(field string) string { return req.PostFormValue(shownPrefix + field) })
-	e.warnedDate = req.PostFormValue(fieldWarnedDate)
+	e.warned = boarditem.NewValues(func(field string) string { return req.PostFormValue(warnedPrefix + field) })
 	err := e.save(ctx)
 	for apierrors.IsConflict(err) {
 		err = e.save(ctx) // This reads the item and decides again, until ctx ends.
@@ -133,7 +133,11 @@ func (e *itemEdit) save(ctx context.Context) error {
 		return err
 	}
 	if err := e.patch(ctx, e.ApplyActions(e.item), answers.FieldManager); err != nil {
-		return err
+		if apierrors.IsConflict(err) {
+			return err
+		}
+		status, cause := e.explain(err)
+		return &formError{status, cause + " This affects only the due date and the owner."}
 	}
 	e.board.log.Info("Edited WorkItem", "workItem", klog.KObj(e.item), "by", e.User)
 	return nil
@@ -165,17 +169,29 @@ func (e *itemEdit) check() error {
 	if len(e.problems) > 0 {
 		return errInvalidFields
 	}
-	date := e.Values[boarditem.FieldDate]
-	if date == e.shown[boarditem.FieldDate] || date == e.warnedDate {
-		return nil
+	if e.isUnconfirmed(boarditem.FieldDate) {
+		e.warn(boarditem.FieldDate, describeDoubtfulDate(e.ApplyActions(e.item), e.Time))
 	}
-	warning := describeDoubtfulDate(e.ApplyActions(e.item), e.Time)
-	if warning == "" {
-		return nil
+	if e.isUnconfirmed(boarditem.FieldOwner) {
+		e.warn(boarditem.FieldOwner, e.describeDoubtfulOwner(e.key.Namespace))
 	}
-	e.warnedDate = date
-	e.problems[boarditem.FieldDate] = warning
-	return &formError{http.StatusOK, "Not saved yet. If the due date is right, save again."}
+	if len(e.problems) > 0 {
+		return &formError{http.StatusOK, "Not saved yet. If the marked fields are right, save again."}
+	}
+	return nil
+}
+
+// isUnconfirmed reports whether the user has changed a field to a value about which the form has not warned.
+func (e *itemEdit) isUnconfirmed(field string) bool {
+	return e.Values[field] != e.shown[field] && e.Values[field] != e.warned[field]
+}
+
+// warn marks a field, unless warning is empty.
+func (e *itemEdit) warn(field, warning string) {
+	if warning != "" {
+		e.problems[field] = warning
+		e.warned[field] = e.Values[field]
+	}
 }
 
 // patch writes the difference from e.item, and fails with a conflict if that is outdated.
@@ -209,20 +225,22 @@ func (e *itemEdit) showFields(err error) (int, ui.Page) {
 	page.Button = "Save"
 	page.BackURL = keepList(e.req, formatItemPath(e.key))
 	page.Failure = message
-	page.Hidden[fieldWarnedDate] = e.warnedDate
+	for field, value := range e.warned {
+		page.Hidden[warnedPrefix+field] = value
+	}
 	for field, value := range e.shown {
 		page.Hidden[shownPrefix+field] = value
 	}
 	if e.item == nil {
 		return status, page
 	}
-	page.Owners = e.board.listOwners(e.key.Namespace)
+	page.Owners = e.board.listOwners(e.key.Namespace, e.user)
 	page.Notifications = boarditem.ReadSettings(e.item).Describe()
 	if e.item.Spec.Renewal != nil {
 		page.DateHint = "A new date also moves later renewals. "
 	}
 	if deadline.Of(e.item).IsSnoozedAt(e.Time) {
-		page.DateHint += "Changing the date ends the snooze."
+		page.DateHint += "Changing the date ends the snooze, and so can a new owner."
 	}
 	return status, page
 }

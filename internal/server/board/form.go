@@ -105,6 +105,10 @@ func describeRenewalChoice(every string) string {
 	return "Every " + strings.TrimPrefix(boarditem.DescribeLength(every), "1 ")
 }
 
+func (f *itemForm) describeDoubtfulOwner(team string) string {
+	return boarditem.DescribeDoubtfulOwner(f.Values[boarditem.FieldOwner], f.board.listOwners(team, f.user))
+}
+
 // describeDoubtfulDate returns why an item's date may be a typo, or "".
 func describeDoubtfulDate(item *v1alpha1.WorkItem, now time.Time) string {
 	due := item.CurrentDueTime()

@@ -116,7 +116,7 @@ func (t *teamBoard) checkItemPermissions(ctx context.Context, user *signin.User,
 	}
 	permitted := &answers.User{Name: user.Name, CanAct: canAct, CanEdit: canEdit}
 	if canEdit {
-		permitted.Owners = t.listOwners(key.Namespace)
+		permitted.Owners = t.listOwners(key.Namespace, user)
 	}
 	return permitted, nil
 }

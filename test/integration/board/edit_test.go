@@ -82,7 +82,7 @@ func TestEditsNotifyOnlyForANewDate(t *testing.T) {
 	awaitObserved()
 	date := formatDayIn(300)
 	form := editor.openForm(s.editURL(name)).want(http.StatusOK, "ends the snooze")
-	form.submit("date", date, "owner", "bob").want(http.StatusOK, changesSaved)
+	form.submit("date", date, "owner", "bob").want(http.StatusOK, "Check the spelling").submit().want(http.StatusOK, changesSaved)
 	item := awaitObserved()
 	if got := item.DueAt().Local().Format(time.DateOnly); got != date || item.Status.Phase != v1alpha1.PhaseOpen {
 		t.Errorf("the item is %s and due on %s, want Open and %s", item.Status.Phase, got, date)

@@ -44,6 +44,21 @@ func TestResponderCorrectsADateWithoutCompletingIt(t *testing.T) {
 	}
 }
 
+func TestCorrectedDateMayHavePassedButNotBeCompleted(t *testing.T) {
+	s := newSite(t)
+	s.Item("contract", wrappers.DueIn(1000*time.Hour))
+	s.start(map[string]idp.Account{})
+	v := s.signIn("responder")
+	page := s.itemURL("contract")
+	past := formatDayIn(-3)
+
+	v.expect(page, v.fillForm(page, "reschedule", "due", past, "ask", "true"), http.StatusPreconditionRequired, "overdue at once")
+	s.expectUnchanged("contract")
+	v.expect(page, v.fillForm(page, "reschedule", "due", past), http.StatusOK, "days late")
+	v.expect(page, v.fillForm(page, "done", "next", formatDayIn(300)), http.StatusOK, "next due on")
+	v.expect(page, v.fillForm(page, "reschedule", "due", past), http.StatusUnprocessableEntity, "last marked as done")
+}
+
 func TestHandoverSuggestsTheOwnersOfTheTeam(t *testing.T) {
 	s := newSite(t)
 	s.Item("contract", func(item *v1alpha1.WorkItem) { item.Spec.Assignee = "bob" })
@@ -54,7 +69,9 @@ func TestHandoverSuggestsTheOwnersOfTheTeam(t *testing.T) {
 	page := s.itemURL("contract")
 	handOver := func(owner string) url.Values { return v.fillForm(page, "assign", "assignee", owner, "ask", "true") }
 
-	v.expect(page, nil, http.StatusOK, `<datalist id="owners"><option value="bob"></option><option value="carla@example.com"></option></datalist>`)
+	if strings.Contains(v.expect(page, nil, http.StatusOK, `<option value="carla@example.com">`), "lawyer") {
+		t.Error("the page suggests an owner of another team")
+	}
 	v.expect(page, handOver("Carla Rossi"), http.StatusPreconditionRequired, "Check the spelling")
 	v.expect(page, handOver(""), http.StatusPreconditionRequired, "You entered no owner")
 	s.expectUnchanged("contract")

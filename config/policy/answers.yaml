@@ -73,14 +73,14 @@ spec:
       variables.board && variables.wasFromBoard &&
       authorizer.group('workitem.dev').resource('workitems').namespace(request.namespace).check('create').allowed()
   - name: formFields
-    expression: "['assignee', 'description', 'dueTime', 'priority', 'renewal', 'title']"
+    expression: "['assignee', 'description', 'priority', 'renewal', 'title']"
   - name: answers
     expression: >-
       ['acknowledgement', 'completion', 'lastAction', 'rescheduled', 'snoozedUntil', 'state'] +
       (variables.board ? ['assignee'] : [])
   - name: allowedFields
     expression: >-
-      variables.creates ? variables.formFields + ['escalations', 'notify', 'reminders', 'repeatEvery'] :
+      variables.creates ? variables.formFields + ['dueTime', 'escalations', 'notify', 'reminders', 'repeatEvery'] :
       variables.answers + (variables.edits ? variables.formFields : [])
   - name: allowedLabels
     expression: "variables.ignoredKeys + (variables.creates ? ['workitem.dev/board'] : [])"

@@ -83,15 +83,14 @@ spec:
     name: isFromBoard
   - expression: variables.board && variables.wasFromBoard && authorizer.group('workitem.dev').resource('workitems').namespace(request.namespace).check('create').allowed()
     name: edits
-  - expression: '[''assignee'', ''description'', ''dueTime'', ''priority'', ''renewal'',
-      ''title'']'
+  - expression: '[''assignee'', ''description'', ''priority'', ''renewal'', ''title'']'
     name: formFields
   - expression: '[''acknowledgement'', ''completion'', ''lastAction'', ''rescheduled'',
       ''snoozedUntil'', ''state''] + (variables.board ? [''assignee''] : [])'
     name: answers
-  - expression: 'variables.creates ? variables.formFields + [''escalations'', ''notify'',
-      ''reminders'', ''repeatEvery''] : variables.answers + (variables.edits ? variables.formFields
-      : [])'
+  - expression: 'variables.creates ? variables.formFields + [''dueTime'', ''escalations'',
+      ''notify'', ''reminders'', ''repeatEvery''] : variables.answers + (variables.edits
+      ? variables.formFields : [])'
     name: allowedFields
   - expression: 'variables.ignoredKeys + (variables.creates ? [''workitem.dev/board'']
       : [])'

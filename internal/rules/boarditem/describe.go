@@ -73,3 +73,11 @@ func DescribeLength(text string) string {
 	}
 	return text
 }
+
+// DescribeRenewal returns a renewal interval, which may be empty, in words.
+func DescribeRenewal(every string) string {
+	if every == "" {
+		return "Never"
+	}
+	return "Every " + strings.TrimPrefix(DescribeLength(every), "1 ")
+}

@@ -11,6 +11,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/boarditem"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
@@ -71,7 +72,7 @@ func describeState(d deadline.Deadline, phase v1alpha1.WorkItemPhase, now time.T
 	case phase == v1alpha1.PhaseOverdue:
 		return "Overdue"
 	case d.Due == nil:
-		return "No due time"
+		return "No due date"
 	default:
 		return "Not due yet"
 	}
@@ -83,6 +84,9 @@ func listFacts(item *v1alpha1.WorkItem) []ui.Fact {
 		{Name: "For", Value: item.Labels[v1alpha1.LabelEntry]}, // The entry of a schedule's spec.each.
 		{Name: "Owner", Value: item.Spec.Assignee},
 		{Name: "Team", Value: item.Namespace},
+	}
+	if deadline.HasRenewalInterval(item) {
+		facts = append(facts, ui.Fact{Name: "Renews", Value: boarditem.DescribeRenewal(item.Spec.Renewal.Every)})
 	}
 	if item.Spec.Priority != v1alpha1.PriorityNormal {
 		facts = append(facts, ui.Fact{Name: "Priority", Value: string(item.Spec.Priority)})

@@ -59,7 +59,7 @@ func (a *addition) showPreview(err error) (int, ui.Page) {
 		Facts: []ui.Fact{
 			{Name: "Owner", Value: item.Spec.Assignee},
 			{Name: "Team", Value: a.team},
-			{Name: "Renews", Value: describeRenewalChoice(a.Values[boarditem.FieldRenewal])},
+			{Name: "Renews", Value: boarditem.DescribeRenewal(a.Values[boarditem.FieldRenewal])},
 			{Name: "Priority", Value: string(item.Spec.Priority)},
 		},
 		Hidden: maps.Clone(a.Values),

@@ -157,7 +157,7 @@ func (e *itemEdit) rebase() error {
 	for _, field := range conflicts {
 		value := current[field]
 		if field == boarditem.FieldRenewal {
-			value = describeRenewalChoice(value)
+			value = boarditem.DescribeRenewal(value)
 		}
 		e.problems[field] = "Changed in the meantime to “" + value + "”."
 	}

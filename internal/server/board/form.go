@@ -84,7 +84,7 @@ func (f *itemForm) buildFields() ui.DeadlineForm {
 		intervals = append(intervals, chosen) // An administrator may have set it.
 	}
 	for _, every := range intervals {
-		page.Renewals = append(page.Renewals, ui.Choice{Label: describeRenewalChoice(every), Value: every, IsSelected: every == chosen})
+		page.Renewals = append(page.Renewals, ui.Choice{Label: boarditem.DescribeRenewal(every), Value: every, IsSelected: every == chosen})
 	}
 	return page
 }
@@ -96,13 +96,6 @@ func (f *itemForm) explain(err error) (status int, message string) {
 	}
 	failure := f.board.explainFormError(f.req, err)
 	return failure.status, failure.message
-}
-
-func describeRenewalChoice(every string) string {
-	if every == "" {
-		return "Never"
-	}
-	return "Every " + strings.TrimPrefix(boarditem.DescribeLength(every), "1 ")
 }
 
 func (f *itemForm) describeDoubtfulOwner(team string) string {

@@ -136,7 +136,7 @@ func TestRowShowsOnlyWhatNeedsAttention(t *testing.T) {
 	t.Parallel()
 	for phase, want := range map[v1alpha1.NotificationPhase]string{
 		v1alpha1.NotificationSent:         "audit 2 days late 29 Nov ops bob",
-		v1alpha1.NotificationPending:      "audit Notification delayed 2 days late 29 Nov ops bob",
+		v1alpha1.NotificationPending:      "audit Notification waiting 2 days late 29 Nov ops bob",
 		v1alpha1.NotificationHeld:         "audit Notification unconfirmed 2 days late 29 Nov ops bob",
 		v1alpha1.NotificationDeadLettered: "audit Notification failed 2 days late 29 Nov ops bob",
 	} {

@@ -39,6 +39,7 @@ func TestItemPageNamesDeliveryProblems(t *testing.T) {
 		"a mapped name":        {mailed("Carla Rossi", "c.rossi@example.com"), ""},
 		"a channel":            {mailed("Carla Rossi", "#finance"), ""},
 		"an unknown name":      {mailed("Carla Rossi", "finance@example.com"), "went to finance@example.com"},
+		"a name within a word": {mailed("Ed Smith", "credit@example.com"), "went to credit@example.com"},
 		"a mistyped address":   {mailed("ada@exmaple.com", "finance@example.com"), "its owner, ada@exmaple.com"},
 		"a failed delivery":    {stuck(v1alpha1.NotificationDeadLettered), "to mail could not be delivered"},
 		"an ambiguous attempt": {stuck(v1alpha1.NotificationHeld), "to mail may not have arrived"},

@@ -5,7 +5,6 @@ package board
 
 import (
 	"context"
-	"slices"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -13,10 +12,8 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/inspect"
-	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/diagnosis"
-	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/itemquery"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 	"github.com/workitem-operator/workitem-operator/internal/view/display"
@@ -118,8 +115,11 @@ func (b *server) describeDeliveryProblem(entry itemquery.Entry, notice diagnosis
 	if meta.IsStatusConditionTrue(entry.Item.Status.Conditions, v1alpha1.ConditionProviderMissing) {
 		return "Notification channel missing" // No notification may be waiting for it yet.
 	}
-	if notice == diagnosis.NoticePending && slices.ContainsFunc(entry.Item.Status.Notifications, b.isDelayed) {
-		return "Notification delayed" // The team board reads no outboxes, so this is how it learns of a block or a retry.
+	if notice == diagnosis.NoticePending && len(listDelayedProviders(entry.Item, b.Clock.Now())) > 0 {
+		return "Notification waiting"
+	}
+	if meta.IsStatusConditionTrue(entry.Item.Status.Conditions, v1alpha1.ConditionIncidentUnresolved) {
+		return "Incident not closed"
 	}
 	if isFinished(entry) || entry.Due.IsZero() {
 		return ""
@@ -128,9 +128,4 @@ func (b *server) describeDeliveryProblem(entry itemquery.Entry, notice diagnosis
 		return "No overdue notification set up"
 	}
 	return ""
-}
-
-// isDelayed reports whether a notification has been pending for longer than a delivery usually takes.
-func (b *server) isDelayed(in v1alpha1.Intent) bool {
-	return intent.IsPending(in.Phase) && b.Clock.Since(apiutil.TimeOf(in.TransitionTime)) >= usualDeliveryTime
 }

@@ -174,7 +174,7 @@ func runJourney(t *testing.T, d device) {
 	}
 	awaitRecorded()
 	ada := s.openAs("ada", link, d)
-	ada.see(title, entered.Format(morning), "Reminder sent to mail ("+s.email("ada")+")", "!Edit", "!Needs attention")
+	ada.see(title, entered.Format(morning), "Reminder sent to mail ("+s.email("ada")+")", "Every year", "!Edit", "!Needs attention")
 
 	ada.open("Change the due date")
 	ada.typeDate("New due date", corrected)

@@ -33,7 +33,9 @@ func Accounts() map[string]idp.Account {
 	for _, user := range users {
 		accounts[user.login] = idp.Account{
 			Description: user.name + ", " + user.description,
-			Claims:      map[string]any{"name": user.name, "email": formatAddress(user.login), "email_verified": true},
+			Claims: map[string]any{
+				"name": user.name, "email": formatAddress(user.login), "email_verified": true, "groups": []string{"staff"},
+			},
 		}
 	}
 	return accounts

@@ -37,11 +37,11 @@ func addBoardLinks(event message.Event, item *v1alpha1.WorkItem, boardURL string
 func buildListURL(boardURL string, item *v1alpha1.WorkItem) string {
 	assignee, isFiltered := digest.FindListedAssignee(item)
 	if !isFiltered {
-		return boardURL
+		return message.BoardTeamURL(boardURL)
 	}
 	filter := url.Values{itemquery.ParamAssignee: {cmp.Or(assignee, "none")}}.Encode()
 	if len(filter) > maxFilterLength {
-		return boardURL
+		return message.BoardTeamURL(boardURL)
 	}
 	return strings.TrimRight(boardURL, "/") + "/?" + filter
 }

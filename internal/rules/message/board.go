@@ -24,6 +24,14 @@ func BoardItemURL(boardURL, item string) string {
 	return strings.TrimRight(boardURL, "/") + "/items/" + item
 }
 
+// BoardTeamURL returns the board's list of all items. Its start page would show only the reader's own.
+func BoardTeamURL(boardURL string) string {
+	if boardURL == "" {
+		return ""
+	}
+	return strings.TrimRight(boardURL, "/") + "/?mine=false"
+}
+
 // boardLinks returns the link to Data.BoardURL, if there is one.
 func (e Event) boardLinks() []Link {
 	if e.Data.BoardURL == "" {

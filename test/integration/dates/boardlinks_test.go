@@ -21,7 +21,10 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-const boardURL = "https://board.example.com"
+const (
+	boardURL = "https://board.example.com"
+	teamURL  = boardURL + "/?mine=false"
+)
 
 // mailbox has the messages of the provider "mail".
 type mailbox struct {
@@ -106,7 +109,7 @@ func TestGroupedEntriesLinkToTheBoard(t *testing.T) {
 		env.OutboxOf(name, "mail")
 	}
 	env.ChangeProvider("mail", func(p *v1alpha1.NotificationProvider) { p.Spec.Suspend = false })
-	inbox.expectLinks("3 work items", itemURL(env, "a"), itemURL(env, "b"), itemURL(env, "c"), boardURL)
+	inbox.expectLinks("3 work items", itemURL(env, "a"), itemURL(env, "b"), itemURL(env, "c"), teamURL)
 }
 
 func TestPersonalDigestsLinkToTheBoard(t *testing.T) {
@@ -128,7 +131,7 @@ func TestPersonalDigestsLinkToTheBoard(t *testing.T) {
 	env.StartManager(framework.WithBoardURL(boardURL))
 	inbox.expectLinks("(ada", boardURL+"/?assignee=ada%2Bx%40example.com", itemURL(env, "audit"), itemURL(env, "lease"))
 	inbox.expectLinks("(unassigned)", boardURL+"/?assignee=none", itemURL(env, "tax"))
-	inbox.expectLinks("(ééé", boardURL, itemURL(env, "long"))
+	inbox.expectLinks("(ééé", teamURL, itemURL(env, "long"))
 }
 
 func TestScheduledWorkInADigestHasNoLinkToTheBoard(t *testing.T) {
@@ -143,5 +146,5 @@ func TestScheduledWorkInADigestHasNoLinkToTheBoard(t *testing.T) {
 		spec.Template.Spec.Notify = wrappers.Targets([]string{"mail"})
 	}).reconcileAt(dueOn(1))
 	env.StartManager(framework.WithBoardURL(boardURL))
-	inbox.expectLinks("2 due within", boardURL, itemURL(env, "audit"))
+	inbox.expectLinks("2 due within", teamURL, itemURL(env, "audit"))
 }

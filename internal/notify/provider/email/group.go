@@ -43,7 +43,7 @@ func renderGroup(group message.Group) (body string, fits bool) {
 	page := groupPage{
 		Headline:   group.Headline(),
 		BoardTitle: message.BoardTitle,
-		BoardURL:   group.BoardURL,
+		BoardURL:   message.BoardTeamURL(group.BoardURL),
 	}
 	c := content{Subject: page.Headline}
 	for _, entry := range group.Entries {

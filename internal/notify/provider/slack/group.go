@@ -18,7 +18,7 @@ func renderGroup(group message.Group, isQuiet bool) (body string, fits bool) {
 		}
 	}
 	if group.BoardURL != "" {
-		elements = append(elements, text("\n"), part{Type: "link", Text: message.BoardTitle, URL: group.BoardURL})
+		elements = append(elements, text("\n"), part{Type: "link", Text: message.BoardTitle, URL: message.BoardTeamURL(group.BoardURL)})
 	}
 	body = message.MustJSON(payload{Text: headline, Blocks: []part{block(section(elements...))}})
 	return body, escapedLength(body) <= maxBody

@@ -32,7 +32,7 @@ func renderGroup(group message.Group) (body string, fits bool) {
 		}
 	}
 	if group.BoardURL != "" {
-		elements = append(elements, buttons("", message.Link{Title: message.BoardTitle, URL: group.BoardURL}))
+		elements = append(elements, buttons("", message.Link{Title: message.BoardTitle, URL: message.BoardTeamURL(group.BoardURL)}))
 	}
 	body = encodeCard(headline, elements, mentions)
 	return body, len(body) <= maxBody

@@ -35,7 +35,7 @@ func (h *handler) buildActions(item *v1alpha1.WorkItem, who actor, now time.Time
 func (h *handler) listForms(item *v1alpha1.WorkItem, who actor, now time.Time) []ui.Form {
 	d := deadline.Of(item)
 	if !d.IsActive() {
-		return []ui.Form{{Title: "Reopen", Effect: "If the item is overdue, it notifies and escalates again", Answer: actionUndo}}
+		return []ui.Form{{Title: "Reopen", Effect: "If the deadline is overdue, it notifies and escalates again", Answer: actionUndo}}
 	}
 
 	forms := listCompletionForms(item, now)

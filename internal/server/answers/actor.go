@@ -79,7 +79,7 @@ func (who actor) hasGrantFor(item *v1alpha1.WorkItem) bool {
 // describeInvalidSeal explains why a form was rejected whose seal was not issued to this actor.
 func (who actor) describeInvalidSeal() string {
 	if who.isUser() {
-		return "The form was opened by another user or for another item."
+		return "The form was opened by another user or for another deadline."
 	}
 	return "The form does not belong to this link."
 }
@@ -87,7 +87,7 @@ func (who actor) describeInvalidSeal() string {
 // describeRestart tells the actor how to get a new form.
 func (who actor) describeRestart() string {
 	if who.isUser() {
-		return "Open the item on the board and try again."
+		return "Open the deadline on the board and try again."
 	}
 	return "Open the link in your notification and try again."
 }

@@ -35,7 +35,7 @@ func (a submission) buildConfirmation(item *v1alpha1.WorkItem, applied action.Re
 		if a.isMoveIntoThePast(applied) {
 			page.Problems = append(page.Problems, ui.Sentence{Before: "This date has passed, so the deadline will be overdue at once."})
 		}
-		page.Consequence = ui.Sentence{Before: "If you change the date, the item is due on", At: applied.NewDue.Local(), After: "."}
+		page.Consequence = ui.Sentence{Before: "If you change the date, the deadline is due on", At: applied.NewDue.Local(), After: "."}
 	case a.isSnooze():
 		snoozeEnd, _ := a.findSnoozeEnd(item, a.receivedAt) // An invalid date is rejected before a confirmation.
 		page.Label = "snooze"
@@ -44,7 +44,7 @@ func (a submission) buildConfirmation(item *v1alpha1.WorkItem, applied action.Re
 
 	case applied.NewDue != nil:
 		page.Label = "renew"
-		page.Consequence = ui.Sentence{Before: "If you renew the item, it is next due on", At: applied.NewDue.Local(), After: "."}
+		page.Consequence = ui.Sentence{Before: "If you renew the deadline, it is next due on", At: applied.NewDue.Local(), After: "."}
 		// The form always has this field, and an empty one would end the item.
 		page.Fields[fieldNext] = apiutil.FormatTimestamp(applied.NewDue)
 		if a.hasMisplacedDefault(item) {
@@ -62,7 +62,7 @@ func (a submission) buildConfirmation(item *v1alpha1.WorkItem, applied action.Re
 	default:
 		page.Label = "mark as done"
 		page.Consequence = ui.Sentence{
-			Before: "If you mark it as done now, no more reminders or notifications are sent for this due time.",
+			Before: "If you mark it as done now, no more reminders or notifications are sent for this due date.",
 		}
 	}
 	return page

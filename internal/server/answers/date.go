@@ -35,7 +35,7 @@ func (a submission) parseDate(field string) (action.Date, error) {
 // parseRescheduling reads the field for a corrected due date.
 func (a submission) parseRescheduling(item *v1alpha1.WorkItem) (action.Reschedule, error) {
 	if item.CurrentDueTime() == nil {
-		return action.Reschedule{}, errors.New("this item has no due time to change")
+		return action.Reschedule{}, errors.New("this deadline has no due date to change")
 	}
 	to, err := a.parseDate(fieldDue)
 	return action.Reschedule{To: to, IsCorrection: true}, err
@@ -74,12 +74,12 @@ func (a submission) describeDateRefusal(refused action.Result) error {
 	formatDay := func(at *metav1.Time) string { return at.In(a.zone).Format("2 January 2006") }
 	switch refused.Refusal { //nolint:exhaustive // The other refusals are not about the date.
 	case action.NoDueTime:
-		return errors.New("this item has no due time to renew")
+		return errors.New("this deadline has no due date to renew")
 	case action.GeneratedDueTime:
-		return errors.New("this item gets its dates from a schedule or a source")
+		return errors.New("this deadline gets its dates from a schedule or a source")
 	case action.InThePast:
 		if formatDay(refused.NewDue) == formatDay(&metav1.Time{Time: a.receivedAt}) {
-			return fmt.Errorf("the item keeps its time of day, and %s has passed today", refused.NewDue.In(a.zone).Format("15:04"))
+			return fmt.Errorf("the deadline keeps its time of day, and %s has passed today", refused.NewDue.In(a.zone).Format("15:04"))
 		}
 		return fmt.Errorf("%s is in the past", formatDay(refused.NewDue))
 	}

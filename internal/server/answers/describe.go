@@ -22,12 +22,12 @@ func (a submission) describeSuccess(item *v1alpha1.WorkItem, undone history.Undo
 	due := d.Due
 	switch {
 	case a.kind == actionAssign && a.assignee == "":
-		return ui.Sentence{Before: "Saved. The item has no owner."}
+		return ui.Sentence{Before: "Saved. The deadline has no owner."}
 	case a.kind == actionAssign:
 		return ui.Sentence{Before: "Saved. The owner is now " + a.assignee + "."}
 
 	case a.kind == actionReschedule:
-		return ui.Sentence{Before: "Saved. The item is now due on", At: due.Time, After: "."}
+		return ui.Sentence{Before: "Saved. The deadline is now due on", At: due.Time, After: "."}
 	case a.kind == actionCancel:
 		return ui.Sentence{Before: "Cancelled. Reminders and escalation have stopped."}
 	case a.kind == actionComplete && !isActive:
@@ -35,12 +35,12 @@ func (a submission) describeSuccess(item *v1alpha1.WorkItem, undone history.Undo
 	// The item is still active after the completion, so it was renewed. A link gets this message only if the completed due
 	// time is the one that the link was sent for.
 	case a.kind == actionComplete && (a.actor.isUser() || isLinkedRenewal(item, a.actor)):
-		return ui.Sentence{Before: "Marked as done. The item is next due on", At: due.Time, After: "."}
+		return ui.Sentence{Before: "Marked as done. The deadline is next due on", At: due.Time, After: "."}
 
 	case a.kind == actionUndo && due == nil:
 		return ui.Sentence{Before: describeUndone(undone)}
 	case a.kind == actionUndo && isActive:
-		return ui.Sentence{Before: describeUndone(undone) + " Notifications resume for the due time", At: due.Time, After: "."}
+		return ui.Sentence{Before: describeUndone(undone) + " Notifications resume for the due date", At: due.Time, After: "."}
 
 	case a.isSnooze() && isActive:
 		return ui.Sentence{Before: "Snoozed until", At: d.SnoozeEnd.Time, After: ". " + adviceNotifiedWhenDue}
@@ -63,11 +63,11 @@ func describeUndone(undone history.Undone) string {
 	case history.UndoneSnooze:
 		return "Undone. The snooze has ended."
 	case history.UndoneRenewal:
-		return "Undone. The item is no longer renewed."
+		return "Undone. The deadline is no longer renewed."
 	case history.UndoneCompletion:
-		return "Undone. The item is no longer marked as done."
+		return "Undone. The deadline is no longer marked as done."
 	case history.UndoneCancellation:
-		return "Undone. The item is no longer cancelled."
+		return "Undone. The deadline is no longer cancelled."
 	case history.UndoneUnknown, history.UndoneAcknowledgement:
 	}
 	return "Undone."
@@ -80,15 +80,15 @@ func (a submission) describeAcknowledgement(item *v1alpha1.WorkItem) ui.Sentence
 	}
 	overdueAt := deadline.Of(item).AlertTime
 	if overdueAt == nil {
-		return ui.Sentence{Before: "Acknowledged. Mark the item as done when you finish."}
+		return ui.Sentence{Before: "Acknowledged. Mark the deadline as done when you finish."}
 	}
 	if a.pageState.phase == v1alpha1.PhaseOpen {
 		// The item was acknowledged before it became overdue, and such an acknowledgement ends when it does.
 		return ui.Sentence{
-			Before: "Acknowledged. If the item is not done by", At: overdueAt.Time, After: ", overdue notifications are still sent.",
+			Before: "Acknowledged. If the deadline is not done by", At: overdueAt.Time, After: ", overdue notifications are still sent.",
 		}
 	}
-	return ui.Sentence{Before: "Acknowledged. Escalation is paused. Mark the item as done when you finish."}
+	return ui.Sentence{Before: "Acknowledged. Escalation is paused. Mark the deadline as done when you finish."}
 }
 
 // describeConflict explains why an action does not apply to the current state of the item.
@@ -106,12 +106,12 @@ func (a submission) describeConflict(item *v1alpha1.WorkItem, refusal action.Ref
 		}
 	}
 	if a.kind == actionRelease && !canRelease(item, a.actor, a.receivedAt) {
-		return ui.Sentence{Before: notSaved + "the item has no acknowledgement that you can release."}
+		return ui.Sentence{Before: notSaved + "the deadline has no acknowledgement that you can release."}
 	}
 	if observeState(item, a.receivedAt).isAcknowledged {
-		return ui.Sentence{Before: notSaved + "the item has changed and is already acknowledged. Review it and try again if needed."}
+		return ui.Sentence{Before: notSaved + "the deadline has changed and is already acknowledged. Review it and try again if needed."}
 	}
-	return ui.Sentence{Before: notSaved + "the item has changed since you opened the page. Review it and try again."}
+	return ui.Sentence{Before: notSaved + "the deadline has changed since you opened the page. Review it and try again."}
 }
 
 // describeActor returns the text to show for a name that an item records, such as spec.completion.by.

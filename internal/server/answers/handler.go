@@ -27,7 +27,7 @@ const (
 	adviceRetry           = "Nothing was changed. Try again in a minute."
 	adviceOmitState       = "To prevent that, remove spec.state from the manifest."
 	adviceUseLatestLink   = "Open the link in the latest notification."
-	adviceNotifiedWhenDue = "Notifications resume at that time unless the item is done."
+	adviceNotifiedWhenDue = "Notifications resume at that time unless the deadline is done."
 )
 
 // handler serves the answer page.
@@ -60,7 +60,7 @@ func notSavedResponse(status int, sentence, advice string) response {
 // expiredResponse returns the page for an expired link, which reveals nothing about the item.
 func expiredResponse() response {
 	return noticeResponse(http.StatusGone, "Link expired", "Links expire "+datetime.DescribePeriod(signedlink.Lifetime)+
-		" after the notification or the due time in it, whichever is later, or when the item is rescheduled.", adviceUseLatestLink)
+		" after the notification or the due date in it, whichever is later, or when the deadline is rescheduled.", adviceUseLatestLink)
 }
 
 // ServeHTTP implements http.Handler.
@@ -114,7 +114,7 @@ func (h *handler) handleRequest(w http.ResponseWriter, req *http.Request) respon
 	}
 	token := signedlink.TokenFromPath(req.URL.Path)
 	if token == "" {
-		return noticeResponse(http.StatusNotFound, "Page not found", "This address is not the link to a work item.",
+		return noticeResponse(http.StatusNotFound, "Page not found", "This address is not the link to a deadline.",
 			"Open the link in your notification.")
 	}
 
@@ -206,7 +206,7 @@ func (h *handler) handlePost(req *http.Request, parseErr error, who actor) respo
 	}
 	if !who.isAllowed(a.kind) {
 		return notSavedResponse(http.StatusForbidden, "Your roles do not permit this action.",
-			"Acting on an item requires the workitem-responder role, and handing it over or cancelling it the workitem-editor role.")
+			"Acting on a deadline requires the workitem-responder role, and handing it over or cancelling it the workitem-editor role.")
 	}
 	if req.PostForm.Has("back") {
 		return h.returnToForm(req.Context(), a)

@@ -287,14 +287,14 @@ func TestReminderLinkIsValidForNextOccurrence(t *testing.T) {
 		s.expectPage(status, page, http.StatusConflict, "Your action was not saved: there is nothing to snooze")
 		s.expectPage(status, page, http.StatusConflict, "No notification is due before Monday, 3 January 2000, 00:00 UTC, so a snooze must end later.")
 		status, page = s.submitForm(seal, "have")
-		s.expectPage(status, page, http.StatusOK, "If the item is not done by Monday, 3 January 2000, 00:00 UTC, overdue notifications are still sent")
+		s.expectPage(status, page, http.StatusOK, "If the deadline is not done by Monday, 3 January 2000, 00:00 UTC, overdue notifications are still sent")
 		if ack := s.getItem().Spec.Acknowledgement; ack.Phase != v1alpha1.PhaseOpen || ack.Occurrence != 1 {
 			s.Errorf("got %+v", ack)
 		}
 		seal = s.openPage()
 		time.Sleep(49 * time.Hour)
 		status, page = s.submitForm(seal, "have", "name", "Bob")
-		s.expectPage(status, page, http.StatusConflict, "the item has changed since you opened the page") // It is overdue now.
+		s.expectPage(status, page, http.StatusConflict, "the deadline has changed since you opened the page") // It is overdue now.
 		status, page = s.submitForm(s.openPage(), "done")
 		s.expectPage(status, page, http.StatusOK, "Marked as done.")
 	}, tomorrow)
@@ -311,7 +311,7 @@ func TestReminderLinkIsObsoleteWithoutDueTime(t *testing.T) {
 		}
 		for _, kind := range []string{"week", "have"} {
 			status, page := s.submitForm(seal, kind)
-			s.expectPage(status, page, http.StatusConflict, "This work item no longer has a due time.")
+			s.expectPage(status, page, http.StatusConflict, "This deadline no longer has a due date.")
 		}
 	}, func(item *v1alpha1.WorkItem) {
 		item.Spec.DueTime = &metav1.Time{Time: time.Now().Add(time.Hour)}
@@ -332,7 +332,7 @@ func TestReminderLinkIsObsoleteAfterRescheduling(t *testing.T) {
 			s.Fatal(err)
 		}
 		status, page = s.submitForm(seal, "done")
-		s.expectPage(status, page, http.StatusConflict, "This work item was rescheduled to")
+		s.expectPage(status, page, http.StatusConflict, "This deadline was rescheduled to")
 	}, func(item *v1alpha1.WorkItem) {
 		item.Spec.DueTime = &metav1.Time{Time: time.Now().Add(20 * 24 * time.Hour)}
 		item.Spec.Reminders = []v1alpha1.Reminder{{Before: "30d"}}
@@ -394,22 +394,22 @@ func TestActionIsRejectedAfterItemChanged(t *testing.T) {
 		"completed": {func(i *v1alpha1.WorkItem) {
 			i.Spec.State, i.Spec.Completion = v1alpha1.StateCompleted, &v1alpha1.Completion{By: "ada@example.com", Note: "4.2\nis out"}
 		}, "Completed by ada@example.com. Note: 4.2 is out", "Your action was not saved. No further action"},
-		"cancelled": {func(i *v1alpha1.WorkItem) { i.Spec.State = v1alpha1.StateCancelled }, "This work item was cancelled.", "Your action was not saved. No further action"},
+		"cancelled": {func(i *v1alpha1.WorkItem) { i.Spec.State = v1alpha1.StateCancelled }, "This deadline was cancelled.", "Your action was not saved. No further action"},
 		"snoozed": {
 			func(i *v1alpha1.WorkItem) { i.Spec.SnoozedUntil = &metav1.Time{Time: time.Now().Add(time.Minute)} },
 			"Snoozed until Saturday, 1 January 2000, 00:01 UTC", "Your action was not saved. Notifications resume at that time",
 		},
 		"rescheduled": {
 			func(i *v1alpha1.WorkItem) { i.Spec.DueTime = &metav1.Time{Time: time.Now().Add(time.Hour)} },
-			"This work item was rescheduled to Saturday, 1 January 2000, 01:00 UTC.", "Your action was not saved. Notifications continue for that due time",
+			"This deadline was rescheduled to Saturday, 1 January 2000, 01:00 UTC.", "Your action was not saved. Notifications continue for that due date",
 		},
 		"overdue again":                {func(i *v1alpha1.WorkItem) { i.Status.Occurrence = 2 }, "This link is from an earlier notification", "Open the link in the latest notification"},
-		"recreated with the same name": {func(i *v1alpha1.WorkItem) { i.UID = "another" }, "This work item was deleted.", "This work item was deleted."},
-		"without a due time":           {func(i *v1alpha1.WorkItem) { i.Spec.DueTime = nil }, "This work item no longer has a due time.", "This work item no longer has a due time."},
+		"recreated with the same name": {func(i *v1alpha1.WorkItem) { i.UID = "another" }, "This deadline was deleted.", "This deadline was deleted."},
+		"without a due time":           {func(i *v1alpha1.WorkItem) { i.Spec.DueTime = nil }, "This deadline no longer has a due date.", "This deadline no longer has a due date."},
 		"acknowledged": {func(i *v1alpha1.WorkItem) {
 			i.Spec.Acknowledgement = &v1alpha1.Acknowledgement{By: "bob@example.com", Occurrence: 1, Phase: v1alpha1.PhaseOverdue}
 		}, "", "is already acknowledged"},
-		"edited": {func(i *v1alpha1.WorkItem) { i.Spec.Title = "Approve release 5" }, "", "the item has changed since you opened the page"},
+		"edited": {func(i *v1alpha1.WorkItem) { i.Spec.Title = "Approve release 5" }, "", "the deadline has changed since you opened the page"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			runWithFixture(t, func(s *fixture) {
@@ -459,7 +459,7 @@ func TestInvalidLinksAndFormsAreRejected(t *testing.T) {
 		}{
 			"truncated token":            {"GET", token[:len(token)-3], nil, nil, 404, "The link is incomplete"},
 			"no token":                   {"GET", "", nil, nil, 404, "Page not found"},
-			"deleted item":               {"GET", other.Token(keys), nil, nil, 410, "This work item was deleted."},
+			"deleted item":               {"GET", other.Token(keys), nil, nil, 410, "This deadline was deleted."},
 			"unsupported method":         {"DELETE", token, nil, nil, 405, "only GET, HEAD and POST"},
 			"POST with an invalid token": {"POST", token + "x", form, nil, 404, "The link is incomplete"},
 			"cross-site":                 {"POST", token, form, []string{"Sec-Fetch-Site", "cross-site"}, 403, "submitted from another site"},

@@ -27,7 +27,7 @@ func buildObsoletePage(item *v1alpha1.WorkItem, who actor, now time.Time) ui.Not
 // does not exist.
 func explainObsoleteLink(item *v1alpha1.WorkItem, who actor, now time.Time) ui.Notice {
 	if !who.hasGrantFor(item) {
-		return ui.Notice{Title: "Work item not found", Message: ui.Sentence{Before: "This work item was deleted."}, IsNeutral: true}
+		return ui.Notice{Title: "Work deadline not found", Message: ui.Sentence{Before: "This deadline was deleted."}, IsNeutral: true}
 	}
 	const adviceNoAction = "No further action is needed."
 	notice := ui.Notice{Title: item.Spec.Title, IsNeutral: true}
@@ -42,23 +42,23 @@ func explainObsoleteLink(item *v1alpha1.WorkItem, who actor, now time.Time) ui.N
 	case isLinkedRenewal(item, who):
 		notice.IsSuccess = true
 		notice.Message = describeCompletion(d.Previous)
-		notice.Detail = &ui.Sentence{Before: "The item is next due on", At: d.Due.Time, After: "."}
+		notice.Detail = &ui.Sentence{Before: "The deadline is next due on", At: d.Due.Time, After: "."}
 	case d.IsCancelled():
-		notice.Message = ui.Sentence{Before: "This work item was cancelled."}
+		notice.Message = ui.Sentence{Before: "This deadline was cancelled."}
 		notice.Advice = adviceNoAction
 	case d.Due == nil:
-		notice.Message = ui.Sentence{Before: "This work item no longer has a due time."}
+		notice.Message = ui.Sentence{Before: "This deadline no longer has a due date."}
 		notice.Advice = adviceNoAction
 	case observeState(item, now).phase == v1alpha1.PhaseOverdue:
-		notice.Message = ui.Sentence{Before: "This link is from an earlier notification and no longer applies. The item is overdue."}
+		notice.Message = ui.Sentence{Before: "This link is from an earlier notification and no longer applies. The deadline is overdue."}
 		notice.Advice = adviceUseLatestLink
 	case d.IsSnoozedPastDue():
-		notice.Message = ui.Sentence{Before: "This work item is snoozed until", At: d.SnoozeEnd.Time, After: "."}
-		notice.Detail = &ui.Sentence{Before: "Its due time is", At: d.Due.Time, After: "."}
+		notice.Message = ui.Sentence{Before: "This deadline is snoozed until", At: d.SnoozeEnd.Time, After: "."}
+		notice.Detail = &ui.Sentence{Before: "Its due date is", At: d.Due.Time, After: "."}
 		notice.Advice = adviceNotifiedWhenDue
 	default:
-		notice.Message = ui.Sentence{Before: "This work item was rescheduled to", At: d.Due.Time, After: "."}
-		notice.Advice = "Notifications continue for that due time."
+		notice.Message = ui.Sentence{Before: "This deadline was rescheduled to", At: d.Due.Time, After: "."}
+		notice.Advice = "Notifications continue for that due date."
 	}
 	return notice
 }

@@ -42,9 +42,9 @@ func describeReassignment(item *v1alpha1.WorkItem, link actor, now time.Time) *u
 		return nil
 	}
 	if item.Spec.Assignee == "" {
-		return &ui.Sentence{Before: "This item was unassigned after your notification."}
+		return &ui.Sentence{Before: "This deadline was unassigned after your notification."}
 	}
-	return &ui.Sentence{Before: "This item has a new owner since your notification: " + item.Spec.Assignee + "."}
+	return &ui.Sentence{Before: "This deadline has a new owner since your notification: " + item.Spec.Assignee + "."}
 }
 
 // wasReassignedSince reports whether the item has another assignee now than it had at the given time. The result is false

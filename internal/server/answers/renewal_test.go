@@ -78,7 +78,7 @@ func TestRenewalIsWrittenOnceAndCanBeUndone(t *testing.T) {
 func TestEndingARenewedItemNeedsConfirmation(t *testing.T) {
 	runWithFixture(t, func(s *fixture) {
 		status, page := s.submitForm(s.openPage(), "done", "next", "", "ask", "true")
-		s.expectPage(status, page, http.StatusPreconditionRequired, "you entered no next due date")
+		s.expectPage(status, page, http.StatusPreconditionRequired, "this ends the renewals")
 	}, renewYearly)
 }
 

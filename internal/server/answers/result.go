@@ -34,7 +34,7 @@ func (h *handler) buildResultResponse(a submission, item *v1alpha1.WorkItem, d d
 			"Nothing was changed. Ask your cluster administrator to check the logs of this server.")
 	case resultMetadataMutated:
 		return notSavedResponse(http.StatusForbidden,
-			"The cluster rejected the change, because a mutating admission policy also changes the item's labels or annotations.",
+			"The cluster rejected the change, because a mutating admission policy also changes the deadline's labels or annotations.",
 			"Nothing was changed. Ask your cluster administrator to add their keys to exemptKeys. The logs of this server name them.")
 	case resultOutdatedCRD:
 		return notSavedResponse(http.StatusServiceUnavailable, "The CRD workitems.workitem.dev is outdated.",
@@ -76,7 +76,7 @@ func (a submission) buildSuccessNotice(item *v1alpha1.WorkItem, applied action.R
 	}
 	// If the undo has made the item overdue again, that starts a new occurrence, and this link belongs to the old one.
 	if a.kind == actionUndo && observeState(item, a.receivedAt).phase == v1alpha1.PhaseOverdue {
-		notice.Advice = "The item is overdue, so it sends a new notification. " + adviceUseLatestLink
+		notice.Advice = "The deadline is overdue, so it sends a new notification. " + adviceUseLatestLink
 	}
 	return notice
 }

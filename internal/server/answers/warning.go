@@ -25,32 +25,32 @@ func describeWarning(warning action.Warning, due *metav1.Time) []ui.Sentence {
 	case action.SkipsDueTimes:
 		return describeSkipped(warning.Times)
 	case action.PostponesDueTime:
-		sentence = ui.Sentence{Before: "This snooze passes the due time,", At: dueAt, After: "."}
+		sentence = ui.Sentence{Before: "This snooze passes the due date,", At: dueAt, After: "."}
 	case action.NotDueYet:
-		sentence = ui.Sentence{Before: "This work item is not due until", At: dueAt, After: "."}
+		sentence = ui.Sentence{Before: "This deadline is not due until", At: dueAt, After: "."}
 	case action.EndsRenewals:
-		sentence = ui.Sentence{Before: "This work item is renewed regularly, and this ends the renewals."}
+		sentence = ui.Sentence{Before: "This deadline is renewed regularly, and this ends the renewals."}
 	case action.JustRenewed:
-		sentence = ui.Sentence{Before: "This work item was already renewed, and is not due until", At: dueAt, After: "."}
+		sentence = ui.Sentence{Before: "This deadline was already renewed, and is not due until", At: dueAt, After: "."}
 	case action.RenewsEarly:
 		sentence = ui.Sentence{
-			Before: "This work item is not due until", At: dueAt,
+			Before: "This deadline is not due until", At: dueAt,
 			After: ", with more than half of its renewal interval still ahead. Its date may already have been updated.",
 		}
 	case action.FarAhead:
 		sentence = ui.Sentence{Before: fmt.Sprintf("The date is more than %d years away.", action.MaxYearsAhead)}
 	case action.DiscardsDropped:
 		sentence = ui.Sentence{
-			Before: "This discards the due time", At: warning.Times[0].Local(), After: ", which a manifest or an import has replaced.",
+			Before: "This discards the due date", At: warning.Times[0].Local(), After: ", which Git or a spreadsheet has replaced.",
 		}
 	case action.ManifestSetsState:
 		sentence = ui.Sentence{
-			Before: "This work item appears to get state: Active from a manifest, so the next sync reopens it. " + adviceOmitState,
+			Before: "This deadline appears to get state: Active from a manifest, so the next sync reopens it. " + adviceOmitState,
 		}
 	case action.MovedBySource:
 		sentence = ui.Sentence{
-			Before: "The source of this work item has moved it to", At: dueAt,
-			After: ". Your action applies to the previous date, and the source creates a new item for this one.",
+			Before: "The source of this deadline has moved it to", At: dueAt,
+			After: ". Your action applies to the previous date, and the source creates a new deadline for this one.",
 		}
 	case action.UnknownZone:
 		sentence = ui.Sentence{
@@ -58,7 +58,7 @@ func describeWarning(warning action.Warning, due *metav1.Time) []ui.Sentence {
 		}
 	case action.OtherDayInZone:
 		sentence = ui.Sentence{
-			Before: fmt.Sprintf("In the time zone of this work item, %s, the new due date is %s, not %s.",
+			Before: fmt.Sprintf("In the time zone of this deadline, %s, the new due date is %s, not %s.",
 				warning.Zone, warning.Times[0].Format("2 January 2006"), warning.Times[1].Format("2 January 2006")),
 		}
 	case action.ShiftsSeries:
@@ -74,10 +74,10 @@ func describeSkipped(times []time.Time) []ui.Sentence {
 	const maxListed = 6
 	var sentences []ui.Sentence
 	for _, at := range times[:min(len(times), maxListed)] {
-		sentences = append(sentences, ui.Sentence{Before: "The renewal skips the due time", At: at.Local(), After: ", which has passed."})
+		sentences = append(sentences, ui.Sentence{Before: "The renewal skips the due date", At: at.Local(), After: ", which has passed."})
 	}
 	if len(times) > maxListed {
-		sentences = append(sentences, ui.Sentence{Before: "It skips further due times too."})
+		sentences = append(sentences, ui.Sentence{Before: "It skips further due dates too."})
 	}
 	return sentences
 }
@@ -104,15 +104,15 @@ func (a submission) listResultWarnings(item *v1alpha1.WorkItem, applied action.R
 func listItemWarnings(item *v1alpha1.WorkItem) []ui.Sentence {
 	var sentences []ui.Sentence
 	if d := deadline.Of(item); d.Warning == deadline.DueTimeDropped {
-		dropped := ui.Sentence{Before: "A manifest or an import has replaced the due time", At: d.Dropped.Local(), After: ", which a user set."}
+		dropped := ui.Sentence{Before: "An update from Git or a spreadsheet has replaced the due date", At: d.Dropped.Local(), After: ", which a user set."}
 		if deadline.FindDroppedRenewal(item) != nil {
-			dropped.After += " Renew the item again to restore that time."
+			dropped.After += " Renew the deadline again to restore that time."
 		}
 		sentences = append(sentences, dropped)
 	}
 	if completion := action.FindRevertedCompletion(item); completion != nil {
 		sentences = append(sentences, ui.Sentence{
-			Before: "This work item was completed by " + describeActor(completion.By) + ", but was reopened by setting state: Active, " +
+			Before: "This deadline was completed by " + describeActor(completion.By) + ", but was reopened by setting state: Active, " +
 				"probably in a manifest. " + adviceOmitState,
 		})
 	}

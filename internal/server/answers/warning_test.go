@@ -42,11 +42,11 @@ var droppedDue = time.Date(2001, time.March, 1, 12, 0, 0, 0, time.UTC)
 
 func TestDroppedRenewalIsNamedAndPrefilled(t *testing.T) {
 	runWithFixture(t, func(s *fixture) {
-		s.expectOnPage("has replaced the due time Thursday, 1 March 2001")
+		s.expectOnPage("has replaced the due date Thursday, 1 March 2001")
 		s.expectOnPage(`name="next" value="2001-03-01"`)
 		seal := s.openPage()
 		status, page := s.submitForm(seal, "done", "next", "", "ask", "true")
-		s.expectPage(status, page, http.StatusPreconditionRequired, "discards the due time Thursday, 1 March 2001")
+		s.expectPage(status, page, http.StatusPreconditionRequired, "discards the due date Thursday, 1 March 2001")
 		s.submitForm(seal, "done", "next", "2001-03-01", "ask", "true")
 		s.expectDue(droppedDue)
 	}, withDroppedRenewal)
@@ -74,7 +74,7 @@ func TestRenewalLongBeforeTheDueTimeNeedsConfirmation(t *testing.T) {
 
 func TestLateRenewalNamesTheSkippedDueTimes(t *testing.T) {
 	runWithFixture(t, func(s *fixture) {
-		const skipped = "skips the due time Thursday, 30 December 1999"
+		const skipped = "skips the due date Thursday, 30 December 1999"
 		seal := s.openPage()
 		status, page := s.submitForm(seal, "done", "next", "2000-01-30", "ask", "true")
 		s.expectPage(status, page, http.StatusPreconditionRequired, skipped)
@@ -169,9 +169,9 @@ func TestUndoNoticeCallsOnlyAnOverdueItemOverdue(t *testing.T) {
 		s.reconcileAfter(time.Minute)
 		seal := s.openPage()
 		status, page := s.submitForm(seal, "undo")
-		s.expectPage(status, page, http.StatusOK, "The item is overdue")
+		s.expectPage(status, page, http.StatusOK, "The deadline is overdue")
 		s.changeItem(func(spec *v1alpha1.WorkItemSpec) { spec.DueTime = timeIn(30 * day) })
-		if _, page := s.submitForm(seal, "undo"); strings.Contains(page, "The item is overdue") {
+		if _, page := s.submitForm(seal, "undo"); strings.Contains(page, "The deadline is overdue") {
 			s.Errorf("the item is due in 30 days, but the page calls it overdue:\n%s", page)
 		}
 	})

@@ -44,8 +44,12 @@ func livePages(text string) map[string]interface{ Write(w io.Writer) error } {
 	board.List = &ui.List{
 		Caption: text, Page: 2, Pages: 3, FirstURL: "./", PreviousURL: "./", NextURL: "./", LastURL: "./",
 		Columns: []ui.Column{
-			{Label: "Deadline", URL: "./", Order: "ascending"}, {Label: "Status"}, {Label: "Due date"},
-			{Label: "Team"}, {Label: "Owner"}, {Label: "Priority"},
+			{Label: "Deadline", URL: "./", Order: "ascending"},
+			{Label: "Status"},
+			{Label: "Due date"},
+			{Label: "Team"},
+			{Label: "Owner"},
+			{Label: "Priority"},
 		},
 		Groups: []ui.Group{{Label: "Overdue", Total: 2, IsOverdue: true, Rows: []ui.Row{{Title: text, Subject: text, Team: text}, {
 			Link: "items/ops/a", Title: text, Distance: "3 hours late", IsOverdue: true, Due: today, SnoozeEnd: today,

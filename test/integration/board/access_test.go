@@ -94,8 +94,8 @@ func TestRejectedActionsChangeNothing(t *testing.T) {
 
 	responder.expect(page, form, http.StatusForbidden, "from another site", "Sec-Fetch-Site", "cross-site")
 	responder.expect(page, form, http.StatusForbidden, "from another site", "Origin", "https://other.example.com")
-	editor.expect(page, form, http.StatusForbidden, "another user or for another item")
-	responder.expect(s.itemURL("other"), form, http.StatusForbidden, "another user or for another item")
+	editor.expect(page, form, http.StatusForbidden, "another user or for another deadline")
+	responder.expect(s.itemURL("other"), form, http.StatusForbidden, "another user or for another deadline")
 	responder.expect(page, responder.fillForm(page, "assign", "assignee", "bob"), http.StatusForbidden, "workitem-editor")
 	responder.expect(page, responder.fillForm(page, "cancel"), http.StatusForbidden, "workitem-editor")
 	responder.expect(page, responder.fillForm(page, "done", "next", "2020-01-01"), http.StatusUnprocessableEntity, "is in the past")
@@ -156,7 +156,7 @@ func TestEveryActionWorksOnEveryKindOfItem(t *testing.T) {
 		}
 	}
 	v.expect(s.itemURL("undated"), v.fillForm(s.itemURL("undated"), "week"), http.StatusConflict, "not saved")
-	v.expect(s.itemURL("undated"), v.fillForm(s.itemURL("undated"), "done", "next", "2090-01-01"), http.StatusUnprocessableEntity, "no due time")
+	v.expect(s.itemURL("undated"), v.fillForm(s.itemURL("undated"), "done", "next", "2090-01-01"), http.StatusUnprocessableEntity, "no due date")
 }
 
 func TestOnlyTheBoardMayWriteItsUsersNames(t *testing.T) {

@@ -75,7 +75,7 @@ var (
 	columnGapPattern = regexp.MustCompile(` {2,}`)
 	timestampPattern = regexp.MustCompile(`\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:Z|[+-]\d\d:\d\d)`)
 	eventPattern     = regexp.MustCompile(`DTSTART:(\w+)`)
-	finishedPattern  = regexp.MustCompile(`(?m)^\S+ +(?:(Completed|Cancelled)|Reopened) `)
+	finishedPattern  = regexp.MustCompile(`(?m)^\S+ +(?:(Completed|Cancelled)|Reopened|Done) `)
 	statePattern     = regexp.MustCompile(`<p class="state[^>]*>([^<]*)`)
 	duePattern       = regexp.MustCompile(`Due <time datetime="([^"]*)"`)
 	rowPattern       = regexp.MustCompile(`(?s)<tr class="row(.*?)</tr>`)
@@ -127,7 +127,7 @@ func (v *viewReader) readTimeline(ctx context.Context) {
 	text := v.run(ctx, "timeline", longItemName)
 	view := oracle.ItemView{Name: "timeline", Text: text}
 	for _, line := range finishedPattern.FindAllStringSubmatch(text, -1) {
-		view.State = line[1] // The last line counts, and Reopened has no state.
+		view.State = line[1] // The last line counts, and a reopening or a completion replaces a cancellation.
 	}
 	if view.State == "" { // As with explain, a finished item need not have a date.
 		view.Dates = listTimestamps(text)

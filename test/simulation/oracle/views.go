@@ -73,6 +73,9 @@ func listOutcomes(look Entry, earlier []Entry) map[time.Time]string {
 	outcomes := map[time.Time]string{}
 	var lastCompleted time.Time
 	for _, e := range earlier[1:] { // The first entry creates the item.
+		if e.Before.State == Completed && e.After.State == Cancelled {
+			outcomes[e.Before.Due] = Cancelled // The user has replaced the outcome.
+		}
 		if e.keepsDeadline() {
 			continue
 		}

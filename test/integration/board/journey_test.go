@@ -178,7 +178,11 @@ func runJourney(t *testing.T, d device) {
 
 	ada.open("Change the due date")
 	ada.typeDate("New due date", corrected)
-	browser.Submit(ada.tab, t)
+	ada.expect("!This does not save")
+	ada.open("Mark as done")
+	ada.expect("This does not save what you entered")
+	ada.open("Change the due date")
+	ada.press("New due date")
 	ada.see("Later due dates move too")
 	ada.press("Yes")
 	ada.see("is now due on", corrected.Format(morning), "!Completed")

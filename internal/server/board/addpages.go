@@ -13,6 +13,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/boarditem"
+	"github.com/workitem-operator/workitem-operator/internal/rules/itemquery"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 )
 
@@ -51,11 +52,11 @@ func (a *addition) showPreview(err error) (int, ui.Page) {
 	status, message := a.explain(err)
 	item := a.NewItem(boarditem.Settings{})
 	page := ui.DeadlinePreview{
-		Frame:   a.board.buildUserFrame(a.user),
-		Failure: message,
-		Warning: strings.TrimSpace(describeDoubtfulDate(item, a.Time) + " " + a.describeDoubtfulOwner(a.team)),
-		Title:   item.Spec.Title,
-		Due:     item.Spec.DueTime.In(a.Time.Location()),
+		Frame:    a.board.buildUserFrame(a.user),
+		Failure:  message,
+		Warnings: a.listWarnings(item),
+		Title:    item.Spec.Title,
+		Due:      item.Spec.DueTime.In(a.Time.Location()),
 		Facts: []ui.Fact{
 			{Name: "Owner", Value: item.Spec.Assignee},
 			{Name: "Team", Value: a.team},
@@ -79,6 +80,18 @@ func (a *addition) showPreview(err error) (int, ui.Page) {
 		})
 	}
 	return status, page
+}
+
+// listWarnings returns the reasons to doubt that the user wants to add an item.
+func (a *addition) listWarnings(item *v1alpha1.WorkItem) []string {
+	warnings := []string{describeDoubtfulDate(item, a.Time), a.describeDoubtfulOwner(a.team)}
+	isNamesake := func(e itemquery.Entry) bool {
+		return e.Item.Namespace == a.team && !isFinished(e) && strings.EqualFold(e.Item.Spec.Title, item.Spec.Title)
+	}
+	if slices.ContainsFunc(a.board.loadInventory().entries, isNamesake) {
+		warnings = append(warnings, "The team already has an open deadline with this title. To correct that one, open it from the list.")
+	}
+	return filter(warnings, func(warning string) bool { return warning != "" })
 }
 
 func describeFirstNotification(item *v1alpha1.WorkItem, now time.Time) ui.Sentence {

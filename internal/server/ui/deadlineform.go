@@ -51,13 +51,14 @@ func (f DeadlineForm) Write(w io.Writer) error { return render(w, deadlineFormTe
 // DeadlinePreview is the page on which a user checks a new deadline, and chooses its notifications.
 type DeadlinePreview struct {
 	Frame Frame
-	// Failure is why the deadline was not added, and Warning is a reason to doubt its date or owner.
-	Failure, Warning string
-	Title            string
-	Due              time.Time
-	Facts            []Fact
-	Options          []NotificationOption
-	Hidden           map[string]string
+	// Failure is why the deadline was not added.
+	Failure  string
+	Warnings []string
+	Title    string
+	Due      time.Time
+	Facts    []Fact
+	Options  []NotificationOption
+	Hidden   map[string]string
 }
 
 // NotificationOption is one choice of notification settings.

@@ -119,3 +119,8 @@ func TestAddingNeedsTheRoleAndSettingsToCopy(t *testing.T) {
 	s.startReplica(replica)
 	editor.openForm(replica+"/new").want(http.StatusOK, "Cannot add", "none to copy from")
 }
+
+func TestPreviewWarnsOfADuplicateTitle(t *testing.T) {
+	s := newEditingSite(t)
+	s.previewDeadline(s.startAsEditor(), "title", s.GetItem("example").Spec.Title).want(http.StatusOK, "already has an open deadline")
+}

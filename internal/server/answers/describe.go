@@ -35,7 +35,7 @@ func (a submission) describeSuccess(item *v1alpha1.WorkItem, undone history.Undo
 	// The item is still active after the completion, so it was renewed. A link gets this message only if the completed due
 	// time is the one that the link was sent for.
 	case a.kind == actionComplete && (a.actor.isUser() || isLinkedRenewal(item, a.actor)):
-		return ui.Sentence{Before: "Marked as done. The deadline is next due on", At: due.Time, After: "."}
+		return ui.Sentence{Before: "Marked as done. Renewed, and next due on", At: due.Time, After: "."}
 
 	case a.kind == actionUndo && due == nil:
 		return ui.Sentence{Before: describeUndone(undone)}
@@ -101,7 +101,7 @@ func (a submission) describeConflict(item *v1alpha1.WorkItem, refusal action.Ref
 		if due := apiutil.TimeOf(item.CurrentDueTime()); due.After(a.receivedAt) {
 			return ui.Sentence{
 				Before: notSaved + "there is nothing to snooze, because no notification is due before",
-				At:     findNextNotificationTime(item, a.receivedAt), After: ".",
+				At:     findNextNotificationTime(item, a.receivedAt), After: ". Choose a later day.",
 			}
 		}
 	}

@@ -67,6 +67,9 @@ func describeFailure(in *v1alpha1.Intent) string {
 // listDelayedProviders returns the providers whose notifications have been pending for longer than usual. Without the outboxes,
 // the team board cannot distinguish quiet hours from a block or a retry.
 func listDelayedProviders(item *v1alpha1.WorkItem, now time.Time) []string {
+	if meta.IsStatusConditionFalse(item.Status.Conditions, v1alpha1.ConditionReady) {
+		return nil // Another condition names the cause.
+	}
 	providers := map[string]bool{}
 	for i := range item.Status.Notifications {
 		in := &item.Status.Notifications[i]

@@ -166,7 +166,7 @@ func TestTeamUsesTheBoardWithAnIndependentProvider(t *testing.T) {
 	ada.press("Acknowledge")
 	ada.expect("Acknowledged.")
 	for _, step := range []struct{ action, button, want string }{
-		{"Snooze", "1 week", "Snoozed until"}, {"Undo snooze", "Undo snooze", "Undone."}, {"Renew", "Renew until", "The deadline is next due on"},
+		{"Snooze", "1 week", "Snoozed until"}, {"Undo snooze", "Undo snooze", "Undone."}, {"Renew", "Renew until", "Renewed, and next due on"},
 	} {
 		awaitReconciled()
 		ada.open(step.action)

@@ -47,7 +47,7 @@ func TestFailingDeliveriesAreShownWithoutFieldSelectors(t *testing.T) {
 	if output, code := term.run("kubectl workitem list"); code != 0 || strings.Count(output, "Retrying") != 2 || strings.Contains(output, "Warning") {
 		t.Errorf("list exits with %d, want two items that are Retrying:\n%s", code, output)
 	}
-	term.awaitPage(address, "An attempt failed")
+	term.awaitPage(address, "Notification delayed")
 }
 
 func TestWritesFailAndNameAnOutdatedCRD(t *testing.T) {

@@ -75,7 +75,7 @@ answers:
   url: ""
   # Secret with the keys that sign answer links. Defaults to `<release>-operator-answers`.
   secretName: ""
-  # Time zone that the answer page uses in browsers without JavaScript, such as `Europe/Berlin`. Defaults to UTC.
+  # Time zone that the answer page uses in browsers without JavaScript, such as `Europe/Berlin`. Defaults to `board.timeZone`.
   timeZone: ""
 board:
   # Deploy the team board, and link to it from messages. It cannot be combined with `watchNamespaces`.

@@ -106,3 +106,10 @@ func TestBoardRequiresItsSettings(t *testing.T) {
 		}
 	}
 }
+
+func TestAnswerPageDefaultsToTheBoardsTimeZone(t *testing.T) {
+	values := boardValues + ",board.timeZone=Pacific/Auckland,answers.enabled=true,answers.url=https://answers.example.com"
+	if got := strings.Count(render(t, "--set", values), `value: "Pacific/Auckland"`); got != 2 {
+		t.Errorf("%d Deployments have the time zone, want the board and the answer page", got)
+	}
+}

@@ -136,9 +136,10 @@ spec:
         {{- end }}
         env:
         {{- include "workitem.env" $ | trim | nindent 8 }}
-        {{- if and $answers $.Values.answers.timeZone }}
+        {{- $boardZone := and (include "workitem.board" $) $.Values.board.timeZone }}
+        {{- with and $answers (or $.Values.answers.timeZone $boardZone) }}
         - name: TZ
-          value: {{ quote $.Values.answers.timeZone }}
+          value: {{ quote . }}
         {{- end }}
         ports:
         {{- if $measures }}

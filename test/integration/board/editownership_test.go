@@ -76,13 +76,13 @@ func TestGitTakesOverAnAddedItem(t *testing.T) {
 	} {
 		name := s.previewDeadline(editor).confirm()
 		form := editor.openForm(s.editURL(name))
-		form.submit("description", "Edited", "date", formatDayIn(200), "owner", "bob").want(http.StatusOK, "Check the spelling").submit().want(http.StatusOK, changesSaved)
+		form.submit("description", "Edited", "date", formatDayIn(200), "owner", s.email("editor")).want(http.StatusOK, changesSaved)
 		before := s.GetItem(name)
 		test.sync(fmt.Sprintf("apiVersion: workitem.dev/v1alpha1\nkind: WorkItem\nmetadata: {name: %s, namespace: %s}\nspec: {title: Lease, dueTime: %q}",
 			name, s.Namespace, before.Spec.DueTime.UTC().Format(time.RFC3339)))
 
 		item := s.GetItem(name)
-		if !item.CurrentDueTime().Equal(before.CurrentDueTime()) || item.Spec.Assignee != "bob" {
+		if !item.CurrentDueTime().Equal(before.CurrentDueTime()) || item.Spec.Assignee != s.email("editor") {
 			t.Errorf("%s: got %+v, want the edited date and owner", tool, item.Spec)
 		}
 		hasLeftovers := item.Labels[boarditem.Label] != "" || item.Spec.Description != "" || len(item.Spec.Notify) > 0

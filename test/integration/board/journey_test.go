@@ -10,11 +10,13 @@ import (
 	"net/mail"
 	"path"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
 	rbacv1 "k8s.io/api/rbac/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -72,6 +74,16 @@ func (p person) typeDate(label string, day time.Time) {
 	p.t.Helper()
 	const digits = `new Date(%q).toLocaleDateString(undefined, {day: "2-digit", month: "2-digit", year: "numeric"}).replace(/\D/g, "")`
 	p.fill(label, browser.Evaluate[string](p.tab, p.t, fmt.Sprintf(digits, day.Format(time.DateOnly))))
+}
+
+// choose selects an option with the arrow key. Typing its text would depend on the pauses between the keys.
+func (p person) choose(label, option string) {
+	p.t.Helper()
+	p.focus(label)
+	options := browser.Evaluate[[]string](p.tab, p.t, "[...document.activeElement.options].map(option => option.text)")
+	for range slices.Index(options, option) {
+		browser.Do(p.tab, p.t, chromedp.KeyEvent(kb.ArrowDown))
+	}
 }
 
 func (p person) goBack() {
@@ -157,7 +169,7 @@ func runJourney(t *testing.T, d device) {
 	bob.see("New deadline")
 	bob.fill("Title", title)
 	bob.typeDate("Due date", entered)
-	bob.fill("Renews", "Every y")
+	bob.choose("Renews", "Every year")
 	bob.fill("Owner", s.email("ada"))
 	bob.press("Continue")
 	bob.see("Check and add", title, entered.Format(morning))

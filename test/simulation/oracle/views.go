@@ -73,8 +73,9 @@ func listOutcomes(look Entry, earlier []Entry) map[time.Time]string {
 	outcomes := map[time.Time]string{}
 	var lastCompleted time.Time
 	for _, e := range earlier[1:] { // The first entry creates the item.
-		if e.Before.State == Completed && e.After.State == Cancelled {
-			outcomes[e.Before.Due] = Cancelled // The user has replaced the outcome.
+		staysFinished := e.Before.State != Active && e.After.State != Active
+		if staysFinished && e.Before.State != e.After.State {
+			outcomes[e.Before.Due] = e.After.State // For example, the user has cancelled a completed item.
 		}
 		if e.keepsDeadline() {
 			continue

@@ -73,6 +73,8 @@ func checkCronJobSamples(env *framework.Env) {
 	run := func(args ...string) { kubectl(env.T, "", append(args, "--namespace", env.Namespace)...) }
 	run("create", "configmap", "expiries", "--from-literal=expiries.csv=Name,Expires\nContract,2090-01-10\n")
 	run("apply", "-f", "config/samples/cronjobs")
+	// A run at the scheduled hour would otherwise create Pods during a later test.
+	defer run("delete", "cronjobs", "--all", "--cascade=foreground")
 	run("patch", "cronjob", "workitem-export", "--type=json", "--patch",
 		`[{"op":"replace","path":"/spec/jobTemplate/spec/template/spec/volumes/0","value":{"name":"files","emptyDir":{}}}]`)
 	for _, job := range []string{"import", "export"} {

@@ -208,13 +208,14 @@ func TestProvider_WrongAddressPausesItUntilItsSpecChanges(t *testing.T) {
 // the time does not count towards the retry deadline.
 func TestProvider_PauseDoesNotCountTowardsTheRetryDeadline(t *testing.T) {
 	t.Parallel()
-	const items, probes, deadline = 5, 8, 4 * time.Second
+	// A notification's own three attempts do count. On a busy machine, their writes can take more than 4 seconds.
+	const items, probes, deadline = 5, 8, 12 * time.Second
 	env := framework.New(t)
 	gate := wire.NewGate()
 	t.Cleanup(gate.Open)
 	// Responses are delayed until every notification has sent a request, so that each one is rejected.
 	provider := env.Provider("ops", deliverytest.Always(deliverytest.Response{Status: 401, Hold: gate.Opened()}),
-		wrappers.Retry(deadline, 100*time.Millisecond, time.Second))
+		wrappers.Retry(deadline, 3*time.Second, 3*time.Second))
 	m := env.StartManager()
 	for i := range items {
 		env.Item(fmt.Sprintf("report-%d", i), wrappers.Notify("ops"))

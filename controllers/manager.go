@@ -51,7 +51,6 @@ func ManagerOptions(o options.Options) ctrl.Options {
 			DefaultNamespaces: namespaces,
 			NewInformer:       newInformer,
 			DefaultTransform:  transformForCache,
-			// kube.NewCache would ignore a selector for WorkItems or outboxes.
 			ByObject: map[client.Object]cache.ByObject{
 				// Without the selector, this process would watch every node's Lease, each of which changes every ten
 				// seconds.

@@ -32,7 +32,7 @@ type storeCache struct {
 	stores map[reflect.Type][]cache.Store
 }
 
-// NewCache returns the manager's cache; see newDecodingCache, ListItems and ListOutboxes.
+// NewCache returns the manager's cache; see ListItems and ListOutboxes.
 func NewCache(cfg *rest.Config, o crcache.Options) (_ crcache.Cache, err error) {
 	c := &storeCache{stores: map[reflect.Type][]cache.Store{}}
 	newInformer := o.NewInformer
@@ -47,7 +47,7 @@ func NewCache(cfg *rest.Config, o crcache.Options) (_ crcache.Cache, err error) 
 		c.stores[kind] = append(c.stores[kind], informer.GetStore())
 		return informer
 	}
-	c.Cache, err = newDecodingCache(cfg, o)
+	c.Cache, err = crcache.New(cfg, o)
 	return c, err
 }
 

@@ -108,15 +108,7 @@ func (i *pagedInformer) reuseOrTransform(listed runtime.Object) (runtime.Object,
 	if cached, ok := stored.(runtime.Object); ok && isSameVersion(cached, listed) {
 		return cached, nil
 	}
-	return applyTransform(i.transform, listed)
-}
-
-// applyTransform returns obj itself if transform is nil.
-func applyTransform(transform cache.TransformFunc, obj runtime.Object) (runtime.Object, error) {
-	if transform == nil {
-		return obj, nil
-	}
-	transformed, err := transform(obj)
+	transformed, err := i.transform(listed)
 	result, _ := transformed.(runtime.Object)
 	return result, err
 }

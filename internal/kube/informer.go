@@ -35,9 +35,8 @@ const (
 func NewInformer(
 	lw cache.ListerWatcher, example runtime.Object, resync time.Duration, indexers cache.Indexers,
 ) cache.SharedIndexInformer {
-	from := cache.ToListerWatcherWithContext(lw)
-	i := &pagedInformer{listPage: from.ListWithContext, transform: crcache.TransformStripManagedFields()}
-	paged := pagedListWatch{&cache.ListWatch{ListWithContextFunc: i.list, WatchFuncWithContext: from.WatchWithContext}}
+	i := &pagedInformer{source: cache.ToListerWatcherWithContext(lw), transform: crcache.TransformStripManagedFields()}
+	paged := pagedListWatch{&cache.ListWatch{ListWithContextFunc: i.list, WatchFuncWithContext: i.watch}}
 	i.SharedIndexInformer = cache.NewSharedIndexInformer(paged, example, resync, indexers)
 	return i
 }
@@ -51,34 +50,43 @@ func (pagedListWatch) IsWatchListSemanticsUnSupported() bool { return true }
 type pagedInformer struct {
 	cache.SharedIndexInformer
 
-	listPage  cache.ListWithContextFunc
+	source    cache.ListerWatcherWithContext
 	transform cache.TransformFunc
+	// isListing is true from the start of a list until the next watch. client-go queues the listed objects in between.
+	isListing atomic.Bool
 }
 
-// SetTransform implements cache.SharedInformer. The transform must be idempotent.
+// SetTransform implements cache.SharedInformer.
 func (i *pagedInformer) SetTransform(transform cache.TransformFunc) error {
 	if transform == nil {
 		return nil
 	}
 	i.transform = transform
 	return i.SharedIndexInformer.SetTransform(func(obj any) (any, error) {
-		if cached, _, _ := i.GetStore().Get(obj); cached == obj {
-			return obj, nil // A list has reused this cached object, which other goroutines are reading.
+		if i.isListing.Load() {
+			// list has transformed the object, or has reused a cached one, which other goroutines are reading.
+			return obj, nil
 		}
 		return transform(obj)
 	})
 }
 
+func (i *pagedInformer) watch(ctx context.Context, o metav1.ListOptions) (watch.Interface, error) {
+	i.isListing.Store(false)
+	return i.source.WatchWithContext(ctx, o)
+}
+
 // list returns all objects. It does not leave pagination to client-go, which lists everything in one response if the
 // first list had only one page, or if a continue token has expired.
 func (i *pagedInformer) list(ctx context.Context, o metav1.ListOptions) (runtime.Object, error) {
+	i.isListing.Store(true)
 	all := &metainternalversion.List{}
 	o.Limit = pageSize
 	// The API server ignores the limit if the request accepts any resourceVersion.
 	o.ResourceVersion = ""
 	o.ResourceVersionMatch = ""
 	for {
-		page, err := i.listPage(ctx, o)
+		page, err := i.source.ListWithContext(ctx, o)
 		if err != nil {
 			return nil, err
 		}

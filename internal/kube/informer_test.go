@@ -126,9 +126,18 @@ func TestRelistIsPaginatedAndKeepsUnchangedObjects(t *testing.T) {
 	before := transformsOfFirst.Load()
 	lister.objects = pageSize + 1
 	first.Error(&apierrors.NewResourceExpired("too old").ErrStatus)
-	<-watches
+	second := <-watches
+	if before != 1 {
+		t.Errorf("the first list transformed an object %d times, want once", before)
+	}
 	if versions := <-updated; versions[0] != versions[1] || transformsOfFirst.Load() != before || len(lister.requests) != 3 {
 		t.Errorf("got the objects %p and %p, %d more transforms and %d requests", versions[0], versions[1], transformsOfFirst.Load()-before, len(lister.requests))
+	}
+
+	second.Modify(&corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: "0", ResourceVersion: "8"}})
+	<-updated
+	if got := transformsOfFirst.Load() - before; got != 1 {
+		t.Errorf("the object of a watch event was transformed %d times, want once", got)
 	}
 }
 

@@ -19,13 +19,8 @@ import (
 	crcache "sigs.k8s.io/controller-runtime/pkg/cache"
 )
 
-const (
-	// pageSize is the number of objects per list page. A page is decoded before it is trimmed, and each object may have
-	// 256 KiB of annotations.
-	pageSize = 250
-	// forbiddenRetryInterval is how often a forbidden list is retried.
-	forbiddenRetryInterval = 5 * time.Second
-)
+// forbiddenRetryInterval is how often a forbidden list is retried.
+const forbiddenRetryInterval = 5 * time.Second
 
 // NewInformer returns an informer whose lists need little more memory than its cache. It transforms each page as it
 // arrives, and keeps the cached objects that have not changed. The default transform strips managed fields.
@@ -81,7 +76,7 @@ func (i *pagedInformer) watch(ctx context.Context, o metav1.ListOptions) (watch.
 func (i *pagedInformer) list(ctx context.Context, o metav1.ListOptions) (runtime.Object, error) {
 	i.isListing.Store(true)
 	all := &metainternalversion.List{}
-	o.Limit = pageSize
+	o.Limit = minPageSize
 	// The API server ignores the limit if the request accepts any resourceVersion.
 	o.ResourceVersion = ""
 	o.ResourceVersionMatch = ""
@@ -108,6 +103,7 @@ func (i *pagedInformer) list(ctx context.Context, o metav1.ListOptions) (runtime
 		if o.Continue == "" {
 			return all, nil
 		}
+		o.Limit = nextPageSize(page, len(all.Items), position.GetRemainingItemCount())
 	}
 }
 

@@ -46,6 +46,7 @@ func (s *fakeLister) list(_ context.Context, o metav1.ListOptions) (runtime.Obje
 	if o.Limit > 0 && o.ResourceVersion != "0" && from+int(o.Limit) < to {
 		to = from + int(o.Limit)
 		list.Continue = strconv.Itoa(to)
+		list.RemainingItemCount = new(int64(s.objects - to))
 	}
 	for i := from; i < to; i++ {
 		list.Items = append(list.Items, corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{
@@ -61,9 +62,10 @@ func TestInformerPaginatesInitialList(t *testing.T) {
 		lister fakeLister
 		limits []int64
 	}{
-		"empty list":             {fakeLister{}, []int64{pageSize}},
-		"several pages":          {fakeLister{objects: 2*pageSize + 1}, []int64{pageSize, pageSize, pageSize}},
-		"expired continue token": {fakeLister{objects: 2*pageSize + 1, expired: true}, slices.Repeat([]int64{pageSize}, 5)},
+		"empty list":             {fakeLister{}, []int64{minPageSize}},
+		"several pages":          {fakeLister{objects: 2*minPageSize + 1}, []int64{minPageSize, minPageSize, minPageSize}},
+		"long list":              {fakeLister{objects: 20000}, append([]int64{minPageSize}, slices.Repeat([]int64{400}, 50)...)},
+		"expired continue token": {fakeLister{objects: 2*minPageSize + 1, expired: true}, slices.Repeat([]int64{minPageSize}, 5)},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -124,7 +126,7 @@ func TestRelistIsPaginatedAndKeepsUnchangedObjects(t *testing.T) {
 	first := <-watches
 	cache.WaitForCacheSync(t.Context().Done(), informer.HasSynced)
 	before := transformsOfFirst.Load()
-	lister.objects = pageSize + 1
+	lister.objects = minPageSize + 1
 	first.Error(&apierrors.NewResourceExpired("too old").ErrStatus)
 	second := <-watches
 	if before != 1 {

@@ -167,6 +167,9 @@ func fireRepeat(d *Decision, item *v1alpha1.WorkItem, cause v1alpha1.RepeatCause
 	for _, fired := range slices.Concat(d.Fired, d.Added) {
 		targets = omitTargets(targets, fired.Notify)
 	}
+	if len(targets) == 0 {
+		return
+	}
 	hasDeferredStep := findDeferredProviders(d, item)
 	targets = slices.DeleteFunc(slices.Clone(targets), func(t v1alpha1.NotifyTarget) bool { return hasDeferredStep[t.ProviderName] })
 	appendRepeat(d, item, cause, targets)

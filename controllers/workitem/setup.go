@@ -5,19 +5,15 @@ package workitem
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 
 	"k8s.io/apimachinery/pkg/api/equality"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/client-go/util/workqueue"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
-	logf "sigs.k8s.io/controller-runtime/pkg/log"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
@@ -54,11 +50,18 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, ele
 	if err := fields.IndexField(ctx, &v1alpha1.WorkItem{}, indexIncidentUID, incidentUIDs); err != nil {
 		return fmt.Errorf("indexing WorkItems by incident: %w", err)
 	}
+	pacer := &kube.Pacer{PerSecond: idlePerSecond}
 	controller := ctrl.NewControllerManagedBy(mgr).
 		Named("workitem").
-		For(&v1alpha1.WorkItem{}).
+		For(&v1alpha1.WorkItem{}, builder.WithPredicates(kube.SkipInitialList)).
 		Watches(&v1alpha1.WorkItem{}, handler.Funcs{
-			CreateFunc: r.enqueueDueAtStartup, UpdateFunc: r.auditRecreation, DeleteFunc: r.auditDeletion,
+			CreateFunc: func(_ context.Context, e event.CreateEvent, q requestQueue) {
+				if item, ok := e.Object.(*v1alpha1.WorkItem); ok && e.IsInInitialList {
+					enqueueAtStartup(q, item, pacer, r.clock.Now())
+				}
+			},
+			UpdateFunc: r.auditRecreation,
+			DeleteFunc: r.auditDeletion,
 		}).
 		// Reporting a notification's result is less urgent than reconciling a due item.
 		Watches(&v1alpha1.NotificationOutbox{}, kube.WithLowestPriority(handler.EnqueueRequestsFromMapFunc(r.mapOutboxToItems)),
@@ -72,32 +75,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, ele
 	if election == nil {
 		return controller.Complete(r)
 	}
-	return controller.WatchesRawSource(election.ResyncSource(r.listAllRequests)).Complete(election.LeaderOnly(r))
-}
-
-// enqueueDueAtStartup puts the due items of the initial list ahead of the idle ones, but behind new changes.
-func (r *Reconciler) enqueueDueAtStartup(_ context.Context, e event.CreateEvent, q workqueue.TypedRateLimitingInterface[ctrl.Request]) {
-	if item, ok := e.Object.(*v1alpha1.WorkItem); ok && e.IsInInitialList && isDue(item, r.clock.Now()) {
-		kube.EnqueueWithPriority(q, item, handler.LowPriority+1)
-	}
-}
-
-// listAllRequests returns a request for every cached item. Items that became due while there was no leader come first.
-func (r *Reconciler) listAllRequests(ctx context.Context) []ctrl.Request {
-	due, dueErr := r.listDueItems(ctx, metav1.NamespaceAll)
-	items, itemsErr := kube.ListItems(ctx, r.client)
-	if err := errors.Join(dueErr, itemsErr); err != nil { // Not expected: a started cache makes no API requests.
-		logf.FromContext(ctx).Error(err, "Failed to list WorkItems after becoming leader")
-		return nil
-	}
-	out := make([]ctrl.Request, 0, len(due)+len(items))
-	for _, key := range due {
-		out = append(out, ctrl.Request{NamespacedName: key})
-	}
-	for _, item := range items {
-		out = append(out, ctrl.Request{NamespacedName: client.ObjectKeyFromObject(item)})
-	}
-	return out
+	return controller.WatchesRawSource(election.TermSource(r.enqueueAll)).Complete(election.LeaderOnly(r))
 }
 
 // providerAvailabilityChanged accepts the creation and deletion of a provider, a change of spec.sharedWith, spec.onEnd or

@@ -32,7 +32,7 @@ type storeCache struct {
 	stores map[reflect.Type][]cache.Store
 }
 
-// NewCache returns the manager's cache; see ListItems and ListOutboxes.
+// NewCache returns the manager's cache; see ListItems, ListOutboxes and FindOutbox.
 func NewCache(cfg *rest.Config, o crcache.Options) (_ crcache.Cache, err error) {
 	c := &storeCache{stores: map[reflect.Type][]cache.Store{}}
 	newInformer := o.NewInformer
@@ -79,15 +79,41 @@ func ListOutboxes(ctx context.Context, reader client.Reader) ([]*v1alpha1.Notifi
 	return listShared(ctx, reader, &list, &list.Items)
 }
 
+// FindOutbox returns a cached outbox, which the caller must not modify, or nil if the cache does not show it. Like ListItems,
+// it copies nothing if reader is from NewCache or NewClient.
+func FindOutbox(ctx context.Context, reader client.Reader, key client.ObjectKey) *v1alpha1.NotificationOutbox {
+	c, ok := asStoreCache(reader)
+	if !ok {
+		ob := &v1alpha1.NotificationOutbox{}
+		if err := reader.Get(ctx, key, ob, client.UnsafeDisableDeepCopy); err != nil {
+			return nil
+		}
+		return ob
+	}
+	storeKey := key.String()
+	for _, store := range c.getStores(reflect.TypeFor[*v1alpha1.NotificationOutbox]()) {
+		stored, _, _ := store.GetByKey(storeKey)
+		if ob, ok := stored.(*v1alpha1.NotificationOutbox); ok {
+			return ob
+		}
+	}
+	return nil
+}
+
+func asStoreCache(reader client.Reader) (*storeCache, bool) {
+	if c, ok := reader.(*trimAwareClient); ok {
+		reader = c.cache
+	}
+	c, ok := reader.(*storeCache)
+	return c, ok
+}
+
 // listShared returns all objects of a type. items points to the items of list.
 func listShared[T any, P interface {
 	*T
 	client.Object
 }](ctx context.Context, reader client.Reader, list client.ObjectList, items *[]T) (all []P, err error) {
-	if c, ok := reader.(*trimAwareClient); ok {
-		reader = c.cache
-	}
-	c, ok := reader.(*storeCache)
+	c, ok := asStoreCache(reader)
 	if !ok {
 		err = reader.List(ctx, list, client.UnsafeDisableDeepCopy)
 		for i := range *items {
@@ -116,7 +142,11 @@ func (c *storeCache) getSyncedStores(ctx context.Context, example client.Object)
 	if !informer.HasSynced() {
 		return nil, &crcache.ErrCacheNotStarted{}
 	}
+	return c.getStores(reflect.TypeOf(example)), nil
+}
+
+func (c *storeCache) getStores(kind reflect.Type) []cache.Store {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	return c.stores[reflect.TypeOf(example)], nil
+	return c.stores[kind]
 }

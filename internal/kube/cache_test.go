@@ -14,15 +14,16 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/rest"
 	crcache "sigs.k8s.io/controller-runtime/pkg/cache"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
-// itemServer is an API server with one WorkItem.
-type itemServer struct{}
+// oneObjectServer is an API server with one object of each kind.
+type oneObjectServer struct{}
 
-func (itemServer) RoundTrip(req *http.Request) (*http.Response, error) {
-	body := io.NopCloser(strings.NewReader(`{"items":[{"metadata":{"name":"a"}}],"metadata":{"resourceVersion":"7"}}`))
+func (oneObjectServer) RoundTrip(req *http.Request) (*http.Response, error) {
+	body := io.NopCloser(strings.NewReader(`{"items":[{"metadata":{"namespace":"ops","name":"a"}}],"metadata":{"resourceVersion":"7"}}`))
 	if req.URL.Query().Has("watch") {
 		body, _ = io.Pipe()
 	}
@@ -37,8 +38,9 @@ func newTestCache(t *testing.T) crcache.Cache {
 		t.Fatal(err)
 	}
 	mapper.Add(v1alpha1.GroupVersion.WithKind(v1alpha1.KindWorkItem), meta.RESTScopeNamespace)
+	mapper.Add(v1alpha1.GroupVersion.WithKind(v1alpha1.KindNotificationOutbox), meta.RESTScopeNamespace)
 	c, err := NewCache(&rest.Config{}, crcache.Options{
-		Scheme: scheme, Mapper: mapper, HTTPClient: &http.Client{Transport: itemServer{}}, NewInformer: NewInformer,
+		Scheme: scheme, Mapper: mapper, HTTPClient: &http.Client{Transport: oneObjectServer{}}, NewInformer: NewInformer,
 	})
 	if err != nil {
 		t.Fatal(err)
@@ -58,5 +60,22 @@ func TestListItemsSharesTheItemsOfASyncedCache(t *testing.T) {
 	second, _ := ListItems(t.Context(), c)
 	if err != nil || len(first) != 1 || !slices.Equal(first, second) {
 		t.Errorf("got %v and %v with error %v, want the same item twice", first, second, err)
+	}
+}
+
+func TestFindOutboxSharesTheCachedOutbox(t *testing.T) {
+	t.Parallel()
+	c := newTestCache(t)
+	go func() { _ = c.Start(t.Context()) }()
+	c.WaitForCacheSync(t.Context())
+	cached, err := ListOutboxes(t.Context(), c)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got := FindOutbox(t.Context(), c, client.ObjectKey{Namespace: "ops", Name: "a"}); got != cached[0] {
+		t.Errorf("got the outbox %p, want the cached %p", got, cached[0])
+	}
+	if got := FindOutbox(t.Context(), c, client.ObjectKey{Namespace: "other", Name: "a"}); got != nil {
+		t.Errorf("got %v from another namespace, want nil", got)
 	}
 }

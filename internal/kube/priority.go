@@ -5,6 +5,7 @@ package kube
 
 import (
 	"context"
+	"time"
 
 	"k8s.io/client-go/util/workqueue"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -71,6 +72,11 @@ func EnqueueWithPriority(q requestQueue, obj client.Object, priority int) {
 	withPriority(q, priority).Add(reconcile.Request{NamespacedName: client.ObjectKeyFromObject(obj)})
 }
 
+// EnqueueAfter enqueues obj after a delay, with the priority of a controller's initial list. An event for obj ends the delay.
+func EnqueueAfter(q requestQueue, obj client.Object, delay time.Duration) {
+	withPriority(q, handler.LowPriority).AddAfter(reconcile.Request{NamespacedName: client.ObjectKeyFromObject(obj)}, delay)
+}
+
 // EnqueueLowestPriority enqueues req with the lowest priority.
 func EnqueueLowestPriority(q requestQueue, req reconcile.Request) { withBackgroundPriority(q).Add(req) }
 
@@ -91,6 +97,11 @@ type fixedPriorityQueue struct {
 
 // Add implements workqueue.TypedInterface.
 func (q fixedPriorityQueue) Add(req reconcile.Request) { q.AddWithOpts(priorityqueue.AddOpts{}, req) }
+
+// AddAfter implements workqueue.TypedDelayingInterface.
+func (q fixedPriorityQueue) AddAfter(req reconcile.Request, delay time.Duration) {
+	q.AddWithOpts(priorityqueue.AddOpts{After: delay}, req)
+}
 
 // AddWithOpts implements priorityqueue.PriorityQueue.
 func (q fixedPriorityQueue) AddWithOpts(o priorityqueue.AddOpts, reqs ...reconcile.Request) {

@@ -71,7 +71,7 @@ func buildNodeAssets(ctx context.Context, logf Logf, assets string, shouldSkip f
 	}
 	dir := filepath.Join(cache, fmt.Sprintf("node-%s-%s-%s-%s-%s",
 		pinned.kubernetes, containerd, coredns, runtime.GOOS, runtime.GOARCH))
-	return dir, newBuilder(root, pinned, logf).buildNode(ctx, dir, slices.DeleteFunc(nodeTargets(pinned, containerd), shouldSkip))
+	return dir, newBuilder(root, pinned, logf).buildMissing(ctx, dir, slices.DeleteFunc(nodeTargets(pinned, containerd), shouldSkip))
 }
 
 // checkNodeVersion fails if Kubernetes components have to be built for an API server of another minor version.
@@ -103,8 +103,8 @@ func nodeTargets(pinned pins, containerdVersion string) []target {
 	return append(targets, target{binary: "coredns", module: "coredns", pkg: ".", linkFlags: "-s -w"})
 }
 
-// buildNode compiles the targets that are missing from dir. A lock serializes concurrent processes.
-func (b builder) buildNode(ctx context.Context, dir string, targets []target) error {
+// buildMissing compiles the targets that are missing from dir. A lock serializes concurrent processes.
+func (b builder) buildMissing(ctx context.Context, dir string, targets []target) error {
 	complete := func() bool {
 		return !slices.ContainsFunc(targets, func(t target) bool { return !isBinary(dir, t.binary) })
 	}
@@ -123,6 +123,6 @@ func (b builder) buildNode(ctx context.Context, dir string, targets []target) er
 	if err := removeStaging(filepath.Dir(dir)); err != nil {
 		return err
 	}
-	b.logf("Building the node binaries from source. This one-time build takes up to 15 minutes on two idle cores. They are cached in %s.", dir)
+	b.logf("Building binaries from source. This one-time build takes up to 15 minutes on two idle cores. They are cached in %s.", dir)
 	return b.compile(ctx, dir, targets)
 }

@@ -19,7 +19,7 @@ func TestNodeBinariesAreBuiltOnce(t *testing.T) {
 	for _, module := range []string{"containerd", "coredns"} {
 		writeFile(t, filepath.Join(toolModule(b.root, module), "go.mod"), "module m\n", 0o600)
 	}
-	if err := b.buildNode(t.Context(), dir, targets); err != nil {
+	if err := b.buildMissing(t.Context(), dir, targets); err != nil {
 		t.Fatal(err)
 	}
 	for _, target := range targets {
@@ -32,7 +32,7 @@ func TestNodeBinariesAreBuiltOnce(t *testing.T) {
 		t.Fatal(err)
 	}
 	log.lines = nil
-	if err := b.buildNode(t.Context(), dir, targets); err != nil {
+	if err := b.buildMissing(t.Context(), dir, targets); err != nil {
 		t.Fatal(err)
 	}
 	if !log.contains("ctr: built") || log.contains("kubelet: built") {

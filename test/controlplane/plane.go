@@ -4,6 +4,7 @@
 package controlplane
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -31,6 +32,8 @@ const (
 type Options struct {
 	// AssetsDir holds the binaries; empty means the result of [Assets].
 	AssetsDir string
+	// EtcdPath, if set, replaces the etcd in AssetsDir.
+	EtcdPath string
 	// CRDDirs are installed before Start returns.
 	CRDDirs []string
 	// DataDir keeps etcd's data after Stop, for the next Start; empty means a temporary directory.
@@ -115,7 +118,7 @@ func newEnvironment(opts Options, etcdOutput, serverOutput *lineTail) *envtest.E
 	}
 	env.ControlPlane.KubectlPath = filepath.Join(opts.AssetsDir, "kubectl")
 	env.ControlPlane.Etcd = &envtest.Etcd{
-		Path:    filepath.Join(opts.AssetsDir, "etcd"),
+		Path:    cmp.Or(opts.EtcdPath, filepath.Join(opts.AssetsDir, "etcd")),
 		DataDir: opts.DataDir,
 		Err:     etcdOutput,
 	}

@@ -47,7 +47,14 @@ func benchBurst(ctx context.Context, l *lab, s sizes, r *report) error {
 	r.addMedians(floors)
 	r.addRuns(name, results[l.binary])
 	for _, binary := range l.others {
-		r.addRuns(name+", "+filepath.Base(binary), results[binary])
+		otherName := name + ", " + filepath.Base(binary)
+		r.addRuns(otherName, results[binary])
+		var ratios [][]figure
+		for pair, other := range results[binary] {
+			ratio := results[l.binary][pair].rate() / other.rate()
+			ratios = append(ratios, []figure{{otherName, "ratio of this version's rate to that one's", ratio, "", ""}})
+		}
+		r.addMedians(ratios)
 	}
 	return nil
 }

@@ -51,7 +51,7 @@ var cases = []benchCase{
 	{"burst", benchBurst},
 	{"steady", benchSteady},
 	{"idle", benchIdle},
-	{"used", benchUsed},
+	{caseUsed, benchUsed},
 	{"sources", benchSources},
 	{"late", benchLate},
 	{"mixed", benchMixed},

@@ -16,10 +16,8 @@ const (
 	idleWindow = 20 * time.Second
 	// maxStartups limits the starts of which the median is reported.
 	maxStartups = 5
-	// minComparedItems is the size from which decoding is a measurable part of a start.
-	minComparedItems = 100000
-	// itemsPerPollSecond spaces the scrapes of a starting manager, because each one copies its list of items.
-	itemsPerPollSecond = 20000
+	// reconcilePause exceeds the time for which a manager delays its idle objects after a start.
+	reconcilePause = 6 * time.Second
 )
 
 // benchIdle measures the cost of items that are not due.
@@ -60,12 +58,6 @@ func benchIdle(ctx context.Context, l *lab, s sizes, r *report) error {
 			return err
 		}
 		if err := m.Stop(); err != nil {
-			return err
-		}
-		if n < minComparedItems {
-			continue
-		}
-		if err := f.compareDecoders(ctx, fmt.Sprintf("idle, %d items", n), "", min(s.pairs, maxComparisons), r); err != nil {
 			return err
 		}
 	}
@@ -112,20 +104,27 @@ func (f *fixture) measureStartups(ctx context.Context, provider *v1alpha1.Notifi
 		runs = append(runs, []figure{{"idle", fmt.Sprintf("startup to first delivery, %d items", n), took.Seconds(), "s", "<= 10"}})
 	}
 	r.addMedians(runs)
-	if err := m.awaitEmptyQueues(ctx, time.Duration(n)*time.Second/itemsPerPollSecond); err != nil {
+	if err := m.awaitReconciled(ctx); err != nil {
 		return nil, err
 	}
 	return m, awaitIdle(ctx, []*manager{m}, deliveryTimeout)
 }
 
-// awaitEmptyQueues waits until a manager has reconciled its idle items, which it does after the first delivery and without
+// awaitReconciled waits until a manager has reconciled its idle objects, which it does after the first delivery and without
 // any request.
-func (m *manager) awaitEmptyQueues(ctx context.Context, interval time.Duration) error {
+func (m *manager) awaitReconciled(ctx context.Context) error {
+	previous := -1.0
 	for {
-		if err := sleep(ctx, interval); err != nil {
+		metrics, err := m.scrape(ctx)
+		if err != nil {
 			return err
 		}
-		if now, err := m.scrape(ctx); err != nil || now.sum("workqueue_depth") == 0 {
+		reconciles := metrics.sum("controller_runtime_reconcile_total")
+		if reconciles == previous {
+			return nil
+		}
+		previous = reconciles
+		if err := sleep(ctx, reconcilePause); err != nil {
 			return err
 		}
 	}

@@ -69,14 +69,16 @@ type lab struct {
 	seedPerItem time.Duration
 }
 
-func (w *harness) startLab(ctx context.Context) (l *lab, err error) {
+func (w *harness) startLab(ctx context.Context, etcdPath string) (l *lab, err error) {
 	l = &lab{harness: w}
 	defer func() {
 		if err != nil {
 			err = errors.Join(err, l.close())
 		}
 	}()
-	l.plane, err = launch.StartPlane(ctx, launch.PlaneOptions{Source: w.root, Kubeconfig: filepath.Join(w.dir, "kubeconfig"), Logf: w.logf})
+	l.plane, err = launch.StartPlane(ctx, launch.PlaneOptions{
+		Source: w.root, Kubeconfig: filepath.Join(w.dir, "kubeconfig"), EtcdPath: etcdPath, Logf: w.logf,
+	})
 	if err != nil {
 		return l, err
 	}

@@ -27,6 +27,8 @@ import (
 
 	"github.com/go-logr/logr"
 	"sigs.k8s.io/controller-runtime/pkg/log"
+
+	"github.com/workitem-operator/workitem-operator/test/controlplane"
 )
 
 // errTargetMissed means that a figure missed its target. The table shows the details.
@@ -193,7 +195,15 @@ func (f *flags) cases() []benchCase {
 
 // measure runs one case on its own API server.
 func (w *harness) measure(ctx context.Context, c benchCase, s sizes, r *report) (err error) {
-	l, err := w.startLab(ctx)
+	var etcdPath string
+	if c.name == caseUsed { // The other cases, and with them CI, do without this build.
+		etcdPath, r.Machine.UsedEtcd, err = controlplane.PinnedEtcd(ctx, w.logf)
+		if err != nil {
+			return err
+		}
+		w.logf("This case replaces etcd with %s", r.Machine.UsedEtcd)
+	}
+	l, err := w.startLab(ctx, etcdPath)
 	if err != nil {
 		return err
 	}

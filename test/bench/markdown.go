@@ -16,13 +16,13 @@ import (
 var publishedPrefixes = []string{
 	"burst: floor", "burst: delivered", "burst: Events", "burst: API server CPU", "burst: allocated",
 	"burst: object size", "steady: latency", "idle: resident memory", "sources: startup", "sources: additional memory", "used",
-	"idle, ", "neighbour: ratio",
+	"neighbour: ratio",
 }
 
 // publishedNames selects more of them in any case, by the start of the name.
 var publishedNames = []string{
 	figureStormTime, figurePeakMemory, "manager CPU", "messages", "rate limited", "write conflicts", "speedup", "time per item",
-	"throughput as a fraction", "other items sent",
+	"ratio of this version", "throughput as a fraction", "other items sent",
 }
 
 // isPublished reports whether the documentation has a row for the figure.
@@ -70,6 +70,6 @@ func formatRow(label string, f result) string {
 	if f.isOffTarget() {
 		target += " (not met)"
 	}
-	value := strings.TrimSpace(strings.Replace(formatNumber(f.Value)+" "+f.Unit, " %", "%", 1))
+	value := strings.Replace(f.formatValue(), " %", "%", 1)
 	return fmt.Sprintf("| %s | %s | %s | %s | %s |", label, strings.ToUpper(f.Name[:1])+f.Name[1:], value, f.formatRange(), target)
 }

@@ -48,6 +48,16 @@ type result struct {
 	figure
 	// Samples holds the value of each run, in order, if Value is the median of several.
 	Samples []float64 `json:"samples,omitempty"`
+	// Interval is the confidence interval of the median, for a ratio with enough samples.
+	Interval *interval `json:"interval,omitempty"`
+}
+
+// formatValue returns the value with its unit or its confidence interval.
+func (r *result) formatValue() string {
+	if r.Interval != nil {
+		return fmt.Sprintf("%s (95%% CI %.2f to %.2f)", formatNumber(r.Value), r.Interval.Low, r.Interval.High)
+	}
+	return strings.TrimSpace(formatNumber(r.Value) + " " + r.Unit)
 }
 
 // formatRange returns the minimum and maximum of the samples, or "" if there are none.
@@ -74,6 +84,8 @@ type machine struct {
 	Go       string `json:"go"`
 	Server   string `json:"kubeAPIServer"`
 	Commit   string `json:"commit"`
+	// UsedEtcd is the version of etcd in the used case.
+	UsedEtcd string `json:"usedEtcd,omitempty"`
 }
 
 func describeMachine(root string) machine {
@@ -113,13 +125,17 @@ func (r *report) addMedians(runs [][]figure) {
 		for _, f := range figures {
 			at := slices.IndexFunc(results, func(known result) bool { return known.Name == f.Name })
 			if at < 0 {
-				at, results = len(results), append(results, result{f, make([]float64, len(runs))})
+				at = len(results)
+				results = append(results, result{figure: f, Samples: make([]float64, len(runs))})
 			}
 			results[at].Samples[i] = f.Value
 		}
 	}
 	for i := range results {
 		results[i].Value = median(results[i].Samples)
+		if strings.HasPrefix(results[i].Name, "ratio") {
+			results[i].Interval = medianInterval(results[i].Samples)
+		}
 	}
 	r.Figures = append(r.Figures, results...)
 }
@@ -146,7 +162,7 @@ func (r *report) print(to io.Writer) {
 		if f.isOffTarget() {
 			mark = "missed"
 		}
-		fmt.Fprintf(w, "%s\t%s\t%s %s\t%s\t%s\t%s\n", f.Case, f.Name, formatNumber(f.Value), f.Unit, f.formatRange(), f.Target, mark)
+		fmt.Fprintf(w, "%s\t%s\t%s\t%s\t%s\t%s\n", f.Case, f.Name, f.formatValue(), f.formatRange(), f.Target, mark)
 	}
 	_ = w.Flush()
 }
@@ -173,22 +189,4 @@ func (r *report) write(path string) error {
 		return fmt.Errorf("creating a directory for the report: %w", err)
 	}
 	return os.WriteFile(path, append(text, '\n'), 0o644)
-}
-
-// median returns the median, or NaN if there are no values.
-func median(values []float64) float64 {
-	sorted := slices.Sorted(slices.Values(values))
-	if len(sorted) == 0 {
-		return math.NaN()
-	}
-	return (sorted[(len(sorted)-1)/2] + sorted[len(sorted)/2]) / 2
-}
-
-// quantile returns the nearest-rank quantile, or NaN if there are no values.
-func quantile(values []float64, part float64) float64 {
-	sorted := slices.Sorted(slices.Values(values))
-	if len(sorted) == 0 {
-		return math.NaN()
-	}
-	return sorted[max(int(math.Ceil(part*float64(len(sorted)))), 1)-1]
 }

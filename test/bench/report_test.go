@@ -64,3 +64,23 @@ func TestBurstFiguresAreMediansOverAllRuns(t *testing.T) {
 		}
 	}
 }
+
+// The expected ranks are those in the tables of the sign test.
+func TestRatiosHaveConfidenceIntervals(t *testing.T) {
+	for n, want := range map[int]string{
+		5:  "3",
+		6:  "3.50 (95% CI 1.00 to 6.00)",
+		10: "5.50 (95% CI 2.00 to 9.00)",
+		20: "10.5 (95% CI 6.00 to 15.00)",
+	} {
+		var runs [][]figure
+		for rank := n; rank > 0; rank-- {
+			runs = append(runs, []figure{{"burst", "ratio to the floor", float64(rank), "", ""}})
+		}
+		r := &report{}
+		r.addMedians(runs)
+		if got := r.Figures[0].formatValue(); got != want {
+			t.Errorf("%d runs: got %q, want %q", n, got, want)
+		}
+	}
+}

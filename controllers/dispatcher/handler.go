@@ -27,8 +27,8 @@ const retainedPerSecond = 2500
 type outboxHandler struct {
 	*Reconciler
 
-	log   logr.Logger
-	pacer kube.Pacer
+	log     logr.Logger
+	stagger kube.Stagger
 }
 
 // Create implements handler.EventHandler.
@@ -36,7 +36,7 @@ func (h *outboxHandler) Create(ctx context.Context, e event.CreateEvent, q reque
 	ob := e.Object.(*v1alpha1.NotificationOutbox)
 	h.tracker.observeEvent(ob.Namespace, h.Clock.Now())
 	if e.IsInInitialList && ob.Status.Phase == v1alpha1.OutboxSent {
-		kube.EnqueueAfter(q, ob, h.pacer.NextDelay()) // It only waits to be deleted.
+		kube.EnqueueAfter(q, ob, h.stagger.NextDelay()) // It only waits to be deleted.
 		return
 	}
 	new(handler.EnqueueRequestForObject).Create(ctx, e, q)

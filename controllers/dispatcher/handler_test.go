@@ -19,11 +19,11 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/kube"
 )
 
-func TestSentOutboxesArePacedAtStartup(t *testing.T) {
+func TestSentOutboxesAreStaggeredAtStartup(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
 		const retained = 1000
-		h := &outboxHandler{Reconciler: New(Options{Clock: clock.RealClock{}}), pacer: kube.Pacer{PerSecond: retainedPerSecond}}
+		h := &outboxHandler{Reconciler: New(Options{Clock: clock.RealClock{}}), stagger: kube.Stagger{PerSecond: retainedPerSecond}}
 		queue := priorityqueue.New[reconcile.Request]("")
 		defer queue.ShutDown()
 		create := func(name string, phase v1alpha1.OutboxPhase) *v1alpha1.NotificationOutbox {

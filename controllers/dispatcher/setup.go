@@ -59,11 +59,11 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager) err
 	outboxes := &outboxHandler{
 		Reconciler: r,
 		log:        mgr.GetLogger().WithName("dispatcher"),
-		pacer:      kube.Pacer{PerSecond: retainedPerSecond},
+		stagger:    kube.Stagger{PerSecond: retainedPerSecond},
 	}
 	return ctrl.NewControllerManagedBy(mgr).
 		Named("dispatcher").
-		// For would add a second handler, and each one must get the whole initial list before the controller starts.
+		// Builder.For would add a second handler, and each one must get the whole initial list before the controller starts.
 		Watches(&v1alpha1.NotificationOutbox{}, outboxes).
 		Watches(&coordinationv1.Lease{}, handler.Funcs{
 			CreateFunc: func(ctx context.Context, e event.CreateEvent, q requests) {

@@ -50,17 +50,21 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, ele
 	if err := fields.IndexField(ctx, &v1alpha1.WorkItem{}, indexIncidentUID, incidentUIDs); err != nil {
 		return fmt.Errorf("indexing WorkItems by incident: %w", err)
 	}
-	pacer := &kube.Pacer{PerSecond: idlePerSecond}
+	stagger := &kube.Stagger{PerSecond: idlePerSecond}
 	controller := ctrl.NewControllerManagedBy(mgr).
 		Named("workitem").
-		For(&v1alpha1.WorkItem{}, builder.WithPredicates(kube.SkipInitialList)).
+		// The next watch enqueues the items that these predicates skip.
+		For(&v1alpha1.WorkItem{}, builder.WithPredicates(kube.SkipInitialList, predicate.ResourceVersionChangedPredicate{})).
 		Watches(&v1alpha1.WorkItem{}, handler.Funcs{
-			CreateFunc: func(_ context.Context, e event.CreateEvent, q requestQueue) {
+			CreateFunc: func(ctx context.Context, e event.CreateEvent, q requestQueue) {
 				if item, ok := e.Object.(*v1alpha1.WorkItem); ok && e.IsInInitialList {
-					enqueueAtStartup(q, item, pacer, r.clock.Now())
+					r.enqueueAtStartup(ctx, q, item, stagger)
 				}
 			},
-			UpdateFunc: r.auditRecreation,
+			UpdateFunc: func(ctx context.Context, e event.UpdateEvent, q requestQueue) {
+				r.auditRecreation(ctx, e, q)
+				enqueueUnchanged(e, q)
+			},
 			DeleteFunc: r.auditDeletion,
 		}).
 		// Reporting a notification's result is less urgent than reconciling a due item.

@@ -8,8 +8,10 @@ import (
 	"slices"
 	"time"
 
+	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/client-go/util/workqueue"
 	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
 	logf "sigs.k8s.io/controller-runtime/pkg/log"
 
@@ -34,16 +36,17 @@ func (r *Reconciler) enqueueAll(ctx context.Context, q requestQueue) {
 	}
 	// The items that have been overdue the longest come first.
 	slices.SortFunc(items, func(a, b *v1alpha1.WorkItem) int { return apiutil.TimeOf(a.DueAt()).Compare(apiutil.TimeOf(b.DueAt())) })
-	pacer := &kube.Pacer{PerSecond: idlePerSecond}
+	stagger := &kube.Stagger{PerSecond: idlePerSecond}
 	for _, item := range items {
-		enqueueAtStartup(q, item, pacer, r.clock.Now())
+		r.enqueueAtStartup(ctx, q, item, stagger)
 	}
 }
 
 // enqueueAtStartup enqueues the first reconcile of an item. Due items come first, but after new changes. Idle items are
-// paced, but never past their next transition.
-func enqueueAtStartup(q requestQueue, item *v1alpha1.WorkItem, pacer *kube.Pacer, now time.Time) {
-	decision := lifecycle.Evaluate(item, nil, now)
+// staggered.
+func (r *Reconciler) enqueueAtStartup(ctx context.Context, q requestQueue, item *v1alpha1.WorkItem, stagger *kube.Stagger) {
+	now := r.clock.Now()
+	decision := lifecycle.Evaluate(item, r.findReminderProviders(ctx, item), now)
 	if len(decision.Fired) > 0 {
 		kube.EnqueueWithPriority(q, item, handler.LowPriority+1)
 		return
@@ -52,8 +55,23 @@ func enqueueAtStartup(q requestQueue, item *v1alpha1.WorkItem, pacer *kube.Pacer
 		kube.EnqueueWithPriority(q, item, handler.LowPriority)
 		return
 	}
-	at := apiutil.Earlier(now.Add(pacer.NextDelay()), decision.NextCheck)
-	kube.EnqueueAfter(q, item, at.Sub(now))
+	delay := stagger.NextDelay()
+	if next := decision.NextCheck; !next.IsZero() && next.Before(now.Add(delay)) {
+		delay = 0 // The item needs its timer, which also gives the transition the item's priority.
+	}
+	kube.EnqueueAfter(q, item, delay)
+}
+
+// findReminderProviders returns the providers of an item that may still send a reminder, because their quiet hours can
+// bring it forward.
+func (r *Reconciler) findReminderProviders(ctx context.Context, item *v1alpha1.WorkItem) lifecycle.Providers {
+	if item.Status.Phase != v1alpha1.PhaseOpen || len(item.Spec.Reminders) == 0 {
+		return nil
+	}
+	return lifecycle.NewProviders(lifecycle.ProviderNames(item), func(name string) *v1alpha1.NotificationProvider {
+		found, _ := r.providers.FindIgnoringSharing(ctx, item.Namespace, name) // The reconcile reports the error.
+		return found
+	})
 }
 
 // isIdle reports whether an item shows no work to do. It still needs a reconcile, which starts its timer and notices
@@ -68,4 +86,12 @@ func isIdle(item *v1alpha1.WorkItem, decision *lifecycle.Decision) bool {
 	// The previous process may have ended before it created the outbox of a pending notification.
 	isPending := func(in v1alpha1.Intent) bool { return intent.IsPending(in.Phase) }
 	return !slices.ContainsFunc(item.Status.Notifications, isPending)
+}
+
+// enqueueUnchanged enqueues an item that a relist or a resync has found unchanged, at a random time in 1 to 10 minutes. The
+// item still has its timer, so this reconcile is only a precaution, which must not slow down the relist of the outboxes.
+func enqueueUnchanged(e event.UpdateEvent, q requestQueue) {
+	if e.ObjectNew.GetResourceVersion() == e.ObjectOld.GetResourceVersion() {
+		kube.EnqueueAfter(q, e.ObjectNew, wait.Jitter(time.Minute, 9))
+	}
 }

@@ -4,18 +4,22 @@
 package workitem
 
 import (
+	"context"
 	"fmt"
 	"slices"
 	"testing"
 	"testing/synctest"
 	"time"
 
+	"k8s.io/utils/clock"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller/priorityqueue"
+	"sigs.k8s.io/controller-runtime/pkg/event"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
+	"github.com/workitem-operator/workitem-operator/internal/notify/sharing"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
@@ -28,17 +32,33 @@ func newReconciledItem(name string, dueIn time.Duration) *v1alpha1.WorkItem {
 	return item
 }
 
+// oneProvider is a cache that has the same provider under every name.
+type oneProvider struct {
+	client.Reader
+
+	provider *v1alpha1.NotificationProvider
+}
+
+func (c oneProvider) Get(_ context.Context, _ client.ObjectKey, into client.Object, _ ...client.GetOption) error {
+	c.provider.DeepCopyInto(into.(*v1alpha1.NotificationProvider))
+	return nil
+}
+
 func TestOnlyIdleItemsWaitAtStartup(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
 		queue := priorityqueue.New[ctrl.Request]("")
 		defer queue.ShutDown()
-		start := time.Now()
+		start := time.Now() // Midnight in UTC.
+		chat := wrappers.DraftProvider("chat", "ops", "https://chat.example.com", wrappers.Quiet("00:01", "08:00"))
+		r := &Reconciler{clock: clock.RealClock{}, providers: sharing.New(oneProvider{provider: chat}, nil, nil)}
+		beforeQuiet := newReconciledItem("before-quiet", 7*time.Hour)
+		beforeQuiet.Spec.Reminders = []v1alpha1.Reminder{{Before: "1h"}}
 		edited := newReconciledItem("edited", time.Hour)
 		edited.Generation++
-		pacer := &kube.Pacer{PerSecond: 1}
+		stagger := &kube.Stagger{PerSecond: 1}
 		for range 100 {
-			if delay := pacer.NextDelay(); delay != 0 {
+			if delay := stagger.NextDelay(); delay != 0 {
 				t.Fatalf("an item of a small installation waits for %s, want no delay", delay)
 			}
 		}
@@ -48,13 +68,14 @@ func TestOnlyIdleItemsWaitAtStartup(t *testing.T) {
 			newReconciledItem("due-soon", time.Second),
 			newReconciledItem("unsent", -time.Hour),
 			edited,
+			beforeQuiet,
 			wrappers.DraftWorkItem("due", "ops", wrappers.Due(start.Add(-time.Hour))),
 		} {
-			enqueueAtStartup(queue, item, pacer, start)
+			r.enqueueAtStartup(t.Context(), queue, item, stagger)
 		}
 		queue.Add(ctrl.Request{NamespacedName: client.ObjectKey{Name: "new"}})
 
-		want := []string{"new 0s", "due 0s", "unsent 0s", "edited 0s", "due-soon 1s", "idle-1 6s", "idle-2 7s"}
+		want := []string{"new 0s", "before-quiet 0s", "due 0s", "due-soon 0s", "unsent 0s", "edited 0s", "idle-1 6s", "idle-2 7s"}
 		var got []string
 		for range want {
 			req, _ := queue.Get()
@@ -62,6 +83,30 @@ func TestOnlyIdleItemsWaitAtStartup(t *testing.T) {
 		}
 		if !slices.Equal(got, want) {
 			t.Errorf("got the reconciles %q, want %q", got, want)
+		}
+	})
+}
+
+func TestRelistDelaysTheReconcileOfAnUnchangedItemButNotItsTimer(t *testing.T) {
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) {
+		queue := priorityqueue.New[ctrl.Request]("")
+		defer queue.ShutDown()
+		start := time.Now()
+		idle := newReconciledItem("idle", time.Hour)
+		dueSoon := newReconciledItem("due-soon", time.Second)
+		queue.AddAfter(ctrl.Request{NamespacedName: client.ObjectKeyFromObject(dueSoon)}, time.Second)
+
+		enqueueUnchanged(event.UpdateEvent{ObjectOld: idle, ObjectNew: idle}, queue)
+		enqueueUnchanged(event.UpdateEvent{ObjectOld: dueSoon, ObjectNew: dueSoon}, queue)
+
+		first, _ := queue.Get()
+		if waited := time.Since(start); first.Name != dueSoon.Name || waited != time.Second {
+			t.Errorf("reconciled %s after %s, want due-soon after 1s", first.Name, waited)
+		}
+		second, _ := queue.Get()
+		if waited := time.Since(start); waited < time.Minute || waited > 10*time.Minute {
+			t.Errorf("reconciled %s after %s, want 1 to 10 minutes", second.Name, waited)
 		}
 	})
 }

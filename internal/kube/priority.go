@@ -72,7 +72,8 @@ func EnqueueWithPriority(q requestQueue, obj client.Object, priority int) {
 	withPriority(q, priority).Add(reconcile.Request{NamespacedName: client.ObjectKeyFromObject(obj)})
 }
 
-// EnqueueAfter enqueues obj after a delay, with the priority of a controller's initial list. An event for obj ends the delay.
+// EnqueueAfter enqueues obj after a delay, with the priority of a controller's initial list.
+// Enqueuing obj without a delay ends it.
 func EnqueueAfter(q requestQueue, obj client.Object, delay time.Duration) {
 	withPriority(q, handler.LowPriority).AddAfter(reconcile.Request{NamespacedName: client.ObjectKeyFromObject(obj)}, delay)
 }

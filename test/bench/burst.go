@@ -52,7 +52,7 @@ func benchBurst(ctx context.Context, l *lab, s sizes, r *report) error {
 		var ratios [][]figure
 		for pair, other := range results[binary] {
 			ratio := results[l.binary][pair].rate() / other.rate()
-			ratios = append(ratios, []figure{{otherName, "ratio of this version's rate to that one's", ratio, "", ""}})
+			ratios = append(ratios, []figure{{otherName, "ratio of this version to " + filepath.Base(binary), ratio, "", ""}})
 		}
 		r.addMedians(ratios)
 	}

@@ -113,6 +113,8 @@ func (f *fixture) measureStartups(ctx context.Context, provider *v1alpha1.Notifi
 // awaitReconciled waits until a manager has reconciled its idle objects, which it does after the first delivery and without
 // any request.
 func (m *manager) awaitReconciled(ctx context.Context) error {
+	ctx, cancel := context.WithTimeout(ctx, deliveryTimeout)
+	defer cancel()
 	previous := -1.0
 	for {
 		metrics, err := m.scrape(ctx)

@@ -38,6 +38,9 @@ func (f figure) isOffTarget() bool {
 	return (op == "<=" && f.Value > limit) || (op == ">=" && f.Value < limit)
 }
 
+// isRatio reports whether the figure compares two measurements of one run.
+func (f figure) isRatio() bool { return strings.HasPrefix(f.Name, "ratio") }
+
 // isErrorCount reports whether the figure counts violations of a guarantee.
 func (f figure) isErrorCount() bool {
 	return f.Name == "duplicates" || f.Name == "losses" || f.Name == figureWrongLinks
@@ -133,7 +136,7 @@ func (r *report) addMedians(runs [][]figure) {
 	}
 	for i := range results {
 		results[i].Value = median(results[i].Samples)
-		if strings.HasPrefix(results[i].Name, "ratio") {
+		if results[i].isRatio() {
 			results[i].Interval = medianInterval(results[i].Samples)
 		}
 	}

@@ -110,7 +110,7 @@ func (f *fixture) measureRestart(ctx context.Context, limitMiB int64) (took rest
 	}
 	if m != nil && (m.WasKilled() || errors.Is(err, context.DeadlineExceeded)) {
 		m.Kill()
-		return took, errKilled
+		return took, errors.Join(errKilled, err)
 	}
 	if err != nil {
 		return took, err

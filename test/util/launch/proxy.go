@@ -154,7 +154,9 @@ func (p *Proxy) handler() http.Handler {
 			if to := p.target.Load(); to != nil {
 				r.SetURL(to.url)
 			}
-			r.Out.Header.Set("Accept-Encoding", "identity") // Keeps recorded events readable.
+			if r.In.URL.Query().Has("watch") {
+				r.Out.Header.Set("Accept-Encoding", "identity") // Keeps recorded events readable.
+			}
 		},
 		Transport:     p.Wire.Wrap(wire.RoundTripper(p.forward)),
 		FlushInterval: -1,

@@ -50,7 +50,7 @@ func newTeamBoard(o TeamOptions) *teamBoard {
 	}
 	if o.Sessions != nil {
 		t.userPrefix = o.Sessions.Prefix
-		t.isHTTPS = strings.HasPrefix(o.Sessions.URL, "https:")
+		t.isHTTPS = strings.HasPrefix(strings.ToLower(o.Sessions.URL), "https:")
 	}
 	return t
 }

@@ -61,13 +61,13 @@ const (
 	AmbiguousHold AmbiguousPolicy = "Hold"
 )
 
-// EndPolicy specifies whether a provider is notified when an item is no longer overdue.
+// EndPolicy specifies whether a provider is notified when an item is completed, cancelled, rescheduled or snoozed.
 // +kubebuilder:validation:Enum=Tell;Ignore
 type EndPolicy string
 
 // Policies for items that are no longer overdue.
 const (
-	// EndTell notifies the provider, if it was notified that the item was overdue.
+	// EndTell notifies the provider, if it was notified about the item.
 	EndTell EndPolicy = "Tell"
 	// EndIgnore sends no follow-up.
 	EndIgnore EndPolicy = "Ignore"
@@ -404,7 +404,7 @@ type NotificationProviderSpec struct {
 	// +kubebuilder:default=Retry
 	OnAmbiguous AmbiguousPolicy `json:"onAmbiguous,omitempty"`
 
-	// onEnd specifies whether the provider is notified when an overdue item is completed, cancelled,
+	// onEnd specifies whether a notified provider is told when the item is completed, cancelled,
 	// rescheduled or snoozed. Tell sends a follow-up after the earlier notifications and resolves
 	// incidents. Ignore sends no follow-up. Defaults to Tell for PagerDuty and with
 	// `slack.followUps: Edit` or ticket.comment, and to Ignore otherwise.

@@ -19,7 +19,7 @@ const (
 	ActionCancelled ActionType = "Cancelled"
 	// ActionSnoozed means that the item was snoozed.
 	ActionSnoozed ActionType = "Snoozed"
-	// ActionReopened means that a completion, cancellation, snooze or acknowledgement was undone.
+	// ActionReopened means that a completion, renewal, cancellation, snooze or acknowledgement was undone.
 	ActionReopened ActionType = "Reopened"
 	// ActionAssigned means that the assignee was changed or removed.
 	ActionAssigned ActionType = "Assigned"
@@ -93,8 +93,9 @@ type LastAction struct {
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.0{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$') && timestamp(self) >= timestamp('1970-01-01T00:00:00Z') && timestamp(self) <= timestamp('9999-12-31T23:59:59Z')`,message="until must be an RFC 3339 time such as 2026-12-01T09:00:00Z or 2026-12-01T10:00:00+01:00, with a T separator, whole seconds, a time zone and a year from 1970 to 9999"
 	Until *metav1.Time `json:"until,omitempty"`
 
-	// assignee is the value of spec.assignee after an Assigned action. The action is recorded only if
-	// the two match. The maximum length is 253 characters.
+	// assignee is the value of spec.assignee after an Assigned action, or after a Rescheduled action
+	// that also changed it. The assignment is attributed to the user only if the two match.
+	// The maximum length is 253 characters.
 	// +optional
 	// +kubebuilder:validation:MinLength=0
 	// +kubebuilder:validation:MaxLength=253
@@ -239,7 +240,7 @@ type ObservedSpec struct {
 }
 
 // History contains the latest user actions and notifications of an item. It is best-effort: it is
-// bounded, and it is lost if the item is deleted or the operator is rolled back.
+// bounded, and it is lost if the item is deleted.
 type History struct {
 	// startTime is when the operator began to record the history.
 	// +required

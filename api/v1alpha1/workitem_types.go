@@ -72,12 +72,12 @@ const (
 	TransitionRepeated Transition = "Repeated"
 	// TransitionAcknowledged means that a user acknowledged the item. It is sent only to providers with spec.onAcknowledge: Notify.
 	TransitionAcknowledged Transition = "Acknowledged"
-	// TransitionCleared means that the item is no longer overdue or an incident was replaced. It is sent only to providers that
-	// were notified of the same occurrence and have spec.onEnd: Tell.
+	// TransitionCleared means that the item was completed, cancelled, rescheduled or snoozed, or that an incident was replaced.
+	// It is sent only to providers that were notified of the same deadline and have spec.onEnd: Tell.
 	TransitionCleared Transition = "Cleared"
 )
 
-// ClearReason is the reason why a WorkItem is no longer overdue.
+// ClearReason is the reason for a Cleared notification.
 // +kubebuilder:validation:Enum=Completed;Cancelled;Rescheduled;Snoozed;Replaced
 type ClearReason string
 
@@ -109,13 +109,13 @@ const (
 
 // Clearing contains the details of a Cleared notification.
 type Clearing struct {
-	// reason is why the item is no longer overdue: Completed, Cancelled, Rescheduled or Snoozed. It
+	// reason is what happened to the item: Completed, Cancelled, Rescheduled or Snoozed. It
 	// is Replaced if the item is still overdue and a new incident replaces an acknowledged one.
 	// +required
 	Reason ClearReason `json:"reason,omitempty"`
 
 	// outboxName is the name of the NotificationOutbox whose incident this notification resolves. It
-	// is omitted if the provider receives one Cleared notification for the whole occurrence.
+	// is omitted if the provider receives one Cleared notification for the whole thread or ticket.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
@@ -369,8 +369,8 @@ type WorkItemSpec struct {
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.0{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$') && timestamp(self) >= timestamp('1970-01-01T00:00:00Z') && timestamp(self) <= timestamp('9999-12-31T23:59:59Z') && self.matches('T([01][0-9]|2[0-3]):[0-5][0-9]:[0-5][0-9]') && self.matches('^[0-9]{4}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|[12][0-9]))T') && (!self.matches('^[0-9]{4}-02-29') || int(self.substring(0, 4)) % 4 == 0 && (int(self.substring(0, 4)) % 100 != 0 || int(self.substring(0, 4)) % 400 == 0))`,message="dueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z or 2026-12-01T10:00:00+01:00, with a T separator, whole seconds, a time zone and a year from 1970 to 9999",messageExpression=`self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}$') ? 'dueTime is missing the time of day; use ' + self + 'T09:00:00Z' : self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2} ') ? 'dueTime has a space between the date and the time; use T as the separator, as in 2026-12-01T09:00:00Z' : self.matches('T[0-9:.]+[+-][0-9]{4}$') ? 'dueTime is missing the colon in its UTC offset; use ' + self.substring(0, self.size() - 2) + ':' + self.substring(self.size() - 2) : self.matches('T[0-9:.]+$') ? 'dueTime is missing the time zone; add Z for UTC, or an offset such as +01:00' : self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T') && !(self.matches('^[0-9]{4}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|[12][0-9]))T') && (!self.matches('^[0-9]{4}-02-29') || int(self.substring(0, 4)) % 4 == 0 && (int(self.substring(0, 4)) % 100 != 0 || int(self.substring(0, 4)) % 400 == 0))) ? 'dueTime is not a valid calendar date: ' + self.substring(0, 10) : 'dueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z or 2026-12-01T10:00:00+01:00, with a T separator, whole seconds, a time zone and a year from 1970 to 9999'`
 	DueTime *metav1.Time `json:"dueTime,omitempty"`
 
-	// renewal supplies the next due time when a user completes the item with the kubectl plugin or on
-	// the answer page. The operator does not renew an item by itself.
+	// renewal supplies the next due time when a user completes the item with the kubectl plugin, on
+	// the answer page or on the team board. The operator does not renew an item by itself.
 	// +optional
 	// +structType=atomic
 	Renewal *Renewal `json:"renewal,omitempty"`

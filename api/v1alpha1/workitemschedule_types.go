@@ -20,7 +20,7 @@ type WorkItemTemplateMetadata struct {
 }
 
 // WorkItemTemplateSpec is the spec of generated WorkItems. It contains the fields of WorkItemSpec
-// except dueTime, state, completion, snoozedUntil, acknowledgement and lastAction.
+// except dueTime, renewal, rescheduled, state, completion, snoozedUntil, acknowledgement and lastAction.
 type WorkItemTemplateSpec struct {
 	// title is a one-line summary of the task. The maximum length is 256 characters.
 	// +optional

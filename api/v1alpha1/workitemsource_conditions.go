@@ -18,7 +18,7 @@ const (
 	// ConditionNamespacesNotFound is True while a namespace in spec.certificates.namespaces does not exist. It is then also the
 	// reason of Ready, which is False.
 	ConditionNamespacesNotFound = "NamespacesNotFound"
-	// ConditionCertificatesReplaced is True while a CA certificate has no item because its object also has a later one that replaces it.
+	// ConditionCertificatesReplaced is True while a certificate has no open item because its object also has a later one that replaces it.
 	ConditionCertificatesReplaced = "CertificatesReplaced"
 )
 

@@ -184,7 +184,7 @@ type WorkItemSourceStatus struct {
 	// True. ObjectsFailed is True while some objects cannot be processed, LimitReached while a
 	// namespace has more dates than limitPerNamespace, ItemsOutdated while open items have values
 	// from an earlier template, NamespacesNotFound while certificates.namespaces lists a missing one,
-	// and CertificatesReplaced while a CA certificate has no item because a later one replaces it.
+	// and CertificatesReplaced while a certificate has no open item because a later one replaces it.
 	// +optional
 	// +listType=map
 	// +listMapKey=type

@@ -592,7 +592,7 @@ spec:
                 type: string
               onEnd:
                 description: |-
-                  onEnd specifies whether the provider is notified when an overdue item is completed, cancelled,
+                  onEnd specifies whether a notified provider is told when the item is completed, cancelled,
                   rescheduled or snoozed. Tell sends a follow-up after the earlier notifications and resolves
                   incidents. Ignore sends no follow-up. Defaults to Tell for PagerDuty and with
                   `slack.followUps: Edit` or ticket.comment, and to Ignore otherwise.

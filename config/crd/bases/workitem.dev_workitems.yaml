@@ -405,8 +405,9 @@ spec:
                 properties:
                   assignee:
                     description: |-
-                      assignee is the value of spec.assignee after an Assigned action. The action is recorded only if
-                      the two match. The maximum length is 253 characters.
+                      assignee is the value of spec.assignee after an Assigned action, or after a Rescheduled action
+                      that also changed it. The assignment is attributed to the user only if the two match.
+                      The maximum length is 253 characters.
                     maxLength: 253
                     minLength: 0
                     type: string
@@ -650,8 +651,8 @@ spec:
                     all.all(s, all.exists_one(o, o == s)))'
               renewal:
                 description: |-
-                  renewal supplies the next due time when a user completes the item with the kubectl plugin or on
-                  the answer page. The operator does not renew an item by itself.
+                  renewal supplies the next due time when a user completes the item with the kubectl plugin, on
+                  the answer page or on the team board. The operator does not renew an item by itself.
                 properties:
                   every:
                     description: every is the interval in years, months, weeks or
@@ -1245,13 +1246,13 @@ spec:
                         outboxName:
                           description: |-
                             outboxName is the name of the NotificationOutbox whose incident this notification resolves. It
-                            is omitted if the provider receives one Cleared notification for the whole occurrence.
+                            is omitted if the provider receives one Cleared notification for the whole thread or ticket.
                           maxLength: 253
                           minLength: 1
                           type: string
                         reason:
                           description: |-
-                            reason is why the item is no longer overdue: Completed, Cancelled, Rescheduled or Snoozed. It
+                            reason is what happened to the item: Completed, Cancelled, Rescheduled or Snoozed. It
                             is Replaced if the item is still overdue and a new incident replaces an acknowledged one.
                           enum:
                           - Completed

@@ -691,7 +691,7 @@ spec:
                   True. ObjectsFailed is True while some objects cannot be processed, LimitReached while a
                   namespace has more dates than limitPerNamespace, ItemsOutdated while open items have values
                   from an earlier template, NamespacesNotFound while certificates.namespaces lists a missing one,
-                  and CertificatesReplaced while a CA certificate has no item because a later one replaces it.
+                  and CertificatesReplaced while a certificate has no open item because a later one replaces it.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.

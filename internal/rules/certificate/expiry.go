@@ -39,7 +39,7 @@ type Reader struct {
 	Tracked time.Time
 	// CanSkipLeaves makes FindExpiry treat an expired leaf like an expired CA.
 	CanSkipLeaves bool
-	// Replaced lists the CA certificates that were left out in favor of a later one.
+	// Replaced lists the certificates that were left out in favor of a later one.
 	Replaced []Expiry
 	// RecheckTime is when FindExpiry will return another result for the same data. It is zero if that never happens.
 	RecheckTime time.Time

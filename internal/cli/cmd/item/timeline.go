@@ -32,8 +32,8 @@ func NewTimelineCommand(f *cmdutil.Factory) *cobra.Command {
 		Long: `Show the history of a work item and its notifications. Each line shows the time, what happened and the object
 that recorded it: the WorkItem (wi), a NotificationOutbox (nob), a Lease or an Event.
 
-If the exact time is unknown, the line shows a range, such as 09:00:00Z/09:01:05Z. Some details, such as the
-completion note of a reopened item, are recorded only in Events, which most clusters delete after one hour.`,
+If the exact time is unknown, the line shows a range, such as 09:00:00Z/09:01:05Z. Some details are
+recorded only in Events, which most clusters delete after one hour.`,
 		Example: `  # Show the history of an item
   kubectl workitem timeline renew-ingress-certificate
 

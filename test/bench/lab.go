@@ -69,16 +69,17 @@ type lab struct {
 	seedPerItem time.Duration
 }
 
-func (w *harness) startLab(ctx context.Context, etcdPath string) (l *lab, err error) {
+func (w *harness) startLab(ctx context.Context, o launch.PlaneOptions) (l *lab, err error) {
 	l = &lab{harness: w}
 	defer func() {
 		if err != nil {
 			err = errors.Join(err, l.close())
 		}
 	}()
-	l.plane, err = launch.StartPlane(ctx, launch.PlaneOptions{
-		Source: w.root, Kubeconfig: filepath.Join(w.dir, "kubeconfig"), EtcdPath: etcdPath, Logf: w.logf,
-	})
+	o.Source = w.root
+	o.Kubeconfig = filepath.Join(w.dir, "kubeconfig")
+	o.Logf = w.logf
+	l.plane, err = launch.StartPlane(ctx, o)
 	if err != nil {
 		return l, err
 	}

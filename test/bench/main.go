@@ -28,7 +28,7 @@ import (
 	"github.com/go-logr/logr"
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
-	"github.com/workitem-operator/workitem-operator/test/controlplane"
+	"github.com/workitem-operator/workitem-operator/test/util/launch"
 )
 
 // errTargetMissed means that a figure missed its target. The table shows the details.
@@ -195,15 +195,14 @@ func (f *flags) cases() []benchCase {
 
 // measure runs one case on its own API server.
 func (w *harness) measure(ctx context.Context, c benchCase, s sizes, r *report) (err error) {
-	var etcdPath string
-	if c.name == caseUsed { // The other cases, and with them CI, do without this build.
-		etcdPath, r.Machine.UsedEtcd, err = controlplane.PinnedEtcd(ctx, w.logf)
+	var plane launch.PlaneOptions
+	if c.name == caseUsed {
+		plane, err = w.prepareUsedPlane(ctx, r)
 		if err != nil {
 			return err
 		}
-		w.logf("This case replaces etcd with %s", r.Machine.UsedEtcd)
 	}
-	l, err := w.startLab(ctx, etcdPath)
+	l, err := w.startLab(ctx, plane)
 	if err != nil {
 		return err
 	}

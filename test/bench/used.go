@@ -4,10 +4,14 @@
 package main
 
 import (
+	"bytes"
 	"context"
 	"fmt"
 	"math"
+	"os/exec"
+	"path/filepath"
 
+	"github.com/workitem-operator/workitem-operator/test/controlplane"
 	"github.com/workitem-operator/workitem-operator/test/util/launch"
 )
 
@@ -47,6 +51,29 @@ type usedCase struct {
 	name string
 	// heap is the live heap at the last measurement.
 	heap float64
+}
+
+// prepareUsedPlane returns the options of the case's control plane. The other cases, and with them CI, need no build of etcd.
+func (w *harness) prepareUsedPlane(ctx context.Context, r *report) (o launch.PlaneOptions, err error) {
+	o.EtcdPath, r.Machine.UsedEtcd, err = controlplane.PinnedEtcd(ctx, w.logf)
+	if err != nil {
+		return o, err
+	}
+	w.logf("This case replaces etcd with %s", r.Machine.UsedEtcd)
+	assets, err := controlplane.Assets(ctx, w.logf)
+	if err != nil {
+		return o, err
+	}
+	help, err := exec.CommandContext(ctx, filepath.Join(assets, "kube-apiserver"), "--help").Output()
+	if err != nil {
+		return o, fmt.Errorf("listing the API server's feature gates: %w", err)
+	}
+	// With this gate, the API server reads all objects from etcd every five minutes, which slows down only one side of a ratio.
+	const consistencyCheck = "DetectCacheInconsistency"
+	if bytes.Contains(help, []byte(consistencyCheck)) {
+		o.FeatureGates = consistencyCheck + "=false"
+	}
+	return o, nil
 }
 
 // benchUsed measures managers with a memory limit, whose items have a history and retained outboxes and Leases.

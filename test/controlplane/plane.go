@@ -34,6 +34,8 @@ type Options struct {
 	AssetsDir string
 	// EtcdPath, if set, replaces the etcd in AssetsDir.
 	EtcdPath string
+	// FeatureGates, if set, is the API server's --feature-gates flag.
+	FeatureGates string
 	// CRDDirs are installed before Start returns.
 	CRDDirs []string
 	// DataDir keeps etcd's data after Stop, for the next Start; empty means a temporary directory.
@@ -128,6 +130,9 @@ func newEnvironment(opts Options, etcdOutput, serverOutput *lineTail) *envtest.E
 	server := env.ControlPlane.GetAPIServer()
 	server.Path = filepath.Join(opts.AssetsDir, "kube-apiserver")
 	server.Err = serverOutput
+	if opts.FeatureGates != "" {
+		server.Configure().Set("feature-gates", opts.FeatureGates)
+	}
 	if opts.Port != 0 {
 		server.ListenAddr = envtest.ListenAddr{Address: loopback, Port: strconv.Itoa(opts.Port)}
 	}

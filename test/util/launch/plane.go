@@ -32,6 +32,8 @@ type PlaneOptions struct {
 	DataDir string
 	// EtcdPath, if set, is the etcd binary to run.
 	EtcdPath string
+	// FeatureGates, if set, is the API server's --feature-gates flag.
+	FeatureGates string
 	// Logf, if set, reports the progress of the first start, which may take minutes.
 	Logf controlplane.Logf
 }
@@ -58,7 +60,9 @@ func StartPlane(ctx context.Context, o PlaneOptions) (*Plane, error) {
 
 // Start starts the API server and etcd, and points all proxies at the new address.
 func (p *Plane) Start(ctx context.Context) error {
-	o := controlplane.Options{DataDir: p.options.DataDir, EtcdPath: p.options.EtcdPath, Logf: p.options.Logf}
+	o := controlplane.Options{
+		DataDir: p.options.DataDir, EtcdPath: p.options.EtcdPath, FeatureGates: p.options.FeatureGates, Logf: p.options.Logf,
+	}
 	if p.options.Source != "" && p.current() == nil { // After a restart, the CRDs are already in etcd.
 		o.CRDDirs = []string{filepath.Join(p.options.Source, "config", "crd", "bases")}
 	}

@@ -7,10 +7,8 @@ import (
 	"context"
 	"fmt"
 
-	"github.com/go-logr/logr"
 	coordinationv1 "k8s.io/api/coordination/v1"
 	"k8s.io/client-go/util/workqueue"
-	"k8s.io/klog/v2"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -90,23 +88,11 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager) err
 		WatchesRawSource(r.Providers.WatchNamespaceLabels(newOutboxes, indexProvider)).
 		WatchesRawSource(source.Channel(r.workers.requeues, kube.EnqueueReserved[*v1alpha1.NotificationOutbox]())).
 		WithOptions(kube.WithoutLeaderElection(kube.ControllerOptions(maxConcurrentReconciles))).
-		WithLogConstructor(newLogConstructor(mgr.GetLogger())).
+		WithLogConstructor(kube.NewLogConstructor(mgr.GetLogger(), "dispatcher", v1alpha1.KindNotificationOutbox)).
 		Complete(r)
 }
 
 type requests = workqueue.TypedRateLimitingInterface[reconcile.Request]
-
-// newLogConstructor returns loggers with the keys that controller-runtime gives to a controller for NotificationOutboxes.
-func newLogConstructor(base logr.Logger) func(*reconcile.Request) logr.Logger {
-	const kind = v1alpha1.KindNotificationOutbox
-	log := base.WithValues("controller", "dispatcher", "controllerGroup", v1alpha1.GroupName, "controllerKind", kind)
-	return func(req *reconcile.Request) logr.Logger {
-		if req == nil {
-			return log
-		}
-		return log.WithValues(kind, klog.KRef(req.Namespace, req.Name), "namespace", req.Namespace, "name", req.Name)
-	}
-}
 
 // observeLease records a Lease, and its holder if the Lease is new. A renewal triggers no reconcile: an outbox that
 // waits for the claim has a timer. One that waits in a group leaves it and needs that timer instead.

@@ -50,23 +50,9 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, ele
 	if err := fields.IndexField(ctx, &v1alpha1.WorkItem{}, indexIncidentUID, incidentUIDs); err != nil {
 		return fmt.Errorf("indexing WorkItems by incident: %w", err)
 	}
-	stagger := &kube.Stagger{PerSecond: idlePerSecond}
 	controller := ctrl.NewControllerManagedBy(mgr).
 		Named("workitem").
-		// The next watch enqueues the items that these predicates skip.
-		For(&v1alpha1.WorkItem{}, builder.WithPredicates(kube.SkipInitialList, predicate.ResourceVersionChangedPredicate{})).
-		Watches(&v1alpha1.WorkItem{}, handler.Funcs{
-			CreateFunc: func(ctx context.Context, e event.CreateEvent, q requestQueue) {
-				if item, ok := e.Object.(*v1alpha1.WorkItem); ok && e.IsInInitialList {
-					r.enqueueAtStartup(ctx, q, item, stagger)
-				}
-			},
-			UpdateFunc: func(ctx context.Context, e event.UpdateEvent, q requestQueue) {
-				r.auditRecreation(ctx, e, q)
-				enqueueUnchanged(e, q)
-			},
-			DeleteFunc: r.auditDeletion,
-		}).
+		Watches(&v1alpha1.WorkItem{}, r.newItemHandler()).
 		// Reporting a notification's result is less urgent than reconciling a due item.
 		Watches(&v1alpha1.NotificationOutbox{}, kube.WithLowestPriority(handler.EnqueueRequestsFromMapFunc(r.mapOutboxToItems)),
 			builder.WithPredicates(kube.SkipInitialList, outboxPhaseChanged)).
@@ -75,7 +61,8 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, ele
 			builder.WithPredicates(kube.SkipInitialList, providerAvailabilityChanged)).
 		WatchesRawSource(r.providers.WatchNamespaceLabels(newItemList, indexProviderName)).
 		WatchesRawSource(source.Func(r.reports.setQueue)).
-		WithOptions(kube.ControllerOptions(workers))
+		WithOptions(kube.ControllerOptions(workers)).
+		WithLogConstructor(kube.NewLogConstructor(mgr.GetLogger(), "workitem", v1alpha1.KindWorkItem))
 	if election == nil {
 		return controller.Complete(r)
 	}

@@ -16,8 +16,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 )
 
-// SkipInitialList drops the events of the initial list. It suits the watch of a related kind: a controller reconciles all its
-// own objects after every cache has synced, so looking up those that each related object affects would only delay it.
+// SkipInitialList is a predicate for the watch of a related kind. At startup, a controller reconciles all its own objects
+// after every cache has synced, so looking up those that each related object affects would only delay it.
 var SkipInitialList = predicate.Funcs{CreateFunc: func(e event.CreateEvent) bool { return !e.IsInInitialList }}
 
 // MapByIndex maps an object to the objects in its namespace that are indexed under its name. newList returns an empty list

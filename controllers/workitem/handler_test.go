@@ -73,7 +73,7 @@ func TestOnlyIdleItemsWaitAtStartup(t *testing.T) {
 		} {
 			r.enqueueAtStartup(t.Context(), queue, item, stagger)
 		}
-		queue.Add(ctrl.Request{NamespacedName: client.ObjectKey{Name: "new"}})
+		r.newItemHandler().Create(t.Context(), event.CreateEvent{Object: newReconciledItem("new", time.Hour)}, queue)
 
 		want := []string{"new 0s", "before-quiet 0s", "due 0s", "due-soon 0s", "unsent 0s", "edited 0s", "idle-1 6s", "idle-2 7s"}
 		var got []string
@@ -97,8 +97,9 @@ func TestRelistDelaysTheReconcileOfAnUnchangedItemButNotItsTimer(t *testing.T) {
 		dueSoon := newReconciledItem("due-soon", time.Second)
 		queue.AddAfter(ctrl.Request{NamespacedName: client.ObjectKeyFromObject(dueSoon)}, time.Second)
 
-		enqueueUnchanged(event.UpdateEvent{ObjectOld: idle, ObjectNew: idle}, queue)
-		enqueueUnchanged(event.UpdateEvent{ObjectOld: dueSoon, ObjectNew: dueSoon}, queue)
+		h := new(Reconciler).newItemHandler()
+		h.Update(t.Context(), event.UpdateEvent{ObjectOld: idle, ObjectNew: idle}, queue)
+		h.Update(t.Context(), event.UpdateEvent{ObjectOld: dueSoon, ObjectNew: dueSoon}, queue)
 
 		first, _ := queue.Get()
 		if waited := time.Since(start); first.Name != dueSoon.Name || waited != time.Second {

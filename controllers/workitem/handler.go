@@ -27,6 +27,36 @@ const idlePerSecond = 1000
 
 type requestQueue = workqueue.TypedRateLimitingInterface[ctrl.Request]
 
+// newItemHandler returns the handler of all item events. Two handlers could not divide them: each has its own initial list, so
+// an item that is created during the start can be new to one and listed for the other.
+func (r *Reconciler) newItemHandler() handler.EventHandler {
+	immediate := &handler.EnqueueRequestForObject{}
+	stagger := &kube.Stagger{PerSecond: idlePerSecond}
+	return handler.Funcs{
+		CreateFunc: func(ctx context.Context, e event.CreateEvent, q requestQueue) {
+			if item, ok := e.Object.(*v1alpha1.WorkItem); ok && e.IsInInitialList {
+				r.enqueueAtStartup(ctx, q, item, stagger)
+				return
+			}
+			immediate.Create(ctx, e, q)
+		},
+		UpdateFunc: func(ctx context.Context, e event.UpdateEvent, q requestQueue) {
+			if e.ObjectNew.GetResourceVersion() == e.ObjectOld.GetResourceVersion() {
+				// This is a resync or a relist. The item still has its timer, so this reconcile is only a precaution. It waits
+				// for 1 to 10 minutes, so that it does not slow down the relist of the outboxes.
+				kube.EnqueueAfter(q, e.ObjectNew, wait.Jitter(time.Minute, 9))
+				return
+			}
+			immediate.Update(ctx, e, q)
+			r.auditRecreation(ctx, e, q)
+		},
+		DeleteFunc: func(ctx context.Context, e event.DeleteEvent, q requestQueue) {
+			immediate.Delete(ctx, e, q)
+			r.auditDeletion(ctx, e, q)
+		},
+	}
+}
+
 // enqueueAll enqueues every cached item as at startup, when this replica has become the leader.
 func (r *Reconciler) enqueueAll(ctx context.Context, q requestQueue) {
 	items, err := kube.ListItems(ctx, r.client)
@@ -86,12 +116,4 @@ func isIdle(item *v1alpha1.WorkItem, decision *lifecycle.Decision) bool {
 	// The previous process may have ended before it created the outbox of a pending notification.
 	isPending := func(in v1alpha1.Intent) bool { return intent.IsPending(in.Phase) }
 	return !slices.ContainsFunc(item.Status.Notifications, isPending)
-}
-
-// enqueueUnchanged enqueues an item that a relist or a resync has found unchanged, at a random time in 1 to 10 minutes. The
-// item still has its timer, so this reconcile is only a precaution, which must not slow down the relist of the outboxes.
-func enqueueUnchanged(e event.UpdateEvent, q requestQueue) {
-	if e.ObjectNew.GetResourceVersion() == e.ObjectOld.GetResourceVersion() {
-		kube.EnqueueAfter(q, e.ObjectNew, wait.Jitter(time.Minute, 9))
-	}
 }

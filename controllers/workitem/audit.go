@@ -7,9 +7,7 @@ import (
 	"context"
 	"io"
 
-	"k8s.io/client-go/util/workqueue"
 	"k8s.io/klog/v2"
-	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/event"
 	logf "sigs.k8s.io/controller-runtime/pkg/log"
@@ -34,8 +32,8 @@ func (p *reconciliation) auditStatus(ctx context.Context, next *v1alpha1.WorkIte
 }
 
 // auditDeletion runs in every replica, so that a change of leader loses no line.
-func (r *Reconciler) auditDeletion(ctx context.Context, e event.DeleteEvent, _ workqueue.TypedRateLimitingInterface[ctrl.Request]) {
-	item, ok := e.Object.(*v1alpha1.WorkItem)
+func (r *Reconciler) auditDeletion(ctx context.Context, deleted client.Object) {
+	item, ok := deleted.(*v1alpha1.WorkItem)
 	if !ok || r.audit == nil {
 		return
 	}
@@ -44,9 +42,9 @@ func (r *Reconciler) auditDeletion(ctx context.Context, e event.DeleteEvent, _ w
 }
 
 // auditRecreation handles an item that was deleted and created again between two lists, which a cache reports as an update.
-func (r *Reconciler) auditRecreation(ctx context.Context, e event.UpdateEvent, q workqueue.TypedRateLimitingInterface[ctrl.Request]) {
+func (r *Reconciler) auditRecreation(ctx context.Context, e event.UpdateEvent) {
 	if e.ObjectOld.GetUID() != e.ObjectNew.GetUID() {
-		r.auditDeletion(ctx, event.DeleteEvent{Object: e.ObjectOld}, q)
+		r.auditDeletion(ctx, e.ObjectOld)
 	}
 }
 

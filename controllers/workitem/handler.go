@@ -48,11 +48,11 @@ func (r *Reconciler) newItemHandler() handler.EventHandler {
 				return
 			}
 			immediate.Update(ctx, e, q)
-			r.auditRecreation(ctx, e, q)
+			r.auditRecreation(ctx, e)
 		},
 		DeleteFunc: func(ctx context.Context, e event.DeleteEvent, q requestQueue) {
 			immediate.Delete(ctx, e, q)
-			r.auditDeletion(ctx, e, q)
+			r.auditDeletion(ctx, e.Object)
 		},
 	}
 }

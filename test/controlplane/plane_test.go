@@ -64,7 +64,7 @@ func TestLineTailKeepsTheLastLines(t *testing.T) {
 
 func TestPlaneServesUsersAndKeepsItsData(t *testing.T) {
 	if os.Getenv(AssetsVariable) == "" {
-		t.Skip(AssetsVariable + " is not set; make test sets it")
+		t.Skip(AssetsVariable + " is not set; make test-deployment sets it")
 	}
 	opts := Options{DataDir: t.TempDir(), Logf: t.Logf}
 	plane := startPlane(t, opts)
@@ -120,7 +120,7 @@ exec %q "$@"
 func TestPlaneStartsAlthoughItsPortWasTaken(t *testing.T) {
 	assets, dir := os.Getenv(AssetsVariable), t.TempDir()
 	if assets == "" {
-		t.Skip(AssetsVariable + " is not set; make test sets it")
+		t.Skip(AssetsVariable + " is not set; make test-deployment sets it")
 	}
 	other := httptest.NewServer(http.NotFoundHandler())
 	defer other.Close()

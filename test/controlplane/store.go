@@ -91,6 +91,12 @@ func (s store) findOrInstall(ctx context.Context) (string, error) {
 	if err := removeStaging(s.dir); err != nil {
 		return "", err
 	}
+	return s.install(ctx)
+}
+
+// install tries the sources in order. Their errors matter to the user only if all of them fail.
+func (s store) install(ctx context.Context) (string, error) {
+	var failures []error
 	for _, from := range s.sources {
 		s.logf("Installing Kubernetes %s from %s.", from.kubernetes, from.name)
 		err := from.install(ctx, from.kubernetes, s.sourceDir(from))
@@ -100,8 +106,9 @@ func (s store) findOrInstall(ctx context.Context) (string, error) {
 		if ctx.Err() != nil {
 			return "", context.Cause(ctx)
 		}
-		s.logf("Cannot install from %s: %v", from.name, err)
+		s.logf("Kubernetes %s is not available from %s.", from.kubernetes, from.name)
+		failures = append(failures, fmt.Errorf("installing from %s: %w", from.name, err))
 	}
-	return "", errors.New("no control plane could be installed: select another version with " + VersionVariable +
-		", or set " + AssetsVariable + " to a directory with etcd, kube-apiserver and kubectl")
+	return "", fmt.Errorf("no control plane could be installed: select another version with %s, "+
+		"or set %s to a directory with etcd, kube-apiserver and kubectl\n%w", VersionVariable, AssetsVariable, errors.Join(failures...))
 }

@@ -6,6 +6,7 @@ package controlplane
 import (
 	"context"
 	"errors"
+	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
@@ -20,6 +21,8 @@ const (
 	fromBuild
 )
 
+var errNoNetwork = errors.New("dial tcp: no such host")
+
 // newFakeStore returns the default store with installers that record their calls. Only the working ones succeed.
 func newFakeStore(t *testing.T, working ...int) (s store, tried *[]int) {
 	t.Helper()
@@ -32,7 +35,7 @@ func newFakeStore(t *testing.T, working ...int) (s store, tried *[]int) {
 		s.sources[i].install = func(_ context.Context, _, dir string) error {
 			*tried = append(*tried, i)
 			if !slices.Contains(working, i) {
-				return errors.New("unavailable")
+				return errNoNetwork
 			}
 			writeFakeBinaries(t, dir, binaries[:]...)
 			return nil
@@ -67,6 +70,25 @@ func TestAssetsLookupOrder(t *testing.T) {
 				t.Errorf("tried the sources %v, want the first %d", *tried, tc.wantTried)
 			}
 		})
+	}
+}
+
+func TestWorkingFallbackPrintsNoError(t *testing.T) {
+	s, _ := newFakeStore(t, fromConda)
+	var output strings.Builder
+	s.logf = func(format string, args ...any) { fmt.Fprintf(&output, format+"\n", args...) }
+	if _, err := s.findOrInstall(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	if strings.Contains(output.String(), errNoNetwork.Error()) {
+		t.Errorf("want no network error in the output:\n%s", &output)
+	}
+}
+
+func TestFailedInstallationReportsItsCauses(t *testing.T) {
+	s, _ := newFakeStore(t)
+	if _, err := s.findOrInstall(t.Context()); !errors.Is(err, errNoNetwork) {
+		t.Errorf("got %v, want it to include %q", err, errNoNetwork)
 	}
 }
 

@@ -89,6 +89,10 @@ func (s *environment) runSamples(ctx context.Context, raced channel) error {
 	}
 	calls, effects, _ := countMessages(all)
 	items++ // The item of the race is in another namespace.
+	if calls == effects+1 {
+		s.out.printLine("\nThere is one more call than effects because of the lost response in step 2. The operator repeated\n" +
+			"that request with the same idempotency key, and the receiver discarded the duplicate.")
+	}
 	// Scripts parse this line, so its format must not change.
 	s.out.printLine("\ndemo: %d items, %d calls, %d effects, %d repeated on the second pass", items, calls, effects, repeated)
 	if repeated != 0 {

@@ -9,7 +9,6 @@
 // replace does not occur exactly once, the tree does not compile, or the tests fail without the mutation, time out, do
 // not exist or panic. Survivors and errors make the command fail.
 //
-// The copies are in a temporary directory. The checkout is read once, at the start, and never modified. Mutations that
-// need no API server run in parallel. The others run sequentially, because a busy machine could fail a test for a
-// reason other than the mutation.
+// The copies are in a temporary directory. The checkout is read once, at the start, and never modified. A build overlay
+// could not replace the copies, because one mutation changes a CRD and others run make demo.
 package main

@@ -71,43 +71,31 @@ func (r *runner) logf(format string, args ...any) {
 // runAll tests the mutations and returns their results in order. It first runs their tests on the unmodified tree, and
 // returns an error without testing any mutation if those fail or are missing.
 func (r *runner) runAll(ctx context.Context, list []mutation) ([]result, error) {
-	results := make([]result, len(list))
-	var quick, slow []int
 	byPackage := map[string][]mutation{}
-	for i, m := range list {
+	for _, m := range list {
 		byPackage[m.Package] = append(byPackage[m.Package], m)
-		if m.isIntegration() {
-			slow = append(slow, i)
-		} else {
-			quick = append(quick, i)
-		}
 	}
 	for pkg, group := range byPackage {
 		if err := r.runBaseline(ctx, pkg, group); err != nil {
 			return nil, fmt.Errorf("%s: %w", pkg, err)
 		}
 	}
-	run := func(i int) {
-		results[i] = r.run(ctx, list[i])
-		r.logProgress(results[i])
-	}
+	results := make([]result, len(list))
 	work := make(chan int)
 	var workers sync.WaitGroup
 	for range runtime.NumCPU() {
 		workers.Go(func() {
 			for i := range work {
-				run(i)
+				results[i] = r.run(ctx, list[i])
+				r.logProgress(results[i])
 			}
 		})
 	}
-	for _, i := range quick {
+	for i := range list {
 		work <- i
 	}
 	close(work)
 	workers.Wait()
-	for _, i := range slow {
-		run(i)
-	}
 	return results, ctx.Err()
 }
 

@@ -61,17 +61,18 @@ func (t *trial) run(ctx context.Context) (v outcomeKind, failedTests []string, o
 	return v, failedTests, tail(run.output, 40), err
 }
 
-// build compiles every production package and the test binary. A mutation that does not compile proves nothing.
+// build compiles what the named tests run. A mutation that does not compile proves nothing.
 func (t *trial) build(ctx context.Context) error {
 	if err := os.MkdirAll(t.temp(), 0o755); err != nil {
 		return fmt.Errorf("creating a directory for temporary files: %w", err)
 	}
+	builds := [][]string{{"test", "-c", "-vet=off", "-ldflags=-s", "-o", t.binary(), t.Package}}
+	if t.isIntegration() {
+		// A test that builds the manager would report a compile error as its own failure. This compiles without linking.
+		builds = append(builds, []string{"list", "-export", "./cmd/manager"})
+	}
 	building := command{dir: t.tree, env: t.env, timeout: buildTimeout}
-	for _, args := range [][]string{
-		// This compiles like go build, and does not link the programs.
-		{"list", "-export", "./api/...", "./cmd/...", "./controllers/...", "./internal/..."},
-		{"test", "-c", "-vet=off", "-ldflags=-s", "-o", t.binary(), t.Package},
-	} {
+	for _, args := range builds {
 		_, stderr, code, err := building.run(ctx, "go", args...)
 		if err != nil {
 			return err

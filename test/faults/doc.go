@@ -17,6 +17,8 @@
 // I1 to I15 are checked against the object history and the recorded calls, and the fault must explain every call that
 // the baseline run does not make.
 //
+// With -reduced, every fault still hits every point, but only the calls to the provider run in all dialects.
+//
 // PagerDuty, Slack, Microsoft Teams and email have their own scenarios. Where recipients may get duplicates, the outbox
 // must record an attempt for each one. Three more follow a PagerDuty incident through the end of an acknowledgement, the
 // deletion of its item, and a restore.

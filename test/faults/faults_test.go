@@ -62,9 +62,13 @@ func TestFaults(t *testing.T) {
 				return
 			}
 			total.points(sc, s.known[sc.name])
-			for _, point := range s.known[sc.name] {
-				for _, fault := range sc.faultsAt(point) {
-					for _, dialect := range sc.supportedDialects() {
+			for i, point := range s.known[sc.name] {
+				for j, fault := range sc.faultsAt(point) {
+					selected := sc.supportedDialects()
+					if *reduced {
+						selected = reduceDialects(selected, point, i+j)
+					}
+					for _, dialect := range selected {
 						name := fmt.Sprintf("%s/%s/%s", point, fault, dialect)
 						if !isSampled(sc.name + "/" + name) {
 							continue
@@ -78,6 +82,15 @@ func TestFaults(t *testing.T) {
 			}
 		})
 	}
+}
+
+// reduceDialects keeps all dialects at a call to the receiver, which is where they differ. At an API request they take
+// turns.
+func reduceDialects(all []deliverytest.Dialect, point string, turn int) []deliverytest.Dialect {
+	if strings.HasPrefix(point, "call.") {
+		return all
+	}
+	return []deliverytest.Dialect{all[turn%len(all)]}
 }
 
 // parseSample parses -sample and returns a function that reports whether a world is in the sample.

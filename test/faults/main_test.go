@@ -14,8 +14,9 @@ import (
 )
 
 var (
-	record = flag.Bool("record", false, "write the points of the baseline runs to testdata/points.txt")
-	sample = flag.String("sample", "1/1", "run only one shard of the worlds: n/m is shard n of m")
+	record  = flag.Bool("record", false, "write the points of the baseline runs to testdata/points.txt")
+	sample  = flag.String("sample", "1/1", "run only one shard of the worlds: n/m is shard n of m")
+	reduced = flag.Bool("reduced", false, "inject each fault at an API request in only one idempotency dialect")
 )
 
 const (

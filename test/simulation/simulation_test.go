@@ -5,8 +5,12 @@ package simulation
 
 import (
 	"flag"
+	"fmt"
 	"go/build"
+	"math/rand/v2"
+	"os"
 	"runtime/debug"
+	"slices"
 	"strings"
 	"testing"
 
@@ -23,13 +27,35 @@ const sampleSize = 200
 var (
 	firstSeed = flag.Uint64("seed", 1, "the seed of the first sequence")
 	sequences = flag.Uint64("sequences", sampleSize, "the number of sequences, which have consecutive seeds")
+	newSeeds  = flag.Bool("new-seeds", false, "start at a random seed, and add the seeds that have found a fault")
 )
+
+// regressionSeeds have found a fault. A change to the generators gives them other sequences, so each fault also needs a
+// test of its own.
+var regressionSeeds = []uint64{32, 114, 371, 529, 3768, 5330, 8913}
 
 func TestMain(m *testing.M) {
 	logf.SetLogger(logr.Discard())
 	klog.SetLogger(logr.Discard())
 	debug.SetGCPercent(800) // The heap is tiny, so the default spends much of the time collecting it.
+	flag.Parse()
+	if *newSeeds {
+		*firstSeed = uint64(rand.Uint32())
+		fmt.Fprintf(os.Stderr, "To repeat these sequences: make test-simulation PROOF_FLAGS='-seed %d -sequences %d'\n", *firstSeed, *sequences)
+	}
 	m.Run()
+}
+
+// selectSeeds returns count consecutive seeds, after the regression seeds if -new-seeds is set.
+func selectSeeds(count uint64) []uint64 {
+	var seeds []uint64
+	if *newSeeds {
+		seeds = slices.Clone(regressionSeeds)
+	}
+	for i := range count {
+		seeds = append(seeds, *firstSeed+i)
+	}
+	return seeds
 }
 
 // shortPerLong is the number of short sequences for each long one.
@@ -53,7 +79,8 @@ func search[S any](t *testing.T, count uint64, checks []oracle.Check, generate f
 	t.Helper()
 	exercised := map[oracle.Check]int{}
 	failures := map[string][]uint64{}
-	for seed := *firstSeed; seed < *firstSeed+count; seed++ {
+	selected := selectSeeds(count)
+	for _, seed := range selected {
 		plan := generate(seed)
 		r := run(seed, plan)
 		for check, n := range r.Exercised {
@@ -70,7 +97,7 @@ func search[S any](t *testing.T, count uint64, checks []oracle.Check, generate f
 		}
 	}
 	for failure, seeds := range failures {
-		t.Errorf("%d of %d sequences fail, starting with the seeds %v: %s", len(seeds), count, seeds[:min(len(seeds), 10)], failure)
+		t.Errorf("%d of %d sequences fail, starting with the seeds %v: %s", len(seeds), len(selected), seeds[:min(len(seeds), 10)], failure)
 	}
 	for _, check := range checks {
 		t.Logf("%8d  %s", exercised[check], check)
@@ -89,10 +116,10 @@ func TestSeedReproducesItsRun(t *testing.T) {
 			t.Fatalf("Seed %d gave two different runs:\n%s\n%s", seed, first, second)
 		}
 	}
-	for seed := *firstSeed; seed <= *firstSeed+*sequences/20; seed++ {
+	for _, seed := range selectSeeds(1 + *sequences/20) {
 		compare(seed, func() result { return runPlan(t, generatePlan(seed)) })
 	}
-	for seed := *firstSeed; seed <= *firstSeed+*sequences/200; seed++ {
+	for _, seed := range selectSeeds(1 + *sequences/200) {
 		compare(seed, func() result { return runLongPlan(t, generateLongItem(seed), generateLongPlan(seed)) })
 	}
 }

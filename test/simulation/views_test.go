@@ -139,7 +139,7 @@ func sampleStates(t *testing.T, plan []step, isSeen map[string]bool) (out []stat
 func TestViewsAgreeWithTheDispatcher(t *testing.T) {
 	t.Parallel()
 	isSeen, compared := map[string]bool{}, map[outbox.Cause]int{}
-	for seed := *firstSeed; seed <= *firstSeed+*sequences/10; seed++ {
+	for _, seed := range selectSeeds(1 + *sequences/10) {
 		for _, s := range sampleStates(t, generatePlan(seed), isSeen) {
 			if s.isSettled {
 				for _, u := range s.listUnfinished() {

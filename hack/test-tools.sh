@@ -17,21 +17,27 @@ has_axe() { node -e 'require.resolve("axe-core")' 2>/dev/null; }
 has_node_modules() { has_express && has_oidc_provider && has_axe; }
 
 if [[ ${1:-} != install ]]; then
-  has_chromium || echo 'Skipped the browser tests: chromium is missing. Run make test-tools.'
-  has_openssl || echo 'Skipped the TLS Secret test: openssl is missing. Run make test-tools.'
-  has_alertmanager || echo 'Skipped the Alertmanager test: prometheus-alertmanager is missing. Run make test-tools.'
-  has_flask || echo 'Skipped the Python receiver test: Flask is missing. Run make test-tools.'
-  has_express || echo 'Skipped the Node.js receiver test: Express is missing. Run make test-tools.'
-  has_oidc_provider || echo 'Skipped the single sign-on test: oidc-provider is missing. Run make test-tools.'
-  has_axe || echo 'Skipped the accessibility tests: axe-core is missing. Run make test-tools.'
-  [[ -x bin/mailpit ]] || echo 'Skipped the Mailpit test: bin/mailpit is missing. Run make test-tools.'
-  [[ -x bin/helm ]] || echo 'Skipped the tests that move objects to Helm: bin/helm is missing. Run make test-tools.'
-  command -v jq >/dev/null || echo 'Skipped the tests that transfer field ownership: jq is missing. Run make test-tools.'
-  for server in gitea ntfy; do
-    [[ -x bin/$server ]] || echo "Skipped the tests with $server: bin/$server is missing. Run make test-tools."
+  missing=()
+  has_chromium || missing+=(chromium)
+  has_openssl || missing+=(openssl)
+  has_alertmanager || missing+=(alertmanager)
+  has_flask || missing+=(flask)
+  has_express || missing+=(express)
+  has_oidc_provider || missing+=(oidc-provider)
+  has_axe || missing+=(axe-core)
+  command -v jq >/dev/null || missing+=(jq)
+  for tool in mailpit helm gitea ntfy; do
+    [[ -x bin/$tool ]] || missing+=("$tool")
   done
-  [[ $(git rev-parse --is-shallow-repository 2>/dev/null) == false ]] ||
-    echo 'Skipped the tests that build an earlier commit: the git history is incomplete. Run git fetch --unshallow.'
+  needs=''
+  if ((${#missing[@]} > 0)); then
+    printf -v tools '%s, ' "${missing[@]}"
+    needs="${tools%, } (run make test-tools)"
+  fi
+  if [[ $(git rev-parse --is-shallow-repository 2>/dev/null) != false ]]; then
+    needs+="${needs:+ or }the Git history (use a full clone)"
+  fi
+  [[ -z $needs ]] || echo "Skipped any tests that need $needs."
   exit
 fi
 
@@ -71,3 +77,6 @@ has_node_modules ||
 if [[ -n $(type -P micromamba mamba conda) ]]; then
   make --no-print-directory --silent bin/gitea bin/ntfy
 fi
+
+# Go would reuse the results of runs that skipped a test for lack of these tools.
+go clean -testcache

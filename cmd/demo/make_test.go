@@ -74,6 +74,7 @@ func runMake(t *testing.T, stubs map[string]string, args ...string) (string, err
 	}
 	cmd := exec.CommandContext(t.Context(), "make", append([]string{"--no-print-directory", "-C", root}, args...)...)
 	cmd.Env = append(os.Environ(), "MAKEFLAGS=", "KIND_CLUSTER_NAME=", "PATH="+bin+string(os.PathListSeparator)+os.Getenv("PATH"))
+	cmd.Env = append(cmd.Env, "XDG_CACHE_HOME="+t.TempDir()) // Cached tools would be copied into the checkout.
 	output, err := cmd.CombinedOutput()
 	return string(output), err
 }

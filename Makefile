@@ -12,6 +12,11 @@ CRD_REF_DOCS := go tool -modfile=$(TOOLS)/crd-ref-docs/go.mod crd-ref-docs
 KUBECTL ?= kubectl
 CHART := dist/chart
 
+# Tests, tools and earlier releases are built as the image is, so that each dependency is compiled once for all of them
+# and for every checkout. With cgo, a program that imports Kustomize would also need the slower external linker.
+export CGO_ENABLED := 0
+export GOFLAGS := $(filter-out -trimpath,$(shell go env GOFLAGS 2>/dev/null)) -trimpath
+
 # The linter's file name includes a checksum of its inputs, so it is rebuilt only when they change.
 LINT_SOURCES := $(addprefix $(TOOLS)/golangci-lint/,go.mod go.sum main.go plainheader.go)
 LINT_ID = $(shell { cat $(LINT_SOURCES); go env GOVERSION; } | cksum | cut -d' ' -f1)
@@ -25,20 +30,30 @@ ASSETS = $$(go run ./cmd/devplane assets)
 # RACE=1 turns on the race detector, which needs a C compiler.
 RACE ?=
 RACE_FLAG = $(if $(filter-out 0 false,$(RACE)),-race)
-# The number of packages to test in parallel. With more on 2 busy cores, API requests outlast the tests' 5 s Leases.
+# The number of packages to test in parallel.
 TEST_JOBS ?= $(if $(RACE_FLAG),2,3)
+# The race detector needs cgo, whichever variable turns it on.
+RACE_ENV = $(if $(filter -race,$(RACE_FLAG) $(TEST_FLAGS) $(PROOF_FLAGS) $(GOFLAGS)),CGO_ENABLED=1)
 # GOGC trades memory for CPU in the compiler, the API servers and the tests. make lint runs vet, which would otherwise
 # analyze every dependency here.
-GO_TEST = $(RECEIVER_ENV) GOGC=400 go test $(RACE_FLAG) -vet=off -shuffle=on -p $(TEST_JOBS) -timeout $(TEST_TIMEOUT)
-# envtest runs go test with the control plane binaries.
-envtest = assets=$(ASSETS); KUBEBUILDER_ASSETS="$$assets" $(GO_TEST) $(TEST_FLAGS)
+GO_TEST = $(RECEIVER_ENV) $(RACE_ENV) GOGC=400 go test $(RACE_FLAG) -vet=off -p $(TEST_JOBS) -timeout $(TEST_TIMEOUT)
+# unittest runs go test without the control plane binaries. Go reuses the result of a package that has not changed.
+unittest = env -u KUBEBUILDER_ASSETS $(GO_TEST)
+# envtest runs go test with them. It reuses no result, because Go does not see a change to the CRDs that a suite
+# installs, or to a program that it builds.
+envtest = assets=$(ASSETS); KUBEBUILDER_ASSETS="$$assets" $(GO_TEST) -count=1
 # go test starts packages in argument order. Each list has the slowest first, so that the others run alongside them.
-CORE_SUITES := $(addprefix test/integration/,delivery dates api cli)
+CORE_SUITES := $(addprefix test/integration/,delivery api)
+FEATURE_SUITES := $(addprefix test/integration/,dates cli)
 DEPLOYMENT_SUITES := $(addprefix test/integration/,install receivers board permissions answers story trigger health) test/upgrade test/controlplane
+ENVTEST_SUITES := $(CORE_SUITES) $(FEATURE_SUITES) $(DEPLOYMENT_SUITES)
 SUITES_WITH_A_TARGET := $(addprefix test/,chaos chart compatibility failuremap faults model observability restore)
+# with_tests lists the matching packages that have tests.
+with_tests = go list -e -f '{{if or .TestGoFiles .XTestGoFiles .Error}}{{.ImportPath}}{{end}}' $(1)
+UNIT_PACKAGES = $$($(call with_tests,./api/... ./internal/... ./controllers/...))
 # Every package that no list names, so that make test runs a new package by default.
-OTHER_PACKAGES = $$(go list -e -f '{{if or .TestGoFiles .XTestGoFiles .Error}}{{.ImportPath}}{{end}}' ./... \
-  | grep -vxF $(addprefix -e $(MODULE)/,$(CORE_SUITES) $(DEPLOYMENT_SUITES) $(SUITES_WITH_A_TARGET)))
+OTHER_PACKAGES = $$($(call with_tests,./cmd/... ./hack/... ./test/...) \
+  | grep -vxF $(addprefix -e $(MODULE)/,$(ENVTEST_SUITES) $(SUITES_WITH_A_TARGET)))
 # The interpreter and libraries for the sample receivers. Debian installs Flask for the system's Python only.
 PYTHON ?= $(shell python3 -c 'import flask' 2>/dev/null && echo python3 || echo /usr/bin/python3)
 RECEIVER_ENV = PYTHON="$(PYTHON)" NODE_PATH="$(CURDIR)/bin/node_modules$(if $(NODE_PATH),:$(NODE_PATH))"
@@ -154,16 +169,25 @@ verify-compatibility: bin/apidiff ## Check for breaking changes to the Go API, C
 ##@ Tests
 
 .PHONY: test
-test: ## Run the unit tests and the envtest suites for the API, delivery, dates and the plugin. RACE=1 enables the race detector.
-	@echo "Running the tests. The slowest packages start first, so the first result takes a few minutes." >&2
+test: ## Run the unit tests and the envtest suites for the API and delivery. RACE=1 enables the race detector.
+	@echo "Step 1 of 2: the unit tests. The first run takes a few minutes; later runs test only what has changed." >&2
 	-@$(MAKE) --silent bin/mailpit
-	@$(envtest) $(addprefix ./,$(CORE_SUITES)) $(OTHER_PACKAGES)
+	@$(unittest) -short $(TEST_FLAGS) $(UNIT_PACKAGES) | hack/progress.sh 'running the unit tests'
+	@echo "Step 2 of 2: the envtest suites and the simulation. Their results follow together, in a few minutes." >&2
+	@$(envtest) -short $(TEST_FLAGS) $(addprefix ./,$(CORE_SUITES)) $(OTHER_PACKAGES) | hack/progress.sh 'running the suites'
 	@$(RECEIVER_ENV) hack/test-tools.sh
+
+.PHONY: test-rules
+test-rules: ## Test a change to the rules or the dispatcher: the reduced fault suite, all mutations and 2,500 new sequences.
+	@echo "Running the simulation, the faults and the mutations. This takes about 35 minutes on two cores." >&2
+	@$(MAKE) --no-print-directory test-simulation PROOF_FLAGS='-v=false -sequences 2500 -new-seeds' | hack/progress.sh simulating
+	@$(MAKE) --no-print-directory test-faults PROOF_FLAGS=-reduced | hack/progress.sh 'injecting faults'
+	@$(MAKE) --no-print-directory test-mutations PROOF_FLAGS=
 
 .PHONY: test-all
 test-all: ## Run .ci/run and then every complete suite. This takes hours, and needs root for the end-to-end tests.
-	@$(MAKE) --no-print-directory --keep-going --jobs=1 ci test-faults test-mutations test-model test-simulation test-chaos \
-	  test-integration-full test-observability verify-release test-e2e-full
+	@FULL_SUITES_FOLLOW=1 $(MAKE) --no-print-directory --keep-going --jobs=1 ci test-faults test-mutations test-model \
+	  test-simulation test-chaos test-integration-full test-observability verify-release test-e2e-full
 
 .PHONY: ci
 ci: ## Run .ci/run, which has every check that must pass before a merge.
@@ -172,20 +196,24 @@ ci: ## Run .ci/run, which has every check that must pass before a merge.
 .PHONY: test-unit
 test-unit: ## Run the unit tests, which need no API server.
 	-@$(MAKE) --silent bin/mailpit
-	@env -u KUBEBUILDER_ASSETS $(GO_TEST) $(TEST_FLAGS) ./api/... ./internal/... ./controllers/... ./test/controlplane
+	@$(unittest) -short $(TEST_FLAGS) $(UNIT_PACKAGES) ./test/controlplane | hack/progress.sh 'running the unit tests'
 	@$(RECEIVER_ENV) hack/test-tools.sh
 
 .PHONY: test-race
 test-race: ## Run the unit tests of the manager's concurrent code with the race detector.
-	@env -u KUBEBUILDER_ASSETS $(GO_TEST) -race $(TEST_FLAGS) ./controllers/... $(addprefix ./internal/,kube/... notify/... server/...)
+	@CGO_ENABLED=1 $(unittest) -race $(TEST_FLAGS) ./controllers/... $(addprefix ./internal/,kube/... notify/... server/...)
+
+.PHONY: test-features
+test-features: ## Run the envtest suites for schedules, sources and the plugin.
+	@$(envtest) $(TEST_FLAGS) $(addprefix ./,$(FEATURE_SUITES))
 
 .PHONY: test-deployment
 test-deployment: ## Run the envtest suites for installation, permissions, GitOps, diagnosis, receivers, the HTTP endpoints and upgrades.
-	@$(envtest) $(addprefix ./,$(DEPLOYMENT_SUITES))
+	@$(envtest) $(TEST_FLAGS) $(addprefix ./,$(DEPLOYMENT_SUITES))
 
 .PHONY: test-integration
 test-integration: ## Run all envtest suites. ENVTEST_K8S_VERSION=1.30 selects the API server version.
-	@$(envtest) $(addprefix ./,$(CORE_SUITES) $(DEPLOYMENT_SUITES))
+	@$(envtest) -shuffle=on $(TEST_FLAGS) $(addprefix ./,$(ENVTEST_SUITES))
 	@$(RECEIVER_ENV) hack/test-tools.sh
 
 .PHONY: test-tools
@@ -204,7 +232,7 @@ test-fuzz: ## Run each fuzz target for FUZZTIME.
 .PHONY: deflake
 deflake: ## Repeat the tests that match FOCUS in the packages PKG until one fails.
 	@assets=$(ASSETS); round=1; \
-	while KUBEBUILDER_ASSETS="$$assets" $(GO_TEST) -count=1 -run '$(FOCUS)' $(TEST_FLAGS) $(PKG); do \
+	while KUBEBUILDER_ASSETS="$$assets" $(GO_TEST) -count=1 -shuffle=on -run '$(FOCUS)' $(TEST_FLAGS) $(PKG); do \
 	  echo "round $$((round++)) passed"; \
 	done; \
 	echo "round $$round failed" >&2; exit 1
@@ -218,7 +246,7 @@ cli-docs: ## Update docs/reference/cli.md from the kubectl plugin's output.
 # proof runs all tests of a package in test/, including the slow ones, and prints their output.
 # PROOF_FLAGS passes additional flags, which each package documents.
 PROOF_FLAGS ?=
-proof = assets=$(ASSETS); KUBEBUILDER_ASSETS="$$assets" WORKITEM_TEST_FULL=1 \
+proof = assets=$(ASSETS); KUBEBUILDER_ASSETS="$$assets" WORKITEM_TEST_FULL=1 $(RACE_ENV) \
 	go -C test/$(1) test -vet=off -count=1 -timeout 60m $(PROOF_FLAGS)
 
 .PHONY: failure-map
@@ -260,16 +288,16 @@ test-e2e-full: ## Run the end-to-end tests with more load, long outages, an upgr
 
 .PHONY: test-model
 test-model: ## Check every reachable state of the delivery protocol model.
-	@go -C test/model test -count=1 -timeout 60m -full $(PROOF_FLAGS)
+	@$(RACE_ENV) go -C test/model test -vet=off -count=1 -timeout 60m -full $(PROOF_FLAGS)
 
 .PHONY: test-simulation
 test-simulation: ## Apply 10,000 random sequences of user actions and restarts, and check what the receivers got.
-	@go -C test/simulation test -count=1 -timeout 60m -v -sequences 10000 $(PROOF_FLAGS)
-	@go test -count=1 ./internal/rules/lifecycle -run 'TestYearMatchesReferenceModel|TestNoIncidentStaysOpen' -year.items 100 -year.seed 0
+	@$(RACE_ENV) go -C test/simulation test -vet=off -count=1 -timeout 60m -v -sequences 10000 $(PROOF_FLAGS)
+	@go test -vet=off -count=1 ./internal/rules/lifecycle -run 'TestYearMatchesReferenceModel|TestNoIncidentStaysOpen' -year.items 100 -year.seed 0
 
 .PHONY: test-mutations
 test-mutations: ## Disable each safety mechanism in turn and check that the expected test fails.
-	@go run ./test/mutations $(PROOF_FLAGS)
+	@GOGC=400 go run ./test/mutations $(PROOF_FLAGS)
 
 ##@ Benchmarks
 
@@ -295,22 +323,28 @@ soak: ## Run a soak test for DURATION while killing managers, and report resourc
 
 .PHONY: build
 build: ## Build the manager as bin/manager.
-	CGO_ENABLED=0 go build -trimpath -ldflags='-s -w' -o bin/manager ./cmd/manager
+	go build -ldflags='-s -w' -o bin/manager ./cmd/manager
 
 .PHONY: plugin
 plugin: ## Build the kubectl plugin as bin/kubectl-workitem, with its shell completion script.
-	CGO_ENABLED=0 go build -trimpath -ldflags='-s -w' -o bin/ ./cmd/kubectl-workitem
+	go build -ldflags='-s -w' -o bin/ ./cmd/kubectl-workitem
 	cp cmd/kubectl-workitem/kubectl_complete-workitem bin/
+
+define build_demo
+@echo "Building. The first build takes 2 to 7 minutes on two cores; later builds take seconds." >&2
+@GOGC=400 go build -ldflags=-w -o bin/demo ./cmd/demo | hack/progress.sh building
+endef
 
 .PHONY: run
 run: ## Run the manager and the board against a local control plane until interrupted.
-	@echo "Building. The first build takes about 2 minutes; later builds take seconds." >&2
-	@go build -ldflags=-w -o bin/demo ./cmd/demo && exec bin/demo run
+	$(build_demo)
+	@exec bin/demo run
 
 .PHONY: demo
 demo: ## Show two managers racing for one item, a lost response, and notifications to local receivers.
-	@echo "The demo takes about a minute. The first run takes about 2 more minutes to build." >&2
-	@go build -ldflags=-w -o bin/demo ./cmd/demo && exec bin/demo
+	$(build_demo)
+	@echo "The demo takes about a minute." >&2
+	@exec bin/demo
 
 .PHONY: pictures
 pictures: ## Render the answer page, email and chat images, using the last demo's messages. Requires Chromium.
@@ -394,5 +428,5 @@ bin/golangci-lint-560644259:
 bin/golangci-lint-%:
 	@echo "Building the linter as $@. This happens once per version and takes several minutes." >&2
 	@rm -f bin/golangci-lint bin/golangci-lint-*
-	CGO_ENABLED=0 go -C $(TOOLS)/golangci-lint build -trimpath -buildvcs=false -o $(CURDIR)/$@ .
+	go -C $(TOOLS)/golangci-lint build -buildvcs=false -ldflags='-s -w' -o $(CURDIR)/$@ .
 	@ln -s $(@F) bin/golangci-lint

@@ -19,7 +19,7 @@ fi
 KUBECONFIG=$(hack/cluster/cluster.sh kubeconfig)
 KUBECTL=$(go run ./cmd/devplane assets)/kubectl
 export KUBECONFIG KUBECTL HELM=$PWD/bin/helm PLUGIN=$PWD/bin/kubectl-workitem
-go build -o "$PLUGIN" ./cmd/kubectl-workitem
+go build -ldflags=-w -o "$PLUGIN" ./cmd/kubectl-workitem
 
 architecture=$("$KUBECTL" get nodes -o 'jsonpath={.items[0].status.nodeInfo.architecture}')
 # image DIRECTORY FLAGS... builds an image and loads it.

@@ -54,7 +54,12 @@ func (r receiver) start(t *testing.T) (url, tickets string) {
 		t.Fatal(err)
 	}
 	tickets = filepath.Join(t.TempDir(), "tickets")
-	cmd := exec.CommandContext(t.Context(), r.program, filepath.Join("../../../config/samples/receivers", r.file))
+	sample := filepath.Join("../../../config/samples/receivers", r.file)
+	// Go's test cache notices a changed file only if the test process itself has accessed it.
+	if _, err := os.Stat(sample); err != nil {
+		t.Fatal(err)
+	}
+	cmd := exec.CommandContext(t.Context(), r.program, sample)
 	cmd.Env = append(os.Environ(), "WHSEC="+sharedKey, "TICKETS="+tickets, "PORT="+port)
 	cmd.Stdout, cmd.Stderr = t.Output(), t.Output()
 	if err := cmd.Start(); err != nil {

@@ -120,7 +120,11 @@ func (s *sheet) isDone(row *sheetRow) bool {
 
 func TestImport_RandomEditsMoveSilenceAndRepeatNothing(t *testing.T) {
 	t.Parallel()
-	for seed := range uint64(40) {
+	sheets := uint64(40)
+	if testing.Short() {
+		sheets = 6 // One for each combination of the header and --cancel-missing.
+	}
+	for seed := range sheets {
 		s := &sheet{
 			t: t, shell: clitest.NewShell(t, interceptor.Funcs{}), random: rand.New(rand.NewPCG(seed, 1)),
 			rows:     []*sheetRow{{id: "0", title: "Task 0", due: time.Date(2027, 2, 10, 9, 0, 0, 0, time.UTC)}},

@@ -6,6 +6,7 @@ package signin
 import (
 	"fmt"
 	"strconv"
+	"strings"
 )
 
 const (
@@ -56,13 +57,17 @@ func (c claimSet) isWithheld(name string) bool {
 	return references[name] != nil
 }
 
-// addMissing copies the claims that c lacks from a UserInfo response. The two can have different addresses, so the
-// verification is copied only together with the address.
+// addMissing copies the claims that c lacks from a UserInfo response. The two can have different addresses, so a
+// verification counts only for the address beside it. An address is unverified if either of them reports that.
 func (c claimSet) addMissing(userInfo claimSet) {
 	hasOwnAddress := c.has(emailClaim)
 	if !hasOwnAddress {
 		// domainVerifiedClaim stays, because Entra ID sends it only in tokens.
 		delete(c, emailVerifiedClaim)
+	}
+	isSameAddress := hasOwnAddress && strings.EqualFold(c.readText(emailClaim), userInfo.readText(emailClaim))
+	if isSameAddress && userInfo.isEmailUnverified() {
+		c[emailVerifiedClaim] = false
 	}
 	for name, value := range userInfo {
 		isVerification := name == emailVerifiedClaim || name == domainVerifiedClaim

@@ -105,6 +105,32 @@ func TestUserIsReadFromTheClaims(t *testing.T) {
 			userInfo: claims{"email": "eve@example.com", "email_verified": true},
 			wantLog:  "not verified",
 		},
+		"only UserInfo reports the token's address as unverified": {
+			token:    claims{"email": address},
+			userInfo: claims{"email": address, "email_verified": false, "groups": finance},
+			wantLog:  "not verified",
+		},
+		"UserInfo contradicts the token, in another spelling": {
+			token:    claims{"email": address, "email_verified": true},
+			userInfo: claims{"email": "Ada@Example.com", "email_verified": "false"},
+			wantLog:  "not verified",
+		},
+		"only UserInfo reports an unverified domain": {
+			token:    claims{"email": address},
+			userInfo: claims{"email": address, "xms_edov": false},
+			wantLog:  "not verified",
+		},
+		"address that UserInfo reports as unverified is no alias": {
+			token:     claims{"preferred_username": "ada", "email": address},
+			userInfo:  claims{"email": address, "email_verified": false},
+			configure: byUsername,
+			want:      &signin.User{Name: "oidc:ada", Aliases: []string{"ada"}},
+		},
+		"UserInfo is not requested for the verification alone": {
+			token:    claims{"email": address, "groups": finance},
+			userInfo: claims{"email": address, "email_verified": false},
+			want:     inGroups("oidc:finance"),
+		},
 		"token does not verify the address in UserInfo": {
 			token:    claims{"email_verified": true},
 			userInfo: claims{"email": address, "email_verified": false},

@@ -6,7 +6,6 @@ package importer
 import (
 	"regexp"
 	"slices"
-	"strings"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -30,21 +29,40 @@ const (
 // expires 2027-03-01", the completion starts that period, and the deadline is still open.
 var expiryHeaderPattern = regexp.MustCompile(`expir|valid|notafter|renew|rotation|secretend|certificateend|^eol$|endoflife`)
 
+// classifyDoneCell returns the state of a row whose cell seems to mean done. field is FieldStatus or FieldCompletedAt.
+func (p *parser) classifyDoneCell(entry *Entry, field Field) v1alpha1.WorkItemState {
+	cell := p.columns.readCell(entry.cells, field)
+	if isPlaceholderDate(cell) {
+		p.markUncertain(entry, invalidCompletion)
+		return notFinished
+	}
+	classify := p.classifyCompletionDate
+	if field == FieldStatus {
+		classify = p.classifyDoneStatus
+	}
+	state := classify(entry)
+	if state == v1alpha1.StateCompleted && p.hasRemark(entry, field) {
+		p.warn(entry.Row, "counts as done, although text follows the date of completion, as in %s; remove the text to record the "+
+			"date, or clear the cell if the work is not done", spreadsheet.Quote(cell.Text))
+	}
+	return state
+}
+
 // classifyCompletionDate returns the state of a row that has a date of completion and no status. The date completes the row,
 // unless it may mean something else. In that case, the row stays unfinished and the user gets a warning.
 //
 // The date is compared with the due date and never with today, so that an unchanged row has the same state in every import.
 func (p *parser) classifyCompletionDate(entry *Entry) v1alpha1.WorkItemState {
 	if p.Mapping[FieldCompletedAt] != "" {
-		// With --column, the user has confirmed that the column ends the task. Even an invalid date then completes the row.
-		return v1alpha1.StateCompleted
+		return v1alpha1.StateCompleted // With --column, the user has confirmed that the column ends the task.
 	}
 	// In "Training, completed 2026-03-01, expires 2027-03-01", the expiry is still an open deadline.
 	if p.hasExpiryHeader() {
 		p.markUncertain(entry, startOfValidity)
 		return notFinished
 	}
-	// A cell without dates is either a mark such as "x", which completes the row, or an invalid date such as 0000-00-00.
+	// A cell without dates is either a mark such as "x", which completes the row, or a date that contradicts the column's
+	// order or time zone, and so cannot be compared with the due date.
 	dates := p.listDoneDates(entry, FieldCompletedAt)
 	if len(dates) == 0 && looksLikeDate(p.columns.readCell(entry.cells, FieldCompletedAt)) {
 		p.markUncertain(entry, invalidCompletion)
@@ -67,13 +85,9 @@ func (p *parser) classifyCompletionDate(entry *Entry) v1alpha1.WorkItemState {
 
 // classifyDoneStatus returns the state of a row whose status cell means done. For a word such as "done", the state is Completed.
 //
-// If the status column has a header such as "Completed", the cell can be a date instead. Two kinds of dates leave the row
-// unfinished: an invalid one, and one that seems to start a validity period, as in "completed 2026-03-01, expires 2027-03-01".
+// If the status column has a header such as "Completed", the cell can be a date instead. It leaves the row unfinished
+// if it seems to start a validity period, as in "completed 2026-03-01, expires 2027-03-01".
 func (p *parser) classifyDoneStatus(entry *Entry) v1alpha1.WorkItemState {
-	if startsWithInvalidDate(p.columns.readCell(entry.cells, FieldStatus)) {
-		p.markUncertain(entry, invalidCompletion)
-		return notFinished
-	}
 	if p.Mapping[FieldStatus] != "" {
 		return v1alpha1.StateCompleted // With --column, the user has confirmed that the column ends the task.
 	}
@@ -98,16 +112,6 @@ func (p *parser) classifyDoneStatus(entry *Entry) v1alpha1.WorkItemState {
 func (p *parser) markUncertain(entry *Entry, format string, examples ...any) {
 	entry.isCompletionUncertain = true
 	p.warn(entry.Row, format, examples...)
-}
-
-// startsWithInvalidDate reports whether a cell starts with a date that does not exist. Some exports write 0000-00-00 for "no date".
-// A valid date with a remark, as in "2026-11-19 by Ada", is not invalid.
-func startsWithInvalidDate(cell spreadsheet.Cell) bool {
-	if !dateLikePattern.MatchString(cell.Text) || isDate(cell) {
-		return false
-	}
-	firstWord, _, _ := strings.Cut(cell.Text, " ")
-	return !isDate(spreadsheet.Cell{Text: strings.TrimRight(firstWord, ",;:")})
 }
 
 // hasExpiryHeader reports whether the due column has a header such as "Expires" or "Valid until".
@@ -135,10 +139,26 @@ func (p *parser) findPlannedDates(entry *Entry) []string {
 }
 
 // listDoneDates returns the dates that a row's cell can mean. field is FieldStatus or FieldCompletedAt. The result is usually one
-// date. It has several if the order of day and month is unknown, and none if the cell is not a valid date.
+// date. It has several if the order of day and month is unknown, and none if the cell does not start with a valid date.
 func (p *parser) listDoneDates(entry *Entry, field Field) []parsedDate {
-	column := p.doneColumns[field]
-	cell := newDateCell(p.columns.readCell(entry.cells, field))
+	cell := p.columns.readCell(entry.cells, field)
+	if p.hasRemark(entry, field) {
+		cell = trimRemark(cell)
+	}
+	return p.parseDoneDates(entry, p.doneColumns[field], newDateCell(cell))
+}
+
+// hasRemark reports whether a row's cell is a date followed by other text.
+func (p *parser) hasRemark(entry *Entry, field Field) bool {
+	cell := p.columns.readCell(entry.cells, field)
+	if trimRemark(cell).Text == cell.Text {
+		return false
+	}
+	// The rest may be an abbreviation that only the import's time zone defines, as in "2026-11-19 14:00 IST".
+	return len(p.parseDoneDates(entry, p.doneColumns[field], newDateCell(cell))) == 0
+}
+
+func (p *parser) parseDoneDates(entry *Entry, column *dateColumn, cell dateCell) []parsedDate {
 	if cell.text == "" {
 		return nil
 	}

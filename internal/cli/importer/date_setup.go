@@ -60,7 +60,7 @@ func (p *parser) newDoneColumn(field Field, dueCells []dateCell) *dateColumn {
 	cells := slices.Clone(dueCells)
 	for i := range p.Entries {
 		cell := p.columns.readCell(p.Entries[i].cells, field)
-		cells = append(cells, newDateCell(cell))
+		cells = append(cells, newDateCell(cell), newDateCell(trimRemark(cell))) // listDoneDates can read either.
 	}
 	column, _ := p.newColumnWithHeader(p.columns.readHeader(field), cells)
 	column.chosen = cmp.Or(column.chosen, p.dueColumn.chosen)

@@ -39,11 +39,12 @@ func (p *parser) setStatus(entry *Entry) {
 }
 
 // setCompletion sets spec.completion for a row that is done. The time of completion comes from the completed-at column, or else
-// from a date in the status column. The time stays unset if neither cell has a valid, unambiguous date.
+// from a date in the status column. The time stays unset if neither cell has a valid, unambiguous date
+// without a remark. A remark can change the meaning, as in "2026-11-19 to 21".
 func (p *parser) setCompletion(entry *Entry) {
 	var at *metav1.Time
 	for _, field := range []Field{FieldCompletedAt, FieldStatus} {
-		if dates := p.listDoneDates(entry, field); len(dates) == 1 {
+		if dates := p.listDoneDates(entry, field); len(dates) == 1 && !p.hasRemark(entry, field) {
 			entry.localDone = dates[0].local
 			at = p.findCompletionTime(entry, dates[0])
 			break
@@ -58,7 +59,7 @@ func (p *parser) decideState(entry *Entry) v1alpha1.WorkItemState {
 	status := p.columns.readCell(entry.cells, FieldStatus)
 	state, isStatusKnown := parseStatus(status, p.columns.readHeader(FieldStatus))
 	if state == v1alpha1.StateCompleted {
-		return p.classifyDoneStatus(entry)
+		return p.classifyDoneCell(entry, FieldStatus)
 	}
 	if state == v1alpha1.StateCancelled {
 		return state
@@ -94,7 +95,7 @@ func (p *parser) decideState(entry *Entry) v1alpha1.WorkItemState {
 	if impliedState == v1alpha1.StateCancelled {
 		return impliedState // The cell has a word such as "cancelled" instead of a date.
 	}
-	return p.classifyCompletionDate(entry)
+	return p.classifyDoneCell(entry, FieldCompletedAt)
 }
 
 // findCompletionTime returns when the work was done. It returns nil if the date is in the future, or if it is before 1970, which

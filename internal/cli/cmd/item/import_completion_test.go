@@ -53,6 +53,45 @@ func TestImport_KeepsARowWithAnUncertainCompletionActive(t *testing.T) {
 	})
 }
 
+func TestImport_ChecksADateOfCompletionAlikeInEveryColumn(t *testing.T) {
+	t.Parallel()
+	cases := map[string]importCase{}
+	for header, flags := range map[string]string{
+		"Closed on": "", "Filed": "--column completed-at=Filed", "Done": "", "Completed": "--column status=Completed",
+	} {
+		add := func(cell, warning, want string) {
+			file := fmt.Sprintf("Title,Due,%s\nA,2026-11-20,%q\n", header, cell)
+			runs := []importRun{{flags: flags, file: file, output: warning}, {flags: flags, file: file, output: "1 unchanged"}}
+			cases[header+" "+cell] = importCase{runs, want}
+		}
+		for _, cell := range []string{
+			"2026-11-19 by Ada", "2026-11-19, ticket 4711", "2026-11-19(Ada)", "2026-11-19 14:00 by Ada", "2026-11-19T14:00:00Z ok",
+			"19/11/2026 by Ada", "19.11.2026; Ada", "19 Nov 2026 by Ada",
+		} {
+			add(cell, "row 2: counts as done, although text follows", "a 2026-11-20 Completed")
+		}
+		for _, cell := range []string{
+			"0000-00-00", "0000-00-00 00:00:00", "00/01/1900", "1/0/1900", "1900-01-01", "12/30/1899", "0001-01-01T00:00:00Z",
+			"1970-01-01", "9999-12-31", "1900-01-01 (none)", "2026-02-30", "2026-02-30 by Ada",
+		} {
+			add(cell, "counts as not finished", "a 2026-11-20")
+		}
+	}
+	runImportCases(t, cases)
+}
+
+func TestImport_ChecksTheDateBeforeARemark(t *testing.T) {
+	t.Parallel()
+	const start, active = "Title,Due,Closed on\nA,20/11/2026,", "a 2026-11-20"
+	runImportCases(t, map[string]importCase{
+		"planned":       importOnce("", start+"2027-02-01 by Ada\n", "in the future", active),
+		"last year's":   importOnce("", start+"2025-11-19 by Ada\n", "more than 180 days", active),
+		"training":      importOnce("", "Name,Completed,Expires\nA,2023-11-20 by Ada,2026-11-20\n", "validity period", active),
+		"another order": importOnce("", start+"11/19/2026(Ada)\n", "text follows", active+" Completed"),
+		"time zone":     importOnce("", start+"2026-11-19 14:00 UTC\n", "!text follows", active+" Completed 11-19"),
+	})
+}
+
 func TestImport_UnchangedRowKeepsItsStateAsTimePasses(t *testing.T) {
 	t.Parallel()
 	for name, file := range map[string]string{

@@ -5,6 +5,7 @@ package action
 
 import (
 	"cmp"
+	"slices"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -12,6 +13,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
+	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
@@ -23,6 +25,7 @@ import (
 //	no due time, right after a renewal                  Renewed  nothing changes
 //	no due time, or the current one                     Current  completed, and renewed to Next or FindDefaultNext
 //	a time that the item had before its latest renewal  Renewed  nothing changes
+//	a missed time since corrected, without a source     Current  as for the current one, if no new occurrence has begun
 //	an earlier time                                     Earlier  that time is recorded as completed; the item stays active
 //	a later time, on an active item without a source    Current  as above, because the deadline was moved earlier
 //	any other time                                      Other    refused
@@ -68,7 +71,7 @@ func (a Complete) findTarget(c *change) Target {
 		return TargetCurrent
 	}
 	// The message that follows a snooze can name the end of the snooze, which is after the due time.
-	isSameOccurrence := isCurrentDeadline(item, seen)
+	isSameOccurrence := isCurrentDeadline(item, seen, c.Time)
 	isAdopted := d.Origin == deadline.FromManifest && d.NextByUser != nil && d.NextByUser.Equal(d.Due)
 	isRenewed := d.IsActive() && (d.Origin == deadline.Renewed || isAdopted) // A renewal has set the current due time.
 	if isRenewed && !isSameOccurrence && d.Previous.DueTime.Before(seen) {
@@ -76,12 +79,14 @@ func (a Complete) findTarget(c *change) Target {
 		// renewal. For example, the item moved from 11 to 2 December, and "complete --due" with the 11th is run twice.
 		return TargetRenewed
 	}
-	if seen.Before(d.Due) {
+	hasSource := item.Labels[v1alpha1.LabelSource] != ""
+	isCorrected := isSameOccurrence && !hasSource
+	if seen.Before(d.Due) && !isCorrected {
 		return TargetEarlier // Such a request never completes or renews the current due time (guarantee I13).
 	}
 
-	// The item has moved to an earlier due time, or has lost its due time. It is still the same work.
-	if item.Labels[v1alpha1.LabelSource] != "" {
+	// The item's due time was corrected, moved earlier or removed. It is still the same work.
+	if hasSource {
 		return TargetOther // For a source, another date is another deadline, even if it is earlier.
 	}
 	if d.IsActive() {
@@ -94,14 +99,23 @@ func (a Complete) findTarget(c *change) Target {
 }
 
 // isCurrentDeadline reports whether a due time that a user saw is still the item's deadline.
-func isCurrentDeadline(item *v1alpha1.WorkItem, seen *metav1.Time) bool {
+func isCurrentDeadline(item *v1alpha1.WorkItem, seen *metav1.Time, now time.Time) bool {
 	if seen.Equal(item.CurrentDueTime()) {
 		return true
 	}
 	// If an item became overdue at 09:00, and its due time is then corrected to 08:00, the occurrence continues. A user
 	// who saw 09:00 still means the same deadline.
-	startedOccurrence := seen.Equal(item.Status.OverdueTime)
-	return startedOccurrence && lifecycle.HasBeenOverdue(item) // The latest occurrence is for the current due time.
+	if !lifecycle.HasBeenOverdue(item) {
+		return false // The latest occurrence is for another due time.
+	}
+	if seen.Equal(item.Status.OverdueTime) {
+		return true
+	}
+	// A message names another time than status.overdueTime if it follows a snooze, or comes between two corrections.
+	return slices.ContainsFunc(history.Of(item, now).Actions, func(record v1alpha1.ActionRecord) bool {
+		isDuringOccurrence := item.Status.OccurrenceTime.Before(record.RecordedTime)
+		return isDuringOccurrence && record.Type == v1alpha1.ActionRescheduled && seen.Equal(record.DueTime)
+	})
 }
 
 // isRepeatedRenewal reports whether a request that names no due time is probably a retry of the latest renewal, or comes from
@@ -113,7 +127,8 @@ func (a Complete) isRepeatedRenewal(c *change) bool {
 	// Some scripts reuse an item: they complete it, apply a later dueTime, and complete it again. Without an interval or a next
 	// due time, that is not a renewal.
 	wouldRenew := a.Next != nil || deadline.HasRenewalInterval(c.before)
-	return wouldRenew || deadline.Of(c.before).NextByUser != nil // A user, and not only a manifest, has set a next due time.
+	isRenewedByUser := deadline.Of(c.before).NextByUser != nil && !deadline.WasMovedBeforeCompletion(c.before)
+	return wouldRenew || isRenewedByUser
 }
 
 // wasJustRenewed reports whether an active item got its next due time so recently that another completion is probably a

@@ -10,7 +10,7 @@ import (
 
 // checkSeenDue refuses a request that names a deadline that the item no longer has.
 func (c *change) checkSeenDue() Refusal {
-	if c.SeenDue == nil || isCurrentDeadline(c.before, c.SeenDue) {
+	if c.SeenDue == nil || isCurrentDeadline(c.before, c.SeenDue, c.Time) {
 		return NotRefused
 	}
 	c.result.Target = TargetOther

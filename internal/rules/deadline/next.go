@@ -228,8 +228,8 @@ func IsCorrection(item *v1alpha1.WorkItem) bool {
 	if FindDroppedRenewal(item) != nil {
 		return true
 	}
-	if d.Due.Equal(d.NextByUser) && !wasMovedBeforeCompletion(item, d) {
-		return false // A user has chosen it as the next due time, however near it is.
+	if d.Due.Equal(d.NextByUser) {
+		return WasMovedBeforeCompletion(item) // The user has chosen between a move and a renewal, so the distance does not matter.
 	}
 	completed := d.Previous.DueTime.UTC()
 	limit := 24 * time.Hour
@@ -239,11 +239,26 @@ func IsCorrection(item *v1alpha1.WorkItem) bool {
 	return d.Due.Sub(completed) < limit
 }
 
-// wasMovedBeforeCompletion reports whether a user rescheduled the item to its due time before the former one was completed.
-func wasMovedBeforeCompletion(item *v1alpha1.WorkItem, d Deadline) bool {
+// WasMovedBeforeCompletion reports whether a user rescheduled the item before its former due time was completed. For example,
+// it moves from the 10th to the 15th, and the owner then runs the command from the reminder for the 10th. That is stored like a
+// renewal, although no one has renewed the item.
+func WasMovedBeforeCompletion(item *v1alpha1.WorkItem) bool {
+	d := Of(item)
+	if d.NextByUser == nil || !item.Spec.Rescheduled.Time.Equal(d.Previous.Time) {
+		return false // Complete gives an earlier move the time of the completion.
+	}
 	last := item.Spec.LastAction
-	if last == nil || last.Type != v1alpha1.ActionRescheduled {
+	if last != nil && last.Type == v1alpha1.ActionRescheduled {
+		return last.DueTime.Equal(d.NextByUser) && last.Time.Before(d.Previous.Time)
+	}
+	if item.Status.History == nil {
 		return false
 	}
-	return last.DueTime.Equal(d.Due) && last.Time.Before(d.Previous.Time)
+	// A snooze or an assignment may have replaced spec.lastAction. The move of a renewal is recorded without a time.
+	for _, record := range slices.Backward(item.Status.History.Actions) {
+		if record.Type == v1alpha1.ActionRescheduled {
+			return record.NewDueTime.Equal(d.NextByUser) && record.Time.Before(d.Previous.Time)
+		}
+	}
+	return false
 }

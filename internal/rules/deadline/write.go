@@ -31,8 +31,11 @@ func Complete(item *v1alpha1.WorkItem, due *metav1.Time, a Author) {
 		// spec.dueTime applies. Any spec.rescheduled is a leftover that a change of spec.dueTime has overridden.
 		item.Spec.Rescheduled = nil
 	case due.Before(item.CurrentDueTime()):
-		// The user completes January after the item was rescheduled to July. This is a renewal from January to July. An
-		// item counts as renewed only if spec.rescheduled is not older than the completion, so the time is updated.
+		// The user completes January after the item was rescheduled to July. This is stored like a renewal from January to
+		// July, whose spec.rescheduled is not older than the completion, so the time is updated.
+		if Of(item).Origin == Moved && item.Spec.Rescheduled.Time.Equal(apiutil.Timestamp(a.Time)) {
+			a.Time = a.Time.Add(time.Second) // WasMovedBeforeCompletion needs the order, and a script does both in one second.
+		}
 		item.Spec.Rescheduled.Time = apiutil.Timestamp(a.Time)
 	case isOverridden(item):
 		// The item was renewed from January to July. A manifest then changed spec.dueTime to December of the year before.

@@ -98,7 +98,7 @@ func (j *journalJudge) checkOldMessage(e Entry, earlier []Entry) {
 	if e.Via == Link && !e.Before.Due.After(e.At) {
 		return // The missed date was only corrected, and the page shows the corrected one.
 	}
-	if e.Kind != Complete && j.namesCurrentOccurrence(e, earlier) {
+	if j.namesCurrentOccurrence(e, earlier) {
 		return // No later message exists from which the user could take the corrected date.
 	}
 	isSilenced := e.After.SnoozedUntil.After(e.Before.SnoozedUntil)

@@ -111,9 +111,67 @@ func TestComplete_RenewsOnceAfterTheDateMovedEarlier(t *testing.T) {
 			steps: "complete x --next 2026-12-12; snooze x --until 2026-12-14T06:00:00Z; wait 400h; complete x --due 2026-12-14T06:00:00Z",
 			state: "Active 2027-12-12", output: "next due",
 		},
-		"moved later":     {steps: "reschedule x --to 2026-12-20; " + complete, state: "Active 2026-12-20", output: "stays active"},
-		"corrected later": {steps: "wait 240h; sync 2026-12-11T07:00:00Z; " + complete, state: "Active 2026-12-11", output: "stays active"},
+		"moved later": {steps: "reschedule x --to 2026-12-20; " + complete, state: "Active 2026-12-20", output: "stays active"},
 	})
+}
+
+func TestComplete_AppliesToAnOverdueDateThatWasCorrected(t *testing.T) {
+	t.Parallel()
+	const overdue, sync = "sync 2026-11-20T06:00:00Z; ", "sync 2026-11-22T06:00:00Z; "
+	const complete = "complete x --due 2026-11-20T06:00:00Z"
+	const completed = overdue + sync + complete
+	runStories(t, map[string]story{
+		"with an interval": {steps: completed, state: "Active 2027-11-22", output: "next due"},
+		"without":          {steps: "every none; " + completed, state: "Completed 2026-11-22"},
+		"with a date":      {steps: completed + " --next 2027-11-20", state: "Active 2027-11-20"},
+		"final":            {steps: completed + " --next none", state: "Completed 2026-11-22"},
+		"date added later": {steps: completed + " --next none; " + complete + " --next 2027-11-20", state: "Active 2027-11-20"},
+		"retried":          {steps: completed + "; " + complete, state: "Active 2027-11-22", output: "unchanged"},
+		"a year later":     {steps: completed + "; wait 9000h; " + complete, state: "Active 2027-11-22", output: "unchanged"},
+		"cancelled":        {steps: overdue + sync + "cancel x --yes; " + complete, state: "Cancelled 2026-11-22"},
+		"after a snooze":   {steps: overdue + "snooze x --for 1h; wait 2h; " + sync + complete, state: "Active 2027-11-22"},
+		"corrected twice":  {steps: "sync 2026-11-18T06:00:00Z; " + completed, state: "Active 2027-11-22"},
+		"by an hour":       {steps: "wait 240h; sync 2026-12-11T07:00:00Z; complete x --due 2026-12-11T06:00:00Z", state: "Active 2027-12-11"},
+		"never its date":   {steps: sync + complete, state: "Active 2026-11-22", output: "stays active"},
+		"still ahead":      {steps: overdue + "sync 2026-12-02T06:00:00Z; " + complete, state: "Active 2026-12-02", output: "stays active"},
+		"notified again":   {steps: overdue + "wait 48h; sync 2026-12-02T06:00:00Z; " + complete, state: "Active 2026-12-02", output: "stays active"},
+	})
+}
+
+func TestComplete_DoesNotMistakeAMoveForARenewal(t *testing.T) {
+	t.Parallel()
+	const moved, late = "reschedule x --to 2027-01-20; ", "complete x --due 2026-12-11T06:00:00Z; "
+	const start, completed = "every none; " + moved + late, "Completed 2027-01-20"
+	const renewed = "every none; complete x; complete x --next 2027-01-20; "
+	runStories(t, map[string]story{
+		"no interval":     {steps: start + "complete x", state: completed},
+		"short interval":  {steps: "every 1w; " + moved + late + "complete x", state: "Active 2027-01-27"},
+		"with a date":     {steps: start + "complete x --next 2027-06-01", state: "Active 2027-06-01"},
+		"assigned since":  {steps: start + "assign x --to bob; complete x", state: completed},
+		"moved again":     {steps: start + "reschedule x --to 2027-01-25; complete x", state: "Completed 2027-01-25"},
+		"adopted":         {steps: start + "sync 2027-01-20T06:00:00Z; complete x", state: completed},
+		"another hour":    {steps: start + "sync 2027-01-20T09:00:00Z; complete x", state: completed},
+		"reopened before": {steps: "complete x; reopen x; " + start + "complete x", state: completed},
+		"then renewed":    {steps: start + "complete x --next 2027-06-01; complete x", state: "Active 2027-06-01", output: "already renewed"},
+		"next date added": {steps: renewed + "complete x", state: "Active 2027-01-20", output: "already renewed"},
+		"slow clock":      {steps: "complete x; wait -5m; " + moved + "complete x", state: "Active 2027-01-20", output: "already renewed"},
+	})
+}
+
+func TestComplete_DistinguishesAMoveFromARenewalWithinOneSecond(t *testing.T) {
+	t.Parallel()
+	for steps, want := range map[string]v1alpha1.WorkItemState{
+		"reschedule x --to 2027-01-20; complete x --due 2026-12-11T06:00:00Z": v1alpha1.StateCompleted,
+		"complete x; complete x --next 2027-01-20":                            v1alpha1.StateActive,
+	} {
+		s := clitest.NewShell(t, clitest.FakeOperator(nil), makeContract("ops"))
+		for step := range strings.SplitSeq("every none; "+steps+"; complete x", "; ") {
+			runStep(t, s, step)
+		}
+		if got := s.GetItem("x").Wanted(); got != want {
+			t.Errorf("%s: another completion leaves the item %s, want %s", steps, got, want)
+		}
+	}
 }
 
 func TestComplete_DoesNotEndTheNextDeadlineRightAfterARenewal(t *testing.T) {

@@ -97,7 +97,8 @@ func (p *parser) classifyDoneStatus(entry *Entry) v1alpha1.WorkItemState {
 	}
 	// The date is more than maxDaysEarly days before the due date. If the due column is an ordinary deadline, the work may really
 	// have been done that early. So the row counts as done, and changeChecks warns about it in the preview.
-	if !p.hasExpiryHeader() {
+	// Earlier releases have completed every row whose status has a remark, so reopening those would notify again.
+	if !p.hasExpiryHeader() || p.hasRemark(entry, FieldStatus) {
 		entry.isStatusDoubtful = true
 		return v1alpha1.StateCompleted
 	}

@@ -86,7 +86,7 @@ func TestImport_ChecksTheDateBeforeARemark(t *testing.T) {
 	runImportCases(t, map[string]importCase{
 		"planned":       importOnce("", start+"2027-02-01 by Ada\n", "in the future", active),
 		"last year's":   importOnce("", start+"2025-11-19 by Ada\n", "more than 180 days", active),
-		"training":      importOnce("", "Name,Completed,Expires\nA,2023-11-20 by Ada,2026-11-20\n", "validity period", active),
+		"training":      importOnce("", "Name,Completed,Expires\nA,2023-11-20 by Ada,2026-11-20\n", "text follows", active+" Completed"),
 		"another order": importOnce("", start+"11/19/2026(Ada)\n", "text follows", active+" Completed"),
 		"time zone":     importOnce("", start+"2026-11-19 14:00 UTC\n", "!text follows", active+" Completed 11-19"),
 	})

@@ -16,6 +16,9 @@ const (
 	lastRealDay  = "9998-12-31"
 )
 
+// shortPlaceholders are the days that placeholders with two-digit years are read as, such as 1/1/70 and 30-Dec-99.
+var shortPlaceholders = []string{"2069-12-31", "2070-01-01", "2099-12-30"}
+
 var digitsPattern = regexp.MustCompile(`\d+`)
 
 // trimRemark returns the day with which a cell starts, such as 2026-11-19 for "2026-11-19 by Ada". It returns a cell unchanged if
@@ -40,5 +43,7 @@ func isPlaceholderDate(cell spreadsheet.Cell) bool {
 	if !isDate(date) {
 		return dateLikePattern.MatchString(cell.Text) // For example, 0000-00-00.
 	}
-	return slices.ContainsFunc(newDateCell(date).listDays(), func(day string) bool { return day < firstRealDay || day > lastRealDay })
+	return slices.ContainsFunc(newDateCell(date).listDays(), func(day string) bool {
+		return day < firstRealDay || day > lastRealDay || slices.Contains(shortPlaceholders, day)
+	})
 }

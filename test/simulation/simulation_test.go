@@ -32,7 +32,10 @@ var (
 
 // regressionSeeds have found a fault. A change to the generators gives them other sequences, so each fault also needs a
 // test of its own.
-var regressionSeeds = []uint64{32, 114, 371, 529, 3768, 5330, 8913}
+var regressionSeeds = []uint64{
+	32, 114, 371, 529, 3768, 5330, 8913,
+	2702419521, 2702419633, 2702419715, 2702420031, 2702420812, 2702420845, 2702420936,
+}
 
 func TestMain(m *testing.M) {
 	logf.SetLogger(logr.Discard())

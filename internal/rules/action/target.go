@@ -38,7 +38,7 @@ func (c *change) warnIfMoved() {
 	if c.SeenDue != nil || !lifecycle.HasMovedSinceNotification(c.before) {
 		return
 	}
-	if deadline.Of(c.before).Origin == deadline.Renewed {
+	if deadline.Of(c.before).Origin == deadline.Renewed && !deadline.WasMovedBeforeCompletion(c.before) {
 		c.warn(RenewedSinceNotification)
 		return
 	}

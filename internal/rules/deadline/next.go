@@ -247,18 +247,29 @@ func WasMovedBeforeCompletion(item *v1alpha1.WorkItem) bool {
 	if d.NextByUser == nil || !item.Spec.Rescheduled.Time.Equal(d.Previous.Time) {
 		return false // Complete gives an earlier move the time of the completion.
 	}
-	last := item.Spec.LastAction
-	if last != nil && last.Type == v1alpha1.ActionRescheduled {
-		return last.DueTime.Equal(d.NextByUser) && last.Time.Before(d.Previous.Time)
-	}
-	if item.Status.History == nil {
-		return false
-	}
-	// A snooze or an assignment may have replaced spec.lastAction. The move of a renewal is recorded without a time.
-	for _, record := range slices.Backward(item.Status.History.Actions) {
-		if record.Type == v1alpha1.ActionRescheduled {
-			return record.NewDueTime.Equal(d.NextByUser) && record.Time.Before(d.Previous.Time)
+	move := moveAtCompletion(item, d)
+	return move.NewDueTime.Equal(d.NextByUser) && move.Time.Before(d.Previous.Time)
+}
+
+// moveAtCompletion returns the last change of the due time up to the previous completion, or an empty record. Only a user's
+// rescheduling has a Time.
+func moveAtCompletion(item *v1alpha1.WorkItem, d Deadline) v1alpha1.ActionRecord {
+	var recorded v1alpha1.ActionRecord
+	if item.Status.History != nil {
+		for _, record := range item.Status.History.Actions {
+			// The operator may have recorded the move to the user's date late.
+			isAfterCompletion := d.Previous.Time.Before(record.RecordedTime) && !record.NewDueTime.Equal(d.NextByUser)
+			if record.Type == v1alpha1.ActionRescheduled && !isAfterCompletion {
+				recorded = record
+			}
 		}
 	}
-	return false
+	last := item.Spec.LastAction
+	if last == nil || last.Type != v1alpha1.ActionRescheduled {
+		return recorded
+	}
+	if last.Time.Before(recorded.RecordedTime) {
+		return recorded // A manifest and a renewal move the item without replacing spec.lastAction.
+	}
+	return v1alpha1.ActionRecord{Time: last.Time, NewDueTime: last.DueTime}
 }

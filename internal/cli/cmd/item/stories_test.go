@@ -144,17 +144,19 @@ func TestComplete_DoesNotMistakeAMoveForARenewal(t *testing.T) {
 	const start, completed = "every none; " + moved + late, "Completed 2027-01-20"
 	const renewed = "every none; complete x; complete x --next 2027-01-20; "
 	runStories(t, map[string]story{
-		"no interval":     {steps: start + "complete x", state: completed},
-		"short interval":  {steps: "every 1w; " + moved + late + "complete x", state: "Active 2027-01-27"},
-		"with a date":     {steps: start + "complete x --next 2027-06-01", state: "Active 2027-06-01"},
-		"assigned since":  {steps: start + "assign x --to bob; complete x", state: completed},
-		"moved again":     {steps: start + "reschedule x --to 2027-01-25; complete x", state: "Completed 2027-01-25"},
-		"adopted":         {steps: start + "sync 2027-01-20T06:00:00Z; complete x", state: completed},
-		"another hour":    {steps: start + "sync 2027-01-20T09:00:00Z; complete x", state: completed},
-		"reopened before": {steps: "complete x; reopen x; " + start + "complete x", state: completed},
-		"then renewed":    {steps: start + "complete x --next 2027-06-01; complete x", state: "Active 2027-06-01", output: "already renewed"},
-		"next date added": {steps: renewed + "complete x", state: "Active 2027-01-20", output: "already renewed"},
-		"slow clock":      {steps: "complete x; wait -5m; " + moved + "complete x", state: "Active 2027-01-20", output: "already renewed"},
+		"no interval":      {steps: start + "complete x", state: completed},
+		"short interval":   {steps: "every 1w; " + moved + late + "complete x", state: "Active 2027-01-27"},
+		"with a date":      {steps: start + "complete x --next 2027-06-01", state: "Active 2027-06-01"},
+		"assigned since":   {steps: start + "assign x --to bob; complete x", state: completed},
+		"moved again":      {steps: start + "reschedule x --to 2027-01-25; complete x", state: "Completed 2027-01-25"},
+		"adopted":          {steps: start + "sync 2027-01-20T06:00:00Z; complete x", state: completed},
+		"another hour":     {steps: start + "sync 2027-01-20T09:00:00Z; complete x", state: completed},
+		"reopened before":  {steps: "complete x; reopen x; " + start + "complete x", state: completed},
+		"then renewed":     {steps: start + "complete x --next 2027-06-01; complete x", state: "Active 2027-06-01", output: "already renewed"},
+		"next date added":  {steps: renewed + "complete x", state: "Active 2027-01-20", output: "already renewed"},
+		"renewal restored": {steps: renewed + "sync 2026-12-11T07:00:00Z; complete x; complete x", state: "Active 2027-01-20", output: "already renewed"},
+		"warning":          {steps: "every none; wait 240h; " + moved + late + "complete x", state: completed, output: "!was renewed"},
+		"slow clock":       {steps: "complete x; wait -5m; " + moved + "complete x", state: "Active 2027-01-20", output: "already renewed"},
 	})
 }
 

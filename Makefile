@@ -14,8 +14,9 @@ CHART := dist/chart
 
 # Tests, tools and earlier releases are built as the image is, so that each dependency is compiled once for all of them
 # and for every checkout. With cgo, a program that imports Kustomize would also need the slower external linker.
-export CGO_ENABLED := 0
-export GOFLAGS := $(filter-out -trimpath,$(shell go env GOFLAGS 2>/dev/null)) -trimpath
+override GOFLAGS := $(filter-out -trimpath,$(or $(GOFLAGS),$(shell go env GOFLAGS 2>/dev/null))) -trimpath
+CGO_ENABLED := $(if $(filter -race,$(GOFLAGS)),1,0)
+export GOFLAGS CGO_ENABLED
 
 # The linter's file name includes a checksum of its inputs, so it is rebuilt only when they change.
 LINT_SOURCES := $(addprefix $(TOOLS)/golangci-lint/,go.mod go.sum main.go plainheader.go)
@@ -33,7 +34,7 @@ RACE_FLAG = $(if $(filter-out 0 false,$(RACE)),-race)
 # The number of packages to test in parallel.
 TEST_JOBS ?= $(if $(RACE_FLAG),2,3)
 # The race detector needs cgo, whichever variable turns it on.
-RACE_ENV = $(if $(filter -race,$(RACE_FLAG) $(TEST_FLAGS) $(PROOF_FLAGS) $(GOFLAGS)),CGO_ENABLED=1)
+RACE_ENV = $(if $(filter -race,$(RACE_FLAG) $(TEST_FLAGS) $(PROOF_FLAGS)),CGO_ENABLED=1)
 # GOGC trades memory for CPU in the compiler, the API servers and the tests. make lint runs vet, which would otherwise
 # analyze every dependency here.
 GO_TEST = $(RECEIVER_ENV) $(RACE_ENV) GOGC=400 go test $(RACE_FLAG) -vet=off -p $(TEST_JOBS) -timeout $(TEST_TIMEOUT)
@@ -73,7 +74,7 @@ PKG ?= ./...
 help: ## Show this help.
 	@awk 'BEGIN { FS = ":.*## " } \
 	  /^##@ / { printf "\n%s\n", substr($$0, 5) } \
-	  /^[a-z][a-z0-9-]*:.*## / { printf "  %-20s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
+	  /^[a-z][a-z0-9-]*:.*## / { printf "  %-22s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
 ##@ Development
 
@@ -180,9 +181,8 @@ test: ## Run the unit tests and the envtest suites for the API and delivery. RAC
 .PHONY: test-rules
 test-rules: ## Test a change to the rules or the dispatcher: the reduced fault suite, all mutations and 2,500 new sequences.
 	@echo "Running the simulation, the faults and the mutations. This takes about 35 minutes on two cores." >&2
-	@$(MAKE) --no-print-directory test-simulation PROOF_FLAGS='-v=false -sequences 2500 -new-seeds' | hack/progress.sh simulating
-	@$(MAKE) --no-print-directory test-faults PROOF_FLAGS=-reduced | hack/progress.sh 'injecting faults'
-	@$(MAKE) --no-print-directory test-mutations PROOF_FLAGS=
+	@$(MAKE) --no-print-directory --keep-going --jobs=1 test-simulation test-faults test-mutations \
+	  SIMULATION_FLAGS='-sequences 2500 -new-seeds' FAULT_FLAGS=-reduced
 
 .PHONY: test-all
 test-all: ## Run .ci/run and then every complete suite. This takes hours, and needs root for the end-to-end tests.
@@ -246,6 +246,9 @@ cli-docs: ## Update docs/reference/cli.md from the kubectl plugin's output.
 # proof runs all tests of a package in test/, including the slow ones, and prints their output.
 # PROOF_FLAGS passes additional flags, which each package documents.
 PROOF_FLAGS ?=
+# test-rules overrides these.
+SIMULATION_FLAGS := -v -sequences 10000
+FAULT_FLAGS :=
 proof = assets=$(ASSETS); KUBEBUILDER_ASSETS="$$assets" WORKITEM_TEST_FULL=1 $(RACE_ENV) \
 	go -C test/$(1) test -vet=off -count=1 -timeout 60m $(PROOF_FLAGS)
 
@@ -255,7 +258,7 @@ failure-map: ## Measure each failure window in three designs and compare with do
 
 .PHONY: test-faults
 test-faults: ## Inject a crash and each type of error at every request of the main scenarios.
-	@$(call proof,faults)
+	@$(call proof,faults) $(FAULT_FLAGS)
 
 .PHONY: test-chaos
 test-chaos: ## Kill, pause, partition and delay managers, and count lost and duplicate notifications.
@@ -292,7 +295,7 @@ test-model: ## Check every reachable state of the delivery protocol model.
 
 .PHONY: test-simulation
 test-simulation: ## Apply 10,000 random sequences of user actions and restarts, and check what the receivers got.
-	@$(RACE_ENV) go -C test/simulation test -vet=off -count=1 -timeout 60m -v -sequences 10000 $(PROOF_FLAGS)
+	@$(RACE_ENV) go -C test/simulation test -vet=off -count=1 -timeout 60m $(SIMULATION_FLAGS) $(PROOF_FLAGS)
 	@go test -vet=off -count=1 ./internal/rules/lifecycle -run 'TestYearMatchesReferenceModel|TestNoIncidentStaysOpen' -year.items 100 -year.seed 0
 
 .PHONY: test-mutations

@@ -10,7 +10,7 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 has_chromium() { command -v chromium >/dev/null; }
 has_openssl() { command -v openssl >/dev/null; }
 has_alertmanager() { command -v prometheus-alertmanager >/dev/null; }
-has_flask() { "$PYTHON" -c 'import flask' 2>/dev/null; }
+has_flask() { "${PYTHON:-python3}" -c 'import flask' 2>/dev/null; }
 has_express() { node -e 'require("express")' 2>/dev/null; }
 has_oidc_provider() { node -e 'require.resolve("oidc-provider")' 2>/dev/null; }
 has_axe() { node -e 'require.resolve("axe-core")' 2>/dev/null; }

@@ -27,24 +27,26 @@ const (
 	Soon = 60 * time.Second
 	// Later is the timeout for changes that wait for a claim to expire or for several backoffs.
 	Later = 120 * time.Second
-
-	pollInterval = 50 * time.Millisecond
 )
 
-// Eventually polls check until it returns nil, and fails the test if that takes longer than limit.
+const (
+	pollInterval = 50 * time.Millisecond
+	// maxPollInterval limits the backoff of Eventually, so that it still sees a state that lasts for a second.
+	maxPollInterval = 400 * time.Millisecond
+)
+
+// Eventually polls check with a backoff until it returns nil, and fails the test if that takes longer than limit.
 func (e *Env) Eventually(what string, limit time.Duration, check func() error) {
 	e.T.Helper()
 	deadline := time.NewTimer(limit)
 	defer deadline.Stop()
-	tick := time.NewTicker(pollInterval)
-	defer tick.Stop()
-	for {
+	for interval := pollInterval; ; interval = min(interval*3/2, maxPollInterval) {
 		err := check()
 		if err == nil {
 			return
 		}
 		select {
-		case <-tick.C:
+		case <-time.After(interval):
 		case <-deadline.C:
 			e.T.Fatalf("%s: not within %s: %v", what, limit, err)
 		}

@@ -96,7 +96,7 @@ func TestKillDuringDelivery(t *testing.T) {
 	for name, what := range map[string]script{"with effect": dropWithEffect, "without effect": dropWithoutEffect} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			w, victim, gate := startHeldDelivery(t, 2, what)
+			w, victim, gate := startHeldDelivery(t, 2, framework.Lease, what)
 			w.kill(victim)
 			w.awaitRequestsClosed()
 			gate.Open()

@@ -27,14 +27,15 @@ func TestOutage(t *testing.T) { //nolint:tparallel // Its subtests share the API
 			waiting, calling := newWorldOn(t, plane, recorder), newWorldOn(t, plane, recorder)
 			waiting.startReceiver(acceptAll)
 			gate := calling.newGate()
-			calling.startReceiver(dropWithEffect(gate))
+			calling.startReceiver(dropWithEffect(gate), wrappers.LeaseDuration(shortLease))
 			for _, w := range []*world{waiting, calling} {
 				w.start(2)
 			}
 			calling.createItem("report")
 			calling.awaitCaller(1)
+			calling.lengthenLaterClaims()
 			const items = 6
-			due := time.Now().Add(4 * time.Second)
+			due := time.Now().Add(setupTime)
 			for n := range items {
 				waiting.createItem(fmt.Sprintf("report-%d", n), wrappers.Due(due))
 			}

@@ -5,7 +5,6 @@ package chaos
 
 import (
 	"testing"
-	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
@@ -14,12 +13,12 @@ import (
 
 func TestPartitionDuringDelivery(t *testing.T) {
 	t.Parallel()
-	w, victim, gate := startHeldDelivery(t, 3, dropWithEffect)
+	w, victim, gate := startHeldDelivery(t, 3, shortLease, dropWithEffect)
 	ob := w.OutboxOf("report", providerName)
 	heal := w.partition(w.replicaOf(victim))
 	w.awaitRequestsClosed() // The holder cannot renew its claim and cancels the request.
 	lease := w.GetLease(ob.Name)
-	if ends := lease.Spec.RenewTime.Add(framework.MinLease); *lease.Spec.HolderIdentity != victim.Identity() || !w.endpoint.Calls()[0].EndTime.Before(ends) {
+	if ends := lease.Spec.RenewTime.Add(shortLease); *lease.Spec.HolderIdentity != victim.Identity() || !w.endpoint.Calls()[0].EndTime.Before(ends) {
 		t.Errorf("the request ended at %s, and the claim of %s expires at %s", w.endpoint.Calls()[0].EndTime, *lease.Spec.HolderIdentity, ends)
 	}
 	gate.Open()
@@ -37,7 +36,7 @@ func TestPartitionBeforeTheDueTime(t *testing.T) {
 	w.startReceiver(acceptAll)
 	w.start(3)
 	isolated := w.replicas[0]
-	w.createItem("report", wrappers.DueIn(3*time.Second))
+	w.createItem("report", wrappers.DueIn(setupTime))
 	w.awaitWatchEvent(isolated, "workitems", w.EventuallyItem("report", "Open", framework.Soon, func(it *v1alpha1.WorkItem) bool {
 		return it.Status.Phase == v1alpha1.PhaseOpen
 	}))

@@ -17,7 +17,7 @@ func (w *world) otherReplica(than *framework.Process) *replica {
 
 func TestFrozenCacheWithRenewedLease(t *testing.T) {
 	t.Parallel()
-	w, holder, gate := startHeldDelivery(t, 2, holdThenAccept)
+	w, holder, gate := startHeldDelivery(t, 2, shortLease, holdThenAccept)
 	stale := w.otherReplica(holder)
 	lease := w.GetLease(w.OutboxOf("report", providerName).Name)
 	w.awaitWatchEvent(stale, "leases", lease)

@@ -10,6 +10,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
 // snapshot holds resource versions that must not change.
@@ -60,12 +61,13 @@ func (w *world) awaitLateResultEvent() {
 func TestStopBetweenClaimAndDelivery(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
-	w.startReceiver(acceptAll)
+	w.startReceiver(acceptAll, wrappers.LeaseDuration(shortLease))
 	w.start(2, "--zap-log-level=debug")
 	held := w.setTrap(createLease, after)
 	w.createItem("report")
 	victim := held.awaitVictim().current()
 	resume := w.stop(victim)
+	w.lengthenLaterClaims()
 	held.gate.Open() // The response waits in the process's socket buffer.
 	s := w.snapshotWhenSent()
 	resume()

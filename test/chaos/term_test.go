@@ -6,20 +6,25 @@ package chaos
 import (
 	"syscall"
 	"testing"
+	"time"
 
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 	"github.com/workitem-operator/workitem-operator/test/util/wire"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// startHeldDelivery starts the managers and returns once one of them has a request in flight.
-func startHeldDelivery(t *testing.T, processes int, respond script, flags ...string) (*world, *framework.Process, *wire.Gate) {
+// startHeldDelivery starts the managers and returns once one of them has a request in flight. Only that request's
+// claim has the given duration.
+func startHeldDelivery(t *testing.T, processes int, lease time.Duration, respond script, flags ...string) (*world, *framework.Process, *wire.Gate) {
 	t.Helper()
 	w := newWorld(t)
 	gate := w.newGate()
-	w.startReceiver(respond(gate))
+	w.startReceiver(respond(gate), wrappers.LeaseDuration(lease))
 	w.start(processes, flags...)
 	w.createItem("report")
-	return w, w.awaitCaller(1), gate
+	holder := w.awaitCaller(1)
+	w.lengthenLaterClaims()
+	return w, holder, gate
 }
 
 // terminate sends SIGTERM. Call the returned function once the process has exited.
@@ -32,7 +37,7 @@ func (w *world) terminate(p *framework.Process) (endIncident func()) {
 
 func TestTermTwice(t *testing.T) {
 	t.Parallel()
-	w, victim, gate := startHeldDelivery(t, 2, dropWithoutEffect, "--grace-period=1m")
+	w, victim, gate := startHeldDelivery(t, 2, framework.Lease, dropWithoutEffect, "--grace-period=1m")
 	endIncident := w.terminate(victim)
 	// Send the second signal only after the first has been handled.
 	w.Eventually("shutdown has started", framework.Soon, victim.HasLogged("Stopping and waiting"))
@@ -41,6 +46,7 @@ func TestTermTwice(t *testing.T) {
 		t.Error("the process exited with 0, want a failure: it did not wait for its request")
 	}
 	endIncident()
+	w.ShortenClaims(victim.Identity(), framework.MinLease)
 	w.awaitRequestsClosed()
 	gate.Open()
 	w.finish("SIGTERM twice during a request")

@@ -199,11 +199,24 @@ func (w *world) recordIncident(kind, process string) (end func()) {
 	}
 }
 
-// kill kills a process and waits for it to exit.
+// kill kills a process and waits for it to exit. Its claims then expire soon.
 func (w *world) kill(p *framework.Process) {
 	w.t.Helper()
 	w.recordIncident(killed, p.Name())
 	p.Kill()
+	w.ShortenClaims(p.Identity(), framework.MinLease)
+}
+
+// setupTime is how long an item stays open while a test on a busy machine prepares its fault.
+const setupTime = 15 * time.Second
+
+// shortLease is for a holder that must notice the expiry of its claim, because a process's clock cannot be stepped.
+const shortLease = 3 * framework.MinLease
+
+// lengthenLaterClaims replaces shortLease once the claim that must expire exists.
+func (w *world) lengthenLaterClaims() {
+	w.t.Helper()
+	w.ChangeProvider(providerName, wrappers.LeaseDuration(framework.Lease))
 }
 
 // stop pauses a process until resume is called.

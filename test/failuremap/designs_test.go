@@ -32,7 +32,7 @@ type design struct {
 	// awaitNotified waits until an overdue item's providers are notified and its status reports that.
 	awaitNotified func(env *framework.Env, item string)
 	// awaitSecondDispatcher waits until a second process has had time to send an outbox whose first call is blocked.
-	awaitSecondDispatcher func(env *framework.Env, first *framework.Manager, provider *deliverytest.Endpoint)
+	awaitSecondDispatcher func(env *framework.Env, second *framework.Manager, provider *deliverytest.Endpoint)
 	// awaitSuspended waits until the outbox of a suspended provider has its final status.
 	awaitSuspended func(env *framework.Env, outbox string)
 	// staleReadRequest matches the request that shows that a process has reconciled a finished outbox that is still
@@ -91,8 +91,9 @@ func product() design {
 		awaitNotified: func(env *framework.Env, item string) {
 			env.AwaitReported(item, v1alpha1.NotificationSent, 1)
 		},
-		awaitSecondDispatcher: func(env *framework.Env, first *framework.Manager, _ *deliverytest.Endpoint) {
-			env.Await("renewals", first.Wire.WaitFor(env.Within(framework.Later), renewals, accepted(wire.Is("update", "leases"))))
+		awaitSecondDispatcher: func(env *framework.Env, second *framework.Manager, _ *deliverytest.Endpoint) {
+			second.AwaitClaimObserved(env.OutboxOf(report, ops).Name)
+			env.SkipRenewals(renewals)
 		},
 		awaitSuspended: func(env *framework.Env, outbox string) {
 			env.EventuallyOutbox(outbox, "it waits", framework.Soon, framework.HasReason(v1alpha1.ReasonProviderSuspended))

@@ -8,6 +8,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
+	"github.com/workitem-operator/workitem-operator/internal/rules/claim"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 	"github.com/workitem-operator/workitem-operator/test/util/wire"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
@@ -23,23 +24,15 @@ func firstOnly(response deliverytest.Response) deliverytest.Script {
 	}
 }
 
-const (
-	// renewedClaim is the lease duration in W3. The first process renews it after each third.
-	renewedClaim = 10 * time.Second
-	// stalledClaim is the lease duration in W3b, where the first process cannot renew. It must end its call a fifth of
-	// this duration before the claim expires.
-	stalledClaim = 20 * time.Second
-)
-
 // twoDispatchers is W3: a second process sees the same Pending outbox while the first one's call is blocked.
 func twoDispatchers(env *framework.Env, d design) cell {
 	gate := newGate(env)
-	provider := env.Provider(ops, deliverytest.Always(deliverytest.Response{Hold: gate.Opened()}), keyed, withLeaseDuration(renewedClaim))
+	provider := env.Provider(ops, deliverytest.Always(deliverytest.Response{Hold: gate.Opened()}), keyed)
 	ob := createOverdueItem(env)
 	a := d.start(env)
 	env.AwaitCalls(provider, 1)
 	b := d.start(env)
-	d.awaitSecondDispatcher(env, a, provider)
+	d.awaitSecondDispatcher(env, b, provider)
 	each := []int{countCalls(provider, a), countCalls(provider, b)}
 	gate.Open()
 	for i, m := range []*framework.Manager{a, b} {
@@ -57,7 +50,7 @@ func twoDispatchers(env *framework.Env, d design) cell {
 // arrives after the second process has finished.
 func stalledHolder(env *framework.Env, d design) cell {
 	gate, late := newGate(env), newGate(env)
-	provider := env.Provider(ops, firstOnly(deliverytest.Response{Hold: gate.Opened()}), keyed, withLeaseDuration(stalledClaim))
+	provider := env.Provider(ops, firstOnly(deliverytest.Response{Hold: gate.Opened()}), keyed)
 	ob := createOverdueItem(env)
 	a := d.start(env, framework.OnWire(func(w *wire.Wire) {
 		w.Inject(wire.Is("update", "leases"), 0, wire.Unreachable())
@@ -66,11 +59,15 @@ func stalledHolder(env *framework.Env, d design) cell {
 	env.AwaitCalls(provider, 1)
 	b := d.start(env)
 	out := cell{Call: "request continues"}
-	if _, claims := claimEnd(env, a); claims {
+	if end, claims := claimEnd(env, a); claims {
+		b.AwaitClaimObserved(ob.Name)
+		env.AwaitRenewalTimer()
+		env.SkipUntil(end.Add(-claim.Term{Duration: framework.Lease}.Margin()))
 		env.Await("the end of the first request", provider.WaitFor(env.Within(framework.Soon), func(calls []deliverytest.Call) bool {
 			return calls[0].ClientGone || len(calls) > 1
 		}))
 		gate.Open() // The provider still acts on the cancelled call.
+		env.SkipUntil(end)
 	}
 	awaitSent(env, ob.Name)
 	gate.Open()
@@ -80,7 +77,7 @@ func stalledHolder(env *framework.Env, d design) cell {
 	stop(a, b)
 	if call := provider.Calls()[0]; call.ClientGone {
 		out.Call = "request cancelled after claim expiry"
-		if end, _ := claimEnd(env, a); call.EndTime.Before(end) {
+		if end, _ := claimEnd(env, a); env.Clock.At(call.EndTime).Before(end) {
 			out.Call = "request cancelled before claim expiry"
 		}
 	}
@@ -99,6 +96,10 @@ func lostResponse(options ...wrappers.ProviderChange) func(*framework.Env, desig
 		provider := env.Provider(ops, firstOnly(deliverytest.Response{Effect: true, Drop: true}), options...)
 		ob := createOverdueItem(env)
 		m := d.start(env)
+		env.AwaitCalls(provider, 1)
+		if _, claims := claimEnd(env, m); claims {
+			env.SkipClaimAfterAttempt(ob.Name, 1, m)
+		}
 		ob = awaitSent(env, ob.Name)
 		stop(m)
 		return cell{
@@ -124,6 +125,7 @@ func staleOutbox(env *framework.Env, d design) cell {
 	first := d.start(env)
 	awaitSent(env, ob.Name)
 	stop(first)
+	env.ShortenClaims(first.Identity, time.Second)
 	calls, effects := len(provider.Calls()), provider.Effects()
 	mark, seen := stale.Wire.Mark(), countRequests(d.staleReadRequest, stale)
 	thaw()

@@ -39,7 +39,7 @@ func triggeredByHTTP(env *framework.Env, d design, opts ...framework.ManagerOpti
 // one must not need a trigger.
 func twoEntrants(one, other entryPoint) func(*framework.Env, design) cell {
 	return func(env *framework.Env, d design) cell {
-		provider := env.Provider(ops, nil, keyed, longLease)
+		provider := env.Provider(ops, nil, keyed)
 		openItem(env)
 		setOverdue(env)
 		barrier := wire.NewBarrier(2)
@@ -62,7 +62,7 @@ func twoEntrants(one, other entryPoint) func(*framework.Env, design) cell {
 
 // crashBetween is W2: a process crashes between the two steps of a notification.
 func crashBetween(env *framework.Env, d design) cell {
-	provider := env.Provider(ops, nil, keyed, longLease)
+	provider := env.Provider(ops, nil, keyed)
 	a := d.start(env)
 	crash := a.CrashBefore(d.crashBefore)
 	openItem(env)
@@ -82,7 +82,7 @@ func crashBetween(env *framework.Env, d design) cell {
 
 // staleItem has an entrant reconcile an item from a stale cache that predates the first reconcile.
 func staleItem(env *framework.Env, d design) cell {
-	provider := env.Provider(ops, nil, keyed, longLease)
+	provider := env.Provider(ops, nil, keyed)
 	openItem(env)
 	setOverdue(env)
 	stale := env.StartCustomManager(setupCachesOnly(env.T.Context()))
@@ -123,8 +123,8 @@ func setupCachesOnly(ctx context.Context) func(ctrl.Manager, string) error {
 // freshProcess has a new process reconcile an item after the first process has stopped. A label change triggers the
 // reconcile, and the notification of a later item shows that it has run.
 func freshProcess(env *framework.Env, d design) cell {
-	provider := env.Provider(ops, nil, keyed, longLease)
-	others := env.Provider("others", nil, keyed, longLease)
+	provider := env.Provider(ops, nil, keyed)
+	others := env.Provider("others", nil, keyed)
 	openItem(env)
 	setOverdue(env)
 	first := d.start(env)

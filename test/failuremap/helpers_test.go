@@ -33,15 +33,6 @@ const (
 // keyed makes a provider deduplicate by idempotency key, which is the best case for every design.
 var keyed = wrappers.KeyedIdempotency(v1alpha1.DialectIETF)
 
-// withLeaseDuration sets how long a claim lasts. The default is the minimum. Windows in which something must happen
-// before a claim expires use a longer duration, so that a slow machine does not affect the result.
-func withLeaseDuration(d time.Duration) wrappers.ProviderChange {
-	return func(p *v1alpha1.NotificationProvider) { p.Spec.LeaseDuration.Duration = d }
-}
-
-// longLease keeps claims from expiring in windows that do not test expiry.
-var longLease = withLeaseDuration(time.Minute)
-
 // openItem creates the item in phase Open, not due yet.
 func openItem(env *framework.Env) {
 	env.T.Helper()

@@ -38,6 +38,9 @@ func stopped(end func(*framework.Env, design, *framework.Manager) *framework.Man
 		m := end(env, d, a)
 		env.AwaitDisconnect(provider)
 		first.Open()
+		if _, claims := claimEnd(env, a); claims {
+			env.SkipClaim(ob.Name, m)
+		}
 		env.AwaitCalls(provider, 2)
 		out := cell{Phase: phaseOf(env.GetOutbox(ob.Name)), Claim: claimAfter(env, provider, a, m)}
 		second.Open()

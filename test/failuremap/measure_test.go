@@ -160,7 +160,7 @@ func claimAfter(env *framework.Env, provider *deliverytest.Endpoint, managers ..
 	switch {
 	case !found:
 		return "no claim"
-	case provider.Calls()[1].Time.Before(end):
+	case env.Clock.At(provider.Calls()[1].Time).Before(end):
 		return "retried before claim expiry"
 	}
 	return "claim held until expiry"

@@ -43,6 +43,7 @@ func TestTraceContinuesAcrossRestart(t *testing.T) {
 	env.AwaitCalls(endpoint, 1)
 	outbox := traces.await("outbox", "")
 	first.Kill()
+	env.ShortenClaims(first.Identity(), time.Second)
 	close(gate)
 
 	env.StartProcessWith(launch.Options{Env: traces.variables})

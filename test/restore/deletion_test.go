@@ -37,6 +37,7 @@ func TestDeletionResolvesIncidentsWithEveryCascadePolicy(t *testing.T) {
 	}
 
 	c.ChangeProvider("pager", wrappers.Timeout(5*time.Second)) // A resolve waits this long, plus the lease duration.
+	c.ChangeProvider("pager", wrappers.LeaseDuration(framework.MinLease))
 	for _, policy := range policies {
 		c.run("kubectl -n ops delete workitem " + policy + " --wait=false --cascade=" + policy)
 	}

@@ -62,14 +62,15 @@ func TestNothingIsSentDuringASnooze(t *testing.T) {
 	env.StartManager()
 	env.Item("renew", wrappers.Notify("pager"))
 	ob := env.OutboxOf("renew", "pager")
-	until := wrappers.DueTime(time.Now().Add(15 * time.Second))
+	until := wrappers.DueTime(time.Now().Add(time.Hour))
 	env.ChangeItem("renew", func(it *v1alpha1.WorkItem) { it.Spec.SnoozedUntil = until })
 	env.EventuallyOutbox(ob.Name, "is superseded", framework.Soon, framework.HasReason(v1alpha1.ReasonSnoozed))
 	env.ChangeProvider("pager", func(p *v1alpha1.NotificationProvider) { p.Spec.Suspend = false })
+	env.SkipSnooze("renew")
 
 	call := env.AwaitCalls(pager, 1)[0]
-	if call.Time.Before(until.Time) {
-		t.Errorf("the pager was notified at %s, during the snooze until %s", call.Time, until)
+	if env.Clock.At(call.Time).Before(until.Time) {
+		t.Errorf("the pager was notified at %s, during the snooze until %s", env.Clock.At(call.Time), until)
 	}
 	item := env.EventuallyItem("renew", "is overdue again", framework.Soon, func(it *v1alpha1.WorkItem) bool {
 		return it.Status.Phase == v1alpha1.PhaseOverdue && framework.Condition(it, v1alpha1.ConditionNotified).Status == metav1.ConditionTrue

@@ -126,7 +126,8 @@ func TestReminderIsSentAgainToANewOwnerAndAfterASnooze(t *testing.T) {
 	awaitDeliveries(1)
 	runPlugin(env, framework.OffsetClock{}, "", "assign --from ada --to bob")
 	awaitDeliveries(2)
-	runPlugin(env, framework.OffsetClock{}, "", "snooze renew --for 3s")
+	runPlugin(env, framework.OffsetClock{}, "", "snooze renew --for 1m")
+	env.SkipSnooze("renew")
 	awaitDeliveries(3)
 	if got := inbox.CountCommands("RCPT TO:<bob@example.com>"); got != 2 {
 		t.Errorf("the new owner got %d reminders, want 2", got)

@@ -57,7 +57,7 @@ func TestSuggestedCommandsDeliverTheNotification(t *testing.T) {
 					}
 					return deliverytest.Response{Status: tc.status}
 				}, wrappers.HoldAmbiguous, wrappers.Retry(deadline, time.Second, time.Second))
-				term.StartManager()
+				m := term.StartManager()
 				term.Item("renew", wrappers.Notify("hook"), tc.item)
 				failed := term.AwaitReported("renew", tc.phase, 1).Status.Notifications[0]
 				commands := listSuggestedCommands(term, term.GetOutbox(failed.OutboxName))
@@ -65,12 +65,16 @@ func TestSuggestedCommandsDeliverTheNotification(t *testing.T) {
 					t.Fatalf("the commands are %q, want %d", commands, tc.commands)
 				}
 				isFixed.Store(true)
+				term.ShortenClaims(m.Identity, time.Second) // A replay waits for the claim of an ambiguous attempt.
 				term.ChangeProvider("hook", wrappers.Retry(time.Hour, time.Second, time.Second))
-				command := strings.Replace(commands[n], "--for 1m", "--for 5s", 1)
+				command := commands[n]
 				if strings.Contains(command, " outbox ") {
 					command += " --yes" // There is no terminal to confirm in.
 				}
 				term.expect(command, 0)
+				if strings.Contains(command, " snooze ") {
+					term.SkipSnooze("renew")
+				}
 				term.EventuallyItem("renew", "a notification is sent", framework.Later, func(item *v1alpha1.WorkItem) bool {
 					return slices.ContainsFunc(item.Status.Notifications, func(in v1alpha1.Intent) bool { return in.Phase == v1alpha1.NotificationSent })
 				})

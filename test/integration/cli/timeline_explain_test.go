@@ -34,6 +34,7 @@ func TestTimeline(t *testing.T) {
 	term.Provider("ops-webhook", deliverytest.Sequence(lost, deliverytest.Response{}), wrappers.KeyedIdempotency(v1alpha1.DialectIETF))
 	term.StartManager()
 	term.Item("renew-ingress-certificate", wrappers.Notify("ops-webhook"))
+	term.AwaitSentDespiteAmbiguity(term.OutboxOf("renew-ingress-certificate", "ops-webhook").Name)
 	term.AwaitReported("renew-ingress-certificate", v1alpha1.NotificationSent, 1)
 	term.EventuallyEvent(v1alpha1.KindWorkItem, "renew-ingress-certificate", "Overdue")
 	term.record("kubectl workitem timeline renew-ingress-certificate")

@@ -8,7 +8,6 @@ import (
 	"maps"
 	"strings"
 	"testing"
-	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -26,7 +25,7 @@ import (
 func openIncidents(term *terminal, items ...string) *deliverytest.Endpoint {
 	term.T.Helper()
 	term.Create(&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: term.Namespace, Name: "pager"}, StringData: map[string]string{"key": "r0uting"}})
-	pager := term.Provider("pager", deliverytest.AlwaysStatus(202), wrappers.Timeout(time.Second), func(p *v1alpha1.NotificationProvider) {
+	pager := term.Provider("pager", deliverytest.AlwaysStatus(202), func(p *v1alpha1.NotificationProvider) {
 		p.Spec.PagerDuty = &v1alpha1.PagerDutyProvider{
 			URL: p.Spec.Webhook.URL, RoutingKeyFrom: v1alpha1.SecretSource{SecretKeyRef: v1alpha1.SecretKeyReference{Name: "pager", Key: "key"}},
 		}
@@ -83,6 +82,8 @@ func TestUnresolvedIncidentsCanBeReplayedOrAbandoned(t *testing.T) {
 	pager.SetScript(deliverytest.AlwaysStatus(400))
 	expectOutput("kubectl workitem complete completed && kubectl delete workitems.workitem.dev deleted", "deleted")
 	completed := awaitResolve(term, "completed", framework.InPhase(v1alpha1.OutboxDeadLettered))
+	activated := awaitResolve(term, "deleted", framework.HasReason(v1alpha1.ReasonResolvingAfterDeletion))
+	term.SkipUntil(activated.Status.NextAttemptTime.Time)
 	deleted := awaitResolve(term, "deleted", framework.InPhase(v1alpha1.OutboxDeadLettered))
 	expectMetric(v1alpha1.ReasonDeadLettered, 2)
 	expectOutput("kubectl workitem explain completed", "may still be open", apiutil.ReadDedupKey(completed), "outbox replay", "--mark abandoned")

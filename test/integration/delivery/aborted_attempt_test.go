@@ -6,6 +6,7 @@ package delivery
 import (
 	"net/http"
 	"testing"
+	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
@@ -35,7 +36,7 @@ func TestI8_AbortedRequestIsNotALostAttempt(t *testing.T) {
 			rejection, prepared := wire.NewGate(), wire.NewGate()
 			t.Cleanup(rejection.Open)
 			t.Cleanup(prepared.Open)
-			limit := deliverytest.Response{Status: http.StatusTooManyRequests, Header: http.Header{"Retry-After": {"10"}}, Hold: rejection.Opened()}
+			limit := deliverytest.Response{Status: http.StatusTooManyRequests, Header: http.Header{"Retry-After": {"300"}}, Hold: rejection.Opened()}
 			provider := env.Provider("ops", func(call deliverytest.Call) deliverytest.Response {
 				switch call.Nth {
 				case 1:
@@ -44,7 +45,7 @@ func TestI8_AbortedRequestIsNotALostAttempt(t *testing.T) {
 					return c.response
 				}
 				return deliverytest.Response{}
-			}, wrappers.HoldAmbiguous)
+			}, wrappers.HoldAmbiguous, wrappers.Retry(time.Hour, 100*time.Millisecond, 5*time.Minute))
 			first := env.StartManager()
 			env.Item("other", wrappers.Notify("ops"))
 			env.AwaitCalls(provider, 1)
@@ -57,6 +58,8 @@ func TestI8_AbortedRequestIsNotALostAttempt(t *testing.T) {
 			ob := env.OutboxOf("report", "ops")
 			env.Await("the API request completes", first.Wire.WaitFor(env.Within(framework.Soon), 1, succeeded(c.preparing).And(wire.Named(ob.Name))))
 			first.Stop()
+			env.ShortenClaims(first.Identity, time.Second) // The handover omits a claim if the cache is behind.
+			env.Skip(5 * time.Minute)
 			env.StartManager()
 			env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 			env.AwaitReported("other", v1alpha1.NotificationSent, 1)

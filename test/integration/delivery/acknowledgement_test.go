@@ -44,14 +44,21 @@ func TestI13_EndOfAnAcknowledgementNotifiesOnce(t *testing.T) {
 				env.ChangeItem(name, acknowledgeAsAda(until))
 				awaitIntents(env, name, "Overdue team")
 			}
-			clk.step(2 * time.Hour)
+			clk.Step(2 * time.Hour)
 			for name := range items {
 				awaitIntents(env, name, "Overdue team")
 			}
-			clk.step(time.Hour + time.Minute)
+			clk.Step(time.Hour + time.Minute)
 			for name, tc := range items {
 				if end == "removal" {
 					env.ChangeItem(name, removeAcknowledgement)
+				}
+				env.ChangeItem(name, func(it *v1alpha1.WorkItem) { it.Spec.Description = "Reconcile again" })
+				item := env.EventuallyItem(name, "is reconciled", framework.Soon, func(it *v1alpha1.WorkItem) bool {
+					return it.Status.ObservedGeneration == it.Generation
+				})
+				if len(item.Status.Notifications) < 2 {
+					t.Fatalf("%s has only %q, want %q too", name, summarizeIntents(item), tc.want)
 				}
 				awaitIntents(env, name, "Overdue team", tc.want)
 			}
@@ -75,7 +82,7 @@ func TestAcknowledgement_EndSendsAnUndeliveredStepWithoutARepeat(t *testing.T) {
 	awaitIntents(env, "renew")
 	env.ChangeProvider("boss", func(p *v1alpha1.NotificationProvider) { p.Spec.Suspend = false })
 
-	clk.step(2*time.Hour + time.Minute)
+	clk.Step(2*time.Hour + time.Minute)
 	awaitIntents(env, "renew", "Escalated boss")
 	wantCalls(t, boss, 1, 1)
 }

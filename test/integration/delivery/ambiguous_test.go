@@ -34,6 +34,7 @@ func TestW4_LostResponseIsRetriedWithTheSameKey(t *testing.T) {
 			provider := env.Endpoint("ops", dialect, deliverytest.Sequence(deliverytest.Response{Effect: true, Drop: true}, deliverytest.Response{}))
 			manager := env.StartManager()
 			env.Item("report", wrappers.Notify("ops"))
+			env.SkipClaimAfterAttempt(env.OutboxOf("report", "ops").Name, 1, manager)
 			item := env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 
 			effects, guarantee := 1, v1alpha1.GuaranteeEffectivelyOnce
@@ -43,7 +44,7 @@ func TestW4_LostResponseIsRetriedWithTheSameKey(t *testing.T) {
 			wantCalls(t, provider, 2, effects)
 			calls := provider.Calls()
 			wantIdenticalRequests(t, calls)
-			expectAfterFirstClaim(t, calls[1], manager)
+			expectAfterFirstClaim(env, calls[1], manager)
 			ob := env.GetOutbox(item.Status.Notifications[0].OutboxName)
 			if ob.Status.Guarantee != guarantee {
 				t.Errorf("the guarantee is %s, want %s", ob.Status.Guarantee, guarantee)
@@ -75,9 +76,10 @@ func TestI12_AmbiguousOutcomeIsNotRetriedBeforeTheClaimExpires(t *testing.T) {
 			if *lease.Spec.HolderIdentity != ob.Status.LastAttempt.Holder {
 				t.Errorf("the claim was released: %+v", lease.Spec)
 			}
+			env.SkipClaim(ob.Name, first, second)
 			env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 			calls := provider.Calls()
-			if pause := calls[1].Time.Sub(lease.Spec.RenewTime.Time); pause < framework.MinLease {
+			if pause := env.Clock.At(calls[1].Time).Sub(lease.Spec.RenewTime.Time); pause < framework.Lease {
 				t.Errorf("the second request came %s after the last renewal", pause)
 			}
 			if env.GetLease(ob.Name).UID != lease.UID {
@@ -117,7 +119,7 @@ func TestI12_HoldRequiresAManualDecisionOnAnAmbiguousOutcome(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	provider := env.Provider("ops", failFirst(1, 500), wrappers.HoldAmbiguous)
-	env.StartManager()
+	m := env.StartManager()
 	env.Item("report", wrappers.Notify("ops"))
 	item := env.AwaitReported("report", v1alpha1.NotificationHeld, 1)
 	ob := env.GetOutbox(item.Status.Notifications[0].OutboxName)
@@ -130,7 +132,9 @@ func TestI12_HoldRequiresAManualDecisionOnAnAmbiguousOutcome(t *testing.T) {
 	if ev := env.EventuallyEvent(v1alpha1.KindNotificationOutbox, ob.Name, "Held"); ev.Type != "Warning" {
 		t.Errorf("the Event is %s", ev.Type)
 	}
-	env.Consistently("nothing more is sent", framework.MinLease+2*time.Second, func() error { return nil })
+	env.ShortenClaims(m.Identity, time.Second)
+	env.Skip(framework.Lease)
+	env.Consistently("nothing more is sent", 3*time.Second, func() error { return nil })
 	wantCalls(t, provider, 1, 0)
 }
 
@@ -147,7 +151,8 @@ func TestOutboxIsNotMarkedSentWithoutAnAcceptance(t *testing.T) {
 	if diff := cmp.Diff(v1alpha1.NotificationOutboxStatus{ObservedGeneration: -1}, ob.Status); diff != "" {
 		t.Errorf("the status changed although the write was blocked (-want +got):\n%s", diff)
 	}
-	env.StartManager()
+	second := env.StartManager()
+	env.SkipClaim(ob.Name, second)
 	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	ob = env.GetOutbox(ob.Name)
 	if last := ob.Status.LastAttempt; last.Outcome != v1alpha1.OutcomeAccepted || last.HTTPStatus != 200 || last.Number != 2 {

@@ -9,7 +9,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/google/go-cmp/cmp"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -35,8 +34,6 @@ func createDomainProvider(env *framework.Env, domains, fields string) *mocks.Mai
 	createProvider(env, "mail", `type: Email, onEnd: Tell, %s,
 		email: {host: 127.0.0.1, port: %d, tls: {mode: None}, from: work@x.test, to: [ops@x.test], assigneeDomains: [%s]}`,
 		fields, server.Port(), domains)
-	// A claim that expires on a slow machine would make an attempt ambiguous, which may repeat a copy.
-	env.ChangeProvider("mail", wrappers.LeaseDuration(20*time.Second))
 	return server
 }
 

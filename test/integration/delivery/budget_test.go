@@ -42,16 +42,18 @@ func TestBudget_FourWritesToSentAndOneToReportIt(t *testing.T) {
 				options = append(options, wrappers.SignedWith("hook", "whsec"))
 			}
 			env.Provider("ops", ok, options...)
-			m := env.StartManager()
+			clk := &pausedClock{at: time.Now()}
+			m := env.StartManager(framework.WithClock(clk))
 			env.Eventually("the provider is Ready", framework.Soon, func() error {
 				if c := providerReady(env); c.Status != metav1.ConditionTrue {
 					return errUnexpected(c)
 				}
 				return nil
 			})
-			env.Item("report", wrappers.DueIn(3*time.Second), wrappers.Notify("ops"), annotate)
+			env.Item("report", clk.dueSoon(), wrappers.Notify("ops"), annotate)
 			env.EventuallyItem("report", "Open", framework.Soon, func(it *v1alpha1.WorkItem) bool { return it.Status.Phase == v1alpha1.PhaseOpen })
 			mark := m.Wire.Mark()
+			clk.isResumed.Store(true)
 			env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 			// Later requests would also count against the budget.
 			env.Consistently("the delivery is over", 2*time.Second, func() error { return nil })
@@ -106,8 +108,8 @@ func TestBudget_NearbyOutcomesAreReportedTogether(t *testing.T) {
 	}
 }
 
-// The test is not parallel, because its burst would delay the requests of other tests past their Leases.
 func TestIdleItemsCauseNoAPIRequests(t *testing.T) {
+	t.Parallel()
 	env := framework.New(t)
 	provider := env.Provider("ops", ok, wrappers.MaxInFlight(50))
 	m := env.StartManager()

@@ -136,7 +136,7 @@ func TestChannels_BurstIsRateLimited(t *testing.T) {
 	}
 	env.StartManager()
 	begun := time.Now()
-	if missing := env.AwaitAllSent(items, time.Duration(all)*1500*time.Millisecond); len(missing) > 0 {
+	if missing := env.AwaitAllSent(items, time.Duration(all)*1500*time.Millisecond+framework.Soon); len(missing) > 0 {
 		t.Fatalf("%d of %d are missing: %v", len(missing), all, missing[:min(len(missing), 5)])
 	}
 	calls, repeated := len(endpoints["slack"].Calls()), map[string]int{}

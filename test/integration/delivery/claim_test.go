@@ -11,6 +11,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
 	"github.com/workitem-operator/workitem-operator/internal/options"
+	"github.com/workitem-operator/workitem-operator/internal/rules/claim"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 	"github.com/workitem-operator/workitem-operator/test/util/wire"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
@@ -24,9 +25,6 @@ func selectDuration(short, full time.Duration) time.Duration {
 	return short
 }
 
-// pairLease is short enough for a test to outlast several times, and long enough to be renewed on a busy machine.
-const pairLease = 3 * framework.MinLease
-
 // pair is two managers and one item whose request is blocked at the receiver.
 type pair struct {
 	env            *framework.Env
@@ -38,24 +36,19 @@ type pair struct {
 }
 
 // startBlockedDelivery starts a pair and returns once the holder's request is in flight. Only the holder of the claim
-// commits transitions.
-func startBlockedDelivery(t *testing.T, otherOptions ...framework.ManagerOption) *pair {
+// commits transitions. The other manager's clock is ahead by skew.
+func startBlockedDelivery(t *testing.T, skew time.Duration) *pair {
 	t.Helper()
 	p := &pair{env: framework.New(t), gate: wire.NewGate()}
 	t.Cleanup(p.gate.Open)
-	p.provider = p.env.Provider("ops", holdResponses(p.gate), wrappers.LeaseDuration(pairLease), wrappers.Timeout(5*time.Minute))
+	p.provider = p.env.Provider("ops", holdResponses(p.gate), wrappers.Timeout(5*time.Minute))
 	p.holder = p.env.StartManager()
 	p.env.Item("report", wrappers.Notify("ops"))
 	p.firstCallBegan = p.env.AwaitCalls(p.provider, 1)[0].Time
 	p.outbox = p.env.OutboxOf("report", "ops")
-	p.other = p.env.StartManager(append([]framework.ManagerOption{framework.Run(options.Dispatcher)}, otherOptions...)...)
+	p.other = p.env.StartManager(framework.Run(options.Dispatcher), framework.WithClock(offsetClock{p.env.Clock, skew}))
+	p.other.AwaitClaimObserved(p.outbox.Name)
 	return p
-}
-
-// awaitRenewals waits until the claim has been renewed n times.
-func (p *pair) awaitRenewals(n int) {
-	p.env.T.Helper()
-	p.env.Await("renewals", p.holder.Wire.WaitFor(p.env.Within(time.Duration(n)*pairLease+framework.Soon), n, succeeded(updateLease)))
 }
 
 // renewalsIn returns the number of renewals in the given number of lease durations.
@@ -77,18 +70,18 @@ func (p *pair) finish() {
 
 func TestW3_RequestLongerThanTheClaimIsSentOnce(t *testing.T) {
 	t.Parallel()
-	p := startBlockedDelivery(t)
-	p.awaitRenewals(renewalsIn(3))
+	p := startBlockedDelivery(t, 0)
+	p.env.SkipRenewals(renewalsIn(3))
 	p.finish()
 	wantNoErrorsOrWarnings(t, p.env, p.holder, p.other)
 }
 
 func TestAConflictingSendWaitsWhileTheClaimIsRenewed(t *testing.T) {
 	t.Parallel()
-	p := startBlockedDelivery(t)
+	p := startBlockedDelivery(t, 0)
 	first := p.env.GetLease(p.outbox.Name).Spec.RenewTime.Time
-	p.awaitRenewals(renewalsIn(2))
-	if last := p.env.GetLease(p.outbox.Name).Spec.RenewTime.Time; !last.After(first.Add(pairLease)) {
+	p.env.SkipRenewals(renewalsIn(2))
+	if last := p.env.GetLease(p.outbox.Name).Spec.RenewTime.Time; !last.After(first.Add(framework.Lease)) {
 		t.Errorf("renewTime went from %s to %s", first, last)
 	}
 	wantCalls(t, p.provider, 1, 0)
@@ -97,17 +90,17 @@ func TestAConflictingSendWaitsWhileTheClaimIsRenewed(t *testing.T) {
 
 func TestProviderSlowerThanTheClaimGetsOneRequest(t *testing.T) {
 	t.Parallel()
-	p := startBlockedDelivery(t)
-	p.awaitRenewals(renewalsIn(int(selectDuration(4, 10))))
+	p := startBlockedDelivery(t, 0)
+	p.env.SkipRenewals(renewalsIn(int(selectDuration(4, 10))))
 	p.finish()
 }
 
 func TestASweepLeavesALiveClaimAlone(t *testing.T) {
 	t.Parallel()
-	p := startBlockedDelivery(t)
+	p := startBlockedDelivery(t, 0)
 	// Every change to the outbox triggers a reconcile in both managers.
 	for n := range renewalsIn(2) {
-		p.awaitRenewals(n + 1)
+		p.env.SkipRenewals(1)
 		framework.Change(p.env, &v1alpha1.NotificationOutbox{}, p.outbox.Name, func(ob *v1alpha1.NotificationOutbox) {
 			ob.Labels["sweep"] = strconv.Itoa(n)
 		})
@@ -120,8 +113,8 @@ func TestClockSkewCausesNoTakeoverOfALiveClaim(t *testing.T) {
 	for name, by := range map[string]time.Duration{"ahead": 10 * time.Minute, "behind": -10 * time.Minute} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			p := startBlockedDelivery(t, framework.WithClock(newSkewedClock(by)))
-			p.awaitRenewals(renewalsIn(2))
+			p := startBlockedDelivery(t, by)
+			p.env.SkipRenewals(renewalsIn(2))
 			p.finish()
 		})
 	}
@@ -147,25 +140,35 @@ func TestRequestEndsBeforeAnUnrenewableClaimExpires(t *testing.T) {
 			second := env.StartManager(framework.Run(options.Dispatcher))
 			ob := env.OutboxOf("report", "ops")
 			acquired := env.GetLease(ob.Name).Spec.AcquireTime.Time
+			second.AwaitClaimObserved(ob.Name)
+			env.AwaitRenewalTimer()
+			env.SkipUntil(claim.NewTerm(acquired, framework.Lease).TrustedUntil())
+			env.Await("the request ends or is repeated", provider.WaitFor(env.Within(framework.Soon), func(calls []deliverytest.Call) bool {
+				return calls[0].ClientGone || len(calls) > 1
+			}))
+			if !provider.Calls()[0].ClientGone {
+				t.Fatal("the request outlasted its claim, want it to be cancelled")
+			}
 
 			ob = env.EventuallyOutbox(ob.Name, "the attempt is Ambiguous", framework.Soon, func(ob *v1alpha1.NotificationOutbox) bool {
 				return ob.Status.LastAttempt != nil && ob.Status.LastAttempt.Outcome == v1alpha1.OutcomeAmbiguous
 			})
-			if call := env.AwaitDisconnect(provider); !call.EndTime.Before(acquired.Add(framework.MinLease)) {
-				t.Errorf("the request ended at %s, want before the claim of %s expired", call.EndTime, acquired)
+			if call := env.AwaitDisconnect(provider); !env.Clock.At(call.EndTime).Before(acquired.Add(framework.Lease)) {
+				t.Errorf("the request ended at %s, want before the claim of %s expired", env.Clock.At(call.EndTime), acquired)
 			}
 			if ob.Status.Attempts != 1 || ob.Status.LastAttempt.Holder != first.Identity {
 				t.Errorf("the attempt is recorded as %+v", ob.Status.LastAttempt)
 			}
 			gate.Open() // The receiver processes the request although the client has disconnected.
+			env.SkipUntil(ob.Status.NextAttemptTime.Time)
 			env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 			calls := provider.Calls()
 			wantIdenticalRequests(t, calls)
 			if calls[1].Header.Get("User-Agent") != second.Identity {
 				t.Errorf("the second request is by %s, want the other manager", calls[1].Header.Get("User-Agent"))
 			}
-			if calls[1].Time.Before(acquired.Add(framework.MinLease)) {
-				t.Errorf("the second request came %s after the claim, want not before it expired", calls[1].Time.Sub(acquired))
+			if env.Clock.At(calls[1].Time).Before(acquired.Add(framework.Lease)) {
+				t.Errorf("the second request came %s after the claim, want not before it expired", env.Clock.At(calls[1].Time).Sub(acquired))
 			}
 			wantCalls(t, provider, 2, 1)
 		})

@@ -16,32 +16,52 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 	"github.com/workitem-operator/workitem-operator/test/util/wire"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// skewedClock is a clock with an offset from the real time.
-type skewedClock struct {
-	clock.RealClock
-	by atomic.Int64
-}
-
-func newSkewedClock(by time.Duration) *skewedClock {
-	c := &skewedClock{}
-	c.step(by)
+// newSkewedClock returns a clock for a single manager, which does not follow the test's clock.
+func newSkewedClock(by time.Duration) *framework.Clock {
+	c := &framework.Clock{}
+	c.Step(by)
 	return c
 }
 
-// step adds to the clock's offset.
-func (c *skewedClock) step(by time.Duration) { c.by.Add(int64(by)) }
+// offsetClock follows the steps of another clock at a fixed distance.
+type offsetClock struct {
+	*framework.Clock
+	offset time.Duration
+}
 
-// Now implements clock.Clock. The offset also applies to the monotonic reading.
-func (c *skewedClock) Now() time.Time { return c.RealClock.Now().Add(time.Duration(c.by.Load())) }
+// Now implements clock.Clock.
+func (c offsetClock) Now() time.Time { return c.Clock.Now().Add(c.offset) }
 
 // Since implements clock.Clock.
-func (c *skewedClock) Since(t time.Time) time.Duration { return c.Now().Sub(t) }
+func (c offsetClock) Since(t time.Time) time.Duration { return c.Now().Sub(t) }
+
+// pausedClock stands still until it is resumed, so that a window or an item stays open for as long as a test needs.
+type pausedClock struct {
+	clock.RealClock
+	at        time.Time
+	isResumed atomic.Bool
+}
+
+// Now implements clock.Clock.
+func (c *pausedClock) Now() time.Time {
+	if c.isResumed.Load() {
+		return time.Now()
+	}
+	return c.at
+}
+
+// Since implements clock.Clock.
+func (c *pausedClock) Since(t time.Time) time.Duration { return c.Now().Sub(t) }
+
+// dueSoon makes an item due shortly after the clock is resumed, so that the controller's own timer must notice it.
+func (c *pausedClock) dueSoon() wrappers.ItemChange { return wrappers.Due(c.at.Add(2 * time.Second)) }
 
 // awaitCollected waits until a manager deletes an outbox whose TTL has expired. It advances the manager's clock past
 // the delay that follows the WorkItem's report, and changes a label to trigger a reconcile.
-func awaitCollected(env *framework.Env, m *framework.Manager, clk *skewedClock, name string) {
+func awaitCollected(env *framework.Env, m *framework.Manager, clk *framework.Clock, name string) {
 	env.T.Helper()
 	attempts := 0
 	env.Eventually("the outbox "+name+" is collected", framework.Soon, func() error {
@@ -55,7 +75,7 @@ func awaitCollected(env *framework.Env, m *framework.Manager, clk *skewedClock, 
 		} else {
 			patch := fmt.Appendf(nil, `{"metadata":{"labels":{"example.com/attempt":"%d"}}}`, attempts)
 			err = env.Client.Patch(env.T.Context(), ob, client.RawPatch(types.MergePatchType, patch))
-			clk.step(10 * time.Second)
+			clk.Step(10 * time.Second)
 		}
 		if err == nil {
 			return errors.New("it still exists")

@@ -18,17 +18,17 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// advanceClock steps the clock and changes the item "renew", because timers do not notice the step.
-func advanceClock(env *framework.Env, clk *skewedClock, by time.Duration) {
+// advanceClock steps the clock and changes the item "renew", because work queues do not notice the step.
+func advanceClock(env *framework.Env, clk *framework.Clock, by time.Duration) {
 	env.T.Helper()
-	clk.step(by)
+	clk.Step(by)
 	env.ChangeItem("renew", func(it *v1alpha1.WorkItem) {
 		it.Annotations = map[string]string{"example.com/time": clk.Now().String()}
 	})
 }
 
 // awaitCollection waits until outboxes of the item "renew" are deleted. Only events of the item enqueue them.
-func awaitCollection(env *framework.Env, clk *skewedClock, names ...string) {
+func awaitCollection(env *framework.Env, clk *framework.Clock, names ...string) {
 	env.T.Helper()
 	env.Eventually("the outboxes are collected", framework.Soon, func() error {
 		for _, ob := range env.Outboxes() {
@@ -67,7 +67,7 @@ func TestCollection_KeepsTheTriggerOfAnOpenIncidentWithoutItsProvider(t *testing
 	trigger, other := env.OutboxOf("renew", "pager"), env.OutboxOf("renew", "teams")
 	deleteProvider(env, m, "pager")
 
-	clk.step(30 * 24 * time.Hour)
+	clk.Step(30 * 24 * time.Hour)
 	awaitCollection(env, clk, other.Name)
 	m.Stop()
 	env.GetOutbox(trigger.Name)

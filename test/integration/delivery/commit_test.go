@@ -70,18 +70,21 @@ func TestI1_ConcurrentReconcilesCommitOneTransition(t *testing.T) {
 
 	a, b := raceCommits(t, env)
 
+	committed := succeeded(transition.And(wire.BodyHas(`"phase":"Recorded"`)))
 	// The winner can finish the delivery before the loser has its response.
 	env.Eventually("the conflict is counted", framework.Soon, func() error {
+		won := len(a.Wire.Requests(committed)) + len(b.Wire.Requests(committed))
+		if won > 1 {
+			t.Fatalf("%d transitions were committed, want 1", won)
+		}
+		if won == 0 {
+			return errors.New("no commit has succeeded")
+		}
 		if sumCounter(t, "workitem_transition_conflicts_total", conflicts) == lost {
 			return errors.New("workitem_transition_conflicts_total has not grown")
 		}
 		return nil
 	})
-	won := len(a.Wire.Requests(succeeded(transition.And(wire.BodyHas(`"phase":"Recorded"`))))) +
-		len(b.Wire.Requests(succeeded(transition.And(wire.BodyHas(`"phase":"Recorded"`)))))
-	if won != 1 {
-		t.Errorf("%d transitions were committed, want 1", won)
-	}
 	if conflictCount := len(a.Wire.Requests(conflicted(transition))) + len(b.Wire.Requests(conflicted(transition))); conflictCount == 0 {
 		t.Error("no commit conflicted")
 	}
@@ -145,6 +148,7 @@ func crashAndRestart(env *framework.Env, crash func(m *framework.Manager) *wire.
 	env.Item("report", wrappers.Notify("ops"))
 	env.Await("the crash", crashed.WaitHits(env.Within(framework.Soon), 1))
 	first.Stop()
+	env.ShortenClaims(first.Identity, time.Second)
 	env.StartManager()
 }
 

@@ -103,8 +103,9 @@ func TestProviderChangeWaitsForTheClaimOfAnAmbiguousAttempt(t *testing.T) {
 	env.EventuallyOutbox(env.OutboxOf("report", "ops").Name, "ambiguous", framework.Soon, hasOutcome)
 	provider.SetScript(ok)
 	env.ChangeProvider("ops", func(p *v1alpha1.NotificationProvider) { p.Spec.MaxInFlight++ })
+	env.SkipClaim(env.OutboxOf("report", "ops").Name, first, second)
 	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
-	expectAfterFirstClaim(t, provider.Calls()[1], first, second)
+	expectAfterFirstClaim(env, provider.Calls()[1], first, second)
 	wantCalls(t, provider, 2, 1)
 }
 
@@ -118,10 +119,11 @@ func TestManagerStartIsNotAConfigurationChange(t *testing.T) {
 	env.Item("report", wrappers.Notify("ops"))
 	env.EventuallyOutbox(env.OutboxOf("report", "ops").Name, "rejected", framework.Soon, hasOutcome)
 	first.Stop()
+	env.ShortenClaims(first.Identity, time.Second) // Only the backoff may delay the retry.
 	framework.ChangeStatus(env, &v1alpha1.NotificationProvider{}, "ops", func(p *v1alpha1.NotificationProvider) { p.Status.Correction = nil })
 	framework.ChangeStatus(env, &v1alpha1.NotificationOutbox{}, env.OutboxOf("report", "ops").Name, func(ob *v1alpha1.NotificationOutbox) { ob.Status.ObservedCorrectionTime = nil })
 	env.StartManager()
-	env.Consistently("nothing is sent again", framework.MinLease+2*time.Second, func() error {
+	env.Consistently("nothing is sent again", 7*time.Second, func() error {
 		if n := len(provider.Calls()); n != 1 {
 			return fmt.Errorf("there are %d requests", n)
 		}

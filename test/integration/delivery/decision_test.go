@@ -84,11 +84,12 @@ func TestReplayAfterAnEffectIsDeduplicatedByTheReceiver(t *testing.T) {
 	// The request has an effect but returns 500, and onAmbiguous is Hold, so a manual decision is required.
 	provider := env.Provider("ops", deliverytest.Sequence(deliverytest.Response{Status: 500, Effect: true}, deliverytest.Response{}),
 		wrappers.HoldAmbiguous, wrappers.KeyedIdempotency(v1alpha1.DialectIETF))
-	env.StartManager()
+	m := env.StartManager()
 	env.Item("report", wrappers.Notify("ops"))
 	item := env.AwaitReported("report", v1alpha1.NotificationHeld, 1)
 	ob := env.GetOutbox(item.Status.Notifications[0].OutboxName)
 	env.Decide(ob.Name, v1alpha1.DecisionReplay, "not received", "jo")
+	env.SkipClaim(ob.Name, m)
 	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	calls := provider.Calls()
 	wantIdenticalRequests(t, calls)
@@ -164,13 +165,14 @@ func TestDecision_InFlightWaitsForTheClaim(t *testing.T) {
 	gate := wire.NewGate()
 	t.Cleanup(gate.Open)
 	provider := env.Provider("ops", holdResponses(gate))
-	m := env.StartManager()
+	env.StartManager()
 	env.Item("report", wrappers.Notify("ops"))
 	env.AwaitCalls(provider, 1)
-	env.StartManager() // Started after the claim, so that m is the holder.
+	other := env.StartManager() // Started after the claim, so that it is not the holder.
 	ob := env.OutboxOf("report", "ops")
 	env.Decide(ob.Name, v1alpha1.DecisionAbandon, "too late", "jo")
-	env.Await("renewals", m.Wire.WaitFor(env.Within(framework.Later), renewalsIn(2), succeeded(updateLease)))
+	other.AwaitClaimObserved(ob.Name)
+	env.SkipRenewals(renewalsIn(2))
 	if now := env.GetOutbox(ob.Name); now.Status.Phase != "" {
 		t.Errorf("a decision took effect during a request: %+v", now.Status)
 	}

@@ -25,9 +25,6 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// deletionWait is how long a resolve waits after a deletion, with the provider of newDeletionTest.
-const deletionWait = 2*time.Second + framework.MinLease
-
 var createDeletionResolve = createOutbox.And(wire.BodyHas(v1alpha1.LabelDeletionResolve))
 
 // deletionTest is an environment with a PagerDuty provider named "pager".
@@ -39,7 +36,6 @@ type deletionTest struct {
 func newDeletionTest(env *framework.Env) deletionTest {
 	env.T.Helper()
 	pager := createChannels(env, acceptPost)["pager"]
-	env.ChangeProvider("pager", wrappers.Timeout(deletionWait-framework.MinLease))
 	return deletionTest{env, pager}
 }
 
@@ -48,6 +44,9 @@ func (d deletionTest) openIncident(name string) *v1alpha1.NotificationOutbox {
 	d.T.Helper()
 	d.Item(name, wrappers.Notify("pager"))
 	d.AwaitReported(name, v1alpha1.NotificationSent, 1)
+	if len(d.listResolves(name)) == 0 {
+		d.T.Fatalf("%s has no deletion resolve, want one before its trigger is sent", name)
+	}
 	return d.awaitResolve(name, "has the receipt", func(ob *v1alpha1.NotificationOutbox) bool {
 		return outbox.IsDormant(ob) && ob.Status.Receipt != ""
 	})
@@ -74,6 +73,23 @@ func (d deletionTest) awaitResolve(item, what string, isWanted func(*v1alpha1.No
 		return fmt.Errorf("none of %d does", len(all))
 	})
 	return found
+}
+
+// skipDeletionWait waits until the resolves of deleted items are activated, and skips to shortly before they are due.
+func (d deletionTest) skipDeletionWait(items ...string) {
+	d.T.Helper()
+	var due time.Time
+	for _, item := range items {
+		for _, resolve := range d.listResolves(item) {
+			ob := d.EventuallyOutbox(resolve.Name, "is activated", framework.Soon, func(ob *v1alpha1.NotificationOutbox) bool {
+				return !outbox.IsDormant(ob)
+			})
+			if next := ob.Status.NextAttemptTime; next != nil && next.After(due) {
+				due = next.Time
+			}
+		}
+	}
+	d.SkipUntil(due)
 }
 
 func (d deletionTest) awaitDiscarded(item string) {
@@ -133,14 +149,16 @@ func TestDeletion_ResolvesOnlyTheIncidentsOfTheDeletedItem(t *testing.T) {
 	d.Item("new-name", wrappers.Notify("pager"))
 	d.AwaitReported("new-name", v1alpha1.NotificationSent, 1)
 
+	deletionWait := providerOf(d.Env, "pager").Spec.Timeout.Duration + framework.Lease
 	deleted := time.Now()
 	d.deleteItem("old-name")
+	d.skipDeletionWait("old-name")
 	d.awaitOpenIncidents(1)
 	if open := listOpenIncidents(t, d.pager)[0]; !strings.HasPrefix(open, d.OutboxOf("new-name", "pager").Spec.IdempotencyKey) {
 		t.Errorf("the open incident is %s, want that of new-name", open)
 	}
 	for i, event := range listIncidentEvents(t, d.pager) {
-		if after := d.pager.Calls()[i].Time.Sub(deleted); event.Action == "resolve" && after < deletionWait {
+		if after := d.Clock.At(d.pager.Calls()[i].Time).Sub(deleted); event.Action == "resolve" && after < deletionWait {
 			t.Errorf("a resolve arrived %s after the deletion, so it could overtake a trigger", after)
 		}
 	}
@@ -172,6 +190,7 @@ func TestI14_ItemDeletedWhileNoManagerRanIsResolved(t *testing.T) {
 	// The incidents can be resolved only with the key that opened them.
 	d.setRoutingKeys("r0uting-new " + credentials["key"])
 	d.StartManager()
+	d.skipDeletionWait("deleted", "completed", "recreated", "terminating")
 	d.awaitOpenIncidents(0)
 }
 
@@ -185,6 +204,7 @@ func TestDeletion_ResolveExistsBeforeTheTriggerCanBeSent(t *testing.T) {
 	d.StartManager(framework.Run(options.Dispatcher))
 	d.awaitOpenIncidents(1)
 	d.deleteItem("renew")
+	d.skipDeletionWait("renew")
 	d.awaitOpenIncidents(0)
 }
 
@@ -239,8 +259,6 @@ func TestDeletion_RestoredItemKeepsItsIncident(t *testing.T) {
 	d := newDeletionTest(framework.New(t))
 	m := d.StartManager()
 	dormant := d.openIncident("renew")
-	d.ChangeProvider("pager", wrappers.Timeout(time.Hour)) // The restore happens before the resolve is due.
-	m.AwaitCached(&v1alpha1.NotificationProvider{}, "pager")
 	backup := d.GetItem("renew")
 	d.deleteItem("renew")
 	d.awaitResolve("renew", "is activated", framework.HasReason(v1alpha1.ReasonResolvingAfterDeletion))
@@ -248,13 +266,13 @@ func TestDeletion_RestoredItemKeepsItsIncident(t *testing.T) {
 
 	d.Item("renew", func(it *v1alpha1.WorkItem) { it.Spec = backup.Spec })
 	framework.ChangeStatus(d.Env, &v1alpha1.WorkItem{}, "renew", func(it *v1alpha1.WorkItem) { it.Status = backup.Status })
-	d.ChangeProvider("pager", wrappers.Timeout(deletionWait-framework.MinLease))
 	d.StartManager()
 	if again := d.awaitResolve("renew", "is dormant again", outbox.IsDormant); again.UID != dormant.UID {
 		t.Errorf("the restored item has another deletion resolve, %s", again.Name)
 	}
 	d.awaitOpenIncidents(1)
 	d.deleteItem("renew")
+	d.skipDeletionWait("renew")
 	d.awaitOpenIncidents(0)
 }
 
@@ -266,8 +284,10 @@ func TestDeletion_ItemRestoredAfterTheResolveTriggersItsIncidentAgain(t *testing
 	d.openIncident("renew")
 	backup := d.GetItem("renew")
 	d.deleteItem("renew")
+	d.skipDeletionWait("renew")
 	d.awaitResolve("renew", "is sent", framework.HasReason(v1alpha1.ReasonSent))
 	m.Stop()
+	d.ShortenClaims(m.Identity, time.Second) // No garbage collector deletes the Lease of the first resolve.
 
 	d.Item("renew", func(it *v1alpha1.WorkItem) { it.Spec = backup.Spec })
 	framework.ChangeStatus(d.Env, &v1alpha1.WorkItem{}, "renew", func(it *v1alpha1.WorkItem) { it.Status = backup.Status })
@@ -275,6 +295,7 @@ func TestDeletion_ItemRestoredAfterTheResolveTriggersItsIncidentAgain(t *testing
 	d.awaitOpenIncidents(1)
 	d.awaitResolve("renew", "is dormant again", outbox.IsDormant)
 	d.deleteItem("renew")
+	d.skipDeletionWait("renew")
 	d.awaitOpenIncidents(0)
 }
 
@@ -317,10 +338,12 @@ func TestDeletion_FailedResolveCanBeReplayed(t *testing.T) {
 	d.setRoutingKeys("r0uting-new")
 	d.deleteItem("renew")
 	m = d.StartManager()
+	d.skipDeletionWait("renew")
 	d.awaitResolve("renew", "is Held", framework.InPhase(v1alpha1.OutboxHeld))
 	m.Stop()
 
 	d.setRoutingKeys("r0uting-new " + credentials["key"])
+	d.ShortenClaims(m.Identity, time.Second)
 	d.Decide(dormant.Name, v1alpha1.DecisionReplay, "the key is back", "ada")
 	d.StartManager()
 	d.awaitOpenIncidents(0)

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"strings"
 	"testing"
+	"time"
 
 	admissionregistrationv1 "k8s.io/api/admissionregistration/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -125,7 +126,7 @@ func TestDeniedClaimIsReportedAsAConditionAndAWarning(t *testing.T) {
 			t.Errorf("the Event on the %s is %s: %s", kind, ev.Type, ev.Note)
 		}
 	}
-	env.Consistently("the retry is slow", framework.MinLease, func() error {
+	env.Consistently("the retry is slow", 5*time.Second, func() error {
 		if n := denied.Hits(); n > 2 {
 			return errors.New("the claim is retried too often")
 		}
@@ -133,6 +134,7 @@ func TestDeniedClaimIsReportedAsAConditionAndAWarning(t *testing.T) {
 	})
 	wantCalls(t, provider, 0, 0)
 	denied.Remove()
+	env.Skip(30 * time.Second) // The delay after a denial.
 	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	ob = env.GetOutbox(ob.Name)
 	if ob.Status.Attempts != 1 {

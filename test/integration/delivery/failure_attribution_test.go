@@ -87,11 +87,11 @@ func TestRejectionOfAllNotificationsIsAttributedToTheProvider(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	provider := env.Provider("ops", deliverytest.AlwaysStatus(http.StatusBadRequest), slowRetry, wrappers.MaxInFlight(1))
-	env.StartManager()
 	const items = 6
 	for n := range items {
 		env.Item(fmt.Sprintf("report-%d", n), wrappers.Notify("ops"))
 	}
+	env.StartManager() // It starts last, because the rejections must follow each other within the attribution delay.
 	awaitNotReady(env, v1alpha1.ReasonRefusesAll, "400", "provider test ops")
 	env.Consistently("nothing is dead-lettered", 7*time.Second, func() error {
 		if got := countByPhase(env); got[v1alpha1.OutboxDeadLettered] != 0 {
@@ -122,10 +122,10 @@ func TestRejectedNotificationDoesNotBlockOthers(t *testing.T) {
 			t.Parallel()
 			env := framework.New(t)
 			provider := env.Provider("ops", rejectContaining("odd", status), wrappers.Retry(deadline, time.Second, 4*time.Second), wrappers.MaxInFlight(1))
-			env.StartManager()
 			for n := range odd {
 				env.Item(fmt.Sprintf("odd-%d", n), wrappers.Notify("ops"))
 			}
+			env.StartManager()
 			env.Eventually("the provider is not Ready", framework.Soon, func() error {
 				if c := providerReady(env); c.Status != metav1.ConditionFalse {
 					return errUnexpected(c)
@@ -156,8 +156,9 @@ func TestReceiverThatTimesOutGetsFewRequests(t *testing.T) {
 			env := framework.New(t)
 			gate := wire.NewGate()
 			t.Cleanup(gate.Open)
+			// Every claim must expire quickly, or it would hide a missing backoff.
 			provider := env.Provider("ops", holdResponses(gate), wrappers.Timeout(500*time.Millisecond), wrappers.MaxInFlight(1),
-				wrappers.Retry(24*time.Hour, 100*time.Millisecond, 10*time.Minute))
+				wrappers.Retry(24*time.Hour, 100*time.Millisecond, 10*time.Minute), wrappers.LeaseDuration(framework.MinLease))
 			env.StartManager()
 			for n := range items {
 				env.Item(fmt.Sprintf("report-%d", n), wrappers.Notify("ops"))
@@ -177,7 +178,10 @@ func TestReceiverThatTimesOutGetsFewRequests(t *testing.T) {
 				}
 			}
 			gate.Open()
-			env.ChangeProvider("ops", func(p *v1alpha1.NotificationProvider) { p.Spec.Timeout.Duration = time.Minute })
+			env.ChangeProvider("ops", func(p *v1alpha1.NotificationProvider) {
+				p.Spec.Timeout.Duration = time.Minute
+				p.Spec.LeaseDuration.Duration = framework.Lease
+			})
 			for n := range items {
 				env.AwaitReported(fmt.Sprintf("report-%d", n), v1alpha1.NotificationSent, 1)
 			}

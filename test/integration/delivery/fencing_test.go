@@ -31,9 +31,14 @@ func TestI6_LateSuccessOfAFencedHolderChangesNothing(t *testing.T) {
 	env.Item("report", wrappers.Notify("ops"))
 	env.AwaitCalls(provider, 1)
 	second := env.StartManager()
+	env.SkipClaim(env.OutboxOf("report", "ops").Name, second)
 	item := env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	before := env.GetOutbox(item.Status.Notifications[0].OutboxName)
 	heal()
+	env.Await("the late write", first.Wire.WaitFor(env.Within(framework.Soon), 1, recordOutbox))
+	if writes := first.Wire.Requests(succeeded(recordOutbox)); len(writes) > 0 {
+		t.Fatalf("the fenced holder wrote the outbox: %s", &writes[0])
+	}
 
 	late := env.EventuallyEvent(v1alpha1.KindNotificationOutbox, before.Name, "LateResult")
 	if late.Type != "Normal" || !strings.Contains(late.Note, "Attempt 1") {
@@ -71,6 +76,7 @@ func TestALateFailureDoesNotTouchAnAttemptInFlight(t *testing.T) {
 	env.Item("report", wrappers.Notify("ops"))
 	env.Await("the status write", held.WaitHits(env.Within(framework.Soon), 1))
 	second := env.StartManager(framework.Run(options.Dispatcher))
+	env.SkipClaim(env.OutboxOf("report", "ops").Name, second)
 	env.AwaitCalls(provider, 2)
 	gates[0].Open()
 
@@ -100,6 +106,7 @@ func TestTakeoverDoesNotOverwriteATerminalPhase(t *testing.T) {
 	second := env.StartManager(framework.Run(options.Dispatcher), framework.OnWire(func(w *wire.Wire) {
 		w.Inject(recordOutbox, 0, wire.HoldUntil(begin))
 	}))
+	env.SkipClaim(env.OutboxOf("report", "ops").Name, second)
 	// The second manager has read the outbox and is about to start an attempt.
 	env.Await("the read", second.Wire.WaitFor(env.Within(framework.Later), 1, readOutbox))
 	record.Open()
@@ -126,15 +133,18 @@ func TestStalledHolderCannotResumeItsFormerClaim(t *testing.T) {
 	stalled := env.StartManager()
 	env.Item("report", wrappers.Notify("ops"))
 	env.AwaitCalls(provider, 1)
+	name := env.OutboxOf("report", "ops").Name
 	heal := stalled.Wire.Partition()
 	gone := env.StartManager(framework.Run(options.Dispatcher))
+	env.SkipClaim(name, gone)
 	env.AwaitCalls(provider, 2)
 	gone.Crash()
 	last := env.StartManager()
+	env.SkipClaim(name, last)
 	env.AwaitCalls(provider, 3)
 	gate.Open()
-	item := env.AwaitReported("report", v1alpha1.NotificationSent, 1)
-	name := item.Status.Notifications[0].OutboxName
+	env.SkipClaimAfterAttempt(name, 3, last) // The receiver was still processing the first request.
+	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	lease := env.GetLease(name)
 	mark := stalled.Wire.Mark()
 	heal()
@@ -168,7 +178,8 @@ func TestI6_AClaimIsKeptUntilTheOutcomeIsRecorded(t *testing.T) {
 	env.Item("report", wrappers.Notify("ops"))
 	env.AwaitCalls(provider, 1)
 	second := env.StartManager(framework.Run(options.Dispatcher))
-	env.Await("renewals", first.Wire.WaitFor(env.Within(framework.Later), renewalsIn(3), succeeded(updateLease)))
+	second.AwaitClaimObserved(env.OutboxOf("report", "ops").Name)
+	env.SkipRenewals(renewalsIn(3))
 	record.Open()
 	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	wantCalls(t, provider, 1, 1)

@@ -36,7 +36,7 @@ func TestGrouping_ResponsesAreNeitherStoredNorLogged(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			s := newStorm(t, tc.kind, tc.tenants, wrappers.LeaseDuration(framework.MinLease))
+			s := newStorm(t, tc.kind, tc.tenants)
 			statuses := tc.statuses
 			s.setScript(func(m groupMessage) (response deliverytest.Response) {
 				if m.isGroup() && len(statuses) > 0 {
@@ -49,7 +49,7 @@ func TestGrouping_ResponsesAreNeitherStoredNorLogged(t *testing.T) {
 			members := s.addMembers(stormSize)
 			proxy := s.Proxy("dispatcher")
 			process := startDispatcherProcess(s, proxy)
-			awaitSent(members)
+			s.awaitSentDespiteAmbiguity(members)
 			for _, m := range members {
 				m.EventuallyEvent(v1alpha1.KindNotificationOutbox, m.getOutbox().Name, string(v1alpha1.OutboxSent))
 			}
@@ -111,13 +111,10 @@ func TestGrouping_OneRejectionDoesNotPauseTheProvider(t *testing.T) {
 
 func TestGrouping_RejectedMemberDoesNotAffectTheOthers(t *testing.T) {
 	t.Parallel()
-	// An Ambiguous attempt is retried when its claim has expired.
-	for status, lease := range map[int]time.Duration{
-		http.StatusBadRequest: time.Hour, http.StatusForbidden: time.Hour, http.StatusInternalServerError: framework.MinLease,
-	} {
+	for _, status := range []int{http.StatusBadRequest, http.StatusForbidden, http.StatusInternalServerError} {
 		t.Run(http.StatusText(status), func(t *testing.T) {
 			t.Parallel()
-			s := newStorm(t, v1alpha1.ProviderSlack, 3, wrappers.LeaseDuration(lease), func(p *v1alpha1.NotificationProvider) {
+			s := newStorm(t, v1alpha1.ProviderSlack, 3, func(p *v1alpha1.NotificationProvider) {
 				p.Spec.Recipients = map[string]v1alpha1.Recipient{"payments": "C2"}
 			})
 			members := s.addMembers(stormSize, assignTo("payments"))
@@ -130,7 +127,7 @@ func TestGrouping_RejectedMemberDoesNotAffectTheOthers(t *testing.T) {
 			})
 			s.startDispatcher()
 			s.awaitGroup()
-			awaitSent(others)
+			s.awaitSentDespiteAmbiguity(others)
 			for _, m := range others {
 				if len(listNaming(s.listAccepted(), m)) == 0 {
 					t.Errorf("%s was not delivered: %v", m.name, s.listMessages())
@@ -304,6 +301,7 @@ func TestGrouping_GracefulShutdownLosesNothing(t *testing.T) {
 			first.BeginStop()
 			gate.Open()
 			first.Stop()
+			s.ShortenClaims(first.Identity, time.Second)
 		},
 		"during the request": func(s *storm) {
 			gate := wire.NewGate()
@@ -312,15 +310,16 @@ func TestGrouping_GracefulShutdownLosesNothing(t *testing.T) {
 			first := s.startDispatcher()
 			s.awaitGroup()
 			first.Stop()
+			s.ShortenClaims(first.Identity, time.Second)
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			s := newStorm(t, v1alpha1.ProviderSlack, 0, wrappers.LeaseDuration(framework.MinLease))
+			s := newStorm(t, v1alpha1.ProviderSlack, 0)
 			members := s.addMembers(stormSize)
 			interrupt(s)
 			s.startDispatcher()
-			awaitSent(members)
+			s.awaitSentDespiteAmbiguity(members)
 			for _, m := range members {
 				status := m.getOutbox().Status
 				if len(listNaming(s.listAccepted(), m)) == 0 || len(listNaming(s.listMessages(), m)) > int(status.Attempts) {

@@ -152,6 +152,17 @@ func awaitSent(members []member) {
 	awaitOutboxes(members, "it is Sent", isSent)
 }
 
+// awaitSentDespiteAmbiguity is like awaitSent, but ambiguous attempts are retried without the wait for their claims.
+func (s *storm) awaitSentDespiteAmbiguity(members []member) {
+	s.T.Helper()
+	awaitOutboxes(members, "it is Sent", func(ob *v1alpha1.NotificationOutbox) bool {
+		for _, home := range s.homes {
+			home.ShortenAmbiguousWaits()
+		}
+		return isSent(ob)
+	})
+}
+
 // wantNamed fails the test unless each of the members is named in exactly n of the messages.
 func wantNamed(t *testing.T, messages []groupMessage, members []member, n int) {
 	t.Helper()

@@ -5,36 +5,16 @@ package delivery
 
 import (
 	"slices"
-	"sync/atomic"
 	"testing"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/utils/clock"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 	"github.com/workitem-operator/workitem-operator/test/util/wire"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
-
-// pausedClock stands still until it is resumed, so that a window stays open for as long as a test needs.
-type pausedClock struct {
-	clock.RealClock
-	at        time.Time
-	isResumed atomic.Bool
-}
-
-// Now implements clock.Clock.
-func (c *pausedClock) Now() time.Time {
-	if c.isResumed.Load() {
-		return time.Now()
-	}
-	return c.at
-}
-
-// Since implements clock.Clock.
-func (c *pausedClock) Since(t time.Time) time.Duration { return c.Now().Sub(t) }
 
 // startWaiting starts a dispatcher, and checks that the members wait without any write while a later Critical item is
 // sent.
@@ -111,17 +91,17 @@ func TestGrouping_ReleasedBacklogIsGrouped(t *testing.T) {
 	for name, tc := range map[string]struct {
 		block   []wrappers.ProviderChange
 		reason  string
-		release func(*storm, *skewedClock)
+		release func(*storm, *framework.Clock)
 	}{
 		"suspension ends": {
 			[]wrappers.ProviderChange{wrappers.Suspended},
 			v1alpha1.ReasonProviderSuspended,
-			func(s *storm, _ *skewedClock) { s.ChangeProvider("ops", resumeProvider) },
+			func(s *storm, _ *framework.Clock) { s.ChangeProvider("ops", resumeProvider) },
 		},
 		"grouping is enabled for existing outboxes": {
 			[]wrappers.ProviderChange{wrappers.Suspended, removeGrouping},
 			v1alpha1.ReasonProviderSuspended,
-			func(s *storm, _ *skewedClock) {
+			func(s *storm, _ *framework.Clock) {
 				s.ChangeProvider("ops", groupFor(shortWait))
 				s.ChangeProvider("ops", resumeProvider)
 			},
@@ -129,8 +109,8 @@ func TestGrouping_ReleasedBacklogIsGrouped(t *testing.T) {
 		"quiet hours end": {
 			[]wrappers.ProviderChange{quietNow()},
 			v1alpha1.ReasonQuietHours,
-			func(s *storm, clk *skewedClock) {
-				clk.step(3 * time.Hour)
+			func(s *storm, clk *framework.Clock) {
+				clk.Step(3 * time.Hour)
 				s.ChangeProvider("ops", wrappers.MaxInFlight(8)) // Timers do not follow the clock step.
 			},
 		},

@@ -49,9 +49,11 @@ func TestI3_ForeignOutboxIsReportedAndNeverSent(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	provider := env.Provider("ops", ok)
-	env.StartManager()
-	item := env.Item("report", wrappers.DueIn(3*time.Second), wrappers.Notify("ops"))
+	clk := &pausedClock{at: time.Now()}
+	env.StartManager(framework.WithClock(clk))
+	item := env.Item("report", clk.dueSoon(), wrappers.Notify("ops"))
 	conflicting := createConflictingOutbox(env, item)
+	clk.isResumed.Store(true)
 	item = env.EventuallyItem("report", "Stalled", framework.Soon, func(it *v1alpha1.WorkItem) bool {
 		return framework.Condition(it, v1alpha1.ConditionStalled).Reason == v1alpha1.ReasonOutboxNameTaken
 	})

@@ -24,7 +24,7 @@ func TestIncident_RepeatTriggersTheLatestIncidentAgain(t *testing.T) {
 	sent := []string{"Overdue pager"}
 	awaitIntents(env, "renew", sent...)
 	for _, next := range []string{"Repeated pager", "Escalated pager", "Repeated pager"} {
-		clk.step(time.Hour)
+		clk.Step(time.Hour)
 		sent = append(sent, next)
 		awaitIntents(env, "renew", sent...)
 	}
@@ -49,10 +49,10 @@ func TestIncident_RepeatReplacesAnAcknowledgedIncident(t *testing.T) {
 	sent := []string{"Overdue pager", "Acknowledged pager"}
 	awaitIntents(env, "renew", sent...)
 
-	clk.step(time.Hour + time.Minute)
+	clk.Step(time.Hour + time.Minute)
 	sent = append(sent, "Repeated/AcknowledgementEnded pager", "Cleared/Replaced pager")
 	awaitIntents(env, "renew", sent...)
-	clk.step(time.Hour)
+	clk.Step(time.Hour)
 	sent = append(sent, "Repeated pager")
 	awaitIntents(env, "renew", sent...)
 	env.ChangeItem("renew", markCompleted)

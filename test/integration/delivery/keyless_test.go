@@ -17,11 +17,12 @@ func TestKeyless_RepeatedAmbiguousResponseIsHeld(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	slack := createChannels(env, deliverytest.Always(deliverytest.Response{Body: "<html>Posted</html>"}))["slack"]
-	env.StartManager()
+	m := env.StartManager()
 	env.Item("renew", wrappers.Notify("slack"))
-	for n := 1; n <= 3; n++ {
-		env.AwaitCalls(slack, n)
-	}
+	name := env.OutboxOf("renew", "slack").Name
+	env.SkipClaimAfterAttempt(name, 1, m)
+	env.SkipClaimAfterAttempt(name, 2, m)
+	env.AwaitCalls(slack, 3)
 	item := env.AwaitReported("renew", v1alpha1.NotificationHeld, 1)
 	if reason := item.Status.Notifications[0].Reason; reason != "DuplicateLimitReached" {
 		t.Errorf("the reason is %s", reason)

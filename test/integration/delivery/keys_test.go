@@ -97,7 +97,7 @@ func TestIdempotencyKeyInProgressIsRetried(t *testing.T) {
 				sendForeignRequest(env, formatKeyHeader(dialect, ob.Spec.IdempotencyKey), ob.Spec.Payload.Body)
 			}()
 			env.AwaitCalls(provider, 1)
-			env.StartManager(framework.Run(options.Dispatcher))
+			m := env.StartManager(framework.Run(options.Dispatcher))
 			ob = env.EventuallyOutbox(ob.Name, "409 is Ambiguous", framework.Soon, func(ob *v1alpha1.NotificationOutbox) bool {
 				return ob.Status.LastAttempt != nil && ob.Status.LastAttempt.Outcome != ""
 			})
@@ -106,6 +106,7 @@ func TestIdempotencyKeyInProgressIsRetried(t *testing.T) {
 			}
 			gate.Open()
 			<-done
+			env.SkipClaim(ob.Name, m)
 			env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 			if n := provider.Effects(); n != 1 {
 				t.Errorf("the requests had %d effects, want 1", n)

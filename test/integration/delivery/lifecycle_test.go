@@ -106,12 +106,15 @@ func TestTerminalPhase_AfterAFailedAttempt(t *testing.T) {
 			t.Parallel()
 			forEachTerminalState(t, func(x terminalCase) {
 				t, env, end, phase, reason := x.env.T, x.env, x.end, x.phase, x.reason
-				provider := env.Provider("ops", deliverytest.AlwaysStatus(status), wrappers.Retry(time.Hour, time.Minute, time.Minute))
-				env.StartManager()
+				provider := env.Provider("ops", deliverytest.AlwaysStatus(status), slowRetry)
+				m := env.StartManager()
 				env.Item("report", wrappers.Notify("ops"))
 				ob := env.OutboxOf("report", "ops")
 				env.EventuallyOutbox(ob.Name, "one attempt", framework.Soon, hasAttempts(1))
 				end()
+				if name == "ambiguous" {
+					env.SkipClaim(ob.Name, m)
+				}
 				wantSuperseded(t, env, phase, reason)
 				ob = env.GetOutbox(ob.Name)
 				if ob.Status.Attempts != 1 || len(ob.Status.History) != 1 {

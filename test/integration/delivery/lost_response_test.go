@@ -55,14 +55,13 @@ func TestI9_APIServerOutageDelaysButLosesNothing(t *testing.T) {
 	env := framework.New(t)
 	provider := env.Provider("ops", ok, wrappers.KeyedIdempotency(v1alpha1.DialectIETF))
 	m := env.StartManager()
-	outage := m.Wire.Inject(wire.AnyWrite, 0, wire.FailWith(503))
+	var outages []*wire.Injection
+	for _, step := range []wire.Match{transition, createOutbox, createLease, recordOutbox} {
+		outages = append(outages, m.Wire.Inject(step, 2, wire.FailWith(503)))
+	}
 	env.Item("report", wrappers.Notify("ops"))
-	for n, step := range []wire.Match{transition, createOutbox, createLease, recordOutbox} {
-		failed := m.Wire.Inject(step, 2, wire.FailWith(503))
-		if n == 0 {
-			outage.Remove()
-		}
-		env.Await("two failed writes", failed.WaitHits(env.Within(framework.Later), 2))
+	for _, outage := range outages {
+		env.Await("two failed writes", outage.WaitHits(env.Within(framework.Later), 2))
 	}
 	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	wantCalls(t, provider, 1, 1)

@@ -86,7 +86,8 @@ func wantCalls(t *testing.T, endpoint *deliverytest.Endpoint, calls, effects int
 
 // expectAfterFirstClaim fails the test if a request arrived before the first claim had expired. The claim
 // starts when its Lease is created, which can be long before the first request arrives.
-func expectAfterFirstClaim(t *testing.T, request deliverytest.Call, managers ...*framework.Manager) {
+func expectAfterFirstClaim(env *framework.Env, request deliverytest.Call, managers ...*framework.Manager) {
+	t := env.T
 	t.Helper()
 	var creations []wire.Request
 	for _, m := range managers {
@@ -99,8 +100,8 @@ func expectAfterFirstClaim(t *testing.T, request deliverytest.Call, managers ...
 	if err := creations[0].Decode(&lease); err != nil {
 		t.Fatal(err)
 	}
-	if age := request.Time.Sub(lease.Spec.AcquireTime.Time); age < framework.MinLease {
-		t.Errorf("request %d arrived %s after the claim, want at least %s", request.Nth, age, framework.MinLease)
+	if age := env.Clock.At(request.Time).Sub(lease.Spec.AcquireTime.Time); age < framework.Lease {
+		t.Errorf("request %d arrived %s after the claim, want at least %s", request.Nth, age, framework.Lease)
 	}
 }
 

@@ -17,12 +17,12 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 )
 
-// createProvider creates a provider with short test timings from a spec in YAML flow style.
+// createProvider creates a provider with the test timings from a spec in YAML flow style.
 func createProvider(env *framework.Env, name, spec string, args ...any) {
 	env.T.Helper()
 	manifest := fmt.Sprintf(`{apiVersion: workitem.dev/v1alpha1, kind: NotificationProvider, metadata: {name: %s, namespace: %s},
-		spec: {leaseDuration: 5s, timeout: 2m, retry: {initialBackoff: 100ms, maxBackoff: 1s}, %s}}`,
-		name, env.Namespace, fmt.Sprintf(spec, args...))
+		spec: {leaseDuration: %s, timeout: 2m, retry: {initialBackoff: 100ms, maxBackoff: 1s}, %s}}`,
+		name, env.Namespace, framework.Lease, fmt.Sprintf(spec, args...))
 	provider := &unstructured.Unstructured{}
 	if err := yaml.Unmarshal([]byte(strings.ReplaceAll(manifest, "\t", " ")), provider); err != nil {
 		env.T.Fatal(err)

@@ -48,6 +48,7 @@ func TestMetricsReportNotifiedAndUnnotifiedItems(t *testing.T) {
 	manager := env.StartManager()
 	env.Item("report", wrappers.DueIn(time.Second), wrappers.Notify("ops", "ghost"))
 	env.Item("archive", wrappers.Notify("night"))
+	env.SkipClaimAfterAttempt(env.OutboxOf("report", "ops").Name, 1, manager)
 	env.EventuallyOutbox(env.OutboxOf("report", "ops").Name, "it is sent", framework.Later, framework.InPhase(v1alpha1.OutboxSent))
 	env.OutboxOf("archive", "night")
 

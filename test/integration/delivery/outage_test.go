@@ -5,6 +5,8 @@ package delivery
 
 import (
 	"fmt"
+	"maps"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -34,6 +36,8 @@ func TestAnOutageInWhichTheHolderDiesEndsInOneEffect(t *testing.T) {
 	env.Item("report", wrappers.Notify("ops"))
 	first := env.AwaitCalls(provider, 1)[0].Header.Get("User-Agent")
 	managers[first].Crash()
+	delete(managers, first)
+	env.SkipClaim(env.OutboxOf("report", "ops").Name, slices.Collect(maps.Values(managers))...)
 	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	calls := provider.Calls()
 	wantIdenticalRequests(t, calls)
@@ -69,7 +73,7 @@ func TestI5_StaleLeaseCacheCausesNoTakeoverOfALiveClaim(t *testing.T) {
 				})
 				stale.Wire.Freeze("leases")
 			}
-			env.Await("renewals", holder.Wire.WaitFor(env.Within(framework.Later), renewalsIn(4), succeeded(updateLease)))
+			env.SkipRenewals(renewalsIn(4))
 			if n := len(stale.Wire.Requests(succeeded(updateLease))); n != 0 {
 				t.Errorf("a live claim was taken over %d times", n)
 			}
@@ -110,7 +114,8 @@ func TestI8_AttemptIsNotSentIfItsStartIsUnconfirmed(t *testing.T) {
 			env.Item("report", wrappers.Notify("ops"))
 			env.Await("the fault", hit.WaitHits(env.Within(framework.Later), 1))
 			if c.crash {
-				env.StartManager()
+				second := env.StartManager()
+				env.SkipClaim(env.OutboxOf("report", "ops").Name, second)
 			}
 			item := env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 			wantCalls(t, provider, 2, 1)
@@ -126,11 +131,13 @@ func TestI9_ADueTimeThatPassesDuringAPartitionIsNotMissed(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	provider := env.Provider("ops", ok)
-	m := env.StartManager()
-	item := env.Item("report", wrappers.DueIn(3*time.Second), wrappers.Notify("ops"))
+	clk := &pausedClock{at: time.Now()}
+	m := env.StartManager(framework.WithClock(clk))
+	env.Item("report", clk.dueSoon(), wrappers.Notify("ops"))
 	env.EventuallyItem("report", "Open", framework.Soon, func(it *v1alpha1.WorkItem) bool { return it.Status.Phase == v1alpha1.PhaseOpen })
 	heal := m.Wire.Partition()
-	env.Consistently("nothing happens", time.Until(item.Spec.DueTime.Add(2*time.Second)), func() error {
+	clk.isResumed.Store(true)
+	env.Consistently("nothing happens", 4*time.Second, func() error {
 		if n := len(provider.Calls()); n != 0 {
 			return fmt.Errorf("there are %d requests", n)
 		}
@@ -204,32 +211,56 @@ func TestProvider_WrongAddressPausesItUntilItsSpecChanges(t *testing.T) {
 	}
 }
 
+// awaitOutcomes waits until the outboxes have had at least n attempts in total, and each one has its outcome.
+func awaitOutcomes(env *framework.Env, n int) {
+	env.T.Helper()
+	env.Eventually(fmt.Sprintf("%d attempts have an outcome", n), framework.Soon, func() error {
+		attempts := 0
+		for _, ob := range env.Outboxes() {
+			if !hasOutcome(&ob) {
+				return fmt.Errorf("%s has none", ob.Name)
+			}
+			attempts += int(ob.Status.Attempts)
+		}
+		if attempts < n {
+			return fmt.Errorf("there are %d", attempts)
+		}
+		return nil
+	})
+}
+
 // A credential expires over the weekend. Each time the pause ends, one notification probes the receiver. For the others,
 // the time does not count towards the retry deadline.
 func TestProvider_PauseDoesNotCountTowardsTheRetryDeadline(t *testing.T) {
 	t.Parallel()
-	// A notification's own three attempts do count. On a busy machine, their writes can take more than 4 seconds.
-	const items, probes, deadline = 5, 8, 12 * time.Second
+	const items, probes = 5, 8
+	const pause, deadline = 3 * time.Minute, 12 * time.Minute
 	env := framework.New(t)
 	gate := wire.NewGate()
 	t.Cleanup(gate.Open)
 	// Responses are delayed until every notification has sent a request, so that each one is rejected.
 	provider := env.Provider("ops", deliverytest.Always(deliverytest.Response{Status: 401, Hold: gate.Opened()}),
-		wrappers.Retry(deadline, 3*time.Second, 3*time.Second))
+		wrappers.Retry(deadline, pause, pause))
 	m := env.StartManager()
 	for i := range items {
 		env.Item(fmt.Sprintf("report-%d", i), wrappers.Notify("ops"))
 	}
 	env.AwaitCalls(provider, items)
 	gate.Open()
-	env.AwaitCalls(provider, items+1)
+	awaitOutcomes(env, items)
+	env.Skip(pause)
+	awaitOutcomes(env, items+1)
 	mark := m.Wire.Mark()
-	env.AwaitCalls(provider, items+probes)
+	for n := 2; n <= probes; n++ {
+		env.Skip(pause)
+		awaitOutcomes(env, items+n)
+	}
 	// Each probe writes the start and the outcome of an attempt. There are no other writes.
 	if n := len(m.Wire.Since(mark, succeeded(recordOutbox))); n > 2*probes {
 		t.Errorf("%d writes for %d probes", n, probes-1)
 	}
 	provider.SetScript(ok)
+	env.Skip(pause)
 	for i := range items {
 		env.AwaitReported(fmt.Sprintf("report-%d", i), v1alpha1.NotificationSent, 1)
 	}

@@ -32,8 +32,6 @@ func createMailProvider(env *framework.Env, replyForBob func() string) *mocks.Ma
 	})
 	createProvider(env, "mail", `type: Email, onEnd: Tell,
 		email: {host: 127.0.0.1, port: %d, tls: {mode: None}, from: work@x.test, to: [ada@x.test, bob@x.test]}`, server.Port())
-	// A claim that expires on a slow machine would make an attempt ambiguous, which may repeat a copy.
-	env.ChangeProvider("mail", wrappers.LeaseDuration(20*time.Second))
 	return server
 }
 
@@ -47,7 +45,7 @@ func TestEmail_OnlyDeferredRecipientsAreRetriedAcrossARestart(t *testing.T) {
 		}
 		return "450 4.2.0 greylisted"
 	})
-	first := env.StartManager()
+	first := env.StartManager(framework.WithGracePeriod(framework.Soon)) // A cancelled attempt would be ambiguous.
 	env.Item("renew", wrappers.Notify("mail"))
 	env.EventuallyOutbox(env.OutboxOf("renew", "mail").Name, "bob is retried", framework.Soon, func(ob *v1alpha1.NotificationOutbox) bool {
 		return len(ob.Status.History) >= 2
@@ -58,6 +56,7 @@ func TestEmail_OnlyDeferredRecipientsAreRetriedAcrossARestart(t *testing.T) {
 	env.EventuallyEvent(v1alpha1.KindNotificationProvider, "mail", "RecipientsDeferred")
 
 	first.Stop()
+	env.ShortenClaims(first.Identity, time.Second) // The handover omits a claim if the cache is behind.
 	released.Store(true)
 	env.StartManager()
 	env.AwaitReported("renew", v1alpha1.NotificationSent, 1)
@@ -86,7 +85,7 @@ func TestEmail_RejectedRecipientIsReportedAndReplayedAlone(t *testing.T) {
 
 	env.ChangeProvider("mail", func(p *v1alpha1.NotificationProvider) { p.Spec.Email.To[1] = "robert@x.test" })
 	env.Eventually("the manager observed the new address", framework.Soon, func() error {
-		if c := readyOf(env, "mail"); c.ObservedGeneration != 3 {
+		if c := readyOf(env, "mail"); c.ObservedGeneration != 2 {
 			return errUnexpected(c)
 		}
 		return nil

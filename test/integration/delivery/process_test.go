@@ -22,16 +22,14 @@ import (
 
 // The tests in this file run managers as separate processes, to cover behaviour that in-process managers cannot show.
 
-// The test is not parallel, because its burst would delay the requests of other tests past their Leases.
 func TestTwoProcessesShareTwoHundredItems(t *testing.T) {
+	t.Parallel()
 	env := framework.New(t)
 	const items = 200
 	// Requests are blocked, so that a single process cannot claim all items.
 	gate := wire.NewGate()
 	t.Cleanup(gate.Open)
-	provider := env.Provider("ops", holdResponses(gate), wrappers.MaxInFlight(10), func(p *v1alpha1.NotificationProvider) {
-		p.Spec.LeaseDuration.Duration = time.Minute
-	})
+	provider := env.Provider("ops", holdResponses(gate), wrappers.MaxInFlight(10))
 	processes := []*framework.Process{env.StartProcess(), env.StartProcess()}
 	due := time.Now().Add(15 * time.Second)
 	for n := range items {
@@ -95,15 +93,16 @@ func TestSIGTERMDuringARequestKeepsTheClaimAndIsAmbiguous(t *testing.T) {
 		t.Fatalf("the attempt is recorded as %+v", ob.Status)
 	}
 	lease := env.GetLease(ob.Name)
-	if *lease.Spec.HolderIdentity != p.Identity() || *lease.Spec.LeaseDurationSeconds != int32(framework.MinLease/time.Second) {
-		t.Errorf("the claim was released: %+v", lease.Spec)
+	if *lease.Spec.HolderIdentity != p.Identity() || *lease.Spec.LeaseDurationSeconds != int32(framework.Lease/time.Second) {
+		t.Fatalf("the claim was released: %+v", lease.Spec)
 	}
 	env.AwaitDisconnect(provider)
 	gate.Open()
-	env.StartManager()
+	m := env.StartManager()
+	env.SkipClaim(ob.Name, m)
 	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	calls := provider.Calls()
-	if waited := calls[1].Time.Sub(lease.Spec.RenewTime.Time); waited < framework.MinLease {
+	if waited := env.Clock.At(calls[1].Time).Sub(lease.Spec.RenewTime.Time); waited < framework.Lease {
 		t.Errorf("the next request came %s after the last renewal", waited)
 	}
 	wantIdenticalRequests(t, calls)
@@ -146,6 +145,7 @@ func TestRestartOnTheSameHostGetsANewIdentity(t *testing.T) {
 	env := framework.New(t)
 	killed, provider, gate, ob := startProcessWithRequest(t, env)
 	killed.Kill()
+	env.ShortenClaims(killed.Identity(), framework.MinLease)
 	renewed := env.GetLease(ob.Name).Spec.RenewTime.Time
 	gate.Open()
 	again := env.StartProcess()
@@ -170,10 +170,12 @@ func TestProcessResumedAfterATakeoverChangesNothing(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	stopped, provider, gate, ob := startProcessWithRequest(t, env)
-	stopped.Signal(syscall.SIGSTOP)
+	stopped.Pause()
 	m := env.StartManager()
+	env.SkipClaim(ob.Name, m)
 	env.AwaitCalls(provider, 2)
 	gate.Open() // Both requests get a response, but the stopped process cannot read it.
+	env.SkipClaimAfterAttempt(ob.Name, 2, m)
 	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	lease, before := env.GetLease(ob.Name), env.GetOutbox(ob.Name)
 	stopped.Signal(syscall.SIGCONT)

@@ -190,20 +190,27 @@ func TestUnavailableProviderIsProbedAndNothingIsDeadLettered(t *testing.T) {
 func TestRetriesBackOffAndStopAtTheDeadline(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
-	const base = 500 * time.Millisecond
-	provider := env.Provider("ops", deliverytest.AlwaysStatus(429), wrappers.Retry(5*time.Second, base, time.Second))
+	const base = 5 * time.Minute
+	provider := env.Provider("ops", deliverytest.AlwaysStatus(429), wrappers.Retry(10*base, base, 2*base))
 	env.StartManager()
 	env.Item("report", wrappers.Notify("ops"))
+	env.EventuallyOutbox(env.OutboxOf("report", "ops").Name, "DeadLettered", framework.Later, func(ob *v1alpha1.NotificationOutbox) bool {
+		if next := ob.Status.NextAttemptTime; next != nil && hasOutcome(ob) {
+			env.SkipUntil(next.Time)
+		}
+		return ob.Status.Phase == v1alpha1.OutboxDeadLettered
+	})
 	env.AwaitReported("report", v1alpha1.NotificationDeadLettered, 1)
 	calls := provider.Calls()
 	for n := 1; n < len(calls); n++ {
-		if gap := calls[n].Time.Sub(calls[n-1].Time); gap < base {
+		if gap := env.Clock.At(calls[n].Time).Sub(env.Clock.At(calls[n-1].Time)); gap < base {
 			t.Errorf("attempts %d and %d are %s apart, want at least %s", n, n+1, gap, base)
 		}
 	}
 	if n := len(calls); n < 2 || n > 11 {
-		t.Errorf("there were %d attempts in five seconds", n)
+		t.Errorf("there were %d attempts before the deadline, want 2 to 11", n)
 	}
+	env.Skip(2 * base)
 	env.Consistently("nothing more is sent", 3*time.Second, func() error {
 		if n := len(provider.Calls()); n != len(calls) {
 			return fmt.Errorf("there are %d requests", n)
@@ -270,7 +277,10 @@ func TestI11_StatusReportsTheEffectiveGuarantee(t *testing.T) {
 			}
 		}()
 	}
-	env.StartManager()
+	m := env.StartManager()
+	awaitOutcomes(env, 4)
+	m.AwaitClaimObserved(env.OutboxOf("item-in-window", "in-window").Name)
+	env.SkipClaim(env.OutboxOf("item-forgotten", "forgotten").Name, m)
 }
 
 func TestMisconfiguredProviderDoesNotBlockOthers(t *testing.T) {

@@ -54,7 +54,7 @@ func TestQuietHours_DelayDeliveryAndSendOnlyTheNewest(t *testing.T) {
 	})
 	wantCalls(t, team, 0, 0)
 
-	clk.step(3 * time.Hour)
+	clk.Step(3 * time.Hour)
 	for _, name := range boxes { // Timers do not follow the clock step.
 		framework.Change(env, &v1alpha1.NotificationOutbox{}, name, func(ob *v1alpha1.NotificationOutbox) {
 			ob.Labels["example.com/reconcile"] = "again"

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"maps"
 	"testing"
-	"time"
 
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -45,7 +44,6 @@ func TestRateLimit_IsSharedByReplicasAndSurvivesARestart(t *testing.T) {
 	env := framework.New(t)
 	hook := env.Endpoint("hook", deliverytest.None, nil)
 	createProvider(env, "hook", `type: Webhook, webhook: {url: %q}, rateLimit: {requests: 3, period: 1h}`, env.Gateway.URL("/hook"))
-	env.ChangeProvider("hook", wrappers.LeaseDuration(20*time.Second))
 	first, second := env.StartManager(), env.StartManager()
 	createItems(env, "hook", 0, 8)
 	awaitReasons(env, map[string]int{"Sent": 3, "WaitingForRateLimit": 5})

@@ -131,7 +131,10 @@ func TestI15_MarkedItemWaitsForItsStatus(t *testing.T) {
 	d.ChangeProvider("pager", wrappers.Timeout(time.Hour))                 // The restore finishes before the deletion resolve is due.
 	d.StartManager(framework.WithClock(newSkewedClock(-10 * time.Minute))) // The wait cannot end during the test.
 
-	d.EventuallyEvent(v1alpha1.KindWorkItem, "renew", "AwaitingRestore")
+	d.EventuallyItem("renew", "is reconciled", framework.Soon, func(it *v1alpha1.WorkItem) bool {
+		hasStatus := it.Status.ObservedGeneration > 0 // restoreStatus then fails the test.
+		return hasStatus || len(eventsOn(d.Env, v1alpha1.KindWorkItem, "renew", "AwaitingRestore")) > 0
+	})
 	restoreStatus(d.Env, "renew", backup)
 	awaitAdoption(d.Env, "renew")
 	d.awaitResolve("renew", "is dormant", outbox.IsDormant)

@@ -64,7 +64,7 @@ func TestEmail_SenderQuotaPausesTheProviderAndLosesNothing(t *testing.T) {
 	skipDay := func(quota int32) {
 		t.Helper()
 		allowed.Store(quota)
-		clk.step(25 * time.Hour)
+		clk.Step(25 * time.Hour)
 		patch := client.RawPatch(types.MergePatchType, fmt.Appendf(nil, `{"metadata":{"labels":{"example.com/time":"%d"}}}`, clk.Now().Unix()))
 		for _, item := range []string{"renew", "report"} {
 			if err := env.Client.Patch(t.Context(), env.OutboxOf(item, "mail"), patch); err != nil {

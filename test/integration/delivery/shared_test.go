@@ -271,11 +271,12 @@ func TestSharedProviderThatRejectsEverythingLosesNothing(t *testing.T) {
 		}
 		return deliverytest.Response{Status: http.StatusBadRequest}
 	}, sharedByTier, wrappers.Retry(time.Hour, 100*time.Millisecond, time.Second))
-	platform.StartManager(framework.AlsoWatch(team))
 	items := []string{"first", "second", "third"}
 	for _, name := range items {
 		team.Item(name, wrappers.Notify(platform.Namespace+"/pager"))
 	}
+	// The manager starts last, because the rejections must follow each other within the attribution delay.
+	platform.StartManager(framework.AlsoWatch(team))
 	platform.Eventually("each notification is retried", framework.Later, func() error {
 		calls := map[string]int{}
 		for _, call := range pager.Calls() {

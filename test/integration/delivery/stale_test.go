@@ -4,7 +4,9 @@
 package delivery
 
 import (
+	"errors"
 	"fmt"
+	"slices"
 	"testing"
 	"time"
 
@@ -34,6 +36,21 @@ func awaitOutboxCached(env *framework.Env, m *framework.Manager, name string) {
 	})
 }
 
+// awaitLiveRead waits until a manager with a stale cache has read from the API server. It fails as soon as the manager
+// makes the write that this read must prevent.
+func awaitLiveRead(env *framework.Env, m *framework.Manager, mark int, read, write wire.Match) {
+	env.T.Helper()
+	env.Eventually("a live read by "+m.Name, framework.Later, func() error {
+		if writes := m.Wire.Since(mark, write); len(writes) > 0 {
+			env.T.Fatalf("%s acted on its stale cache: %s", m.Name, &writes[0])
+		}
+		if !slices.ContainsFunc(m.Wire.Requests(read), func(r wire.Request) bool { return r.Code != 0 }) {
+			return errors.New("no read has a response")
+		}
+		return nil
+	})
+}
+
 func TestI5_StaleOutboxCacheCausesNoDelivery(t *testing.T) {
 	t.Parallel()
 	for name, frozen := range map[string][]string{
@@ -55,16 +72,17 @@ func TestI5_StaleOutboxCacheCausesNoDelivery(t *testing.T) {
 				stale.Wire.Freeze(resource)
 			}
 			// Setting the clock back makes the frozen watches look like watches that lag but still deliver events.
-			clk.step(-time.Minute)
+			clk.Step(-time.Minute)
 			env.ChangeProvider("ops", func(p *v1alpha1.NotificationProvider) { p.Spec.Suspend = false })
 			env.AwaitReported("report", v1alpha1.NotificationSent, 1)
+			env.ShortenClaims(first.Identity, time.Second)
 			before := env.GetOutbox(ob.Name)
 			mark := stale.Wire.Mark()
 			thaw()
 
 			// The stale manager claims the outbox because its cache shows it as pending, and then reads it from the API
 			// server.
-			env.Await("the read after the claim", stale.Wire.WaitFor(env.Within(framework.Later), 1, readOutbox))
+			awaitLiveRead(env, stale, mark, readOutbox, beginAttempt)
 			if n := len(stale.Wire.Since(mark, succeeded(updateLease))); n != 1 {
 				t.Errorf("the stale manager took the claim over %d times, want once", n)
 			}
@@ -101,9 +119,10 @@ func TestI5_DeletedOutboxInAStaleCacheCausesNoDelivery(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	clk.step(5 * time.Second)
+	clk.Step(5 * time.Second)
+	mark := stale.Wire.Mark()
 	thaw()
-	env.Await("the read after the claim", stale.Wire.WaitFor(env.Within(framework.Later), 1, readOutbox))
+	awaitLiveRead(env, stale, mark, readOutbox, recordOutbox.And(wire.BodyHas(`"phase":"Sent"`)))
 	env.Consistently("no duplicate is sent", 2*time.Second, func() error {
 		if n := len(provider.Calls()); n != 1 {
 			return fmt.Errorf("%d requests", n)
@@ -152,13 +171,15 @@ func TestAStaleCacheOfItemsWritesNothing(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	provider := env.Provider("ops", ok)
-	first, stale := env.StartManager(), env.StartManager(framework.Run(options.Dispatcher))
-	item := env.Item("report", wrappers.DueIn(4*time.Second), wrappers.Notify("ops"))
+	clk := &pausedClock{at: time.Now()}
+	first, stale := env.StartManager(framework.WithClock(clk)), env.StartManager(framework.Run(options.Dispatcher))
+	item := env.Item("report", clk.dueSoon(), wrappers.Notify("ops"))
 	env.EventuallyItem("report", "Open", framework.Soon, func(it *v1alpha1.WorkItem) bool { return it.Status.Phase == v1alpha1.PhaseOpen })
 	env.Eventually("the stale cache shows it as Open", framework.Soon, func() error {
 		return stale.Client().Get(t.Context(), client.ObjectKeyFromObject(item), &v1alpha1.WorkItem{})
 	})
 	stale.Wire.Freeze("workitems")
+	clk.isResumed.Store(true)
 	reported := env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	mark := stale.Wire.Mark()
 
@@ -231,7 +252,7 @@ func TestI9_StaleOutboxDoesNotReopenAReportedNotification(t *testing.T) {
 	reported := env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 
 	// The stale manager sees a reported result but an unsent outbox, so it reads the outbox from the API server.
-	env.Await("a live read of the outbox", stale.Wire.WaitFor(env.Within(framework.Soon), 1, readOutbox))
+	awaitLiveRead(env, stale, mark, readOutbox, commitItem)
 	env.Consistently("the item is unchanged", 2*time.Second, func() error {
 		if n := len(stale.Wire.Since(mark, commitItem)); n != 0 {
 			return fmt.Errorf("the stale manager wrote it %d times", n)
@@ -268,7 +289,7 @@ func TestI10_StaleItemDoesNotRecreateAReportedOutbox(t *testing.T) {
 	awaitCollected(env, m, clk, ob.Name)
 
 	// The stale manager's cache still shows the notification as pending.
-	env.Await("a live read of the item", stale.Wire.WaitFor(env.Within(framework.Soon), 1, wire.Is("get", "workitems")))
+	awaitLiveRead(env, stale, mark, wire.Is("get", "workitems"), createOutbox)
 	env.Consistently("no outbox is created", 2*time.Second, func() error {
 		if n := len(stale.Wire.Since(mark, createOutbox)); n != 0 {
 			return fmt.Errorf("got %d create requests", n)

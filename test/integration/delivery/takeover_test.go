@@ -22,7 +22,7 @@ import (
 // createOrphanedClaim creates a Lease that looks like the claim of a process that crashed ten minutes ago.
 func createOrphanedClaim(env *framework.Env, ob *v1alpha1.NotificationOutbox, owner types.UID, holder string) {
 	env.T.Helper()
-	seconds, transitions := int32(framework.MinLease/time.Second), int32(3)
+	seconds, transitions := int32(framework.Lease/time.Second), int32(3)
 	past := metav1.MicroTime{Time: time.Now().Add(-10 * time.Minute)}
 	env.Create(&coordinationv1.Lease{
 		ObjectMeta: metav1.ObjectMeta{
@@ -46,8 +46,10 @@ func TestOrphanedClaimIsTakenOverAfterItsObservedExpiry(t *testing.T) {
 	createOrphanedClaim(env, ob, ob.UID, "dead")
 	start := time.Now()
 	m := env.StartManager(framework.Run(options.Dispatcher))
+	m.AwaitClaimObserved(ob.Name)
+	env.SkipUntil(start.Add(framework.Lease))
 	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
-	if waited := provider.Calls()[0].Time.Sub(start); waited < framework.MinLease {
+	if waited := env.Clock.At(provider.Calls()[0].Time).Sub(start); waited < framework.Lease {
 		t.Errorf("the claim was taken over after %s: its renewTime was trusted", waited)
 	}
 	lease := env.GetLease(ob.Name)
@@ -67,23 +69,24 @@ func TestI7_ExpiryIsObservedNotCompared(t *testing.T) {
 	provider := env.Endpoint("ops", "None", ok)
 	ob := createPendingOutbox(env)
 	createOrphanedClaim(env, ob, ob.UID, "alive")
-	env.StartManager(framework.Run(options.Dispatcher))
+	m := env.StartManager(framework.Run(options.Dispatcher))
 	// The holder's clock is ten minutes behind, but each renewal restarts the observed expiry.
-	tick := time.NewTicker(framework.MinLease / 2)
-	defer tick.Stop()
 	var renewed time.Time
 	for range 5 {
-		<-tick.C
+		m.AwaitClaimObserved(ob.Name)
+		env.Skip(framework.Lease / 2)
 		framework.Change(env, &coordinationv1.Lease{}, ob.Name, func(l *coordinationv1.Lease) {
-			renewed = time.Now()
+			renewed = env.Clock.Now()
 			l.Spec.RenewTime = &metav1.MicroTime{Time: l.Spec.RenewTime.Add(time.Second)}
 		})
 		if n := len(provider.Calls()); n != 0 {
 			t.Fatalf("a live claim was taken over: %d requests", n)
 		}
 	}
+	m.AwaitClaimObserved(ob.Name)
+	env.SkipUntil(renewed.Add(framework.Lease))
 	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
-	if waited := provider.Calls()[0].Time.Sub(renewed); waited < framework.MinLease {
+	if waited := env.Clock.At(provider.Calls()[0].Time).Sub(renewed); waited < framework.Lease {
 		t.Errorf("the claim was taken over %s after its last renewal", waited)
 	}
 	wantCalls(t, provider, 1, 1)
@@ -96,9 +99,11 @@ func TestI7_ClaimOfAnEarlierOutboxMustExpireFirst(t *testing.T) {
 	ob := createPendingOutbox(env)
 	createOrphanedClaim(env, ob, "11111111-2222-3333-4444-555555555555", "former")
 	start := time.Now()
-	env.StartManager(framework.Run(options.Dispatcher))
+	m := env.StartManager(framework.Run(options.Dispatcher))
+	m.AwaitClaimObserved(ob.Name)
+	env.SkipUntil(start.Add(framework.Lease))
 	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
-	if waited := provider.Calls()[0].Time.Sub(start); waited < framework.MinLease {
+	if waited := env.Clock.At(provider.Calls()[0].Time).Sub(start); waited < framework.Lease {
 		t.Errorf("the Lease was taken over before it expired, after %s", waited)
 	}
 	lease := env.GetLease(ob.Name)
@@ -119,9 +124,11 @@ func TestClaimWithAnEmptyHolderMustExpireFirst(t *testing.T) {
 	ob := createPendingOutbox(env)
 	createOrphanedClaim(env, ob, ob.UID, "")
 	start := time.Now()
-	env.StartManager(framework.Run(options.Dispatcher))
+	m := env.StartManager(framework.Run(options.Dispatcher))
+	m.AwaitClaimObserved(ob.Name)
+	env.SkipUntil(start.Add(framework.Lease))
 	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
-	if waited := provider.Calls()[0].Time.Sub(start); waited < framework.MinLease {
+	if waited := env.Clock.At(provider.Calls()[0].Time).Sub(start); waited < framework.Lease {
 		t.Errorf("a Lease without a holder was reused after %s", waited)
 	}
 	wantCalls(t, provider, 1, 1)
@@ -140,12 +147,15 @@ func TestI8_CrashDuringARequestCountsAsAnAttempt(t *testing.T) {
 		m := env.StartManager()
 		if n == 0 {
 			env.Item("report", wrappers.Notify("ops"))
+		} else {
+			env.SkipClaim(env.OutboxOf("report", "ops").Name, m)
 		}
 		env.AwaitCalls(provider, n+1)
 		crashed = append(crashed, m.Identity)
 		m.Crash()
 	}
 	last := env.StartManager()
+	env.SkipClaim(env.OutboxOf("report", "ops").Name, last)
 	item := env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	ob := env.GetOutbox(item.Status.Notifications[0].OutboxName)
 	if ob.Status.Attempts != 3 || len(ob.Status.History) != 3 {

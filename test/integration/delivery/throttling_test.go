@@ -82,6 +82,9 @@ func TestRequestRateAdaptsToARateLimitedReceiver(t *testing.T) {
 		}
 		items.add(env.Item(fmt.Sprintf("item-%03d", n), options...), "ops")
 	}
+	for n := all - critical; n < all; n++ {
+		env.OutboxOf(fmt.Sprintf("item-%03d", n), "ops")
+	}
 	before := provider.Effects()
 	for n := range all {
 		env.AwaitReported(fmt.Sprintf("item-%03d", n), v1alpha1.NotificationSent, 1)
@@ -101,7 +104,7 @@ func TestRequestRateAdaptsToARateLimitedReceiver(t *testing.T) {
 	}
 	took := calls[len(calls)-1].Time.Sub(calls[0].Time)
 	t.Logf("%d requests in %s; %d were sent while the items were created, and the last critical one was at position %d", len(calls), took, before, last)
-	// An item's notification is queued within three seconds on any machine.
+	// Some requests already have their slot when the dispatcher sees the last critical outbox.
 	if last > before+critical+3*rate {
 		t.Errorf("the last critical item was sent at position %d, but only %d were sent before it was created", last, before)
 	}

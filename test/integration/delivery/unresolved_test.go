@@ -114,7 +114,7 @@ func TestUnresolved_DeadLetterIsVisibleAndKeptUntilItsReplaySucceeds(t *testing.
 
 	env.ChangeItem("renew", func(it *v1alpha1.WorkItem) { it.Spec.State, it.Spec.Notify = v1alpha1.StateActive, nil })
 	env.EventuallyItem("renew", "the next occurrence starts", framework.Soon, func(it *v1alpha1.WorkItem) bool { return it.Status.Occurrence == 2 })
-	clk.step(30 * 24 * time.Hour)
+	clk.Step(30 * 24 * time.Hour)
 	awaitCollection(env, clk, other.Name)
 	env.GetOutbox(trigger.Name)
 	awaitUnresolved(env, m, "DeadLettered")
@@ -123,10 +123,8 @@ func TestUnresolved_DeadLetterIsVisibleAndKeptUntilItsReplaySucceeds(t *testing.
 	env.Decide(resolve, v1alpha1.DecisionReplay, "try again", "ada")
 	awaitUnresolved(env, m, "Retrying")
 	pager.SetScript(respondToResolves(202))
+	env.AwaitSentDespiteAmbiguity(resolve)
 	awaitUnresolved(env, m, "")
-	if phase := env.GetOutbox(resolve).Status.Phase; phase != v1alpha1.OutboxSent {
-		t.Errorf("the resolve is %s", phase)
-	}
 }
 
 func TestUnresolved_WaitingResolveIsVisibleUntilItIsAbandoned(t *testing.T) {

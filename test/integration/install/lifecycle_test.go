@@ -157,6 +157,7 @@ func (i *installation) exerciseTakeover(worker, sender *instance) (newWorker, ne
 	i.Item("taken-over", wrappers.Notify("slow"))
 	i.AwaitCalls(slow, 1)
 	sender.Kill()
+	i.ShortenClaims(sender.Identity(), time.Second)
 	newWorker, newSender = worker, i.start(options.Dispatcher)
 	if worker == sender {
 		newWorker = newSender
@@ -242,7 +243,8 @@ func (i *installation) exerciseForeignLease() {
 	name := i.createItemWithoutProvider("blocked", "late")
 	existing := &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: i.Namespace, Name: name}}
 	i.Create(existing)
-	i.Provider("late", deliverytest.Sequence())
+	// The Lease has no duration, so it expires after that of the provider.
+	i.Provider("late", deliverytest.Sequence(), wrappers.LeaseDuration(framework.MinLease))
 	i.EventuallyOutbox(name, "the claim is denied", framework.Later, func(ob *v1alpha1.NotificationOutbox) bool {
 		c := meta.FindStatusCondition(ob.Status.Conditions, v1alpha1.ConditionDelivered)
 		return c != nil && c.Reason == v1alpha1.ReasonClaimRefused && strings.Contains(c.Message, "must not take over a Lease")

@@ -234,6 +234,7 @@ func TestAuditLogNamesTheUserOfADecisionDespiteACrash(t *testing.T) {
 			case <-env.Within(framework.Soon).Done():
 				t.Fatal("the manager did not crash")
 			}
+			env.ShortenClaims(m.Identity, time.Second)
 			env.StartManager(framework.WithAuditLog(log), framework.WithClock(framework.OffsetClock{Offset: time.Minute}))
 			env.AwaitIntent(itemName, "hook", v1alpha1.TransitionOverdue, tc.phase)
 			log.wantLines(t, tc.want...)

@@ -16,7 +16,6 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 	"github.com/workitem-operator/workitem-operator/test/util/wire"
-	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
 // The servers at whose requests a manager crashes.
@@ -170,7 +169,6 @@ func testCrashAtEachRequest(t *testing.T, g *gitea) {
 			// deadline expired, so the story takes place in the past.
 			clock: framework.OffsetClock{Offset: -2 * year},
 		}
-		s.ChangeProvider(tracker, wrappers.LeaseDuration(longLease))
 		s.startManager()
 		for i, step := range storySteps {
 			start := time.Now()
@@ -199,7 +197,6 @@ func testCrashAfterCreation(t *testing.T, g *gitea) {
 		t.Helper()
 		log := &auditLog{}
 		r := g.newSilentRepository(t, c.intercept)
-		r.ChangeProvider(tracker, wrappers.LeaseDuration(longLease))
 		s := startStory(r, framework.WithAuditLog(log))
 		s.createItem()
 		s.awaitSent(v1alpha1.TransitionReminder)

@@ -13,9 +13,7 @@ import (
 	"strconv"
 	"sync"
 	"testing"
-	"time"
 
-	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 )
@@ -28,13 +26,6 @@ const (
 	watcher = "wanda"
 	// bystander is a user who gets mail only when mentioned.
 	bystander = "bob"
-)
-
-const (
-	// longLease does not expire on a busy machine, which would hold or repeat a request.
-	longLease = 40 * time.Second
-	// shortLease is for tests with ambiguous responses, whose retries wait for the claim to expire.
-	shortLease = 10 * time.Second
 )
 
 // maxIssues is the number of issues in a repository whose comments the gateway forwards.
@@ -167,13 +158,7 @@ func (g *gitea) newRepositoryWith(t *testing.T, manifest string, intercept inter
 	t.Helper()
 	env := framework.New(t)
 	applyManifest(env, manifest, env.Gateway.URL(""), "OWNER", "acme", "REPOSITORY", env.Namespace, "TOKEN", g.token)
-	env.ChangeProvider(tracker, func(p *v1alpha1.NotificationProvider) {
-		shortenWaits(p)
-		p.Spec.LeaseDuration.Duration = longLease
-		if intercept != nil {
-			p.Spec.LeaseDuration.Duration = shortLease
-		}
-	})
+	env.ChangeProvider(tracker, shortenWaits)
 	return g.createRepository(env, env.Namespace, intercept)
 }
 

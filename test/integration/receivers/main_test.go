@@ -58,7 +58,7 @@ func applyManifest(env *framework.Env, file, base string, placeholders ...string
 
 // shortenWaits makes retries quick, and tolerates a busy machine.
 func shortenWaits(p *v1alpha1.NotificationProvider) {
-	wrappers.LeaseDuration(framework.MinLease)(p)
+	wrappers.LeaseDuration(framework.Lease)(p)
 	wrappers.Timeout(2 * time.Minute)(p)
 	wrappers.Retry(time.Hour, 100*time.Millisecond, time.Second)(p)
 }
@@ -91,7 +91,10 @@ func hasSent(transition v1alpha1.Transition) func(*v1alpha1.WorkItem) bool {
 
 func awaitSent(env *framework.Env, name string, transition v1alpha1.Transition) {
 	env.T.Helper()
-	env.EventuallyItem(name, "has sent "+string(transition), framework.Soon, hasSent(transition))
+	env.EventuallyItem(name, "has sent "+string(transition), framework.Soon, func(it *v1alpha1.WorkItem) bool {
+		env.ShortenAmbiguousWaits()
+		return hasSent(transition)(it)
+	})
 }
 
 // advance changes the item and waits for the resulting notification.

@@ -135,7 +135,7 @@ func TestSlackRepliesIfTheMessageWasDeleted(t *testing.T) {
 func TestSlackDoesNotEditAnotherMessageIfAReceiptIsMissing(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
-	w := newEditingSlack(env, wrappers.HoldAmbiguous, wrappers.LeaseDuration(time.Minute))
+	w := newEditingSlack(env, wrappers.HoldAmbiguous)
 	env.Endpoint("api/chat.postMessage", deliverytest.None, func(call deliverytest.Call) deliverytest.Response {
 		response := w.PostMessage(call)
 		response.Drop = call.Nth == 2

@@ -82,6 +82,7 @@ func testCrashAfterMove(t *testing.T, g *gitea) {
 		return nil
 	})
 	r.StartManager()
+	r.ShortenClaims(m.Identity, time.Second)
 	held := r.AwaitIntent(itemName, tracker, v1alpha1.TransitionOverdue, v1alpha1.NotificationHeld)
 
 	r.ChangeItem(itemName, escalate)

@@ -32,7 +32,6 @@ func testOutageWithBacklog(t *testing.T, g *gitea) {
 	const items = 12
 	p := &proxy{}
 	r := g.newRepository(t, p.intercept)
-	r.ChangeProvider(tracker, wrappers.LeaseDuration(2*shortLease)) // Gitea handles the creations one at a time.
 	r.StartManager()
 	for i := range items {
 		r.Item(fmt.Sprintf("item-%d", i), remindAndEscalate(tracker))
@@ -63,6 +62,7 @@ func testReplayOfHeldReminder(t *testing.T, g *gitea) {
 	s.createItem()
 	held := s.AwaitIntent(itemName, tracker, v1alpha1.TransitionReminder, v1alpha1.NotificationHeld)
 	p.isUp.Store(true)
+	s.ShortenClaims(s.manager.Identity, time.Second)
 	s.skipToDueTime(time.Minute)
 	s.awaitSent(v1alpha1.TransitionOverdue)
 	before := s.wantIssues("open")[0]

@@ -12,15 +12,12 @@ import (
 	"testing"
 	"time"
 
-	coordinationv1 "k8s.io/api/coordination/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
-	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
 	"github.com/workitem-operator/workitem-operator/internal/options"
-	"github.com/workitem-operator/workitem-operator/internal/rules/claim"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
@@ -107,24 +104,12 @@ func (s *story) awaitItem(what string, isWanted func(*v1alpha1.WorkItem) bool) {
 	s.T.Helper()
 	s.EventuallyItem(itemName, what, framework.Later, func(it *v1alpha1.WorkItem) bool {
 		if s.manager.Crashed() {
-			s.shortenClaimsOf(s.manager)
+			s.ShortenClaims(s.manager.Identity, time.Second)
 			s.startManager()
 		}
+		s.ShortenAmbiguousWaits()
 		return isReconciled(it) && isWanted(it)
 	})
-}
-
-// shortenClaimsOf spares the next manager the wait for the claims to expire.
-func (s *story) shortenClaimsOf(crashed *framework.Manager) {
-	s.T.Helper()
-	var leases coordinationv1.LeaseList
-	s.Await("listing the claims", s.Client.List(s.T.Context(), &leases, client.InNamespace(s.Namespace)))
-	patch := client.RawPatch(types.MergePatchType, []byte(`{"spec":{"leaseDurationSeconds":1}}`))
-	for _, lease := range leases.Items {
-		if claim.Holder(&lease) == crashed.Identity {
-			s.Await("shortening a claim", client.IgnoreNotFound(s.Client.Patch(s.T.Context(), &lease, patch)))
-		}
-	}
 }
 
 func isReconciled(it *v1alpha1.WorkItem) bool {

@@ -156,6 +156,7 @@ func TestExplain_ReportsThatNoManagerIsRunning(t *testing.T) {
 	env.Item("called", wrappers.Notify("ops"))
 	env.AwaitCalls(endpoint, 1)
 	m.Crash()
+	env.ShortenClaims(m.Identity, time.Second)
 	env.Item("unseen")
 	u.awaitFinding("called", "ops", explain.ClaimLeft)
 	u.awaitFinding("unseen", "", explain.NotWatched)

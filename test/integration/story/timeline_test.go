@@ -6,6 +6,7 @@ package story
 import (
 	"strings"
 	"testing"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
@@ -52,6 +53,7 @@ func TestTimeline_ShowsALostResponse(t *testing.T) {
 	endpoint := env.Provider("ops", deliverytest.Sequence(lost, deliverytest.Response{}), wrappers.KeyedIdempotency(v1alpha1.DialectIETF))
 	m := env.StartManager()
 	env.Item("report", wrappers.Notify("ops"))
+	env.AwaitSentDespiteAmbiguity(env.OutboxOf("report", "ops").Name)
 	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	facts := login(env, framework.Config()).wantTimeline("report",
 		"Due Created Overdue Intent Outbox Claimed Ambiguous Accepted Sent Guarantee")
@@ -75,6 +77,7 @@ func TestTimeline_ShowsATakeoverAfterACrash(t *testing.T) {
 	first.Crash()
 	gate.Open()
 	second := env.StartManager()
+	env.ShortenClaims(first.Identity, time.Second)
 	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	facts := login(env, framework.Config()).wantTimeline("report",
 		"Due Created Overdue Intent Outbox Claimed Ambiguous TakenOver Accepted Sent Guarantee")

@@ -8,11 +8,9 @@ import (
 	"net/http"
 	"sync"
 	"testing"
-	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
-	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
 // Two hundred clients send concurrent requests to two trigger-only replicas.
@@ -24,7 +22,7 @@ func TestTwoHundredCallersShareTwoHundredItems(t *testing.T) {
 	}
 	env := framework.New(t)
 	// This load can delay a write beyond the shortest Lease, and the retry would then be a legitimate duplicate.
-	provider := env.Provider("ops", nil, wrappers.LeaseDuration(time.Minute))
+	provider := env.Provider("ops", nil)
 	a, b := env.StartTriggerOnlyManager(), env.StartTriggerOnlyManager()
 	for n := range clients {
 		createOverdueItem(env, fmt.Sprintf("report-%d", n), "ops", a, b)

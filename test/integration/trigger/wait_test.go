@@ -25,7 +25,7 @@ func TestWaitReportsFailures(t *testing.T) {
 	token := createAuthorizedCaller(env)
 	url := m.TriggerURL()
 
-	got := mustTrigger(env, url+"?wait=3s", token)
+	got := mustTrigger(env, url+"?wait=15s", token) // It must outlast the good delivery on a busy machine.
 	id := func(name string) string { return env.Namespace + "/" + name }
 	wantResult(t, got, 4, 4, id("b-rejected"), id("c-slow"), id("d-nowhere"))
 

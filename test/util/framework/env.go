@@ -38,6 +38,8 @@ type Env struct {
 	Gateway *Gateway
 	// Journal records the test's requests, faults and log lines.
 	Journal *Journal
+	// Clock is the default clock of the managers in the test's process. If it is nil, they use the real time.
+	Clock *Clock
 
 	plane    *launch.Plane
 	managers int
@@ -69,7 +71,7 @@ func In(t *testing.T, cfg *rest.Config) *Env {
 	if err != nil {
 		t.Fatal("creating a client:", err)
 	}
-	e := &Env{T: t, Client: c, Journal: NewJournal()}
+	e := &Env{T: t, Client: c, Journal: NewJournal(), Clock: &Clock{}}
 	prefix := strings.Trim(notInName.ReplaceAllString(strings.ToLower(t.Name()), "-"), "-")
 	ns := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{GenerateName: fmt.Sprintf("%.40s-", prefix)}}
 	if err := c.Create(t.Context(), ns); err != nil {

@@ -53,6 +53,8 @@ type Manager struct {
 	journal *Journal
 	crash   sync.Once
 	crashed atomic.Bool
+	// observedLeases maps the UID of each Lease to the last resourceVersion that the dispatcher has handled.
+	observedLeases sync.Map
 }
 
 type managerConfig struct {
@@ -182,6 +184,9 @@ func (e *Env) BeginManager(opts ...ManagerOption) *Manager {
 			GracePeriod:        time.Second,
 		},
 	}
+	if e.Clock != nil {
+		c.clock = e.Clock
+	}
 	for _, change := range opts {
 		change(&c)
 	}
@@ -243,6 +248,7 @@ func (m *Manager) start(c managerConfig) error {
 // options returns the production options, except for those that two managers in one process cannot share.
 func (m *Manager) options(c managerConfig) ctrl.Options {
 	o := controllers.ManagerOptions(c.options)
+	m.trackObservedLeases(&o.Cache)
 	yes := true
 	o.Controller.SkipNameValidation = &yes
 	sink := teeSink{logSink{journal: m.env.Journal, name: m.Name}, logSink{journal: m.journal, name: m.Name}}

@@ -13,10 +13,15 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// MinLease is the shortest leaseDuration that validation accepts.
-const MinLease = 5 * time.Second
+const (
+	// Lease is the leaseDuration of test providers. It outlasts the stalls of a busy machine. A test that needs a claim to
+	// expire calls SkipClaim or ShortenClaims.
+	Lease = time.Minute
+	// MinLease is the shortest leaseDuration that validation accepts.
+	MinLease = 5 * time.Second
+)
 
-// NewProvider returns a provider for the endpoint with the same name, with the shortest lease duration, a generous
+// NewProvider returns a provider for the endpoint with the same name, with a long lease duration, a generous
 // timeout and short backoffs. Without a gateway, one of the changes must set the URL.
 func (e *Env) NewProvider(name string, changes ...wrappers.ProviderChange) *v1alpha1.NotificationProvider {
 	url := ""
@@ -24,7 +29,7 @@ func (e *Env) NewProvider(name string, changes ...wrappers.ProviderChange) *v1al
 		url = e.Gateway.URL("/" + name)
 	}
 	return wrappers.DraftProvider(name, e.Namespace, url, append([]wrappers.ProviderChange{
-		wrappers.LeaseDuration(MinLease), wrappers.Timeout(2 * time.Minute), wrappers.Retry(time.Hour, 100*time.Millisecond, time.Second),
+		wrappers.LeaseDuration(Lease), wrappers.Timeout(2 * time.Minute), wrappers.Retry(time.Hour, 100*time.Millisecond, time.Second),
 	}, changes...)...)
 }
 

@@ -21,7 +21,6 @@ func TestTwoHundredCallersShareTwoHundredItems(t *testing.T) {
 		clients = 200
 	}
 	env := framework.New(t)
-	// This load can delay a write beyond the shortest Lease, and the retry would then be a legitimate duplicate.
 	provider := env.Provider("ops", nil)
 	a, b := env.StartTriggerOnlyManager(), env.StartTriggerOnlyManager()
 	for n := range clients {

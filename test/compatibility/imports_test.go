@@ -185,8 +185,7 @@ func omitNames(summaries []string) []string {
 // recordRelease builds the plugin of a release, and runs each case with it.
 func recordRelease(t *testing.T, release string, cases []importCase) string {
 	t.Helper()
-	plugin := filepath.Join(t.TempDir(), "kubectl-workitem")
-	run(t, exec.Command("go", "-C", framework.CheckOut(t, release), "build", "-ldflags=-w", "-o", plugin, "./cmd/kubectl-workitem"))
+	plugin := framework.BuildRelease(t, release, "kubectl-workitem")
 	recording := importRecording{Time: time.Now().UTC().Truncate(time.Second), Results: map[string]importResult{}}
 	for _, c := range cases {
 		cmd := exec.Command(plugin, strings.Fields(c.command(printManifests))...)

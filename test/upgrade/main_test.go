@@ -33,6 +33,16 @@ func isAtLeast(commit, other string) bool {
 	return slices.Index(releases, commit) >= slices.Index(releases, other)
 }
 
+// buildManager returns the path of a release's manager. The releases before the previous one have other dependencies, which
+// take minutes to compile, so only a full run tests them.
+func buildManager(t *testing.T, release string) string {
+	t.Helper()
+	if release != previousRelease {
+		framework.SkipUnlessFullRun(t, "make test-integration-full")
+	}
+	return framework.BuildRelease(t, release, "manager")
+}
+
 // namespace is the namespace of the recorded objects. It is fixed because the stored payloads contain it.
 const namespace = "released"
 

@@ -4,6 +4,7 @@
 package upgrade
 
 import (
+	"os/exec"
 	"testing"
 
 	"k8s.io/cli-runtime/pkg/genericiooptions"
@@ -20,11 +21,14 @@ type plugin func(args ...string)
 // newReleasedPlugin builds the plugin of a commit.
 func newReleasedPlugin(t *testing.T, commit, kubeconfig, namespace string) plugin {
 	t.Helper()
-	binary := buildCommand(t, commit, "kubectl-workitem")
+	binary := framework.BuildRelease(t, commit, "kubectl-workitem")
 	flags := newPluginFlags(t, kubeconfig, namespace)
 	return func(args ...string) {
 		t.Helper()
-		run(t, ".", binary, append(args, flags...)...)
+		cmd := exec.Command(binary, append(args, flags...)...)
+		if out, err := cmd.CombinedOutput(); err != nil {
+			t.Fatalf("%s: %v\n%s", cmd, err, out)
+		}
 	}
 }
 

@@ -75,7 +75,7 @@ func TestRecord(t *testing.T) {
 	r := &recorder{Env: env, services: services, runPlugin: newReleasedPlugin(t, *record, plane.Kubeconfig(), env.Namespace)}
 	r.missDueTimes()
 	release := launch.Options{
-		Name: "the manager", Binary: buildCommand(t, *record, "manager"), Kubeconfig: plane.Kubeconfig(),
+		Name: "the manager", Binary: framework.BuildRelease(t, *record, "manager"), Kubeconfig: plane.Kubeconfig(),
 		Flags: []string{"--controllers=" + strings.Join(allControllers, ",")},
 	}
 	manager := startManager(t, release)

@@ -16,8 +16,8 @@
 //	go test ./test/upgrade -run TestRecord -record COMMIT
 //
 // Tests write the objects directly to etcd, which preserves the UIDs that idempotency keys,
-// outbox names and owner references contain. Only the addresses of the receivers change, and the part
-// of a ticket's receipt that identifies the address.
+// outbox names and owner references contain. Only the addresses of the receivers change, the part
+// of a ticket's receipt that identifies the address, and a provider's leaseDuration if it is short.
 // Timestamps are also part of names, keys and digests, so they stay too, and the manager's
 // clock starts at the time of the recording.
 package upgrade

@@ -119,13 +119,14 @@ func restoreFixture(env *framework.Env, commit string, services *services) clock
 // restoreSelected is like restoreFixture, but stores only the objects with selected names.
 func restoreSelected(env *framework.Env, commit string, services *services, isSelected func(name string) bool) clock.WithTicker {
 	env.T.Helper()
-	var receipts []string
+	// The recorded claims still expire soon. New ones must not, or a busy machine would repeat a request.
+	replacements := []string{"leaseDuration: 5s", "leaseDuration: 10m0s"}
 	if isAtLeast(commit, fourthRelease) {
 		var state receiverState
 		readYAML(env.T, filepath.Join(fixtureDir(commit), receiversFile), &state)
 		services.restoreState(state)
 		// The receipt of a ticket identifies the tracker's URL, whose port differs in each run.
-		receipts = []string{formatReceiptSuffix(state.TrackerURL), formatReceiptSuffix(services.endpoints[ticketProvider].URL())}
+		replacements = append(replacements, formatReceiptSuffix(state.TrackerURL), formatReceiptSuffix(services.endpoints[ticketProvider].URL()))
 	}
 	for _, kind := range kinds {
 		file := filepath.Join(fixtureDir(commit), kind.file)
@@ -133,7 +134,7 @@ func restoreSelected(env *framework.Env, commit string, services *services, isSe
 			continue
 		}
 		var objects []map[string]any
-		readYAML(env.T, file, &objects, receipts...)
+		readYAML(env.T, file, &objects, replacements...)
 		for _, content := range objects {
 			obj := &unstructured.Unstructured{Object: content}
 			if !isSelected(obj.GetName()) {

@@ -40,19 +40,21 @@ type receiver struct {
 // both before and after the takeover.
 func receivers() map[string]receiver {
 	soon := wrappers.Retry(time.Hour, 100*time.Millisecond, 5*time.Second)
+	// The takeover has to wait for the claim of a request that was in flight when the manager was killed.
+	shortLease := wrappers.LeaseDuration(framework.MinLease)
 	limited := deliverytest.Response{Status: http.StatusTooManyRequests, Header: http.Header{"Retry-After": {"3600"}}}
 	return map[string]receiver{
 		"accepting":    {options: []wrappers.ProviderChange{wrappers.KeyedIdempotency(v1alpha1.DialectIETF)}},
 		"plain":        {},
 		"tracker":      {options: []wrappers.ProviderChange{func(p *v1alpha1.NotificationProvider) { p.Spec.OnEnd = v1alpha1.EndTell }}},
-		"failing":      {script: deliverytest.AlwaysStatus(http.StatusInternalServerError), options: []wrappers.ProviderChange{soon}},
-		"limited":      {script: deliverytest.Always(limited), options: []wrappers.ProviderChange{soon}},
-		"silent":       {script: deliverytest.Always(deliverytest.Response{Hold: make(chan struct{})}), options: []wrappers.ProviderChange{wrappers.MaxInFlight(1)}},
+		"failing":      {script: deliverytest.AlwaysStatus(http.StatusInternalServerError), options: []wrappers.ProviderChange{soon, shortLease}},
+		"limited":      {script: deliverytest.Always(limited), options: []wrappers.ProviderChange{soon, shortLease}},
+		"silent":       {script: deliverytest.Always(deliverytest.Response{Hold: make(chan struct{})}), options: []wrappers.ProviderChange{wrappers.MaxInFlight(1), shortLease}},
 		"refusing":     {script: deliverytest.AlwaysStatus(http.StatusBadRequest)},
 		"rejecting":    {script: deliverytest.AlwaysStatus(http.StatusBadRequest)},
 		"holding":      {script: deliverytest.AlwaysStatus(http.StatusInternalServerError), options: []wrappers.ProviderChange{wrappers.HoldAmbiguous}},
-		"unauthorized": {script: deliverytest.AlwaysStatus(http.StatusForbidden), options: []wrappers.ProviderChange{soon}},
-		"not-found":    {script: deliverytest.AlwaysStatus(http.StatusNotFound), options: []wrappers.ProviderChange{soon}},
+		"unauthorized": {script: deliverytest.AlwaysStatus(http.StatusForbidden), options: []wrappers.ProviderChange{soon, shortLease}},
+		"not-found":    {script: deliverytest.AlwaysStatus(http.StatusNotFound), options: []wrappers.ProviderChange{soon, shortLease}},
 		"gone":         {script: deliverytest.AlwaysStatus(http.StatusGone)},
 		"suspended":    {options: []wrappers.ProviderChange{wrappers.Suspended}},
 	}

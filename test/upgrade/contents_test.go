@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/boarditem"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
@@ -67,6 +68,12 @@ func TestFixturesCoverTheStoredFeatures(t *testing.T) {
 			checkContainsRenewals(t, commit)
 			checkContainsTicketsAndEdits(t, commit)
 			checkContainsImportedAndWithdrawnItems(t, commit)
+		}
+		if isAtLeast(commit, fifthRelease) {
+			checkContainsNumberedDeadlines(t, commit)
+			checkContainsComments(t, commit)
+			checkContainsRetainedItems(t, commit)
+			checkContainsBoardItems(t, commit)
 		}
 	}
 }
@@ -163,6 +170,80 @@ func checkContainsImportedAndWithdrawnItems(t *testing.T, commit string) {
 		}
 	}
 	checkContains(t, commit, "workitems.yaml", wanted)
+}
+
+func checkContainsNumberedDeadlines(t *testing.T, commit string) {
+	t.Helper()
+	hasNotified := func(it v1alpha1.WorkItem, number int32) bool {
+		return slices.ContainsFunc(it.Status.Notifications, func(in v1alpha1.Intent) bool { return in.Deadline == number })
+	}
+	checkContains(t, commit, "workitems.yaml", map[string]func(v1alpha1.WorkItem) bool{
+		"that has notified of its first deadline":    func(it v1alpha1.WorkItem) bool { return it.Status.Deadline == 1 && hasNotified(it, 1) },
+		"that has notified of its second deadline":   func(it v1alpha1.WorkItem) bool { return it.Status.Deadline == 2 && hasNotified(it, 2) },
+		"with a notification of an earlier deadline": func(it v1alpha1.WorkItem) bool { return it.Status.Deadline == 2 && hasNotified(it, 1) },
+	})
+}
+
+func checkContainsComments(t *testing.T, commit string) {
+	t.Helper()
+	checkContains(t, commit, "notificationproviders.yaml", map[string]func(v1alpha1.NotificationProvider) bool{
+		"that comments on tickets": func(p v1alpha1.NotificationProvider) bool {
+			return p.Spec.Ticket != nil && p.Spec.Ticket.Comment != nil
+		},
+	})
+	isComment := func(phase v1alpha1.OutboxPhase) func(v1alpha1.NotificationOutbox) bool {
+		return func(ob v1alpha1.NotificationOutbox) bool {
+			return ob.Spec.Payload.Ticket != nil && ob.Spec.Transition == v1alpha1.TransitionCleared && ob.Status.Phase == phase
+		}
+	}
+	checkContains(t, commit, "notificationoutboxes.yaml", map[string]func(v1alpha1.NotificationOutbox) bool{
+		"that is a sent comment":    isComment(v1alpha1.OutboxSent),
+		"that is a pending comment": isComment(v1alpha1.OutboxPending),
+	})
+	has := func(change v1alpha1.TicketChange) func(v1alpha1.WorkItem) bool {
+		return func(it v1alpha1.WorkItem) bool {
+			return slices.ContainsFunc(it.Status.Notifications, func(in v1alpha1.Intent) bool {
+				return in.Cleared != nil && in.Cleared.Ticket == change
+			})
+		}
+	}
+	checkContains(t, commit, "workitems.yaml", map[string]func(v1alpha1.WorkItem) bool{
+		"whose comment leaves its ticket open": has(v1alpha1.TicketUpdate),
+		"whose comment closes its ticket":      has(v1alpha1.TicketClose),
+	})
+}
+
+func checkContainsRetainedItems(t *testing.T, commit string) {
+	t.Helper()
+	checkContains(t, commit, "workitemsources.yaml", map[string]func(v1alpha1.WorkItemSource) bool{
+		"with its own retention": func(s v1alpha1.WorkItemSource) bool { return s.Spec.KeepWithdrawn != "" },
+	})
+	checkContains(t, commit, "workitems.yaml", map[string]func(v1alpha1.WorkItem) bool{
+		"that missed its deadline and is retained without its object": func(it v1alpha1.WorkItem) bool {
+			isObjectDeleted := it.Annotations[v1alpha1.AnnotationObjectDeletionTime] != ""
+			isRetained := intent.IsWithdrawnBySource(&it) && !hasPendingNotification(&it)
+			return isObjectDeleted && isRetained && it.Status.Occurrence > 0
+		},
+	})
+}
+
+func checkContainsBoardItems(t *testing.T, commit string) {
+	t.Helper()
+	checkContains(t, commit, "workitems.yaml", map[string]func(v1alpha1.WorkItem) bool{
+		"that was added on the board and is open": func(it v1alpha1.WorkItem) bool {
+			return wasAddedOnBoard(it) && it.Status.Phase == v1alpha1.PhaseOpen
+		},
+		"that was added on the board and has notified": func(it v1alpha1.WorkItem) bool {
+			return wasAddedOnBoard(it) && len(it.Status.Notifications) > 0
+		},
+		"that was edited and rescheduled on the board": func(it v1alpha1.WorkItem) bool {
+			return it.Annotations[boarditem.AnnotationEditedBy] != "" && it.Status.RescheduledDueTime != nil
+		},
+	})
+}
+
+func wasAddedOnBoard(item v1alpha1.WorkItem) bool {
+	return item.Annotations[boarditem.AnnotationAddedBy] != ""
 }
 
 func checkContains[T any](t *testing.T, commit, file string, wanted map[string]func(T) bool) {

@@ -120,13 +120,12 @@ func restoreFixture(env *framework.Env, commit string, services *services) clock
 func restoreSelected(env *framework.Env, commit string, services *services, isSelected func(name string) bool) clock.WithTicker {
 	env.T.Helper()
 	// The recorded claims still expire soon. New ones must not, or a busy machine would repeat a request.
-	replacements := []string{"leaseDuration: 5s", "leaseDuration: 10m0s"}
+	replacements := []string{"leaseDuration: 5s", "leaseDuration: 1m0s"}
 	if isAtLeast(commit, fourthRelease) {
 		var state receiverState
 		readYAML(env.T, filepath.Join(fixtureDir(commit), receiversFile), &state)
 		services.restoreState(state)
-		// The receipt of a ticket identifies the tracker's URL, whose port differs in each run.
-		replacements = append(replacements, formatReceiptSuffix(state.TrackerURL), formatReceiptSuffix(services.endpoints[ticketProvider].URL()))
+		replacements = append(replacements, services.receiptReplacements(state)...)
 	}
 	for _, kind := range kinds {
 		file := filepath.Join(fixtureDir(commit), kind.file)

@@ -20,10 +20,12 @@ const (
 	thirdRelease = "3b38408"
 	// fourthRelease adds renewals, tickets and editable Slack messages. Its fixture also has imported items.
 	fourthRelease = "2d021a5c"
+	// fifthRelease adds numbered deadlines, ticket comments, retained source items and items from the board.
+	fifthRelease = "8bcdf6fc"
 )
 
 // releases are the commits from which a direct upgrade is supported, oldest first.
-var releases = []string{firstRelease, secondRelease, thirdRelease, fourthRelease}
+var releases = []string{firstRelease, secondRelease, thirdRelease, fourthRelease, fifthRelease}
 
 // previousRelease is the only release that can run side by side with this version, and to which it can be rolled back.
 var previousRelease = releases[len(releases)-1]

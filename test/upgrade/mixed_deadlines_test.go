@@ -18,11 +18,21 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// The previous release removes the numbers of deadlines, and does not know the condition DueTimeDropped. Leader election is
-// off, so both managers reconcile every item.
 func TestRenewalsSurviveAlongsideThePreviousRelease(t *testing.T) {
 	t.Parallel()
-	binary := buildManager(t, previousRelease)
+	checkRenewalsSurviveAlongside(t, previousRelease)
+}
+
+// The fourth release removes the numbers of deadlines, and does not know the condition DueTimeDropped.
+func TestRenewalsSurviveAlongsideTheFourthRelease(t *testing.T) {
+	t.Parallel()
+	checkRenewalsSurviveAlongside(t, fourthRelease)
+}
+
+// checkRenewalsSurviveAlongside runs without leader election, so both managers reconcile every item.
+func checkRenewalsSurviveAlongside(t *testing.T, release string) {
+	t.Helper()
+	binary := buildManager(t, release)
 	env := framework.New(t)
 	pager := createPager(env)
 	env.Provider("accepting", nil)

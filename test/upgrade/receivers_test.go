@@ -16,13 +16,18 @@ const receiversFile = "receivers.yaml"
 
 // receiverState is what the tracker and Slack held at the end of a recording. The stored receipts refer to it.
 type receiverState struct {
-	TrackerURL string          `json:"trackerURL"`
-	Issues     []issue         `json:"issues"`
-	Posts      []channels.Post `json:"posts"`
+	TrackerURL    string          `json:"trackerURL"`
+	CommentingURL string          `json:"commentingURL,omitempty"`
+	Issues        []issue         `json:"issues"`
+	Posts         []channels.Post `json:"posts"`
 }
 
 func (s *services) readState() receiverState {
-	state := receiverState{TrackerURL: s.endpoints[ticketProvider].URL(), Issues: s.tracker.list()}
+	state := receiverState{
+		TrackerURL:    s.endpoints[ticketProvider].URL(),
+		CommentingURL: s.endpoints[commentingProvider].URL(),
+		Issues:        s.tracker.list(),
+	}
 	s.workspace.Change(func() { state.Posts = slices.Clone(s.workspace.Channels[0].Posts) })
 	return state
 }
@@ -32,7 +37,17 @@ func (s *services) restoreState(state receiverState) {
 	s.workspace.Change(func() { s.workspace.Channels[0].Posts = state.Posts })
 }
 
-// formatReceiptSuffix returns how 2d021a5c identifies a tracker's URL in the receipt of a ticket. It must not call the
+// receiptReplacements returns pairs of a recorded suffix and today's. The receipt of a ticket identifies the tracker's URL,
+// whose port differs in each run.
+func (s *services) receiptReplacements(recorded receiverState) []string {
+	current := s.readState()
+	return []string{
+		formatReceiptSuffix(recorded.TrackerURL), formatReceiptSuffix(current.TrackerURL),
+		formatReceiptSuffix(recorded.CommentingURL), formatReceiptSuffix(current.CommentingURL),
+	}
+}
+
+// formatReceiptSuffix returns how the releases identify a tracker's URL in the receipt of a ticket. It must not call the
 // operator's code: if that computed another suffix, stored receipts would stop matching and the test would not notice.
 func formatReceiptSuffix(url string) string {
 	sum := sha256.Sum256([]byte(strings.TrimPrefix(url, "http://")))

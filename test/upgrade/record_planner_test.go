@@ -159,7 +159,8 @@ func (r *recorder) recordSourceItems() {
 	r.recordWithdrawnItems()
 
 	// The Cleared notifications of these withdrawn items stay undelivered.
-	withdrawn, deleted := createOverdue("cm-withdrawn"), createOverdue("cm-deleted")
+	withdrawn := createOverdue("cm-withdrawn")
+	createOverdue("cm-deleted")
 	r.services.endpoints["tracker"].SetScript(deliverytest.AlwaysStatus(http.StatusBadRequest))
 	framework.Change(r.Env, &corev1.ConfigMap{}, "cm-withdrawn", func(cm *corev1.ConfigMap) { delete(cm.Annotations, "expires") })
 	r.EventuallyItem(withdrawn, "has a dead letter", framework.Soon, func(item *v1alpha1.WorkItem) bool {
@@ -167,8 +168,25 @@ func (r *recorder) recordSourceItems() {
 	})
 	r.suspendProvider("tracker")
 	r.deleteObject(&corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: r.Namespace, Name: "cm-deleted"}})
-	r.EventuallyItem(deleted, "Cancelled", framework.Soon, isInPhase(v1alpha1.PhaseCancelled))
 	r.awaitCondition(v1alpha1.KindWorkItemSource, mainSource, v1alpha1.ConditionObjectsFailed)
+}
+
+// recordRetainedItem deletes the object of an overdue item, which its source then keeps for reports.
+func (r *recorder) recordRetainedItem() {
+	r.T.Helper()
+	r.createSource("retaining", func(s *v1alpha1.WorkItemSourceSpec) { s.KeepWithdrawn = "100d" })
+	createConfigMap(r.Env, "retaining", "cm-retained", formatDateIn(-3*day))
+	r.AwaitReported(awaitPlannedItem(r.Env, "cm-retained"), v1alpha1.NotificationSent, 1)
+	r.deleteObject(&corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: r.Namespace, Name: "cm-retained"}})
+}
+
+// awaitItemsOfDeletedObjects waits until the sources have stopped waiting for a successor, and withdrawn those items.
+func (r *recorder) awaitItemsOfDeletedObjects() {
+	r.T.Helper()
+	const successorWait = 2 * time.Minute
+	for _, object := range []string{"cm-retained", "cm-deleted"} {
+		r.EventuallyItem(awaitPlannedItem(r.Env, object), "Cancelled", successorWait+framework.Soon, isInPhase(v1alpha1.PhaseCancelled))
+	}
 }
 
 // recordWithdrawnItems makes mainSource withdraw an item that a user acknowledged, and one that a user edited.

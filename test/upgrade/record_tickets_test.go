@@ -12,8 +12,10 @@ import (
 )
 
 const (
-	// ticketProvider is the recorded provider of the type Ticket.
+	// ticketProvider is the recorded provider of the type Ticket that adds no comments.
 	ticketProvider = "tickets"
+	// commentingProvider is the one that does.
+	commentingProvider = "commenting"
 	// editingProvider is the recorded Slack provider that edits its messages.
 	editingProvider = "editing"
 )
@@ -82,4 +84,32 @@ func (r *recorder) recordTicketsAndEdits() {
 		r.AwaitIntent("tracked-closing", provider, v1alpha1.TransitionCleared, v1alpha1.NotificationPending)
 		r.OutboxOf("tracked-closing", provider)
 	}
+}
+
+// recordComments leaves tickets with sent and pending comments, and an item with a ticket for each of two deadlines. It ends
+// with commentingProvider suspended.
+func (r *recorder) recordComments() {
+	r.T.Helper()
+	tt := ticketTest{Env: r.Env, services: r.services}
+	r.Create(&v1alpha1.NotificationProvider{
+		ObjectMeta: metav1.ObjectMeta{Namespace: r.Namespace, Name: commentingProvider},
+		Spec:       tt.sampleSpec(commentingProvider),
+	})
+	for _, name := range []string{"commented-snoozed", "commented-completed", "commented-renewed", "commented-closing"} {
+		r.Item(name, wrappers.Notify(commentingProvider), func(item *v1alpha1.WorkItem) { item.Spec.Title = name })
+		tt.wantTickets(name, "open")
+	}
+	r.runPlugin("snooze", "commented-snoozed", "--for=1d")
+	tt.wantTickets("commented-snoozed", "open snoozed")
+	r.runPlugin("complete", "commented-completed")
+	tt.wantTickets("commented-completed", "closed completed")
+	r.runPlugin("complete", "commented-renewed", "--next="+formatDateIn(300*day))
+	tt.wantTickets("commented-renewed", "closed completed")
+	r.ChangeItem("commented-renewed", remindNow)
+	tt.wantTickets("commented-renewed", "closed completed", "open")
+
+	r.suspendProvider(commentingProvider)
+	r.actOn("commented-closing", "complete")
+	r.AwaitIntent("commented-closing", commentingProvider, v1alpha1.TransitionCleared, v1alpha1.NotificationPending)
+	r.OutboxOf("commented-closing", commentingProvider)
 }

@@ -61,10 +61,11 @@ func TestRollbackLosesNothing(t *testing.T) {
 	checkItemsUnchanged(t, before, itemsByName(env))
 	checkOutboxesKept(env, outboxes, itemsByName(env))
 	checkStateIsUsable(env, services, releasedPlugin)
+	checkCommentsContinue(env, services, releasedPlugin)
 }
 
-// storeFeatures creates what checkStateIsUsable needs. When it returns, no request is in flight, and only the
-// notifications to suspended providers are pending.
+// storeFeatures creates what checkStateIsUsable and checkCommentsContinue need. When it returns, no request is in flight,
+// and only the notifications to suspended providers are pending.
 func storeFeatures(r *recorder) {
 	r.T.Helper()
 	for name, changes := range map[string][]wrappers.ProviderChange{"plain": nil, "suspended": {wrappers.Suspended}} {
@@ -78,6 +79,7 @@ func storeFeatures(r *recorder) {
 	r.recordReschedules()
 	r.recordImports()
 	r.recordTicketsAndEdits()
+	r.recordComments()
 	r.createSource(mainSource)
 	r.recordWithdrawnItems()
 	for _, item := range r.Items() {

@@ -74,7 +74,7 @@ func startServices(env *framework.Env) *services {
 	return s
 }
 
-// startUpdatableReceivers adds the receivers of ticketProvider and editingProvider.
+// startUpdatableReceivers adds the receivers of ticketProvider, commentingProvider and editingProvider.
 func (s *services) startUpdatableReceivers(server *deliverytest.Server) {
 	now := time.Date(2026, 12, 1, 9, 0, 0, 0, time.UTC)
 	s.workspace = &channels.Workspace{Channels: []*channels.Channel{{ID: "C0OPS", Name: "ops"}}, Now: func() time.Time {
@@ -82,12 +82,15 @@ func (s *services) startUpdatableReceivers(server *deliverytest.Server) {
 		return now
 	}}
 	s.slackAPI = server.URL() + "/api/"
-	s.endpoints[ticketProvider] = server.Endpoint("/issues", deliverytest.None, s.tracker.create)
 	s.endpoints[editingProvider] = server.Endpoint("/api/chat.postMessage", deliverytest.None, s.workspace.PostMessage)
-	s.tracker.serveComments(server)
 	s.updates = map[string]*deliverytest.Endpoint{
-		ticketProvider:  server.Endpoint("/issues/*", deliverytest.None, s.tracker.update),
 		editingProvider: server.Endpoint("/api/chat.update", deliverytest.None, s.workspace.Update),
+	}
+	// The providers share the tracker. Each has its own path, so that their requests are counted separately.
+	for provider, path := range map[string]string{ticketProvider: "/issues", commentingProvider: "/commented-issues"} {
+		s.endpoints[provider] = server.Endpoint(path, deliverytest.None, s.tracker.create)
+		s.updates[provider] = server.Endpoint(path+"/*", deliverytest.None, s.tracker.update)
+		s.tracker.serveComments(server, path)
 	}
 }
 
@@ -141,7 +144,7 @@ func (s *services) listReceived() map[string][]string {
 // other provider the same number of notifications.
 func (s *services) checkReceived(t *testing.T, want map[string][]string) {
 	t.Helper()
-	otherTypes := append([]string{groupingProvider, ticketProvider, editingProvider}, channelProviders...)
+	otherTypes := append([]string{groupingProvider, ticketProvider, commentingProvider, editingProvider}, channelProviders...)
 	for name, keys := range s.listReceived() {
 		isWebhook := !slices.Contains(otherTypes, name)
 		if len(keys) != len(want[name]) || (isWebhook && !slices.Equal(keys, want[name])) {

@@ -89,6 +89,10 @@ func checkTakeover(t *testing.T, commit string) {
 	if isAtLeast(commit, fourthRelease) {
 		checkStateIsUsable(env, services, newCurrentPlugin(env, clk))
 	}
+	if isAtLeast(commit, fifthRelease) {
+		checkCommentsContinue(env, services, newCurrentPlugin(env, clk))
+		checkBoardItemsAreEditable(env)
+	}
 	checkNoErrors(t, second)
 }
 
@@ -194,10 +198,7 @@ func checkItemsUnchanged(t *testing.T, before, after map[string]v1alpha1.WorkIte
 	for name, was := range before {
 		item, exists := after[name]
 		if !exists {
-			// The item of a deleted object may be removed once its Cleared notification is sent.
-			if was.Annotations[v1alpha1.AnnotationObject] != "cm-deleted" {
-				t.Errorf("the takeover deleted WorkItem %s", name)
-			}
+			t.Errorf("the takeover deleted WorkItem %s", name)
 			continue
 		}
 		is := item.Status
@@ -208,6 +209,7 @@ func checkItemsUnchanged(t *testing.T, before, after map[string]v1alpha1.WorkIte
 		}
 		checkUserState(t, &was, &item)
 		checkDueTimeKept(t, &was, &item)
+		checkDeadlineNumbersKept(t, &was, &item)
 		checkRecordsKept(t, &was, &item)
 		if is.Phase != was.Status.Phase || is.Occurrence != was.Status.Occurrence || is.EscalationLevel != was.Status.EscalationLevel ||
 			!is.OverdueTime.Equal(was.Status.OverdueTime) || !is.TransitionTime.Equal(was.Status.TransitionTime) {
@@ -267,6 +269,25 @@ func checkDueTimeKept(t *testing.T, was, is *v1alpha1.WorkItem) {
 	}
 	if diff := cmp.Diff(was.Status.OverriddenReschedule, is.Status.OverriddenReschedule); diff != "" {
 		t.Errorf("WorkItem %s has another status.overriddenReschedule (-before +after):\n%s", was.Name, diff)
+	}
+}
+
+// checkDeadlineNumbersKept fails the test if an item or a notification now belongs to another deadline, and so to another
+// ticket or thread.
+func checkDeadlineNumbersKept(t *testing.T, was, is *v1alpha1.WorkItem) {
+	t.Helper()
+	if was.Status.Deadline == 0 {
+		return // The release stored no numbers.
+	}
+	numbers := func(item *v1alpha1.WorkItem) map[string]int32 {
+		byName := map[string]int32{item.Name: item.Status.Deadline}
+		for _, in := range item.Status.Notifications {
+			byName[in.IdempotencyKey] = in.Deadline
+		}
+		return byName
+	}
+	if diff := cmp.Diff(numbers(was), numbers(is)); diff != "" {
+		t.Errorf("WorkItem %s has other deadline numbers (-before +after):\n%s", was.Name, diff)
 	}
 }
 

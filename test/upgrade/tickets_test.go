@@ -30,18 +30,24 @@ type ticketTest struct {
 	services *services
 }
 
-// useSample gives ticketProvider the spec of the Gitea sample, apart from its address and credential.
-func (tt ticketTest) useSample() {
+// sampleSpec returns the spec of the Gitea sample, with the address of a provider's receiver and without a credential.
+func (tt ticketTest) sampleSpec(provider string) v1alpha1.NotificationProviderSpec {
 	tt.T.Helper()
 	text, err := os.ReadFile("../../config/samples/providers/gitea-issues.yaml")
 	tt.Await("reading the sample", err)
 	_, manifest, _ := strings.Cut(string(text), "\n---\n")
 	var sample v1alpha1.NotificationProvider
 	tt.Await("decoding the sample", yaml.UnmarshalStrict([]byte(manifest), &sample))
-	sample.Spec.Ticket.URL = tt.services.endpoints[ticketProvider].URL()
+	sample.Spec.Ticket.URL = tt.services.endpoints[provider].URL()
 	sample.Spec.Ticket.URLFrom = nil
 	sample.Spec.Ticket.Headers = nil
-	tt.ChangeProvider(ticketProvider, func(p *v1alpha1.NotificationProvider) { p.Spec = sample.Spec })
+	return sample.Spec
+}
+
+func (tt ticketTest) useSample() {
+	tt.T.Helper()
+	spec := tt.sampleSpec(ticketProvider)
+	tt.ChangeProvider(ticketProvider, func(p *v1alpha1.NotificationProvider) { p.Spec = spec })
 }
 
 // wantTickets waits until an item has no pending notification to the tracker, and then checks its tickets. Each is given as
@@ -70,7 +76,7 @@ func (tt ticketTest) wantTickets(name string, want ...string) {
 var statePattern = regexp.MustCompile(`(?i)overdue|snoozed|completed`)
 
 func isPendingForTracker(in v1alpha1.Intent) bool {
-	if in.ProviderName != ticketProvider {
+	if in.ProviderName != ticketProvider && in.ProviderName != commentingProvider {
 		return false
 	}
 	return in.Phase == v1alpha1.NotificationRecorded || in.Phase == v1alpha1.NotificationPending

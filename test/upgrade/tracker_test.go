@@ -56,9 +56,9 @@ func (tr *issueTracker) update(call deliverytest.Call) deliverytest.Response {
 }
 
 // serveComments adds the comment endpoints of more issues than any test creates.
-func (tr *issueTracker) serveComments(server *deliverytest.Server) {
+func (tr *issueTracker) serveComments(server *deliverytest.Server, issuesPath string) {
 	for number := 1; number <= 20; number++ {
-		server.Endpoint(fmt.Sprintf("/issues/%d/comments", number), deliverytest.None, func(call deliverytest.Call) deliverytest.Response {
+		server.Endpoint(fmt.Sprintf("%s/%d/comments", issuesPath, number), deliverytest.None, func(call deliverytest.Call) deliverytest.Response {
 			return tr.addComment(number, call)
 		})
 	}

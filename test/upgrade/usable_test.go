@@ -12,6 +12,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/boarditem"
 	"github.com/workitem-operator/workitem-operator/test/util/channels"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 )
@@ -118,5 +119,30 @@ func checkWithdrawnItemsReturn(env *framework.Env) {
 	edited := restoreDate("cm-withdrawn-edited", v1alpha1.PhaseOpen)
 	if edited.Spec.Title != editedTitle {
 		env.T.Errorf("%s has the title %q, want %q", edited.Name, edited.Spec.Title, editedTitle)
+	}
+}
+
+// checkCommentsContinue checks that each deadline keeps the ticket from recordComments, and that no comment is lost or repeated.
+func checkCommentsContinue(env *framework.Env, services *services, runPlugin plugin) {
+	env.T.Helper()
+	tt := ticketTest{Env: env, services: services}
+	tt.wantTickets("commented-closing", "closed completed")
+	env.ChangeItem("commented-snoozed", endSnooze)
+	tt.wantTickets("commented-snoozed", "open snoozed overdue")
+	runPlugin("reopen", "commented-completed")
+	tt.wantTickets("commented-completed", "open completed overdue")
+	due := env.GetItem("commented-renewed").Status.RescheduledDueTime
+	runPlugin("complete", "commented-renewed", "--due="+due.Format(time.RFC3339))
+	tt.wantTickets("commented-renewed", "closed completed", "closed completed")
+}
+
+// checkBoardItemsAreEditable checks that the board still takes the items that it added for its own. That depends on their
+// field managers.
+func checkBoardItemsAreEditable(env *framework.Env) {
+	env.T.Helper()
+	for _, item := range env.Items() {
+		if wasAddedOnBoard(item) && boarditem.FindOrigin(&item) != boarditem.FromBoard {
+			env.T.Errorf("%s has the origin %v, want the board", item.Name, boarditem.FindOrigin(&item))
+		}
 	}
 }

@@ -1,0 +1,2 @@
+commit: 8bcdf6fc83f668bfb3d4003de1b2a92654091852
+time: "2027-01-01T11:48:03Z"

@@ -27,7 +27,7 @@ import (
 )
 
 // importReleases lists the releases that have the command "import".
-var importReleases = []string{"3b38408", "2d021a5c"}
+var importReleases = []string{"3b38408", "2d021a5c", "8bcdf6fc"}
 
 var recordImports = flag.Bool("record-imports", false, "record what the plugin of each release makes of imports/cases.yaml")
 
@@ -67,6 +67,10 @@ func (c importCase) findCorrection(release string) *correction {
 		return nil
 	}
 	return &c.Corrected[i]
+}
+
+func (c importCase) isRefusedOnPurpose() bool {
+	return slices.ContainsFunc(c.Corrected, func(corrected correction) bool { return corrected.ExitCode != 0 })
 }
 
 const printManifests = "--dry-run=client -o json"
@@ -110,6 +114,9 @@ func checkFirstImport(t *testing.T, c importCase, released importResult, correct
 			t.Errorf("got exit code %d and %q, want %d and %q\n%s", code, got, corrected.ExitCode, corrected.Items, errOut)
 		}
 		return
+	}
+	if c.isRefusedOnPurpose() && code == released.ExitCode {
+		return // The release already had the correction.
 	}
 	if code != 0 {
 		t.Fatalf("the file is refused:\n%s", errOut)

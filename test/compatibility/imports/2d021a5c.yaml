@@ -163,6 +163,73 @@ results:
         title: Pasted 4
   card-url.csv:
     exitCode: 2
+  closed-on.csv:
+    items:
+    - apiVersion: workitem.dev/v1alpha1
+      kind: WorkItem
+      metadata:
+        annotations:
+          workitem.dev/last-imported: '{"cells":{"dueTime":"a560d91699ba","state":"22a970d2e5b1","title":"559aead08264"},"flags":{"label
+            workitem.dev/import":"4a48c368facd"},"localDue":"2026-11-20 09:00:00","timeZone":"UTC"}'
+        labels:
+          workitem.dev/import: closed-on
+        name: a
+      spec:
+        completion:
+          dueTime: "2026-11-20T09:00:00Z"
+          note: Marked as done in the imported file
+        dueTime: "2026-11-20T09:00:00Z"
+        state: Completed
+        title: A
+    - apiVersion: workitem.dev/v1alpha1
+      kind: WorkItem
+      metadata:
+        annotations:
+          workitem.dev/last-imported: '{"cells":{"dueTime":"a560d91699ba","state":"22a970d2e5b1","title":"df7e70e50215"},"flags":{"label
+            workitem.dev/import":"4a48c368facd"},"localDue":"2026-11-20 09:00:00","timeZone":"UTC"}'
+        labels:
+          workitem.dev/import: closed-on
+        name: b
+      spec:
+        completion:
+          dueTime: "2026-11-20T09:00:00Z"
+          note: Marked as done in the imported file
+        dueTime: "2026-11-20T09:00:00Z"
+        state: Completed
+        title: B
+    - apiVersion: workitem.dev/v1alpha1
+      kind: WorkItem
+      metadata:
+        annotations:
+          workitem.dev/last-imported: '{"cells":{"dueTime":"a560d91699ba","state":"22a970d2e5b1","title":"6b23c0d5f35d"},"flags":{"label
+            workitem.dev/import":"4a48c368facd"},"localDue":"2026-11-20 09:00:00","localDone":"1900-01-01
+            09:00:00","timeZone":"UTC"}'
+        labels:
+          workitem.dev/import: closed-on
+        name: c
+      spec:
+        completion:
+          dueTime: "2026-11-20T09:00:00Z"
+          note: Marked as done in the imported file
+        dueTime: "2026-11-20T09:00:00Z"
+        state: Completed
+        title: C
+    - apiVersion: workitem.dev/v1alpha1
+      kind: WorkItem
+      metadata:
+        annotations:
+          workitem.dev/last-imported: '{"cells":{"dueTime":"a560d91699ba","state":"22a970d2e5b1","title":"3f39d5c348e5"},"flags":{"label
+            workitem.dev/import":"4a48c368facd"},"localDue":"2026-11-20 09:00:00","timeZone":"UTC"}'
+        labels:
+          workitem.dev/import: closed-on
+        name: d
+      spec:
+        completion:
+          dueTime: "2026-11-20T09:00:00Z"
+          note: Marked as done in the imported file
+        dueTime: "2026-11-20T09:00:00Z"
+        state: Completed
+        title: D
   completed-at.csv:
     items:
     - apiVersion: workitem.dev/v1alpha1
@@ -768,4 +835,108 @@ results:
         title: Fire warden
   values-like-headers.csv:
     exitCode: 2
-time: "2026-12-31T07:47:32Z"
+  zero-dates.csv:
+    items:
+    - apiVersion: workitem.dev/v1alpha1
+      kind: WorkItem
+      metadata:
+        annotations:
+          workitem.dev/last-imported: '{"cells":{"dueTime":"cd03255cc478","state":"22a970d2e5b1","title":"e7c1f91c1adb"},"flags":{"label
+            workitem.dev/import":"7e7583b4da21"},"localDue":"2026-12-01 09:00:00","localDone":"2026-11-30
+            09:00:00","timeZone":"UTC"}'
+        labels:
+          workitem.dev/import: zero-dates
+        name: filed
+      spec:
+        completion:
+          dueTime: "2026-12-01T09:00:00Z"
+          note: Marked as done in the imported file
+          time: "2026-11-30T09:00:00Z"
+        dueTime: "2026-12-01T09:00:00Z"
+        state: Completed
+        title: Filed
+    - apiVersion: workitem.dev/v1alpha1
+      kind: WorkItem
+      metadata:
+        annotations:
+          workitem.dev/last-imported: '{"cells":{"dueTime":"cd03255cc478","state":"22a970d2e5b1","title":"f8f792aced92"},"flags":{"label
+            workitem.dev/import":"7e7583b4da21"},"localDue":"2026-12-01 09:00:00","timeZone":"UTC"}'
+        labels:
+          workitem.dev/import: zero-dates
+        name: not-filed
+      spec:
+        completion:
+          dueTime: "2026-12-01T09:00:00Z"
+          note: Marked as done in the imported file
+        dueTime: "2026-12-01T09:00:00Z"
+        state: Completed
+        title: Not filed
+    - apiVersion: workitem.dev/v1alpha1
+      kind: WorkItem
+      metadata:
+        annotations:
+          workitem.dev/last-imported: '{"cells":{"dueTime":"cd03255cc478","state":"22a970d2e5b1","title":"d7c6522bc41e"},"flags":{"label
+            workitem.dev/import":"7e7583b4da21"},"localDue":"2026-12-01 09:00:00","timeZone":"UTC"}'
+        labels:
+          workitem.dev/import: zero-dates
+        name: also-not-filed
+      spec:
+        completion:
+          dueTime: "2026-12-01T09:00:00Z"
+          note: Marked as done in the imported file
+        dueTime: "2026-12-01T09:00:00Z"
+        state: Completed
+        title: Also not filed
+  zero-dates.csv --column completed-at=finished-on:
+    items:
+    - apiVersion: workitem.dev/v1alpha1
+      kind: WorkItem
+      metadata:
+        annotations:
+          workitem.dev/last-imported: '{"cells":{"dueTime":"cd03255cc478","state":"22a970d2e5b1","title":"e7c1f91c1adb"},"flags":{"label
+            workitem.dev/import":"7e7583b4da21"},"localDue":"2026-12-01 09:00:00","localDone":"2026-11-30
+            09:00:00","timeZone":"UTC"}'
+        labels:
+          workitem.dev/import: zero-dates
+        name: filed
+      spec:
+        completion:
+          dueTime: "2026-12-01T09:00:00Z"
+          note: Marked as done in the imported file
+          time: "2026-11-30T09:00:00Z"
+        dueTime: "2026-12-01T09:00:00Z"
+        state: Completed
+        title: Filed
+    - apiVersion: workitem.dev/v1alpha1
+      kind: WorkItem
+      metadata:
+        annotations:
+          workitem.dev/last-imported: '{"cells":{"dueTime":"cd03255cc478","state":"22a970d2e5b1","title":"f8f792aced92"},"flags":{"label
+            workitem.dev/import":"7e7583b4da21"},"localDue":"2026-12-01 09:00:00","timeZone":"UTC"}'
+        labels:
+          workitem.dev/import: zero-dates
+        name: not-filed
+      spec:
+        completion:
+          dueTime: "2026-12-01T09:00:00Z"
+          note: Marked as done in the imported file
+        dueTime: "2026-12-01T09:00:00Z"
+        state: Completed
+        title: Not filed
+    - apiVersion: workitem.dev/v1alpha1
+      kind: WorkItem
+      metadata:
+        annotations:
+          workitem.dev/last-imported: '{"cells":{"dueTime":"cd03255cc478","state":"22a970d2e5b1","title":"d7c6522bc41e"},"flags":{"label
+            workitem.dev/import":"7e7583b4da21"},"localDue":"2026-12-01 09:00:00","timeZone":"UTC"}'
+        labels:
+          workitem.dev/import: zero-dates
+        name: also-not-filed
+      spec:
+        completion:
+          dueTime: "2026-12-01T09:00:00Z"
+          note: Marked as done in the imported file
+        dueTime: "2026-12-01T09:00:00Z"
+        state: Completed
+        title: Also not filed
+time: "2027-01-01T11:46:46Z"

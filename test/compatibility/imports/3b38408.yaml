@@ -187,6 +187,56 @@ results:
       spec:
         dueTime: "2027-04-01T09:00:00Z"
         title: Renew B
+  closed-on.csv:
+    items:
+    - apiVersion: workitem.dev/v1alpha1
+      kind: WorkItem
+      metadata:
+        annotations:
+          workitem.dev/last-imported: '{"cells":{"dueTime":"a560d91699ba","title":"559aead08264"},"flags":{"label
+            workitem.dev/import":"4a48c368facd"},"localDue":"2026-11-20 09:00:00","timeZone":"UTC"}'
+        labels:
+          workitem.dev/import: closed-on
+        name: a
+      spec:
+        dueTime: "2026-11-20T09:00:00Z"
+        title: A
+    - apiVersion: workitem.dev/v1alpha1
+      kind: WorkItem
+      metadata:
+        annotations:
+          workitem.dev/last-imported: '{"cells":{"dueTime":"a560d91699ba","title":"df7e70e50215"},"flags":{"label
+            workitem.dev/import":"4a48c368facd"},"localDue":"2026-11-20 09:00:00","timeZone":"UTC"}'
+        labels:
+          workitem.dev/import: closed-on
+        name: b
+      spec:
+        dueTime: "2026-11-20T09:00:00Z"
+        title: B
+    - apiVersion: workitem.dev/v1alpha1
+      kind: WorkItem
+      metadata:
+        annotations:
+          workitem.dev/last-imported: '{"cells":{"dueTime":"a560d91699ba","title":"6b23c0d5f35d"},"flags":{"label
+            workitem.dev/import":"4a48c368facd"},"localDue":"2026-11-20 09:00:00","timeZone":"UTC"}'
+        labels:
+          workitem.dev/import: closed-on
+        name: c
+      spec:
+        dueTime: "2026-11-20T09:00:00Z"
+        title: C
+    - apiVersion: workitem.dev/v1alpha1
+      kind: WorkItem
+      metadata:
+        annotations:
+          workitem.dev/last-imported: '{"cells":{"dueTime":"a560d91699ba","title":"3f39d5c348e5"},"flags":{"label
+            workitem.dev/import":"4a48c368facd"},"localDue":"2026-11-20 09:00:00","timeZone":"UTC"}'
+        labels:
+          workitem.dev/import: closed-on
+        name: d
+      spec:
+        dueTime: "2026-11-20T09:00:00Z"
+        title: D
   completed-at.csv:
     items:
     - apiVersion: workitem.dev/v1alpha1
@@ -840,4 +890,44 @@ results:
       spec:
         dueTime: "2027-04-01T09:00:00Z"
         title: Shop
-time: "2026-12-31T07:46:36Z"
+  zero-dates.csv:
+    items:
+    - apiVersion: workitem.dev/v1alpha1
+      kind: WorkItem
+      metadata:
+        annotations:
+          workitem.dev/last-imported: '{"cells":{"dueTime":"cd03255cc478","title":"e7c1f91c1adb"},"flags":{"label
+            workitem.dev/import":"7e7583b4da21"},"localDue":"2026-12-01 09:00:00","timeZone":"UTC"}'
+        labels:
+          workitem.dev/import: zero-dates
+        name: filed
+      spec:
+        dueTime: "2026-12-01T09:00:00Z"
+        title: Filed
+    - apiVersion: workitem.dev/v1alpha1
+      kind: WorkItem
+      metadata:
+        annotations:
+          workitem.dev/last-imported: '{"cells":{"dueTime":"cd03255cc478","title":"f8f792aced92"},"flags":{"label
+            workitem.dev/import":"7e7583b4da21"},"localDue":"2026-12-01 09:00:00","timeZone":"UTC"}'
+        labels:
+          workitem.dev/import: zero-dates
+        name: not-filed
+      spec:
+        dueTime: "2026-12-01T09:00:00Z"
+        title: Not filed
+    - apiVersion: workitem.dev/v1alpha1
+      kind: WorkItem
+      metadata:
+        annotations:
+          workitem.dev/last-imported: '{"cells":{"dueTime":"cd03255cc478","title":"d7c6522bc41e"},"flags":{"label
+            workitem.dev/import":"7e7583b4da21"},"localDue":"2026-12-01 09:00:00","timeZone":"UTC"}'
+        labels:
+          workitem.dev/import: zero-dates
+        name: also-not-filed
+      spec:
+        dueTime: "2026-12-01T09:00:00Z"
+        title: Also not filed
+  zero-dates.csv --column completed-at=finished-on:
+    exitCode: 2
+time: "2027-01-01T11:46:34Z"

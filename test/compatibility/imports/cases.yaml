@@ -50,3 +50,18 @@
   - releases: [3b38408, 2d021a5c]
     reason: The end of a time range was read as a UTC offset that no zone has.
     exitCode: 2
+- args: closed-on.csv
+  corrected:
+  - releases: [3b38408, 2d021a5c, 8bcdf6fc]
+    reason: A date that is followed by text completes its row, and a placeholder does not.
+    items: ["a 2026-11-20T09:00:00Z Completed", "b 2026-11-20T09:00:00Z Active", "c 2026-11-20T09:00:00Z Active", "d 2026-11-20T09:00:00Z Active"]
+- args: zero-dates.csv
+  corrected:
+  - releases: [3b38408, 2d021a5c]
+    reason: A recent date of completion completes its row, and a placeholder does not.
+    items: ["also-not-filed 2026-12-01T09:00:00Z Active", "filed 2026-12-01T09:00:00Z Completed", "not-filed 2026-12-01T09:00:00Z Active"]
+- args: zero-dates.csv --column completed-at=finished-on
+  corrected:
+  - releases: [2d021a5c, 8bcdf6fc]
+    reason: A placeholder completes no row, even in a column that the user has chosen.
+    items: ["also-not-filed 2026-12-01T09:00:00Z Active", "filed 2026-12-01T09:00:00Z Completed", "not-filed 2026-12-01T09:00:00Z Active"]

@@ -17,7 +17,7 @@
 //
 // Tests write the objects directly to etcd, which preserves the UIDs that idempotency keys,
 // outbox names and owner references contain. Only the addresses of the receivers change, the part
-// of a ticket's receipt that identifies the address, and a provider's leaseDuration if it is short.
+// of a ticket's receipt that identifies the address, and the durations of Leases.
 // Timestamps are also part of names, keys and digests, so they stay too, and the manager's
 // clock starts at the time of the recording.
 package upgrade

@@ -119,8 +119,11 @@ func restoreFixture(env *framework.Env, commit string, services *services) clock
 // restoreSelected is like restoreFixture, but stores only the objects with selected names.
 func restoreSelected(env *framework.Env, commit string, services *services, isSelected func(name string) bool) clock.WithTicker {
 	env.T.Helper()
-	// The recorded claims still expire soon. New ones must not, or a busy machine would repeat a request.
-	replacements := []string{"leaseDuration: 5s", "leaseDuration: 1m0s"}
+	// The claims of the killed manager must expire soon. New ones must not, or a busy machine would repeat a request.
+	replacements := []string{
+		"leaseDurationSeconds: 60\n", "leaseDurationSeconds: 5\n",
+		"leaseDuration: 5s", "leaseDuration: 1m0s",
+	}
 	if isAtLeast(commit, fourthRelease) {
 		var state receiverState
 		readYAML(env.T, filepath.Join(fixtureDir(commit), receiversFile), &state)

@@ -40,7 +40,7 @@ type receiver struct {
 // both before and after the takeover.
 func receivers() map[string]receiver {
 	soon := wrappers.Retry(time.Hour, 100*time.Millisecond, 5*time.Second)
-	// The takeover has to wait for the claim of a request that was in flight when the manager was killed.
+	// The next attempt after an ambiguous or interrupted request waits until its claim has expired.
 	shortLease := wrappers.LeaseDuration(framework.MinLease)
 	limited := deliverytest.Response{Status: http.StatusTooManyRequests, Header: http.Header{"Retry-After": {"3600"}}}
 	return map[string]receiver{

@@ -248,13 +248,29 @@ func checkOrder(f Facts) (Decision, bool) {
 		if ahead.OutboxName == f.Outbox.Name {
 			break // The remaining siblings are behind the outbox.
 		}
+		isNewer := slices.Index(siblings, ahead) > ownIndex
 		if until, isAwaited := shouldWaitFor(f, ahead); isAwaited {
-			isNewer := slices.Index(siblings, ahead) > ownIndex
 			cause := classifySiblingWait(f, ahead, isNewer)
 			return WaitFor(cause, until).WithMessage(conditions.AwaitingOtherOutbox.With(ahead.OutboxName)), true
 		}
+		if isNewer && couldOverwrite(f, siblings[ownIndex], ahead) {
+			// This wait is not recorded. Version 8bcdf6fc lets the outbox overtake, and would keep overwriting the status.
+			return WaitFor(CauseLaterSibling, time.Time{}).WithMessage(conditions.AwaitingOtherOutbox.With(ahead.OutboxName)), true
+		}
 	}
 	return Decision{}, false
+}
+
+// couldOverwrite reports whether a notification could undo a newer one by overtaking it. Both become ready at once when
+// their provider is fixed. For example, "Rescheduled" could then arrive just after "Completed", and reopen the ticket.
+func couldOverwrite(f Facts, self, newer sibling) bool {
+	if !intent.IsFollowUp(self.Transition) && !self.isReplayed() {
+		return false // checkSuppression lets it pass only while it is accurate.
+	}
+	if newer.outbox == nil || newer.skipsQueue() {
+		return false
+	}
+	return canMakeProgress(f, newer)
 }
 
 // shouldWaitFor reports whether f.Outbox waits for a sibling that is ahead of it. If the sibling has no outbox yet, the

@@ -382,3 +382,38 @@ func TestOrder_SecondReassignmentIsNotSentIfTheFirstMessageFollowedIt(t *testing
 		t.Errorf("delivered %q, want only the first notification", got)
 	}
 }
+
+// Both become ready at once when a provider is fixed, so the older one could arrive last and reopen a closed ticket.
+func TestOrder_OutdatedUpdateDoesNotOvertakeALaterOne(t *testing.T) {
+	t.Parallel()
+	for name, tc := range map[string]struct {
+		format     v1alpha1.ProviderType
+		transition v1alpha1.Transition
+		decision   *v1alpha1.Decision
+	}{
+		"follow-up to a ticket": {v1alpha1.ProviderTicket, v1alpha1.TransitionCleared, nil},
+		"follow-up to a chat":   {v1alpha1.ProviderSlack, v1alpha1.TransitionCleared, nil},
+		"replay to a ticket":    {v1alpha1.ProviderTicket, v1alpha1.TransitionEscalated, &v1alpha1.Decision{}},
+	} {
+		s := newSiblings(tc.format)
+		older := s.add(tc.transition)
+		s.item.Status.Notifications[0].Receipt = "17"
+		s.attempt(older, 429)
+		older.Status.Decision = tc.decision
+		later := s.addLater(tc.transition)
+		for range 2 {
+			s.attempt(later, 429)
+			s.now = s.now.Add(3 * time.Minute)
+		}
+		if d := outbox.Decide(s.facts(later)); d.Action != outbox.Attempt {
+			t.Errorf("%s: the later one got %+v, want an attempt", name, d)
+		}
+		if d := outbox.Decide(s.facts(older)); d.Cause != outbox.CauseLaterSibling {
+			t.Errorf("%s: the older one got %+v, want a wait that is not recorded", name, d)
+		}
+		later.Status.Phase = v1alpha1.OutboxDeadLettered
+		if d := outbox.Decide(s.facts(older)); d.Action != outbox.Attempt {
+			t.Errorf("%s: the older one got %+v, want an attempt once the later one is dead-lettered", name, d)
+		}
+	}
+}

@@ -22,7 +22,7 @@ func reconcileFollowUps(f Facts, d Decision, intents []v1alpha1.Intent) []v1alph
 		in := &intents[i]
 		hasOutbox := f.Outboxes[in.OutboxName] != nil // A follow-up that has an outbox is left to the dispatcher.
 		if intent.IsFollowUp(in.Transition) && !intent.IsTicketChange(in) && !hasOutbox {
-			updateFollowUp(in, view.referencedBy(in), clearReason(f.Item, d))
+			updateFollowUp(in, view, clearReason(f.Item, d))
 		}
 	}
 	// Cleared comes first, because a cleared incident needs no Acknowledged.
@@ -164,7 +164,8 @@ func (inc *incident) isSnoozeAnnounced() bool {
 // updateFollowUp supersedes a follow-up once it is certain that none of its triggers arrived, because the receiver then has
 // nothing to update. If a trigger is delivered after all, for example by a replay, updateFollowUp revives the follow-up. A
 // revived Cleared gets currentReason, because the item may have changed in the meantime.
-func updateFollowUp(followUp *v1alpha1.Intent, referenced incidents, currentReason v1alpha1.ClearReason) {
+func updateFollowUp(followUp *v1alpha1.Intent, view incidents, currentReason v1alpha1.ClearReason) {
+	referenced := view.referencedBy(followUp)
 	mayHaveArrived := slices.ContainsFunc(referenced, func(inc *incident) bool { return inc.mayHaveArrived })
 	if intent.IsPending(followUp.Phase) {
 		mayStillArrive := slices.ContainsFunc(referenced, func(inc *incident) bool { return !inc.isFinished })
@@ -185,11 +186,27 @@ func updateFollowUp(followUp *v1alpha1.Intent, referenced incidents, currentReas
 		// reminder applies again.
 		return
 	}
+	if view.hasMessageAfter(followUp) {
+		return // It would arrive out of order. The Cleared of the later message covers the whole thread.
+	}
 	followUp.Phase = v1alpha1.NotificationRecorded
 	followUp.Reason = ""
 	if followUp.Cleared != nil {
 		followUp.Cleared = &v1alpha1.Clearing{OutboxName: followUp.Cleared.OutboxName, Reason: currentReason}
 	}
+}
+
+// hasMessageAfter reports whether a follow-up clears a thread in which a later notification may have arrived.
+func (v incidents) hasMessageAfter(followUp *v1alpha1.Intent) bool {
+	if followUp.Transition != v1alpha1.TransitionCleared || intent.IsResolve(followUp) {
+		return false
+	}
+	return slices.ContainsFunc(v, func(inc *incident) bool {
+		if !inc.mayHaveArrived || !intent.IsSameThread(inc.trigger, followUp) {
+			return false
+		}
+		return !slices.Contains(inc.followUps, followUp) // A Cleared is attached only to the triggers before it.
+	})
 }
 
 // newFollowUp returns a new Cleared or Acknowledged intent for an incident.

@@ -268,3 +268,19 @@ func TestAcknowledged_FollowsAnIncidentThatALaterRepeatOpened(t *testing.T) {
 		t.Error("the acknowledgement of an open incident gets no outbox")
 	}
 }
+
+func TestCleared_IsNotRevivedAfterALaterMessage(t *testing.T) {
+	t.Parallel()
+	w := upcomingWorld(team)
+	w.capabilities[team] = chatCapabilities
+	w.isDown = true
+	checkSent(t, w.runDay(t, 12, due(40)))
+	checkSent(t, w.runDay(t, 13, state(v1alpha1.StateCompleted)))
+	w.isDown = false
+	checkSent(t, w.runDay(t, 14, state(v1alpha1.StateActive)), "team: Reminder-43200:1")
+	checkSent(t, w.runDay(t, 39, retitled), "team: Reminder-1440:1")
+	checkSent(t, w.runDay(t, 39, state(v1alpha1.StateCompleted)), "team: Cleared-2:1")
+	if first := w.item.Status.Notifications[1]; first.Reason != v1alpha1.ReasonNothingToClear {
+		t.Errorf("the first Cleared is %+v, want it to keep the reason NothingToClear", first)
+	}
+}

@@ -94,8 +94,11 @@ func (ss stages) returnsToPrevious(s stage, requests []TicketRequest) bool {
 	if last.isActive && !later(last.due, s.due).After(s.from) {
 		return false // The item stays overdue, so its current ticket may continue.
 	}
-	// If the previous deadline has no ticket, the current one serves as well.
-	return slices.ContainsFunc(requests, func(r TicketRequest) bool { return ss.at(r.Committed).work == last.work.previous })
+	// If the previous deadline has no ticket, the current one serves as well. A follow-up is no evidence of a ticket,
+	// because the closing of one deadline's ticket is committed when the next deadline begins.
+	return slices.ContainsFunc(requests, func(r TicketRequest) bool {
+		return !r.isFollowUp() && ss.at(r.Committed).work == last.work.previous
+	})
 }
 
 func (ss stages) endWith(s stage) stages {

@@ -112,6 +112,9 @@ func (j *judge) expectRenewalAnnounced(t *term) {
 	if i < 0 {
 		return
 	}
+	if j.wasEndAnnounced(t.item, span{t.specs[i].from, t.to}) {
+		return // The item was reopened since, but the chat's last message promises no return.
+	}
 	wasAnnounced := slices.ContainsFunc(j.messages, func(m *message) bool {
 		isAboutSnooze := m.kind == cleared && m.committed.Equal(t.specs[i].from)
 		return m.Provider == Chat && m.item == t.item.name && isAboutSnooze && m.At.Before(t.to)
@@ -120,4 +123,14 @@ func (j *judge) expectRenewalAnnounced(t *term) {
 	if wasAnnounced && j.wasObserved(renewed.from, renewed.to) {
 		j.expect(RenewalAnnounced, t, spans{renewed.span}, []string{Chat}, func(m *message) bool { return !m.committed.Before(t.to) })
 	}
+}
+
+// wasEndAnnounced reports whether Chat was notified of a completion or cancellation that was committed in a period.
+func (j *judge) wasEndAnnounced(it *item, during span) bool {
+	return slices.ContainsFunc(j.messages, func(m *message) bool {
+		if m.Provider != Chat || m.item != it.name || m.kind != cleared {
+			return false
+		}
+		return during.has(m.committed) && !it.specAt(m.committed).isActive()
+	})
 }

@@ -191,17 +191,15 @@ func checkOvertaken(f Facts, in *v1alpha1.Intent) string {
 // checkReminder suppresses a reminder that is out of date, or that the user no longer wants.
 func checkReminder(f Facts, reminder *v1alpha1.Intent) string {
 	st := &f.Item.Status
-	isCleared := IsCleared(st.Notifications, reminder)
-	if f.IsReplayed {
-		// A replay skips the checks below, with one exception. Some providers expect a Cleared after each reminder. If the
-		// reminder already has its Cleared, or is out of date, no further Cleared would follow the replay.
-		wouldStayUnresolved := f.Provider.SendsResolved && (isCleared || !Applies(f.Item, reminder))
-		if !wouldStayUnresolved {
-			return ""
-		}
+	if f.IsReplayed && !f.Provider.SendsResolved {
+		return "" // A user has asked for the reminder, and it leaves nothing to resolve.
 	}
+	isCleared := IsCleared(st.Notifications, reminder)
 	if isCleared {
 		return v1alpha1.ReasonLapsed // The reminder would arrive after the Cleared that ends it.
+	}
+	if f.IsReplayed {
+		return checkResolvable(f, reminder)
 	}
 	if !isReminderOfDueTime(f.Item, reminder) {
 		return v1alpha1.ReasonLapsed // The due time was moved or removed, or the item is snoozed past it.
@@ -217,6 +215,16 @@ func checkReminder(f Facts, reminder *v1alpha1.Intent) string {
 	}
 	if IsReplaced(st.Notifications, reminder) {
 		return v1alpha1.ReasonOutdated
+	}
+	return ""
+}
+
+// checkResolvable suppresses a reminder that no Cleared would follow. Its due time can still be the current one: for example,
+// an overdue item was completed and reopened, and the status has dropped the reminder together with its Cleared.
+func checkResolvable(f Facts, reminder *v1alpha1.Intent) string {
+	isListed := f.Item.Status.Notification(reminder.OutboxName) != nil
+	if !isListed || !Applies(f.Item, reminder) {
+		return v1alpha1.ReasonLapsed
 	}
 	return ""
 }

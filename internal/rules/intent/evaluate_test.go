@@ -112,3 +112,37 @@ func TestSnoozeBeforeTheDueTimeDelaysAReminder(t *testing.T) {
 		t.Errorf("got %+v, want %+v", got, want)
 	}
 }
+
+func TestReplayedReminderIsSentOnlyIfItCanStillBeResolved(t *testing.T) {
+	t.Parallel()
+	send := intent.Result{Action: intent.Send}
+	lapsed := intent.Result{Action: intent.Suppress, Reason: v1alpha1.ReasonLapsed}
+	for name, tc := range map[string]struct {
+		phase      v1alpha1.WorkItemPhase
+		occurrence int32
+		isPruned   bool
+		want       intent.Result
+	}{
+		"before its occurrence":                 {phase: v1alpha1.PhaseOpen, want: send},
+		"during its occurrence":                 {phase: v1alpha1.PhaseOverdue, occurrence: 1, want: send},
+		"completed and reopened":                {phase: v1alpha1.PhaseOverdue, occurrence: 2, want: lapsed},
+		"completed, reopened and pruned":        {phase: v1alpha1.PhaseOverdue, occurrence: 2, isPruned: true, want: lapsed},
+		"pruned before the due time moved back": {phase: v1alpha1.PhaseOpen, isPruned: true, want: lapsed},
+	} {
+		facts, reminder := newFacts(v1alpha1.TransitionReminder)
+		facts.IsReplayed = true
+		facts.Occurrence = tc.occurrence
+		facts.Item.Status.Occurrence = tc.occurrence
+		facts.Item.Status.Phase = tc.phase
+		if tc.isPruned {
+			facts.Item.Status.Notifications = nil
+		}
+		if got := intent.Evaluate(facts, reminder); got != send {
+			t.Errorf("%s, onEnd: Ignore: got %+v, want %+v", name, got, send)
+		}
+		facts.Provider.SendsResolved = true
+		if got := intent.Evaluate(facts, reminder); got != tc.want {
+			t.Errorf("%s, onEnd: Tell: got %+v, want %+v", name, got, tc.want)
+		}
+	}
+}

@@ -21,6 +21,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
 )
@@ -33,7 +34,8 @@ const deletionResolveTimeout = 5 * time.Second
 // the triggers get their outboxes, so that no crash leaves an incident without one. A failure must not stop them, so it
 // is only reported.
 func (p *reconciliation) createDeletionResolves(ctx context.Context) {
-	missing := p.findMissingDeletionResolves(ctx)
+	withProvider, withoutProvider := p.findMissingDeletionResolves(ctx)
+	missing := slices.Concat(withProvider, withoutProvider)
 	if len(missing) == 0 {
 		return
 	}
@@ -51,17 +53,20 @@ func (p *reconciliation) createDeletionResolves(ctx context.Context) {
 		failure = p.deletionFailures.Record(key, err, retryAt)
 		metrics.RecordDeletionResolveFailure()
 	}
-	p.facts.DeletionResolveError = failure
+	// Version 8bcdf6fc creates no deletion resolve without its provider. If such a failure set the condition, that version
+	// would keep removing it during a rolling update.
+	if len(withProvider) > 0 {
+		p.facts.DeletionResolveError = failure
+	}
 	p.requeueBy(retryAt)
 }
 
-// findMissingDeletionResolves returns the outboxes that the cache lacks, for the newest incident first.
-func (p *reconciliation) findMissingDeletionResolves(ctx context.Context) []*v1alpha1.NotificationOutbox {
-	var missing []*v1alpha1.NotificationOutbox
+// findMissingDeletionResolves returns the outboxes that the cache lacks, for the newest incident first. An incident needs
+// one even if its provider is missing or has another type, because the provider may return after the item is deleted.
+func (p *reconciliation) findMissingDeletionResolves(ctx context.Context) (withProvider, withoutProvider []*v1alpha1.NotificationOutbox) {
 	isSeen := map[string]bool{}
 	for _, in := range slices.Backward(p.item.Status.Notifications) {
-		capabilities := p.facts.Providers[in.ProviderName]
-		if !capabilities.OpensIncidents || !capabilities.SendsResolved {
+		if !lifecycle.ResolvesIncident(p.facts, &in) {
 			continue
 		}
 		incidentKey := intent.IncidentKey(&in)
@@ -77,14 +82,23 @@ func (p *reconciliation) findMissingDeletionResolves(ctx context.Context) []*v1a
 			continue
 		}
 		target, err := p.providers.Find(ctx, p.item.Namespace, in.ProviderName)
-		if err != nil || target == nil {
-			continue // observeProviders has requeued the item, or the creation of the provider will.
+		if err != nil {
+			continue // observeProviders has requeued the item.
 		}
-		if payload, ok := provider.RenderResolve(target.Spec.Type, incidentKey); ok {
-			missing = append(missing, outbox.NewDeletionResolve(p.item.Namespace, id, payload))
+		if target != nil && provider.OpensIncidents(target) {
+			withProvider = append(withProvider, p.renderDeletionResolve(target, id, incidentKey))
+		} else {
+			withoutProvider = append(withoutProvider, p.renderDeletionResolve(provider.NewIncidentPlaceholder(), id, incidentKey))
 		}
 	}
-	return missing
+	return withProvider, withoutProvider
+}
+
+func (p *reconciliation) renderDeletionResolve(
+	target *v1alpha1.NotificationProvider, id intent.Identity, incidentKey string,
+) *v1alpha1.NotificationOutbox {
+	payload, _ := provider.RenderResolve(target.Spec.Type, incidentKey) // It fails only for a type without incidents.
+	return outbox.NewDeletionResolve(p.item.Namespace, id, payload)
 }
 
 // hasDeletionResolve reports whether the outbox is in the cache, or is expected there.

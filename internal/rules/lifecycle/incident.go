@@ -235,6 +235,12 @@ func findCapabilities(f Facts, trigger *v1alpha1.Intent) intent.Capabilities {
 	return provider
 }
 
+// ResolvesIncident reports whether a trigger opens an incident that the operator resolves, even if its provider is missing.
+func ResolvesIncident(f Facts, trigger *v1alpha1.Intent) bool {
+	provider := findCapabilities(f, trigger)
+	return provider.OpensIncidents && provider.SendsResolved
+}
+
 // findOpenedBefore returns the incident that a notification triggers again, or nil if it opens its own.
 func (v incidents) findOpenedBefore(in *v1alpha1.Intent) *incident {
 	if !intent.IsRetrigger(in) {

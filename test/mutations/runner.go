@@ -19,6 +19,9 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/controlplane"
 )
 
+// maxWorkers limits the load, because a test that fails on an overloaded machine would count as catching its mutation.
+const maxWorkers = 4
+
 // runner tests mutations in a temporary directory, which holds an unmodified copy of the tree and one copy per trial.
 type runner struct {
 	dir      string
@@ -83,7 +86,7 @@ func (r *runner) runAll(ctx context.Context, list []mutation) ([]result, error) 
 	results := make([]result, len(list))
 	work := make(chan int)
 	var workers sync.WaitGroup
-	for range runtime.NumCPU() {
+	for range min(runtime.GOMAXPROCS(0), maxWorkers) {
 		workers.Go(func() {
 			for i := range work {
 				results[i] = r.run(ctx, list[i])

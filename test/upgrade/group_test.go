@@ -10,10 +10,8 @@ import (
 	"testing"
 	"time"
 
-	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
@@ -71,19 +69,6 @@ func awaitGroupedRequest(env *framework.Env, hook *deliverytest.Endpoint, provid
 	}))
 }
 
-// shortenLeases lets the claims of a crashed dispatcher expire soon. With a short leaseDuration in the provider, a running
-// dispatcher could lose its claims too on a busy machine.
-func shortenLeases(env *framework.Env) {
-	env.T.Helper()
-	var leases coordinationv1.LeaseList
-	env.Await("listing Leases", env.Client.List(env.T.Context(), &leases, client.InNamespace(env.Namespace)))
-	for _, lease := range leases.Items {
-		framework.Change(env, &coordinationv1.Lease{}, lease.Name, func(stored *coordinationv1.Lease) {
-			stored.Spec.LeaseDurationSeconds = new(int32(framework.MinLease.Seconds()))
-		})
-	}
-}
-
 // The current dispatcher crashes with three groups: one is waiting, one has its request in flight, and one was accepted
 // but only two members have recorded that. The previous release must send every member that is not Sent, and no other.
 func TestRollbackInTheMiddleOfAGroupLosesNothing(t *testing.T) {
@@ -113,7 +98,7 @@ func TestRollbackInTheMiddleOfAGroupLosesNothing(t *testing.T) {
 	}
 	dispatcher.Crash()
 	items.Stop()
-	shortenLeases(env)
+	env.ShortenClaims(dispatcher.Identity, framework.MinLease)
 
 	hooks["sending"].SetScript(deliverytest.Always(deliverytest.Response{Body: "ok"}))
 	// The previous release groups too, and would wait for the full ten minutes.

@@ -57,7 +57,7 @@ func TestI13_EndOfAnAcknowledgementNotifiesOnce(t *testing.T) {
 				item := env.EventuallyItem(name, "is reconciled", framework.Soon, func(it *v1alpha1.WorkItem) bool {
 					return it.Status.ObservedGeneration == it.Generation
 				})
-				if len(item.Status.Notifications) < 2 {
+				if len(item.Status.Notifications) < 2 { // awaitIntents would fail only after its timeout.
 					t.Fatalf("%s has only %q, want %q too", name, summarizeIntents(item), tc.want)
 				}
 				awaitIntents(env, name, "Overdue team", tc.want)

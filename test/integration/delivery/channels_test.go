@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"maps"
 	"net/http"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -139,6 +140,10 @@ func TestChannels_BurstIsRateLimited(t *testing.T) {
 	if missing := env.AwaitAllSent(items, time.Duration(all)*1500*time.Millisecond+framework.Soon); len(missing) > 0 {
 		t.Fatalf("%d of %d are missing: %v", len(missing), all, missing[:min(len(missing), 5)])
 	}
+	// The median ignores the stalls of a busy machine.
+	if gap := medianGap(endpoints["slack"].Calls()); gap > 1500*time.Millisecond {
+		t.Errorf("the requests are %s apart, want about one per second", gap)
+	}
 	calls, repeated := len(endpoints["slack"].Calls()), map[string]int{}
 	for _, ob := range env.Outboxes() {
 		// On a busy machine, aborted attempts can push an ambiguous one out of the history.
@@ -159,6 +164,15 @@ func TestChannels_BurstIsRateLimited(t *testing.T) {
 	if calls < all+rejected || calls > all+rejected+ambiguous || rejected > all/10 || ambiguous > all/100 {
 		t.Errorf("%d requests for %d items, of which %d were rejected, and %d repeated", calls, all, rejected, ambiguous)
 	}
+}
+
+func medianGap(calls []deliverytest.Call) time.Duration {
+	var gaps []time.Duration
+	for i := 1; i < len(calls); i++ {
+		gaps = append(gaps, calls[i].Time.Sub(calls[i-1].Time))
+	}
+	slices.Sort(gaps)
+	return gaps[len(gaps)/2]
 }
 
 // A misconfiguration is attributed to the provider: its status gives the remedy, and pending notifications are sent

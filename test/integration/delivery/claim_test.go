@@ -4,6 +4,7 @@
 package delivery
 
 import (
+	"fmt"
 	"strconv"
 	"testing"
 	"time"
@@ -54,9 +55,22 @@ func startBlockedDelivery(t *testing.T, skew time.Duration) *pair {
 // renewalsIn returns the number of renewals in the given number of lease durations.
 func renewalsIn(durations int) int { return 3 * durations }
 
+// wantNoFurtherRequest gives the managers real time to react to a step of the clock. The receiver must stay at n requests.
+func wantNoFurtherRequest(env *framework.Env, receiver *deliverytest.Endpoint, n int) {
+	env.T.Helper()
+	env.Consistently("the live claim is not taken over", time.Second, func() error {
+		if got := len(receiver.Calls()); got != n {
+			return fmt.Errorf("got %d requests, want %d", got, n)
+		}
+		return nil
+	})
+}
+
 // finish unblocks the request and checks that it was the only one.
 func (p *pair) finish() {
 	p.env.T.Helper()
+	p.other.AwaitClaimObserved(p.outbox.Name)
+	wantNoFurtherRequest(p.env, p.provider, 1)
 	p.gate.Open()
 	p.env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	wantCalls(p.env.T, p.provider, 1, 1)
@@ -137,11 +151,11 @@ func TestRequestEndsBeforeAnUnrenewableClaimExpires(t *testing.T) {
 			first := env.StartManager(framework.OnWire(func(w *wire.Wire) { w.Inject(updateLease, 0, fault(hang)) }))
 			env.Item("report", wrappers.Notify("ops"))
 			env.AwaitCalls(provider, 1)
+			env.AwaitRenewalTimer()
 			second := env.StartManager(framework.Run(options.Dispatcher))
 			ob := env.OutboxOf("report", "ops")
 			acquired := env.GetLease(ob.Name).Spec.AcquireTime.Time
 			second.AwaitClaimObserved(ob.Name)
-			env.AwaitRenewalTimer()
 			env.SkipUntil(claim.NewTerm(acquired, framework.Lease).TrustedUntil())
 			env.Await("the request ends or is repeated", provider.WaitFor(env.Within(framework.Soon), func(calls []deliverytest.Call) bool {
 				return calls[0].ClientGone || len(calls) > 1

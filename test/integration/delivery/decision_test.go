@@ -173,6 +173,7 @@ func TestDecision_InFlightWaitsForTheClaim(t *testing.T) {
 	env.Decide(ob.Name, v1alpha1.DecisionAbandon, "too late", "jo")
 	other.AwaitClaimObserved(ob.Name)
 	env.SkipRenewals(renewalsIn(2))
+	wantNoFurtherRequest(env, provider, 1)
 	if now := env.GetOutbox(ob.Name); now.Status.Phase != "" {
 		t.Errorf("a decision took effect during a request: %+v", now.Status)
 	}

@@ -180,6 +180,7 @@ func TestI6_AClaimIsKeptUntilTheOutcomeIsRecorded(t *testing.T) {
 	second := env.StartManager(framework.Run(options.Dispatcher))
 	second.AwaitClaimObserved(env.OutboxOf("report", "ops").Name)
 	env.SkipRenewals(renewalsIn(3))
+	wantNoFurtherRequest(env, provider, 1)
 	record.Open()
 	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
 	wantCalls(t, provider, 1, 1)

@@ -11,9 +11,7 @@ import (
 	"testing"
 	"time"
 
-	coordinationv1 "k8s.io/api/coordination/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
@@ -62,18 +60,23 @@ func TestI5_StaleLeaseCacheCausesNoTakeoverOfALiveClaim(t *testing.T) {
 			if before {
 				stale.Wire.Freeze("leases")
 			}
-			stale.Wire.Inject(createLease, 1, wire.HoldUntil(gate)) // It must not acquire the claim first.
+			claimed := wire.NewGate()
+			t.Cleanup(claimed.Open)
+			stale.Wire.Inject(createLease, 1, wire.HoldUntil(claimed)) // It must not acquire the claim first.
 			holder := env.StartManager()
 			env.Item("report", wrappers.Notify("ops"))
 			env.AwaitCalls(provider, 1)
+			claimed.Open()
 			ob := env.OutboxOf("report", "ops")
 			if !before {
-				env.Eventually("the cache contains the Lease", framework.Soon, func() error {
-					return stale.Client().Get(t.Context(), client.ObjectKeyFromObject(ob), &coordinationv1.Lease{})
-				})
+				stale.AwaitClaimObserved(ob.Name)
 				stale.Wire.Freeze("leases")
 			}
 			env.SkipRenewals(renewalsIn(4))
+			wantNoFurtherRequest(env, provider, 1)
+			if !before {
+				env.Await("a takeover that fails", stale.Wire.WaitFor(env.Within(framework.Soon), 1, conflicted(updateLease)))
+			}
 			if n := len(stale.Wire.Requests(succeeded(updateLease))); n != 0 {
 				t.Errorf("a live claim was taken over %d times", n)
 			}

@@ -75,6 +75,7 @@ func TestI7_ExpiryIsObservedNotCompared(t *testing.T) {
 	for range 5 {
 		m.AwaitClaimObserved(ob.Name)
 		env.Skip(framework.Lease / 2)
+		wantNoFurtherRequest(env, provider, 0)
 		framework.Change(env, &coordinationv1.Lease{}, ob.Name, func(l *coordinationv1.Lease) {
 			renewed = env.Clock.Now()
 			l.Spec.RenewTime = &metav1.MicroTime{Time: l.Spec.RenewTime.Add(time.Second)}

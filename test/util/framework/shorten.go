@@ -31,7 +31,7 @@ func (e *Env) ShortenClaims(holder string, d time.Duration) {
 }
 
 // ShortenAmbiguousWaits lets the outboxes whose last attempt was ambiguous continue after a second. Call it while polling,
-// if a test has one dispatcher and cannot know when no request is in flight.
+// if a test has one dispatcher and Skip could expire the claim of a request in flight.
 func (e *Env) ShortenAmbiguousWaits() {
 	e.T.Helper()
 	for _, ob := range e.Outboxes() {
@@ -40,7 +40,13 @@ func (e *Env) ShortenAmbiguousWaits() {
 		if !isAmbiguous || ob.Status.Phase != v1alpha1.OutboxPending {
 			continue
 		}
-		e.shortenClaim(e.GetLease(ob.Name), time.Second)
+		lease := &coordinationv1.Lease{}
+		err := e.Client.Get(e.T.Context(), client.ObjectKeyFromObject(&ob), lease)
+		e.Await("reading a claim", client.IgnoreNotFound(err))
+		// A later claim belongs to the retry. The finish time is rounded down to a second.
+		if err == nil && lease.Spec.AcquireTime.Sub(last.FinishTime.Time) < time.Second {
+			e.shortenClaim(lease, time.Second)
+		}
 		if !last.FinishTime.Before(ob.Status.NextAttemptTime) {
 			continue
 		}
@@ -68,5 +74,6 @@ func (e *Env) shortenClaim(lease *coordinationv1.Lease, d time.Duration) {
 	}
 	now := e.Clock.Now().UTC().Format(metav1.RFC3339Micro)
 	patch := fmt.Appendf(nil, `{"spec":{"leaseDurationSeconds":%d,"renewTime":%q}}`, claim.Seconds(d), now)
-	e.Await("shortening a claim", e.Client.Patch(e.T.Context(), lease, client.RawPatch(types.MergePatchType, patch)))
+	err := e.Client.Patch(e.T.Context(), lease, client.RawPatch(types.MergePatchType, patch))
+	e.Await("shortening a claim", client.IgnoreNotFound(err))
 }

@@ -15,7 +15,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/claim"
 )
 
-// unskipped is the end of a wait, which passes in real time. The manager's own timer must end the wait, and a manager
+// unskipped is the last part of a wait, which passes in real time. The manager's own timer must end the wait, and a manager
 // that does not wait at all has time to show it.
 const unskipped = 2 * time.Second
 

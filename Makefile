@@ -173,9 +173,11 @@ verify-compatibility: bin/apidiff ## Check for breaking changes to the Go API, C
 test: ## Run the unit tests and the envtest suites for the API and delivery. RACE=1 enables the race detector.
 	@echo "Step 1 of 2: the unit tests. The first run takes a few minutes; later runs test only what has changed." >&2
 	-@$(MAKE) --silent bin/mailpit
-	@$(unittest) -short $(TEST_FLAGS) $(UNIT_PACKAGES) | hack/progress.sh 'running the unit tests'
-	@echo "Step 2 of 2: the envtest suites and the simulation. Their results follow together, in a few minutes." >&2
-	@$(envtest) -short $(TEST_FLAGS) $(addprefix ./,$(CORE_SUITES)) $(OTHER_PACKAGES) | hack/progress.sh 'running the suites'
+	@failed=; \
+	$(unittest) -short $(TEST_FLAGS) $(UNIT_PACKAGES) | hack/progress.sh 'running the unit tests' || failed=1; \
+	echo "Step 2 of 2: the envtest suites and the simulation. Their results follow together, in a few minutes." >&2; \
+	$(envtest) -short -parallel 10 $(TEST_FLAGS) $(addprefix ./,$(CORE_SUITES)) $(OTHER_PACKAGES) | hack/progress.sh 'running the suites'; \
+	if [[ -n $$failed ]]; then echo 'FAIL: see the unit tests in step 1.' >&2; exit 1; fi
 	@$(RECEIVER_ENV) hack/test-tools.sh
 
 .PHONY: test-rules

@@ -40,6 +40,9 @@ func (e *Env) ShortenAmbiguousWaits() {
 		if !isAmbiguous || ob.Status.Phase != v1alpha1.OutboxPending {
 			continue
 		}
+		if last.FinishTime == nil {
+			continue // The holder was lost, so its claim has already expired.
+		}
 		lease := &coordinationv1.Lease{}
 		err := e.Client.Get(e.T.Context(), client.ObjectKeyFromObject(&ob), lease)
 		e.Await("reading a claim", client.IgnoreNotFound(err))

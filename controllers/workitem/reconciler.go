@@ -175,7 +175,8 @@ func (p *reconciliation) run(ctx context.Context) (ctrl.Result, error) {
 
 // evaluate decides which transitions fire. gatherFacts calls it, and so does each status write.
 func (p *reconciliation) evaluate() {
-	p.decision = lifecycle.Evaluate(p.item, p.facts.Providers, p.now)
+	item := lifecycle.WithUnreportedReminders(p.item, p.facts.Outboxes)
+	p.decision = lifecycle.Evaluate(item, p.facts.Providers, p.now)
 }
 
 // commitOrDefer commits a plan. If the plan only reports notification results and the report limiter is full, it

@@ -232,7 +232,7 @@ func TestSnoozeBeforeTheDueTimeResolvesTheIncident(t *testing.T) {
 		"day:3 manager-down snooze:5 day:6 manager-up":            "Reminder#1, Reminder#1, Snoozed#1", //nolint:dupword // Two reminders.
 		"receiver-down day:3 snooze:5 receiver-up":                "",
 		"receiver-down day:3 snooze:5 receiver-up day:5":          "Reminder#1",
-		"day:3 manager-down unreported snooze:5 day:6 manager-up": "Reminder#1",
+		"day:3 manager-down unreported snooze:5 day:6 manager-up": "Reminder#1, Reminder#1, Snoozed#1", //nolint:dupword // Two reminders.
 		// An upgrade sends nothing for a snooze that began before it.
 		"day:3 manager-down snooze:5 older-reconcile manager-up": "Reminder#1",
 	})

@@ -109,7 +109,8 @@ func (w *world) reconcile(t fataler) {
 }
 
 func (w *world) decide() lifecycle.Decision {
-	return lifecycle.Evaluate(w.item, w.capabilities, w.now)
+	item := lifecycle.WithUnreportedReminders(w.item, w.outboxes)
+	return lifecycle.Evaluate(item, w.capabilities, w.now)
 }
 
 func (w *world) createOutboxes(t fataler) {

@@ -37,7 +37,11 @@ func copyTree(from, to string) error {
 		if err != nil {
 			return err
 		}
-		return os.WriteFile(filepath.Join(to, rel), data, 0o644)
+		info, err := entry.Info()
+		if err != nil {
+			return err
+		}
+		return os.WriteFile(filepath.Join(to, rel), data, info.Mode().Perm()|0o600) // make demo runs a script.
 	})
 	if err != nil {
 		return fmt.Errorf("copying the tree: %w", err)

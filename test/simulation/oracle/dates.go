@@ -105,7 +105,7 @@ func (j *journalJudge) checkOldMessage(e Entry, earlier []Entry) {
 	j.record(OldMessageHarmless, e.At, e.keepsDeadline() && !isSilenced, "the request was for %s", formatDate(e.Named))
 }
 
-// namesCurrentOccurrence reports whether a request names the due time for which the item last became overdue, and that time has
+// namesCurrentOccurrence reports whether a request names a due time that the item has had since it last became overdue, and that has
 // since only been corrected to others that had passed by then. For example, an item that was due on the 14th is reopened on
 // the 24th, and then corrected to the 16th.
 func (j *journalJudge) namesCurrentOccurrence(e Entry, earlier []Entry) bool {
@@ -115,7 +115,12 @@ func (j *journalJudge) namesCurrentOccurrence(e Entry, earlier []Entry) bool {
 			last = m
 		}
 	}
-	if last == nil || !last.due.Equal(e.Named) {
+	if last == nil {
+		return false
+	}
+	// The command in a repeat between two corrections names the first of them.
+	wasCorrectedToNamed := func(o Entry) bool { return o.At.After(last.committed) && o.After.Due.Equal(e.Named) }
+	if !last.due.Equal(e.Named) && !slices.ContainsFunc(earlier, wasCorrectedToNamed) {
 		return false
 	}
 	endsOccurrence := func(o Entry) bool {

@@ -111,6 +111,21 @@ func (c Calendar) Range(from, to time.Time) (first, last time.Time) {
 	return first, last
 }
 
+// ExactBounds marks the bounds of a range that are times, such as "now", instead of days.
+type ExactBounds struct{ From, To bool }
+
+// Range is like Calendar.Range, but does not widen an exact bound to its day.
+func (e ExactBounds) Range(c Calendar, from, to time.Time) (first, last time.Time) {
+	first, last = c.Range(from, to)
+	if e.From {
+		first = from
+	}
+	if e.To {
+		last = to
+	}
+	return first, last
+}
+
 // UnknownZone is a field with a time zone that is ignored, for example because it is misspelled.
 type UnknownZone struct{ Field, Name string }
 

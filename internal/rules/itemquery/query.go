@@ -71,6 +71,8 @@ type Query struct {
 	Acknowledged *bool
 	// DueFrom and DueTo are inclusive. If either is set, items without a due time do not match.
 	DueFrom, DueTo time.Time
+	// Exact is not set by Parse, because the board selects all-day items by day, as its reports do.
+	Exact deadline.ExactBounds
 
 	SortBy       SortKey
 	IsDescending bool
@@ -119,7 +121,7 @@ func (q *Query) isInDueRange(e Entry) bool {
 	if !q.HasDueRange() {
 		return true
 	}
-	first, last := deadline.CalendarOf(e.Item).Range(q.DueFrom, q.DueTo)
+	first, last := q.Exact.Range(deadline.CalendarOf(e.Item), q.DueFrom, q.DueTo)
 	if e.Due.IsZero() || e.Due.Before(first) {
 		return false
 	}

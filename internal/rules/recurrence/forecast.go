@@ -24,6 +24,7 @@ type Window struct {
 	Selector labels.Selector
 	// From and To are inclusive, and in the reader's time zone. A zero To selects nothing but the next due time, if HasNext is set.
 	From, To time.Time
+	Exact    deadline.ExactBounds
 	// HasNext includes the next due time even if it is after To.
 	HasNext bool
 	// Limit is the number of items after which no further due time is listed, because a schedule can be due every minute.
@@ -73,7 +74,7 @@ func ForecastWork(s *v1alpha1.WorkItemSchedule, window Window, now time.Time) (F
 		return Forecast{}, err
 	}
 	sample := renderItem(s, v1alpha1.ScheduledFor{}, time.Time{})
-	window.From, window.To = deadline.CalendarOf(sample).Range(window.From, window.To)
+	window.From, window.To = window.Exact.Range(deadline.CalendarOf(sample), window.From, window.To)
 	forecast := Forecast{Expires: plan.RequeueAt}
 
 	// plan.Due has the due times whose items the planner is about to create. If window.HasNext is set, the forecast includes these

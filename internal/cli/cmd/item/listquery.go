@@ -17,6 +17,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/itemquery"
 	"github.com/workitem-operator/workitem-operator/internal/rules/recurrence"
 )
@@ -91,6 +92,8 @@ func (q *listQuery) parseFlags(flags *pflag.FlagSet, clk clock.PassiveClock) err
 	if invalid, ok := errors.AsType[*itemquery.ValueError](err); ok {
 		return cmdutil.UsageErrorf("invalid --%s value %q: %s", invalid.Param, invalid.Value, invalid.Remedy)
 	}
+	q.query.Exact.From = !datetime.IsDay(flags.Lookup(itemquery.ParamDueFrom).Value.String())
+	q.query.Exact.To = !datetime.IsDay(flags.Lookup(itemquery.ParamDueTo).Value.String())
 	return err
 }
 

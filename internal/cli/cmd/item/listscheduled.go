@@ -47,7 +47,7 @@ func (q *listQuery) loadSchedules(ctx context.Context, f *cmdutil.Factory, l *re
 func (q *listQuery) addScheduledItems(f *cmdutil.Factory, l *resource.Listing, list *v1alpha1.WorkItemList) {
 	selector, _ := labels.Parse(l.Selector) // Listing.Print has already rejected an invalid selector.
 	window := recurrence.Window{
-		Selector: selector, From: q.query.DueFrom, To: q.query.DueTo, HasNext: true, Limit: maxScheduledItems,
+		Selector: selector, From: q.query.DueFrom, To: q.query.DueTo, Exact: q.query.Exact, HasNext: true, Limit: maxScheduledItems,
 	}
 	var matching []v1alpha1.WorkItem
 	for i := range q.schedules {

@@ -178,9 +178,8 @@ func (f *feedRegistry) newFeed(key feedKey) *feed {
 	if key.isMetadataOnly() {
 		example = &metav1.PartialObjectMetadata{}
 	}
-	ignoreFailure := func(context.Context, error) {} // The source's status reports it, and a kind that is not installed needs no alert.
 	fd.informer = kube.NewReportingInformer(&cache.ListWatch{ListWithContextFunc: lw.listObjects, WatchFuncWithContext: lw.watchObjects},
-		example, 0, cache.Indexers{cache.NamespaceIndex: cache.MetaNamespaceIndexFunc}, ignoreFailure)
+		example, 0, cache.Indexers{cache.NamespaceIndex: cache.MetaNamespaceIndexFunc}, lw.reportSilence)
 	// These two calls cannot fail before the informer has started.
 	_ = fd.informer.SetTransform(fd.toCachedObject)
 	_, _ = fd.informer.AddEventHandler(cache.ResourceEventHandlerFuncs{

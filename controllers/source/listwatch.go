@@ -28,7 +28,7 @@ const (
 	// maxNotInstalledBackoff can be long, because a new CRD ends the delay. Aggregated APIs have no CRD.
 	maxNotInstalledBackoff = 10 * time.Minute
 	// requestTimeout limits the request for one page, and the wait for a watch to start.
-	requestTimeout = time.Minute
+	requestTimeout = kube.ListTimeout
 	// watchStableAfter is how long a watch must stay open to count as working. A successful list is no proof,
 	// because every watch after it may fail.
 	watchStableAfter = 2 * time.Second
@@ -173,6 +173,16 @@ func (lw *listWatcher) forwardEvents(ctx context.Context, from <-chan watch.Even
 			}
 		}
 	}
+}
+
+// reportSilence is the informer's kube.WatchReporter. The listWatcher has already recorded every other failure. The source's status
+// reports them instead of a metric, because a kind that is not installed needs no alert.
+func (lw *listWatcher) reportSilence(ctx context.Context, err error) {
+	if !errors.Is(err, kube.ErrWatchSilent) {
+		return
+	}
+	kube.LogWatchFailure(ctx, lw.feed.kind.GroupResource().String(), err)
+	lw.recordFailure(ctx, err)
 }
 
 // recordFailure records why a request failed, and returns the reason.

@@ -32,8 +32,10 @@ const (
 	resolveInterval = time.Minute
 	// watchRetryDelay is the delay before restarting a watch that has ended.
 	watchRetryDelay = time.Second
-	// resolveTimeout limits one lookup of all addresses.
+	// resolveTimeout limits each step of a lookup: the list, the start of the watch, and resolving the hosts.
 	resolveTimeout = 10 * time.Second
+	// endpointWatchTimeout is when the API server ends the watch. It is the longest that an informer asks for.
+	endpointWatchTimeout = 10 * time.Minute
 	// endpointSliceName names the EndpointSlice in the default namespace that lists all API servers.
 	endpointSliceName = "kubernetes"
 )
@@ -80,46 +82,65 @@ func APIServerAddresses(ctx context.Context, cfg *rest.Config) ([]netip.AddrPort
 // a lookup fails, the list keeps the last known addresses and the error describes the failure.
 func (s *APIServers) Watch(ctx context.Context, clk clock.Clock, onUpdate func([]netip.AddrPort, error)) {
 	for ctx.Err() == nil {
-		resolveCtx, stop := context.WithTimeout(ctx, resolveTimeout)
-		published, version, err := s.listEndpoints(resolveCtx)
-		var events watch.Interface
-		if err == nil {
-			events, err = s.watch(ctx, version)
-		}
-		all, err := s.collectAddresses(resolveCtx, published, err)
-		stop()
-		onUpdate(all, err)
-		var refresh <-chan time.Time
-		if err != nil || slices.ContainsFunc(s.hosts, isHostname) {
-			refresh = clk.After(resolveInterval)
-		}
-		s.waitForChange(ctx, clk, events, refresh)
+		s.updateAndWait(ctx, clk, onUpdate)
 	}
 }
 
-// waitForChange blocks until the EndpointSlice changes, the watch ends, or refresh fires.
-func (s *APIServers) waitForChange(ctx context.Context, clk clock.Clock, events watch.Interface, refresh <-chan time.Time) {
+// updateAndWait calls onUpdate with the result of one lookup, and returns when that may be out of date.
+func (s *APIServers) updateAndWait(ctx context.Context, clk clock.Clock, onUpdate func([]netip.AddrPort, error)) {
+	listCtx, stopList := context.WithTimeout(ctx, resolveTimeout)
+	defer stopList()
+	published, version, err := s.listEndpoints(listCtx)
+
+	watchCtx, stopWatch := context.WithCancelCause(ctx)
+	defer stopWatch(nil)
+	var events watch.Interface
+	if err == nil {
+		timeout := time.AfterFunc(resolveTimeout, func() { stopWatch(errWatchNotStarted) })
+		events, err = s.watch(watchCtx, version)
+		timeout.Stop()
+	}
+
+	resolveCtx, stopResolving := context.WithTimeout(ctx, resolveTimeout)
+	defer stopResolving()
+	all, err := s.collectAddresses(resolveCtx, published, err)
+	onUpdate(all, err)
+
+	var refresh <-chan time.Time
+	if err != nil || slices.ContainsFunc(s.hosts, isHostname) {
+		refresh = clk.After(resolveInterval)
+	}
+	if err := s.waitForChange(ctx, clk, events, refresh); err != nil {
+		onUpdate(all, err)
+	}
+}
+
+// waitForChange blocks until the EndpointSlice changes, the watch ends, or refresh fires. It fails if the watch goes silent.
+func (s *APIServers) waitForChange(ctx context.Context, clk clock.Clock, events watch.Interface, refresh <-chan time.Time) error {
 	var changes <-chan watch.Event
 	if events != nil {
 		defer events.Stop()
 		changes = events.ResultChan()
 	}
+	overdue := clk.After(endpointWatchTimeout + watchEndGrace)
 	for {
 		select {
 		case <-ctx.Done():
-			return
+			return nil
 		case <-refresh:
-			return
+			return nil
+		case <-overdue:
+			return ErrWatchSilent
 		case event, open := <-changes:
 			if !open || event.Type == watch.Error {
 				select {
 				case <-clk.After(watchRetryDelay):
 				case <-ctx.Done():
 				}
-				return
+				return nil
 			}
 			if event.Type != watch.Bookmark {
-				return
+				return nil
 			}
 		}
 	}
@@ -152,7 +173,9 @@ func (s *APIServers) watch(ctx context.Context, version string) (watch.Interface
 	if err != nil {
 		return nil, fmt.Errorf("creating the EndpointSlice client: %w", err)
 	}
-	events, err := client.EndpointSlices(metav1.NamespaceDefault).Watch(ctx, endpointSliceListOptions(version))
+	options := endpointSliceListOptions(version)
+	options.TimeoutSeconds = new(int64(endpointWatchTimeout.Seconds()))
+	events, err := client.EndpointSlices(metav1.NamespaceDefault).Watch(ctx, options)
 	if err != nil {
 		return nil, fmt.Errorf("watching the EndpointSlice %s/%s: %w", metav1.NamespaceDefault, endpointSliceName, err)
 	}

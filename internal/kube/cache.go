@@ -59,13 +59,15 @@ func NewCache(cfg *rest.Config, o crcache.Options) (crcache.Cache, error) {
 	return c, err
 }
 
-// limitLists makes each list request of lw hold one of the slots.
+// limitLists makes each list request of lw hold one of the slots, for at most ListTimeout.
 func limitLists(lw cache.ListerWatcher, slots chan struct{}) cache.ListerWatcher {
 	from := cache.ToListerWatcherWithContext(lw)
 	list := func(ctx context.Context, o metav1.ListOptions) (runtime.Object, error) {
 		select {
 		case slots <- struct{}{}:
 			defer func() { <-slots }()
+			ctx, cancel := context.WithTimeout(ctx, ListTimeout)
+			defer cancel()
 			return from.ListWithContext(ctx, o)
 		case <-ctx.Done():
 			return nil, context.Cause(ctx)

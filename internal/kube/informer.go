@@ -16,7 +16,6 @@ import (
 	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/apimachinery/pkg/watch"
 	"k8s.io/client-go/tools/cache"
-	"k8s.io/utils/clock"
 	crcache "sigs.k8s.io/controller-runtime/pkg/cache"
 )
 
@@ -29,7 +28,8 @@ const forbiddenRetryInterval = 5 * time.Second
 // By default, client-go streams one watch event per existing object instead. For custom resources that takes 1.5 times as
 // long, because both sides process the events sequentially.
 //
-// The informer lists again after a failed watch, and reports the failure in the log and in a metric.
+// The informer lists again after a failed or silent watch, and reports the failure in the log and in a metric. lw must limit
+// each list request to ListTimeout. The informer cannot, because lw may first wait for its turn or for a backoff.
 func NewInformer(
 	lw cache.ListerWatcher, example runtime.Object, resync time.Duration, indexers cache.Indexers,
 ) cache.SharedIndexInformer {
@@ -40,7 +40,12 @@ func NewInformer(
 func NewReportingInformer(
 	lw cache.ListerWatcher, example runtime.Object, resync time.Duration, indexers cache.Indexers, report WatchReporter,
 ) cache.SharedIndexInformer {
-	source := &relistingListWatch{source: cache.ToListerWatcherWithContext(lw), clock: clock.RealClock{}, report: report}
+	return newPagedInformer(newRelistingListWatch(lw, report), example, resync, indexers)
+}
+
+func newPagedInformer(
+	source cache.ListerWatcherWithContext, example runtime.Object, resync time.Duration, indexers cache.Indexers,
+) cache.SharedIndexInformer {
 	i := &pagedInformer{source: source, transform: crcache.TransformStripManagedFields()}
 	paged := pagedListWatch{&cache.ListWatch{ListWithContextFunc: i.list, WatchFuncWithContext: i.watch}}
 	i.SharedIndexInformer = cache.NewSharedIndexInformer(paged, example, resync, indexers)
@@ -146,11 +151,15 @@ func isSameVersion(a, b any) bool {
 func NewTolerantInformer(
 	lw cache.ListerWatcher, example runtime.Object, resync time.Duration, indexers cache.Indexers,
 ) cache.SharedIndexInformer {
-	tolerant := &tolerantListWatch{
-		ListerWatcherWithContext: cache.ToListerWatcherWithContext(lw),
-		retryInterval:            forbiddenRetryInterval,
-	}
-	return NewInformer(tolerant, example, resync, indexers)
+	tolerant := &tolerantListWatch{retryInterval: forbiddenRetryInterval}
+	report := newWatchReporter(example)
+	tolerant.ListerWatcherWithContext = newRelistingListWatch(lw, func(ctx context.Context, err error) {
+		if tolerant.isTolerated(err) {
+			err = nil // No watch follows that could end an earlier failure.
+		}
+		report(ctx, err)
+	})
+	return newPagedInformer(tolerant, example, resync, indexers)
 }
 
 // tolerantListWatch returns an empty list while listing is forbidden. Once a list has succeeded it returns the error
@@ -162,20 +171,14 @@ type tolerantListWatch struct {
 	hasListed, isForbidden atomic.Bool
 }
 
-// List implements cache.Lister.
-func (h *tolerantListWatch) List(o metav1.ListOptions) (runtime.Object, error) {
-	return h.ListWithContext(context.Background(), o)
-}
-
-// Watch implements cache.Watcher.
-func (h *tolerantListWatch) Watch(o metav1.ListOptions) (watch.Interface, error) {
-	return h.WatchWithContext(context.Background(), o)
+func (h *tolerantListWatch) isTolerated(err error) bool {
+	return apierrors.IsForbidden(err) && !h.hasListed.Load()
 }
 
 // ListWithContext implements cache.ListerWithContext.
 func (h *tolerantListWatch) ListWithContext(ctx context.Context, o metav1.ListOptions) (runtime.Object, error) {
 	list, err := h.ListerWatcherWithContext.ListWithContext(ctx, o)
-	if apierrors.IsForbidden(err) && !h.hasListed.Load() {
+	if h.isTolerated(err) {
 		h.isForbidden.Store(true)
 		return &metav1.List{}, nil
 	}

@@ -160,7 +160,7 @@ func (l *restrictedLister) list(ctx context.Context, o metav1.ListOptions) (runt
 func TestForbiddenInformerSyncsEmptyAndRecovers(t *testing.T) {
 	t.Parallel()
 	l := &restrictedLister{fakeLister: fakeLister{objects: 3}}
-	informer := NewInformer(&tolerantListWatch{retryInterval: time.Millisecond, ListerWatcherWithContext: cache.ToListerWatcherWithContext(&cache.ListWatch{
+	informer := newPagedInformer(&tolerantListWatch{retryInterval: time.Millisecond, ListerWatcherWithContext: cache.ToListerWatcherWithContext(&cache.ListWatch{
 		ListWithContextFunc:  l.list,
 		WatchFuncWithContext: func(context.Context, metav1.ListOptions) (watch.Interface, error) { return watch.NewFake(), nil },
 	})}, &corev1.ConfigMap{}, 0, cache.Indexers{})

@@ -19,7 +19,16 @@ import (
 	"k8s.io/utils/clock"
 )
 
+// ListTimeout limits the request for one page of a list. By default, the API server gives up after the same time.
+const ListTimeout = time.Minute
+
+// ErrWatchSilent reports that neither the API server nor the network has ended a watch at its timeout. That is the only sign of a
+// proxy that has stopped forwarding it, because a healthy watch may have no events or bookmarks either.
+var ErrWatchSilent = errors.New("the watch went silent: it was still open after its timeout")
+
 const (
+	// watchEndGrace is how long after its timeout a watch may end.
+	watchEndGrace = 30 * time.Second
 	// resumeTimeout limits the wait for a watch that continues an earlier one. client-go silently retries dropped connections and
 	// timeouts, so a slow request can hide a whole outage.
 	resumeTimeout = 2 * time.Second
@@ -31,11 +40,11 @@ const (
 )
 
 var (
-	errResumeTimeout = fmt.Errorf("the watch did not resume within %s", resumeTimeout)
-	errWatchClosed   = errors.New("the watch got no response or closed immediately")
+	errWatchNotStarted = errors.New("the watch did not start")
+	errWatchClosed     = errors.New("the watch got no response or closed immediately")
 )
 
-// relistingListWatch makes an informer list again after a failed watch.
+// relistingListWatch makes an informer list again after a failed or silent watch.
 //
 // After a refused connection, a timeout or a 429, client-go only resumes from its last resourceVersion. If etcd was restored in the
 // meantime, that version is in the future. The API server accepts such a watch, and sends nothing until it has caught up.
@@ -45,21 +54,23 @@ type relistingListWatch struct {
 	report WatchReporter
 
 	mu sync.Mutex
-	// hasWatched is set once any watch has started, and isResuming if the previous request was a watch that started.
-	hasWatched, isResuming bool
-	lastThrottledRelist    time.Time
+	// isResuming is set if the previous request was a watch that started.
+	isResuming          bool
+	lastThrottledRelist time.Time
+}
+
+func newRelistingListWatch(lw cache.ListerWatcher, report WatchReporter) *relistingListWatch {
+	return &relistingListWatch{source: cache.ToListerWatcherWithContext(lw), clock: clock.RealClock{}, report: report}
 }
 
 // ListWithContext implements cache.ListerWithContext.
 func (r *relistingListWatch) ListWithContext(ctx context.Context, o metav1.ListOptions) (runtime.Object, error) {
 	r.mu.Lock()
 	r.isResuming = false
-	hasWatched := r.hasWatched
 	r.mu.Unlock()
 
 	page, err := r.source.ListWithContext(ctx, o)
-	// Only a watch ends a reported failure, and a tolerant informer without permission never starts one.
-	if err != nil && hasWatched {
+	if err != nil {
 		r.reportFailure(ctx, err)
 	}
 	return page, err
@@ -67,8 +78,9 @@ func (r *relistingListWatch) ListWithContext(ctx context.Context, o metav1.ListO
 
 // WatchWithContext implements cache.WatcherWithContext.
 func (r *relistingListWatch) WatchWithContext(ctx context.Context, o metav1.ListOptions) (watch.Interface, error) {
+	lifetime := time.Duration(*o.TimeoutSeconds)*time.Second + watchEndGrace // An informer always sets a timeout.
 	watchCtx, cancel := context.WithCancelCause(ctx)
-	upstream, err := r.startWatch(watchCtx, cancel, o)
+	upstream, err := r.startWatch(watchCtx, cancel, o, lifetime)
 	if err != nil {
 		cancel(nil)
 		r.reportFailure(ctx, err)
@@ -77,28 +89,33 @@ func (r *relistingListWatch) WatchWithContext(ctx context.Context, o metav1.List
 		}
 		return nil, err
 	}
-	return ProxyWatch(ctx, upstream, cancel, r.forwardEvents), nil
+	forward := func(ctx context.Context, from <-chan watch.Event, to chan<- watch.Event, stop <-chan struct{}) {
+		r.forwardEvents(ctx, from, to, stop, lifetime)
+	}
+	return ProxyWatch(ctx, upstream, cancel, forward), nil
 }
 
 func (r *relistingListWatch) startWatch(
-	ctx context.Context, cancel context.CancelCauseFunc, o metav1.ListOptions,
+	ctx context.Context, cancel context.CancelCauseFunc, o metav1.ListOptions, lifetime time.Duration,
 ) (watch.Interface, error) {
 	r.mu.Lock()
 	isResuming := r.isResuming
 	r.isResuming = false
 	r.mu.Unlock()
 
-	// The first watch after a list may take any time. Otherwise a slow API server would get nothing but lists.
+	// The first watch after a list may take its whole lifetime to start. Otherwise a slow API server would get nothing but lists.
+	limit := lifetime
 	if isResuming {
-		timeout := r.clock.AfterFunc(resumeTimeout, func() { cancel(errResumeTimeout) })
-		defer timeout.Stop()
+		limit = resumeTimeout
 	}
+	timeout := r.clock.AfterFunc(limit, func() { cancel(fmt.Errorf("%w within %s", errWatchNotStarted, limit)) })
+	defer timeout.Stop()
 	upstream, err := r.source.WatchWithContext(ctx, o)
-	if errors.Is(context.Cause(ctx), errResumeTimeout) {
+	if cause := context.Cause(ctx); errors.Is(cause, errWatchNotStarted) {
 		if err == nil {
 			upstream.Stop()
 		}
-		return nil, errResumeTimeout
+		return nil, cause
 	}
 	if err != nil {
 		return nil, err
@@ -106,13 +123,14 @@ func (r *relistingListWatch) startWatch(
 
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	r.hasWatched = true
 	r.isResuming = true
 	return upstream, nil
 }
 
 // forwardEvents passes a watch on to the informer, and reports whether it works.
-func (r *relistingListWatch) forwardEvents(ctx context.Context, from <-chan watch.Event, to chan<- watch.Event, stop <-chan struct{}) {
+func (r *relistingListWatch) forwardEvents(
+	ctx context.Context, from <-chan watch.Event, to chan<- watch.Event, stop <-chan struct{}, lifetime time.Duration,
+) {
 	send := func(event watch.Event) {
 		select {
 		case to <- event:
@@ -121,11 +139,16 @@ func (r *relistingListWatch) forwardEvents(ctx context.Context, from <-chan watc
 	}
 	isWorking := false
 	stable := r.clock.After(minWatchDuration)
+	overdue := r.clock.After(lifetime)
 	for {
 		select {
 		case <-stop:
 			return
 		case <-stable:
+		case <-overdue:
+			r.reportFailure(ctx, ErrWatchSilent)
+			send(newRelistEvent(ErrWatchSilent))
+			return
 		case event, isOpen := <-from:
 			if !isOpen && isWorking {
 				return // The API server ends every watch after a few minutes.
@@ -167,7 +190,7 @@ func (r *relistingListWatch) reportFailure(ctx context.Context, err error) {
 // shouldForceRelist reports whether to replace the error of a watch. After all errors that it does not name, client-go lists anyway.
 func (r *relistingListWatch) shouldForceRelist(err error) bool {
 	if !apierrors.IsTooManyRequests(err) {
-		return utilnet.IsConnectionRefused(err) || errors.Is(err, errResumeTimeout)
+		return utilnet.IsConnectionRefused(err) || errors.Is(err, errWatchNotStarted)
 	}
 	r.mu.Lock()
 	defer r.mu.Unlock()

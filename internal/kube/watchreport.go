@@ -31,10 +31,15 @@ func newWatchReporter(example runtime.Object) WatchReporter {
 		}
 		if isFailing {
 			gauge.Inc()
-			klog.FromContext(ctx).Info("Cache cannot watch the API server, so changes may be noticed late", "kind", kind, "cause", err.Error())
+			LogWatchFailure(ctx, kind, err)
 			return
 		}
 		gauge.Dec()
 		klog.FromContext(ctx).Info("Cache is watching the API server again", "kind", kind)
 	}
+}
+
+// LogWatchFailure logs the line that the runbook searches for.
+func LogWatchFailure(ctx context.Context, kind string, err error) {
+	klog.FromContext(ctx).Info("Cache cannot watch the API server, so changes may be noticed late", "kind", kind, "cause", err.Error())
 }

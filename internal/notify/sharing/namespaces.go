@@ -49,7 +49,11 @@ var _ manager.LeaderElectionRunnable = (*Namespaces)(nil)
 func NewNamespaces(c metadata.Interface) *Namespaces {
 	objects := c.Resource(corev1.SchemeGroupVersion.WithResource("namespaces"))
 	informer := kube.NewTolerantInformer(&cache.ListWatch{
-		ListWithContextFunc: func(ctx context.Context, o metav1.ListOptions) (runtime.Object, error) { return objects.List(ctx, o) },
+		ListWithContextFunc: func(ctx context.Context, o metav1.ListOptions) (runtime.Object, error) {
+			ctx, cancel := context.WithTimeout(ctx, kube.ListTimeout)
+			defer cancel()
+			return objects.List(ctx, o)
+		},
 		WatchFuncWithContext: func(ctx context.Context, o metav1.ListOptions) (watch.Interface, error) {
 			return objects.Watch(ctx, o)
 		},

@@ -76,7 +76,9 @@ func (m *mirror) listPage(ctx context.Context, raw metav1.ListOptions) (runtime.
 	options.Continue = raw.Continue
 
 	page := m.source.List.DeepCopyObject().(client.ObjectList) // source.List is an empty list of the right type.
-	err := m.source.Client.List(ctx, page, &options)
+	requestCtx, cancel := context.WithTimeout(ctx, kube.ListTimeout)
+	defer cancel()
+	err := m.source.Client.List(requestCtx, page, &options)
 	hasListEnded := err != nil || page.GetContinue() == ""
 	if hasListEnded {
 		m.recordResult(ctx, err)

@@ -5,9 +5,14 @@ package board
 
 import (
 	"context"
+	"strings"
 	"testing"
+	"testing/synctest"
+	"time"
 
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/watch"
 	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -15,6 +20,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/kube/lister"
+	"github.com/workitem-operator/workitem-operator/test/util/stall"
 )
 
 func TestMirror_IsStaleFromAWatchWithoutResponseUntilTheLastPage(t *testing.T) {
@@ -45,4 +51,49 @@ func TestMirror_IsStaleFromAWatchWithoutResponseUntilTheLastPage(t *testing.T) {
 	nextPage = ""
 	_, _ = m.listPage(t.Context(), metav1.ListOptions{})
 	expectStale("the last page", false)
+}
+
+// The test runs in a synctest bubble, where time.Sleep only advances a fake clock.
+func TestMirror_ReplacesAndReportsOnlyAStalledRequest(t *testing.T) {
+	t.Parallel()
+	scheme, mapper := runtime.NewScheme(), meta.NewDefaultRESTMapper(nil)
+	if err := v1alpha1.AddToScheme(scheme); err != nil {
+		t.Fatal(err)
+	}
+	mapper.Add(v1alpha1.GroupVersion.WithKind(v1alpha1.KindWorkItem), meta.RESTScopeNamespace)
+	for _, fault := range stall.Faults {
+		t.Run(string(fault), func(t *testing.T) {
+			t.Parallel()
+			synctest.Test(t, func(t *testing.T) {
+				server := &stall.Server{ListKind: "WorkItemList", APIVersion: v1alpha1.GroupVersion.String(), Fault: fault}
+				c, err := client.NewWithWatch(server.Config(), client.Options{Scheme: scheme, Mapper: mapper})
+				if err != nil {
+					t.Fatal(err)
+				}
+				source := &lister.ListWatcher{Client: c, List: &v1alpha1.WorkItemList{}, Options: &client.ListOptions{}}
+				m := newMirror(source, &v1alpha1.WorkItem{}, clock.RealClock{}, func(*v1alpha1.WorkItem) {})
+				go func() { _ = m.Start(server.WithLogger(t.Context())) }()
+				wasStale := false
+				for range stall.RecoveryTime / time.Second {
+					time.Sleep(time.Second)
+					wasStale = wasStale || m.IsStale()
+				}
+				if _, watches := server.Requests(); watches == 0 || m.IsStale() {
+					t.Errorf("got no working watch within %s", stall.RecoveryTime)
+				}
+
+				time.Sleep(6 * time.Hour)
+				failures := 1
+				if fault == stall.None {
+					failures = 0
+				}
+				if lists, _ := server.Requests(); lists != 1+failures || wasStale != (failures > 0) {
+					t.Errorf("got %d lists and stale = %t, want %d and %t", lists, wasStale, 1+failures, failures > 0)
+				}
+				if log := server.Log(); strings.Count(log, "Failed to update a cache") != failures {
+					t.Errorf("want %d failures in the log:\n%s", failures, log)
+				}
+			})
+		})
+	}
 }

@@ -9,6 +9,7 @@ import (
 
 	ctrl "sigs.k8s.io/controller-runtime"
 
+	"github.com/workitem-operator/workitem-operator/internal/kube/undecodable"
 	"github.com/workitem-operator/workitem-operator/internal/options"
 	"github.com/workitem-operator/workitem-operator/internal/server/answers"
 	"github.com/workitem-operator/workitem-operator/internal/server/signedlink"
@@ -23,7 +24,7 @@ func addAnswers(mgr ctrl.Manager, s Settings) error {
 	server := &answers.Server{Options: answers.Options{
 		Address:        s.Options.AnswerAddress,
 		Keys:           newLinkKeyLoader(s.Options),
-		Reader:         mgr.GetAPIReader(),
+		Reader:         undecodable.Reader{Reader: mgr.GetAPIReader()},
 		Writer:         mgr.GetClient(),
 		ClusterName:    s.Options.ClusterName,
 		BoardURL:       s.Options.BoardURL,

@@ -32,6 +32,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/controllers/source"
 	"github.com/workitem-operator/workitem-operator/controllers/workitem"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
+	"github.com/workitem-operator/workitem-operator/internal/kube/undecodable"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
 	"github.com/workitem-operator/workitem-operator/internal/notify/endpoint"
 	"github.com/workitem-operator/workitem-operator/internal/notify/providerstate"
@@ -78,7 +79,7 @@ func Setup(ctx context.Context, mgr ctrl.Manager, s Settings) error {
 	}
 	if s.Options.Runs(options.WorkItem) {
 		events := kube.NewRecorder(mgr.GetEventRecorder("workitem-controller"))
-		r := workitem.New(mgr.GetClient(), mgr.GetAPIReader(), s.Clock, events, providers)
+		r := workitem.New(mgr.GetClient(), undecodable.Reader{Reader: mgr.GetAPIReader()}, s.Clock, events, providers)
 		r.LinkTo(s.Options.AnswerURL)
 		r.SetBoardURL(s.Options.BoardURL)
 		r.SetClusterName(s.Options.ClusterName)
@@ -117,7 +118,7 @@ func Setup(ctx context.Context, mgr ctrl.Manager, s Settings) error {
 	}
 	dispatcherOpts := dispatcher.Options{
 		Client:    mgr.GetClient(),
-		API:       mgr.GetAPIReader(),
+		API:       undecodable.Reader{Reader: mgr.GetAPIReader()},
 		Clock:     s.Clock,
 		Events:    kube.NewRecorder(mgr.GetEventRecorder("workitem-dispatcher")),
 		Identity:  s.Identity,
@@ -159,7 +160,7 @@ func addProviders(mgr ctrl.Manager, o options.Options) (*sharing.Providers, erro
 func addPlanner(ctx context.Context, mgr ctrl.Manager, s Settings) error {
 	if s.Options.Runs(options.Schedule) {
 		events := kube.NewRecorder(mgr.GetEventRecorder("workitem-schedules"))
-		r := schedule.New(mgr.GetClient(), mgr.GetAPIReader(), s.Clock, events)
+		r := schedule.New(mgr.GetClient(), undecodable.Reader{Reader: mgr.GetAPIReader()}, s.Clock, events)
 		r.SetDigestNamespaces(s.Options.DigestNamespaces)
 		if err := r.SetupWithManager(ctx, mgr, nil); err != nil {
 			return fmt.Errorf("setting up the schedule controller: %w", err)

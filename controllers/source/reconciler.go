@@ -27,6 +27,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
+	"github.com/workitem-operator/workitem-operator/internal/kube/undecodable"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datesource"
 )
 
@@ -71,7 +72,7 @@ type Reconciler struct {
 func New(mgr ctrl.Manager, clk clock.WithTicker, recorder kube.Recorder) *Reconciler {
 	return &Reconciler{
 		client:   mgr.GetClient(),
-		api:      mgr.GetAPIReader(),
+		api:      undecodable.Reader{Reader: mgr.GetAPIReader()},
 		clock:    clk,
 		events:   recorder,
 		warnings: newWarnings(),

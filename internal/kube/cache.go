@@ -5,6 +5,8 @@ package kube
 
 import (
 	"context"
+	"errors"
+	"maps"
 	"reflect"
 	"slices"
 	"sync"
@@ -19,6 +21,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/kube/fastclient"
+	"github.com/workitem-operator/workitem-operator/internal/kube/undecodable"
 )
 
 // maxConcurrentPages bounds the memory for pages that are not trimmed yet. Each watched namespace has its own informers,
@@ -39,6 +42,14 @@ func NewCache(cfg *rest.Config, o crcache.Options) (crcache.Cache, error) {
 	if err != nil {
 		return nil, err
 	}
+	api, err := client.New(cfg, client.Options{HTTPClient: o.HTTPClient, Scheme: o.Scheme, Mapper: o.Mapper})
+	if err != nil {
+		return nil, err
+	}
+	namespaces := slices.Sorted(maps.Keys(o.DefaultNamespaces))
+	if len(namespaces) == 0 {
+		namespaces = []string{metav1.NamespaceAll}
+	}
 	c := &storeCache{stores: map[reflect.Type][]cache.Store{}}
 	newInformer := o.NewInformer
 	slots := make(chan struct{}, maxConcurrentPages)
@@ -49,6 +60,7 @@ func NewCache(cfg *rest.Config, o crcache.Options) (crcache.Cache, error) {
 		if fast, ok := fastListWatches[kind]; ok {
 			lw = fast
 		}
+		lw = nameUndecodable(lw, example, api, namespaces)
 		informer := newInformer(limitLists(lw, slots), example, resync, indexers)
 		c.mu.Lock()
 		defer c.mu.Unlock()
@@ -57,6 +69,26 @@ func NewCache(cfg *rest.Config, o crcache.Options) (crcache.Cache, error) {
 	}
 	c.Cache, err = crcache.New(cfg, o)
 	return c, err
+}
+
+// nameUndecodable makes the error of a page name its undecodable objects. controller-runtime does not reveal the namespace of lw, so
+// it looks for the page in each of the watched namespaces.
+func nameUndecodable(lw cache.ListerWatcher, example runtime.Object, api client.Reader, namespaces []string) cache.ListerWatcher {
+	from := cache.ToListerWatcherWithContext(lw)
+	list := func(ctx context.Context, o metav1.ListOptions) (runtime.Object, error) {
+		page, err := from.ListWithContext(ctx, o)
+		if err == nil {
+			return page, nil
+		}
+		for _, namespace := range namespaces {
+			named := undecodable.Explain(ctx, api, err, example, client.InNamespace(namespace), client.Limit(o.Limit), client.Continue(o.Continue))
+			if errors.Is(named, undecodable.ErrObject) {
+				return nil, named
+			}
+		}
+		return nil, err
+	}
+	return &cache.ListWatch{ListWithContextFunc: list, WatchFuncWithContext: from.WatchWithContext}
 }
 
 // limitLists makes each list request of lw hold one of the slots, for at most ListTimeout.

@@ -6,12 +6,14 @@ package kube
 import (
 	"cmp"
 	"context"
+	"errors"
 	"reflect"
 	"sync/atomic"
 
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/klog/v2"
 
+	"github.com/workitem-operator/workitem-operator/internal/kube/undecodable"
 	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
 )
 
@@ -27,6 +29,9 @@ func newWatchReporter(example runtime.Object) WatchReporter {
 	return func(ctx context.Context, err error) {
 		isFailing := err != nil
 		if wasFailing.Swap(isFailing) == isFailing {
+			if errors.Is(err, undecodable.ErrObject) {
+				LogWatchFailure(ctx, kind, err) // The watch fails first, and only the lists after it name the object.
+			}
 			return
 		}
 		if isFailing {

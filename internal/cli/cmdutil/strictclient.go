@@ -10,10 +10,21 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
+	"github.com/workitem-operator/workitem-operator/internal/kube/undecodable"
 )
 
-// strictClient fails writes from which an outdated CRD would prune fields.
+// strictClient fails writes from which an outdated CRD would prune fields, and names the objects that it cannot decode.
 type strictClient struct{ client.WithWatch }
+
+// Get implements client.Reader.
+func (c strictClient) Get(ctx context.Context, key client.ObjectKey, obj client.Object, opts ...client.GetOption) error {
+	return undecodable.Reader{Reader: c.WithWatch}.Get(ctx, key, obj, opts...)
+}
+
+// List implements client.Reader.
+func (c strictClient) List(ctx context.Context, list client.ObjectList, opts ...client.ListOption) error {
+	return undecodable.Reader{Reader: c.WithWatch}.List(ctx, list, opts...)
+}
 
 // Create implements client.Writer.
 func (c strictClient) Create(ctx context.Context, obj client.Object, opts ...client.CreateOption) error {

@@ -5,6 +5,7 @@ package resource
 
 import (
 	"context"
+	"errors"
 	"fmt"
 
 	"github.com/go-logr/logr"
@@ -15,9 +16,11 @@ import (
 	"k8s.io/client-go/tools/cache"
 	watchtools "k8s.io/client-go/tools/watch"
 	"k8s.io/klog/v2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/internal/kube/lister"
+	"github.com/workitem-operator/workitem-operator/internal/kube/undecodable"
 )
 
 // watchChanges calls show for every change since the list was read. It reconnects when the API server closes the watch,
@@ -56,10 +59,23 @@ func reportWatchErrors(f *cmdutil.Factory, c *lister.ListWatcher) cache.WatcherW
 			return nil, err
 		}
 		return watch.Filter(w, func(event watch.Event) (watch.Event, bool) {
+			if undecodable.IsEvent(event) {
+				return endAtUndecodable(ctx, c, event), true
+			}
 			if event.Type == watch.Error && ctx.Err() == nil {
 				f.Warn(consequence, apierrors.FromObject(event.Object))
 			}
 			return event, true
 		}), nil
 	}}
+}
+
+// endAtUndecodable returns an event that names the object and ends a RetryWatcher, which would otherwise read the same event forever.
+func endAtUndecodable(ctx context.Context, c *lister.ListWatcher, event watch.Event) watch.Event {
+	list := c.List.DeepCopyObject().(client.ObjectList)
+	err := c.Client.List(ctx, list, &client.ListOptions{Namespace: c.Options.Namespace, LabelSelector: c.Options.LabelSelector})
+	if !errors.Is(err, undecodable.ErrObject) {
+		err = apierrors.FromObject(event.Object) // The object has been repaired or deleted in the meantime.
+	}
+	return watch.Event{Type: watch.Error, Object: &apierrors.NewResourceExpired(err.Error()).ErrStatus}
 }

@@ -22,6 +22,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/internal/kube"
 	"github.com/workitem-operator/workitem-operator/internal/kube/lister"
+	"github.com/workitem-operator/workitem-operator/internal/kube/undecodable"
 )
 
 var errNoWatchResponse = errors.New("the API server did not respond to a watch request")
@@ -128,11 +129,18 @@ func (m *mirror) recordResult(ctx context.Context, err error) {
 	}
 	m.mu.Lock()
 	defer m.mu.Unlock()
+	previous := m.cause
 	m.cause = err
 	if err == nil {
 		m.since = time.Time{}
-	} else if m.since.IsZero() {
+		return
+	}
+	if previous == nil {
 		m.since = m.clock.Now()
+	}
+	// A watch fails first, and only the list after it names an undecodable object.
+	namesNewObject := errors.Is(err, undecodable.ErrObject) && previous != nil && previous.Error() != err.Error()
+	if previous == nil || namesNewObject {
 		m.log.Info("Failed to update a cache", "cause", err.Error())
 	}
 }

@@ -5,11 +5,13 @@ package board
 
 import (
 	"context"
+	"fmt"
 	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
 
+	"github.com/go-logr/logr"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -20,6 +22,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/kube/lister"
+	"github.com/workitem-operator/workitem-operator/internal/kube/undecodable"
 	"github.com/workitem-operator/workitem-operator/test/util/stall"
 )
 
@@ -51,6 +54,23 @@ func TestMirror_IsStaleFromAWatchWithoutResponseUntilTheLastPage(t *testing.T) {
 	nextPage = ""
 	_, _ = m.listPage(t.Context(), metav1.ListOptions{})
 	expectStale("the last page", false)
+}
+
+func TestMirror_LogsEachUndecodableObjectOnceAndHidesItFromTheTeam(t *testing.T) {
+	t.Parallel()
+	recorder := &stall.Server{}
+	m := &mirror{clock: clock.RealClock{}, log: logr.FromContextOrDiscard(recorder.WithLogger(t.Context()))}
+	named := fmt.Errorf("%w WorkItem payroll/bonus", undecodable.ErrObject)
+	for _, err := range []error{errNoWatchResponse, named, named} {
+		m.recordResult(t.Context(), err)
+	}
+	if log := recorder.Log(); strings.Count(log, "payroll/bonus") != 1 {
+		t.Errorf("want the object once in the log:\n%s", log)
+	}
+	team := &server{items: m}
+	if warning := team.describeStaleMirrors(); strings.Contains(warning, "payroll") || !strings.Contains(warning, "cannot be decoded") {
+		t.Errorf("got the warning %q, want the cause without the object", warning)
+	}
 }
 
 // The test runs in a synctest bubble, where time.Sleep only advances a fake clock.

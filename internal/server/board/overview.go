@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/kube/apierror"
 	"github.com/workitem-operator/workitem-operator/internal/notify/inspect"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/itemquery"
@@ -65,8 +64,7 @@ func (b *server) describeStaleMirrors() string {
 		return ""
 	}
 	if _, cause := b.outboxes.StaleSince(); cause != nil {
-		message, _ := apierror.Describe(cause, b.APIServer)
-		return apiutil.Capitalize(inspect.IncompleteStatusWarning) + ": " + message + "."
+		return apiutil.Capitalize(inspect.IncompleteStatusWarning) + ": " + b.describeMirrorFailure(cause) + "."
 	}
 	return ""
 }
@@ -165,7 +163,7 @@ func (b *server) listScheduleNotes(inv *inventory, v *view) (notes []ui.Note) {
 		return nil // The user has filtered out scheduled work.
 	}
 	if _, cause := b.schedules.StaleSince(); cause != nil {
-		message, _ := apierror.Describe(cause, b.APIServer)
+		message := b.describeMirrorFailure(cause)
 		notes = append(notes, ui.Note{ID: "unread", Text: "The upcoming work of schedules may be missing: " + message + "."})
 	}
 	if inv.count(isScheduled) == 0 && inv.count(isRenewing) == 0 {

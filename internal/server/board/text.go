@@ -4,10 +4,12 @@
 package board
 
 import (
+	"errors"
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/kube/apierror"
+	"github.com/workitem-operator/workitem-operator/internal/kube/undecodable"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 )
@@ -15,9 +17,19 @@ import (
 // describeStaleness reports when the data on a page was last current, and why it cannot be refreshed. The time is in UTC,
 // because the page finds only UTC timestamps in a text when it formats them.
 func (b *server) describeStaleness(since time.Time, cause error) string {
-	message, _ := apierror.Describe(cause, b.APIServer)
 	return "This page is out of date. It was last updated at " + since.UTC().Format(time.RFC3339) + ". " +
-		apiutil.Capitalize(message) + "."
+		apiutil.Capitalize(b.describeMirrorFailure(cause)) + "."
+}
+
+// describeMirrorFailure returns why a mirror is out of date. On the team board, it does not name an undecodable object, which the
+// viewer may have no permission to see.
+func (b *server) describeMirrorFailure(cause error) string {
+	isTeamBoard := !b.hasOutboxes()
+	if isTeamBoard && errors.Is(cause, undecodable.ErrObject) {
+		return "a stored object cannot be decoded; the board's log names it"
+	}
+	message, _ := apierror.Describe(cause, b.APIServer)
+	return message
 }
 
 // formatName returns the name of an object, with its namespace if the board shows several.

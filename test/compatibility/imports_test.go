@@ -27,7 +27,7 @@ import (
 )
 
 // importReleases lists the releases that have the command "import".
-var importReleases = []string{"3b38408", "2d021a5c", "8bcdf6fc"}
+var importReleases = []string{"3b38408", "2d021a5c", "8bcdf6fc", "f88c4f5c"}
 
 var recordImports = flag.Bool("record-imports", false, "record what the plugin of each release makes of imports/cases.yaml")
 
@@ -54,6 +54,8 @@ type importRecording struct {
 type importResult struct {
 	ExitCode int                 `json:"exitCode,omitempty"`
 	Items    []v1alpha1.WorkItem `json:"items,omitempty"`
+
+	hasWholeDays bool
 }
 
 // command returns the command line of a case. A later --time-zone overrides the first.
@@ -78,7 +80,7 @@ const printManifests = "--dry-run=client -o json"
 func TestImportGivesTheItemsOfEachRelease(t *testing.T) {
 	var cases []importCase
 	readYAML(t, "imports/cases.yaml", &cases)
-	for _, release := range importReleases {
+	for i, release := range importReleases {
 		path := filepath.Join("imports", release+".yaml")
 		if *recordImports {
 			writeFile(t, path, recordRelease(t, release, cases))
@@ -91,6 +93,7 @@ func TestImportGivesTheItemsOfEachRelease(t *testing.T) {
 				if !isRecorded {
 					t.Fatal("the case is not recorded; run make verify-compatibility PROOF_FLAGS=-record-imports")
 				}
+				released.hasWholeDays = i >= slices.Index(importReleases, "f88c4f5c")
 				checkFirstImport(t, c, released, c.findCorrection(release), recording.Time)
 				checkNextImport(t, c, released, c.findCorrection(release), recording.Time)
 			})
@@ -105,7 +108,7 @@ func checkFirstImport(t *testing.T, c importCase, released importResult, correct
 	shell.Clock.SetTime(now)
 	out, errOut, code := shell.Run(c.command(printManifests))
 	items := decodeItems(t, out)
-	diff := cmp.Diff(describeSpecs(released.Items), describeSpecs(items))
+	diff := diffSpecs(released, items)
 	if corrected != nil {
 		if diff == "" {
 			t.Errorf("the result is listed as corrected, but is the same: %s", corrected.Reason)
@@ -146,7 +149,7 @@ func checkNextImport(t *testing.T, c importCase, released importResult, correcte
 	}
 	items := decodeItems(t, out)
 	if corrected == nil {
-		if diff := cmp.Diff(describeSpecs(released.Items), describeSpecs(items)); diff != "" {
+		if diff := diffSpecs(released, items); diff != "" {
 			t.Errorf("importing the same file again changes the items (-release +now):\n%s", diff)
 		}
 		return
@@ -156,17 +159,22 @@ func checkNextImport(t *testing.T, c importCase, released importResult, correcte
 	}
 }
 
-// describeSpecs returns what users see of each item. That excludes the annotation that records the import, and the fields
-// of a whole day, which no release has and which change no due time.
-func describeSpecs(items []v1alpha1.WorkItem) map[string][]any {
-	specs := map[string][]any{}
-	for i := range items {
-		spec := items[i].Spec
-		spec.AllDay = false
-		spec.TimeZone = ""
-		specs[items[i].Name] = []any{items[i].Labels, spec}
+// diffSpecs compares what users see of each item. That excludes the annotation that records the import. If the release has no
+// whole days, it also excludes their fields, which change no due time.
+func diffSpecs(released importResult, items []v1alpha1.WorkItem) string {
+	describe := func(items []v1alpha1.WorkItem) map[string][]any {
+		specs := map[string][]any{}
+		for i := range items {
+			spec := items[i].Spec
+			if !released.hasWholeDays {
+				spec.AllDay = false
+				spec.TimeZone = ""
+			}
+			specs[items[i].Name] = []any{items[i].Labels, spec}
+		}
+		return specs
 	}
-	return specs
+	return cmp.Diff(describe(released.Items), describe(items))
 }
 
 func summarize(items []v1alpha1.WorkItem) []string {

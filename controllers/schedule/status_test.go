@@ -89,3 +89,26 @@ func TestReconcile_ExtendedSyntaxFollowsTheStartTime(t *testing.T) {
 		l.expectItems("no due time has passed while the schedule was active")
 	}
 }
+
+// Version 0e26efe removes status.startTime from a schedule that it cannot parse. That is an outage, not a suspension.
+func TestReconcile_CatchesUpFromTheStartTimeInExtendedSyntax(t *testing.T) {
+	t.Parallel()
+	l := newFixture(t, func(s *v1alpha1.WorkItemSchedule) {
+		s.CreationTimestamp = metav1.Time{Time: noon}
+		s.Spec.Schedule = "0 9 * * 1-7"
+		s.Status = v1alpha1.WorkItemScheduleStatus{}
+	})
+	l.accepts = quota(10)
+	l.reconcile()
+	stalled := l.schedule()
+	stalled.Status.StartTime = nil
+	if err := l.client.Status().Update(t.Context(), stalled); err != nil {
+		t.Fatal(err)
+	}
+	l.clock.Step(48 * time.Hour)
+	l.reconcile()
+	l.expectItems("the latest due time gets its item", "review-20270303t0900")
+	if !meta.IsStatusConditionTrue(l.status().Conditions, v1alpha1.ConditionMissedTimes) {
+		t.Errorf("got the status %+v, want the earlier due time to be reported", l.status())
+	}
+}

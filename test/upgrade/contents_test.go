@@ -6,12 +6,14 @@ package upgrade
 import (
 	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/boarditem"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
 // The takeover test passes on any consistent fixture, so it would not notice that a recording lacks a feature.
@@ -74,6 +76,10 @@ func TestFixturesCoverTheStoredFeatures(t *testing.T) {
 			checkContainsComments(t, commit)
 			checkContainsRetainedItems(t, commit)
 			checkContainsBoardItems(t, commit)
+		}
+		if isAtLeast(commit, sixthRelease) {
+			checkContainsDaysAndChoices(t, commit)
+			checkContainsProblems(t, commit)
 		}
 	}
 }
@@ -239,6 +245,51 @@ func checkContainsBoardItems(t *testing.T, commit string) {
 		"that was edited and rescheduled on the board": func(it v1alpha1.WorkItem) bool {
 			return it.Annotations[boarditem.AnnotationEditedBy] != "" && it.Status.RescheduledDueTime != nil
 		},
+	})
+}
+
+func checkContainsDaysAndChoices(t *testing.T, commit string) {
+	t.Helper()
+	isDay := func(it v1alpha1.WorkItem) bool { return it.Spec.AllDay && it.Spec.TimeZone != "" }
+	checkContains(t, commit, "workitems.yaml", map[string]func(v1alpha1.WorkItem) bool{
+		"that is an open day":       func(it v1alpha1.WorkItem) bool { return isDay(it) && it.Status.Phase == v1alpha1.PhaseOpen },
+		"that is an overdue day":    func(it v1alpha1.WorkItem) bool { return isDay(it) && it.Status.Phase == v1alpha1.PhaseOverdue },
+		"that is a rescheduled day": func(it v1alpha1.WorkItem) bool { return isDay(it) && it.Status.RescheduledDueTime != nil },
+		"that plans a halfway reminder": func(it v1alpha1.WorkItem) bool {
+			return hasPlannedReminder(&it) && it.Status.ReminderStartTime.Before(it.Status.ReminderCatchUpTime)
+		},
+		"that was snoozed with a note": func(it v1alpha1.WorkItem) bool {
+			return it.Status.History != nil && slices.ContainsFunc(it.Status.History.Actions, func(a v1alpha1.ActionRecord) bool {
+				return a.Type == v1alpha1.ActionSnoozed && a.Note != ""
+			})
+		},
+		"that remembers the columns of its import": func(it v1alpha1.WorkItem) bool {
+			return strings.Contains(it.Annotations[v1alpha1.AnnotationLastImported], `"choices":{"columns":`)
+		},
+	})
+}
+
+func checkContainsProblems(t *testing.T, commit string) {
+	t.Helper()
+	wanted := map[string]func(v1alpha1.WorkItem) bool{}
+	for _, reason := range []string{
+		v1alpha1.ReasonProviderNotFound, v1alpha1.ReasonDeadLettered, v1alpha1.ReasonHeld,
+		v1alpha1.ReasonMovedWhileFinished, v1alpha1.ReasonMovedWhileSnoozed, v1alpha1.ReasonAssigneeNotReached,
+	} {
+		wanted["that is Degraded with "+reason] = func(it v1alpha1.WorkItem) bool { return problemOf(&it) == reason }
+	}
+	checkContains(t, commit, "workitems.yaml", wanted)
+
+	isRerouted := func(phase v1alpha1.OutboxPhase) func(v1alpha1.NotificationOutbox) bool {
+		return func(ob v1alpha1.NotificationOutbox) bool {
+			isRefusal := func(a v1alpha1.Attempt) bool { return a.Reason == outcome.ReasonRecipientRefused }
+			return ob.Status.Phase == phase && slices.ContainsFunc(ob.Status.History, isRefusal)
+		}
+	}
+	checkContains(t, commit, "notificationoutboxes.yaml", map[string]func(v1alpha1.NotificationOutbox) bool{
+		"that was rerouted and sent":       isRerouted(v1alpha1.OutboxSent),
+		"that was rerouted and is pending": isRerouted(v1alpha1.OutboxPending),
+		"whose recipient is deferred":      func(ob v1alpha1.NotificationOutbox) bool { return isDeferred(&ob) },
 	})
 }
 

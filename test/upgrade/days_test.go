@@ -66,8 +66,10 @@ func TestPreviousReleaseNotifiesOfWholeDaysAtTheSameTimes(t *testing.T) {
 	}
 }
 
+// The fifth release imports a day as a time.
 func TestImportGainsWholeDaysWithoutNotifying(t *testing.T) {
 	t.Parallel()
+	skipOlderReleases(t, fifthRelease)
 	env := framework.New(t)
 	env.Provider("accepting", nil)
 	file := filepath.Join(t.TempDir(), "sydney.csv")
@@ -75,7 +77,7 @@ func TestImportGainsWholeDaysWithoutNotifying(t *testing.T) {
 	if err := os.WriteFile(file, []byte("Title,Due\nMissed,2024-01-15\nSoon,"+soon+"\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	runReleased := newReleasedPlugin(t, previousRelease, env.Kubeconfig(), env.Namespace)
+	runReleased := newReleasedPlugin(t, fifthRelease, env.Kubeconfig(), env.Namespace)
 	runReleased("import", file, "--yes", "--notify", "accepting", "--remind", "30d", "--time-zone", "Australia/Sydney")
 	env.StartManager()
 	before := []*v1alpha1.WorkItem{

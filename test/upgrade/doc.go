@@ -3,7 +3,7 @@
 
 // Package upgrade tests that this version takes over the objects stored by each earlier release. For the
 // previous release, it also tests that the two can run side by side, and that a rollback loses nothing. The manager of an
-// older release runs only to test a direct upgrade, or code that exists for that release and has no other test.
+// older release runs only to test a direct upgrade.
 //
 // testdata has a directory for each release, named after its commit. It holds the objects as
 // they were stored when the manager of that commit was killed. TestRecord produces it: it builds

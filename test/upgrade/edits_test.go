@@ -39,7 +39,7 @@ func TestEditedItemsAlongsideThePreviousRelease(t *testing.T) {
 	for _, order := range [][2]launch.Options{{released, current}, {current, released}} {
 		t.Run(order[0].Name+" first", func(t *testing.T) {
 			t.Parallel()
-			checkEditedItemsNotifyNoOneAgain(t, order[0], order[1], hasCurrentLevel)
+			checkEditedItemsNotifyNoOneAgain(t, order[0], order[1], func(*framework.Process) {}, hasCurrentLevel)
 		})
 	}
 }
@@ -48,7 +48,12 @@ func TestEditedItemsAlongsideThePreviousRelease(t *testing.T) {
 func TestUpgradeOfEditedItemsNotifiesNoOneAgain(t *testing.T) {
 	t.Parallel()
 	released := launch.Options{Name: "released", Binary: buildManager(t, thirdRelease)}
-	checkEditedItemsNotifyNoOneAgain(t, released, launch.Options{Name: "current"}, func(item *v1alpha1.WorkItem) bool {
+	stop := func(first *framework.Process) {
+		if err := first.Stop(); err != nil {
+			t.Fatal("stopping the release:", err)
+		}
+	}
+	checkEditedItemsNotifyNoOneAgain(t, released, launch.Options{Name: "current"}, stop, func(item *v1alpha1.WorkItem) bool {
 		return hasCurrentLevel(item) && !hasPendingNotification(item)
 	})
 }
@@ -58,21 +63,24 @@ func hasCurrentLevel(item *v1alpha1.WorkItem) bool {
 	return item.Name != "removed" || item.Status.EscalationLevel == 0
 }
 
-// checkEditedItemsNotifyNoOneAgain edits items under the first manager, and starts the second one beside it. isUpToDate
-// describes every item once both run.
-func checkEditedItemsNotifyNoOneAgain(t *testing.T, first, second launch.Options, isUpToDate func(*v1alpha1.WorkItem) bool) {
+// checkEditedItemsNotifyNoOneAgain edits items under the first manager, calls prepare, and starts the second one. isUpToDate
+// describes every item once that runs.
+func checkEditedItemsNotifyNoOneAgain(
+	t *testing.T, first, second launch.Options, prepare func(first *framework.Process), isUpToDate func(*v1alpha1.WorkItem) bool,
+) {
 	t.Helper()
 	env := framework.New(t)
 	first.Proxy = env.Proxy(first.Name)
 	second.Proxy = env.Proxy(second.Name)
 	env.Provider("accepting", nil)
-	env.StartProcessWith(first)
+	process := env.StartProcessWith(first)
 	createEditedSteps(env)
 	createAcknowledgedItems(env)
 	createMovedReminder(env)
 	awaitEditedItems(env, func(*v1alpha1.WorkItem) bool { return true })
 	before := env.Items()
 
+	prepare(process)
 	env.StartProcessWith(second)
 	awaitEditedItems(env, isUpToDate)
 	if event := env.EventuallyEvent(v1alpha1.KindWorkItem, "ahead", "EscalationRescheduled"); !strings.Contains(event.Note, "mail") {

@@ -22,10 +22,12 @@ const (
 	fourthRelease = "2d021a5c"
 	// fifthRelease adds numbered deadlines, ticket comments, retained source items and items from the board.
 	fifthRelease = "8bcdf6fc"
+	// sixthRelease adds whole days, halfway reminders, Degraded, rerouted mail, notes on snoozes and remembered columns.
+	sixthRelease = "f88c4f5c"
 )
 
 // releases are the commits from which a direct upgrade is supported, oldest first.
-var releases = []string{firstRelease, secondRelease, thirdRelease, fourthRelease, fifthRelease}
+var releases = []string{firstRelease, secondRelease, thirdRelease, fourthRelease, fifthRelease, sixthRelease}
 
 // previousRelease is the only release that can run side by side with this version, and to which it can be rolled back.
 var previousRelease = releases[len(releases)-1]
@@ -35,14 +37,20 @@ func isAtLeast(commit, other string) bool {
 	return slices.Index(releases, commit) >= slices.Index(releases, other)
 }
 
-// buildManager returns the path of a release's manager. The releases before the previous one have other dependencies, which
-// take minutes to compile, so only a full run tests them.
+// buildManager returns the path of a release's manager.
 func buildManager(t *testing.T, release string) string {
+	t.Helper()
+	skipOlderReleases(t, release)
+	return framework.BuildRelease(t, release, "manager")
+}
+
+// skipOlderReleases leaves the releases before the previous one to a full run. They have other dependencies, which take minutes
+// to compile.
+func skipOlderReleases(t *testing.T, release string) {
 	t.Helper()
 	if release != previousRelease {
 		framework.SkipUnlessFullRun(t, "make test-integration-full")
 	}
-	return framework.BuildRelease(t, release, "manager")
 }
 
 // namespace is the namespace of the recorded objects. It is fixed because the stored payloads contain it.

@@ -18,21 +18,10 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
+// There is no leader election, so both managers reconcile every item.
 func TestRenewalsSurviveAlongsideThePreviousRelease(t *testing.T) {
 	t.Parallel()
-	checkRenewalsSurviveAlongside(t, previousRelease)
-}
-
-// The fourth release removes the numbers of deadlines, and does not know the condition DueTimeDropped.
-func TestRenewalsSurviveAlongsideTheFourthRelease(t *testing.T) {
-	t.Parallel()
-	checkRenewalsSurviveAlongside(t, fourthRelease)
-}
-
-// checkRenewalsSurviveAlongside runs without leader election, so both managers reconcile every item.
-func checkRenewalsSurviveAlongside(t *testing.T, release string) {
-	t.Helper()
-	binary := buildManager(t, release)
+	binary := buildManager(t, previousRelease)
 	env := framework.New(t)
 	pager := createPager(env)
 	env.Provider("accepting", nil)

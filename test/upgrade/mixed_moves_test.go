@@ -28,12 +28,11 @@ func TestPlannedReminderSurvivesAlongsideThePreviousRelease(t *testing.T) {
 	env.ChangeItem("moved", wrappers.DueIn(17*day))
 	env.AwaitReported("moved", v1alpha1.NotificationSent, 2)
 	env.ChangeItem("moved", wrappers.DueIn(20*day))
-	hasPlan := func(item *v1alpha1.WorkItem) bool { return item.Status.ReminderCatchUpTime != nil }
-	env.EventuallyItem("moved", "plans a reminder", framework.Later, hasPlan)
+	env.EventuallyItem("moved", "plans a reminder", framework.Later, hasPlannedReminder)
 
 	env.StartProcessWith(launch.Options{Name: "released", Binary: binary, Proxy: old})
 	checkNoSpuriousWrites(t, env, old, current)
-	if item := env.GetItem("moved"); !hasPlan(item) || len(item.Status.Notifications) != 2 {
+	if item := env.GetItem("moved"); !hasPlannedReminder(item) || len(item.Status.Notifications) != 2 {
 		t.Errorf("the status is %+v, want two reminders and a planned one", item.Status)
 	}
 }

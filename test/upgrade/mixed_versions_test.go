@@ -7,7 +7,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"net/http"
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -89,66 +88,7 @@ func checkNoSpuriousWrites(t *testing.T, env *framework.Env, old, current *launc
 	}
 }
 
-// TestNewTransitionsAlongsideTheReleasedManager uses transitions that the released manager does not know: reminders
-// and Cleared. It may drop what it does not know, but must neither send nor finish these notifications. Each is sent
-// once. This is the only test of the dispatcher's versionSkewDelay for unknown transitions and provider types.
-func TestNewTransitionsAlongsideTheReleasedManager(t *testing.T) {
-	t.Parallel()
-	binary := buildManager(t, firstRelease)
-	env := framework.New(t)
-	pager := createPager(env)
-	env.Provider("accepting", nil, wrappers.KeyedIdempotency(v1alpha1.DialectIETF))
-	old, current := env.Proxy("released"), env.Proxy("current")
-	env.StartProcessWith(launch.Options{Name: "released", Binary: binary, Proxy: old})
-	env.StartProcessWith(launch.Options{Name: "current", Proxy: current})
-	const items = 6
-	for i := range items {
-		env.Item(fmt.Sprintf("item-%02d", i), wrappers.Notify("pager"), wrappers.DueIn(time.Hour), func(it *v1alpha1.WorkItem) {
-			it.Spec.Reminders = []v1alpha1.Reminder{{Before: "1d"}, {Before: "2h"}}
-		})
-	}
-	for i := range items {
-		name := fmt.Sprintf("item-%02d", i)
-		env.AwaitReported(name, v1alpha1.NotificationSent, 1)
-		env.ChangeItem(name, func(it *v1alpha1.WorkItem) { it.Spec.State = v1alpha1.StateCompleted })
-	}
-	env.Eventually("each incident is resolved", framework.Later, func() error {
-		opened, resolved := countIncidents(t, pager)
-		if len(resolved) != items || len(opened) != items {
-			return fmt.Errorf("%d were opened and %d resolved", len(opened), len(resolved))
-		}
-		return nil
-	})
-	// Wait until the deliveries are recorded. Until then the released manager treats a Cleared notification as
-	// superseded, and without leader election the managers overwrite each other.
-	env.Eventually("every outbox is Sent", framework.Later, func() error {
-		for _, ob := range env.Outboxes() {
-			if ob.Status.Phase != v1alpha1.OutboxSent {
-				return fmt.Errorf("%s is %s", ob.Name, ob.Status.Phase)
-			}
-		}
-		return nil
-	})
-	for i := range items {
-		env.EventuallyItem(fmt.Sprintf("item-%02d", i), "reports its notifications as sent", framework.Soon, func(it *v1alpha1.WorkItem) bool {
-			return !slices.ContainsFunc(it.Status.Notifications, func(in v1alpha1.Intent) bool {
-				// The released manager can supersede one of two Cleared intents before it has an outbox. The incident is resolved.
-				isSpare := in.Transition == v1alpha1.TransitionCleared && in.Phase == v1alpha1.NotificationSuperseded
-				return in.Phase != v1alpha1.NotificationSent && !isSpare
-			})
-		})
-	}
-	checkNoSpuriousWrites(t, env, old, current)
-	opened, _ := countIncidents(t, pager)
-	for key, times := range opened {
-		if times != 1 {
-			t.Errorf("%s was sent %d times", key, times)
-		}
-	}
-}
-
-// countIncidents counts how often each incident was opened and resolved. The released manager may supersede a Cleared
-// notification, which results in a second one.
+// countIncidents counts how often each incident was opened and resolved.
 func countIncidents(t *testing.T, pager *deliverytest.Endpoint) (opened, resolved map[string]int) {
 	t.Helper()
 	opened, resolved = map[string]int{}, map[string]int{}

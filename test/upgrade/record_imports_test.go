@@ -36,3 +36,17 @@ func (r *recorder) recordImports() {
 		r.EventuallyItem(name, "reconciled", framework.Soon, isReconciled)
 	}
 }
+
+func importPermits(runPlugin plugin, file string, flags ...string) {
+	args := []string{"import", "testdata/imports/" + file, "--import-name=permits", "--notify=plain", "--time-zone=UTC", "--yes"}
+	runPlugin(append(args, flags...)...)
+}
+
+// recordRememberedColumns imports a file with columns that are read only because the flags name them.
+func (r *recorder) recordRememberedColumns() {
+	r.T.Helper()
+	importPermits(r.runPlugin, "permits-earlier.csv", "--column=remind=Notice", "--column=status=Stage")
+	for _, name := range []string{"permit-parking", "permit-signage"} {
+		r.EventuallyItem(name, "reconciled", framework.Soon, isReconciled)
+	}
+}

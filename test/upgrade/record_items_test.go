@@ -74,7 +74,7 @@ func (r *recorder) createChannels() {
 		"mail": {Type: v1alpha1.ProviderEmail, Email: &v1alpha1.EmailProvider{
 			Host: "127.0.0.1", Port: r.services.mailPort, TLS: &v1alpha1.EmailTLS{Mode: channels.NoTLS},
 			From: "work@example.com", To: []v1alpha1.EmailAddress{"ada@example.com", "bob@example.com"},
-		}},
+		}, Recipients: map[string]v1alpha1.Recipient{"carol": "carol@example.com", "dave": "dave@example.com"}},
 	} {
 		r.Create(&v1alpha1.NotificationProvider{ObjectMeta: metav1.ObjectMeta{Namespace: r.Namespace, Name: name}, Spec: spec})
 	}
@@ -94,6 +94,7 @@ func (r *recorder) recordChannels() {
 		r.runPlugin(command, name)
 		r.AwaitReported(name, v1alpha1.NotificationSent, 2)
 	}
+	r.recordReroutedMail()
 	for _, name := range channelProviders {
 		r.suspendProvider(name)
 	}

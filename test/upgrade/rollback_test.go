@@ -62,10 +62,11 @@ func TestRollbackLosesNothing(t *testing.T) {
 	checkOutboxesKept(env, outboxes, itemsByName(env))
 	checkStateIsUsable(env, services, releasedPlugin)
 	checkCommentsContinue(env, services, releasedPlugin)
+	checkColumnsAreRemembered(env, releasedPlugin)
 }
 
-// storeFeatures creates what checkStateIsUsable and checkCommentsContinue need. When it returns, no request is in flight,
-// and only the notifications to suspended providers are pending.
+// storeFeatures creates what the checks after the rollback need. When it returns, no request is in flight, and
+// only the notifications to suspended providers are pending.
 func storeFeatures(r *recorder) {
 	r.T.Helper()
 	for name, changes := range map[string][]wrappers.ProviderChange{"plain": nil, "suspended": {wrappers.Suspended}} {
@@ -78,6 +79,10 @@ func storeFeatures(r *recorder) {
 	r.recordRenewals()
 	r.recordReschedules()
 	r.recordImports()
+	r.recordRememberedColumns()
+	r.recordWholeDays()
+	r.recordHalfwayReminder()
+	r.recordHiddenMoves()
 	r.recordTicketsAndEdits()
 	r.recordComments()
 	r.createSource(mainSource)

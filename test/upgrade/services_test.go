@@ -8,6 +8,7 @@ import (
 	"net/netip"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -32,6 +33,8 @@ type services struct {
 	tracker   issueTracker
 	workspace *channels.Workspace
 	slackAPI  string
+	// mailReplies has the mail server's reply for each address that it does not accept.
+	mailReplies sync.Map
 }
 
 // startServices starts the receivers and creates the Secret with their credentials.
@@ -57,7 +60,7 @@ func startServices(env *framework.Env) *services {
 		s.endpoints[name] = server.Endpoint("/"+name, deliverytest.None, script)
 	}
 	s.startUpdatableReceivers(server)
-	s.mail, err = channels.StartMailServer(env.T.Context(), channels.NoTLS)
+	s.mail, err = channels.StartMailServer(env.T.Context(), channels.NoTLS, func(m *channels.MailServer) { m.Recipient = s.replyToRecipient })
 	if err != nil {
 		env.T.Fatal(err)
 	}
@@ -72,6 +75,13 @@ func startServices(env *framework.Env) *services {
 		},
 	})
 	return s
+}
+
+func (s *services) replyToRecipient(address string) string {
+	if reply, isSet := s.mailReplies.Load(address); isSet {
+		return reply.(string)
+	}
+	return "250 2.0.0 fine"
 }
 
 // startUpdatableReceivers adds the receivers of ticketProvider, commentingProvider and editingProvider.

@@ -13,6 +13,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 
@@ -92,6 +93,9 @@ func checkTakeover(t *testing.T, commit string) {
 	if isAtLeast(commit, fifthRelease) {
 		checkCommentsContinue(env, services, newCurrentPlugin(env, clk))
 		checkBoardItemsAreEditable(env)
+	}
+	if isAtLeast(commit, sixthRelease) {
+		checkColumnsAreRemembered(env, newCurrentPlugin(env, clk))
 	}
 	checkNoErrors(t, second)
 }
@@ -211,6 +215,10 @@ func checkItemsUnchanged(t *testing.T, before, after map[string]v1alpha1.WorkIte
 		checkDueTimeKept(t, &was, &item)
 		checkDeadlineNumbersKept(t, &was, &item)
 		checkRecordsKept(t, &was, &item)
+		checkProblemKept(t, &was, &item)
+		if !is.ReminderCatchUpTime.Equal(was.Status.ReminderCatchUpTime) {
+			t.Errorf("WorkItem %s plans a reminder for %v, want %v", name, is.ReminderCatchUpTime, was.Status.ReminderCatchUpTime)
+		}
 		if is.Phase != was.Status.Phase || is.Occurrence != was.Status.Occurrence || is.EscalationLevel != was.Status.EscalationLevel ||
 			!is.OverdueTime.Equal(was.Status.OverdueTime) || !is.TransitionTime.Equal(was.Status.TransitionTime) {
 			t.Errorf("WorkItem %s was taken over as\n%+v, it was\n%+v", name, is, was.Status)
@@ -289,6 +297,23 @@ func checkDeadlineNumbersKept(t *testing.T, was, is *v1alpha1.WorkItem) {
 	if diff := cmp.Diff(numbers(was), numbers(is)); diff != "" {
 		t.Errorf("WorkItem %s has other deadline numbers (-before +after):\n%s", was.Name, diff)
 	}
+}
+
+// checkProblemKept fails the test if an item no longer reports a problem that only a user can end.
+func checkProblemKept(t *testing.T, was, is *v1alpha1.WorkItem) {
+	t.Helper()
+	lasting := []string{v1alpha1.ReasonMovedWhileFinished, v1alpha1.ReasonMovedWhileSnoozed, v1alpha1.ReasonAssigneeNotReached}
+	if want := problemOf(was); slices.Contains(lasting, want) && problemOf(is) != want {
+		t.Errorf("WorkItem %s has the problem %q, want %s", was.Name, problemOf(is), want)
+	}
+}
+
+// problemOf returns the reason of an item's Degraded condition, or "".
+func problemOf(item *v1alpha1.WorkItem) string {
+	if degraded := meta.FindStatusCondition(item.Status.Conditions, v1alpha1.ConditionDegraded); degraded != nil {
+		return degraded.Reason
+	}
+	return ""
 }
 
 // checkRecordsKept fails the test if an item lost a part of its history or an earlier UID. Both may be extended.

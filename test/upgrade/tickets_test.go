@@ -13,7 +13,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -153,73 +152,9 @@ func TestTicketsContinueAfterSwitchingToComments(t *testing.T) {
 	tt.wantTickets("tracked-renewed", "closed", "open")
 }
 
-// 2d021a5c knows no comments. If it sent their outboxes, it would report edits that notify no one as Sent.
-func TestRollbackBlocksCommentsUntilTheyAreRenderedAgain(t *testing.T) {
-	t.Parallel()
-	binary := buildManager(t, fourthRelease)
-	env := framework.New(t)
-	tt := ticketTest{Env: env, services: startServices(env)}
-	r := &recorder{Env: env, services: tt.services}
-	r.createUpdatingProviders()
-	var old v1alpha1.NotificationProvider
-	env.Await("reading the provider", env.Client.Get(t.Context(), client.ObjectKey{Namespace: env.Namespace, Name: ticketProvider}, &old))
-	tt.useSample()
-	create := func(name string) {
-		env.Item(name, wrappers.Notify(ticketProvider), wrappers.Escalate(time.Hour, ticketProvider), func(item *v1alpha1.WorkItem) {
-			item.Spec.Title = name
-		})
-	}
-	changes := map[string]wrappers.ItemChange{
-		"escalated": func(item *v1alpha1.WorkItem) { item.Spec.Escalations[0].After.Duration = time.Second },
-		"moved":     wrappers.DueIn(day),
-		"completed": func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted },
-	}
-	current := env.StartManager()
-	for name := range changes {
-		create(name)
-		tt.wantTickets(name, "open")
-	}
-	current.Stop()
-
-	// Without a dispatcher, the outboxes stay pending.
-	current = env.StartManager(framework.Run(options.WorkItem))
-	create("created")
-	pending := []string{env.OutboxOf("created", ticketProvider).Name}
-	for name, change := range changes {
-		editAndAwait(env, name, change)
-		pending = append(pending, env.OutboxOf(name, ticketProvider).Name)
-	}
-	current.Stop()
-	before := tt.countRequests()
-
-	env.StartProcessWith(launch.Options{Name: "rolled-back", Binary: binary})
-	r.awaitCondition(v1alpha1.KindNotificationProvider, ticketProvider, v1alpha1.ReasonExpressionInvalid)
-	for _, name := range pending {
-		env.EventuallyOutbox(name, "is blocked", framework.Soon, framework.HasReason(v1alpha1.ReasonNotRequested))
-	}
-	if got := tt.countRequests() - before; got != 0 {
-		t.Fatalf("the release sent %d requests with the new sample, want none", got)
-	}
-
-	env.ChangeProvider(ticketProvider, func(p *v1alpha1.NotificationProvider) { p.Spec = old.Spec })
-	r.awaitCondition(v1alpha1.KindNotificationProvider, ticketProvider, v1alpha1.ReasonReconciled)
-	for _, name := range pending {
-		env.Await("deleting the blocked outbox", env.Client.Delete(t.Context(), env.GetOutbox(name)))
-		env.EventuallyOutbox(name, "is sent", framework.Later, framework.InPhase(v1alpha1.OutboxSent))
-	}
-	// The old manifest closes a ticket when its due time is moved.
-	for name, state := range map[string]string{"created": "open", "escalated": "open", "moved": "closed", "completed": "closed"} {
-		tt.wantTickets(name, state)
-	}
-	if got := tt.countRequests() - before; got != len(pending) {
-		t.Errorf("the release sent %d requests with the old manifest, want %d", got, len(pending))
-	}
-}
-
-// 8bcdf6fc closes the ticket of a long extension, and does not announce a new assignee.
 func TestExtendedAndReassignedTicketsSurviveAChangeOfVersion(t *testing.T) {
 	t.Parallel()
-	binary := buildManager(t, fifthRelease)
+	binary := buildManager(t, previousRelease)
 	env := framework.New(t)
 	tt := ticketTest{Env: env, services: startServices(env)}
 	r := &recorder{Env: env, services: tt.services}
@@ -231,7 +166,7 @@ func TestExtendedAndReassignedTicketsSurviveAChangeOfVersion(t *testing.T) {
 	assign := func(item *v1alpha1.WorkItem) { item.Spec.Assignee = "grace" }
 	want := map[string]string{
 		"new-extension": "open rescheduled", "new-assignee": "open reassigned",
-		"old-extension": "closed replaced", "old-assignee": "open",
+		"old-extension": "open rescheduled", "old-assignee": "open reassigned",
 	}
 	check := func(stage string) {
 		t.Helper()

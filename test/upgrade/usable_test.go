@@ -51,6 +51,19 @@ func checkImportChangesNothing(env *framework.Env, runPlugin plugin) {
 	env.EventuallyItem("imported-removed", "Open, because its row has returned", framework.Soon, isInPhase(v1alpha1.PhaseOpen))
 }
 
+// checkColumnsAreRemembered imports changed cells without the flags that recordRememberedColumns passed.
+func checkColumnsAreRemembered(env *framework.Env, runPlugin plugin) {
+	env.T.Helper()
+	importPermits(runPlugin, "permits.csv")
+	want := []v1alpha1.Reminder{{Before: "90d"}}
+	if diff := cmp.Diff(want, env.GetItem("permit-parking").Spec.Reminders); diff != "" {
+		env.T.Errorf("the reminders do not follow the column Notice (-want +got):\n%s", diff)
+	}
+	if state := env.GetItem("permit-signage").Spec.State; state != v1alpha1.StateCompleted {
+		env.T.Errorf("permit-signage is %s, want the column Stage to complete it", state)
+	}
+}
+
 func checkRenewalsContinue(env *framework.Env, runPlugin plugin) {
 	env.T.Helper()
 	awaitDueYear := func(name string, year int) {

@@ -1,0 +1,2 @@
+commit: f88c4f5c84f7e4e02a90fa666bf62322bf1b622d
+time: "2027-01-02T06:54:35Z"

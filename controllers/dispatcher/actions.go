@@ -69,15 +69,11 @@ func (r *Reconciler) wait(ctx context.Context, f outbox.Facts, d outbox.Decision
 	if isDisputable && f.Now.Before(nextWrite) {
 		return requeueAt(apiutil.Earlier(next, nextWrite), f.Now)
 	}
-	if wait := r.versionSkewDelay(f); wait > 0 {
-		return requeueError{wait}
-	}
 	if _, err := r.updateStatus(ctx, f.Outbox, st); err != nil {
 		return err
 	}
 	r.tracker.update(f.Outbox, func(known *record) {
 		known.lastWaitWrite = f.Now
-		known.lastWaitCause = d.Cause
 		if d.Cause == outbox.CauseRateLimit {
 			known.lastRateLimitWrite = f.Now
 		}

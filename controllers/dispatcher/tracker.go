@@ -40,8 +40,6 @@ type record struct {
 	yieldingSince time.Time
 	// lastWaitWrite is when this process last wrote why the outbox waits or is blocked; zero if it did not.
 	lastWaitWrite time.Time
-	// lastWaitCause is the cause that this process wrote at lastWaitWrite.
-	lastWaitCause outbox.Cause
 	// lastRateLimitWrite is lastWaitWrite for only the writes that reported the rate limit.
 	lastRateLimitWrite time.Time
 	// rateLimited is since when the rate limit has delayed the next attempt; zero if it has not.

@@ -61,7 +61,6 @@ type Reconciler struct {
 	backlog  *backlog
 	versions kube.Versions
 	messages kube.MessageGuard
-	skew     *versionSkew
 
 	mu           sync.Mutex
 	uids         map[types.NamespacedName]types.UID
@@ -80,7 +79,6 @@ func New(
 		backlog:      newBacklog(c, known, clk),
 		uids:         map[types.NamespacedName]types.UID{},
 		pollingSince: map[types.UID]time.Time{},
-		skew:         newVersionSkew(),
 	}
 }
 
@@ -126,25 +124,20 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		problem = &endpoint.Problem{Reason: v1alpha1.ReasonExpressionInvalid, Message: err.Error()}
 	}
 	lastPause := r.health.Health(provider).Pause
-	remembered := r.skew.rememberCorrection(provider)
 	failed := r.health.ExpressionFailure(provider)
 	waiting := r.backlog.takeWaitingStatus(provider, now)
 	facts := Facts{
-		Provider:   provider,
-		Now:        now,
-		Pause:      lastPause,
-		Sender:     ep.Sender,
-		Secrets:    ep.Secrets,
-		Failed:     failed,
-		Problem:    problem,
-		Waiting:    waiting,
-		Remembered: remembered,
+		Provider: provider,
+		Now:      now,
+		Pause:    lastPause,
+		Sender:   ep.Sender,
+		Secrets:  ep.Secrets,
+		Failed:   failed,
+		Problem:  problem,
+		Waiting:  waiting,
 	}
 	status := Next(facts)
 	r.messages.KeepRewordings(provider.UID, provider.Status.Conditions, status.Conditions)
-	if wait := r.skew.remainingOverwriteBackoff(provider, status, now); wait > 0 {
-		return ctrl.Result{RequeueAfter: wait}, nil
-	}
 	if err := r.writeStatus(ctx, provider, status, lastPause); err != nil {
 		return r.handleWriteError(ctx, provider, err)
 	}
@@ -167,7 +160,6 @@ func (r *Reconciler) writeStatus(
 		return err
 	}
 	r.versions.Observe(updated, r.clock.Now())
-	r.skew.recordWrite(updated, r.clock.Now())
 	r.messages.RecordWrite(provider.UID, provider.Status.Conditions, status.Conditions)
 	r.health.MarkWritten(updated, lastPause)
 	ready := readyCondition(status)
@@ -273,7 +265,6 @@ func (r *Reconciler) forgetUID(uid types.UID) {
 	r.mu.Lock()
 	delete(r.pollingSince, uid)
 	r.mu.Unlock()
-	r.skew.forget(uid)
 	r.resolver.Forget(uid)
 	r.health.Forget(uid)
 }

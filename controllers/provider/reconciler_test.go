@@ -26,7 +26,7 @@ import (
 )
 
 // newReconciler returns a Reconciler and its dependencies, with a fake client that holds the given provider.
-func newReconciler(t *testing.T, hook *v1alpha1.NotificationProvider) (*provider.Reconciler, client.Client, *clocktesting.FakeClock, *providerstate.Store) {
+func newReconciler(t *testing.T, hook *v1alpha1.NotificationProvider) (*provider.Reconciler, client.Client, *providerstate.Store) {
 	t.Helper()
 	scheme := runtime.NewScheme()
 	if err := v1alpha1.AddToScheme(scheme); err != nil {
@@ -34,7 +34,7 @@ func newReconciler(t *testing.T, hook *v1alpha1.NotificationProvider) (*provider
 	}
 	api := fake.NewClientBuilder().WithScheme(scheme).WithStatusSubresource(hook).WithObjects(hook.DeepCopy()).Build()
 	clk, pauses := clocktesting.NewFakeClock(noon), providerstate.NewStore()
-	return provider.New(api, sharing.New(api, nil, nil), endpoint.NewResolver(api, clk, nil, "test"), pauses, clk), api, clk, pauses
+	return provider.New(api, sharing.New(api, nil, nil), endpoint.NewResolver(api, clk, nil, "test"), pauses, clk), api, pauses
 }
 
 // A deleted provider's state, including its pause and its sender's credentials, is discarded even if the provider is
@@ -42,7 +42,7 @@ func newReconciler(t *testing.T, hook *v1alpha1.NotificationProvider) (*provider
 func TestStateOfAReplacedProviderIsRemoved(t *testing.T) {
 	t.Parallel()
 	old := wrappers.MakeProvider("hook", "ops").Obj()
-	r, api, _, pauses := newReconciler(t, old)
+	r, api, pauses := newReconciler(t, old)
 	reconcile := func() {
 		t.Helper()
 		if _, err := r.Reconcile(t.Context(), ctrl.Request{NamespacedName: client.ObjectKeyFromObject(old)}); err != nil {
@@ -72,7 +72,7 @@ func TestInvalidExpressionIsNotRequeued(t *testing.T) {
 	t.Parallel()
 	hook := wrappers.MakeProvider("hook", "ops").Obj()
 	hook.Spec.Webhook.Format, hook.Spec.Webhook.Body = v1alpha1.FormatExpression, "event.titel"
-	r, api, _, _ := newReconciler(t, hook)
+	r, api, _ := newReconciler(t, hook)
 	result, err := r.Reconcile(t.Context(), ctrl.Request{NamespacedName: client.ObjectKeyFromObject(hook)})
 	if err != nil || !result.IsZero() {
 		t.Errorf("got %+v, %v", result, err)

@@ -38,8 +38,7 @@ type Facts struct {
 	Problem *endpoint.Problem
 	// Waiting is the value for status.waiting; nil if no notification is waiting.
 	Waiting *v1alpha1.ProviderWaiting
-	// Remembered is the last status.correction that this replica saw; nil if it saw none. A replica of an older version
-	// may have dropped the field from the status.
+	// Remembered stands in for a missing status.correction, and may be nil. The Reconciler does not set it.
 	Remembered *v1alpha1.ProviderCorrection
 }
 

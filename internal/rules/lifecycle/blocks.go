@@ -14,7 +14,6 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/conditions"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
-	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
 )
 
 // ProviderConfig is the part of a provider that can block a notification until a user fixes it.
@@ -29,7 +28,7 @@ func ConfigOf(provider *v1alpha1.NotificationProvider) ProviderConfig {
 	config := ProviderConfig{Type: provider.Spec.Type}
 	ready := meta.FindStatusCondition(provider.Status.Conditions, v1alpha1.ConditionReady)
 	isInvalid := ready != nil && ready.Status == metav1.ConditionFalse && slices.Contains(blockReasons, ready.Reason)
-	if isInvalid && !providerhealth.IsMisreportedAsInvalid(provider) {
+	if isInvalid {
 		config.Fault = ready.Reason
 		config.Message = ready.Message
 		return config

@@ -262,8 +262,7 @@ func findConfigurationProblem(provider *v1alpha1.NotificationProvider) *metav1.C
 	if ready.ObservedGeneration != provider.Generation {
 		return nil // The spec has changed since, which may have fixed the problem.
 	}
-	// During a rolling update, an old version can mark a valid provider as SecretInvalid. That report is ignored.
-	if !isConfigurationProblem(ready.Reason) || providerhealth.IsMisreportedAsInvalid(provider) {
+	if !isConfigurationProblem(ready.Reason) {
 		return nil
 	}
 	return ready

@@ -54,7 +54,7 @@ func (c config) compare(other config) int {
 // zero, because the earlier failures may be fixed. The pause is kept; IsPauseInForce ignores it if it is outdated.
 //
 // Pass the latest version of the provider: Sync treats any difference as a change, even a change time that has moved
-// back. The time moves back when a replica of the old operator version fcd4b56 drops status.correction.
+// back.
 func (s State) Sync(provider *v1alpha1.NotificationProvider) State {
 	if current := configOf(provider); current.compare(s.config) != 0 {
 		return State{Pause: s.Pause, config: current}

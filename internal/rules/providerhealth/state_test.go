@@ -302,7 +302,7 @@ func TestCircuitBreaker(t *testing.T) {
 func TestConfigurationChangeResetsTheCounters(t *testing.T) {
 	t.Parallel()
 	run(t, map[string]testCase{
-		"an older replica drops status.correction": {
+		"the change time moves back": {
 			[]step{changeSecret, responses(1, 200), dropCorrection, responses(10, 500)}, want{retry, paused, "", 15 * time.Second},
 		},
 		"spec closes the breaker":       {[]step{responses(10, 500), changeSpec}, want{retry, healthy, "", 0}},

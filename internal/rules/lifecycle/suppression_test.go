@@ -323,20 +323,15 @@ func TestUndoneSnoozeRevivesNotification(t *testing.T) {
 	}
 }
 
-// The same applies to a completion, except that the outbox is revived after a delay.
+// The same applies to a completion.
 func TestUndoneCompletionRevivesNotification(t *testing.T) {
 	t.Parallel()
-	for state, reason := range map[v1alpha1.WorkItemState]string{
-		v1alpha1.StateCompleted: v1alpha1.ReasonWorkItemCompleted, v1alpha1.StateCancelled: v1alpha1.ReasonWorkItemCancelled,
-	} {
+	for _, state := range []v1alpha1.WorkItemState{v1alpha1.StateCompleted, v1alpha1.StateCancelled} {
 		w := overdueWorld(t)
 		w.recordAmbiguous("b")
 		w.item.Spec.State = state
 		w.dispatch()
 		w.item.Spec.State = v1alpha1.StateActive
-		w.converge(t)
-		checkPhases(t, w, map[string]string{"a": "Superseded " + reason, "b": "Superseded GivenUp"})
-		w.now = w.now.Add(30 * time.Second)
 		w.converge(t)
 		checkPhases(t, w, map[string]string{"a": "Open", "b": "Superseded GivenUp"})
 		if w.item.Status.Occurrence != 1 {

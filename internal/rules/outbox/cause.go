@@ -47,7 +47,6 @@ const (
 	CauseSlot           Cause = "Slot"           // Other notifications get the provider's slots first.
 	CauseQueued         Cause = "Queued"         // The attempt is about to begin, or in flight.
 	CauseQueuedRetry    Cause = "QueuedRetry"    // A retry is about to begin, or in flight.
-	CauseRevival        Cause = "Revival"        // See earliestRevival.
 	CauseRetention      Cause = "Retention"      // The outbox has finished, and may not be deleted yet.
 )
 
@@ -121,7 +120,7 @@ var causes = map[Cause]struct {
 	CauseQueued:         {noChange, Names{NoticePending, ObstaclePending, FindingExpected, ""}},
 	CauseQueuedRetry:    {noChange, Names{NoticePending, ObstacleAttemptFailed, FindingExpected, ""}},
 	// No view reports these as a delay.
-	CauseDormant: {}, CauseActivation: {}, CauseRevival: {}, CauseRetention: {},
+	CauseDormant: {}, CauseActivation: {}, CauseRetention: {},
 }
 
 // Names returns the public names of a cause.

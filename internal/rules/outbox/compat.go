@@ -8,25 +8,9 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
-	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
 )
-
-// revivalDelay slows a write loop during a rolling update from version fcd4b56. That version can consider an item completed
-// that this version considers active. One replica then supersedes the outbox, and another revives it. Remove the delay when
-// upgrades from fcd4b56 are no longer supported.
-const revivalDelay = 30 * time.Second
-
-// earliestRevival returns when a superseded outbox may become pending again. It must wait for revivalDelay if its item was
-// completed or cancelled. Otherwise the result is the zero time, and it need not wait.
-func earliestRevival(ob *v1alpha1.NotificationOutbox) time.Time {
-	st := &ob.Status
-	if st.FinishedTime == nil || !intent.IsTerminalReason(apiutil.DeliveredCondition(st).Reason) {
-		return time.Time{}
-	}
-	return st.FinishedTime.Add(revivalDelay)
-}
 
 // wasGivenUp reports whether the item records a notification as GivenUp, which forbids a revival.
 //
@@ -35,13 +19,6 @@ func earliestRevival(ob *v1alpha1.NotificationOutbox) time.Time {
 // supported.
 func wasGivenUp(notification *v1alpha1.Intent) bool {
 	return notification.Reason == v1alpha1.ReasonGivenUp
-}
-
-// isRefusedByOlderVersion reports whether version 2d021a5c has blocked an outbox because of its comment; see hashPayload. Its
-// conditions then stay until the next attempt, or the two versions would keep overwriting each other during a rolling update.
-// Remove this function when running beside 2d021a5c is no longer supported.
-func isRefusedByOlderVersion(ob *v1alpha1.NotificationOutbox) bool {
-	return ob.Spec.Payload.Ticket != nil && apiutil.DeliveredCondition(&ob.Status).Reason == string(CauseNotRequested)
 }
 
 // isPausedByOlderVersion reports whether version 8bcdf6fc, which ignores the scope of a pause, has blocked an exempt outbox.

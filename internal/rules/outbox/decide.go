@@ -112,11 +112,9 @@ func decideIgnoringOrder(f Facts) Decision {
 	if f.Outbox.DeletionTimestamp != nil {
 		return Decision{Action: Ignore}
 	}
-	// A revival makes a superseded outbox pending again. If the revival is due, it comes before a user's manual decision,
-	// such as Abandon: ValidateDecision rejects that decision for a superseded outbox, but accepts it for a pending one.
-	// A revival that is not due yet does not delay the decision, so the wait for it comes further down.
-	isRevivable := canRevive(f)
-	if isRevivable && !f.Now.Before(earliestRevival(f.Outbox)) {
+	// A revival makes a superseded outbox pending again. It comes before a user's manual decision, such as Abandon:
+	// ValidateDecision rejects that decision for a superseded outbox, but accepts it for a pending one.
+	if canRevive(f) {
 		return Decision{Action: Revive}
 	}
 	if f.Outbox.Annotations[v1alpha1.AnnotationDecision] != "" {
@@ -124,9 +122,6 @@ func decideIgnoringOrder(f Facts) Decision {
 	}
 	if IsDeletionResolve(f.Outbox) {
 		return decideDeletionResolve(f) // It has no intent and outlives its item, so it has its own rules.
-	}
-	if isRevivable {
-		return WaitFor(CauseRevival, earliestRevival(f.Outbox))
 	}
 	if apiutil.IsFinished(&f.Outbox.Status) {
 		return decideCollection(f)

@@ -84,11 +84,11 @@ func TestDecide(t *testing.T) {
 			// A provider change does not enqueue the outbox, but may change its guarantee.
 			outbox.WaitFor(outbox.CauseRetention, in(time.Hour)),
 		},
-		"superseding by an older replica is not reverted immediately": {func(s *fixture) {
+		"the outbox of a reopened item is revived at once": {func(s *fixture) {
 			ob := s.outbox.Obj()
 			ob.Status = outbox.RecordFinish(ob, nil, nil, superseded(v1alpha1.ReasonWorkItemCompleted), in(-10*time.Second))
 			s.outbox = wrappers.OutboxFrom(ob)
-		}, outbox.WaitFor(outbox.CauseRevival, in(20*time.Second))},
+		}, outbox.Decision{Action: outbox.Revive}},
 		"a finished outbox without a finish time is kept": {
 			func(s *fixture) { s.outbox.Phase(v1alpha1.OutboxSent); s.item = nil }, outbox.Decision{Action: outbox.Ignore},
 		},

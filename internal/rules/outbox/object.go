@@ -67,8 +67,7 @@ func isWellFormed(ob *v1alpha1.NotificationOutbox) bool {
 	return hashPayload(&ob.Spec.Payload) == ob.Spec.PayloadDigest
 }
 
-// hashPayload returns the digest of all bodies in a payload. Version 2d021a5c hashes only the first. It therefore refuses an
-// outbox with a comment, instead of sending the body for a new ticket as a silent update.
+// hashPayload returns the digest of all bodies in a payload.
 func hashPayload(payload *v1alpha1.Payload) string {
 	if ticket := payload.Ticket; ticket != nil {
 		return apiutil.Hash(payload.Body + ticket.Update + ticket.Comment)

@@ -329,7 +329,7 @@ func canMakeProgress(f Facts, ahead sibling) bool {
 	siblingFacts.Outbox = ahead.outbox
 	next := decideIgnoringOrder(siblingFacts)
 	willBeAttempted := next.Action == Attempt || next.Cause.AwaitsOnlyAttempt()
-	isAboutToChange := next.Action == Revive || next.Cause == CauseRevival || next.Cause == CauseItemStatus
+	isAboutToChange := next.Action == Revive || next.Cause == CauseItemStatus
 	// A notification that is about to be superseded may still have a request in flight.
 	mayBeInFlight := next.Action == Finish && (!ahead.isDelayed() || MayBeInFlight(ahead.outbox))
 	return willBeAttempted || isAboutToChange || mayBeInFlight

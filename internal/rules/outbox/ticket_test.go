@@ -11,8 +11,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
-	"github.com/workitem-operator/workitem-operator/internal/rules/conditions"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
@@ -276,19 +274,6 @@ func TestEscalationReplacesATicketThatWasDeletedDuringASnooze(t *testing.T) {
 	s.numberDeadlines(1, 1, 1)
 	if got := outbox.FindTicket(s.facts(escalation)); got != "" {
 		t.Errorf("the escalation updates the ticket %s, want a new one", got)
-	}
-}
-
-func TestWaitKeepsTheRefusalOfThePreviousRelease(t *testing.T) {
-	t.Parallel()
-	s := newSiblings(v1alpha1.ProviderTicket)
-	ob := s.add(v1alpha1.TransitionOverdue)
-	ob.Spec.Payload.Ticket = &v1alpha1.TicketPayload{}
-	for _, cause := range []outbox.Cause{outbox.CauseNotRequested, outbox.CauseProviderSuspended} {
-		ob.Status, _ = outbox.RecordWait(s.facts(ob), outbox.WaitFor(cause, time.Time{}).WithMessage(conditions.NotRequested))
-	}
-	if reason := apiutil.DeliveredCondition(&ob.Status).Reason; reason != string(outbox.CauseNotRequested) || ob.Status.ExcusedSince == nil {
-		t.Errorf("got %+v, want the same reason and a paused retry deadline", ob.Status)
 	}
 }
 

@@ -5,7 +5,6 @@ package outbox
 
 import (
 	"cmp"
-	"slices"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -23,9 +22,6 @@ func RecordWait(f Facts, d Decision) (st v1alpha1.NotificationOutboxStatus, next
 		return *f.Outbox.Status.DeepCopy(), apiutil.Earlier(d.At, apiutil.TimeOf(f.Pause.Until))
 	}
 	st = recordCause(f, d)
-	if isRefusedByOlderVersion(f.Outbox) {
-		st.Conditions = slices.Clone(f.Outbox.Status.Conditions)
-	}
 
 	// An earlier wait may have paused the retry deadline, for example while the provider was suspended. If the outbox now
 	// only waits for its turn, as with a rate limit, the deadline runs again.

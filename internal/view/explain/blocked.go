@@ -86,7 +86,7 @@ func (e explainer) explainWait(f outbox.Facts, d outbox.Decision) Finding {
 		finding.Do = "Delete the outbox."
 		finding.Command = e.kubectlCommand("delete " + outboxesResource + " " + f.Outbox.Name)
 	case outbox.CauseClaimRefused, outbox.CauseRateLimit, outbox.CauseBreaker, outbox.CauseGrouping, outbox.CauseSlot, outbox.CauseQueued,
-		outbox.CauseQueuedRetry, outbox.CauseDormant, outbox.CauseActivation, outbox.CauseRevival, outbox.CauseRetention:
+		outbox.CauseQueuedRetry, outbox.CauseDormant, outbox.CauseActivation, outbox.CauseRetention:
 		// Only a replica knows these causes, or they do not concern an item's pending notifications.
 	}
 	return finding

@@ -3,17 +3,6 @@
 
 package signin
 
-import "net/http"
-
-// legacyLoginCookie is where version 2d021a5c keeps a browser's only unfinished sign-in. During a rolling update, a sign-in
-// can start on a replica of one version and finish on a replica of the other.
+// legacyLoginCookie is where version 2d021a5c keeps a browser's only unfinished sign-in. It is only read, so that a sign-in
+// can finish after the upgrade. Remove it when upgrades from 2d021a5c are no longer supported.
 const legacyLoginCookie = "workitem-login"
-
-// storeLegacyLogin lets a replica of version 2d021a5c finish the browser's latest sign-in.
-func (s *Server) storeLegacyLogin(w http.ResponseWriter, pending login) error {
-	const maxPathLength = 400 // Enough for any item. A second copy of a long query would displace the sign-ins of other tabs.
-	if len(pending.Next) > maxPathLength {
-		pending.Next = "/"
-	}
-	return s.writeCookie(w, legacyLoginCookie, pending, loginLifetime)
-}

@@ -114,21 +114,6 @@ func TestAbandonedSignInsLeaveRoomForALargeSession(t *testing.T) {
 	}
 }
 
-func TestSignInFinishesWithOnlyTheCookieOfThePreviousRelease(t *testing.T) {
-	t.Parallel()
-	s := newSite(t, ada, nil)
-	authorization := s.startLogin("/")
-	for _, cookie := range s.jar.Cookies(siteURL) {
-		if cookie.Name != "__Host-workitem-login-0" {
-			s.jar.SetCookies(siteURL, []*http.Cookie{{Name: cookie.Name, MaxAge: -1}})
-		}
-	}
-	if w := s.get("/callback?code=x&state=other"); w.Code != http.StatusBadRequest {
-		t.Errorf("got status %d for another state, want 400", w.Code)
-	}
-	s.expectReturn(authorization, "/")
-}
-
 func TestFormWithoutASessionIsKeptOnlyIfItIsFromTheBoard(t *testing.T) {
 	t.Parallel()
 	s := newSite(t, ada, nil)

@@ -30,10 +30,7 @@ type login struct {
 }
 
 func (s *Server) storeLogin(w http.ResponseWriter, pending login) error {
-	if err := s.writeCookie(w, loginCookiePrefix+pending.State, pending, loginLifetime); err != nil {
-		return err
-	}
-	return s.storeLegacyLogin(w, pending)
+	return s.writeCookie(w, loginCookiePrefix+pending.State, pending, loginLifetime)
 }
 
 // takeLogin returns the sign-in that a callback belongs to, and deletes it from the browser.

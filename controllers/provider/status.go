@@ -142,7 +142,6 @@ func setConditions(st *v1alpha1.NotificationProviderStatus, f Facts, ready metav
 	} else {
 		meta.RemoveStatusCondition(&st.Conditions, c.Type)
 	}
-	// This is not a reason of Ready, which version 2d021a5c would keep changing back during a rolling update.
 	if provider.HasSilentUpdates(f.Provider) {
 		set(metav1.Condition{
 			Type: v1alpha1.ConditionUpdatesSilent, Status: metav1.ConditionTrue, Reason: v1alpha1.ConditionUpdatesSilent,

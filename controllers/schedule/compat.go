@@ -11,7 +11,8 @@ import (
 )
 
 // setExtendedSyntax marks an active schedule on which 0e26efe stalls. That version removes status.startTime but keeps
-// this condition, from which recurrence.Decide recovers the time.
+// this condition, from which recurrence.Decide recovers the time. Version f88c4f5c does so too, and would add a missing
+// condition or backfill from an outdated one. Remove this function one release after recurrence.Decide has stopped reading it.
 func (p *reconciliation) setExtendedSyntax(st *v1alpha1.WorkItemScheduleStatus) {
 	const kind = v1alpha1.ConditionExtendedSyntax
 	if !p.plan.IsExtended || st.StartTime == nil {

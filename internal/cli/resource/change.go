@@ -125,8 +125,8 @@ func changeItem(
 
 // patchItem writes a change as a patch, which preserves fields of a newer API version that this plugin does not know.
 //
-// spec.lastAction is only for the history, so it does not prevent an action if the CRD lacks it, or if the admission
-// policy of 0e26efe denies it after a rollback.
+// spec.lastAction is only for the history, so it does not prevent an action if the CRD lacks it, or if an admission
+// policy denies it, such as a user's copy of the one from 0e26efe.
 func patchItem(ctx context.Context, c client.Client, before, item *v1alpha1.WorkItem, result *ChangeResult) error {
 	patch := client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{})
 	err := c.Patch(ctx, item, patch)

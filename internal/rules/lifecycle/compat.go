@@ -14,10 +14,9 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
-// The older operator version fcd4b56 does not know Acknowledged and Cleared notifications. If that version is the leader
-// during a rolling update or after a rollback, it leaves incidents open, supersedes a Cleared, and drops the field that
-// links a Cleared to its trigger. The next three functions repair this damage. Remove them when upgrades from fcd4b56 are
-// no longer supported.
+// The older operator version fcd4b56 does not know Acknowledged and Cleared notifications. In a cluster that was rolled back
+// to it, it has left incidents open, superseded a Cleared, and dropped the field that links a Cleared to its trigger. The next
+// three functions repair this damage. Remove them when objects stored by fcd4b56 are no longer supported.
 
 // wasLeftOpen reports whether the older version fcd4b56 may have ended an occurrence without resolving its incident.
 func wasLeftOpen(inc *incident) bool {
@@ -67,9 +66,9 @@ func restoreClearings(f Facts, d Decision, intents []v1alpha1.Intent) {
 	}
 }
 
-// hideOvertaken removes the reason Overtaken from a pending intent. Otherwise, during a rolling update, the older version
-// 0e26efe would remove the reason and this version would add it again, in a loop. Remove this function when upgrades from
-// 0e26efe are no longer supported.
+// hideOvertaken removes the reason Overtaken from a pending intent. Version f88c4f5c does so too, so during a rolling update it
+// would remove the reason and this version would add it again, in a loop. Remove this function once the previous release keeps
+// a stored reason.
 func hideOvertaken(in *v1alpha1.Intent) {
 	if intent.IsPending(in.Phase) && in.Reason == v1alpha1.ReasonOvertaken {
 		in.Reason = ""
@@ -109,7 +108,8 @@ func omitSkippedRepeats(
 
 // omitNewFields keeps an operator upgrade from rewriting every idle item only to add new status fields. It clears those
 // fields in the desired status, which NextStatus then compares with the committed status. The cleared status is never
-// written: the item gets the new fields with its next ordinary write.
+// written: the item gets the new fields with its next ordinary write. Remove each case when objects stored by its version
+// are no longer supported.
 func omitNewFields(desired *v1alpha1.WorkItemStatus, item *v1alpha1.WorkItem) {
 	wasFinished := meta.IsStatusConditionTrue(item.Status.Conditions, v1alpha1.ConditionFinished)
 	isFinished := meta.IsStatusConditionTrue(desired.Conditions, v1alpha1.ConditionFinished)
@@ -140,7 +140,7 @@ func omitNewFields(desired *v1alpha1.WorkItemStatus, item *v1alpha1.WorkItem) {
 
 // omitOlderEdits takes the providers that an edit has added to an escalation step that has already fired, and returns those
 // to notify now. It omits the providers that an older operator version saw and chose to skip, because upgrading the
-// operator must not send notifications.
+// operator must not send notifications. Remove this function when objects stored by 3b38408 are no longer supported.
 func omitOlderEdits(d *Decision, item *v1alpha1.WorkItem, targets []v1alpha1.NotifyTarget) []v1alpha1.NotifyTarget {
 	if !d.followsSpecEdits() {
 		return nil // Version fcd4b56 started the occurrence, and ignores all edits during an occurrence.

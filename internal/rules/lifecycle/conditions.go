@@ -141,8 +141,8 @@ func providerMissingCondition(st *v1alpha1.WorkItemStatus, f Facts) condition {
 }
 
 func deletionResolveCondition(f Facts) condition {
-	// Version 8bcdf6fc creates no deletion resolve without its provider, and would keep removing the condition during a rolling
-	// update. Only Degraded reports that failure.
+	// If the provider is missing, only Degraded reports the failure, because version f88c4f5c would keep removing this condition
+	// during a rolling update. Remove that exception once the previous release keeps the condition.
 	if f.DeletionResolveError == "" || f.DeletionResolvesLackProvider {
 		return absentCondition()
 	}

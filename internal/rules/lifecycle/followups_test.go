@@ -136,8 +136,8 @@ func TestCleared_WaitsForItsTrigger(t *testing.T) {
 	}
 }
 
-// During a rolling update an older version may lead. It ends occurrences without a Cleared, drops the link from a
-// Cleared to its trigger, and supersedes it. None of that may leave an incident open.
+// After a rollback, fcd4b56 has ended occurrences without a Cleared, dropped the link from a Cleared to its trigger, and
+// superseded it. None of that may leave an incident open.
 func TestCleared_RestoredAfterOlderVersionLed(t *testing.T) {
 	t.Parallel()
 	allSent := outboxChanges{"Overdue/hook": sent, "Overdue/pager": sent, "Escalated/pager": sent}

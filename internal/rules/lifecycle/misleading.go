@@ -66,9 +66,6 @@ func misleadingCondition(item *v1alpha1.WorkItem) condition {
 }
 
 // dueTimeDroppedCondition names a due time that a change of spec.dueTime has dropped, and the command that brings it back.
-//
-// This is not a reason of the Misleading condition, because version 2d021a5c would remove that during a rolling update,
-// and this version would add it again, in a loop.
 func dueTimeDroppedCondition(item *v1alpha1.WorkItem) condition {
 	d := deadline.Of(item)
 	if d.Warning != deadline.DueTimeDropped {

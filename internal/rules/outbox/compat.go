@@ -21,9 +21,9 @@ func wasGivenUp(notification *v1alpha1.Intent) bool {
 	return notification.Reason == v1alpha1.ReasonGivenUp
 }
 
-// isPausedByOlderVersion reports whether version 8bcdf6fc, which ignores the scope of a pause, has blocked an exempt outbox.
-// Its status then stays until the next attempt, or the two versions would keep overwriting each other during a rolling
-// update. Remove this function when running beside 8bcdf6fc is no longer supported.
+// isPausedByOlderVersion reports whether version f88c4f5c has blocked an exempt outbox. After a recipient was rejected, that
+// version waits for the default recipient, even if this one would try the assignee. The status then stays until the next attempt,
+// or the two would keep overwriting each other. Remove this function when running beside f88c4f5c is no longer supported.
 func isPausedByOlderVersion(f Facts) bool {
 	if !IsExemptFrom(f, f.Pause) || RecordedCause(f.Outbox) != CauseProviderNotReady {
 		return false
@@ -32,7 +32,7 @@ func isPausedByOlderVersion(f Facts) bool {
 	return !isBlockedInBothVersions
 }
 
-// undoPauseByOlderVersion resumes the retry deadline of an exempt outbox that version 8bcdf6fc blocked during its last attempt.
+// undoPauseByOlderVersion resumes the retry deadline of an exempt outbox that version f88c4f5c blocked during its last attempt.
 // That attempt would otherwise seem to have paused the provider, and be retried without a backoff. Remove this function
 // together with isPausedByOlderVersion.
 func undoPauseByOlderVersion(st *v1alpha1.NotificationOutboxStatus, provider *v1alpha1.NotificationProvider, now time.Time) {

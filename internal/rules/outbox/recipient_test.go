@@ -205,7 +205,7 @@ func TestExemptOutboxKeepsTheBlockOfAnOlderVersion(t *testing.T) {
 	f.Provider.Spec.Type = v1alpha1.ProviderEmail
 	f.Outbox.Spec.Payload.Format = v1alpha1.ProviderEmail
 	recordAttempt(&f, deferred)
-	f.Pause = newPause(outcome.ReasonEndpointNotFound, metaTime(noon.Add(time.Hour))) // The older version sees no scope.
+	f.Pause = newPause(outcome.ReasonEndpointNotFound, metaTime(noon.Add(time.Hour))) // The older version sees no exemption.
 	f.Outbox.Status, _ = outbox.RecordWait(f, outbox.Decide(f))
 
 	f.Pause.Scope = v1alpha1.PauseScopeDefaultRecipient

@@ -29,8 +29,7 @@ var moves = map[v1alpha1.ExclusionPolicy]time.Duration{
 // checkWorkingDays validates the exclusions of a rule that moves due times to working days. The exclusions must contain a day of
 // the week, and must not cover more than about maxMoveDays days in a row.
 func (r Rule) checkWorkingDays() error {
-	// The operator does not assume which days are the weekend. The requirement also protects against a rollback to version 3b38408,
-	// which ignores onExcluded and would silently skip deadlines. That version cannot parse SAT-SUN, so it reports an error instead.
+	// The operator does not assume which days are the weekend.
 	if !slices.ContainsFunc(r.exclusions, func(e exclusion) bool { return e.weekdays != 0 }) {
 		return errors.New("recurrence.exclude must contain a day of the week if onExcluded is set: add an entry such as SAT-SUN")
 	}

@@ -185,7 +185,7 @@ func (s *State) pause(class failureClass, o Observation) {
 }
 
 // nextPauseLength returns how long a failure pauses the provider: for the response's Retry-After, until a fix, or with
-// a backoff. The backoff starts at firstPause, and doubles with each pause for the same reason, up to retry.maxBackoff.
+// a backoff. The backoff starts at firstPause, and doubles with each failed probe, up to retry.maxBackoff.
 func (s *State) nextPauseLength(class failureClass, o Observation) time.Duration {
 	p := policies[class]
 	retry := o.Provider.Spec.Retry
@@ -195,8 +195,9 @@ func (s *State) nextPauseLength(class failureClass, o Observation) time.Duration
 	if p.firstPause == untilFixed {
 		return untilFixed
 	}
-	if class == classNotFound && IsPauseInForce(s.Pause, o.Provider, o.Now) {
-		// This was not a probe. Otherwise seven concurrent requests would turn ten seconds into ten minutes.
+	if IsPauseInForce(s.Pause, o.Provider, o.Admitted) {
+		// The request began before the pause ended, so it was not a probe. Otherwise a few concurrent requests would turn a
+		// short pause into the longest.
 		return min(p.firstPause, retry.MaxBackoff.Duration)
 	}
 	reason := cmp.Or(p.reason, o.Result.Reason)

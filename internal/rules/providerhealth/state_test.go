@@ -203,6 +203,29 @@ func TestPauseAfterNotFoundStartsShortAndDoubles(t *testing.T) {
 	})
 }
 
+func TestOnlyAFailedProbeDoublesAPause(t *testing.T) {
+	t.Parallel()
+	quota := outcome.Result{Class: outcome.Rejected, Follow: pause, Reason: outcome.ReasonQuotaExceeded}
+	for name, tc := range map[string]struct {
+		result outcome.Result
+		reason string
+		first  time.Duration
+	}{
+		"timeout":   {timeout, "TimesOut", time.Minute},
+		"rejection": {httpcall.FromStatus(400), "RefusesAll", 10 * time.Second},
+		"quota":     {quota, "RefusesAll", time.Minute},
+		"not found": {httpcall.FromStatus(404), "EndpointNotFound", 10 * time.Second},
+	} {
+		burst := results(20, tc.result)
+		slow := results(1, tc.result, admittedAtNoon)
+		run(t, map[string]testCase{
+			name + ", concurrent requests":      {[]step{burst}, want{pause, paused, tc.reason, tc.first}},
+			name + ", response after the pause": {[]step{burst, wait(tc.first), slow}, want{pause, paused, tc.reason, tc.first}},
+			name + ", concurrent probes":        {[]step{burst, wait(tc.first), burst}, want{pause, paused, tc.reason, 2 * tc.first}},
+		})
+	}
+}
+
 func TestPauseForTheDefaultRecipient(t *testing.T) {
 	t.Parallel()
 	atDefault := func(o *providerhealth.Observation) {
@@ -227,7 +250,7 @@ func TestTimeoutsPauseTheProvider(t *testing.T) {
 		"two notifications":           {[]step{results(2, timeout)}, want{retry, healthy, "", 0}},
 		"three notifications":         {[]step{results(3, timeout)}, want{pause, paused, "TimesOut", time.Minute}},
 		"probe fails after a restart": {[]step{results(3, timeout), wait(time.Hour), restart, results(1, timeout)}, want{pause, paused, "TimesOut", 2 * time.Minute}},
-		"backoff is capped":           {[]step{results(8, timeout)}, want{pause, paused, "TimesOut", 10 * time.Minute}},
+		"backoff is capped":           {[]step{withMaxBackoff(90 * time.Second), results(3, timeout), wait(time.Minute), results(1, timeout)}, want{pause, paused, "TimesOut", 90 * time.Second}},
 		"one notification repeatedly": {[]step{results(3, timeout, sameOutbox)}, want{retry, probing, "TimesOut", 0}},
 		"one more after a restart":    {[]step{results(3, timeout, sameOutbox), restart, results(1, timeout)}, want{retry, probing, "TimesOut", 0}},
 	})

@@ -59,7 +59,7 @@ func (r *Reconciler) admitRequest(ctx context.Context, f outbox.Facts, candidate
 	if slot == nil {
 		cause := outbox.CauseSlot
 		switch {
-		case admission.NeedsFix && !outbox.IsExemptFrom(f, health.Pause):
+		case admission.NeedsFix && !outbox.IsForOtherRecipient(f, health.Pause):
 			cause = outbox.CauseProbe
 		case r.shouldReportRateLimit(f):
 			cause = outbox.CauseRateLimit
@@ -173,11 +173,11 @@ func (r *Reconciler) countAttempt(ctx context.Context, f outbox.Facts, held *hel
 	}
 	start := outbox.RunningAttempt{Number: 1, Holder: r.Identity, At: f.Now}
 	if held.created && outbox.StateOf(f.Outbox) == outbox.StateNew {
-		return r.newJob(f, held, start), nil // The created Lease is the record of a first attempt.
+		return r.newJob(f, held, start.For(f)), nil // The created Lease is the record of a first attempt.
 	}
 	if r.hasUnsentAttempt(f.Outbox) {
 		start.Number = f.Outbox.Status.LastAttempt.Number
-		return r.newJob(f, held, start), nil
+		return r.newJob(f, held, start.For(f)), nil
 	}
 	return r.beginAttempt(ctx, f, held)
 }
@@ -279,7 +279,8 @@ func (r *Reconciler) findUnsentAttempt(ob *v1alpha1.NotificationOutbox, lost *ou
 // record anything.
 func (r *Reconciler) beginAttempt(ctx context.Context, f outbox.Facts, held *heldClaim) (*job, error) {
 	st, start := outbox.BeginAttempt(f.Outbox, f.Provider, held.lost, r.Identity, f.Now)
-	st.LastAttempt.Recipient = outbox.CurrentRecipient(f)
+	start = start.For(f)
+	st.LastAttempt.Recipient = start.Recipient
 	updated, err := r.updateStatus(ctx, f.Outbox, st)
 	if err != nil {
 		return nil, err
@@ -289,8 +290,6 @@ func (r *Reconciler) beginAttempt(ctx context.Context, f outbox.Facts, held *hel
 }
 
 func (r *Reconciler) newJob(f outbox.Facts, held *heldClaim, start outbox.RunningAttempt) *job {
-	start.Recipient = outbox.CurrentRecipient(f)
-	start.DeferredSince = outbox.DeferredSince(f)
 	ticket := ptr.Deref(f.Outbox.Spec.Payload.Ticket, v1alpha1.TicketPayload{})
 	return &job{
 		outbox: f.Outbox, item: f.Item, provider: f.Provider, held: held, start: start,

@@ -71,7 +71,7 @@ type probe struct {
 }
 
 // yieldToProbe returns how long an outbox has to wait while another one probes a paused provider. It returns 0 if the
-// provider needs no fix, if this outbox is the chosen one or is exempt from the pause, or if a user replayed it.
+// provider needs no fix, if this outbox is the chosen one or is for another recipient, or if a user replayed it.
 func (r *Reconciler) yieldToProbe(ctx context.Context, f outbox.Facts) time.Duration {
 	health := r.health.Health(f.Provider)
 	r.probes.mu.Lock()
@@ -80,7 +80,7 @@ func (r *Reconciler) yieldToProbe(ctx context.Context, f outbox.Facts) time.Dura
 		delete(r.probes.byProvider, f.Provider.UID)
 		return 0
 	}
-	if outbox.IsExemptFrom(f, health.Pause) || outbox.IsReplayedSincePause(f.Outbox, health.Pause) {
+	if outbox.IsForOtherRecipient(f, health.Pause) || outbox.IsReplayedSincePause(f.Outbox, health.Pause) {
 		return 0
 	}
 	p := r.probes.getOrReset(f.Provider.UID, health.Pause.Since)
@@ -148,5 +148,5 @@ func (r *Reconciler) canProbe(ctx context.Context, ob *v1alpha1.NotificationOutb
 	if err != nil {
 		return true // Its own reconcile reports the error, and another outbox is chosen after probeTimeout.
 	}
-	return !outbox.IsWaitingForOrder(f) && !outbox.IsExemptFrom(f, pause)
+	return !outbox.IsWaitingForOrder(f) && !outbox.IsForOtherRecipient(f, pause)
 }

@@ -35,6 +35,13 @@ type RunningAttempt struct {
 	At time.Time
 }
 
+// For returns the attempt with its recipient. The facts must be those from before the attempt was counted.
+func (a RunningAttempt) For(f Facts) RunningAttempt {
+	a.Recipient = CurrentRecipient(f)
+	a.DeferredSince = DeferredSince(f)
+	return a
+}
+
 // LostAttempt describes an attempt whose holder never recorded an outcome, as found when its claim is taken over.
 type LostAttempt struct {
 	// Holder is the former holder of the claim.
@@ -46,7 +53,7 @@ type LostAttempt struct {
 }
 
 // BeginAttempt returns a new attempt and the status that counts it. The caller must write that status before it sends the
-// request (I8). The caller also fills in the attempt's Recipient and Group. The dispatcher skips BeginAttempt if the outbox
+// request (I8). The caller also fills in the attempt's recipient and Group. The dispatcher skips BeginAttempt if the outbox
 // is in StateNew and it has just created the Lease, because that Lease already records the first attempt.
 //
 // If an earlier attempt was lost, it is recorded first; see RecordLostAttempt.
@@ -179,7 +186,8 @@ func RecordOutcome(
 		message = duplicateLimitMessage + message
 	default:
 		st.Phase = v1alpha1.OutboxPending
-		undoPauseByOlderVersion(&st, provider, now)
+		// Another replica may have blocked the outbox during the attempt, which must not seem to have paused the provider.
+		resumeRetryDeadline(&st, now)
 		// The members of a group get the same jitter, so that they are retried together.
 		jitterKey := cmp.Or(start.Group, ob.Spec.IdempotencyKey)
 		scheduleRetry(&st, jitterKey, provider, res, now, claimEnds)

@@ -131,7 +131,9 @@ func scheduleReroute(st *v1alpha1.NotificationOutboxStatus, policy v1alpha1.Retr
 		return
 	}
 	st.NextAttemptTime = apiutil.TimestampRoundedUp(now)
-	if deadline, _ := RetryDeadline(st, policy, now); !st.NextAttemptTime.Time.Before(deadline) {
-		st.RetryStartTime = nil // The default recipient has had no attempt yet, so the retry deadline restarts.
+	deadline, _ := RetryDeadline(st, policy, now)
+	wasDefaultTried := slices.ContainsFunc(st.History, func(attempt v1alpha1.Attempt) bool { return attempt.Recipient == "" })
+	if !wasDefaultTried && !st.NextAttemptTime.Time.Before(deadline) {
+		st.RetryStartTime = nil // The retry deadline restarts, so that the default recipient gets an attempt.
 	}
 }

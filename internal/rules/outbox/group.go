@@ -27,8 +27,8 @@ const (
 	GroupQueueTime = time.Minute
 	// quietLead is how long before quiet hours a group stops waiting. It leaves time to claim and send the members.
 	quietLead = 15 * time.Second
-	// minResumedWait is how long a new process collects the members of a group whose wait has already ended. Without it,
-	// the first member to be reconciled would be sent alone.
+	// minResumedWait is how long the members of a group are collected if their wait has already ended, as after a restart.
+	// Without it, the first member to be reconciled would be sent alone.
 	minResumedWait = 2 * time.Second
 	// maxGroupedFailures is how often a notification may fail before it is sent individually; see mayDependOnContent.
 	// Without a limit, one faulty notification would make each of its groups fail.
@@ -53,7 +53,11 @@ func GroupingWait(f Facts) (wait time.Duration, isGrouped bool) {
 	if f.Item != nil && f.Item.Spec.Priority == v1alpha1.PriorityCritical {
 		return 0, true // A critical notification may share a message, but does not wait for others.
 	}
-	return f.Provider.Spec.Grouping.Wait.Duration, true
+	wait = f.Provider.Spec.Grouping.Wait.Duration
+	if isRerouting(f) {
+		return min(wait, minResumedWait), true // The members have waited once, and only need to be collected again.
+	}
+	return wait, true
 }
 
 // ResumeGroupingWait returns what is left of the grouping wait of a notification that was due before this process started.

@@ -20,20 +20,19 @@ func CurrentRecipient(f Facts) v1alpha1.Recipient {
 	if HasPartialDelivery(&f.Outbox.Status) {
 		return "" // Finish the delivery to the default recipients, even if the assignee has changed.
 	}
-	recipient := preferredRecipient(f)
-	// A rejection counts only if the history still has it after this attempt, so that a Sent outbox shows who was not
-	// reached. If the default recipient fails for that long too, the preferred one is tried again.
-	history := f.Outbox.Status.History
-	if len(history) >= MaxHistory {
-		history = history[1:]
+	if isRerouting(f) {
+		return ""
 	}
-	wasRecipientRejected := slices.ContainsFunc(history, func(attempt v1alpha1.Attempt) bool {
-		return attempt.Recipient == recipient && attempt.Reason == outcome.ReasonRecipientRefused
-	})
-	if wasRecipientRejected {
-		return "" // The default recipient is notified instead; see RerouteRejection.
-	}
-	return recipient
+	return preferredRecipient(f)
+}
+
+// isRerouting reports whether the next attempt follows at once on a rejection of the preferred recipient; see
+// RerouteRejection. After any other result or a block, that recipient is tried first again, because the receiver may have
+// rejected everyone for a while.
+func isRerouting(f Facts) bool {
+	st := &f.Outbox.Status
+	showsRejection := apiutil.DeliveredCondition(st).Reason == outcome.ReasonRecipientRefused
+	return showsRejection && st.LastAttempt != nil && st.LastAttempt.Recipient == preferredRecipient(f)
 }
 
 // preferredRecipient returns who should get a notification, regardless of earlier attempts. That is usually the recipient
@@ -48,12 +47,25 @@ func preferredRecipient(f Facts) v1alpha1.Recipient {
 	return apiutil.RoutingOf(f.Provider).FindRecipient(f.Item.Spec.Assignee)
 }
 
-// IsExemptFrom reports whether a pause concerns only the default recipient, and the outbox goes elsewhere. pause may be nil.
-func IsExemptFrom(f Facts, pause *v1alpha1.ProviderPause) bool {
+// IsForOtherRecipient reports whether a pause concerns only the default recipient, and the outbox is meant for another one.
+// Such an outbox need not wait for a probe once the pause has expired. pause may be nil.
+func IsForOtherRecipient(f Facts, pause *v1alpha1.ProviderPause) bool {
 	if f.Provider == nil || !providerhealth.IsForDefaultRecipient(pause) {
 		return false
 	}
-	return apiutil.HasOwnDestination(f.Provider, CurrentRecipient(f))
+	return !HasPartialDelivery(&f.Outbox.Status) && apiutil.HasOwnDestination(f.Provider, preferredRecipient(f))
+}
+
+// IsExemptFrom reports whether an outbox is sent despite a pause, which may be nil. An outbox whose own recipient was rejected
+// may need the default one, so it waits.
+func IsExemptFrom(f Facts, pause *v1alpha1.ProviderPause) bool {
+	if !IsForOtherRecipient(f, pause) {
+		return false
+	}
+	recipient := preferredRecipient(f)
+	return !slices.ContainsFunc(f.Outbox.Status.History, func(attempt v1alpha1.Attempt) bool {
+		return attempt.Recipient == recipient && attempt.Reason == outcome.ReasonRecipientRefused
+	})
 }
 
 // ApplicablePause returns the provider's pause, or nil if there is none or the outbox is exempt from it.

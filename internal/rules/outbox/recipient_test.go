@@ -9,6 +9,8 @@ import (
 	"testing"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
@@ -32,12 +34,11 @@ func channelNotFound(isRecipientSpecific bool) outcome.Result {
 
 // recordAttempt records an attempt and returns its result after rerouting.
 func recordAttempt(f *outbox.Facts, res outcome.Result) outcome.Result {
-	to := outbox.CurrentRecipient(*f)
 	st, start := outbox.BeginAttempt(f.Outbox, f.Provider, nil, "a", f.Now)
-	f.Outbox.Status, start.Recipient = st, to
-	start.DeferredSince = outbox.DeferredSince(*f)
+	start = start.For(*f)
+	f.Outbox.Status = st
 	res = outbox.ExpireDeferral(res, f.Outbox, f.Provider, start, f.Now)
-	res = outbox.RerouteRejection(res, to, f.Item, f.Provider)
+	res = outbox.RerouteRejection(res, start.Recipient, f.Item, f.Provider)
 	f.Outbox.Status = outbox.RecordOutcome(f.Outbox, f.Provider, start, res, f.Now, f.Now.Add(time.Minute))
 	return res
 }
@@ -187,15 +188,92 @@ func TestRepeatContinuesTheDeferralOfAnEarlierOne(t *testing.T) {
 	}
 }
 
-func TestRecipientIsTriedAgainBeforeItsRejectionLeavesTheHistory(t *testing.T) {
+func TestRejectionCountsOnlyForTheAttemptThatFollowsAtOnce(t *testing.T) {
+	t.Parallel()
+	wait := func(cause outbox.Cause) func(*outbox.Facts) {
+		return func(f *outbox.Facts) { f.Outbox.Status, _ = outbox.RecordWait(*f, outbox.WaitFor(cause, noon)) }
+	}
+	for name, tc := range map[string]struct {
+		next func(*outbox.Facts)
+		want v1alpha1.Recipient
+	}{
+		"rate limit":                {wait(outbox.CauseRateLimit), ""},
+		"no free slot":              {wait(outbox.CauseSlot), ""},
+		"pause":                     {wait(outbox.CauseProviderNotReady), "#payments"},
+		"suspension":                {wait(outbox.CauseProviderSuspended), "#payments"},
+		"quiet hours":               {wait(outbox.CauseQuietHours), "#payments"},
+		"default recipient is lost": {func(f *outbox.Facts) { recordAttempt(f, channelNotFound(false)) }, "#payments"},
+		"receiver is down":          {func(f *outbox.Facts) { recordAttempt(f, outcome.NotSent(outcome.ReasonUnavailable, "")) }, "#payments"},
+		"replay": {func(f *outbox.Facts) {
+			f.Outbox.Status = outbox.RecordDecision(f.Outbox, f.Provider, nil, v1alpha1.Decision{Action: v1alpha1.DecisionReplay}, noon)
+		}, "#payments"},
+	} {
+		f := assignedFacts()
+		recordAttempt(&f, channelNotFound(true))
+		tc.next(&f)
+		if got := outbox.CurrentRecipient(f); got != tc.want {
+			t.Errorf("%s: got %q, want %q", name, got, tc.want)
+		}
+	}
+}
+
+func TestRejectedRecipientWaitsForThePauseOfTheDefaultOne(t *testing.T) {
 	t.Parallel()
 	f := assignedFacts()
-	recordAttempt(&f, channelNotFound(true))
-	for range outbox.MaxHistory - 1 {
-		recordAttempt(&f, channelNotFound(false))
+	f.Provider.Spec.Type = v1alpha1.ProviderEmail
+	f.Outbox.Spec.Payload.Format = v1alpha1.ProviderEmail
+	f.Pause = newPause(outcome.ReasonEndpointNotFound, metaTime(noon.Add(time.Hour)))
+	f.Pause.Scope = v1alpha1.PauseScopeDefaultRecipient
+	if d := outbox.Decide(f); d.Action != outbox.Attempt {
+		t.Errorf("got %+v, want a first attempt despite the pause", d)
+	}
+
+	// Another replica blocks the outbox while that attempt is in flight.
+	st, start := outbox.BeginAttempt(f.Outbox, f.Provider, nil, "a", noon)
+	start = start.For(f)
+	f.Outbox.Status = st
+	f.Outbox.Status = outbox.RecordBlocked(f.Outbox, f.Provider, outbox.WaitFor(outbox.CauseProviderNotReady, noon), noon)
+	res := outbox.RerouteRejection(channelNotFound(true), start.Recipient, f.Item, f.Provider)
+	f.Outbox.Status = outbox.RecordOutcome(f.Outbox, f.Provider, start, res, noon, noon)
+	for range 2 {
+		d := outbox.Decide(f)
+		f.Outbox.Status, _ = outbox.RecordWait(f, d)
+		if d.Action != outbox.Wait || !d.At.Equal(f.Pause.Until.Time) || f.Outbox.Status.ExcusedSince == nil {
+			t.Errorf("got %+v, want a wait for the end of the pause that does not use up the retry deadline", d)
+		}
 	}
 	if got := outbox.CurrentRecipient(f); got != "#payments" {
-		t.Errorf("got %q, want #payments", got)
+		t.Errorf("the next attempt is for %q, want #payments", got)
+	}
+}
+
+func TestRoundsOfADeferralOfAllKeepTheirBackoffAndEnd(t *testing.T) {
+	t.Parallel()
+	f := assignedFacts()
+	f.Provider.Spec.Retry = wrappers.MakeProvider("ops", "default").Retry(time.Minute, time.Second, time.Second).Obj().Spec.Retry
+	for f.Outbox.Status.Attempts < 200 && outbox.Decide(f).Action != outbox.Finish {
+		res := deferred
+		res.IsRecipientSpecific = outbox.CurrentRecipient(f) != ""
+		recordAttempt(&f, res)
+		next := outbox.NextAttempt(f)
+		if !res.IsRecipientSpecific && !next.After(f.Now) {
+			t.Fatalf("attempt %d ended a round, want a backoff", f.Outbox.Status.Attempts)
+		}
+		f.Now = next
+	}
+	if took := f.Now.Sub(noon); took != time.Minute {
+		t.Errorf("the attempts ended after %s, want the retry deadline of a minute", took)
+	}
+}
+
+func TestReroutedMembersDoNotWaitForTheirGroupAgain(t *testing.T) {
+	t.Parallel()
+	f := assignedFacts()
+	f.Provider.Spec.Grouping = &v1alpha1.Grouping{Wait: metav1.Duration{Duration: 5 * time.Minute}}
+	f.Outbox.Spec.Payload.Entry = &v1alpha1.GroupEntry{}
+	recordAttempt(&f, channelNotFound(true))
+	if wait, isGrouped := outbox.GroupingWait(f); !isGrouped || wait != 2*time.Second {
+		t.Errorf("got a wait of %s (grouped: %t), want a group after two seconds", wait, isGrouped)
 	}
 }
 

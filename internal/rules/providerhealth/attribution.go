@@ -30,6 +30,13 @@ func isPendingAfterRejection(status *v1alpha1.NotificationOutboxStatus) bool {
 	return last != nil && last.Outcome == v1alpha1.OutcomeRejected && last.FinishTime != nil
 }
 
+// HadRecipientRejected reports whether the receiver rejected an outbox's own recipient in one of the recorded attempts.
+func HadRecipientRejected(ob *v1alpha1.NotificationOutbox) bool {
+	return slices.ContainsFunc(ob.Status.History, func(attempt v1alpha1.Attempt) bool {
+		return attempt.Reason == outcome.ReasonRecipientRefused
+	})
+}
+
 // IsPermanentRejection reports whether a reason means that the provider would reject the same request again.
 func IsPermanentRejection(reason string) bool {
 	return reason == outcome.ReasonRefused || reason == outcome.ReasonIdempotencyKeyConflict

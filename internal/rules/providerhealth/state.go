@@ -169,8 +169,10 @@ func (s *State) observeAccepted(o Observation) {
 	s.retryAfters = 0
 	s.availableUntil = o.Now.Add(acceptedWindow)
 	s.streak = streak{}
-	if o.Result.IsRecipientSpecific && IsForDefaultRecipient(s.Pause) {
-		return // A message that was accepted for another recipient does not show that the default one works again.
+	// A message that was accepted for another recipient does not show that the default one works again, unless the receiver
+	// had rejected both.
+	if o.Result.IsRecipientSpecific && IsForDefaultRecipient(s.Pause) && !HadRecipientRejected(o.Outbox) {
+		return
 	}
 	s.lastAccepted = datetime.Later(s.lastAccepted, o.Started) // Responses can arrive out of order.
 	if ClearsPause(s.Pause, o.Started) {

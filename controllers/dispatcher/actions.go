@@ -186,7 +186,10 @@ func (r *Reconciler) handleDecision(ctx context.Context, f outbox.Facts) error {
 		f.Outbox = live
 	}
 	decision := outbox.ReadDecision(f.Outbox)
-	validity, why := outbox.ValidateDecision(f.Outbox, decision)
+	validity, why, err := r.validateDecision(ctx, f, decision)
+	if err != nil {
+		return err
+	}
 	switch validity {
 	case outbox.DecisionApplied: // Only its annotations are left.
 	case outbox.DecisionInvalid:
@@ -199,6 +202,24 @@ func (r *Reconciler) handleDecision(ctx context.Context, f outbox.Facts) error {
 		f.Outbox = done
 	}
 	return r.removeDecision(ctx, f.Outbox)
+}
+
+// validateDecision is outbox.ValidateDecision, but also rejects a replay that is out of date.
+func (r *Reconciler) validateDecision(
+	ctx context.Context, f outbox.Facts, decision v1alpha1.Decision,
+) (validity outbox.DecisionValidity, why string, err error) {
+	validity, why = outbox.ValidateDecision(f.Outbox, decision)
+	if validity != outbox.DecisionValid || decision.Action != v1alpha1.DecisionReplay {
+		return validity, why, nil
+	}
+	f.Item, err = r.getItem(ctx, r.API, f.Outbox) // The user may have changed the item just before the replay.
+	if err != nil {
+		return validity, "", err
+	}
+	if stale := outbox.DescribeStaleReplay(f); stale != "" {
+		return outbox.DecisionInvalid, "the notification is " + stale, nil
+	}
+	return validity, "", nil
 }
 
 // applyDecision writes a manual decision to the status, with a claim if the decision needs one.

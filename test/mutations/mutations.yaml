@@ -719,7 +719,7 @@ mutations:
     mechanism: a pending notification is superseded when the next deadline begins
     change: an overdue notification is sent after a renewal
     file: internal/rules/intent/evaluate.go
-    old: 'if f.IsReplayed || !HasDeadlineEnded(f.Item, f.Deadline, in) {'
+    old: 'if f.IsReplayedEvent || !HasDeadlineEnded(f.Item, f.Deadline, in) {'
     new: 'if true {'
     package: ./internal/rules/lifecycle
     tests: ^TestEndedDeadlineSendsNoWaitingNotification$

@@ -15,6 +15,8 @@ import (
 const (
 	// disturb makes the next requests to a receiver go wrong.
 	disturb oracle.Kind = "disturb requests"
+	// replayFailed replays all dead-lettered triggers or, as a variant, follow-ups.
+	replayFailed oracle.Kind = "replay dead letters"
 	// addReplica runs one more replica from now on.
 	addReplica oracle.Kind = "add a replica"
 	// crashLater crashes the manager after step.count more writes.

@@ -13,6 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/test/simulation/oracle"
 )
 
@@ -81,13 +82,21 @@ func (w *world) applyToProvider(s step) error {
 	return w.store.apply(affected)
 }
 
-// replayHeld acts as a user who replays all held notifications.
-func (w *world) replayHeld() {
+// replayAll acts as a user who replays the selected notifications, in the plugin's order.
+func (w *world) replayAll(isSelected func(*v1alpha1.NotificationOutbox) bool) {
+	var selected []v1alpha1.NotificationOutbox
 	for _, obj := range w.store.objects.list(v1alpha1.KindNotificationOutbox) {
-		if ob, ok := obj.(*v1alpha1.NotificationOutbox); ok && ob.Status.Phase == v1alpha1.OutboxHeld {
-			w.record(oracle.Action{Kind: oracle.Replay, Subject: path.Base(ob.Spec.ProviderName)})
-			w.replay(ob)
+		if ob, ok := obj.(*v1alpha1.NotificationOutbox); ok && isSelected(ob) {
+			selected = append(selected, *ob)
 		}
+	}
+	slices.SortStableFunc(selected, func(a, b v1alpha1.NotificationOutbox) int {
+		return a.CreationTimestamp.Compare(b.CreationTimestamp.Time)
+	})
+	outbox.SortForReplay(selected)
+	for i := range selected {
+		w.record(oracle.Action{Kind: oracle.Replay, Subject: path.Base(selected[i].Spec.ProviderName)})
+		w.replay(&selected[i])
 	}
 }
 

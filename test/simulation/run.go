@@ -61,6 +61,11 @@ func inspectPlan(t *testing.T, plan []step, inspect func(*world)) result {
 		w.inspect = inspect
 		return w.run(ctx, plan)
 	})
+	return judgeHistory(history, err)
+}
+
+// judgeHistory judges a run, unless err has ended it.
+func judgeHistory(history oracle.History, err error) result {
 	r := result{err: err, listEvents: func() []event { return listHistory(history) }, layout: time.TimeOnly}
 	if err == nil {
 		r.Report, r.err = oracle.Judge(history)
@@ -88,7 +93,7 @@ func (w *world) run(ctx context.Context, plan []step) error {
 	var err error
 	steps := slices.Concat([]step{{kind: oracle.Start, wait: time.Minute}}, plan)
 	for _, name := range oracle.Providers {
-		err = errors.Join(err, w.store.create(newSecret(w.providers[name])), w.store.create(newProvider(name)))
+		err = errors.Join(err, w.store.create(newSecret(w.providers[name])), w.store.create(w.providers[name].DeepCopy()))
 		steps = append(steps, step{kind: oracle.Repair, provider: name, wait: time.Second})
 	}
 	for _, s := range append(steps, step{kind: oracle.Start, wait: 3 * oracle.Grace}) {

@@ -6,6 +6,8 @@
 #
 # Unlike a webhook, the bot API remembers a nonce for a few minutes, so a retry within that time posts no second
 # message. The expression escapes Markdown, disables mentions and keeps the message within 2,000 characters.
+#
+# As with any webhook, a replay is sent even if the due time has changed since.
 apiVersion: v1
 kind: Secret
 metadata:

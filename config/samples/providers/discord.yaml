@@ -8,6 +8,8 @@
 # The expression escapes Markdown, and allowed_mentions disables mentions such as @everyone. It truncates the
 # description, because Discord allows 2,000 characters per message. A retry can post a duplicate message;
 # discord-bot.yaml avoids that.
+#
+# As with any webhook, a replay is sent even if the due time has changed since.
 apiVersion: v1
 kind: Secret
 metadata:

@@ -9,6 +9,8 @@
 #
 # The Chat API discards a request whose requestId it knows. Google does not confirm that for webhooks, and
 # states no window, so the provider does not claim mode: Keyed.
+#
+# As with any webhook, a replay is sent even if the due time has changed since.
 apiVersion: v1
 kind: Secret
 metadata:

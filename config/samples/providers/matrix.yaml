@@ -6,6 +6,8 @@
 #
 # The operator appends the transaction ID to the URL. Synapse remembers it for at least 30 minutes, so a retry
 # within that time posts no second message. The empty m.mentions disables mentions such as @room.
+#
+# As with any webhook, a replay is sent even if the due time has changed since.
 apiVersion: v1
 kind: Secret
 metadata:

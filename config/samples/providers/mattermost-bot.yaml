@@ -7,6 +7,8 @@
 # Unlike a webhook, the posts API remembers pending_post_id, but only for 30 seconds. The timeout, the lease and
 # the backoff are short, so that the first retry arrives within that time. The expression formats the title and
 # description as a code block, which disables Markdown and mentions such as @channel.
+#
+# As with any webhook, a replay is sent even if the due time has changed since.
 apiVersion: v1
 kind: Secret
 metadata:

@@ -7,6 +7,8 @@
 # The item's priority becomes the message's priority, and follow-ups are silent. The expression truncates the
 # description, because ntfy converts messages over 4,096 bytes to attachments. ntfy responds with 200 even if
 # the topic has no subscribers. A retry can post a duplicate message.
+#
+# As with any webhook, a replay is sent even if the due time has changed since.
 apiVersion: v1
 kind: Secret
 metadata:

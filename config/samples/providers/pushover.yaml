@@ -10,6 +10,8 @@
 # Pushover responds with 400 for a wrong token or key, and also for an invalid message. The provider therefore
 # becomes not Ready only after three different notifications are rejected. When the monthly quota is used up,
 # Pushover responds with 429 until the next month.
+#
+# As with any webhook, a replay is sent even if the due time has changed since.
 apiVersion: v1
 kind: Secret
 metadata:

@@ -5,6 +5,8 @@
 # and the recipient in the expression. The sender's domain must be verified in Resend.
 #
 # Resend remembers the Idempotency-Key header for 24 hours, so a retry sends no second email.
+#
+# As with any webhook, a replay is sent even if the due time has changed since.
 apiVersion: v1
 kind: Secret
 metadata:

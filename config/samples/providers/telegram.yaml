@@ -9,6 +9,8 @@
 #
 # Telegram responds with 400 for an unknown chat, and also for an invalid message. The provider therefore
 # becomes not Ready only after three different notifications are rejected.
+#
+# As with any webhook, a replay is sent even if the due time has changed since.
 apiVersion: v1
 kind: Secret
 metadata:

@@ -59,6 +59,7 @@ func MetaTime(t time.Time) *metav1.Time { return &metav1.Time{Time: t} }
 func MakeOutbox(name string, item *v1alpha1.WorkItem, phase v1alpha1.OutboxPhase, reason string, minutes int) *v1alpha1.NotificationOutbox {
 	ob := wrappers.MakeOutbox(name, item.Namespace).Spec(v1alpha1.NotificationOutboxSpec{
 		WorkItemRef: v1alpha1.WorkItemReference{Name: item.Name, UID: item.UID}, ProviderName: "hook",
+		Payload: v1alpha1.Payload{Format: v1alpha1.ProviderWebhook},
 	}).Phase(phase).Obj()
 	if reason != "" {
 		status := metav1.ConditionFalse

@@ -17,6 +17,9 @@ var (
 	NotificationHeld = Message{
 		"the $2 notification to $1 may not have arrived ($3); check the receiver and `$4`, and run `$5`, with MarkSent if it has arrived",
 	}
+	FailedAndOutdated = Message{
+		"the $2 notification to $1 failed or is unconfirmed ($3), and is out of date; fix the cause that `$4` shows, and run `$5`",
+	}
 	OutboxDeleted = Message{
 		"the $2 notification to $1 failed ($3), and its outbox $4 no longer exists; " +
 			"fix the cause, and snooze the item briefly to send a new notification",
@@ -31,6 +34,9 @@ var (
 		"the receiver of $1 did not accept a notification for the assignee $2, so it went to the default recipient; " +
 			"fix spec.assignee, the provider's spec.recipients, or the mailbox or channel",
 	}
+	// One of these two follows AssigneeNotReached.
+	SnoozeToResend   = Message{", and then run `$1`, or set spec.snoozedUntil a minute ahead, to send it again", ""}
+	BeforeNextOne    = Message{" before the next notification is due", ""}
 	EndsWithDelivery = Message{"; a later delivery, or acknowledging the item, clears this condition"}
 )
 

@@ -81,10 +81,10 @@ type Facts struct {
 	// The remaining fields describe the delivery. Only the dispatcher sets them.
 
 	Provider Capabilities
-	// IsReplayed is true if a user has requested the delivery manually.
-	IsReplayed bool
-	// MustBeCurrent is true if the notification is sent only while its occurrence lasts. It is false for a replay and for
-	// a webhook, which may be sent later. A delay by quiet hours makes it true for those too.
+	// IsReplayedEvent is true if a user has replayed a notification to a webhook, which gets it even if it is out of date.
+	IsReplayedEvent bool
+	// MustBeCurrent is true if the notification is sent only while its occurrence lasts. It is false for a webhook, which
+	// may get it later, unless quiet hours have delayed it.
 	MustBeCurrent bool
 }
 
@@ -156,6 +156,14 @@ func IsSuppressed(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
 	return Evaluate(NewFacts(item, time.Time{}), in).Action == Suppress
 }
 
+// IsStillTrue reports whether a reminder, an overdue notification, an escalation or a repeat could still be sent to a user,
+// whatever the settings of its provider are.
+func IsStillTrue(item *v1alpha1.WorkItem, trigger *v1alpha1.Intent) bool {
+	f := NewFacts(item, time.Time{})
+	f.Provider.SendsResolved = true // Such a provider has the strictest checks.
+	return Applies(item, trigger) && Evaluate(f, trigger).Action != Suppress
+}
+
 // checkActive suppresses the notifications of an item that is completed or cancelled. It uses Wanted instead of
 // spec.state, because an item that was completed for an earlier due time is active again.
 func checkActive(f Facts, _ *v1alpha1.Intent) string {
@@ -169,9 +177,9 @@ func checkActive(f Facts, _ *v1alpha1.Intent) string {
 	return ""
 }
 
-// checkDeadline suppresses a notification whose deadline the next one has replaced, unless a user replays it.
+// checkDeadline suppresses a notification whose deadline the next one has replaced.
 func checkDeadline(f Facts, in *v1alpha1.Intent) string {
-	if f.IsReplayed || !HasDeadlineEnded(f.Item, f.Deadline, in) {
+	if f.IsReplayedEvent || !HasDeadlineEnded(f.Item, f.Deadline, in) {
 		return ""
 	}
 	if deadline.Of(f.Item).Origin == deadline.Renewed || deadline.Classify(f.Item, f.Now).Kind == deadline.Renewal {
@@ -191,14 +199,14 @@ func checkOvertaken(f Facts, in *v1alpha1.Intent) string {
 // checkReminder suppresses a reminder that is out of date, or that the user no longer wants.
 func checkReminder(f Facts, reminder *v1alpha1.Intent) string {
 	st := &f.Item.Status
-	if f.IsReplayed && !f.Provider.SendsResolved {
+	if f.IsReplayedEvent && !f.Provider.SendsResolved {
 		return "" // A user has asked for the reminder, and it leaves nothing to resolve.
 	}
 	isCleared := IsCleared(st.Notifications, reminder)
 	if isCleared {
 		return v1alpha1.ReasonLapsed // The reminder would arrive after the Cleared that ends it.
 	}
-	if f.IsReplayed {
+	if f.IsReplayedEvent {
 		return checkResolvable(f, reminder)
 	}
 	if !isReminderOfDueTime(f.Item, reminder) {
@@ -234,12 +242,12 @@ func checkResolvable(f Facts, reminder *v1alpha1.Intent) string {
 func checkOccurrence(f Facts, in *v1alpha1.Intent) string {
 	st := &f.Item.Status
 	// A notification that was suppressed earlier can stay so although the cause is gone. For example, the item was completed
-	// and then reopened, and the new occurrence has its own notifications. A replay skips this check.
-	if hasPermanentReason(st, in) && !f.IsReplayed {
+	// and then reopened, and the new occurrence has its own notifications. A replayed event skips this check.
+	if hasPermanentReason(st, in) && !f.IsReplayedEvent {
 		return in.Reason
 	}
 	if IsSnoozed(f.Item) {
-		return v1alpha1.ReasonSnoozed // Unlike the end of an occurrence, a snooze also stops replays and webhook events.
+		return v1alpha1.ReasonSnoozed // Unlike the end of an occurrence, a snooze also stops webhook events.
 	}
 	hasEnded := !IsOngoing(st, in.Occurrence)
 	if hasEnded && f.MustBeCurrent {
@@ -255,7 +263,7 @@ func checkOccurrence(f Facts, in *v1alpha1.Intent) string {
 			return v1alpha1.ReasonOutdated // The item is still overdue, but a newer incident has replaced the cleared one.
 		}
 	}
-	if hasEnded && !f.IsReplayed && wasCompletedAfter(f.Item, in) {
+	if hasEnded && !f.IsReplayedEvent && wasCompletedAfter(f.Item, in) {
 		return v1alpha1.ReasonWorkItemCompleted
 	}
 	// Removing a provider from the spec suppresses only its notifications of the latest occurrence. If an older version of
@@ -322,7 +330,7 @@ func checkUnacknowledged(f Facts, in *v1alpha1.Intent) string {
 // does not know handovers, and suppresses them like any repeat. If this version undid that, the two versions would keep
 // overwriting each other during a rolling update.
 func isHandover(in *v1alpha1.Intent) bool {
-	return in.Cause == v1alpha1.RepeatReassigned && in.Reason == ""
+	return in.Cause == v1alpha1.RepeatReassigned && (in.Reason == "" || HasFailed(in))
 }
 
 // checkAcknowledged suppresses an Acknowledged notification once the acknowledgement has ended.

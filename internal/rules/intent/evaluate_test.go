@@ -53,7 +53,7 @@ func TestEvaluate(t *testing.T) {
 	later := &metav1.Time{Time: noon.Add(time.Hour)}
 	reschedule := func(f *intent.Facts) { f.Item.Spec.DueTime, f.Item.Status.Phase = later, v1alpha1.PhaseOpen }
 	wasCompleted := func(f *intent.Facts) { f.Item.Status.Notifications[0].Reason = completed }
-	replay := func(f *intent.Facts) { f.IsReplayed = true }
+	replay := func(f *intent.Facts) { f.IsReplayedEvent = true }
 	resolves := func(f *intent.Facts) { f.Provider.SendsResolved = true }
 	for name, tc := range map[string]struct {
 		changes []change
@@ -130,7 +130,7 @@ func TestReplayedReminderIsSentOnlyIfItCanStillBeResolved(t *testing.T) {
 		"pruned before the due time moved back": {phase: v1alpha1.PhaseOpen, isPruned: true, want: lapsed},
 	} {
 		facts, reminder := newFacts(v1alpha1.TransitionReminder)
-		facts.IsReplayed = true
+		facts.IsReplayedEvent = true
 		facts.Occurrence = tc.occurrence
 		facts.Item.Status.Occurrence = tc.occurrence
 		facts.Item.Status.Phase = tc.phase

@@ -56,6 +56,11 @@ func IsPending(phase v1alpha1.NotificationPhase) bool {
 	return phase == v1alpha1.NotificationRecorded || phase == v1alpha1.NotificationPending
 }
 
+// HasFailed reports whether a notification is dead-lettered or held, so that only a replay can send it.
+func HasFailed(in *v1alpha1.Intent) bool {
+	return in.Phase == v1alpha1.NotificationDeadLettered || in.Phase == v1alpha1.NotificationHeld
+}
+
 // IsAcknowledged reports whether the item's committed status shows a valid acknowledgement.
 func IsAcknowledged(item *v1alpha1.WorkItem) bool {
 	return meta.IsStatusConditionTrue(item.Status.Conditions, v1alpha1.ConditionAcknowledged)

@@ -52,7 +52,7 @@ func listBlocks(item *v1alpha1.WorkItem, f Facts) []Problem {
 	for _, in := range listUnattended(item) {
 		config, exists := f.ProviderConfigs[in.ProviderName]
 		ob := f.Outboxes[in.OutboxName]
-		isReplayed := ob != nil && ob.Status.Decision != nil // A replay is sent even if the notification is outdated.
+		isReplayed := ob != nil && ob.Status.Decision != nil // A webhook gets a replay even if it is outdated.
 		isWaiting := intent.IsPending(in.Phase) && (in.Reason == "" || isReplayed)
 		if !exists || !isWaiting {
 			continue

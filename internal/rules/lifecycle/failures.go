@@ -5,7 +5,6 @@ package lifecycle
 
 import (
 	"slices"
-	"strconv"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 
@@ -47,15 +46,11 @@ func listFailed(item *v1alpha1.WorkItem) []*v1alpha1.Intent {
 	var failed []*v1alpha1.Intent
 	unattended := listUnattended(item)
 	for i, in := range slices.Backward(unattended) {
-		if hasFailed(in) && !isFailureOutdated(item, in, unattended[i+1:]) {
+		if intent.HasFailed(in) && !isFailureOutdated(item, in, unattended[i+1:]) {
 			failed = append(failed, in)
 		}
 	}
 	return failed
-}
-
-func hasFailed(in *v1alpha1.Intent) bool {
-	return in.Phase == v1alpha1.NotificationDeadLettered || in.Phase == v1alpha1.NotificationHeld
 }
 
 // listFailures returns a problem for each result of listFailed.
@@ -127,35 +122,12 @@ func describeFailure(item *v1alpha1.WorkItem, in *v1alpha1.Intent) Problem {
 		problem.Reason = v1alpha1.ReasonDeadLettered
 		problem.Message = conditions.NotificationFailed.With(in.ProviderName, transition, in.Reason, describe, replay)
 	}
+	if !intent.IsFollowUp(in.Transition) && !intent.IsStillTrue(item, in) {
+		abandon := decisionCommand(item, in, v1alpha1.DecisionAbandon)
+		problem.Message = conditions.FailedAndOutdated.With(in.ProviderName, transition, in.Reason, describe, abandon)
+	}
 	problem.Message = problem.Message.Append(conditions.EndsWithDelivery)
 	return problem
-}
-
-// listReroutes returns a problem for each provider whose last delivery missed the item's current assignee.
-func listReroutes(item *v1alpha1.WorkItem) []Problem {
-	if item.Spec.Assignee == "" || item.Spec.Assignee != item.Status.Assignee {
-		return nil
-	}
-	var problems []Problem
-	for _, in := range listUnattended(item) {
-		if in.Phase != v1alpha1.NotificationSent || intent.IsFollowUp(in.Transition) {
-			continue
-		}
-		last := history.LastDelivery(item, in)
-		if last == nil || last.Reason != outcome.ReasonRecipientRefused {
-			continue
-		}
-		wasReassigned := slices.ContainsFunc(item.Status.History.Actions, func(action v1alpha1.ActionRecord) bool {
-			return action.Type == v1alpha1.ActionAssigned && last.Time.Before(action.RecordedTime)
-		})
-		isListed := slices.ContainsFunc(problems, func(p Problem) bool { return p.Provider == in.ProviderName })
-		if wasReassigned || isListed {
-			continue
-		}
-		message := conditions.AssigneeNotReached.With(in.ProviderName, strconv.Quote(item.Spec.Assignee)).Append(conditions.EndsWithDelivery)
-		problems = append(problems, Problem{Reason: v1alpha1.ReasonAssigneeNotReached, Message: message, Provider: in.ProviderName})
-	}
-	return problems
 }
 
 // outboxCommand returns a command that works without the plugin.

@@ -74,8 +74,7 @@ func (t ticket) findStateRecords() []*v1alpha1.Intent {
 }
 
 func isReplayableFollowUp(f Facts, in *v1alpha1.Intent) bool {
-	hasFailed := in.Phase == v1alpha1.NotificationDeadLettered || in.Phase == v1alpha1.NotificationHeld
-	return hasFailed && intent.IsFollowUp(in.Transition) && f.Outboxes[in.OutboxName] != nil
+	return intent.HasFailed(in) && intent.IsFollowUp(in.Transition) && f.Outboxes[in.OutboxName] != nil
 }
 
 // canReturnTo reports whether a deadline is the current one or can become so again. An item can return only to its previous

@@ -202,7 +202,7 @@ func wasReminded(item *v1alpha1.WorkItem, d *Decision, r reminder, provider stri
 			continue
 		}
 		// Only an edit passes a failed reminder on, so that an upgrade sends nothing.
-		isUndelivered := isPresumedUnsent(in) || (hasFailed(in) && isEdited(item))
+		isUndelivered := isPresumedUnsent(in) || (intent.HasFailed(in) && isEdited(item))
 		if isUndelivered && !intent.IsTargeted(item, in) && slices.Contains(latest, in) {
 			// An edit removed this reminder from the spec before it was delivered, for example by correcting a misspelled
 			// provider name. The corrected provider still needs the reminder, even if other providers have had it.

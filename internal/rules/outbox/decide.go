@@ -127,7 +127,7 @@ func decideIgnoringOrder(f Facts) Decision {
 		return decideCollection(f)
 	}
 	return runChecks(f,
-		checkIntent, checkReplaced, checkTicketOverwrite, checkSuppression, // Is the notification still wanted?
+		checkIntent, checkReplaced, checkTicketOverwrite, checkSuppression, checkReplay, // Is the notification still wanted?
 		checkProvider,
 		checkRestored, checkAttribution, checkAmbiguous, checkDeadline, // Must the attempts stop?
 		checkQuietHours, checkBackoff, // Is the next attempt due?
@@ -154,9 +154,9 @@ func checkIntent(f Facts) (Decision, bool) {
 		// The cache may not show a new item yet, so only the API server can prove that the item is gone.
 		return requireUncachedItem(f, finishAs(v1alpha1.OutboxSuperseded, v1alpha1.ReasonWorkItemGone)), true
 	}
-	if hasCountedAttempt(&f.Outbox.Status) || f.Outbox.Status.Decision != nil {
+	if hasCountedAttempt(&f.Outbox.Status) || isReplayed(f.Outbox) {
 		// A retry or a replay is not checked. The item removes the intents of earlier occurrences, so a valid outbox may
-		// have none by now. A decision on an unfinished outbox is always a replay, because the others finish it.
+		// have none by now.
 		return Decision{}, false
 	}
 	notification := f.Item.Status.Notification(f.Outbox.Name)
@@ -204,11 +204,9 @@ func checkSuppression(f Facts) (Decision, bool) {
 	notification := FindIntent(f)
 	facts := intent.NewFacts(f.Item, f.Now)
 	facts.Provider.SendsResolved = sendsResolved(f.Provider)
-	facts.IsReplayed = f.Outbox.Status.Decision != nil
-	// A notification is normally dropped once its occurrence has ended. Replays and webhook events are still wanted then.
-	isWantedLate := facts.IsReplayed || apiutil.TraitsOf(f.Outbox.Spec.Payload.Format).WantsEveryEvent
-	// A notification that quiet hours have delayed is dropped then, even if it is a replay or a webhook event.
-	facts.MustBeCurrent = !isWantedLate || wasDelayedByQuietHours(f.Outbox)
+	isEvent := apiutil.TraitsOf(f.Outbox.Spec.Payload.Format).WantsEveryEvent
+	facts.IsReplayedEvent = isEvent && isReplayed(f.Outbox)
+	facts.MustBeCurrent = !isEvent || wasDelayedByQuietHours(f.Outbox)
 	switch result := intent.Evaluate(facts, notification); result.Action {
 	case intent.Suppress:
 		// NoLongerNotified can be wrong just after an edit. If a user inserts an escalation step, step 1 becomes step 2,

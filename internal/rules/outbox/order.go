@@ -54,8 +54,8 @@ func listSiblings(f Facts) (siblings []sibling, ownIndex int) {
 		s := sibling{Intent: notification}
 		if notification.OutboxName == f.Outbox.Name {
 			s.outbox = f.Outbox
-		} else if intent.IsPending(notification.Phase) || intent.IsReversible(notification.Reason) {
-			// The sibling is pending or may be revived, so its outbox can be more up to date than the item's status.
+		} else if intent.IsPending(notification.Phase) || intent.HasFailed(notification) || intent.IsReversible(notification.Reason) {
+			// The sibling can still change, so its outbox can be more up to date than the item's status.
 			s.outbox = findOutboxOf(f, notification)
 		}
 		siblings = append(siblings, s)
@@ -108,13 +108,14 @@ func (s sibling) result() (v1alpha1.NotificationPhase, string) {
 	return v1alpha1.NotificationPhase(phase), apiutil.DeliveredCondition(st).Reason
 }
 
-// isReplayed reports whether a user has replayed a sibling. It is also true after MarkSent or Abandon, but the sibling has
-// then finished.
-func (s sibling) isReplayed() bool { return s.outbox != nil && s.outbox.Status.Decision != nil }
+// isLateReplay reports whether a sibling was replayed, and is sent even after a later one.
+func (s sibling) isLateReplay() bool {
+	return s.outbox != nil && isReplayed(s.outbox) && !isTriggerForUsers(s.outbox)
+}
 
-// skipsQueue reports whether a sibling is a replay that is sent at once. A replay to a ticket waits for its turn, because it
-// could otherwise overwrite a later update that is in flight.
-func (s sibling) skipsQueue() bool { return s.isReplayed() && !HasTicket(s.outbox) }
+// skipsQueue reports whether a sibling is sent at once. A replay to a ticket waits for its turn, because it could otherwise
+// overwrite a later update that is in flight.
+func (s sibling) skipsQueue() bool { return s.isLateReplay() && !HasTicket(s.outbox) }
 
 // isDelivered reports whether a sibling counts as delivered. A Held sibling counts too, because it may have arrived and its
 // provider wants no duplicates. So does one that was dead-lettered after it had reached some of its recipients.
@@ -154,7 +155,7 @@ func checkReplaced(f Facts) (Decision, bool) {
 		return Decision{}, false
 	}
 	self := siblings[ownIndex]
-	if self.isReplayed() {
+	if self.isLateReplay() {
 		return Decision{}, false // checkTicketOverwrite decides.
 	}
 	outdated := finishAs(v1alpha1.OutboxSuperseded, v1alpha1.ReasonOutdated)
@@ -264,7 +265,7 @@ func checkOrder(f Facts) (Decision, bool) {
 // couldOverwrite reports whether a notification could undo a newer one by overtaking it. Both become ready at once when
 // their provider is fixed. For example, "Rescheduled" could then arrive just after "Completed", and reopen the ticket.
 func couldOverwrite(f Facts, self, newer sibling) bool {
-	if !intent.IsFollowUp(self.Transition) && !self.isReplayed() {
+	if !intent.IsFollowUp(self.Transition) && !isReplayed(self.outbox) {
 		return false // checkSuppression lets it pass only while it is accurate.
 	}
 	if newer.outbox == nil || newer.skipsQueue() {
@@ -329,7 +330,7 @@ func canMakeProgress(f Facts, ahead sibling) bool {
 	siblingFacts.Outbox = ahead.outbox
 	next := decideIgnoringOrder(siblingFacts)
 	willBeAttempted := next.Action == Attempt || next.Cause.AwaitsOnlyAttempt()
-	isAboutToChange := next.Action == Revive || next.Cause == CauseItemStatus
+	isAboutToChange := next.Action == Revive || next.Action == ApplyDecision || next.Cause == CauseItemStatus
 	// A notification that is about to be superseded may still have a request in flight.
 	mayBeInFlight := next.Action == Finish && (!ahead.isDelayed() || MayBeInFlight(ahead.outbox))
 	return willBeAttempted || isAboutToChange || mayBeInFlight

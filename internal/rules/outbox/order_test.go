@@ -156,7 +156,7 @@ func TestOrder(t *testing.T) {
 		},
 		"an earlier one is replayed": {
 			arrange: afterOverdue(func(_ *siblings, ob *v1alpha1.NotificationOutbox) { ob.Status.Decision = &v1alpha1.Decision{} }),
-			chat:    "1 0", webhook: "1 0",
+			chat:    "0 1", webhook: "1 0",
 		},
 		"an acknowledgement suppresses the later steps": {
 			arrange: func(s *siblings) {

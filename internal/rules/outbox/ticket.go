@@ -112,7 +112,7 @@ func awaitsDecisionOn(ob *v1alpha1.NotificationOutbox, other sibling) bool {
 	if other.outbox == nil || !MayHaveCreatedTicket(other.outbox) {
 		return false
 	}
-	if ob.Status.Decision != nil {
+	if isReplayed(ob) {
 		return false // The user who replayed ob has accepted the risk of a second ticket.
 	}
 	if intent.IsFollowUp(ob.Spec.Transition) {
@@ -131,7 +131,7 @@ func checkTicketOverwrite(f Facts) (Decision, bool) {
 	if !HasTicket(f.Outbox) {
 		return Decision{}, false
 	}
-	isReplay := f.Outbox.Status.Decision != nil
+	isReplay := isReplayed(f.Outbox)
 	if !isReplay && !intent.IsFollowUp(f.Outbox.Spec.Transition) {
 		return Decision{}, false // checkSuppression lets it pass only while it is accurate.
 	}

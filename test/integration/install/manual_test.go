@@ -14,6 +14,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
 func TestGettingStartedWorksWithoutThePlugin(t *testing.T) {
@@ -40,11 +41,13 @@ func TestEverydayTasksWorkWithKubectl(t *testing.T) {
 	t.Parallel()
 	env := newEnvWithWarnings(t)
 	startInstalledManager(env)
-	env.Provider("team-chat", deliverytest.Sequence(deliverytest.Response{Status: 422}, deliverytest.Response{}))
+	rejection := deliverytest.Response{Status: 422}
+	env.Provider("team-chat", deliverytest.Sequence(rejection, deliverytest.Response{}, rejection, deliverytest.Response{}))
 	// The page's future dates must stay in the future.
 	page := strings.ReplaceAll(readPage(t, "guides/kubectl.md"), "2030-", "2090-")
 	if framework.IsKubernetesBefore(t, framework.Config(), "1.31") {
 		page = strings.ReplaceAll(page, " --field-selector status.phase=Overdue", "")
+		page = strings.ReplaceAll(page, "--field-selector status.phase=DeadLettered,spec.providerName=team-chat", "--all")
 	}
 	user := newShell(env)
 	user.run(`kubectl create rolebinding ada --clusterrole=workitem-editor --user=ada
@@ -63,6 +66,10 @@ func TestEverydayTasksWorkWithKubectl(t *testing.T) {
 	page = strings.ReplaceAll(page, "OUTBOX", env.OutboxOf(name, "team-chat").Name)
 	user.follow(page, "Replay a notification")
 	env.AwaitReported(name, v1alpha1.NotificationSent, 1)
+	env.Item("audit", wrappers.Notify("team-chat"))
+	env.AwaitReported("audit", v1alpha1.NotificationDeadLettered, 1)
+	user.follow(page, "Replay after an outage")
+	env.AwaitReported("audit", v1alpha1.NotificationSent, 1)
 	if item := expect("Reassign", v1alpha1.PhaseOverdue); item.Status.Assignee != "bob" {
 		t.Errorf("got the assignee %q, want bob", item.Status.Assignee)
 	}

@@ -55,6 +55,9 @@ func (j *judge) verifyArrival(check Check, t *term, needed span, providers []str
 	if needed.from.Before(j.live.from) {
 		j.verify(RestoreLosesNothing, deadline, hasArrived, "%s", detail)
 	}
+	if slices.ContainsFunc(providers, func(p string) bool { return j.hasOccurred(needed, p, Replay) }) {
+		j.verify(ReplayArrives, deadline, hasArrived, "%s", detail)
+	}
 }
 
 // isAlertSince returns a predicate for the alerts of a term that were committed at or after a time and name the right

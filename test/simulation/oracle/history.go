@@ -86,8 +86,8 @@ const (
 	Repair Kind = "repair provider"
 	// Throttle is a response with status 429.
 	Throttle Kind = "respond with 429 at"
-	// Replay sends one held notification again.
-	Replay Kind = "replay held notification to"
+	// Replay asks for a held or dead-lettered notification to be sent again.
+	Replay Kind = "replay notification to"
 )
 
 // Settings of a provider. They precede the first item.

@@ -16,7 +16,7 @@ func (j *judge) checkArrivals() {
 			continue
 		}
 		isCopy := j.checkCopies(m, j.messages[:i])
-		if !isCopy && !m.isAfterBackup && !j.mayBeReplayed(m) && (m.isTrigger() || m.kind == cleared) {
+		if !isCopy && !m.isAfterBackup && !j.mayBeStale(m) && (m.isTrigger() || m.kind == cleared) {
 			stream := [2]string{m.item, m.Provider}
 			j.checkOrder(m, latest[stream])
 			latest[stream] = m
@@ -29,8 +29,9 @@ func (j *judge) checkArrivals() {
 			j.verify(NoneWithoutCause, m.At, false, "the item was not active when this was committed: %s", m)
 			continue
 		}
-		if !j.mayBeReplayed(m) {
+		if !j.mayBeStale(m) {
 			j.checkSilence(m, t)
+			j.checkReplay(m)
 		}
 		if !isCopy {
 			t.triggers = append(t.triggers, m)
@@ -42,11 +43,6 @@ func (j *judge) checkArrivals() {
 			j.verify(RestoreRepeatsNothing, j.live.to, !isRepeated, "sent again: %s", m)
 		}
 	}
-}
-
-// mayBeReplayed reports whether a user may have asked for a message, which can then be late and out of order.
-func (j *judge) mayBeReplayed(m *message) bool {
-	return j.hasOccurred(span{m.committed, m.At.Add(1)}, m.Provider, Replay)
 }
 
 func (j *judge) findTerm(m *message) *term {
@@ -128,7 +124,11 @@ func (j *judge) checkSilence(m *message, t *term) {
 	if m.kind == reminder {
 		last = later(last, j.findRacedSnoozeEnd(t, m.At))
 	}
-	j.verify(NoneWhileSilenced, m.At, !j.wasObserved(later(last, m.committed), j.findDecision(m)), "not wanted since %s: %s", formatTime(last), m)
+	check := NoneWhileSilenced
+	if j.mayBeReplayed(m) {
+		check = ReplayIsTrue
+	}
+	j.verify(check, m.At, !j.wasObserved(later(last, m.committed), j.findDecision(m)), "not wanted since %s: %s", formatTime(last), m)
 }
 
 // findLateDelivery returns when a trigger may be delivered that can outlast its term. A reminder applies whenever the

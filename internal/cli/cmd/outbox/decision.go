@@ -41,6 +41,8 @@ type decisionOptions struct {
 	by string
 	// timeout is how long to wait for the result; 0 means do not wait.
 	timeout time.Duration
+	// args are the command's arguments. An outbox that they do not name was selected by a filter or by its item.
+	args []string
 }
 
 // pendingDecision is a decision about one outbox whose result is not yet known.
@@ -50,6 +52,8 @@ type pendingDecision struct {
 	requested v1alpha1.Decision
 	// isAlreadyApplied is true if the operator had applied the same decision before, so that nothing was requested.
 	isAlreadyApplied bool
+	// stale is why a replay was not requested because it is out of date, or "".
+	stale string
 	// latest is the most recently read version of the outbox.
 	latest *v1alpha1.NotificationOutbox
 }
@@ -58,8 +62,8 @@ func addTimeoutFlag(cmd *cobra.Command, d *decisionOptions) {
 	cmd.Flags().DurationVar(&d.timeout, "timeout", 30*time.Second, "how long to wait for the result; 0 returns immediately")
 }
 
-// run submits the decision for each named outbox and prints the results.
-func (d *decisionOptions) run(ctx context.Context, args []string) error {
+// run submits the decision for each outbox and prints the results.
+func (d *decisionOptions) run(ctx context.Context, names []string) error {
 	c, namespace, err := d.factory.ClientAndNamespace()
 	if err != nil {
 		return err
@@ -70,10 +74,13 @@ func (d *decisionOptions) run(ctx context.Context, args []string) error {
 		return err
 	}
 	var pending []*pendingDecision
-	err = cmdutil.ForEachName(v1alpha1.KindNotificationOutbox, args, func(name string) error {
+	err = cmdutil.ForEachName(v1alpha1.KindNotificationOutbox, names, func(name string) error {
 		p, err := d.submit(ctx, client.ObjectKey{Namespace: namespace, Name: name})
 		if err != nil {
 			return err
+		}
+		if p.stale != "" {
+			return d.reportStale(p.before, p.stale)
 		}
 		if p.isAlreadyApplied {
 			return d.output.Print(d.factory, "unchanged", p.before)
@@ -121,6 +128,10 @@ func (d *decisionOptions) waitForResults(ctx context.Context, pending []*pending
 				continue
 			}
 			p.latest = ob
+			if stale := d.describeStaleResult(p); stale != "" {
+				errs = append(errs, d.reportStale(ob, stale))
+				continue
+			}
 			result, final, err := d.describeResult(p)
 			if final {
 				report(p, result, err)
@@ -214,6 +225,10 @@ func (d *decisionOptions) submit(ctx context.Context, key client.ObjectKey) (*pe
 			return p, nil
 		case outbox.DecisionValid:
 		}
+		p.stale = d.describeStaleReplay(ctx, ob)
+		if p.stale != "" {
+			return p, nil
+		}
 		err = d.client.Patch(ctx, ob, client.MergeFromWithOptions(p.before, client.MergeFromWithOptimisticLock{}))
 		if err == nil {
 			p.requested = requested
@@ -240,6 +255,9 @@ func rejectionError(ob *v1alpha1.NotificationOutbox, requested v1alpha1.Decision
 	if _, why := outbox.ValidateDecision(ob, requested); why != "" {
 		return fmt.Errorf("notification %s: %s", ob.Name, why)
 	}
-	return fmt.Errorf("the operator rejected the decision for %s; to see why, run: kubectl events --for "+
-		"notificationoutbox.workitem.dev/%s -n %s", ob.Name, ob.Name, ob.Namespace)
+	return fmt.Errorf("the operator rejected the decision for %s; to see why, run: %s", ob.Name, eventsCommand(ob))
+}
+
+func eventsCommand(ob *v1alpha1.NotificationOutbox) string {
+	return "kubectl events --for notificationoutbox.workitem.dev/" + ob.Name + " -n " + ob.Namespace
 }

@@ -70,7 +70,7 @@ func (s *filter) matches(obj client.Object) bool {
 }
 
 // resolveNames returns the outboxes that a command applies to: those in args, or all that match the filter flags,
-// ordered by compareOutboxes. selected is true in the latter case.
+// in the order for a replay. selected is true in the latter case.
 func (s *filter) resolveNames(cmd *cobra.Command, f *cmdutil.Factory, args []string) (names []string, selected bool, err error) {
 	hasFilterFlags := slices.ContainsFunc([]string{"provider", "phase", "cause"}, cmd.Flags().Changed)
 	if hasFilterFlags && len(args) > 0 {
@@ -92,7 +92,7 @@ func (s *filter) resolveNames(cmd *cobra.Command, f *cmdutil.Factory, args []str
 	var found []v1alpha1.NotificationOutbox
 	err = lister.ForEach(cmd.Context(), c, &v1alpha1.NotificationOutboxList{}, func(ob *v1alpha1.NotificationOutbox) {
 		if s.matches(ob) {
-			ob.Spec.Payload = v1alpha1.Payload{} // Not needed, and up to 20 kB each.
+			ob.Spec.Payload = v1alpha1.Payload{Format: ob.Spec.Payload.Format} // The rest is not needed, and up to 20 kB each.
 			found = append(found, *ob)
 		}
 	}, client.InNamespace(namespace))
@@ -100,6 +100,7 @@ func (s *filter) resolveNames(cmd *cobra.Command, f *cmdutil.Factory, args []str
 		return nil, true, err
 	}
 	slices.SortFunc(found, compareOutboxes)
+	outbox.SortForReplay(found)
 	for i := range found {
 		names = append(names, found[i].Name)
 	}

@@ -69,7 +69,7 @@ func findItem(ctx context.Context, c client.Client, namespace, arg string) (*v1a
 	return item, err
 }
 
-// listReplayable returns the outboxes of an item that the operator would replay, oldest first. It fails if there are none.
+// listReplayable returns the outboxes of an item whose phase allows a replay, in the order for it. It fails if there are none.
 func listReplayable(ctx context.Context, c client.Client, item *v1alpha1.WorkItem) ([]v1alpha1.NotificationOutbox, error) {
 	list := &v1alpha1.NotificationOutboxList{}
 	err := c.List(ctx, list, client.InNamespace(item.Namespace), client.MatchingLabels{v1alpha1.LabelWorkItemUID: string(item.UID)})
@@ -87,5 +87,6 @@ func listReplayable(ctx context.Context, c client.Client, item *v1alpha1.WorkIte
 	slices.SortStableFunc(outboxes, func(a, b v1alpha1.NotificationOutbox) int {
 		return a.CreationTimestamp.Compare(b.CreationTimestamp.Time)
 	})
+	outbox.SortForReplay(outboxes)
 	return outboxes, nil
 }

@@ -30,11 +30,11 @@ First fix the cause that "explain" reports. Then specify the notifications by na
 filter flags. A work item selects all of its notifications that can be replayed; the command asks for confirmation
 if one is Held, because it may have arrived. --provider on its own selects that provider's DeadLettered notifications.
 
-If the work item is completed or cancelled, reopen it first. This is not needed for the notification that
-reports the completion or cancellation.
+A reminder, overdue notification, escalation or repeat is sent only if it is still true, and no later one has replaced
+it. A webhook also gets events that are out of date, unless the work item is finished or snoozed.
 
-The command prints the result for each notification and fails if one is held, dead-lettered or superseded after
-the replay.`,
+The command prints the result for each notification, and fails if one is held or dead-lettered again. It skips a
+notification that is out of date, and fails for that only if you named it.`,
 		Example: `  # Replay one notification
   kubectl workitem outbox replay renew-ingress-certificate-overdue-1-9b97a083
 
@@ -52,6 +52,7 @@ the replay.`,
 	addTimeoutFlag(cmd, d)
 	yes := cmdutil.AddYesFlag(cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		d.args = args
 		args, selected, err := s.resolveNames(cmd, f, args)
 		if err != nil || len(args) == 0 {
 			return err

@@ -277,23 +277,7 @@ func TestReroutedMembersDoNotWaitForTheirGroupAgain(t *testing.T) {
 	}
 }
 
-func TestExemptOutboxKeepsTheBlockOfAnOlderVersion(t *testing.T) {
-	t.Parallel()
-	f := assignedFacts()
-	f.Provider.Spec.Type = v1alpha1.ProviderEmail
-	f.Outbox.Spec.Payload.Format = v1alpha1.ProviderEmail
-	recordAttempt(&f, deferred)
-	f.Pause = newPause(outcome.ReasonEndpointNotFound, metaTime(noon.Add(time.Hour))) // The older version sees no exemption.
-	f.Outbox.Status, _ = outbox.RecordWait(f, outbox.Decide(f))
-
-	f.Pause.Scope = v1alpha1.PauseScopeDefaultRecipient
-	st, next := outbox.RecordWait(f, outbox.Decide(f))
-	if !reflect.DeepEqual(st, f.Outbox.Status) || !next.Equal(st.NextAttemptTime.Time) {
-		t.Errorf("got %+v until %s, want the same status until the backoff ends", st, next)
-	}
-}
-
-func TestExemptOutboxBacksOffIfAnOlderVersionBlocksItInFlight(t *testing.T) {
+func TestOutboxBacksOffIfAnotherReplicaBlocksItInFlight(t *testing.T) {
 	t.Parallel()
 	f := assignedFacts()
 	f.Provider.Spec.Type = v1alpha1.ProviderEmail

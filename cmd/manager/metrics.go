@@ -13,6 +13,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/controllers"
 	"github.com/workitem-operator/workitem-operator/controllers/dispatcher"
+	"github.com/workitem-operator/workitem-operator/controllers/provider"
 	"github.com/workitem-operator/workitem-operator/controllers/source"
 	"github.com/workitem-operator/workitem-operator/controllers/workitem"
 	"github.com/workitem-operator/workitem-operator/internal/options"
@@ -29,6 +30,9 @@ func addMetrics(mgr ctrl.Manager, o options.Options) error {
 	collectors := []prometheus.Collector{controllers.Idle(mgr.GetClient(), o)}
 	if o.Runs(options.WorkItem) || o.Runs(options.Dispatcher) {
 		collectors = append(collectors, dispatcher.Outboxes(mgr.GetClient()), workitem.Untold(mgr.GetCache(), clock.RealClock{}))
+	}
+	if o.Runs(options.Dispatcher) {
+		collectors = append(collectors, provider.NewCollector(mgr.GetClient()))
 	}
 	if o.Runs(options.Source) {
 		collectors = append(collectors, source.NewCollector(mgr.GetClient()))

@@ -104,6 +104,31 @@ spec:
         summary: WorkItems need attention
         description: Namespace {{ $labels.namespace }} has {{ $value }} WorkItems with the problem {{ $labels.reason }}, so a deadline may go unnoticed.
         runbook_url: https://github.com/workitem-operator/workitem-operator/blob/main/docs/runbook.md#workitemdegraded
+    - alert: WorkItemProviderNotReady
+      # Omits the providers whose notifications fire one of the previous alerts. The key is NAMESPACE/NAME, because the
+      # series of a shared provider's notifications name it that way, and have the item's namespace.
+      expr: |-
+        max by (namespace, provider, reason) (
+          label_join(workitem_provider_not_ready, "key", "/", "namespace", "provider")
+            unless on (key) label_replace(
+              label_join(
+                max_over_time(workitem_notification_oldest_wait_seconds{reason=~"AttemptFailed|ProviderNotReady"}[2m]) > 30
+                  or workitem_incidents_unresolved{reason!="ProviderSuspended"}
+                  or workitem_outboxes{phase="Held"}
+                  or workitem_outboxes{phase="DeadLettered"}
+                    and on (namespace) (workitem_items_untold{reason="DeadLettered"} or workitem_items_degraded{reason="DeadLettered"}),
+                "key", "/", "namespace", "provider"
+              ),
+              "key", "$1", "provider", "(.+/.+)"
+            )
+        ) > 0
+      for: 15m
+      labels:
+        severity: warning
+      annotations:
+        summary: A NotificationProvider is not ready
+        description: "Provider {{ $labels.provider }} in namespace {{ $labels.namespace }} cannot send its next notification: {{ $labels.reason }}."
+        runbook_url: https://github.com/workitem-operator/workitem-operator/blob/main/docs/runbook.md#workitemprovidernotready
     - alert: WorkItemOperatorAbsent
       # With several installations, one that is down still has a scrape target or, with kube-state-metrics, a
       # Deployment. An uninstalled one has neither.

@@ -33,7 +33,8 @@ func listCollectors(t *testing.T) []prometheus.Collector {
 	if err := metrics.RegisterBoard(list, nil); err != nil {
 		t.Fatal(err)
 	}
-	return append(list.collectors, metrics.OutboxCollector{}, metrics.PlannerCollector{}, metrics.SourceCollector(nil), metrics.UndeliveredCollector{})
+	return append(list.collectors, metrics.OutboxCollector{}, metrics.PlannerCollector{}, metrics.ProviderCollector(nil),
+		metrics.SourceCollector(nil), metrics.UndeliveredCollector{})
 }
 
 // descriptor parses prometheus.Desc.String; the type has no accessors.

@@ -154,6 +154,14 @@ func waitSeries(provider, reason string) string {
 	return fmt.Sprintf("workitem_notification_oldest_wait_seconds{namespace=%q,provider=%q,reason=%q,pod=%q}", "ops", provider, reason, "a")
 }
 
+func notReadySeries(namespace, provider, pod string) string {
+	return fmt.Sprintf("workitem_provider_not_ready{namespace=%q,provider=%q,reason=%q,pod=%q}", namespace, provider, "SecretNotFound", pod)
+}
+
+func outboxSeries(provider, phase string) string {
+	return fmt.Sprintf("workitem_outboxes{namespace=%q,provider=%q,phase=%q,pod=%q}", "ops", provider, phase, "a")
+}
+
 func signInSeries(outcome, pod string) string {
 	return fmt.Sprintf("workitem_board_sign_ins_total{outcome=%q,pod=%q}", outcome, pod)
 }
@@ -172,6 +180,7 @@ func TestAlerts(t *testing.T) {
 	promtool := requireBinary(t, "promtool")
 	const deployed = `kube_deployment_spec_replicas{job="kube-state-metrics",namespace="second",deployment="workitem-operator"}`
 	const ops, second, critical = `namespace="ops", `, `job="workitem-operator", namespace="second", `, `severity="critical"`
+	const pagerNotReady = `WorkItemProviderNotReady", ` + ops + `provider="pager", reason="SecretNotFound", severity="warning"`
 	cases := map[string]struct {
 		// change overrides or adds to the healthy metrics. An empty value removes the series.
 		change map[string]string
@@ -190,6 +199,58 @@ func TestAlerts(t *testing.T) {
 		"a failing provider has a backlog": {
 			change: map[string]string{waitSeries("hook", "AttemptFailed"): "0+30x120", waitSeries("hook", "Pending"): "0+30x120"},
 			firing: []string{`WorkItemProviderFails` + `", ` + ops + `provider="hook", ` + critical},
+		},
+		"a provider is not ready, and nothing is due": {
+			change: map[string]string{notReadySeries("ops", "pager", "a"): "1x120", notReadySeries("ops", "pager", "b"): "1x120"},
+			firing: []string{pagerNotReady},
+		},
+		"a new provider has waited ten minutes for its Secret": {change: map[string]string{notReadySeries("ops", "pager", "a"): "_x40 1x80"}},
+		"notifications wait for a provider that is not ready": {
+			change: map[string]string{
+				notReadySeries("ops", "pager", "a"): "1x120", waitSeries("pager", "ProviderNotReady"): "0+30x120", degradedSeries("SecretNotFound"): "1x120",
+			},
+			firing: []string{`WorkItemProviderFails", ` + ops + `provider="pager", ` + critical},
+		},
+		"notifications wait for a shared provider, whose namesake is not ready either": {
+			change: map[string]string{
+				notReadySeries("platform", "pager", "a"): "1x120", notReadySeries("ops", "pager", "a"): "1x120",
+				waitSeries("platform/pager", "ProviderNotReady"): "0+30x120",
+				`workitem_notification_oldest_wait_seconds{namespace="shop",provider="platform/pager",reason="ProviderNotReady",pod="a"}`: "0+30x120",
+			},
+			firing: []string{
+				`WorkItemProviderFails", ` + ops + `provider="platform/pager", ` + critical,
+				`WorkItemProviderFails", namespace="shop", provider="platform/pager", ` + critical,
+				pagerNotReady,
+			},
+		},
+		"a provider that is not ready has dead-lettered an overdue notification": {
+			change: map[string]string{
+				notReadySeries("ops", "pager", "a"): "1x120", outboxSeries("pager", "DeadLettered"): "1x120", unnotifiedSeries("Low", "DeadLettered", "a"): "1x120",
+			},
+			firing: []string{`WorkItemNotificationsGivenUp", ` + ops + `reason="DeadLettered", ` + critical},
+		},
+		"a provider that is not ready has dead-lettered a reminder": {
+			change: map[string]string{
+				notReadySeries("ops", "pager", "a"): "1x120", outboxSeries("pager", "DeadLettered"): "1x120", degradedSeries("DeadLettered"): "1x120",
+			},
+			firing: []string{`WorkItemDegraded", ` + ops + `reason="DeadLettered", severity="warning"`},
+		},
+		"a provider that is not ready has dead-lettered the notification of a finished item": {
+			change: map[string]string{notReadySeries("ops", "pager", "a"): "1x120", outboxSeries("pager", "DeadLettered"): "1x120"},
+			firing: []string{pagerNotReady},
+		},
+		"a provider that is not ready has a held notification": {
+			change: map[string]string{notReadySeries("ops", "pager", "a"): "1x120", outboxSeries("pager", "Held"): "1x120"},
+			firing: []string{`WorkItemNotificationsHeld", ` + ops + `provider="pager", severity="warning"`},
+		},
+		"a provider that is not ready cannot resolve an incident": {
+			change: map[string]string{notReadySeries("ops", "pager", "a"): "1x120", unresolvedSeries("ProviderNotReady", "a"): "1x120"},
+			firing: []string{`WorkItemIncidentsUnresolved", ` + ops + `provider="pager", severity="warning"`},
+		},
+		"an item waits for a suspended provider": {change: map[string]string{degradedSeries("NotDelivered"): "1x120"}},
+		"an item waits for a failing provider": {
+			change: map[string]string{waitSeries("hook", "AttemptFailed"): "0+30x120", degradedSeries("NotDelivered"): "1x120"},
+			firing: []string{`WorkItemProviderFails", ` + ops + `provider="hook", ` + critical},
 		},
 		"a rate limit causes a short delay": {change: map[string]string{waitSeries("teams", "RateLimited"): "900x120"}},
 		"a rate limit causes a long delay": {

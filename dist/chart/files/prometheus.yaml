@@ -107,6 +107,30 @@ spec:
       for: 5m
       labels:
         severity: warning
+    - alert: WorkItemProviderNotReady
+      annotations:
+        description: 'Provider {{ $labels.provider }} in namespace {{ $labels.namespace
+          }} cannot send its next notification: {{ $labels.reason }}.'
+        runbook_url: https://github.com/workitem-operator/workitem-operator/blob/main/docs/runbook.md#workitemprovidernotready
+        summary: A NotificationProvider is not ready
+      expr: |-
+        max by (namespace, provider, reason) (
+          label_join(workitem_provider_not_ready, "key", "/", "namespace", "provider")
+            unless on (key) label_replace(
+              label_join(
+                max_over_time(workitem_notification_oldest_wait_seconds{reason=~"AttemptFailed|ProviderNotReady"}[2m]) > 30
+                  or workitem_incidents_unresolved{reason!="ProviderSuspended"}
+                  or workitem_outboxes{phase="Held"}
+                  or workitem_outboxes{phase="DeadLettered"}
+                    and on (namespace) (workitem_items_untold{reason="DeadLettered"} or workitem_items_degraded{reason="DeadLettered"}),
+                "key", "/", "namespace", "provider"
+              ),
+              "key", "$1", "provider", "(.+/.+)"
+            )
+        ) > 0
+      for: 15m
+      labels:
+        severity: warning
     - alert: WorkItemOperatorAbsent
       annotations:
         description: Prometheus cannot find a replica of the {{ $labels.controller

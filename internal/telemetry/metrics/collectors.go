@@ -30,6 +30,27 @@ func (o OutboxCollector) Collect(ch chan<- prometheus.Metric) {
 	}
 }
 
+// ProviderLabels is the label set of the workitem_provider_not_ready metric.
+type ProviderLabels struct {
+	Namespace, Provider, Reason string
+}
+
+// ProviderCollector is a collector that lists the providers that are not ready at every scrape.
+type ProviderCollector func() []ProviderLabels
+
+var providerNotReadyDesc = prometheus.NewDesc("workitem_provider_not_ready",
+	"1 while the NotificationProvider is not Ready, by reason.", []string{"namespace", "provider", "reason"}, nil)
+
+// Describe implements prometheus.Collector.
+func (ProviderCollector) Describe(ch chan<- *prometheus.Desc) { ch <- providerNotReadyDesc }
+
+// Collect implements prometheus.Collector.
+func (p ProviderCollector) Collect(ch chan<- prometheus.Metric) {
+	for _, key := range p() {
+		ch <- prometheus.MustNewConstMetric(providerNotReadyDesc, prometheus.GaugeValue, 1, key.Namespace, key.Provider, key.Reason)
+	}
+}
+
 // NotReadyLabels is the label set of the workitem_planner_not_ready metric.
 type NotReadyLabels struct {
 	// Kind, Namespace and Reason are the label values. Namespace is empty for a cluster-scoped kind.

@@ -130,18 +130,26 @@ spec:
         description: "Provider {{ $labels.provider }} in namespace {{ $labels.namespace }} cannot send its next notification: {{ $labels.reason }}."
         runbook_url: https://github.com/workitem-operator/workitem-operator/blob/main/docs/runbook.md#workitemprovidernotready
     - alert: WorkItemOperatorAbsent
-      # With several installations, one that is down still has a scrape target or, with kube-state-metrics, a
-      # Deployment. An uninstalled one has neither.
+      # One alert for each installation: it names the dispatcher only if the workitem controller is running.
+      # An installation that is down still has a scrape target or, with kube-state-metrics, a Deployment. One that has
+      # neither may be uninstalled, so it counts only if the controller runs nowhere. absent() has no namespace, so it
+      # comes last.
       expr: |-
-        absent(workitem_controller_info{controller="workitem"}) or absent(workitem_controller_info{controller="dispatcher"})
-          or on (controller) (
-            max by (job, namespace, controller) (max_over_time(workitem_controller_info{controller=~"workitem|dispatcher"}[2d]))
-              unless on (job, namespace, controller) workitem_controller_info
-              and on (job, namespace) (
-                up or max_over_time(workitem_controller_info[2d])
-                  and on (namespace) kube_deployment_spec_replicas{deployment=~".*workitem-operator.*"}
-              )
-          )
+        max by (job, namespace, controller) (
+          (max_over_time(workitem_controller_info{controller="workitem"}[2d]) unless on (job, namespace, controller) workitem_controller_info)
+            or on (job, namespace)
+          (max_over_time(workitem_controller_info{controller="dispatcher"}[2d]) unless on (job, namespace, controller) workitem_controller_info)
+        ) and on (job, namespace) (
+          up or max_over_time(workitem_controller_info[2d])
+            and on (namespace) kube_deployment_spec_replicas{deployment=~".*workitem-operator.*"}
+        )
+        or on () max by (job, namespace, controller) (
+          (max_over_time(workitem_controller_info{controller="workitem"}[2d]) unless on (controller) workitem_controller_info)
+            or on (job, namespace)
+          (max_over_time(workitem_controller_info{controller="dispatcher"}[2d]) unless on (controller) workitem_controller_info)
+        )
+        or on () absent(workitem_controller_info{controller="workitem"})
+        or on () absent(workitem_controller_info{controller="dispatcher"})
       for: 5m
       labels:
         severity: critical

@@ -142,6 +142,32 @@ func secondInstallation(change map[string]string) map[string]string {
 	return all
 }
 
+// withoutFirstManager removes the managers in healthy from a change, as if Prometheus had never scraped them.
+func withoutFirstManager(change map[string]string) map[string]string {
+	for _, pod := range []string{"a", "b"} {
+		change[leaderSeries(pod)] = ""
+		for _, controller := range []string{"workitem", "dispatcher"} {
+			change[fmt.Sprintf("workitem_controller_info{controller=%q,pod=%q}", controller, pod)] = ""
+		}
+	}
+	return change
+}
+
+// stoppedManager returns the metrics of an installation whose manager stops after a minute. up is its scrape target.
+func stoppedManager(namespace, up string) map[string]string {
+	labels := fmt.Sprintf(`job="workitem-operator",namespace=%q,pod="d"}`, namespace)
+	return map[string]string{
+		`up{` + labels: up,
+		`workitem_controller_info{controller="workitem",` + labels:   "1 1 stale",
+		`workitem_controller_info{controller="dispatcher",` + labels: "1 1 stale",
+	}
+}
+
+func merge(a, b map[string]string) map[string]string {
+	maps.Copy(a, b)
+	return a
+}
+
 func degradedSeries(reason string) string {
 	return fmt.Sprintf("workitem_items_degraded{namespace=%q,reason=%q,pod=%q}", "ops", reason, "a")
 }
@@ -305,13 +331,44 @@ func TestAlerts(t *testing.T) {
 			change: map[string]string{`workitem_controller_info{controller="dispatcher",pod="a"}`: "1 1 stale", `workitem_controller_info{controller="dispatcher",pod="b"}`: "1 1 stale"},
 			firing: []string{`WorkItemOperatorAbsent", controller="dispatcher", ` + critical},
 		},
+		"the operator was never scraped": {
+			change: withoutFirstManager(map[string]string{}),
+			firing: []string{`WorkItemOperatorAbsent", controller="workitem", ` + critical},
+		},
+		"the dispatcher was never scraped": {
+			change: map[string]string{`workitem_controller_info{controller="dispatcher",pod="a"}`: "", `workitem_controller_info{controller="dispatcher",pod="b"}`: ""},
+			firing: []string{`WorkItemOperatorAbsent", controller="dispatcher", ` + critical},
+		},
+		"the only installation is down": {
+			change: withoutFirstManager(stoppedManager("second", "1 1 0x118")),
+			firing: []string{`WorkItemOperatorAbsent", controller="workitem", ` + second + critical},
+		},
+		"the only installation was scaled down": {
+			change: withoutFirstManager(stoppedManager("second", "1 1 stale")),
+			firing: []string{`WorkItemOperatorAbsent", controller="workitem", ` + second + critical},
+		},
+		"the dispatcher of the only installation is down": {
+			change: withoutFirstManager(secondInstallation(map[string]string{`workitem_controller_info{controller="dispatcher"}`: "1 1 stale"})),
+			firing: []string{`WorkItemOperatorAbsent", controller="dispatcher", ` + second + critical},
+		},
+		"both installations are down": {
+			change: withoutFirstManager(merge(stoppedManager("second", "1 1 0x118"), stoppedManager("third", "1 1 0x118"))),
+			firing: []string{
+				`WorkItemOperatorAbsent", controller="workitem", ` + second + critical,
+				`WorkItemOperatorAbsent", controller="workitem", job="workitem-operator", namespace="third", ` + critical,
+			},
+		},
+		"one installation is down, and the other was removed": {
+			change: withoutFirstManager(merge(stoppedManager("second", "1 1 0x118"), stoppedManager("third", "1 1 stale"))),
+			firing: []string{`WorkItemOperatorAbsent", controller="workitem", ` + second + critical},
+		},
 		"two healthy installations": {change: secondInstallation(nil)},
 		"one of two installations is down": {
 			change: secondInstallation(map[string]string{
 				"up": "1 1 0x118", `workitem_controller_info{controller="workitem"}`: "1 1 stale", `workitem_controller_info{controller="dispatcher"}`: "1 1 stale",
 				`leader_election_master_status{name="workitem-operator.workitem.dev"}`: "1 1 stale",
 			}),
-			firing: []string{`WorkItemOperatorAbsent", controller="dispatcher", ` + second + critical, `WorkItemOperatorAbsent", controller="workitem", ` + second + critical},
+			firing: []string{`WorkItemOperatorAbsent", controller="workitem", ` + second + critical},
 		},
 		"one of two installations was scaled down": {
 			change: secondInstallation(map[string]string{
@@ -319,7 +376,7 @@ func TestAlerts(t *testing.T) {
 				`workitem_controller_info{controller="schedule"}`: "", `leader_election_master_status{name="workitem-operator.workitem.dev"}`: "1 1 stale",
 				deployed: "0x120",
 			}),
-			firing: []string{`WorkItemOperatorAbsent", controller="dispatcher", ` + second + critical, `WorkItemOperatorAbsent", controller="workitem", ` + second + critical},
+			firing: []string{`WorkItemOperatorAbsent", controller="workitem", ` + second + critical},
 		},
 		"one of two installations was removed": {
 			change: secondInstallation(map[string]string{

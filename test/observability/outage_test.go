@@ -50,7 +50,7 @@ func TestOutageFiresTheExpectedAlerts(t *testing.T) {
 
 	manager.Kill()
 	env.Item("late", wrappers.DueIn(time.Second), wrappers.Notify("ops"))
-	prometheus.awaitAlerts("WorkItemOperatorAbsent dispatcher", "WorkItemOperatorAbsent workitem")
+	prometheus.awaitAlerts("WorkItemOperatorAbsent workitem")
 	prometheus.awaitStatColor("red")
 	book.runCommands("WorkItemOperatorAbsent", "", "No resources found")
 	env.StartProcess(flags...)

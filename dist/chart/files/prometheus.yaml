@@ -139,15 +139,21 @@ spec:
         runbook_url: https://github.com/workitem-operator/workitem-operator/blob/main/docs/runbook.md#workitemoperatorabsent
         summary: The WorkItem operator is down
       expr: |-
-        absent(workitem_controller_info{controller="workitem"}) or absent(workitem_controller_info{controller="dispatcher"})
-          or on (controller) (
-            max by (job, namespace, controller) (max_over_time(workitem_controller_info{controller=~"workitem|dispatcher"}[2d]))
-              unless on (job, namespace, controller) workitem_controller_info
-              and on (job, namespace) (
-                up or max_over_time(workitem_controller_info[2d])
-                  and on (namespace) kube_deployment_spec_replicas{deployment=~".*workitem-operator.*"}
-              )
-          )
+        max by (job, namespace, controller) (
+          (max_over_time(workitem_controller_info{controller="workitem"}[2d]) unless on (job, namespace, controller) workitem_controller_info)
+            or on (job, namespace)
+          (max_over_time(workitem_controller_info{controller="dispatcher"}[2d]) unless on (job, namespace, controller) workitem_controller_info)
+        ) and on (job, namespace) (
+          up or max_over_time(workitem_controller_info[2d])
+            and on (namespace) kube_deployment_spec_replicas{deployment=~".*workitem-operator.*"}
+        )
+        or on () max by (job, namespace, controller) (
+          (max_over_time(workitem_controller_info{controller="workitem"}[2d]) unless on (controller) workitem_controller_info)
+            or on (job, namespace)
+          (max_over_time(workitem_controller_info{controller="dispatcher"}[2d]) unless on (controller) workitem_controller_info)
+        )
+        or on () absent(workitem_controller_info{controller="workitem"})
+        or on () absent(workitem_controller_info{controller="dispatcher"})
       for: 5m
       labels:
         severity: critical

@@ -120,6 +120,20 @@ func TestDashboardShowsFirstDeliveriesAndAllNamespaces(t *testing.T) {
 	}
 }
 
+// A rejected reminder is neither overdue nor pending, so no other tile shows it.
+func TestDashboardCountsItemsWithAProblem(t *testing.T) {
+	t.Parallel()
+	const title, manager = "Items with a problem", `workitem_controller_info{controller="workitem"}`
+	checkPanel(t, title, map[string]string{manager: "1x60"}, map[string]int{"{}": 0})
+	checkPanel(t, title, map[string]string{
+		manager:                        "1x60",
+		degradedSeries("DeadLettered"): "1x60",
+		degradedSeries("NotDelivered"): "2x60",
+		`workitem_items_degraded{namespace="ops",reason="DeadLettered",pod="b"}`:  "1x60",
+		`workitem_items_degraded{namespace="shop",reason="DeadLettered",pod="a"}`: "5x60",
+	}, map[string]int{"{}": 3})
+}
+
 // checkDashboard runs every dashboard query and fails the test if one returns no data.
 func (p *prometheus) checkDashboard() {
 	p.env.T.Helper()

@@ -31,7 +31,7 @@ data:
               "uid": "${datasource}"
             },
             "query": {
-              "query": "label_values({__name__=~\"workitem_(outboxes|items_untold|notification_oldest_wait_seconds|notification_attempts_total|planner_not_ready)\"}, namespace)",
+              "query": "label_values({__name__=~\"workitem_(outboxes|items_untold|items_degraded|notification_oldest_wait_seconds|notification_attempts_total|planner_not_ready)\"}, namespace)",
               "refId": "namespace"
             },
             "refresh": 2,
@@ -64,6 +64,75 @@ data:
       },
       "panels": [
         {
+          "id": 15,
+          "title": "Items with a problem",
+          "description": "WorkItems with the Degraded condition. kubectl get workitems shows its reason as PROBLEM.",
+          "type": "stat",
+          "datasource": {
+            "type": "prometheus",
+            "uid": "${datasource}"
+          },
+          "gridPos": {
+            "x": 0,
+            "y": 0,
+            "w": 4,
+            "h": 4
+          },
+          "targets": [
+            {
+              "refId": "A",
+              "datasource": {
+                "type": "prometheus",
+                "uid": "${datasource}"
+              },
+              "expr": "sum(max by (namespace, reason) (workitem_items_degraded{namespace=~\"$namespace\"})) or 0 * max(workitem_controller_info{controller=~\"workitem|dispatcher\"})",
+              "legendFormat": "items",
+              "instant": true,
+              "range": false
+            }
+          ],
+          "fieldConfig": {
+            "defaults": {
+              "unit": "short",
+              "min": 0,
+              "thresholds": {
+                "mode": "absolute",
+                "steps": [
+                  {
+                    "color": "red",
+                    "value": null
+                  },
+                  {
+                    "color": "green",
+                    "value": 0
+                  },
+                  {
+                    "color": "red",
+                    "value": 1
+                  }
+                ]
+              },
+              "noValue": "no replica"
+            },
+            "overrides": []
+          },
+          "options": {
+            "colorMode": "background",
+            "graphMode": "none",
+            "reduceOptions": {
+              "calcs": [
+                "last"
+              ]
+            },
+            "textMode": "auto",
+            "justifyMode": "auto",
+            "orientation": "auto",
+            "wideLayout": true,
+            "showPercentChange": false,
+            "percentChangeColorMode": "standard"
+          }
+        },
+        {
           "id": 1,
           "title": "Overdue items not notified",
           "description": "Excludes notifications that are delayed by quiet hours, grouping or a suspended provider.",
@@ -73,9 +142,9 @@ data:
             "uid": "${datasource}"
           },
           "gridPos": {
-            "x": 0,
+            "x": 4,
             "y": 0,
-            "w": 5,
+            "w": 4,
             "h": 4
           },
           "targets": [
@@ -142,9 +211,9 @@ data:
             "uid": "${datasource}"
           },
           "gridPos": {
-            "x": 5,
+            "x": 8,
             "y": 0,
-            "w": 5,
+            "w": 4,
             "h": 4
           },
           "targets": [
@@ -211,7 +280,7 @@ data:
             "uid": "${datasource}"
           },
           "gridPos": {
-            "x": 10,
+            "x": 12,
             "y": 0,
             "w": 4,
             "h": 4
@@ -280,9 +349,9 @@ data:
             "uid": "${datasource}"
           },
           "gridPos": {
-            "x": 14,
+            "x": 16,
             "y": 0,
-            "w": 6,
+            "w": 5,
             "h": 4
           },
           "targets": [
@@ -345,9 +414,9 @@ data:
             "uid": "${datasource}"
           },
           "gridPos": {
-            "x": 20,
+            "x": 21,
             "y": 0,
-            "w": 4,
+            "w": 3,
             "h": 4
           },
           "targets": [

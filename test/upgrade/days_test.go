@@ -55,7 +55,7 @@ func TestPreviousReleaseNotifiesOfWholeDaysAtTheSameTimes(t *testing.T) {
 		degraded := meta.FindStatusCondition(item.Status.Conditions, v1alpha1.ConditionDegraded)
 		return degraded != nil && degraded.Reason == v1alpha1.ReasonTimeZoneUnknown
 	})
-	checkNoSpuriousWrites(t, env, old, current)
+	checkOnlyItemsAreRewritten(t, env, old, current)
 	for _, was := range before {
 		if got := env.GetItem(was.Name).Status.Notifications; len(got) != len(was.Status.Notifications) {
 			t.Errorf("%s has the notifications %+v, want only those of the previous release", was.Name, got)

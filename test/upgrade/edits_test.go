@@ -31,7 +31,7 @@ func acknowledgeAsLead(it *v1alpha1.WorkItem) {
 }
 
 // TestEditedItemsAlongsideThePreviousRelease lets one version handle edits, and then starts the other beside it. That
-// must notify no one, and both must stop writing.
+// must notify no one.
 func TestEditedItemsAlongsideThePreviousRelease(t *testing.T) {
 	t.Parallel()
 	released := launch.Options{Name: "released", Binary: buildManager(t, previousRelease)}
@@ -86,7 +86,7 @@ func checkEditedItemsNotifyNoOneAgain(
 	if event := env.EventuallyEvent(v1alpha1.KindWorkItem, "ahead", "EscalationRescheduled"); !strings.Contains(event.Note, "mail") {
 		t.Errorf("the Event does not name the provider: %s", event.Note)
 	}
-	checkNoSpuriousWrites(t, env, first.Proxy, second.Proxy)
+	checkOnlyItemsAreRewritten(t, env, first.Proxy, second.Proxy)
 	for _, was := range before {
 		for _, in := range env.GetItem(was.Name).Status.Notifications {
 			if was.Status.Notification(in.OutboxName) == nil {

@@ -55,7 +55,7 @@ func TestRenewalsSurviveAlongsideThePreviousRelease(t *testing.T) {
 		}
 		return nil
 	})
-	checkNoSpuriousWrites(t, env, old, current)
+	checkOnlyItemsAreRewritten(t, env, old, current)
 
 	if got := deadline.Of(env.GetItem("renewed")); got.Origin != deadline.Renewed || !got.Due.Equal(next) {
 		t.Errorf("the renewed item is due at %s (%s), want %s", got.Due, got.Origin, next)

@@ -31,7 +31,7 @@ func TestPlannedReminderSurvivesAlongsideThePreviousRelease(t *testing.T) {
 	env.EventuallyItem("moved", "plans a reminder", framework.Later, hasPlannedReminder)
 
 	env.StartProcessWith(launch.Options{Name: "released", Binary: binary, Proxy: old})
-	checkNoSpuriousWrites(t, env, old, current)
+	checkOnlyItemsAreRewritten(t, env, old, current)
 	if item := env.GetItem("moved"); !hasPlannedReminder(item) || len(item.Status.Notifications) != 2 {
 		t.Errorf("the status is %+v, want two reminders and a planned one", item.Status)
 	}

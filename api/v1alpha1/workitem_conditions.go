@@ -51,6 +51,9 @@ const (
 	// ReasonAssigneeNotReached means that a notification went to the provider's default recipient, because the receiver did not
 	// accept it for the assignee.
 	ReasonAssigneeNotReached = "AssigneeNotReached"
+	// ReasonNotDelivered means that a notification has been due for a minute and is in no ordinary wait, such as quiet hours.
+	// Its provider may be failing, paused or suspended.
+	ReasonNotDelivered = "NotDelivered"
 )
 
 // The reasons of a WorkItem's conditions.

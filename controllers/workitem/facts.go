@@ -48,6 +48,7 @@ func (p *reconciliation) gatherFacts(ctx context.Context) error {
 	}
 	p.evaluate()
 	p.reportMissingProviders()
+	p.observeStalls(ctx)
 	if history.SnoozeHidesDueTime(p.item, p.now) {
 		p.requeueBy(deadline.Of(p.item).SnoozeEnd.Time) // The problem ends then, even if no transition is due.
 	}

@@ -59,6 +59,8 @@ type Reconciler struct {
 	created    *cache.Expiring
 	rejections kube.Rejections
 	missing    missingProviders
+	waits      waitStarts
+	activity   deliveryActivity
 	locks      itemLocks
 	reports    reportLimiter
 	// deletionFailures has the last failure to create a deletion resolve, by item.
@@ -108,6 +110,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if err := r.client.Get(ctx, req.NamespacedName, item); err != nil {
 		if apierrors.IsNotFound(err) {
 			r.missing.forget(req.NamespacedName)
+			r.waits.set(req.NamespacedName, nil)
 		}
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}

@@ -59,6 +59,8 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, ele
 		Watches(&v1alpha1.NotificationProvider{},
 			handler.EnqueueRequestsFromMapFunc(r.providers.MapToReferrers(newItemList, indexProviderName)),
 			builder.WithPredicates(kube.SkipInitialList, providerAvailabilityChanged)).
+		Watches(&v1alpha1.NotificationOutbox{}, r.newActivityHandler()).
+		Watches(&v1alpha1.NotificationProvider{}, r.newActivityHandler()).
 		WatchesRawSource(r.providers.WatchNamespaceLabels(newItemList, indexProviderName)).
 		WatchesRawSource(source.Func(r.reports.setQueue)).
 		WithOptions(kube.ControllerOptions(workers)).

@@ -51,7 +51,7 @@ func (r result) listFailures() []string {
 // runPlan runs a plan on a fake clock and judges it.
 func runPlan(t *testing.T, plan []step) result {
 	t.Helper()
-	return inspectPlan(t, plan, nil)
+	return inspectPlan(t, plan, new(waitSampler).sample)
 }
 
 // inspectPlan is runPlan with a function for world.inspect.

@@ -17,7 +17,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// There is no leader election, so both managers reconcile every item.
+// The current version leads, and both versions dispatch.
 func TestProblemsCauseNoWriteLoopAlongsideThePreviousRelease(t *testing.T) {
 	t.Parallel()
 	binary := buildManager(t, previousRelease)
@@ -25,9 +25,12 @@ func TestProblemsCauseNoWriteLoopAlongsideThePreviousRelease(t *testing.T) {
 	env.Provider("accepting", nil)
 	env.Provider("strict", deliverytest.AlwaysStatus(http.StatusBadRequest))
 	env.Provider("signed", nil, wrappers.SignedWith("absent", "key"))
+	env.Provider("suspended", nil, wrappers.Suspended)
 	old, current := env.Proxy("released"), env.Proxy("current")
-	env.StartProcessWith(launch.Options{Name: "released", Binary: binary, Proxy: old})
-	env.StartProcessWith(launch.Options{Name: "current", Proxy: current})
+	env.StartProcessWith(launch.Options{Name: "current", Proxy: current, Flags: electionFlags(env)})
+	env.Item("waiting", wrappers.Notify("suspended"))
+	env.OutboxOf("waiting", "suspended") // Only the leader creates it.
+	env.StartProcessWith(launch.Options{Name: "released", Binary: binary, Proxy: old, Flags: electionFlags(env)})
 
 	env.Item("rejected", wrappers.Notify("strict"))
 	env.Item("blocked", wrappers.Notify("signed"))
@@ -42,7 +45,7 @@ func TestProblemsCauseNoWriteLoopAlongsideThePreviousRelease(t *testing.T) {
 	}
 	for name, reason := range map[string]string{
 		"rejected": v1alpha1.ReasonDeadLettered, "blocked": v1alpha1.ReasonSecretNotFound, "misspelled": v1alpha1.ReasonProviderNotFound,
-		"completed": v1alpha1.ReasonMovedWhileFinished, "snoozed": v1alpha1.ReasonMovedWhileSnoozed,
+		"completed": v1alpha1.ReasonMovedWhileFinished, "snoozed": v1alpha1.ReasonMovedWhileSnoozed, "waiting": v1alpha1.ReasonNotDelivered,
 	} {
 		env.EventuallyItem(name, "reports "+reason, framework.Later, func(item *v1alpha1.WorkItem) bool {
 			degraded := meta.FindStatusCondition(item.Status.Conditions, v1alpha1.ConditionDegraded)

@@ -27,6 +27,10 @@ var (
 	TicketNotClosed = Message{
 		"the ticket at $1 may still be open ($2); fix the cause that `$3` shows, and run `$4`, with Abandon if the ticket is closed or gone",
 	}
+	NotDelivered = Message{
+		"the $2 notification to $1 is due but has not been delivered; fix the cause that `$3` or `$4` shows, " +
+			"such as a wrong token or spec.suspend, and it is sent automatically",
+	}
 	OutboxCreateFails = Message{
 		"the operator cannot create the outbox for a notification to $1, and keeps retrying; fix the error that its log shows",
 	}

@@ -16,8 +16,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-// Problem is why an item needs attention. Ordinary waits and paused providers are not problems, so that an outage does not
-// rewrite every item.
+// Problem is why an item needs attention.
 type Problem struct {
 	// Reason is a reason of the Degraded condition.
 	Reason string
@@ -37,6 +36,7 @@ var blockReasons = []string{
 var observedReasons = slices.Concat(
 	blockReasons,
 	[]string{v1alpha1.ReasonOutboxRefused, v1alpha1.ConditionIncidentUnresolved, v1alpha1.ConditionDeletionResolveMissing},
+	[]string{v1alpha1.ReasonNotDelivered},
 )
 
 // problemReasons ranks all problems, worst first. A block precedes a failure, because it would also stop a replay.
@@ -48,7 +48,7 @@ var problemReasons = slices.Concat(
 		v1alpha1.ReasonMovedWhileFinished, v1alpha1.ReasonMovedWhileSnoozed, v1alpha1.ReasonAssigneeNotReached,
 		v1alpha1.ConditionIncidentUnresolved, v1alpha1.ConditionDeletionResolveMissing, v1alpha1.ConditionDueTimeDropped,
 		v1alpha1.ReasonNotRenewed, v1alpha1.ReasonCompletionOutdated, v1alpha1.ReasonDueTimeCompleted, v1alpha1.ConditionMisleading,
-		v1alpha1.ReasonTimeZoneUnknown, v1alpha1.ReasonTimeZoneMismatch,
+		v1alpha1.ReasonTimeZoneUnknown, v1alpha1.ReasonTimeZoneMismatch, v1alpha1.ReasonNotDelivered,
 	},
 )
 
@@ -112,7 +112,7 @@ func describeUnresolved(item *v1alpha1.WorkItem, c *metav1.Condition) conditions
 func degradedCondition(st *v1alpha1.WorkItemStatus, f Facts) condition {
 	item := *f.Item
 	item.Status = *st
-	observed := slices.Concat(listBlocks(&item, f), listUnclosedTickets(&item, f))
+	observed := slices.Concat(listBlocks(&item, f), listUnclosedTickets(&item, f), listUndelivered(&item, f))
 	if f.StuckProvider != "" {
 		observed = append(observed, Problem{Reason: v1alpha1.ReasonOutboxRefused, Message: conditions.OutboxCreateFails.With(f.StuckProvider)})
 	}

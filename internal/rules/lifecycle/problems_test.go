@@ -113,3 +113,28 @@ func TestBlockedReplayOfAnOutdatedReminderIsAProblem(t *testing.T) {
 		t.Errorf("want Degraded after the replay, got %+v", item.Status.Conditions)
 	}
 }
+
+func TestStallYieldsToTransitionsAndLastsUntilItsNotificationEnds(t *testing.T) {
+	t.Parallel()
+	item := wrappers.MakeWorkItem("x", "ops").Due(noon).Notify("chat").Obj()
+	f := lifecycle.Facts{Item: item, Now: noon}
+	commitPlan(f)
+	f.StalledProviders = []string{"chat"}
+	if plan := lifecycle.NextStatus(f, lifecycle.Evaluate(item, nil, noon)); !plan.ShouldWrite || !plan.IsResultsOnly {
+		t.Errorf("got %+v, want a write that yields to transitions", plan)
+	}
+	commitPlan(f)
+
+	other := lifecycle.Facts{Item: item, Now: noon}
+	if commitPlan(f) || commitPlan(other) {
+		t.Error("want no further write, even by a replica that has seen no stall")
+	}
+	if problems := lifecycle.ListProblems(item, noon); len(problems) != 1 || problems[0].Reason != v1alpha1.ReasonNotDelivered {
+		t.Errorf("got the problems %+v, want NotDelivered", problems)
+	}
+	item.Spec.Acknowledgement = &v1alpha1.Acknowledgement{Occurrence: 1}
+	commitPlan(f)
+	if meta.IsStatusConditionTrue(item.Status.Conditions, v1alpha1.ConditionDegraded) {
+		t.Error("want no problem for an acknowledged item")
+	}
+}

@@ -49,6 +49,8 @@ type Facts struct {
 	CreateErrors map[string]string
 	// StuckProvider is the provider of a notification whose outbox keeps failing to be created without a denial, or "".
 	StuckProvider string
+	// StalledProviders lists the providers for which a notification has waited for too long; see diagnosis.Stall.
+	StalledProviders []string
 	// DeletionResolveError is why a deletion resolve could not be created, or "".
 	DeletionResolveError string
 	// DeletionResolvesLackProvider is true if the providers of all those resolves are missing or of another type.
@@ -72,20 +74,31 @@ type Plan struct {
 // NextStatus returns the status that follows from a decision, and when to write it. After that write, a second call with
 // the same facts asks for no further write (guarantee I10).
 func NextStatus(f Facts, d Decision) Plan {
-	// First ignore the outboxes, which hold the delivery results. If the status differs even without new results, it is
-	// written at once, and that write includes the results.
-	desired := buildStatus(f, d, withoutOutboxes)
-	omitNewFields(&desired, f.Item)
-	if !equality.Semantic.DeepEqual(desired, f.Item.Status) {
+	// First ignore the delivery results, and that a provider is stalled. If the status differs even so, it is written at once,
+	// and that write includes both.
+	withoutStalls := f
+	withoutStalls.StalledProviders = nil
+	if differsWithoutResults(withoutStalls, d) {
 		return Plan{Status: buildStatus(f, d, withOutboxes), ShouldWrite: true}
 	}
 
-	// At most the delivery results have changed. They wait briefly, so that several results share one write.
+	// At most the delivery results have changed. They wait briefly, so that several results share one write. A stall counts as a
+	// result, because an outage can affect thousands of items, whose writes must yield to transitions.
 	reportAt := findReportTime(f)
+	if len(f.StalledProviders) > 0 && differsWithoutResults(f, d) {
+		reportAt = f.Now
+	}
 	if reportAt.IsZero() || f.Now.Before(reportAt) {
 		return Plan{Status: f.Item.Status, ReportAt: reportAt}
 	}
 	return Plan{Status: buildStatus(f, d, withOutboxes), ShouldWrite: true, IsResultsOnly: true}
+}
+
+// differsWithoutResults reports whether the status must change even if no outbox has a new result.
+func differsWithoutResults(f Facts, d Decision) bool {
+	desired := buildStatus(f, d, withoutOutboxes)
+	omitNewFields(&desired, f.Item)
+	return !equality.Semantic.DeepEqual(desired, f.Item.Status)
 }
 
 // findReportTime returns the deadline for writing the notification results that are missing from the status, or zero

@@ -52,6 +52,9 @@ func describeProblem(item *v1alpha1.WorkItem, problem lifecycle.Problem) (proble
 	case v1alpha1.ReasonAssigneeNotReached:
 		w.label = "Owner not reached"
 		w.text = subject + " did not reach the owner, " + item.Spec.Assignee + ". Check the spelling, or assign another owner."
+	case v1alpha1.ReasonNotDelivered:
+		w.label = "Notification not delivered"
+		w.text = "A notification is due but has not been delivered. Ask your administrator to check its channel."
 	case v1alpha1.ReasonMovedWhileFinished:
 		w.label = "New date will not notify"
 		w.text = "The due date changed after this deadline was finished, so no one is notified of it. Reopen it if the work is due again."

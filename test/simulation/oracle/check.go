@@ -97,7 +97,7 @@ var Checks = append([]Check{
 	ResolvedWhenRescheduled, ResolvedWhenDeleted, ResolvedAfterOutage, ResolvedAfterRestore, ResolvedOnlyIfReplaced,
 	IncidentAcknowledged, AlertsAgain, TriggeredAgain, HeldUntilReplayed, NoneWhileBlocked, NoneInQuietHours, WithinRateLimit,
 	CriticalFirst, GroupedByKind, EarlySnoozeEnds, RecipientReminded, RenewalNotified,
-	NewThread, SnoozeAnnounced, RenewalAnnounced, NoIncidentWhileSnoozed,
+	NewThread, SnoozeAnnounced, RenewalAnnounced, NoIncidentWhileSnoozed, WaitShown, OrdinaryIsQuiet,
 }, ticketChecks...)
 
 // Violation is a failed check.
@@ -135,6 +135,7 @@ func Judge(h History) (Report, error) {
 	for _, t := range splitAtRestores(h, messages) {
 		j := &judge{timeline: t, availability: newAvailability(t), report: &report, items: map[string]*item{}}
 		j.run()
+		j.checkWaits(h.Waits)
 	}
 	checkSentTickets(h, &report)
 	checkThreads(h, messages, &report)

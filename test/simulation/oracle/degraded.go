@@ -58,6 +58,9 @@ func JudgeHealth(samples []Health) Report {
 				lastDelivery = o.Finished
 			}
 		}
+		if isWaiting && h.Problem == notDelivered && !h.IsHandled {
+			h.Problem = "" // Judge checks this problem, which ranks below all others.
+		}
 		hasLatestFailed := latest.hasFailed() && latest.Finished.After(lastDelivery)
 		switch {
 		case isWaiting && h.IsSecretMissing && !h.IsHandled:

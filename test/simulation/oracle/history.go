@@ -179,5 +179,6 @@ type History struct {
 	Tickets  []TicketRequest
 	// SentToTracker has the idempotency keys of the outboxes for Tracker that became Sent.
 	SentToTracker []string
+	Waits         []Wait
 	End           time.Time
 }

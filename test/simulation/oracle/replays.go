@@ -30,6 +30,9 @@ func (j *judge) checkReplay(m *message) {
 	if !j.mayBeReplayed(m) || (m.kind != reminder && m.kind != repeated) {
 		return
 	}
+	if m.kind == repeated && j.hasOccurred(span{to: m.committed.Add(1)}, m.item, Reassign) {
+		return // It may be for a new assignee, which an ordinary repeat does not replace.
+	}
 	isReplaced := slices.ContainsFunc(j.messages, func(other *message) bool {
 		isSibling := other.item == m.item && other.Provider == m.Provider && other.isTrigger()
 		return isSibling && other.committed.After(m.committed) && j.wasObserved(other.committed, j.findDecision(m))

@@ -1,0 +1,95 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package workitem
+
+import (
+	"context"
+	"sync"
+	"time"
+
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/diagnosis"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+)
+
+// stallCheckInterval is how often a waiting notification is checked, because a failed attempt enqueues no item.
+const stallCheckInterval = 30 * time.Second
+
+// waitStarts tracks, for each item, since when its notifications have been seen outside an ordinary wait. The zero value is
+// ready to use.
+type waitStarts struct {
+	mu sync.Mutex
+	// byItem has the times by outbox name. Its values are never modified.
+	byItem map[types.NamespacedName]map[string]time.Time
+}
+
+func (w *waitStarts) get(item types.NamespacedName) map[string]time.Time {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	return w.byItem[item]
+}
+
+func (w *waitStarts) set(item types.NamespacedName, starts map[string]time.Time) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if len(starts) == 0 {
+		delete(w.byItem, item)
+		return
+	}
+	if w.byItem == nil {
+		w.byItem = map[types.NamespacedName]map[string]time.Time{}
+	}
+	w.byItem[item] = starts
+}
+
+// observeStalls finds the providers for which a notification has waited for too long, and requeues the item for the others.
+func (p *reconciliation) observeStalls(ctx context.Context) {
+	key := client.ObjectKeyFromObject(p.item)
+	awaited := lifecycle.ListAwaited(p.item)
+	if len(awaited) == 0 {
+		p.waits.set(key, nil)
+		return
+	}
+	lookup := p.newLookup(ctx)
+	known := p.waits.get(key)
+	starts := map[string]time.Time{}
+	for _, in := range awaited {
+		since, isKnown := known[in.OutboxName]
+		if !isKnown {
+			since = p.now
+		}
+		activity := p.activity.of(apiutil.ProviderKey(p.item.Namespace, in.ProviderName))
+		stall := diagnosis.FindStall(p.item, in, lookup, activity, since, p.now)
+		if !stall.At.IsZero() {
+			starts[in.OutboxName] = since
+		}
+		switch {
+		case stall.WaitEnd.After(p.now):
+			p.requeueBy(stall.WaitEnd)
+		case stall.At.IsZero() || stall.At.After(p.now):
+			p.requeueBy(apiutil.Earlier(stall.At, p.now.Add(stallCheckInterval)))
+		default:
+			p.facts.StalledProviders = append(p.facts.StalledProviders, in.ProviderName)
+		}
+	}
+	p.waits.set(key, starts)
+}
+
+// newLookup returns the outboxes and providers of the item. It reads each provider once.
+func (p *reconciliation) newLookup(ctx context.Context) diagnosis.Lookup {
+	providers := map[string]*v1alpha1.NotificationProvider{}
+	return diagnosis.Lookup{
+		Outbox: func(name string) *v1alpha1.NotificationOutbox { return p.facts.Outboxes[name] },
+		Provider: func(name string) *v1alpha1.NotificationProvider {
+			if providers[name] == nil {
+				providers[name], _ = p.providers.Find(ctx, p.item.Namespace, name) // observeProviders has reported any error.
+			}
+			return providers[name]
+		},
+	}
+}

@@ -1412,3 +1412,35 @@ mutations:
        || (canContinue && false)
     package: ./internal/rules/lifecycle
     tests: ^TestPruningKeepsTheLastReceiptOfATicket$
+
+  # --- After an outage.
+
+  - name: replay-skips-the-checks
+    protects: [I9]
+    mechanism: a replay to a user is checked like a pending notification
+    change: a replayed reminder is sent although a later notification has replaced it
+    file: internal/rules/outbox/decide.go
+    old: isEvent && isReplayed(f.Outbox)
+    new: isReplayed(f.Outbox)
+    package: ./internal/rules/outbox
+    tests: ^TestReplayIsCheckedLikeAPendingNotification$
+
+  - name: rejection-outlasts-a-pause
+    protects: [I9]
+    mechanism: the rejection of an assignee counts only for the attempt that follows at once
+    change: the default recipient gets the owner's mail after a pause
+    file: internal/rules/outbox/recipient.go
+    old: apiutil.DeliveredCondition(st).Reason == outcome.ReasonRecipientRefused
+    new: apiutil.LastAttemptReason(st) == outcome.ReasonRecipientRefused
+    package: ./internal/rules/outbox
+    tests: ^TestRejectionCountsOnlyForTheAttemptThatFollowsAtOnce$
+
+  - name: stall-not-kept
+    protects: [I10]
+    mechanism: an item reports a waiting notification until that is delivered or ends
+    change: a replica that has not observed the wait removes the problem
+    file: internal/rules/lifecycle/undelivered.go
+    old: if !isRaised && len(f.StalledProviders) == 0 {
+    new: if len(f.StalledProviders) == 0 {
+    package: ./internal/rules/lifecycle
+    tests: ^TestStallYieldsToTransitionsAndLastsUntilItsNotificationEnds$

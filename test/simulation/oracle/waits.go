@@ -51,13 +51,17 @@ func (j *judge) isStalled(w Wait) bool {
 	}
 	bound := Grace + s.groupWait + s.interval // The first attempt can take that long to show a fault.
 	period := span{w.At.Add(-bound), w.At}
-	if period.from.Before(due) || j.hasOccurred(period, "", Start, StartPeer, Stop, StopPeer, Crash, CrashPeer, Freeze) {
+	if period.from.Before(due) || !j.running.has(period.from) {
 		return false
 	}
-	if !j.running.has(period.from) {
+	// A user's action may have ended the need, and a manager that starts observes the wait anew.
+	isInterrupted := slices.ContainsFunc(j.actions, func(a Action) bool {
+		return (a.Subject == w.Item || a.Subject == "") && span{period.from, w.At.Add(1)}.has(a.At)
+	})
+	if isInterrupted {
 		return false
 	}
-	if s.interval > 0 {
+	if s.interval > 0 || s.groupWait > 0 {
 		_, isDown := j.outages[w.Provider].within(period).findRun(bound)
 		return isDown // The queue of a provider that works is a backlog.
 	}

@@ -3029,9 +3029,9 @@ spec:
     - jsonPath: .spec.priority
       name: Priority
       type: string
-    - description: The value of spec.dueTime. Rescheduled takes its place if it is
-        set
-      jsonPath: .spec.dueTime
+    - description: 'The due time that applies: Rescheduled if it is set, and otherwise
+        spec.dueTime'
+      jsonPath: .*['rescheduledDueTime','dueTime']
       name: Due
       type: string
     - jsonPath: .spec.assignee
@@ -3044,7 +3044,8 @@ spec:
     - jsonPath: .metadata.creationTimestamp
       name: Age
       type: date
-    - description: The due time that applies instead of Due after a renewal or rescheduling
+    - description: The due time that applies instead of spec.dueTime after a renewal
+        or rescheduling
       jsonPath: .status.rescheduledDueTime
       name: Rescheduled
       type: string

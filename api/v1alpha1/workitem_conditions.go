@@ -17,7 +17,7 @@ const (
 	// ConditionAcknowledged is True while spec.acknowledgement applies to the item. It is absent otherwise.
 	ConditionAcknowledged = "Acknowledged"
 	// ConditionNotified is True when every notification of the latest occurrence was sent, and False before that. It stays False if one
-	// finished without being sent. It is Unknown when there is no provider to notify.
+	// finished without being sent. A renewal or postponement resets it. It is Unknown when there is no provider to notify.
 	ConditionNotified = "Notified"
 	// ConditionProviderMissing is True while the item references a NotificationProvider that does not
 	// exist. It is absent otherwise, and does not affect Ready. To clear it, create the provider or

@@ -812,11 +812,11 @@ type WorkItemStatus struct {
 // +kubebuilder:selectablefield:JSONPath=`.spec.priority`
 // +kubebuilder:printcolumn:name="Phase",type=string,JSONPath=`.status.phase`,description="Open, Overdue, Completed or Cancelled"
 // +kubebuilder:printcolumn:name="Priority",type=string,JSONPath=`.spec.priority`
-// +kubebuilder:printcolumn:name="Due",type=string,JSONPath=`.spec.dueTime`,description="The value of spec.dueTime. Rescheduled takes its place if it is set"
+// +kubebuilder:printcolumn:name="Due",type=string,JSONPath=`.*['rescheduledDueTime','dueTime']`,description="The due time that applies: Rescheduled if it is set, and otherwise spec.dueTime"
 // +kubebuilder:printcolumn:name="Assignee",type=string,JSONPath=`.spec.assignee`
 // +kubebuilder:printcolumn:name="Notified",type=string,JSONPath=`.status.conditions[?(@.type=="Notified")].status`,description="Whether all notifications of the latest occurrence were sent"
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
-// +kubebuilder:printcolumn:name="Rescheduled",type=string,JSONPath=`.status.rescheduledDueTime`,description="The due time that applies instead of Due after a renewal or rescheduling"
+// +kubebuilder:printcolumn:name="Rescheduled",type=string,JSONPath=`.status.rescheduledDueTime`,description="The due time that applies instead of spec.dueTime after a renewal or rescheduling"
 // +kubebuilder:printcolumn:name="Problem",type=string,JSONPath=`.status.conditions[?(@.type=="Degraded")].reason`,description="Why the item needs attention. The Degraded condition has the remedy"
 // +kubebuilder:printcolumn:name="Snoozed until",type=string,priority=1,JSONPath=`.spec.snoozedUntil`,description="The end of the latest snooze"
 // +kubebuilder:printcolumn:name="Acknowledged",type=string,priority=1,JSONPath=`.status.conditions[?(@.type=="Acknowledged")].message`,description="The acknowledgement that currently applies"

@@ -84,8 +84,12 @@ var (
 // The Notified condition of a WorkItem.
 var (
 	FinishedBeforeDue = Message{
+		"the item was completed or cancelled before an overdue notification or escalation was due",
 		"the item was completed or cancelled before any notification was due",
 		"the item ended before anybody had to be notified",
+	}
+	RemindersDoNotCount = Message{
+		"waiting for the overdue notification or an escalation; reminders do not count, so see status.notifications for them",
 	}
 	NoTargets   = Message{"spec.notify and spec.escalations list no providers", "spec.notify and spec.escalations name nobody"}
 	NothingDue  = Message{"no notification is due yet", "nobody had to be notified yet"}

@@ -38,7 +38,7 @@ const (
 	NoticeSent Notice = "Sent"
 	// NoticeSuperseded means that the notification became unnecessary before it was sent.
 	NoticeSuperseded Notice = "Superseded"
-	// NoticeNotDue means that no notification is due yet.
+	// NoticeNotDue means that the overdue notification or the first escalation is still to come. Reminders may have been sent.
 	NoticeNotDue = outbox.NoticeNotDue
 	// NoticeNobody means that the item names no provider, or finished before it was due.
 	NoticeNobody Notice = "Nobody"
@@ -49,7 +49,7 @@ var Notices = []struct {
 	Notice Notice
 	Means  string
 }{
-	{NoticeNotDue, "no notification is due yet"},
+	{NoticeNotDue, "waiting to become due or escalate; reminders may have been sent"},
 	{NoticeNobody, "no providers are set, or the item ended before it was due"},
 	{NoticePending, "delivery is in progress"},
 	{NoticeRetrying, "an attempt failed and will be retried"},
@@ -84,7 +84,7 @@ func Notified(item *v1alpha1.WorkItem, lookup Lookup, now time.Time) Notice {
 		// the Notified condition and the item is not Open. For example, a snoozed item is Open, and must not show Sent for a
 		// notification from before the snooze.
 		isDone := notice == NoticeSent || notice == NoticeSuperseded
-		countsWhenDone := item.Status.Phase != v1alpha1.PhaseOpen && lifecycle.CountsAsNotified(&item.Status, in)
+		countsWhenDone := item.Status.Phase != v1alpha1.PhaseOpen && lifecycle.CountsAsNotified(&item.Status, item, in)
 		if !isDone || countsWhenDone {
 			worstRank = min(worstRank, slices.Index(noticesBySeverity, notice))
 		}

@@ -4,6 +4,7 @@
 package lifecycle
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -203,10 +204,13 @@ func acknowledgedCondition(ack *v1alpha1.Acknowledgement) condition {
 }
 
 // CountsAsNotified reports whether an intent contributes to the Notified condition. Only the overdue notifications,
-// escalations and repeats of the latest occurrence count. A superseded one does not count if it merely became unnecessary,
-// for example because its provider was removed from the spec.
-func CountsAsNotified(st *v1alpha1.WorkItemStatus, in *v1alpha1.Intent) bool {
+// escalations and repeats of the latest occurrence count, and only while that is about the current deadline. A superseded one
+// does not count if it merely became unnecessary, for example because its provider was removed from the spec.
+func CountsAsNotified(st *v1alpha1.WorkItemStatus, item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
 	if !intent.IsAboutOverdue(in, st.Occurrence) {
+		return false
+	}
+	if intent.HasDeadlineEnded(item, st.Deadline, in) || isOpenWithNewDueTime(st, item) {
 		return false
 	}
 	if in.Phase != v1alpha1.NotificationSuperseded {
@@ -223,21 +227,38 @@ func CountsAsNotified(st *v1alpha1.WorkItemStatus, in *v1alpha1.Intent) bool {
 	return !isUnnecessary
 }
 
-// notifiedCondition summarizes the notifications of the latest occurrence.
+// isOpenWithNewDueTime reports whether the latest occurrence has ended because the due time was postponed or removed. A snooze
+// also ends an occurrence, but keeps the due time that the providers were notified of.
+func isOpenWithNewDueTime(st *v1alpha1.WorkItemStatus, item *v1alpha1.WorkItem) bool {
+	if st.Phase != v1alpha1.PhaseOpen {
+		return false
+	}
+	due := item.CurrentDueTime()
+	started := cmp.Or(st.OccurrenceTime, st.OverdueTime)
+	return due == nil || started.Before(due)
+}
+
+// notifiedCondition summarizes the notifications of the current deadline's latest occurrence.
 func notifiedCondition(st *v1alpha1.WorkItemStatus, item *v1alpha1.WorkItem) condition {
 	var phases []v1alpha1.NotificationPhase
 	for _, in := range st.Notifications {
-		if CountsAsNotified(st, &in) {
+		if CountsAsNotified(st, item, &in) {
 			phases = append(phases, in.Phase)
 		}
 	}
 	if len(phases) == 0 {
-		// There is no notification so far. The condition is False if one may still come, and Unknown otherwise.
+		// No notification counts so far. The condition is False if one may still come, and Unknown otherwise.
 		if !deadline.Of(item).IsActive() {
 			return condition{metav1.ConditionUnknown, v1alpha1.ReasonNobodyToNotify, conditions.FinishedBeforeDue}
 		}
 		if len(item.Spec.Notify) == 0 && len(item.Spec.Escalations) == 0 {
 			return condition{metav1.ConditionUnknown, v1alpha1.ReasonNobodyToNotify, conditions.NoTargets}
+		}
+		isCurrentReminder := func(in v1alpha1.Intent) bool {
+			return in.Transition == v1alpha1.TransitionReminder && !intent.HasDeadlineEnded(item, st.Deadline, &in)
+		}
+		if slices.ContainsFunc(st.Notifications, isCurrentReminder) {
+			return falseCondition(v1alpha1.ReasonPending, conditions.RemindersDoNotCount)
 		}
 		return falseCondition(v1alpha1.ReasonPending, conditions.NothingDue)
 	}

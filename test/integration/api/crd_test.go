@@ -66,7 +66,7 @@ func TestCRDsHaveTheExpectedStructure(t *testing.T) {
 		"workitems": {"WorkItem", "wi", apiextensionsv1.NamespaceScoped, []column{
 			{"Phase", ".status.phase"},
 			{"Priority", ".spec.priority"},
-			{"Due", ".spec.dueTime"},
+			{"Due", ".*['rescheduledDueTime','dueTime']"},
 			{"Assignee", ".spec.assignee"},
 			{"Notified", `.status.conditions[?(@.type=="Notified")].status`},
 			age,

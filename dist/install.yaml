@@ -7801,6 +7801,23 @@ spec:
       provider to notify
     messageExpression: object.metadata.name + ' has no provider for ' + variables.newlyUnusable.join('
       and ') + '; add one to ' + variables.path + '.notify'
+  - expression: '!variables.setsDay || variables.resultingDay == variables.writtenDay
+      || variables.hasGeneratedTime'
+    message: dueTime is on another day in the item's time zone; set spec.timeZone,
+      and write dueTime with its offset
+    messageExpression: 'object.metadata.name + '' is due on '' + variables.resultingDay
+      + '' in '' + variables.dayZones[0] + ''; to keep '' + variables.writtenDay +
+      (variables.dayZones[0] == ''UTC'' ? '', set spec.timeZone to the zone of the
+      offset in spec.dueTime'' : '', set spec.dueTime to '' + variables.writtenDay
+      + ''T09:00:00'' + variables.dayOffsetText)'
+  - expression: request.resource.resource != 'workitemschedules' || variables.shiftedDays[0].size()
+      == 0 || (!variables.creates && variables.shiftedDays[0] == variables.shiftedDays[1])
+    message: due times are calculated in UTC, and fall on another day in the template's
+      time zone; set spec.timeZone
+    messageExpression: 'object.metadata.name + '' calculates due times in UTC, so
+      items can be due on the day '' + (variables.shiftedDays[0][0] < 15 ? ''before''
+      : ''after'') + '' in '' + variables.dayZones[0] + ''; set spec.timeZone to ''
+      + variables.dayZones[0]'
   - expression: '!(variables.isNewDeadline && variables.isFinished)'
     message: the item is finished, so its new dueTime will not notify; to reopen it,
       set spec.state to Active
@@ -7846,6 +7863,53 @@ spec:
     name: before
   - expression: dyn(oldObject).?status.?rescheduledDueTime.optMap(t, timestamp(t)).orValue(variables.before.manifest)
     name: oldDue
+  - expression: variables.specs.map(s, string(s.?timeZone.orValue(s.?renewal.?timeZone.orValue('UTC'))))
+    name: dayZones
+  - expression: '(variables.creates ? [0] : [0, 1]).map(i, !variables.specs[i].?allDay.orValue(false)
+      || !has(variables.specs[i].dueTime) ? 0 : variables.times[i].manifest.getFullYear(variables.dayZones[i])
+      * 10000 + (variables.times[i].manifest.getMonth(variables.dayZones[i]) + 1)
+      * 100 + variables.times[i].manifest.getDate(variables.dayZones[i]))'
+    name: dayNumbers
+  - expression: '[string(variables.dayNumbers[0])].map(n, n.substring(0, 4) + ''-''
+      + n.substring(4, 6) + ''-'' + n.substring(6))[0]'
+    name: resultingDay
+  - expression: string(variables.spec.dueTime).substring(0, 10)
+    name: writtenDay
+  - expression: 'variables.isItem && variables.dayNumbers[0] != 0 && (variables.creates
+      || (variables.after.manifest == variables.before.manifest ? variables.dayNumbers[0]
+      != variables.dayNumbers[1] : variables.after.manifest != variables.oldDue))'
+    name: setsDay
+  - expression: dyn(request.options).?fieldManager.orValue('') == 'workitem-cli' ||
+      (string(variables.spec.dueTime).matches('(Z|[+-]00:00)$') && (dyn(object.metadata).?labels.orValue({}).exists(key,
+      key in ['workitem.dev/schedule', 'workitem.dev/source']) || (variables.after.manifest.getHours(variables.dayZones[0])
+      == 9 && variables.after.manifest.getMinutes(variables.dayZones[0]) == 0)))
+    name: hasGeneratedTime
+  - expression: '[timestamp(variables.writtenDay + ''T09:00:00Z'')].map(t, (t.getHours(variables.dayZones[0])
+      - 9) * 60 + t.getMinutes(variables.dayZones[0]) - (t.getDate(variables.dayZones[0])
+      == t.getDate(''UTC'') ? 0 : 24 * 60))[0]'
+    name: dayOffset
+  - expression: '(variables.dayOffset < 0 ? ''-'' : ''+'') + [variables.dayOffset
+      < 0 ? -variables.dayOffset : variables.dayOffset] .map(m, string(100 + m / 60).substring(1)
+      + '':'' + string(100 + m % 60).substring(1))[0]'
+    name: dayOffsetText
+  - expression: 'variables.creates ? [dyn(object).spec] : [dyn(object).spec, dyn(oldObject).spec]'
+    name: scheduleSpecs
+  - expression: 'variables.scheduleSpecs.map(s, s.?recurrence.?start.hasValue() ?
+      string(s.recurrence.start).substring(14) + '' '' + string(s.recurrence.start).substring(11,
+      13) : string(s.?schedule.orValue(s.?recurrence.?cron.orValue('''')))) .map(text,
+      text == ''@hourly'' ? ''0 *'' : text.startsWith(''@'') ? ''0 0'' : text) .map(text,
+      text.findAll(''[^[:space:]]+'', 2))'
+    name: clockFields
+  - expression: 'variables.clockFields.map(fields, (fields[1].matches(''[*?/]'') ?
+      [''0'', ''23''] : fields[1].findAll(''[0-9]+'')) .map(hour, duration(hour +
+      ''h'' + (fields[0].matches(''^[0-9]'') ? fields[0].find(''[0-9]+'') : ''0'')
+      + ''m''))) .map(times, times.map(t, timestamp(''2030-01-15T00:00:00Z'') + t)
+      + times.map(t, timestamp(''2030-07-15T00:00:00Z'') + t))'
+    name: sampleDueTimes
+  - expression: '(variables.creates ? [0] : [0, 1]).map(i, variables.sampleDueTimes[i]
+      .map(t, t.getDate(has(variables.scheduleSpecs[i].timeZone) ? ''UTC'' : variables.dayZones[i])).filter(day,
+      day != 15))'
+    name: shiftedDays
   - expression: variables.after.manifest <= variables.after.completed && variables.after.completed
       < variables.after.rescheduled
     name: keepsRenewal

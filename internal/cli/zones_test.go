@@ -215,3 +215,31 @@ func TestReminderThatUTCMakesLateIsAProblem(t *testing.T) {
 		}
 	}
 }
+
+func TestValidateNamesTheResultingDayAndStillPasses(t *testing.T) {
+	t.Parallel()
+	const (
+		item     = "title: Tax, notify: [{providerName: mail}], allDay: true, "
+		template = "template: {spec: {" + item + "timeZone: America/New_York}}"
+		quiet    = `"findings": []`
+	)
+	for _, tc := range []struct{ kind, labels, spec, want string }{
+		{
+			"WorkItem", "", item + "dueTime: '2027-03-01T23:59:59Z', timeZone: Europe/Berlin",
+			"2027-03-02 in Europe/Berlin; to keep 2027-03-01, write 2027-03-01T23:59:59+01:00",
+		},
+		{"WorkItem", "", item + "dueTime: '2027-03-01T12:00:00Z', timeZone: Pacific/Auckland", "write 2027-03-01T12:00:00+13:00"},
+		{"WorkItem", "", item + "dueTime: '2027-03-01T17:00:00-08:00', timeZone: Asia/Shanghai", "write 2027-03-01T17:00:00+08:00"},
+		{"WorkItem", "", item + "dueTime: '2027-03-01T17:00:00-08:00'", "2027-03-02 in UTC"},
+		{"WorkItem", "", item + "dueTime: '2027-02-28T22:00:00Z', timeZone: Australia/Sydney", quiet},
+		{"WorkItem", "", item + "dueTime: '2027-03-01T00:00:00Z', timeZone: Europe/Berlin", quiet},
+		{"WorkItem", "workitem.dev/schedule: tax", item + "dueTime: '2027-02-28T23:00:00Z', timeZone: Europe/Berlin", quiet},
+		{"WorkItem", "workitem.dev/source: tax", item + "dueTime: '2027-03-01T00:00:00Z', timeZone: America/New_York", quiet},
+		{"WorkItemSchedule", "", "schedule: '0 0 1 3 *', " + template, "2027-03-01 is 2027-02-28 in America/New_York"},
+		{"WorkItemSchedule", "", "schedule: '0 0 1 3 *', timeZone: America/New_York, " + template, quiet},
+	} {
+		s := newDayStory(t)
+		s.Input = "apiVersion: workitem.dev/v1alpha1\nmetadata: {name: tax, labels: {" + tc.labels + "}}\nkind: " + tc.kind + "\nspec: {" + tc.spec + "}"
+		s.expect("validate", s.run("validate -f - --strict --known-provider mail -o json"), tc.want)
+	}
+}

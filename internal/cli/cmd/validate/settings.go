@@ -104,7 +104,6 @@ func (v *validator) checkTargets(o object, path string, item *v1alpha1.WorkItem)
 func (v *validator) checkTemplate(o object, from *v1alpha1.WorkItemTemplateSpec) {
 	const path = "spec.template.spec"
 	v.checkTimeZone(o, path+".timeZone", &from.TimeZone)
-	v.checkTemplateZone(o, from.TimeZone)
 	item := &v1alpha1.WorkItem{
 		Spec: v1alpha1.WorkItemSpec{Notify: from.Notify, Reminders: from.Reminders, Escalations: from.Escalations},
 	}
@@ -132,6 +131,7 @@ func (v *validator) checkSchedule(o object, s *v1alpha1.WorkItemSchedule) {
 		v.addWarning(checkSettings, o.locate("spec"), "the schedule has no future due time, so it creates no items")
 		return
 	}
+	v.checkTemplateZone(o, s.Spec.Template.Spec.TimeZone, &next)
 	createsItems := v.Errors == errorsBefore && !s.Spec.Suspend
 	if createsItems && v.shouldKeepObjects {
 		v.schedules = append(v.schedules, s)
@@ -141,6 +141,7 @@ func (v *validator) checkSchedule(o object, s *v1alpha1.WorkItemSchedule) {
 func (v *validator) checkSource(o object, src *v1alpha1.WorkItemSource) {
 	v.checkTimeZone(o, "spec.timeZone", &src.Spec.TimeZone)
 	v.checkTemplate(o, &src.Spec.Template.Spec)
+	v.checkTemplateZone(o, src.Spec.Template.Spec.TimeZone, nil)
 	// The dates of a source can be any time ahead.
 	v.checkReminderUnits(o, "spec.template.spec", lifecycle.CheckReminderUnits(src.Spec.Template.Spec.Reminders, math.MaxInt64))
 	compiled, err := datesource.Compile(src)

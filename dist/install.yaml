@@ -7932,11 +7932,11 @@ spec:
       && (variables.after.manifest > variables.now || (!variables.wasUndated && variables.after.manifest
       > variables.oldDue))
     name: isNewDeadline
-  - expression: variables.moves && !variables.isFinished && variables.after.snoozeEnd
-      == variables.before.snoozeEnd && variables.after.snoozeEnd > variables.now
+  - expression: variables.moves && !variables.isFinished && variables.after.manifest
+      < variables.after.snoozeEnd && variables.after.snoozeEnd == variables.before.snoozeEnd
+      && variables.after.snoozeEnd > variables.now
     name: movesUnderSnooze
-  - expression: variables.after.manifest < variables.after.snoozeEnd && (variables.wasUndated
-      || variables.after.snoozeEnd <= variables.oldDue)
+  - expression: variables.wasUndated || variables.after.snoozeEnd <= variables.oldDue
     name: movesIntoSnooze
   - expression: '!variables.wasUndated && variables.oldDue <= variables.now && variables.now
       < variables.after.manifest'

@@ -171,13 +171,11 @@ spec:
       (variables.after.manifest > variables.now || (!variables.wasUndated && variables.after.manifest > variables.oldDue))
   - name: movesUnderSnooze
     expression: >-
-      variables.moves && !variables.isFinished &&
+      variables.moves && !variables.isFinished && variables.after.manifest < variables.after.snoozeEnd &&
       variables.after.snoozeEnd == variables.before.snoozeEnd && variables.after.snoozeEnd > variables.now
   # These are the two cases of Deadline.SnoozeHidesMove.
   - name: movesIntoSnooze
-    expression: >-
-      variables.after.manifest < variables.after.snoozeEnd &&
-      (variables.wasUndated || variables.after.snoozeEnd <= variables.oldDue)
+    expression: variables.wasUndated || variables.after.snoozeEnd <= variables.oldDue
   - name: replacesMissedDeadline
     expression: "!variables.wasUndated && variables.oldDue <= variables.now && variables.now < variables.after.manifest"
   # The messages name the object, because kubectl does not, and prints identical warnings only once.

@@ -20,6 +20,7 @@
 //
 //   - longplan.go generates it, and longrun.go runs it.
 //   - requests.go makes a user's request through the plugin, a link or the team board, and look.go reads all views.
+//   - guides_test.go has long sequences without faults or mistakes, in which no item may be Degraded.
 //
 // A third kind of sequence has temporary faults and no user, and checks that delivery resumes by itself. outageplan.go
 // generates it, and outagerun.go runs it.

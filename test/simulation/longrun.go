@@ -55,10 +55,14 @@ func runLongPlan(t *testing.T, setup longItem, plan []longStep) result {
 	return r
 }
 
-func (l *longRun) run(ctx context.Context, plan []longStep) error {
+func (l *longRun) start(ctx context.Context) error {
 	time.Sleep(time.Until(l.setup.created))
 	l.random = rand.New(rand.NewPCG(0, 0))
-	if err := errors.Join(l.createProviders(), l.startReplicas(ctx), l.createItem(ctx)); err != nil {
+	return errors.Join(l.createProviders(), l.startReplicas(ctx), l.createItem(ctx))
+}
+
+func (l *longRun) run(ctx context.Context, plan []longStep) error {
+	if err := l.start(ctx); err != nil {
 		return err
 	}
 	for _, s := range plan {

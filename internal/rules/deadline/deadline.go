@@ -63,6 +63,8 @@ type Deadline struct {
 	// nextByUser is the due time that a user has set with or after the completion Previous, or nil. A manifest may have adopted
 	// or dropped it since.
 	nextByUser *metav1.Time
+	// renewedFrom is the completed due time that Dropped was to follow, or nil if no renewal has led to Dropped.
+	renewedFrom *metav1.Time
 }
 
 // Of returns the current deadline of an item.
@@ -87,6 +89,9 @@ func Of(item *v1alpha1.WorkItem) Deadline {
 	}
 	if item.Spec.Rescheduled.Follows(d.Previous) {
 		d.nextByUser = item.Spec.Rescheduled.DueTime
+	}
+	if d.Dropped != nil {
+		d.renewedFrom = findRenewedFrom(item)
 	}
 	d.Warning = findWarning(item, d)
 	return d

@@ -62,6 +62,9 @@ func findDropped(item *v1alpha1.WorkItem) *metav1.Time {
 	if isCompletedAfterMove(rescheduled, item.Spec.Completion) {
 		return nil
 	}
+	if isReplacementCompleted(rescheduled, item.Spec.Completion) {
+		return nil
+	}
 	if hasManifestMovedOn(item) {
 		return nil
 	}
@@ -75,6 +78,15 @@ func isCompletedAfterMove(rescheduled *v1alpha1.Rescheduled, completion *v1alpha
 		return false
 	}
 	return !completion.Time.Before(rescheduled.Time)
+}
+
+// isReplacementCompleted reports whether a user has completed the later date that a manifest gave to the moved deadline. For
+// example, an item is renewed to 1 January, Git gets the 3rd, and kubectl completes the 3rd, which leaves spec.rescheduled.
+func isReplacementCompleted(rescheduled *v1alpha1.Rescheduled, completion *v1alpha1.Completion) bool {
+	if completion == nil || completion.Time.Before(rescheduled.Time) {
+		return false
+	}
+	return rescheduled.Replaces.Before(completion.DueTime) && rescheduled.DueTime.Before(completion.DueTime)
 }
 
 // hasManifestMovedOn reports whether the manifest had adopted the due time in spec.rescheduled before it changed again.

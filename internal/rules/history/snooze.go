@@ -14,12 +14,15 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 )
 
-// SnoozeHidesDueTime reports whether an item's snooze silences a due time that was set after it, as by a manifest. That lasts
+// SnoozeHidesDueTime reports whether an item's snooze outlasts a due time that was set after it, as by a manifest. That lasts
 // until the snooze ends, a user snoozes the item again, or the due time returns.
 func SnoozeHidesDueTime(item *v1alpha1.WorkItem, now time.Time) bool {
 	d := deadline.Of(item)
 	if !d.IsSnoozedAt(now) {
 		return false
+	}
+	if !d.IsSnoozedPastDue() {
+		return false // For example, late work is snoozed for a week, and Git gets next year's date.
 	}
 	seen, moveTimes := movesSinceSnooze(item, now)
 	return slices.ContainsFunc(moveTimes, func(at time.Time) bool { return d.SnoozeHidesMove(seen, at) })

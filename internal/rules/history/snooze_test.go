@@ -31,6 +31,7 @@ func TestSnoozeHidesOnlyADueTimeThatItsUserNeverSaw(t *testing.T) {
 		"moved to the end of the snooze":  {30, []int{20}, false},
 		"moved back":                      {30, []int{10, 30}, false},
 		"missed and given a future date":  {1, []int{10}, true},
+		"missed and moved past its end":   {1, []int{21}, false},
 		"missed and corrected":            {1, []int{2}, false},
 		"knowingly snoozed past its date": {12, []int{10}, false},
 	} {

@@ -59,7 +59,7 @@ func TestSlowClockDoesNotRestoreTheProblemOfAnEndedSnooze(t *testing.T) {
 	item := wrappers.MakeWorkItem("x", "ops").Due(now.Add(-time.Hour)).Obj()
 	item.Spec.SnoozedUntil = wrappers.DueTime(end)
 	commitPlan(lifecycle.Facts{Item: item, Now: now})
-	item.Spec.DueTime = wrappers.DueTime(now.AddDate(1, 0, 0))
+	item.Spec.DueTime = wrappers.DueTime(end.Add(-time.Minute))
 	item.Generation++
 	commitPlan(lifecycle.Facts{Item: item, Now: now})
 	if !commitPlan(lifecycle.Facts{Item: item, Now: end.Add(time.Second)}) {

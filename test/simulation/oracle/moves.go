@@ -111,6 +111,10 @@ func (j *journalJudge) checkSnoozedMove(e Entry, earlier []Entry) {
 	if e.After.Problem == "ProviderNotFound" {
 		return // The item is Degraded, and the condition names only its worst problem.
 	}
+	if !e.After.Due.Before(end) {
+		j.record(HiddenDateShown, e.At, e.After.Problem != problem, "the snooze ends by the due time, and hides nothing")
+		return
+	}
 	for _, o := range slices.Backward(earlier) {
 		beginsSnooze := !o.Before.SnoozedUntil.Equal(end)
 		if (beginsSnooze || o.Kind == Snooze) && !e.hidesDateFrom(o.After.Due) {

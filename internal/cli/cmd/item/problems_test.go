@@ -68,6 +68,20 @@ func TestList_AgreesWithTheDegradedCondition(t *testing.T) {
 	expire := func(s *stage.Stage) { s.DeleteOutboxes() }
 	retype := func(s *stage.Stage) { s.Provider("hook").Spec.Type = v1alpha1.ProviderSlack }
 	complete := setState(v1alpha1.StateCompleted)
+	patchCompletion := edit(func(item *v1alpha1.WorkItem) {
+		item.Spec.State = v1alpha1.StateCompleted
+		item.Spec.Completion = &v1alpha1.Completion{DueTime: item.CurrentDueTime()}
+	})
+	patchReopening := edit(func(item *v1alpha1.WorkItem) {
+		item.Spec.State = v1alpha1.StateActive
+		item.Spec.Completion = nil
+	})
+	reschedule := func(days int) step {
+		return func(s *stage.Stage) {
+			s.UpdateSpec(func(item *v1alpha1.WorkItem) { deadline.Reschedule(item, inDays(days), s.Now) })
+		}
+	}
+	yearly := edit(func(item *v1alpha1.WorkItem) { item.Spec.Renewal = &v1alpha1.Renewal{Every: "1y"} })
 
 	for name, c := range map[string]struct {
 		steps []step
@@ -108,7 +122,22 @@ func TestList_AgreesWithTheDegradedCondition(t *testing.T) {
 		"snoozed, moved":               {[]step{snooze(15), setDue(5), pass(10)}, "MovedWhileSnoozed"},
 		"snoozed, moved, snoozed":      {[]step{snooze(15), setDue(5), snooze(16)}, ""},
 		"snoozed, moved, snooze over":  {[]step{snooze(15), setDue(5), pass(15)}, ""},
-		"renewal dropped":              {[]step{renew, setDue(364)}, "DueTimeDropped"},
+		"snoozed late, next year":      {[]step{pass(21), snooze(28), setDue(385)}, ""},
+		"snoozed late, date at end":    {[]step{pass(21), snooze(28), setDue(28)}, ""},
+		"snoozed late, date inside":    {[]step{pass(21), snooze(28), setDue(27)}, "MovedWhileSnoozed"},
+		"renewal dropped":              {[]step{renew, setDue(22)}, "DueTimeDropped"},
+		"renewed, date removed":        {[]step{renew, undate}, "DueTimeDropped"},
+		"renewed, earlier expiry":      {[]step{renew, setDue(364)}, ""},
+		"renewed, later expiry":        {[]step{renew, setDue(367)}, ""},
+		"renewed, moved, expiry":       {[]step{renew, reschedule(360), setDue(367)}, ""},
+		"moved, renewed, expiry":       {[]step{reschedule(15), renew, setDue(367)}, ""},
+		"expiry, reopened":             {[]step{renew, setDue(367), patchReopening}, ""},
+		"expiry, completed":            {[]step{renew, setDue(367), patchCompletion}, ""},
+		"expiry, completed, next year": {[]step{renew, setDue(367), patchCompletion, setDue(732)}, ""},
+		"expiry, series ended":         {[]step{yearly, renew, setDue(367), patchCompletion}, "NotRenewed"},
+		"rescheduling dropped":         {[]step{reschedule(30), setDue(32)}, "DueTimeDropped"},
+		"reopened, move dropped":       {[]step{completeItem, patchReopening, reschedule(30), setDue(32)}, "DueTimeDropped"},
+		"next year's move dropped":     {[]step{completeItem, setDue(385), reschedule(370), setDue(386)}, "DueTimeDropped"},
 		"renewal with another hour":    {[]step{renew, edit(wrappers.Due(inDays(365).Add(3 * time.Hour)))}, ""},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -13,8 +13,12 @@ func TestSnooze_ConfirmsASnoozeThatHidesADate(t *testing.T) {
 		"same end": {steps: hidden + snooze, state: "Active 2026-12-03", output: "snoozed until"},
 		"repeated": {steps: hidden + snooze + "; " + snooze, state: "Active 2026-12-03", output: "unchanged"},
 		"missed date": {
+			steps: "sync 2026-11-01T06:00:00Z; " + snooze + "; sync 2026-12-08T06:00:00Z; " + snooze,
+			state: "Active 2026-12-08", output: "snoozed until",
+		},
+		"next year's date is not hidden": {
 			steps: "sync 2026-11-01T06:00:00Z; " + snooze + "; sync 2027-11-01T06:00:00Z; " + snooze,
-			state: "Active 2027-11-01", output: "snoozed until",
+			state: "Active 2027-11-01", output: "unchanged",
 		},
 	})
 }

@@ -164,10 +164,27 @@ spec:
       [timestamp(variables.unset)]).max()
   - name: wasUndated
     expression: variables.oldDue == timestamp(variables.unset)
+  # The distance comes first, because an unknown zone is an error, which would suppress the warning for any other move.
+  - name: keepsDay
+    expression: >-
+      variables.spec.?allDay.orValue(false) &&
+      variables.after.manifest < variables.oldDue + duration('25h') && variables.oldDue < variables.after.manifest + duration('25h') &&
+      variables.after.manifest.getDate(variables.dayZones[0]) == variables.oldDue.getDate(variables.dayZones[0])
+  # A completion names an instant, so any later one is the next deadline.
+  - name: leavesCompletedTime
+    expression: >-
+      variables.moves && variables.spec.state == 'Completed' && !variables.isFinished &&
+      variables.before.manifest <= variables.after.completed && variables.after.manifest < variables.after.completed + duration('25h')
+  # The typed day also counts, because a corrected offset can change the day in the zone.
+  - name: hasCompletedDay
+    expression: >-
+      variables.spec.?allDay.orValue(false) &&
+      (string(variables.oldSpec.?dueTime.orValue('')).startsWith(string(variables.spec.dueTime).substring(0, 10)) ||
+      variables.after.manifest.getDate(variables.dayZones[0]) == variables.after.completed.getDate(variables.dayZones[0]))
   # Any other move corrects the record of past work, as in history.FindMoveAfterFinishing.
   - name: isNewDeadline
     expression: >-
-      variables.moves && variables.after.manifest != variables.after.completed &&
+      variables.moves && variables.after.manifest != variables.after.completed && !variables.keepsDay &&
       (variables.after.manifest > variables.now || (!variables.wasUndated && variables.after.manifest > variables.oldDue))
   - name: movesUnderSnooze
     expression: >-
@@ -206,6 +223,12 @@ spec:
     messageExpression: >-
       object.metadata.name + ' is ' + string(variables.spec.state) +
       ', so its new dueTime will not notify; to reopen it, set spec.state to Active'
+  - expression: "!(variables.leavesCompletedTime && variables.hasCompletedDay)"
+    message: the item is completed for that day, so this later hour reopens it; set spec.completion.dueTime to the same time
+    messageExpression: >-
+      object.metadata.name + ' is completed for ' + string(variables.spec.completion.dueTime) +
+      ', so this later hour reopens it and drops any renewal; to keep it completed, set spec.completion.dueTime to ' +
+      string(variables.spec.dueTime)
   - expression: "!(variables.movesUnderSnooze && (variables.movesIntoSnooze || variables.replacesMissedDeadline))"
     message: the item is snoozed, which also silences its new dueTime; remove or change spec.snoozedUntil
     messageExpression: >-

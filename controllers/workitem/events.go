@@ -179,6 +179,9 @@ func (p *reconciliation) recordDueTimeMovedEvent(before, after *v1alpha1.WorkIte
 			return
 		}
 	}
+	if previous != nil && deadline.CalendarOf(after).IsSameDay(previous.Time, current.Time) {
+		return
+	}
 	if current.Before(previous) && !current.After(p.now) {
 		return // It moved back to a time that has passed, so no upcoming deadline is silenced.
 	}

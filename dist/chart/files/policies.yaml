@@ -456,6 +456,12 @@ spec:
       set spec.state to Active
     messageExpression: object.metadata.name + ' is ' + string(variables.spec.state)
       + ', so its new dueTime will not notify; to reopen it, set spec.state to Active'
+  - expression: '!(variables.leavesCompletedTime && variables.hasCompletedDay)'
+    message: the item is completed for that day, so this later hour reopens it; set
+      spec.completion.dueTime to the same time
+    messageExpression: object.metadata.name + ' is completed for ' + string(variables.spec.completion.dueTime)
+      + ', so this later hour reopens it and drops any renewal; to keep it completed,
+      set spec.completion.dueTime to ' + string(variables.spec.dueTime)
   - expression: '!(variables.movesUnderSnooze && (variables.movesIntoSnooze || variables.replacesMissedDeadline))'
     message: the item is snoozed, which also silences its new dueTime; remove or change
       spec.snoozedUntil
@@ -561,9 +567,21 @@ spec:
     name: now
   - expression: variables.oldDue == timestamp(variables.unset)
     name: wasUndated
+  - expression: variables.spec.?allDay.orValue(false) && variables.after.manifest
+      < variables.oldDue + duration('25h') && variables.oldDue < variables.after.manifest
+      + duration('25h') && variables.after.manifest.getDate(variables.dayZones[0])
+      == variables.oldDue.getDate(variables.dayZones[0])
+    name: keepsDay
+  - expression: variables.moves && variables.spec.state == 'Completed' && !variables.isFinished
+      && variables.before.manifest <= variables.after.completed && variables.after.manifest
+      < variables.after.completed + duration('25h')
+    name: leavesCompletedTime
+  - expression: variables.spec.?allDay.orValue(false) && (string(variables.oldSpec.?dueTime.orValue('')).startsWith(string(variables.spec.dueTime).substring(0,
+      10)) || variables.after.manifest.getDate(variables.dayZones[0]) == variables.after.completed.getDate(variables.dayZones[0]))
+    name: hasCompletedDay
   - expression: variables.moves && variables.after.manifest != variables.after.completed
-      && (variables.after.manifest > variables.now || (!variables.wasUndated && variables.after.manifest
-      > variables.oldDue))
+      && !variables.keepsDay && (variables.after.manifest > variables.now || (!variables.wasUndated
+      && variables.after.manifest > variables.oldDue))
     name: isNewDeadline
   - expression: variables.moves && !variables.isFinished && variables.after.manifest
       < variables.after.snoozeEnd && variables.after.snoozeEnd == variables.before.snoozeEnd

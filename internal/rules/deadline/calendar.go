@@ -70,6 +70,11 @@ func (c Calendar) Day(due time.Time) string {
 	return c.Format(due, nil, Layout{Day: time.DateOnly})
 }
 
+// IsSameDay reports whether two due times of an all-day item differ at most in their hour. It is false for any other item.
+func (c Calendar) IsSameDay(a, b time.Time) bool {
+	return c.IsAllDay && c.Day(a) == c.Day(b)
+}
+
 // End returns the last second in which the work is on time.
 func (c Calendar) End(due time.Time) time.Time {
 	if c.IsAllDay {

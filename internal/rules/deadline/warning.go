@@ -44,10 +44,20 @@ func findWarning(item *v1alpha1.WorkItem, d Deadline) Warning {
 	if d.Origin == Moved && item.Spec.State == v1alpha1.StateCompleted {
 		return CompletionOutdated
 	}
-	if d.Origin != FromManifest && isOverridden(item) {
+	if d.Origin != FromManifest && isOverridden(item) && !hasOnlyHourChanged(item) {
 		return DueTimeCompleted
 	}
 	return NoWarning
+}
+
+// hasOnlyHourChanged reports whether an all-day item's manifest has another hour of the day that spec.rescheduled replaces.
+func hasOnlyHourChanged(item *v1alpha1.WorkItem) bool {
+	former := item.Spec.Rescheduled.Replaces
+	current := item.Spec.DueTime
+	if former == nil || current == nil || former.Equal(current) {
+		return false
+	}
+	return CalendarOf(item).IsSameDay(former.Time, current.Time)
 }
 
 // findDropped returns the due time in spec.rescheduled if a change of spec.dueTime has replaced it with another one.

@@ -34,6 +34,9 @@ func FindMoveAfterFinishing(item *v1alpha1.WorkItem, now time.Time) (finishedDue
 	if d.Due.Equal(finishedDue) {
 		return nil, false
 	}
+	if finishedDue != nil && deadline.CalendarOf(item).IsSameDay(finishedDue.Time, d.Due.Time) {
+		return nil, false // The user has finished that day.
+	}
 	hadPassed := !moves[len(moves)-1].RecordedTime.Before(d.Due)
 	if hadPassed && !finishedDue.Before(d.Due) {
 		return nil, false // This corrects the record of past work, and silences no deadline.

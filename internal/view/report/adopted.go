@@ -36,3 +36,38 @@ func adoptedDueTimes(actions []Action) map[time.Time]time.Time {
 	}
 	return adopted
 }
+
+// retimedDueTimes maps each due time of a finished day to the hour that a manifest has given that day since. A later hour than
+// a completion names is left out, because it reopens the item.
+func retimedDueTimes(actions []Action, present deadline.Deadline, calendar deadline.Calendar) map[time.Time]time.Time {
+	namesNoDueTime := present.IsCompleted() && (present.Completion == nil || present.Completion.DueTime == nil)
+	retimed := map[time.Time]time.Time{}
+	var finished Action
+	var hours []time.Time // The due times that the finished day has had.
+	for _, a := range actions {
+		if a.Type == v1alpha1.ActionCompleted || a.Type == v1alpha1.ActionCancelled {
+			finished = a
+			hours = []time.Time{a.dueTime}
+		}
+		isMove := a.Type == v1alpha1.ActionRescheduled
+		if a.Type == v1alpha1.ActionReopened || (isMove && !a.Time.IsZero()) {
+			hours = nil // A user has made the item active.
+		}
+		if !isMove {
+			continue
+		}
+		delete(retimed, a.NewDueTime) // The item has returned to that due time.
+		if !slices.ContainsFunc(hours, a.dueTime.Equal) || !calendar.IsSameDay(a.dueTime, a.NewDueTime) {
+			continue
+		}
+		isLater := a.NewDueTime.After(finished.dueTime)
+		if isLater && finished.Type == v1alpha1.ActionCompleted && !namesNoDueTime {
+			continue
+		}
+		hours = append(hours, a.NewDueTime)
+		for _, hour := range hours {
+			retimed[hour] = a.NewDueTime
+		}
+	}
+	return retimed
+}

@@ -28,9 +28,11 @@ func listDeadlines(item *v1alpha1.WorkItem, h *v1alpha1.History, now time.Time) 
 		actions = restoreCompletion(actions, present)
 	}
 	adopted := adoptedDueTimes(actions)
+	retimed := retimedDueTimes(actions, present, calendar)
 	var deadlines []Deadline
 	findOrAdd := func(due time.Time) *Deadline {
 		due = cmp.Or(adopted[due], due)
+		due = cmp.Or(retimed[due], due)
 		i := slices.IndexFunc(deadlines, func(d Deadline) bool { return d.DueTime.Equal(due) })
 		if i < 0 {
 			i = len(deadlines)

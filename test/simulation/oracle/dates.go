@@ -70,7 +70,10 @@ func (j *journalJudge) checkSync(e Entry, earlier []Entry) {
 	if !e.After.Due.Equal(e.Date) {
 		wasCompleted := slices.ContainsFunc(earlier, func(o Entry) bool { return o.completesDeadline() && o.Before.Due.Equal(e.Date) })
 		isNamed := strings.Contains(e.After.IgnoredWarning, formatDate(e.Date))
-		j.record(DateApplied, e.At, wasCompleted || isNamed, "the manifest's date is ignored without a warning")
+		keepsDay := slices.ContainsFunc(earlier, func(o Entry) bool {
+			return (o.Kind == Create || o.Kind == Reschedule) && j.isSameDay(o.Date, e.Date)
+		})
+		j.record(DateApplied, e.At, wasCompleted || isNamed || keepsDay, "the manifest's date is ignored without a warning")
 	}
 	if dropsUserDate(e, earlier) {
 		dropped := formatDate(e.Before.Due)

@@ -16,7 +16,7 @@ func (j *journalJudge) checkViews(e Entry, earlier []Entry) {
 	for _, view := range e.Views.Items {
 		j.checkItemView(e, view)
 	}
-	outcomes := listOutcomes(e, earlier)
+	outcomes := j.listOutcomes(e, earlier)
 	if j.isDueToday(e) {
 		outcomes[e.Before.Due] = "Open"
 	}
@@ -37,6 +37,10 @@ func (j *journalJudge) checkViews(e Entry, earlier []Entry) {
 
 func (j *journalJudge) dayOf(t time.Time) string {
 	return t.In(cmp.Or(j.DayZone, time.UTC)).Format(time.DateOnly)
+}
+
+func (j *journalJudge) isSameDay(a, b time.Time) bool {
+	return j.DayZone != nil && j.dayOf(a) == j.dayOf(b)
 }
 
 func (j *journalJudge) isDueToday(e Entry) bool {
@@ -88,7 +92,7 @@ func isStateWord(word string, item ItemState, now time.Time) bool {
 const anyOutcome = ""
 
 // listOutcomes returns the due times that a report must have at the time of an entry, with the start of their outcomes.
-func listOutcomes(look Entry, earlier []Entry) map[time.Time]string {
+func (j *journalJudge) listOutcomes(look Entry, earlier []Entry) map[time.Time]string {
 	outcomes := map[time.Time]string{}
 	var lastCompleted time.Time
 	for _, e := range earlier[1:] { // The first entry creates the item.
@@ -98,6 +102,14 @@ func listOutcomes(look Entry, earlier []Entry) map[time.Time]string {
 		}
 		if e.keepsDeadline() {
 			continue
+		}
+		if outcome, has := outcomes[e.Before.Due]; has && staysFinished && j.isSameDay(e.Before.Due, e.After.Due) {
+			// Another hour of a finished day is the same deadline.
+			delete(outcomes, e.Before.Due)
+			outcomes[e.After.Due] = outcome
+			if lastCompleted.Equal(e.Before.Due) {
+				lastCompleted = e.After.Due
+			}
 		}
 		if e.Before.State == Active && e.Before.Due.Before(e.At) {
 			outcomes[e.Before.Due] = anyOutcome // A date that was missed stays in reports, even if it is moved.

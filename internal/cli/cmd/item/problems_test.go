@@ -81,6 +81,8 @@ func TestList_AgreesWithTheDegradedCondition(t *testing.T) {
 			s.UpdateSpec(func(item *v1alpha1.WorkItem) { deadline.Reschedule(item, inDays(days), s.Now) })
 		}
 	}
+	allDay := edit(func(item *v1alpha1.WorkItem) { item.Spec.AllDay = true })
+	shiftHours := func(hours time.Duration) step { return edit(wrappers.Due(inDays(20).Add(hours * time.Hour))) }
 	yearly := edit(func(item *v1alpha1.WorkItem) { item.Spec.Renewal = &v1alpha1.Renewal{Every: "1y"} })
 
 	for name, c := range map[string]struct {
@@ -118,6 +120,15 @@ func TestList_AgreesWithTheDegradedCondition(t *testing.T) {
 		"completed, moved to the past": {[]step{complete, setDue(-5)}, ""},
 		"completed, moved, reopened":   {[]step{complete, setDue(365), setState(v1alpha1.StateActive)}, ""},
 		"completed, moved, confirmed":  {[]step{complete, setDue(365), completeItem}, ""},
+		"completed, earlier hour":      {[]step{completeItem, shiftHours(-1)}, "MovedWhileFinished"},
+		"day done, earlier hour":       {[]step{allDay, completeItem, shiftHours(-1)}, ""},
+		"day done, eve":                {[]step{allDay, completeItem, shiftHours(-10)}, "MovedWhileFinished"},
+		"day done, next day":           {[]step{allDay, complete, shiftHours(16)}, "MovedWhileFinished"},
+		"day cancelled, later hour":    {[]step{allDay, setState(v1alpha1.StateCancelled), shiftHours(1)}, ""},
+		"day renewed, earlier hour":    {[]step{allDay, renew, shiftHours(-1)}, ""},
+		"day renewed, eve":             {[]step{allDay, renew, shiftHours(-10)}, "DueTimeCompleted"},
+		"day renewed, later hour":      {[]step{allDay, renew, shiftHours(1)}, "DueTimeDropped"},
+		"day renewed, hour confirmed":  {[]step{allDay, renew, shiftHours(1), patchCompletion}, ""},
 		"moved, completed":             {[]step{setDue(365), complete}, ""},
 		"snoozed, moved":               {[]step{snooze(15), setDue(5), pass(10)}, "MovedWhileSnoozed"},
 		"snoozed, moved, snoozed":      {[]step{snooze(15), setDue(5), snooze(16)}, ""},
@@ -151,7 +162,11 @@ func TestList_AgreesWithTheDegradedCondition(t *testing.T) {
 			if degraded.Reason != c.want {
 				t.Errorf("Degraded is %+v, want the reason %q", degraded, c.want)
 			}
-			expectView(t, s, "list -o wide", "| "+cmp.Or(c.want, "<none>")+" | <none>\n")
+			dueDay := "<none>"
+			if s.Item.Spec.AllDay {
+				dueDay = s.Item.CurrentDueTime().UTC().Format(time.DateOnly)
+			}
+			expectView(t, s, "list -o wide", "| "+cmp.Or(c.want, "<none>")+" | "+dueDay+"\n")
 		})
 	}
 }

@@ -114,6 +114,7 @@ func TestDroppedDueTimeIsNamedInACondition(t *testing.T) {
 		"move:9 . complete . sync:5":             "none",
 		"renew:365 . sync:-1":                    "none",
 		"renew:365 . sync:365":                   "none",
+		"sync:20 . move:15 . sync:15 . sync:380": "none",
 		"renew:365 . sync:2 . sync:365":          "none",
 		"renew:365 . sync:365 . sync:730":        "none",
 		"renew:365 . sync:2 . move:2":            "none",

@@ -59,7 +59,7 @@ func (r *Reconciler) admitRequest(ctx context.Context, f outbox.Facts, candidate
 	if slot == nil {
 		cause := outbox.CauseSlot
 		switch {
-		case admission.NeedsFix && !outbox.IsForOtherRecipient(f, health.Pause):
+		case admission.NeedsFix && !outbox.SkipsProbe(f, health.Pause):
 			cause = outbox.CauseProbe
 		case r.shouldReportRateLimit(f):
 			cause = outbox.CauseRateLimit

@@ -68,7 +68,7 @@ func (r *Reconciler) findGroup(f outbox.Facts) groupKey {
 	}
 	grouper, isSupported := providertypes.GrouperOf(f.Provider)
 	health := r.health.Health(f.Provider)
-	isProbe := health.Admission(f.Provider, f.Now).NeedsFix && !outbox.IsForOtherRecipient(f, health.Pause)
+	isProbe := health.Admission(f.Provider, f.Now).NeedsFix && !outbox.SkipsProbe(f, health.Pause)
 	if !isSupported || health.IsBreakerOpen() || isProbe {
 		return noGroup
 	}

@@ -80,7 +80,7 @@ func (r *Reconciler) yieldToProbe(ctx context.Context, f outbox.Facts) time.Dura
 		delete(r.probes.byProvider, f.Provider.UID)
 		return 0
 	}
-	if outbox.IsForOtherRecipient(f, health.Pause) || outbox.IsReplayedSincePause(f.Outbox, health.Pause) {
+	if outbox.SkipsProbe(f, health.Pause) || outbox.IsReplayedSincePause(f.Outbox, health.Pause) {
 		return 0
 	}
 	p := r.probes.getOrReset(f.Provider.UID, health.Pause.Since)
@@ -148,5 +148,5 @@ func (r *Reconciler) canProbe(ctx context.Context, ob *v1alpha1.NotificationOutb
 	if err != nil {
 		return true // Its own reconcile reports the error, and another outbox is chosen after probeTimeout.
 	}
-	return !outbox.IsWaitingForOrder(f) && !outbox.IsForOtherRecipient(f, pause)
+	return !outbox.IsWaitingForOrder(f) && !outbox.SkipsProbe(f, pause)
 }

@@ -134,6 +134,6 @@ func scheduleReroute(st *v1alpha1.NotificationOutboxStatus, policy v1alpha1.Retr
 	deadline, _ := RetryDeadline(st, policy, now)
 	wasDefaultTried := slices.ContainsFunc(st.History, func(attempt v1alpha1.Attempt) bool { return attempt.Recipient == "" })
 	if !wasDefaultTried && !st.NextAttemptTime.Time.Before(deadline) {
-		st.RetryStartTime = nil // The retry deadline restarts, so that the default recipient gets an attempt.
+		st.RetryStartTime = nil // The default recipient has had no attempt yet, so the retry deadline restarts.
 	}
 }

@@ -31,6 +31,9 @@ func hasRetryLeft(ob *v1alpha1.NotificationOutbox, deadline time.Time) bool {
 	if state == StateInFlight || reason == v1alpha1.ReasonHolderLost || reason == outcome.ReasonCancelled {
 		return true // A crash or a shutdown during an attempt is no failure of the receiver.
 	}
+	if apiutil.DeliveredCondition(st).Reason == outcome.ReasonRecipientRefused {
+		return true // The attempt for the default recipient belongs to the same round.
+	}
 	due := st.NextAttemptTime
 	if due == nil && st.LastAttempt != nil {
 		due = st.LastAttempt.FinishTime // There is no backoff, as in StateAwaitingAttribution.

@@ -47,9 +47,9 @@ func preferredRecipient(f Facts) v1alpha1.Recipient {
 	return apiutil.RoutingOf(f.Provider).FindRecipient(f.Item.Spec.Assignee)
 }
 
-// IsForOtherRecipient reports whether a pause concerns only the default recipient, and the outbox is meant for another one.
-// Such an outbox need not wait for a probe once the pause has expired. pause may be nil.
-func IsForOtherRecipient(f Facts, pause *v1alpha1.ProviderPause) bool {
+// SkipsProbe reports whether an outbox need not wait for a probe once a pause has expired, because the pause concerns only the
+// default recipient and the outbox is meant for another. pause may be nil.
+func SkipsProbe(f Facts, pause *v1alpha1.ProviderPause) bool {
 	if f.Provider == nil || !providerhealth.IsForDefaultRecipient(pause) {
 		return false
 	}
@@ -59,7 +59,7 @@ func IsForOtherRecipient(f Facts, pause *v1alpha1.ProviderPause) bool {
 // IsExemptFrom reports whether an outbox is sent despite a pause, which may be nil. An outbox whose own recipient was rejected
 // may need the default one, so it waits.
 func IsExemptFrom(f Facts, pause *v1alpha1.ProviderPause) bool {
-	if !IsForOtherRecipient(f, pause) {
+	if !SkipsProbe(f, pause) {
 		return false
 	}
 	recipient := preferredRecipient(f)

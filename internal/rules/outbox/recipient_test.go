@@ -266,6 +266,18 @@ func TestRoundsOfADeferralOfAllKeepTheirBackoffAndEnd(t *testing.T) {
 	}
 }
 
+func TestRoundThatBeginsAfterTheDeadlineReachesTheDefaultRecipient(t *testing.T) {
+	t.Parallel()
+	f := assignedFacts()
+	recordAttempt(&f, channelNotFound(true))
+	recordAttempt(&f, outcome.NotSent(outcome.ReasonUnavailable, ""))
+	f.Now = noon.Add(48 * time.Hour) // The operator was down.
+	recordAttempt(&f, channelNotFound(true))
+	if d, to := outbox.Decide(f), outbox.CurrentRecipient(f); d.Action != outbox.Attempt || to != "" {
+		t.Errorf("got %+v for %q, want an attempt for the default recipient", d, to)
+	}
+}
+
 func TestReroutedMembersDoNotWaitForTheirGroupAgain(t *testing.T) {
 	t.Parallel()
 	f := assignedFacts()

@@ -21,8 +21,8 @@ func isTriggerForUsers(ob *v1alpha1.NotificationOutbox) bool {
 	return !intent.IsFollowUp(ob.Spec.Transition) && !apiutil.TraitsOf(ob.Spec.Payload.Format).WantsEveryEvent
 }
 
-// checkReplay supersedes a replayed trigger that the item has moved past. The status keeps a pending notification, and so
-// shows what has replaced it. It drops a failed one, such as a repeat that another has followed.
+// checkReplay supersedes a replayed trigger that the item has moved past. The status prunes a failed repeat once another
+// follows, so a missing intent means that it was replaced.
 func checkReplay(f Facts) (Decision, bool) {
 	if !isReplayed(f.Outbox) || !isTriggerForUsers(f.Outbox) {
 		return Decision{}, false

@@ -40,7 +40,7 @@ func (a *deliveryActivity) observe(before, after *v1alpha1.NotificationOutbox, n
 		return
 	}
 	isDelivered := after.Status.Phase == v1alpha1.OutboxSent
-	if !isDelivered && equality.Semantic.DeepEqual(before.Status.History, after.Status.History) {
+	if !isDelivered && !hasNewFailure(before, after) {
 		return
 	}
 	a.mu.Lock()
@@ -56,6 +56,14 @@ func (a *deliveryActivity) observe(before, after *v1alpha1.NotificationOutbox, n
 		a.byProvider = map[types.NamespacedName]diagnosis.Activity{}
 	}
 	a.byProvider[provider] = activity
+}
+
+func hasNewFailure(before, after *v1alpha1.NotificationOutbox) bool {
+	history := after.Status.History
+	if len(history) == 0 || equality.Semantic.DeepEqual(before.Status.History, history) {
+		return false
+	}
+	return diagnosis.IsFailure(&history[len(history)-1])
 }
 
 func (a *deliveryActivity) forget(provider types.NamespacedName) {

@@ -43,9 +43,14 @@ func FindStall(item *v1alpha1.WorkItem, in *v1alpha1.Intent, lookup Lookup, acti
 		return Stall{WaitEnd: apiutil.TimeOf(deadline.Of(item).SnoozeEnd)} // It is snoozed, or has just finished.
 	}
 	ob := lookup.Outbox(in.OutboxName)
+	provider := lookup.Provider(in.ProviderName)
+	if ob != nil && provider != nil {
+		// This comes first, because a provider that is suspended for a while at night delays nothing.
+		if until, isQuiet := outbox.FindQuietDelay(NewFacts(item, ob, lookup, now)); isQuiet {
+			return Stall{WaitEnd: until}
+		}
+	}
 	switch obstacle { //nolint:exhaustive // With the other obstacles, the notification waits for its turn.
-	case ObstacleQuietHours:
-		return Stall{WaitEnd: outbox.Decide(NewFacts(item, ob, lookup, now)).At}
 	case ObstacleGrouping:
 		return Stall{}
 	case ObstacleProviderNotFound, ObstacleRefused, ObstacleProviderNotReady, ObstacleProviderSuspended:
@@ -63,14 +68,31 @@ func FindStall(item *v1alpha1.WorkItem, in *v1alpha1.Intent, lookup Lookup, acti
 	}
 	// A backlog lasts for as long as notifications are being sent.
 	lastProgress := datetime.Later(since, activity.LastDelivery)
-	return Stall{At: lastProgress.Add(longestIdleTime(lookup.Provider(in.ProviderName)) + stallAfter)}
+	return Stall{At: lastProgress.Add(longestIdleTime(provider) + stallAfter)}
 }
 
-// hasFailedAttempt reports whether an attempt of an outbox has failed, other than for the receiver's rate limit. ob may be nil.
+// hasFailedAttempt reports whether an attempt of an outbox has failed since any replay, other than for the receiver's rate
+// limit. ob may be nil.
 func hasFailedAttempt(ob *v1alpha1.NotificationOutbox) bool {
-	return ob != nil && slices.ContainsFunc(ob.Status.History, func(attempt v1alpha1.Attempt) bool {
-		return attempt.Reason != outcome.ReasonRateLimited
+	if ob == nil {
+		return false
+	}
+	return slices.ContainsFunc(ob.Status.History, func(attempt v1alpha1.Attempt) bool {
+		if replay := ob.Status.Decision; replay != nil && !replay.Time.Before(attempt.FinishTime) {
+			return false
+		}
+		return IsFailure(&attempt) && attempt.Reason != outcome.ReasonRateLimited
 	})
+}
+
+// IsFailure reports whether an attempt that delivered nothing suggests a fault of the provider. It does not if the operator
+// interrupted it, or if the receiver rejected only its recipient or its content.
+func IsFailure(attempt *v1alpha1.Attempt) bool {
+	switch attempt.Reason {
+	case outcome.ReasonCancelled, v1alpha1.ReasonHolderLost, outcome.ReasonRecipientRefused, outcome.ReasonRefused:
+		return false
+	}
+	return true
 }
 
 // longestIdleTime returns how long a provider's settings can keep it from sending anything. An outbox does not always show

@@ -31,6 +31,14 @@ func TestOnlyAWaitThatIsNotOrdinaryStalls(t *testing.T) {
 	limited := configure(func(p *v1alpha1.NotificationProvider) {
 		p.Spec.RateLimit = &v1alpha1.RateLimit{Requests: 1, Period: metav1.Duration{Duration: time.Hour}}
 	})
+	replayed := func(s *stage.Stage) {
+		respond(500)(s)
+		s.AdvanceTime(time.Minute).ApplyDecision("hook", v1alpha1.DecisionReplay, "fixed", "ada")
+	}
+	suspendedAtNight := func(s *stage.Stage) {
+		configure(wrappers.Suspended)(s)
+		configure(wrappers.Quiet("11:00", "13:00"))(s)
+	}
 	busy := diagnosis.Activity{LastDelivery: recently}
 	failing := diagnosis.Activity{LastDelivery: recently, IsFailing: true}
 	draining := diagnosis.Activity{LastDelivery: recently, ProviderDelivery: recently, IsFailing: true}
@@ -42,6 +50,8 @@ func TestOnlyAWaitThatIsNotOrdinaryStalls(t *testing.T) {
 		"backlog":                               {queued, busy, false},
 		"backlog in which another one fails":    {queued, draining, false},
 		"queue behind a failing provider":       {queued, failing, true},
+		"backlog of replays":                    {replayed, busy, false},
+		"suspended during quiet hours":          {suspendedAtNight, busy, false},
 		"no dispatcher":                         {queued, diagnosis.Activity{}, true},
 		"own attempt failed":                    {respond(500), draining, true},
 		"throttled while others arrive":         {respond(429), draining, false},

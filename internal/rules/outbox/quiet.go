@@ -69,6 +69,12 @@ func checkQuietHours(f Facts) (Decision, bool) {
 	return WaitFor(CauseQuietHours, until).WithMessage(message), true
 }
 
+// FindQuietDelay returns until when quiet hours delay a notification, whatever else blocks it. The provider must not be nil.
+func FindQuietDelay(f Facts) (until time.Time, isDelayed bool) {
+	d, isDelayed := checkQuietHours(f)
+	return d.At, isDelayed
+}
+
 // isRetryOfPossibleDelivery reports whether the next attempt repeats one that may have arrived. Such a retry is sent even
 // during quiet hours, because a receiver with idempotency keys recognizes it as a duplicate only within the idempotency
 // window. Once that window has ended, the result is false. For a provider without idempotency keys, there is no such limit.

@@ -326,9 +326,8 @@ func checkUnacknowledged(f Facts, in *v1alpha1.Intent) string {
 
 // isHandover reports whether an intent is a handover: the repeat that notifies a new assignee.
 //
-// A handover that has a reason, because it was suppressed, counts as an ordinary repeat. Version 3b38408 of the operator
-// does not know handovers, and suppresses them like any repeat. If this version undid that, the two versions would keep
-// overwriting each other during a rolling update.
+// A handover that has a reason, because it was suppressed, counts as an ordinary repeat. Version f88c4f5c agrees, and would
+// supersede the outbox again if this version revived it.
 func isHandover(in *v1alpha1.Intent) bool {
 	return in.Cause == v1alpha1.RepeatReassigned && (in.Reason == "" || HasFailed(in))
 }

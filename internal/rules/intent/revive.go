@@ -30,8 +30,7 @@ func IsTerminalReason(reason string) bool {
 func CanRevive(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
 	if isHandover(in) && IsAcknowledged(item) {
 		// A handover is the repeat that notifies a new assignee. The checks below let it pass if another user has acknowledged
-		// the item. But the older operator version 3b38408 supersedes every repeat of an acknowledged item, so during a
-		// rolling update it would undo the revival.
+		// the item. But the superseded intent counts as an ordinary repeat, so the dispatcher would undo the revival.
 		return false
 	}
 	// The notification must still be accurate (Applies), and the spec must still name its provider (IsTargeted).

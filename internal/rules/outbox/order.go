@@ -255,7 +255,7 @@ func checkOrder(f Facts) (Decision, bool) {
 			return WaitFor(cause, until).WithMessage(conditions.AwaitingOtherOutbox.With(ahead.OutboxName)), true
 		}
 		if isNewer && couldOverwrite(f, siblings[ownIndex], ahead) {
-			// This wait is not recorded. Version 8bcdf6fc lets the outbox overtake, and would keep overwriting the status.
+			// This wait is not recorded, because the newer sibling usually supersedes the outbox.
 			return WaitFor(CauseLaterSibling, time.Time{}).WithMessage(conditions.AwaitingOtherOutbox.With(ahead.OutboxName)), true
 		}
 	}

@@ -31,10 +31,8 @@ func TestItemIsDegradedWhileItNeedsAttention(t *testing.T) {
 				w.observeChange(kind, c)
 			}
 			w.inspect = func(w *world) { samples = append(samples, w.sampleHealth(seen)...) }
-			setup := []step{
-				{kind: oracle.SetIgnoreEnd, provider: oracle.Chat, wait: time.Second},
-				{kind: oracle.RejectResolves, provider: oracle.Pager, wait: time.Second}, // No user replays dead letters meanwhile.
-			}
+			w.isUnattended = true
+			setup := []step{{kind: oracle.SetIgnoreEnd, provider: oracle.Chat, wait: time.Second}}
 			return w.run(ctx, slices.Concat(setup, plan))
 		})
 		listEvents := func() []event { return listHistory(history) }

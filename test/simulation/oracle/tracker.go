@@ -126,8 +126,10 @@ func (j *ticketJudge) applyRequest(t *ticket, r TicketRequest) {
 	t.isAheadOfBackup = false
 	t.hasSilentChange = t.hasSilentChange || hasChanged
 	t.committed = later(t.committed, r.Committed)
-	// An update proves that the operator knows the number.
-	t.isLost = r.Operation == CreateTicket && j.mayBeRetried(&message{Request: Request{At: r.At, IsUnconfirmed: r.IsUnconfirmed}})
+	// An update proves that the operator knows the number, but not that a backup in the next seconds has it.
+	isUnconfirmedCreation := r.Operation == CreateTicket && j.mayBeRetried(&message{Request: Request{At: r.At, IsUnconfirmed: r.IsUnconfirmed}})
+	mayMissBackup := slices.ContainsFunc(j.discarded, func(s span) bool { return r.At.Before(s.from) && !j.wasObserved(t.creation.At, s.from) })
+	t.isLost = isUnconfirmedCreation || mayMissBackup
 	if r.Operation == CreateTicket || !r.isFollowUp() {
 		t.work = j.findWork(r)
 	}

@@ -201,6 +201,9 @@ func (j *judge) isRepeatDue(t *term, m *message, before []*message) bool {
 		if previous.kind == escalated && previous.committed.Equal(m.committed) && j.mayBeRetried(previous) {
 			return !s.from.After(m.committed) // The step that fired with the reassignment may not have arrived.
 		}
+		if j.mayBeReplayed(m) {
+			return isNew(s.from) // It can stand in for a failed step, which the oracle has not seen.
+		}
 		return isNew(s.from) && (previous.channel != m.channel || j.mayBeRetried(previous) || !j.wasObserved(s.from, j.findDecision(previous)))
 	})
 	// The deletion has resolved the incidents that the backup records as open.

@@ -58,7 +58,8 @@ func (j *judge) isStalled(w Wait) bool {
 	isInterrupted := slices.ContainsFunc(j.actions, func(a Action) bool {
 		return (a.Subject == w.Item || a.Subject == "") && span{period.from, w.At.Add(1)}.has(a.At)
 	})
-	if isInterrupted {
+	isJustRepaired := j.hasOccurred(span{w.At.Add(-Lag), w.At.Add(1)}, w.Provider, Repair)
+	if isInterrupted || isJustRepaired {
 		return false
 	}
 	if s.interval > 0 || s.groupWait > 0 {

@@ -197,11 +197,20 @@ func findDeferredProviders(d *Decision, item *v1alpha1.WorkItem) map[string]bool
 			// The step may have been sent after its backup was taken. Its incident is then acknowledged, and stays silent.
 			continue
 		}
+		if wasAcknowledgedAtReceiver(item, &in) {
+			continue // A repeat has overtaken the step and opened its incident, which is now silent.
+		}
 		if intent.Evaluate(unacknowledged, &in).Action == intent.Send {
 			deferred[in.ProviderName] = true
 		}
 	}
 	return deferred
+}
+
+func wasAcknowledgedAtReceiver(item *v1alpha1.WorkItem, trigger *v1alpha1.Intent) bool {
+	return trigger.IncidentKey != "" && slices.ContainsFunc(item.Status.Notifications, func(in v1alpha1.Intent) bool {
+		return in.Transition == v1alpha1.TransitionAcknowledged && in.Phase == v1alpha1.NotificationSent && intent.RefersTo(&in, trigger)
+	})
 }
 
 // isLapsedStep reports whether an acknowledgement has suppressed an overdue notification or an escalation.

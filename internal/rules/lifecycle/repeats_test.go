@@ -194,6 +194,32 @@ func TestAcknowledgementEnd_RepeatsIfTheDeferredStepIsGivenUp(t *testing.T) {
 	}
 }
 
+// A repeat has overtaken the step, and may have opened its incident. Sending the step would then page no one.
+func TestAcknowledgementEnd_RepeatsIfTheIncidentOfTheDeferredStepIsAcknowledged(t *testing.T) {
+	t.Parallel()
+	item := wrappers.MakeWorkItem("report", "ops").Due(noon).Escalate(0, pager).Obj()
+	item.Spec.RepeatEvery = "1h"
+	f := lifecycle.Facts{Item: item, Now: noon, Providers: lifecycle.Providers{pager: pagerCapabilities}}
+	commit := func() {
+		item.Status = lifecycle.NextStatus(f, lifecycle.Evaluate(item, f.Providers, f.Now)).Status
+	}
+	commit()
+	f.Now = noon.Add(time.Hour)
+	commit()
+	item.Spec.Acknowledgement = &v1alpha1.Acknowledgement{Occurrence: 1, Phase: v1alpha1.PhaseOverdue}
+	commit()
+	step, repeat, followUp := &item.Status.Notifications[0], &item.Status.Notifications[1], &item.Status.Notifications[2]
+	step.Phase = v1alpha1.NotificationSuperseded
+	repeat.Phase = v1alpha1.NotificationSuperseded
+	repeat.Reason = v1alpha1.ReasonGivenUp
+	followUp.Phase = v1alpha1.NotificationSent
+
+	item.Spec.Acknowledgement = nil
+	if d := lifecycle.Evaluate(item, f.Providers, f.Now); len(d.Fired) != 1 || d.Fired[0].Cause != v1alpha1.RepeatAcknowledgementEnded {
+		t.Errorf("fired %+v, want a repeat for the end of the acknowledgement", d.Fired)
+	}
+}
+
 func TestRemovedStep_CausesNoRepeatAfterAnAmbiguousAttempt(t *testing.T) {
 	t.Parallel()
 	w := escalatingWorld(t)

@@ -209,7 +209,8 @@ func (j *judge) isRepeatDue(t *term, m *message, before []*message) bool {
 	// The deletion has resolved the incidents that the backup records as open.
 	isUndeleted := m.Provider == Pager && slices.ContainsFunc(j.undeleted, func(a Action) bool { return a.Subject == m.item && isNew(a.At) })
 	hasSilenceEnded := slices.ContainsFunc(t.acks, func(ack acknowledgement) bool {
-		wasDeferred := previous.kind == escalated && !previous.At.Before(ack.possible.to) && j.wasObserved(ack.certain.from, ack.certain.to)
+		isHeardStep := previous.kind == escalated && !slices.Contains(j.unheard, previous)
+		wasDeferred := isHeardStep && !previous.At.Before(ack.possible.to) && j.wasObserved(ack.certain.from, ack.certain.to)
 		return (isNew(ack.certain.to) || isNew(ack.possible.to)) && !wasDeferred
 	})
 	if targets, _ := t.targetsAt(m.committed); isUndeleted || !slices.Contains(targets, m.Provider) {

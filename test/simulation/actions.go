@@ -11,7 +11,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/test/simulation/oracle"
 )
 
@@ -29,11 +28,9 @@ func (w *world) apply(ctx context.Context, s step) (err error) {
 	case oracle.AddTracker, oracle.AddSilentTracker:
 		return w.addTracker(s.kind)
 	case oracle.Replay:
-		w.replayAll(func(ob *v1alpha1.NotificationOutbox) bool { return ob.Status.Phase == v1alpha1.OutboxHeld })
+		w.replayAll(v1alpha1.OutboxHeld)
 	case replayFailed:
-		w.replayAll(func(ob *v1alpha1.NotificationOutbox) bool {
-			return ob.Status.Phase == v1alpha1.OutboxDeadLettered && intent.IsFollowUp(ob.Spec.Transition) == s.isVariant
-		})
+		w.replayAll(v1alpha1.OutboxDeadLettered)
 	case addReplica:
 		w.replicas++
 		return w.startReplicas(ctx)

@@ -15,7 +15,7 @@ import (
 const (
 	// disturb makes the next requests to a receiver go wrong.
 	disturb oracle.Kind = "disturb requests"
-	// replayFailed replays all dead-lettered triggers or, as a variant, follow-ups.
+	// replayFailed replays all dead-lettered notifications.
 	replayFailed oracle.Kind = "replay dead letters"
 	// addReplica runs one more replica from now on.
 	addReplica oracle.Kind = "add a replica"

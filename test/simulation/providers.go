@@ -82,11 +82,11 @@ func (w *world) applyToProvider(s step) error {
 	return w.store.apply(affected)
 }
 
-// replayAll acts as a user who replays the selected notifications, in the plugin's order.
-func (w *world) replayAll(isSelected func(*v1alpha1.NotificationOutbox) bool) {
+// replayAll acts as a user who replays all notifications in a phase, in the plugin's order.
+func (w *world) replayAll(phase v1alpha1.OutboxPhase) {
 	var selected []v1alpha1.NotificationOutbox
 	for _, obj := range w.store.objects.list(v1alpha1.KindNotificationOutbox) {
-		if ob, ok := obj.(*v1alpha1.NotificationOutbox); ok && isSelected(ob) {
+		if ob, ok := obj.(*v1alpha1.NotificationOutbox); ok && ob.Status.Phase == phase {
 			selected = append(selected, *ob)
 		}
 	}

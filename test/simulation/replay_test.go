@@ -74,11 +74,9 @@ func withReplays(plan []step) []step {
 			out = append(out, s)
 			return
 		}
-		// A replayed follow-up does not wait for the trigger that it updates, so the user does.
-		triggers := step{kind: replayFailed, wait: 30 * time.Second, seed: s.seed}
-		followUps := step{kind: replayFailed, isVariant: true, wait: s.wait, seed: s.seed}
+		replay := step{kind: replayFailed, wait: s.wait, seed: s.seed}
 		s.wait = 2 * deadLetterAfter // The last notifications of the outage are dead-lettered meanwhile.
-		out = append(out, s, triggers, followUps)
+		out = append(out, s, replay)
 	}
 	for _, s := range plan {
 		switch s.kind { //nolint:exhaustive // The other actions leave the provider as it is.

@@ -34,6 +34,10 @@ func checkReplay(f Facts) (Decision, bool) {
 	if !intent.Applies(f.Item, notification) {
 		return finishAs(v1alpha1.OutboxSuperseded, v1alpha1.ReasonLapsed), true
 	}
+	if apiutil.HasIncident(f.Outbox) && intent.IsAcknowledged(f.Item) && apiutil.MayHaveArrived(f.Outbox) {
+		// The operator has not waited with its follow-up, so nothing would acknowledge the incident that the replay opens.
+		return finishAs(v1alpha1.OutboxSuperseded, v1alpha1.ReasonLapsed), true
+	}
 	return Decision{}, false
 }
 

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
@@ -133,5 +134,18 @@ func TestNewestTriggerOfAnItemIsReplayedFirst(t *testing.T) {
 	}
 	if got, want := strings.Join(names, " "), "repeat event-1 other-item event-2 overdue follow-up"; got != want {
 		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestReplayOpensNoIncidentAfterItsAcknowledgement(t *testing.T) {
+	t.Parallel()
+	for status, isRejected := range map[int]bool{500: true, 413: false} {
+		s := newSiblings(v1alpha1.ProviderPagerDuty)
+		ob := s.add(v1alpha1.TransitionOverdue)
+		s.attempt(ob, status)
+		s.item.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionAcknowledged, Status: metav1.ConditionTrue}}
+		if got := outbox.DescribeStaleReplay(s.facts(ob)); (got != "") != isRejected {
+			t.Errorf("after %d: got %q, want a rejection only if the trigger may have arrived", status, got)
+		}
 	}
 }

@@ -20,18 +20,14 @@ import (
 
 // deliveryActivity has the latest results that the outbox cache has shown. The zero value is ready to use.
 type deliveryActivity struct {
-	mu           sync.Mutex
-	lastDelivery time.Time
-	byProvider   map[types.NamespacedName]diagnosis.Activity
+	mu         sync.Mutex
+	byProvider map[types.NamespacedName]diagnosis.Activity
 }
 
-// of returns the activity for a notification to a provider.
 func (a *deliveryActivity) of(provider types.NamespacedName) diagnosis.Activity {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	activity := a.byProvider[provider]
-	activity.LastDelivery = a.lastDelivery
-	return activity
+	return a.byProvider[provider]
 }
 
 // observe records the result of an attempt, if a change of an outbox shows one.
@@ -49,8 +45,7 @@ func (a *deliveryActivity) observe(before, after *v1alpha1.NotificationOutbox, n
 	activity := a.byProvider[provider]
 	activity.IsFailing = !isDelivered
 	if isDelivered {
-		activity.ProviderDelivery = now
-		a.lastDelivery = now
+		activity.LastDelivery = now
 	}
 	if a.byProvider == nil {
 		a.byProvider = map[types.NamespacedName]diagnosis.Activity{}

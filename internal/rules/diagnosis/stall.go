@@ -18,11 +18,11 @@ import (
 // stallAfter is how long a notification may be due outside an ordinary wait. A shorter fault rewrites no item.
 const stallAfter = time.Minute
 
-// Activity is what a process has seen of the delivery of other notifications. Only that tells a backlog from a queue behind a
+// Activity is what a process has seen of a provider's other notifications. Only that tells a backlog from a queue behind a
 // failing provider, because an outbox records neither.
 type Activity struct {
-	// LastDelivery is when a notification was last sent to any provider, and ProviderDelivery when one was sent to this one.
-	LastDelivery, ProviderDelivery time.Time
+	// LastDelivery is when the provider last accepted a notification.
+	LastDelivery time.Time
 	// IsFailing is true if the provider's latest attempt has failed.
 	IsFailing bool
 }
@@ -59,15 +59,14 @@ func FindStall(item *v1alpha1.WorkItem, in *v1alpha1.Intent, lookup Lookup, acti
 	if hasFailedAttempt(ob) {
 		return Stall{At: since.Add(stallAfter)}
 	}
+	// A backlog lasts for as long as the provider accepts notifications, even if one of them keeps failing.
+	lastProgress := datetime.Later(since, activity.LastDelivery)
 	if activity.IsFailing {
-		// If only one other notification fails, the provider's deliveries keep postponing the stall.
-		return Stall{At: datetime.Later(since, activity.ProviderDelivery).Add(stallAfter)}
+		return Stall{At: lastProgress.Add(stallAfter)}
 	}
 	if obstacle == ObstacleRateLimited {
 		return Stall{}
 	}
-	// A backlog lasts for as long as notifications are being sent.
-	lastProgress := datetime.Later(since, activity.LastDelivery)
 	return Stall{At: lastProgress.Add(longestIdleTime(provider) + stallAfter)}
 }
 

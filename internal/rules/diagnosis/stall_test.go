@@ -40,8 +40,8 @@ func TestOnlyAWaitThatIsNotOrdinaryStalls(t *testing.T) {
 		configure(wrappers.Quiet("11:00", "13:00"))(s)
 	}
 	busy := diagnosis.Activity{LastDelivery: recently}
-	failing := diagnosis.Activity{LastDelivery: recently, IsFailing: true}
-	draining := diagnosis.Activity{LastDelivery: recently, ProviderDelivery: recently, IsFailing: true}
+	failing := diagnosis.Activity{IsFailing: true}
+	draining := diagnosis.Activity{LastDelivery: recently, IsFailing: true}
 	for name, tc := range map[string]struct {
 		arrange   func(*stage.Stage)
 		activity  diagnosis.Activity
@@ -52,7 +52,7 @@ func TestOnlyAWaitThatIsNotOrdinaryStalls(t *testing.T) {
 		"queue behind a failing provider":       {queued, failing, true},
 		"backlog of replays":                    {replayed, busy, false},
 		"suspended during quiet hours":          {suspendedAtNight, busy, false},
-		"no dispatcher":                         {queued, diagnosis.Activity{}, true},
+		"nothing is sent":                       {queued, diagnosis.Activity{}, true},
 		"own attempt failed":                    {respond(500), draining, true},
 		"throttled while others arrive":         {respond(429), draining, false},
 		"throttled while nothing arrives":       {respond(429), failing, true},

@@ -58,13 +58,14 @@ func (j *judge) isStalled(w Wait) bool {
 	isInterrupted := slices.ContainsFunc(j.actions, func(a Action) bool {
 		return (a.Subject == w.Item || a.Subject == "") && span{period.from, w.At.Add(1)}.has(a.At)
 	})
-	isJustRepaired := j.hasOccurred(span{w.At.Add(-Lag), w.At.Add(1)}, w.Provider, Repair)
+	isJustRepaired := j.hasOccurred(span{period.from, w.At.Add(1)}, w.Provider, Repair) // The provider then has a backlog.
 	if isInterrupted || isJustRepaired {
 		return false
 	}
 	if s.interval > 0 || s.groupWait > 0 {
 		_, isDown := j.outages[w.Provider].within(period).findRun(bound)
-		return isDown // The queue of a provider that works is a backlog.
+		acceptsTriggers := j.hasOccurred(span{to: w.At}, w.Provider, RejectResolves)
+		return isDown && !acceptsTriggers // The queue of a provider that works is a backlog.
 	}
 	return true
 }

@@ -180,12 +180,12 @@ func waitSeries(provider, reason string) string {
 	return fmt.Sprintf("workitem_notification_oldest_wait_seconds{namespace=%q,provider=%q,reason=%q,pod=%q}", "ops", provider, reason, "a")
 }
 
-func notReadySeries(namespace, provider, pod string) string {
-	return fmt.Sprintf("workitem_provider_not_ready{namespace=%q,provider=%q,reason=%q,pod=%q}", namespace, provider, "SecretNotFound", pod)
+func notReadySeries(namespace, pod string) string {
+	return fmt.Sprintf("workitem_provider_not_ready{namespace=%q,provider=%q,reason=%q,pod=%q}", namespace, "pager", "SecretNotFound", pod)
 }
 
-func outboxSeries(provider, phase string) string {
-	return fmt.Sprintf("workitem_outboxes{namespace=%q,provider=%q,phase=%q,pod=%q}", "ops", provider, phase, "a")
+func outboxSeries(phase string) string {
+	return fmt.Sprintf("workitem_outboxes{namespace=%q,provider=%q,phase=%q,pod=%q}", "ops", "pager", phase, "a")
 }
 
 func signInSeries(outcome, pod string) string {
@@ -227,19 +227,19 @@ func TestAlerts(t *testing.T) {
 			firing: []string{`WorkItemProviderFails` + `", ` + ops + `provider="hook", ` + critical},
 		},
 		"a provider is not ready, and nothing is due": {
-			change: map[string]string{notReadySeries("ops", "pager", "a"): "1x120", notReadySeries("ops", "pager", "b"): "1x120"},
+			change: map[string]string{notReadySeries("ops", "a"): "1x120", notReadySeries("ops", "b"): "1x120"},
 			firing: []string{pagerNotReady},
 		},
-		"a new provider has waited ten minutes for its Secret": {change: map[string]string{notReadySeries("ops", "pager", "a"): "_x40 1x80"}},
+		"a new provider has waited ten minutes for its Secret": {change: map[string]string{notReadySeries("ops", "a"): "_x40 1x80"}},
 		"notifications wait for a provider that is not ready": {
 			change: map[string]string{
-				notReadySeries("ops", "pager", "a"): "1x120", waitSeries("pager", "ProviderNotReady"): "0+30x120", degradedSeries("SecretNotFound"): "1x120",
+				notReadySeries("ops", "a"): "1x120", waitSeries("pager", "ProviderNotReady"): "0+30x120", degradedSeries("SecretNotFound"): "1x120",
 			},
 			firing: []string{`WorkItemProviderFails", ` + ops + `provider="pager", ` + critical},
 		},
 		"notifications wait for a shared provider, whose namesake is not ready either": {
 			change: map[string]string{
-				notReadySeries("platform", "pager", "a"): "1x120", notReadySeries("ops", "pager", "a"): "1x120",
+				notReadySeries("platform", "a"): "1x120", notReadySeries("ops", "a"): "1x120",
 				waitSeries("platform/pager", "ProviderNotReady"): "0+30x120",
 				`workitem_notification_oldest_wait_seconds{namespace="shop",provider="platform/pager",reason="ProviderNotReady",pod="a"}`: "0+30x120",
 			},
@@ -251,26 +251,26 @@ func TestAlerts(t *testing.T) {
 		},
 		"a provider that is not ready has dead-lettered an overdue notification": {
 			change: map[string]string{
-				notReadySeries("ops", "pager", "a"): "1x120", outboxSeries("pager", "DeadLettered"): "1x120", unnotifiedSeries("Low", "DeadLettered", "a"): "1x120",
+				notReadySeries("ops", "a"): "1x120", outboxSeries("DeadLettered"): "1x120", unnotifiedSeries("Low", "DeadLettered", "a"): "1x120",
 			},
 			firing: []string{`WorkItemNotificationsGivenUp", ` + ops + `reason="DeadLettered", ` + critical},
 		},
 		"a provider that is not ready has dead-lettered a reminder": {
 			change: map[string]string{
-				notReadySeries("ops", "pager", "a"): "1x120", outboxSeries("pager", "DeadLettered"): "1x120", degradedSeries("DeadLettered"): "1x120",
+				notReadySeries("ops", "a"): "1x120", outboxSeries("DeadLettered"): "1x120", degradedSeries("DeadLettered"): "1x120",
 			},
 			firing: []string{`WorkItemDegraded", ` + ops + `reason="DeadLettered", severity="warning"`},
 		},
 		"a provider that is not ready has dead-lettered the notification of a finished item": {
-			change: map[string]string{notReadySeries("ops", "pager", "a"): "1x120", outboxSeries("pager", "DeadLettered"): "1x120"},
+			change: map[string]string{notReadySeries("ops", "a"): "1x120", outboxSeries("DeadLettered"): "1x120"},
 			firing: []string{pagerNotReady},
 		},
 		"a provider that is not ready has a held notification": {
-			change: map[string]string{notReadySeries("ops", "pager", "a"): "1x120", outboxSeries("pager", "Held"): "1x120"},
+			change: map[string]string{notReadySeries("ops", "a"): "1x120", outboxSeries("Held"): "1x120"},
 			firing: []string{`WorkItemNotificationsHeld", ` + ops + `provider="pager", severity="warning"`},
 		},
 		"a provider that is not ready cannot resolve an incident": {
-			change: map[string]string{notReadySeries("ops", "pager", "a"): "1x120", unresolvedSeries("ProviderNotReady", "a"): "1x120"},
+			change: map[string]string{notReadySeries("ops", "a"): "1x120", unresolvedSeries("ProviderNotReady", "a"): "1x120"},
 			firing: []string{`WorkItemIncidentsUnresolved", ` + ops + `provider="pager", severity="warning"`},
 		},
 		"an item waits for a suspended provider": {change: map[string]string{degradedSeries("NotDelivered"): "1x120"}},

@@ -38,7 +38,7 @@ var (
 		"the receiver of $1 did not accept a notification for the assignee $2, so it went to the default recipient; " +
 			"fix spec.assignee, the provider's spec.recipients, or the mailbox or channel",
 	}
-	// One of these two follows AssigneeNotReached.
+	// SnoozeToResend or BeforeNextOne follows AssigneeNotReached.
 	SnoozeToResend   = Message{", and then run `$1`, or set spec.snoozedUntil a minute ahead, to send it again", ""}
 	BeforeNextOne    = Message{" before the next notification is due", ""}
 	EndsWithDelivery = Message{"; a later delivery, or acknowledging the item, clears this condition"}

@@ -106,7 +106,7 @@ func TestOutboxReplaySendsOnlyWhatIsStillTrue(t *testing.T) {
 		failed[name] = term.OutboxOf(name, "mail")
 	}
 	room.isFixed.Store(true)
-	inDays := func(n time.Duration) string { return time.Now().Add(n * day).UTC().Format(time.RFC3339) }
+	inDays := func(n int) string { return time.Now().AddDate(0, 0, n).UTC().Format(time.RFC3339) }
 	term.expect("kubectl workitem reschedule appeal --to "+inDays(16), 0)
 	term.expect("kubectl workitem complete licence --next "+inDays(365), 0)
 	term.expect("kubectl workitem snooze audit --for 48h", 0)

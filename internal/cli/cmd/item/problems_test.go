@@ -82,7 +82,7 @@ func TestList_AgreesWithTheDegradedCondition(t *testing.T) {
 		}
 	}
 	allDay := edit(func(item *v1alpha1.WorkItem) { item.Spec.AllDay = true })
-	shiftHours := func(hours time.Duration) step { return edit(wrappers.Due(inDays(20).Add(hours * time.Hour))) }
+	shiftHours := func(hours int) step { return edit(wrappers.Due(inDays(20).Add(time.Duration(hours) * time.Hour))) }
 	yearly := edit(func(item *v1alpha1.WorkItem) { item.Spec.Renewal = &v1alpha1.Renewal{Every: "1y"} })
 
 	for name, c := range map[string]struct {

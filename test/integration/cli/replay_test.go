@@ -121,7 +121,7 @@ func TestOutboxReplaySendsOnlyWhatIsStillTrue(t *testing.T) {
 		failed["appeal"].Name+" skipped, out of date (", failed["licence"].Name+" skipped, out of date (WorkItemCompleted)",
 		failed["audit"].Name+" skipped, out of date (Snoozed)", failed["permit"].Name+" replayed and sent")
 	term.expect("kubectl workitem outbox replay audit", 0, "skipped")
-	term.expect("kubectl workitem outbox replay "+failed["audit"].Name, 1, "out of date (Snoozed)")
+	term.expect("kubectl workitem outbox replay "+failed["audit"].Name, 1, "out of date (Snoozed)", "--mark abandoned")
 	for _, name := range []string{"appeal", "licence", "audit"} {
 		term.Decide(failed[name].Name, v1alpha1.DecisionReplay, "without the plugin", "ada")
 		event := term.EventuallyEvent(v1alpha1.KindNotificationOutbox, failed[name].Name, "DecisionRefused")

@@ -7,13 +7,13 @@ import (
 	"fmt"
 	"net/http"
 	"slices"
+	"strings"
 	"sync/atomic"
 	"testing"
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
-	"github.com/workitem-operator/workitem-operator/test/util/framework"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
@@ -68,7 +68,10 @@ func testReplayOfHeldReminder(t *testing.T, g *gitea) {
 	before := s.wantIssues("open")[0]
 
 	s.Decide(held.OutboxName, v1alpha1.DecisionReplay, "Gitea is back", "ada")
-	s.EventuallyOutbox(held.OutboxName, "is outdated", framework.Soon, framework.HasReason(v1alpha1.ReasonOutdated))
+	event := s.EventuallyEvent(v1alpha1.KindNotificationOutbox, held.OutboxName, "DecisionRefused")
+	if phase := s.GetOutbox(held.OutboxName).Status.Phase; phase != v1alpha1.OutboxHeld || !strings.Contains(event.Note, v1alpha1.ReasonOutdated) {
+		t.Errorf("the outbox is %s after %q, want it to stay held because it is outdated", phase, event.Note)
+	}
 	if after := s.wantIssues("open")[0]; after != before {
 		t.Errorf("the replay changed the issue to %+v, want %+v", after, before)
 	}

@@ -52,8 +52,13 @@ func (d *decisionOptions) describeStaleResult(p *pendingDecision) string {
 // reportStale fails for an outbox that the user has named, and reports any other as skipped.
 func (d *decisionOptions) reportStale(ob *v1alpha1.NotificationOutbox, stale string) error {
 	isNamed := slices.ContainsFunc(d.args, func(arg string) bool { return path.Base(arg) == ob.Name })
-	if isNamed {
-		return fmt.Errorf("notification %s was not sent, because it is %s", ob.Name, stale)
+	if !isNamed {
+		return d.output.Print(d.factory, "skipped, "+stale, ob)
 	}
-	return d.output.Print(d.factory, "skipped, "+stale, ob)
+	advice := ""
+	if ob.Status.Phase != v1alpha1.OutboxSuperseded {
+		abandon := apiutil.PluginCommand(ob.Namespace, "outbox resolve "+ob.Name+" --mark abandoned --reason outdated")
+		advice = "; to abandon it, run: " + abandon
+	}
+	return fmt.Errorf("notification %s was not sent, because it is %s%s", ob.Name, stale, advice)
 }

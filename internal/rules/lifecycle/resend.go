@@ -17,9 +17,9 @@ import (
 // idempotency key longer.
 const maxRequestedResends = 24
 
-// resendReminders sends a provider its latest reminder again in two cases: a snooze has ended before the due time, or a
-// reassignment has given the provider a new recipient. A provider that gets another reminder in this decision needs no
-// resend.
+// resendReminders sends a provider its latest reminder again in three cases: a snooze has ended before the due time, a
+// reassignment has given the provider a new recipient, or an edit has removed the unsent reminder that replaced it. A provider
+// that gets another reminder in this decision needs no resend.
 func resendReminders(d *Decision, item *v1alpha1.WorkItem, current deadline.Deadline, providers Providers, now time.Time) {
 	reminded, resendNumber := listResendable(item)
 	snoozeEnd := current.SnoozeEnd
@@ -44,14 +44,14 @@ func resendReminders(d *Decision, item *v1alpha1.WorkItem, current deadline.Dead
 		if d.notifies(in.ProviderName) {
 			continue // The provider gets another reminder.
 		}
-		// The end of a snooze needs no resend if the latest reminder fired after the snooze, or is still pending.
-		isFromBeforeSnoozeEnd := in.TransitionTime.Before(snoozeEnd) && !intent.IsPending(in.Phase)
+		// The end of a snooze needs no resend if a reminder fired after the snooze, or the latest is still pending.
+		isFromBeforeSnoozeEnd := in.TransitionTime.Before(snoozeEnd) && !intent.IsPending(in.Phase) && !wasRemindedAfterSnooze(item, in)
 		isDueAfterSnooze := needsResendForSnooze && isFromBeforeSnoozeEnd
 		if isCleared && item.Status.ReminderResumeTime != nil {
 			isDueAfterSnooze = true // The snooze has withdrawn the reminder, so it is needed even if a user undid the snooze.
 		}
 		provider := providers[in.ProviderName]
-		if !isDueAfterSnooze && !mayBeRerouted(item, &provider) {
+		if !isDueAfterSnooze && !mayBeRerouted(item, &provider) && !hasLostReplacement(item, in) {
 			continue
 		}
 		before, due, _ := intent.ParseReminder(in)
@@ -61,6 +61,26 @@ func resendReminders(d *Decision, item *v1alpha1.WorkItem, current deadline.Dead
 			Notify:     []v1alpha1.NotifyTarget{{ProviderName: in.ProviderName}},
 		})
 	}
+}
+
+// wasRemindedAfterSnooze reports whether the provider of a reminder has got one since the item's snooze ended. That one may
+// have been removed from the spec meanwhile.
+func wasRemindedAfterSnooze(item *v1alpha1.WorkItem, reminder *v1alpha1.Intent) bool {
+	snoozeEnd := deadline.Of(item).SnoozeEnd
+	_, latest := intent.LatestReminders(item.Status.Notifications)
+	return slices.Contains(latest, reminder) && slices.ContainsFunc(latest, func(other *v1alpha1.Intent) bool {
+		isSent := other.ProviderName == reminder.ProviderName && other.Phase == v1alpha1.NotificationSent
+		return isSent && !other.TransitionTime.Before(snoozeEnd)
+	})
+}
+
+// hasLostReplacement reports whether a reminder was superseded by a later one for the same due time, which was not sent either.
+func hasLostReplacement(item *v1alpha1.WorkItem, reminder *v1alpha1.Intent) bool {
+	if reminder.Phase != v1alpha1.NotificationSuperseded || reminder.Reason != v1alpha1.ReasonOutdated {
+		return false
+	}
+	_, latest := intent.LatestReminders(item.Status.Notifications)
+	return slices.Contains(latest, reminder) && !intent.IsReplaced(item.Status.Notifications, reminder)
 }
 
 // isSnoozeUnhandled reports whether the item has a snooze whose end has not caused a resend of the reminders yet.

@@ -50,7 +50,7 @@ func (w *waitStarts) set(item types.NamespacedName, starts map[string]time.Time)
 // observeStalls finds the providers for which a notification has waited for too long, and requeues the item for the others.
 func (p *reconciliation) observeStalls(ctx context.Context) {
 	key := client.ObjectKeyFromObject(p.item)
-	awaited := lifecycle.ListAwaited(p.item)
+	awaited := lifecycle.ListAwaited(p.item, p.facts.Outboxes)
 	if len(awaited) == 0 {
 		p.waits.set(key, nil)
 		return

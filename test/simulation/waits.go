@@ -33,6 +33,9 @@ func (s *waitSampler) sample(w *world) {
 		if item == nil || item.UID != ob.Spec.WorkItemRef.UID || isAttended(item, s.previous) {
 			continue
 		}
+		if item.Status.Notification(ob.Name) == nil {
+			continue // It is the replay of an event that the item has left behind.
+		}
 		since[ob.UID] = s.previous // Nothing has changed since the previous sample's instant.
 		if earlier, isKnown := s.since[ob.UID]; isKnown {
 			since[ob.UID] = earlier

@@ -177,7 +177,9 @@ func isDue(item *v1alpha1.WorkItem, in *v1alpha1.Intent, ob *v1alpha1.Notificati
 	if intent.IsFollowUp(in.Transition) {
 		return ob != nil
 	}
-	return intent.Evaluate(intent.NewFacts(item, now), in).Action == intent.Send
+	f := intent.NewFacts(item, now)
+	f.IsReplayedEvent = ob != nil && outbox.IsReplayedEvent(ob)
+	return intent.Evaluate(f, in).Action == intent.Send
 }
 
 // pendingObstacle returns the obstacle of a pending notification, whose outbox may be nil. The provider's current state

@@ -12,7 +12,6 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/conditions"
-	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
@@ -49,12 +48,10 @@ func IsClaimDenied(ob *v1alpha1.NotificationOutbox) bool {
 // listBlocks returns why pending notifications cannot be sent although their providers exist.
 func listBlocks(item *v1alpha1.WorkItem, f Facts) []Problem {
 	var problems []Problem
-	for _, in := range listUnattended(item) {
+	for _, in := range ListAwaited(item, f.Outboxes) {
 		config, exists := f.ProviderConfigs[in.ProviderName]
 		ob := f.Outboxes[in.OutboxName]
-		isReplayed := ob != nil && ob.Status.Decision != nil // A webhook gets a replay even if it is outdated.
-		isWaiting := intent.IsPending(in.Phase) && (in.Reason == "" || isReplayed)
-		if !exists || !isWaiting {
+		if !exists {
 			continue
 		}
 		if config.Fault != "" {

@@ -15,9 +15,12 @@ import (
 )
 
 // ListAwaited returns the pending notifications that an unattended item still wants, oldest first.
-func ListAwaited(item *v1alpha1.WorkItem) []*v1alpha1.Intent {
+func ListAwaited(item *v1alpha1.WorkItem, outboxes map[string]*v1alpha1.NotificationOutbox) []*v1alpha1.Intent {
 	return slices.DeleteFunc(listUnattended(item), func(in *v1alpha1.Intent) bool {
-		return !intent.IsPending(in.Phase) || in.Reason != ""
+		ob := outboxes[in.OutboxName]
+		isReplayed := ob != nil && ob.Status.Decision != nil // A webhook gets a replay even if it is outdated.
+		isWanted := in.Reason == "" || isReplayed
+		return !intent.IsPending(in.Phase) || !isWanted
 	})
 }
 
@@ -32,7 +35,7 @@ func listUndelivered(item *v1alpha1.WorkItem, f Facts) []Problem {
 		return nil
 	}
 	var problems []Problem
-	for _, in := range ListAwaited(item) {
+	for _, in := range ListAwaited(item, f.Outboxes) {
 		problem := describeUndelivered(item, in)
 		if isRaised && slices.Contains(problem.Message.Truncate(maxMessage), c.Message) {
 			return []Problem{problem}

@@ -15,6 +15,11 @@ import (
 // then finished.
 func isReplayed(ob *v1alpha1.NotificationOutbox) bool { return ob.Status.Decision != nil }
 
+// IsReplayedEvent reports whether a user has replayed an outbox to a webhook, which gets it even if it is out of date.
+func IsReplayedEvent(ob *v1alpha1.NotificationOutbox) bool {
+	return isReplayed(ob) && apiutil.TraitsOf(ob.Spec.Payload.Format).WantsEveryEvent
+}
+
 // isTriggerForUsers reports whether an outbox is a reminder, an overdue notification, an escalation or a repeat, and is not a
 // webhook event. Such a message must be true when it arrives, even if it is replayed.
 func isTriggerForUsers(ob *v1alpha1.NotificationOutbox) bool {

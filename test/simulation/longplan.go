@@ -13,7 +13,12 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/simulation/oracle"
 )
 
-const day = 24 * time.Hour
+const (
+	day        = 24 * time.Hour
+	daysInWeek = 7
+)
+
+const snoozeNote = "Waiting for a quote"
 
 // Kinds of steps that only long sequences have.
 const (
@@ -80,6 +85,9 @@ type longStep struct {
 	next       nextDate
 	// shift is a small change of a date, and period is the distance to the next deadline.
 	shift, period time.Duration
+	// snoozeDays is the length of a snooze, and note is what its user enters, or empty.
+	snoozeDays int
+	note       string
 	// shouldCompare also tries the request through the other frontends.
 	shouldCompare bool
 	// count selects the month of a report.
@@ -102,7 +110,7 @@ var followedBy = map[oracle.Kind][]oracle.Kind{
 	awaitMessage:    {oracle.Complete, oracle.Move, oracle.Move, oracle.Snooze},
 	oracle.Complete: {oracle.Complete, repeatCompletion, correctManifest, correctManifest},
 	oracle.Move:     {oracle.Complete, oracle.Complete, oracle.Complete, correctManifest},
-	oracle.Snooze:   {oracle.Complete, oracle.Reopen, oracle.Look},
+	oracle.Snooze:   {oracle.Complete, oracle.Reopen, oracle.Look, oracle.Snooze},
 	correctManifest: {oracle.Complete, oracle.Complete, awaitMessage},
 }
 
@@ -148,6 +156,8 @@ const (
 	movesIntoSnooze = 6
 	// renewsToOldDate renews the item to a date for which it was already reminded, so two deadlines have the same due time.
 	renewsToOldDate = 7
+	// shortensSnooze snoozes the last reminder with a note, and then corrects the snooze so that it ends before that reminder.
+	shortensSnooze = 8
 )
 
 // listOpeningSteps returns the fixed steps at the start of a plan, or nil. They need an item with a reminder.
@@ -156,6 +166,7 @@ func listOpeningSteps(seed uint64) []longStep {
 	remind := longStep{kind: awaitMessage}
 	move := longStep{kind: oracle.Move, user: u, via: oracle.Plugin, shift: -2 * day}
 	complete := longStep{kind: oracle.Complete, user: u, via: oracle.Plugin}
+	snooze := longStep{kind: oracle.Snooze, user: u, via: oracle.Plugin, snoozeDays: daysInWeek}
 	moveKind := []oracle.Kind{correctManifest, oracle.Move}[seed/openingPeriod%2]
 	switch seed % openingPeriod {
 	case completesOldDate:
@@ -167,13 +178,18 @@ func listOpeningSteps(seed uint64) []longStep {
 		move.shift = 2 * day
 		return []longStep{{kind: approachDueTime, period: 3 * day}, move, remind}
 	case movesIntoSnooze:
-		snooze := longStep{kind: oracle.Snooze, user: u, via: oracle.Plugin}
 		move.kind = moveKind
 		return []longStep{{kind: approachDueTime, period: 8 * day}, snooze, move}
 	case renewsToOldDate:
 		complete.next = enteredDate
 		complete.period = -move.shift
 		return []longStep{remind, move, complete, remind}
+	case shortensSnooze:
+		snooze.via = []oracle.Frontend{oracle.Board, oracle.Link, oracle.Plugin}[seed/openingPeriod%3]
+		snooze.note = snoozeNote
+		snooze.snoozeDays = 20
+		correction := longStep{kind: oracle.Snooze, user: u, via: snooze.via, snoozeDays: 9}
+		return []longStep{{kind: approachDueTime, period: 22 * day}, snooze, correction, {kind: oracle.Look, user: u}, remind, remind}
 	}
 	return nil
 }
@@ -219,5 +235,7 @@ func generateLongStep(r *rand.Rand, kind oracle.Kind) longStep {
 		shouldCompare: r.IntN(3) == 0,
 		count:         r.IntN(12),
 		wait:          pick(r, 0, 0, 0, time.Hour, day, 3*day, 20*day),
+		snoozeDays:    pick(r, daysInWeek, daysInWeek, 2, 20),
+		note:          pick(r, "", snoozeNote),
 	}
 }

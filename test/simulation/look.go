@@ -79,6 +79,7 @@ var (
 	finishedPattern  = regexp.MustCompile(`(?m)^\S+ +(?:(Completed|Cancelled)|Reopened|Done) `)
 	statePattern     = regexp.MustCompile(`<p class="state[^>]*>([^<]*)`)
 	duePattern       = regexp.MustCompile(`Due <time datetime="([^"]*)"`)
+	upcomingPattern  = regexp.MustCompile(`(?s)<h2>Upcoming notifications</h2>(.*?)</section>`)
 	rowPattern       = regexp.MustCompile(`(?s)<tr class="row(.*?)</tr>`)
 	headingPattern   = regexp.MustCompile(`<th scope="rowgroup"[^>]*><h2>([^<]*) <`)
 	dateCellPattern  = regexp.MustCompile(`<td class="date">(.*?)</td>`)
@@ -117,6 +118,8 @@ func (v *viewReader) readExplanation(ctx context.Context) {
 	}
 	finding := explanation.Findings[0]
 	view := oracle.ItemView{Name: "explain", State: fmt.Sprint(finding["state"]), Text: fmt.Sprint(finding)}
+	view.Next = parseTimestamp(fmt.Sprint(finding["time"]))
+	view.ShowsNext = true
 	// The finding for a finished item names no date.
 	if view.State != oracle.Completed && view.State != oracle.Cancelled {
 		view.Dates = listTimestamps(view.Text)
@@ -156,9 +159,10 @@ func (v *viewReader) readAnswerPage(ctx context.Context, link string) {
 }
 
 func (v *viewReader) readItemPage(name, html string) {
-	v.Items = append(v.Items, oracle.ItemView{
-		Name: name, State: findGroup(statePattern, html), Dates: listTimestamps(findGroup(duePattern, html)),
-	})
+	view := oracle.ItemView{Name: name, State: findGroup(statePattern, html), Dates: listTimestamps(findGroup(duePattern, html))}
+	view.Next = parseTimestamp(timestampPattern.FindString(findGroup(upcomingPattern, html)))
+	view.ShowsNext = true
+	v.Items = append(v.Items, view)
 }
 
 func (v *viewReader) readBoard(browse browser, due time.Time) {

@@ -27,11 +27,14 @@ type request struct {
 	user user
 	// link is the link in the message that the user has open, or empty.
 	link string
+	note string
+	// usesWeekButton makes the user of a link select the predefined snooze instead of entering its end.
+	usesWeekButton bool
 }
 
 // buttons has the actions that the pages offer.
 var buttons = map[oracle.Kind]string{
-	oracle.Complete: "done", oracle.Snooze: "week", oracle.Acknowledge: "have", oracle.Reopen: "undo",
+	oracle.Complete: "done", oracle.Snooze: "snooze", oracle.Acknowledge: "have", oracle.Reopen: "undo",
 	oracle.Move: "reschedule", oracle.Cancel: "cancel",
 }
 
@@ -48,6 +51,10 @@ func (l *longRun) newRequest(s longStep) request {
 		r.Named = m.due
 	}
 	switch {
+	case s.kind == oracle.Snooze:
+		r.SnoozeEnd = time.Now().In(s.user.zone).AddDate(0, 0, s.snoozeDays)
+		r.usesWeekButton = s.snoozeDays == daysInWeek
+		r.note = s.note
 	case s.kind == oracle.Move:
 		r.Date = due.Add(s.shift)
 	case s.kind == oracle.Complete && s.next == enteredDate:
@@ -111,7 +118,7 @@ func (r request) listArgs() []string {
 			args = append(args, "--next", r.Date.Format(time.DateOnly))
 		}
 	case oracle.Snooze:
-		args = []string{"snooze", longItemName, "--until", formatTimestamp(time.Now().In(r.user.zone).AddDate(0, 0, 7))}
+		args = []string{"snooze", longItemName, "--until", formatTimestamp(r.SnoozeEnd), "--note", r.note}
 	case oracle.Acknowledge:
 		args = []string{"ack", longItemName, "--for", "24h", "--take-over"}
 	case oracle.Move:
@@ -130,8 +137,8 @@ func (r request) listArgs() []string {
 // submit opens a page and selects the request's button. If the page asks, the user confirms, unless the request is a repeat.
 func (r request) submit(browse browser, path string, e *oracle.Entry) error {
 	button := buttons[r.Kind]
-	if r.Kind == oracle.Snooze && r.Via == oracle.Board {
-		button = "snooze" // Links use the predefined snooze, so that both forms are covered.
+	if r.usesWeekButton && r.Via == oracle.Link {
+		button = "week"
 	}
 	e.Text = button
 	if r.Via == oracle.Link {
@@ -148,7 +155,8 @@ func (r request) submit(browse browser, path string, e *oracle.Entry) error {
 	}
 	e.IsOffered = true
 	r.fillDate(form)
-	e.Text += " next=" + form.Get("next")
+	form.Set("note", r.note)
+	e.Text += fmt.Sprintf(" next=%s until=%s note=%q", form.Get("next"), form.Get("until"), r.note)
 	p, err = browse(path, form)
 	e.IsWarned = p.status != http.StatusOK
 	if p.status == http.StatusPreconditionRequired && !r.IsRepeat {
@@ -175,7 +183,7 @@ func (r request) fillDate(form url.Values) {
 	case r.Kind == oracle.Move:
 		form.Set("due", formatTimestamp(r.Date))
 	case form.Get("answer") == "snooze":
-		form.Set("until", formatTimestamp(time.Now().In(r.user.zone).AddDate(0, 0, 7)))
+		form.Set("until", formatTimestamp(r.SnoozeEnd))
 	case r.IsFinal:
 		form.Set("next", "")
 	case !r.Date.IsZero():

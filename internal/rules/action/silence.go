@@ -36,17 +36,13 @@ func (a Acknowledge) apply(c *change) Refusal {
 			return DoneByAnotherUser
 		}
 	}
-	acknowledge(c, a.Period, a.Until)
-	c.warnIfMoved()
-	return NotRefused
-}
-
-func acknowledge(c *change, period lifecycle.Period, until *metav1.Time) {
 	author := c.author()
 	c.item.Spec.Acknowledgement = &v1alpha1.Acknowledgement{
-		By: author.By, LinkUser: author.LinkUser, Note: author.Note, Time: apiutil.Timestamp(c.Time), Until: until,
-		UID: c.item.UID, Occurrence: period.Occurrence, Phase: period.Phase, DueTime: c.item.CurrentDueTime(),
+		By: author.By, LinkUser: author.LinkUser, Note: author.Note, Time: apiutil.Timestamp(c.Time), Until: a.Until,
+		UID: c.item.UID, Occurrence: a.Period.Occurrence, Phase: a.Period.Phase, DueTime: c.item.CurrentDueTime(),
 	}
+	c.warnIfMoved()
+	return NotRefused
 }
 
 // Snooze silences an item until a later time. It does not change the due time.
@@ -54,9 +50,6 @@ type Snooze struct {
 	Until *metav1.Time
 	// SetsMissingDueTime makes Until the due time of an item that has none. The pages may not write spec.dueTime.
 	SetsMissingDueTime bool
-	// ShowsNote makes a snooze with a note also acknowledge the item until the snooze ends. The acknowledgement shows other
-	// recipients who is working on the item.
-	ShowsNote bool
 }
 
 func (a Snooze) apply(c *change) Refusal {
@@ -66,16 +59,19 @@ func (a Snooze) apply(c *change) Refusal {
 	if refusal := a.snooze(c); refusal != NotRefused {
 		return refusal
 	}
-	if a.ShowsNote && c.Note != "" {
-		// A snoozed item is not overdue. If the user saw occurrence 2, the acknowledgement is for the time before occurrence 3.
-		occurrence := lifecycle.Evaluate(c.before, nil, c.Time).Occurrence
-		acknowledge(c, lifecycle.PeriodOf(v1alpha1.PhaseOpen, occurrence), a.Until)
-	}
 	c.warnIfMoved()
-	if c.isChanged() || a.confirmsHiddenDate(c) {
+	if c.isChanged() || a.confirmsHiddenDate(c) || hasNewSnoozeNote(c) {
 		deadline.Attribute(c.item, v1alpha1.ActionSnoozed, c.author())
 	}
 	return NotRefused
+}
+
+func hasNewSnoozeNote(c *change) bool {
+	if c.Note == "" {
+		return false
+	}
+	recorded := deadline.SnoozeAction(c.before)
+	return recorded == nil || recorded.Note != c.Note
 }
 
 // confirmsHiddenDate reports whether the snooze replaces one that was set for another due time. It is then recorded even if it has
@@ -84,13 +80,7 @@ func (a Snooze) confirmsHiddenDate(c *change) bool {
 	return a.Until.After(c.Time) && history.SnoozeHidesDueTime(c.before, c.Time)
 }
 
-// uncoversDueTime reports whether a snooze that ends by the due time replaces one that ends after it. For example, the user
-// corrects a mistyped year.
-func (a Snooze) uncoversDueTime(c *change) bool {
-	return a.Until.After(c.Time) && deadline.Of(c.item).IsSnoozedPastDue()
-}
-
-// snooze sets the end of the snooze, provided that it changes the time of the overdue notification or postpones a reminder.
+// snooze sets the end of the snooze, provided that it delays a notification or corrects a running snooze.
 func (a Snooze) snooze(c *change) Refusal {
 	due := c.item.CurrentDueTime()
 	if due == nil {
@@ -104,13 +94,31 @@ func (a Snooze) snooze(c *change) Refusal {
 
 	passesDueTime := due.Before(a.Until)
 	delaysNotification := passesDueTime || lifecycle.IsRemindedAfterSnooze(c.item, a.Until.Time, c.Time)
-	if !delaysNotification && !a.uncoversDueTime(c) && !a.confirmsHiddenDate(c) {
+	correctsSnooze := a.Until.After(c.Time) && deadline.Of(c.item).IsSnoozedAt(c.Time)
+	if !delaysNotification && !correctsSnooze {
 		return NoEffect
 	}
 	if passesDueTime && due.After(c.Time) {
 		c.warn(PostponesDueTime, a.Until.Time)
 	}
 	c.warnIfFarAhead(a.Until)
-	deadline.SetSnooze(c.item, a.Until)
+	replaceSnooze(c, a.Until)
 	return NotRefused
+}
+
+// replaceSnooze changes the end of the snooze, or removes the snooze if until is nil.
+//
+// Pages of earlier releases stored a snooze's note in an acknowledgement with the same end. If that stayed, it would pause the
+// reminders after a shortened snooze.
+func replaceSnooze(c *change, until *metav1.Time) {
+	former := deadline.Of(c.item)
+	if until.Equal(former.SnoozeEnd) {
+		return
+	}
+	ack := c.item.Spec.Acknowledgement
+	belongsToSnooze := ack != nil && former.IsSnoozedAt(c.Time) && ack.Until.Equal(former.SnoozeEnd)
+	if belongsToSnooze && c.Actor.CanUndoActionBy(ack.By) {
+		release(c)
+	}
+	deadline.SetSnooze(c.item, until)
 }

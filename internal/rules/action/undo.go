@@ -74,9 +74,8 @@ func findAuthor(item *v1alpha1.WorkItem, what history.Undone) string {
 			return completion.By
 		}
 	case history.UndoneSnooze:
-		// spec.snoozedUntil does not record who set it. The last action does, if it has the same end.
-		if last := item.Spec.LastAction; last != nil && last.Until.Equal(deadline.Of(item).SnoozeEnd) {
-			return last.By
+		if snooze := deadline.SnoozeAction(item); snooze != nil {
+			return snooze.By
 		}
 	case history.UndoneAcknowledgement:
 		return item.Spec.Acknowledgement.By
@@ -130,22 +129,11 @@ func undo(c *change, what history.Undone) {
 	case history.UndoneRenewal:
 		deadline.UndoRenewal(c.item, c.Time)
 	case history.UndoneSnooze:
-		endSnooze(c)
+		replaceSnooze(c, nil)
 	case history.UndoneAcknowledgement:
 		release(c)
 	case history.UndoneUnknown: // An expired snooze stays, because escalations count from its end.
 	}
-}
-
-// endSnooze removes the snooze. A page stores the note of a snooze in an acknowledgement that ends when the snooze does.
-// endSnooze releases that acknowledgement too, or the reminders could stay paused.
-func endSnooze(c *change) {
-	ack := c.item.Spec.Acknowledgement
-	belongsToSnooze := ack != nil && ack.Until.Equal(deadline.Of(c.item).SnoozeEnd)
-	if belongsToSnooze && c.Actor.CanUndoActionBy(ack.By) {
-		release(c)
-	}
-	deadline.SetSnooze(c.item, nil)
 }
 
 // release ends the acknowledgement, in the way that the actor's admission policy permits. The answer page may not remove an

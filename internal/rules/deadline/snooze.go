@@ -12,6 +12,16 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 )
 
+// SnoozeAction returns the record of who set an item's snooze, or nil. spec.snoozedUntil has no author, but spec.lastAction
+// has, if it has the same end.
+func SnoozeAction(item *v1alpha1.WorkItem) *v1alpha1.LastAction {
+	last := item.Spec.LastAction
+	if last == nil || last.Until == nil || !last.Until.Equal(item.Spec.SnoozedUntil) {
+		return nil
+	}
+	return last
+}
+
 // SnoozeHidesMove reports whether the snooze silences a due time that its user never saw. The due time has changed from
 // former, which may be nil, at the given time.
 func (d Deadline) SnoozeHidesMove(former *metav1.Time, at time.Time) bool {

@@ -63,12 +63,8 @@ func SetCompletionNote(item *v1alpha1.WorkItem, note string) { item.Spec.Complet
 // isLaterDueTimeSnoozed reports whether the item's snooze was set for a due time after the given one. For example, the item
 // moved from January to July, a user snoozed July, and the given due time is January.
 func isLaterDueTimeSnoozed(item *v1alpha1.WorkItem, due *metav1.Time) bool {
-	last := item.Spec.LastAction
-	if last == nil {
-		return false
-	}
-	isSnoozeFromLastAction := last.Until.Equal(item.Spec.SnoozedUntil)
-	return isSnoozeFromLastAction && due.Before(last.DueTime)
+	snooze := SnoozeAction(item)
+	return snooze != nil && due.Before(snooze.DueTime)
 }
 
 // Renew completes an item for its current due time, and makes next the new due time. next must be later than the current

@@ -132,6 +132,7 @@ func (t *teamBoard) decorateItem(item *v1alpha1.WorkItem, page *ui.Item) {
 			page.Facts[i].Value = t.describeUser(fact.Value)
 		}
 	}
+	page.SnoozedBy = t.describeUser(page.SnoozedBy)
 	if page.Acknowledgement != nil {
 		page.Acknowledgement.By = t.describeUser(page.Acknowledgement.By)
 	}

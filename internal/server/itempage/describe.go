@@ -44,7 +44,7 @@ func (a submission) describeSuccess(item *v1alpha1.WorkItem, undone history.Undo
 		return ui.DueSentence(calendar, describeUndone(undone)+" Notifications resume for the due date", due.Time, ".")
 
 	case a.isSnooze() && isActive:
-		return ui.Sentence{Before: "Snoozed until", At: d.SnoozeEnd.Time, After: ". " + adviceNotifiedWhenDue}
+		return ui.Sentence{Before: "Snoozed until", At: d.SnoozeEnd.Time, After: ". " + describeSnoozeEnd(item)}
 
 	case findScope(item, a.actor, a.receivedAt) != scopeAll:
 		// A later change has made the action irrelevant. For example, the user acknowledged the item, another user
@@ -56,6 +56,14 @@ func (a submission) describeSuccess(item *v1alpha1.WorkItem, undone history.Undo
 	default:
 		return a.describeAcknowledgement(item)
 	}
+}
+
+// describeSnoozeEnd tells the user what follows the item's snooze.
+func describeSnoozeEnd(item *v1alpha1.WorkItem) string {
+	if observeState(item, deadline.Of(item).SnoozeEnd.Time).isAcknowledged {
+		return "Reminders stay paused after that, because the deadline is also acknowledged."
+	}
+	return adviceNotifiedWhenDue
 }
 
 // describeUndone confirms an undo. What was undone is unknown if the form was resubmitted.

@@ -257,9 +257,8 @@ func TestSnoozeViaLink(t *testing.T) {
 				if !spec.SnoozedUntil.Time.Equal(want) || s.writes != 1 || spec.State != v1alpha1.StateActive {
 					s.Errorf("%d writes, until %s", s.writes, spec.SnoozedUntil)
 				}
-				// The note is stored in an acknowledgement that covers only the snooze, before the next occurrence.
-				if ack := spec.Acknowledgement; ack.Note != "Ada" || !ack.Until.Time.Equal(want) || ack.Occurrence != 2 || ack.Phase != v1alpha1.PhaseOpen {
-					s.Errorf("got %+v", ack)
+				if spec.LastAction.Note != "Ada" || spec.Acknowledgement != nil {
+					s.Errorf("got %+v and %+v, want the name in the last action, and no acknowledgement", spec.LastAction, spec.Acknowledgement)
 				}
 				status, page := s.request(http.MethodGet, s.grant.Token(keys), nil)
 				s.expectPage(status, page, http.StatusOK, "Snoozed until")

@@ -105,9 +105,9 @@ func (a submission) isSnoozeApplied(item *v1alpha1.WorkItem) bool {
 	if until == nil {
 		return false
 	}
-	if a.note != "" { // A snooze stores its note in the acknowledgement.
-		ack := item.Spec.Acknowledgement
-		if ack == nil || ack.By != a.actor.recordedName() || ack.Note != a.note {
+	if a.note != "" {
+		snooze := deadline.SnoozeAction(item)
+		if snooze == nil || snooze.By != a.actor.recordedName() || snooze.Note != a.note {
 			return false
 		}
 	}

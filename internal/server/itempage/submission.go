@@ -109,7 +109,7 @@ func (a submission) buildRequest(item *v1alpha1.WorkItem) (action.Request, error
 
 	if a.isSnooze() {
 		until, err := a.findSnoozeEnd(item, a.receivedAt)
-		request.Action = action.Snooze{Until: &metav1.Time{Time: until}, ShowsNote: true}
+		request.Action = action.Snooze{Until: &metav1.Time{Time: until}}
 		return request, err
 	}
 	var err error

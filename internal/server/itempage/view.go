@@ -51,6 +51,10 @@ func buildItemPage(item *v1alpha1.WorkItem, cluster string, now time.Time) ui.It
 	}
 	if d.IsSnoozedAt(now) {
 		page.SnoozedUntil = d.SnoozeEnd.Local()
+		if snooze := deadline.SnoozeAction(item); snooze != nil {
+			page.SnoozedBy = describeActor(snooze.By)
+			page.SnoozeNote = snooze.Note
+		}
 	}
 	if d.IsActive() && d.Due != nil {
 		page.Distance = ui.DescribeDueDistance(page.Calendar, d.Due.Time, now.Local())

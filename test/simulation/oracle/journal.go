@@ -54,6 +54,8 @@ type Command struct {
 	Named time.Time
 	// Date is the new due time. For Complete, it is the next one or zero, and only its day in its own zone was entered.
 	Date time.Time
+	// SnoozeEnd is the end that the user of a snooze has entered.
+	SnoozeEnd time.Time
 	// IsFinal is true if a completion asks for no next due time.
 	IsFinal bool
 	// IsRepeat is true if a completion repeats the previous one.
@@ -111,6 +113,9 @@ type ItemView struct {
 	Dates []time.Time
 	// RelativeDue is a text such as "in 3d", or empty.
 	RelativeDue string
+	// ShowsNext is true if the view shows when the next notification is sent. Next is that time, or zero if it shows none.
+	ShowsNext bool
+	Next      time.Time
 	// Text is for the trace.
 	Text string
 }
@@ -179,6 +184,8 @@ const (
 	EarlierDayReminded Check = "an owner who was reminded of a date is reminded at once of an earlier day"
 	HalfwayReminded    Check = "a later date with no reminder left gets one reminder halfway"
 	SnoozeHidesNoDate  Check = "a snooze hides no date that its user never saw"
+	RemindersResume    Check = "reminders resume when a snooze ends, also after it was shortened"
+	SnoozeShortened    Check = "a user can shorten a snooze"
 	HiddenDateShown    Check = "an item is Degraded while a snooze hides the date in its manifest"
 )
 
@@ -196,6 +203,7 @@ const (
 	SnoozeIsSeparate Check = "a snooze changes the due time in no view"
 	ReportComplete   Check = "a report has every deadline of its period, with its outcome"
 	DownloadComplete Check = "the board's report for a period has the same deadlines as export"
+	NextAsShown      Check = "the owner's next message arrives when the pages and the plugin say"
 	FrontendsAgree   Check = "the plugin, a link and the board write the same spec"
 )
 
@@ -203,8 +211,8 @@ const (
 var JournalChecks = append([]Check{
 	DateNotified, DateApplied, DroppedWithWarning, RenewalRestored, OldMessageHarmless, RepeatHarmless, IntervalRenews,
 	OldDateRenews, NewThread, PostponedThread, MovedThread, ReusedDateThread, UniqueKeys,
-	EarlierDayReminded, HalfwayReminded, SnoozeHidesNoDate, HiddenDateShown, NoneWhileSilenced,
-	ViewsAgree, SnoozeIsSeparate, ReportComplete, DownloadComplete, FrontendsAgree,
+	EarlierDayReminded, HalfwayReminded, SnoozeHidesNoDate, HiddenDateShown, NoneWhileSilenced, RemindersResume, SnoozeShortened,
+	ViewsAgree, SnoozeIsSeparate, ReportComplete, DownloadComplete, NextAsShown, FrontendsAgree,
 }, ticketChecks...)
 
 // journalJudge checks a Journal.
@@ -241,8 +249,11 @@ func JudgeJournal(journal Journal) (Report, error) {
 		j.checkSnoozedMove(e, earlier)
 		j.checkSnoozeIsSilent(e, j.Entries[i+1:])
 		j.checkNewThread(e, j.Entries[i+1:])
+		j.checkSnoozeShortened(e)
+		j.checkRemindersResume(e, earlier, j.Entries[i+1:])
 		if e.Views != nil {
 			j.checkViews(e, earlier)
+			j.checkNextAsShown(e, j.Entries[i+1:])
 		}
 		if err := j.checkFrontends(e); err != nil {
 			return Report{}, fmt.Errorf("decoding a spec: %w", err)

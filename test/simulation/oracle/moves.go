@@ -70,6 +70,9 @@ func (j *journalJudge) checkHalfwayReminder(e Entry, following []Entry) {
 	}
 	isReminded := j.hasReminder(e.After.Due, window)
 	isKnown := j.wasLastRemindedOf(e.After.Due, e.At) // The date has left and returned without any message.
+	if netMove > 0 && netMove < day {
+		isKnown = isKnown || j.wasLastRemindedOf(j.lastDueWithReminders(e), e.At) // It has returned with a later hour.
+	}
 	j.record(HalfwayReminded, expected, isReminded || isKnown, "no reminder names %s", formatDate(e.After.Due))
 	received := j.triggersDuring(period)
 	j.record(HalfwayReminded, period.to, len(received) <= 1, "the owner got more than one: %s", received)

@@ -50,6 +50,9 @@ func recordActions(h *v1alpha1.History, item *v1alpha1.WorkItem, now time.Time) 
 		}
 		added = append(added, splitReassignment(declared.action, item)...)
 	}
+	if current.SnoozeEnd == nil && slices.ContainsFunc(added, canEndSnooze) {
+		h.Observed.SnoozedUntil = nil // The snooze has ended as part of that action, and no one has reopened the item.
+	}
 	// Then add the changes that no new declaration describes, such as a due time edited in a manifest. Their user is
 	// unknown.
 	for _, change := range listChanges(item, &h.Observed, now) {
@@ -60,6 +63,10 @@ func recordActions(h *v1alpha1.History, item *v1alpha1.WorkItem, now time.Time) 
 	}
 	appendActions(h, added, item, now)
 	h.Observed = nextObserved
+}
+
+func canEndSnooze(action v1alpha1.ActionRecord) bool {
+	return action.Type == v1alpha1.ActionRescheduled || action.Type == v1alpha1.ActionAssigned
 }
 
 // splitReassignment returns two records for a rescheduling that also names a new assignee, and otherwise only the action. The

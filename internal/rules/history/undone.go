@@ -85,8 +85,13 @@ func (s *undoable) apply(action *v1alpha1.ActionRecord) {
 		if isByUser := action.Time != nil; isByUser {
 			s.snoozeEnd = nil
 		}
-	case v1alpha1.ActionReopened, v1alpha1.ActionAssigned:
-		// Another assignee ends an acknowledgement, but leaves it in the spec for a user to release.
+	case v1alpha1.ActionAssigned:
+		// Another assignee ends an acknowledgement too, but leaves it in the spec for a user to release.
+		isHandover := action.Time != nil && action.Assignee != ""
+		if isHandover && !action.DueTime.Before(s.snoozeEnd) {
+			s.snoozeEnd = nil
+		}
+	case v1alpha1.ActionReopened:
 	}
 }
 

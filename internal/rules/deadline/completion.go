@@ -1,0 +1,148 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package deadline
+
+import (
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+)
+
+// This file decides what a completion means once the item has a later due time than the completed one. recorded.go reads the
+// order of moves and completions from the history.
+//
+// A user's action says whether that is the same work or the next deadline. For a manifest or a sheet, these thresholds guess:
+//
+//	Compared with                      It is the same work if the new due time is
+//	a completed due time               later by less than half of the renewal interval, or than maxCorrection without one
+//	a completed and renewed due time   also, if it is nearer to the completed due time than to the renewed one
+//	a due time that a user set         less than maxCorrection away; this only hides a warning and a row of the report
+
+const maxCorrection = 24 * time.Hour
+
+// Relation is how the current due time relates to the last completed one. It decides what another completion means.
+type Relation string
+
+// The relations.
+const (
+	// First means that the spec has no completion of an earlier due time.
+	First Relation = "First"
+	// Corrected is the same work, which has to be completed again. For example, Git changes 09:00 to 10:00, and a user then
+	// runs the command from the reminder, which completes 09:00.
+	Corrected Relation = "Corrected"
+	// NextFromUser is the next deadline, which a user began by renewing the item. Its due time may have changed since.
+	NextFromUser Relation = "NextFromUser"
+	// NextFromManifest is the next deadline, although no user has renewed the item.
+	NextFromManifest Relation = "NextFromManifest"
+)
+
+// RelationOf returns how an item's current due time relates to the last completed one.
+func RelationOf(item *v1alpha1.WorkItem) Relation {
+	d := Of(item)
+	if d.Previous == nil {
+		return First
+	}
+	if FindDroppedRenewal(item) != nil {
+		return Corrected
+	}
+	isUsersDate := d.Due.Equal(d.nextByUser)
+	if !isUsersDate && isNearCompleted(item, d) {
+		return Corrected
+	}
+	if d.Origin == Moved && wasLeftBeforeCompletion(item, d.Previous) {
+		return NextFromManifest // The user has only rescheduled the manifest's date.
+	}
+	if d.nextByUser != nil && !wasMovedBeforeCompletion(item, d) {
+		return NextFromUser
+	}
+	if isUsersDate {
+		return Corrected // The user has chosen a move over a renewal, so the distance does not matter.
+	}
+	return NextFromManifest
+}
+
+// IsCompletedAfterMove reports whether an item only looks renewed: it was moved, and then completed for its former due time.
+func IsCompletedAfterMove(item *v1alpha1.WorkItem) bool {
+	return Of(item).Origin == Renewed && RelationOf(item) == Corrected
+}
+
+// HasJustBegun reports whether an active item's deadline follows a completed one, and is less than halfway from that completion
+// to its due time.
+func HasJustBegun(item *v1alpha1.WorkItem, now time.Time) bool {
+	d := Of(item)
+	if !d.IsActive() || d.Previous == nil || d.Previous.Time == nil {
+		return false
+	}
+	// For example, a weekly item was rescheduled by a month and then completed. Its interval cannot give a later due time.
+	next := DefaultNextDueTime(item, now)
+	isPastInterval := d.IsRenewed() && next != nil && !d.Due.Before(next)
+	if RelationOf(item) == Corrected && !isPastInterval {
+		return false
+	}
+	elapsed := now.Sub(d.Previous.Time.Time)
+	remaining := d.Due.Sub(now)
+	return elapsed < remaining
+}
+
+// AdoptsDay reports whether a manifest's due time is a user's day with another hour. The zone in which they count days may be
+// unknown, so the times are compared.
+func AdoptsDay(byManifest, byUser time.Time) bool {
+	return byManifest.Sub(byUser).Abs() < maxCorrection
+}
+
+func isNearCompleted(item *v1alpha1.WorkItem, d Deadline) bool {
+	completed := d.Previous.DueTime.UTC()
+	limit := maxCorrection
+	if every, ok := findInterval(item); ok {
+		limit = every.After(completed, 1).Sub(completed) / 2
+	}
+	return d.Due.Sub(completed) < limit
+}
+
+// FindDroppedRenewal returns the renewed due time that a correction of the completed one has dropped, or nil. For example, an
+// item was renewed from 1 December to next December, and the manifest then corrects 1 December to the 3rd. The item is
+// due on the 3rd, and next December is still the date that follows it.
+func FindDroppedRenewal(item *v1alpha1.WorkItem) *metav1.Time {
+	d := Of(item)
+	if d.Dropped == nil || d.nextByUser == nil {
+		return nil
+	}
+	if !isNearer(d.Due, d.Previous.DueTime, d.Dropped) {
+		return nil // The manifest has its own date for the next deadline.
+	}
+	return d.Dropped
+}
+
+// IsPostponedTo reports whether a later due time that arrives together with a completion is still this deadline. For example,
+// a task that was due on the 15th is reported as due on the 22nd and done on the 21st. A due time that is still ahead may be
+// the next deadline, and completing it would silence that.
+func (d Deadline) IsPostponedTo(due, completed *metav1.Time, now time.Time) bool {
+	return d.IsActive() && isNearer(completed, due, d.Due) && !due.After(now)
+}
+
+// IsNearerToPrevious reports whether a time is nearer to the last completed due time than to the current one.
+func (d Deadline) IsNearerToPrevious(t *metav1.Time) bool {
+	return d.Previous != nil && isNearer(t, d.Previous.DueTime, d.Due)
+}
+
+// isNearer reports whether t is nearer to a than to b. It is false if any of them is nil.
+func isNearer(t, a, b *metav1.Time) bool {
+	if t == nil || a == nil || b == nil {
+		return false
+	}
+	return t.Sub(a.Time).Abs() < t.Sub(b.Time).Abs()
+}
+
+// IsRenewed reports whether the due time is still the one that a renewal has set, even if a manifest has adopted it.
+func (d Deadline) IsRenewed() bool {
+	return d.Origin != Moved && d.nextByUser != nil && d.nextByUser.Equal(d.Due)
+}
+
+// IsRenewedPast reports whether a user has completed the given due time, or a later one, and has set the current one. A sheet
+// that still has the given due time is then out of date.
+func (d Deadline) IsRenewedPast(due *metav1.Time) bool {
+	return d.Origin != FromManifest && d.Previous != nil && !d.Previous.DueTime.Before(due)
+}

@@ -4,6 +4,7 @@
 package oracle
 
 import (
+	"cmp"
 	"slices"
 	"time"
 )
@@ -46,7 +47,11 @@ func (j Journal) HalfwayTime(e Entry) time.Time {
 	if remaining <= 0 || remaining > slices.Min(j.Reminders) {
 		return time.Time{}
 	}
-	return e.At.Add(remaining / 2)
+	if remaining < 2*day {
+		return e.At.Add(remaining / 2)
+	}
+	wholeDays := int(remaining / 2 / day)
+	return e.After.Due.In(cmp.Or(j.Zone, time.UTC)).AddDate(0, 0, -wholeDays)
 }
 
 func (j *journalJudge) checkHalfwayReminder(e Entry, following []Entry) {

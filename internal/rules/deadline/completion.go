@@ -9,6 +9,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 )
 
 // This file decides what a completion means once the item has a later due time than the completed one. recorded.go reads the
@@ -94,12 +95,16 @@ func AdoptsDay(byManifest, byUser time.Time) bool {
 }
 
 func isNearCompleted(item *v1alpha1.WorkItem, d Deadline) bool {
-	completed := d.Previous.DueTime.UTC()
-	limit := maxCorrection
+	return isNear(item, d.Previous.DueTime, d.Due, maxCorrection)
+}
+
+// isNear reports whether a time follows another by less than half of the item's renewal interval, or else than limit.
+func isNear(item *v1alpha1.WorkItem, first, second *metav1.Time, limit time.Duration) bool {
+	from := apiutil.TimeOf(first).UTC()
 	if every, ok := findInterval(item); ok {
-		limit = every.After(completed, 1).Sub(completed) / 2
+		limit = every.After(from, 1).Sub(from) / 2
 	}
-	return d.Due.Sub(completed) < limit
+	return apiutil.TimeOf(second).Sub(from) < limit
 }
 
 // FindDroppedRenewal returns the renewed due time that a correction of the completed one has dropped, or nil. For example, an

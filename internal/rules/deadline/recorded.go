@@ -45,6 +45,21 @@ func (r *Recorded) IsCompleted(due *metav1.Time) bool {
 	return r.Completion != nil && !r.Completion.DueTime.Before(due)
 }
 
+// IsRepeatedBy reports whether a completion is for the same work as the latest one, which named a due time that the item had
+// already left. For example, the 10th is extended to the 15th, and the owner runs the command from the old message, and then the
+// one that it advises.
+func (r *Recorded) IsRepeatedBy(item *v1alpha1.WorkItem, completion *v1alpha1.ActionRecord) bool {
+	first := r.Completion
+	if first == nil || !first.DueTime.Before(completion.DueTime) {
+		return false
+	}
+	if r.Relation == NextFromManifest {
+		return isNear(item, first.DueTime, completion.DueTime, maxCorrection)
+	}
+	// A user may have rescheduled the item to next year instead of renewing it. That work is completed much later.
+	return r.Relation == Corrected && isNear(item, first.RecordedTime, completion.RecordedTime, MaxPostponement)
+}
+
 func (r *Recorded) relationAt(completion *v1alpha1.ActionRecord) Relation {
 	if slices.ContainsFunc(r.renewed, completion.DueTime.Equal) {
 		return NextFromUser // A user has completed it again, for example from an old message.

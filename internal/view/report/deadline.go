@@ -24,6 +24,7 @@ func listDeadlines(item *v1alpha1.WorkItem, h *v1alpha1.History, now time.Time) 
 	calendar := deadline.CalendarOf(item)
 	current := toUTC(present.Due)
 	actions := listActions(item, h)
+	mergeRepeatedCompletions(actions, item, h)
 	if h.DroppedActions > 0 {
 		actions = restoreCompletion(actions, present)
 	}

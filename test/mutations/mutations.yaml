@@ -1444,3 +1444,25 @@ mutations:
     new: if len(f.StalledProviders) == 0 {
     package: ./internal/rules/lifecycle
     tests: ^TestStallYieldsToTransitionsAndLastsUntilItsNotificationEnds$
+
+  # --- Due time changes.
+
+  - name: next-year-keeps-the-deadline
+    protects: [I14]
+    mechanism: a manifest's date far ahead begins the next deadline
+    change: it is a move, so the ticket and the thread stay open until next year
+    file: internal/rules/deadline/change.go
+    old: return d.Due.Sub(now) > MaxPostponement &&
+    new: return false &&
+    package: ./internal/rules/lifecycle
+    tests: ^TestDueTimeChangesAreAsTheManualSays$
+
+  - name: earlier-day-not-announced
+    protects: [I9]
+    mechanism: a move to an earlier day sends the passed reminder at once
+    change: the owner's last message keeps the old, later date
+    file: internal/rules/deadline/catchup.go
+    old: if due.Before(datetime.StartOfDay(former.In(zone), zone)) {
+    new: if false {
+    package: ./internal/rules/lifecycle
+    tests: ^TestDueTimeChangesAreAsTheManualSays$

@@ -111,6 +111,10 @@ func (s *story) edit(t *testing.T, verb string, at time.Time) {
 		deadline.Attribute(s.item, v1alpha1.ActionSnoozed, user)
 	case "sync":
 		s.item.Spec.DueTime = apiutil.Timestamp(at)
+	case "hour-earlier":
+		s.item.Spec.DueTime = apiutil.Timestamp(s.item.Spec.DueTime.Add(-time.Hour))
+	case "hour-later":
+		s.item.Spec.DueTime = apiutil.Timestamp(s.item.Spec.DueTime.Add(time.Hour))
 	case "assign":
 		s.item.Spec.Assignee = "user-" + strconv.FormatInt(s.item.Generation, 10)
 	case "unnotify":

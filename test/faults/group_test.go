@@ -24,8 +24,9 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// groupWait is long enough for a busy machine to reconcile three cached outboxes.
-const groupWait = 5 * time.Second
+// groupWait counts from the creation of the outboxes. It is long enough for a busy machine to start the manager under test, which
+// can take five seconds, and to reconcile three outboxes after that.
+const groupWait = 12 * time.Second
 
 // members are the items of a group.
 var members = []string{points.MemberPrefix + "1", points.MemberPrefix + "2", points.MemberPrefix + "3"}

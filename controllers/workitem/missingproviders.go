@@ -6,7 +6,6 @@ package workitem
 import (
 	"maps"
 	"slices"
-	"sync"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -22,10 +21,7 @@ import (
 const missingGracePeriod = 5 * time.Second
 
 // missingProviders tracks, for each item, since when its providers have been missing. The zero value is ready to use.
-type missingProviders struct {
-	mu    sync.Mutex
-	since map[types.NamespacedName]map[string]time.Time
-}
+type missingProviders struct{ startTimes }
 
 // update records which of an item's providers are missing. It returns the sorted names of those whose grace period has
 // expired, and the time of the next expiry, or zero if there is none. If isReported is true, the status already reports
@@ -33,15 +29,10 @@ type missingProviders struct {
 func (a *missingProviders) update(
 	item types.NamespacedName, missing []string, isReported bool, now time.Time,
 ) (expired []string, next time.Time) {
-	a.mu.Lock()
-	defer a.mu.Unlock()
-	if len(missing) == 0 {
-		delete(a.since, item)
-		return nil, time.Time{}
-	}
+	known := a.get(item)
 	since := map[string]time.Time{}
 	for _, name := range missing {
-		at, isTracked := a.since[item][name]
+		at, isTracked := known[name]
 		if isReported {
 			at = now.Add(-missingGracePeriod)
 		} else if !isTracked {
@@ -54,15 +45,10 @@ func (a *missingProviders) update(
 			next = apiutil.Earlier(next, deadline)
 		}
 	}
-	if a.since == nil {
-		a.since = map[types.NamespacedName]map[string]time.Time{}
-	}
-	a.since[item] = since
+	a.set(item, since)
 	slices.Sort(expired)
 	return expired, next
 }
-
-func (a *missingProviders) forget(item types.NamespacedName) { a.update(item, nil, false, time.Time{}) }
 
 // reportMissingProviders selects the missing providers to report in the status, and requeues the item for the others.
 func (p *reconciliation) reportMissingProviders() {

@@ -59,10 +59,11 @@ type Reconciler struct {
 	created    *cache.Expiring
 	rejections kube.Rejections
 	missing    missingProviders
-	waits      waitStarts
-	activity   deliveryActivity
-	locks      itemLocks
-	reports    reportLimiter
+	// waits has since when each notification has been outside an ordinary wait, by outbox name.
+	waits    startTimes
+	activity deliveryActivity
+	locks    itemLocks
+	reports  reportLimiter
 	// deletionFailures has the last failure to create a deletion resolve, by item.
 	deletionFailures kube.Rejections
 	rejectedWrites   kube.RejectedWrites
@@ -109,7 +110,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	item := &v1alpha1.WorkItem{}
 	if err := r.client.Get(ctx, req.NamespacedName, item); err != nil {
 		if apierrors.IsNotFound(err) {
-			r.missing.forget(req.NamespacedName)
+			r.missing.set(req.NamespacedName, nil)
 			r.waits.set(req.NamespacedName, nil)
 		}
 		return ctrl.Result{}, client.IgnoreNotFound(err)

@@ -5,10 +5,8 @@ package workitem
 
 import (
 	"context"
-	"sync"
 	"time"
 
-	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -19,33 +17,6 @@ import (
 
 // stallCheckInterval is how often a waiting notification is checked, because a failed attempt enqueues no item.
 const stallCheckInterval = 30 * time.Second
-
-// waitStarts tracks, for each item, since when its notifications have been seen outside an ordinary wait. The zero value is
-// ready to use.
-type waitStarts struct {
-	mu sync.Mutex
-	// byItem has the times by outbox name. Its values are never modified.
-	byItem map[types.NamespacedName]map[string]time.Time
-}
-
-func (w *waitStarts) get(item types.NamespacedName) map[string]time.Time {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	return w.byItem[item]
-}
-
-func (w *waitStarts) set(item types.NamespacedName, starts map[string]time.Time) {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	if len(starts) == 0 {
-		delete(w.byItem, item)
-		return
-	}
-	if w.byItem == nil {
-		w.byItem = map[types.NamespacedName]map[string]time.Time{}
-	}
-	w.byItem[item] = starts
-}
 
 // observeStalls finds the providers for which a notification has waited for too long, and requeues the item for the others.
 func (p *reconciliation) observeStalls(ctx context.Context) {

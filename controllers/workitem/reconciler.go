@@ -99,7 +99,7 @@ func (r *Reconciler) SetClusterName(name string) { r.clusterName = name }
 // SetWatchNamespaces names the namespaces to which the cache is restricted. Call it before the first reconciliation.
 func (r *Reconciler) SetWatchNamespaces(namespaces []string) { r.watchNamespaces = namespaces }
 
-// Reconcile reconciles one item. See the package documentation for the steps.
+// Reconcile reconciles one item. See run for the steps.
 func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
 	defer r.reports.enqueueNext()
 	unlock, err := r.locks.lock(ctx, req.NamespacedName)
@@ -153,13 +153,20 @@ type reconciliation struct {
 // requeueBy ensures that the item is requeued no later than t. A zero t is ignored.
 func (p *reconciliation) requeueBy(t time.Time) { p.requeueAt = apiutil.Earlier(p.requeueAt, t) }
 
+// run takes an item through the four steps of a reconciliation. Their order follows from what a crash after each one
+// leaves behind.
 func (p *reconciliation) run(ctx context.Context) (ctrl.Result, error) {
 	if wait := p.events.AwaitRestore(p.item, p.item.Status.ObservedGeneration, p.now); wait > 0 {
 		return ctrl.Result{RequeueAfter: wait}, nil
 	}
+
+	// 1. Read the item's outboxes and providers, and decide which transitions fire. A crash leaves nothing behind.
 	if err := p.gatherFacts(ctx); err != nil {
 		return ctrl.Result{}, err
 	}
+
+	// 2. Commit the transitions and their intents in one status write (I2). It carries the resourceVersion that was read,
+	// so only one of several replicas succeeds (I1). A crash leaves intents without outboxes.
 	if p.decision.IsUrgent(p.item) {
 		if plan := lifecycle.NextStatus(p.facts, p.decision); plan.ShouldWrite {
 			if err := p.commitStatus(ctx, plan); err != nil {
@@ -167,10 +174,16 @@ func (p *reconciliation) run(ctx context.Context) (ctrl.Result, error) {
 			}
 		}
 	}
+
+	// 3. Create the outbox of each committed intent, including those that an earlier crash has left. The name follows from
+	// the intent, so a second creation fails (I3). A crash leaves outboxes, which the dispatcher sends.
 	p.createDeletionResolves(ctx)
 	if err := p.createMissingOutboxes(ctx); err != nil {
 		return ctrl.Result{}, err
 	}
+
+	// 4. Commit what remains, such as the results of notifications. If a crash prevents this, the next reconciliation
+	// reads them from the outboxes again.
 	plan := lifecycle.NextStatus(p.facts, p.decision)
 	if plan.ShouldWrite {
 		if err := p.commitOrDefer(ctx, plan); err != nil {

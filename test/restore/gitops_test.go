@@ -85,9 +85,11 @@ func (c *cluster) syncAll(isSecondCommit bool) {
 
 func (c *cluster) repairOwnership() {
 	c.T.Helper()
-	_, commands, _ := strings.Cut(c.readCommands("Repair for server-side apply"), "\n")
+	name, _, _ := strings.Cut(c.readCommands("Repair for server-side apply"), " ")
+	script, err := filepath.Abs(filepath.Join(root, name))
+	c.Await("locating the script", err)
 	for tool, manager := range managers {
-		c.run("manager=" + manager + " selector=tool=" + tool + "\n" + commands)
+		c.run(fmt.Sprintf("%q %s tool=%s", script, manager, tool))
 	}
 	c.writeFile("old/client.yaml", renderManifests("client", false))
 	c.follow("Repair for client-side apply")

@@ -19,10 +19,10 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// loadExamples returns a world for each WorkItem in docs/guides/examples.md, by the name of the item.
-func loadExamples(t *testing.T) map[string]*world {
+// loadExamples returns a world for each WorkItem in a guide, by the name of the item.
+func loadExamples(t *testing.T, guide string) map[string]*world {
 	t.Helper()
-	page, err := os.ReadFile(filepath.Join("..", "..", "..", "docs", "guides", "examples.md"))
+	page, err := os.ReadFile(filepath.Join("..", "..", "..", "docs", "guides", guide))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -31,12 +31,11 @@ func loadExamples(t *testing.T) map[string]*world {
 		if strings.Contains(m[1], "\nkind: WorkItemSource\n") {
 			continue // Sources are tested in test/integration/dates.
 		}
-		w := newWorld(nil, "ops-webhook", "pager")
+		w := newWorld(nil, "team-chat", "team-email", "pager")
 		for manifest := range strings.SplitSeq(m[1], "\n---\n") {
 			provider, item := &v1alpha1.NotificationProvider{}, wrappers.MakeWorkItem("", "ops").Obj()
 			if err := yaml.UnmarshalStrict([]byte(manifest), provider); err == nil {
 				w.providers[provider.Name] = true
-				w.provider(provider.Name).Spec.Quiet = provider.Spec.Quiet
 			} else if err := yaml.UnmarshalStrict([]byte(manifest), item); err != nil {
 				t.Fatalf("%v:\n%s", err, manifest)
 			} else {
@@ -52,26 +51,17 @@ func loadExamples(t *testing.T) map[string]*world {
 // The documented example manifests notify the providers at the documented times if no user acts for several days.
 func TestDocumentedExamples(t *testing.T) {
 	t.Parallel()
-	worlds := loadExamples(t)
-	delete(worlds, "heartbeat") // See TestDocumentedHeartbeatRepeatsIndefinitely.
+	worlds := loadExamples(t, "escalations-and-reminders.md")
 	got := map[string][]string{}
 	for name, w := range worlds {
 		got[name] = w.simulateUntil(t, w.item.Spec.DueTime.Add(-40*24*time.Hour), w.item.Spec.DueTime.Add(54*time.Hour))
 	}
 	want := map[string][]string{
-		"renew-ingress-certificate": {
-			"01-30 09:00 ops-webhook: Reminder-43200:1", "02-22 09:00 ops-webhook: Reminder-10080:1", "02-28 09:00 ops-webhook: Reminder-1440:1",
-			"03-01 09:00 pager: Overdue:1", "03-02 09:00 pager: Repeated-1:1", "03-03 09:00 pager: Repeated-2:1",
-		},
-		"access-review-2027-q1": {
-			"01-15 08:00 ops-webhook: Overdue:1", "01-16 08:00 ops-webhook: Repeated-1:1", "01-17 08:00 ops-webhook: Repeated-2:1",
-		},
-		// 16:00 UTC is 17:00 in Berlin. The second step falls into the night.
-		"approve-release-4-2": {
-			"02-01 12:00 ops-webhook: Overdue:1", "02-01 16:00 team-lead: Escalated-1:1", "02-02 07:00 team-lead: Escalated-2:1",
-		},
-		"upgrade-database": {
-			"04-09 22:00 ops-webhook: Reminder-1500:1", "04-10 21:00 ops-webhook: Reminder-120:1", "04-10 23:00 pager: Overdue:1",
+		"rotate-database-password": {
+			"02-22 09:00 team-chat: Reminder-10080:1", "02-28 09:00 team-email: Reminder-1440:1",
+			"03-01 09:00 team-chat: Overdue:1", "03-01 11:00 team-email: Escalated-1:1",
+			"03-02 09:00 team-chat: Escalated-2:1", "03-02 09:00 pager: Escalated-2:1",
+			"03-03 09:00 team-chat: Repeated-1:1", "03-03 09:00 pager: Repeated-1:1",
 		},
 	}
 	if diff := cmp.Diff(want, got); diff != "" {
@@ -83,7 +73,7 @@ func TestDocumentedExamples(t *testing.T) {
 // request for all that it missed during an outage.
 func TestDocumentedHeartbeatRepeatsIndefinitely(t *testing.T) {
 	t.Parallel()
-	w := loadExamples(t)["heartbeat"]
+	w := loadExamples(t, "examples.md")["heartbeat"]
 	if w == nil {
 		t.Fatal("the page has no WorkItem named heartbeat")
 	}

@@ -5,9 +5,9 @@ package provider
 
 import "github.com/workitem-operator/workitem-operator/api/v1alpha1"
 
-// recoverCorrection reconstructs the status.correction of a status written by fcd4b56, which does not have the field,
+// recoverCorrection reconstructs the status.correction of a status written by release 1, which does not have the field,
 // so that an upgrade does not count as a configuration change. ok is false for a new provider. Remove it when objects
-// stored by fcd4b56 are no longer supported.
+// stored by release 1 are no longer supported.
 func recoverCorrection(f Facts) (correction v1alpha1.ProviderCorrection, ok bool) {
 	if f.Remembered != nil {
 		return *f.Remembered, true

@@ -10,8 +10,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
-// setExtendedSyntax marks an active schedule on which 0e26efe stalls. That version removes status.startTime but keeps
-// this condition, from which recurrence.Decide recovers the time. Version f88c4f5c does so too, and would add a missing
+// setExtendedSyntax marks an active schedule on which release 2 stalls. That version removes status.startTime but keeps
+// this condition, from which recurrence.Decide recovers the time. Release 6 does so too, and would add a missing
 // condition or backfill from an outdated one. Remove this function one release after recurrence.Decide has stopped reading it.
 func (p *reconciliation) setExtendedSyntax(st *v1alpha1.WorkItemScheduleStatus) {
 	const kind = v1alpha1.ConditionExtendedSyntax

@@ -90,7 +90,7 @@ func TestReconcile_ExtendedSyntaxFollowsTheStartTime(t *testing.T) {
 	}
 }
 
-// Version 0e26efe removes status.startTime from a schedule that it cannot parse. That is an outage, not a suspension.
+// Release 2 removes status.startTime from a schedule that it cannot parse. That is an outage, not a suspension.
 func TestReconcile_CatchesUpFromTheStartTimeInExtendedSyntax(t *testing.T) {
 	t.Parallel()
 	l := newFixture(t, func(s *v1alpha1.WorkItemSchedule) {

@@ -94,7 +94,7 @@ func (s trimAwareStatus) Update(ctx context.Context, obj client.Object, options 
 	if !apierrors.IsForbidden(err) {
 		return err
 	}
-	// The roles of 3b38408 and earlier, and users' copies of them, allow only updates.
+	// The roles of release 3 and earlier, and users' copies of them, allow only updates.
 	if err := s.client.restoreAnnotations(ctx, obj); err != nil {
 		return err
 	}

@@ -25,7 +25,7 @@ import (
 
 const (
 	allKinds = "notificationproviders,workitemsources,workitemschedules,workitems"
-	// formerRestore is the procedure that the guide had at 3b38408.
+	// formerRestore is the procedure that the guide had at release 3.
 	formerRestore = `reset='{"metadata": {"uid": null, "resourceVersion": null, "ownerReferences": null,
   "annotations": {"kubectl.kubernetes.io/last-applied-configuration": null}}}'
 kubectl patch --local -f providers.yaml --type=merge -p "$reset" -o json > providers.json

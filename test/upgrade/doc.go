@@ -9,7 +9,7 @@
 // they were stored when the manager of that commit was killed. TestRecord produces it: it builds
 // the manager and the plugin of the commit and runs them against that commit's CRDs, with
 // receivers that accept, reject, fail or never respond, until there is an object in every phase.
-// TestFixturesCoverTheStoredFeatures lists what else a recording must contain. From 2d021a5c on, it also has
+// TestFixturesCoverTheStoredFeatures lists what else a recording must contain. From release 4 on, it also has
 // the tickets and Slack messages that the receivers held. testdata/imports has the files that were imported.
 // To add a release, record it and append it to releases:
 //

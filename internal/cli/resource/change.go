@@ -126,7 +126,7 @@ func changeItem(
 // patchItem writes a change as a patch, which preserves fields of a newer API version that this plugin does not know.
 //
 // spec.lastAction is only for the history, so it does not prevent an action if the CRD lacks it, or if an admission
-// policy denies it, such as a user's copy of the one from 0e26efe.
+// policy denies it, such as a user's copy of the one from release 2.
 func patchItem(ctx context.Context, c client.Client, before, item *v1alpha1.WorkItem, result *ChangeResult) error {
 	patch := client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{})
 	err := c.Patch(ctx, item, patch)

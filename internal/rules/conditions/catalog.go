@@ -123,13 +123,13 @@ var AwaitingTicketDecision = Message{"waiting for a decision on the held Notific
 // PauseNextSteps begins the general advice at the end of the message of a provider's pause.
 var PauseNextSteps = Message{". Pending notifications are sent when ", ". Waiting notifications are sent when "}
 
-// askForExemption follows the denial of a resource by an admission policy. 2d021a5c writes no hint.
+// askForExemption follows the denial of a resource by an admission policy. Release 4 writes no hint.
 var askForExemption = Message{"; ask a cluster administrator to exempt $1 from the admission policy", ""}
 
-// didYouMean lists shared providers that have the name of a missing one. 2d021a5c writes no hint.
+// didYouMean lists shared providers that have the name of a missing one. Release 4 writes no hint.
 var didYouMean = Message{"; did you mean $1?", ""}
 
-// Hints about a missing provider in another namespace. fcd4b56 has no shared providers and writes no hint.
+// Hints about a missing provider in another namespace. Release 1 has no shared providers and writes no hint.
 var (
 	mustBeShared = Message{
 		"; a provider in another namespace must also be shared with this namespace",

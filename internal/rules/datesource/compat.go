@@ -8,9 +8,9 @@ import (
 	"time"
 )
 
-// recoverTrackedExpiry corrects a result that has skipped the certificate of an open item from 8bcdf6fc or earlier. Those releases
+// recoverTrackedExpiry corrects a result that has skipped the certificate of an open item from release 5 or earlier. Those releases
 // did not write AnnotationTrackedExpiries, so the skipped certificates have to be tried. The same reconcile adds the annotation.
-// Remove this function when objects stored by 8bcdf6fc are no longer supported.
+// Remove this function when objects stored by release 5 are no longer supported.
 func (s *Source) recoverTrackedExpiry(o *Object, result dateResult) dateResult {
 	if result.err != nil && !errors.Is(result.err, ErrNoDate) {
 		return result // The item keeps its date.

@@ -12,7 +12,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/certificate"
 )
 
-// trackedExpiries is the value of AnnotationTrackedExpiries. It is not part of AnnotationLastApplied, because 8bcdf6fc would keep
+// trackedExpiries is the value of AnnotationTrackedExpiries. It is not part of AnnotationLastApplied, because release 5 would keep
 // removing it from there.
 type trackedExpiries struct {
 	// Date shows whether the record is current. An earlier release moves the item without updating it.

@@ -41,7 +41,7 @@ func findObserved(item *v1alpha1.WorkItem) v1alpha1.ObservedSpec {
 	if st.History != nil {
 		return st.History.Observed
 	}
-	// Versions up to 0e26efe store no history. They do not know spec.rescheduled either, so that is new.
+	// Releases up to 2 store no history. They do not know spec.rescheduled either, so that is new.
 	observed := v1alpha1.ObservedSpec{DueTime: cmp.Or(st.RescheduledDueTime, item.Spec.DueTime)}
 	if st.ObservedGeneration == item.Generation {
 		observed.SnoozedUntil = item.Spec.SnoozedUntil

@@ -112,7 +112,7 @@ func hasManifestMovedOn(item *v1alpha1.WorkItem) bool {
 	if meta.IsStatusConditionTrue(st.Conditions, v1alpha1.ConditionDueTimeDropped) {
 		return false
 	}
-	// Version 2d021a5c does not set that condition. A date near the one that the user replaced has not moved on in any case.
+	// Release 4 does not set that condition. A date near the one that the user replaced has not moved on in any case.
 	// Next year's date is not near it, although it is nearer to it than to a user's earlier date.
 	isNearerToReplaced := isNearer(item.Spec.DueTime, rescheduled.Replaces, rescheduled.DueTime)
 	isWithinMove := isNearer(rescheduled.Replaces, item.Spec.DueTime, rescheduled.DueTime)

@@ -19,7 +19,7 @@ import (
 // If no user has written a field, the item still has the template's value. If a user has, that value is lost, and the hash of
 // the desired value is used instead. That hash differs from the user's value, so the field counts as edited.
 //
-// Remove this function when objects stored by 2d021a5c are no longer supported.
+// Remove this function when objects stored by release 4 are no longer supported.
 func InferApplied(item, desired *v1alpha1.WorkItem, creatorPath string) map[string]string {
 	applied := map[string]string{}
 	for path, field := range List(desired, nil) {

@@ -14,20 +14,20 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
-// The older operator version fcd4b56 does not know Acknowledged and Cleared notifications. In a cluster that was rolled back
+// Release 1 does not know Acknowledged and Cleared notifications. In a cluster that was rolled back
 // to it, it has left incidents open, superseded a Cleared, and dropped the field that links a Cleared to its trigger. The next
-// three functions repair this damage. Remove them when objects stored by fcd4b56 are no longer supported.
+// three functions repair this damage. Remove them when objects stored by release 1 are no longer supported.
 
-// wasLeftOpen reports whether the older version fcd4b56 may have ended an occurrence without resolving its incident.
+// wasLeftOpen reports whether release 1 may have ended an occurrence without resolving its incident.
 func wasLeftOpen(inc *incident) bool {
 	if inc.provider.OpensIncidents && inc.hasOutbox {
-		return true // fcd4b56 records no incident key, so only the provider and the outbox show that there is an incident.
+		return true // Release 1 records no incident key, so only the provider and the outbox show that there is an incident.
 	}
 	return slices.ContainsFunc(inc.followUps, isDroppedClearing)
 }
 
-// isDroppedClearing reports whether an intent is a Cleared that the older version fcd4b56 has superseded. The reason shows
-// this: only fcd4b56 supersedes a Cleared because of the item's state, such as a completion.
+// isDroppedClearing reports whether an intent is a Cleared that release 1 has superseded. The reason shows
+// this: only release 1 supersedes a Cleared because of the item's state, such as a completion.
 func isDroppedClearing(in *v1alpha1.Intent) bool {
 	if in.Transition != v1alpha1.TransitionCleared {
 		return false
@@ -35,7 +35,7 @@ func isDroppedClearing(in *v1alpha1.Intent) bool {
 	return in.Phase == v1alpha1.NotificationSuperseded && intent.IsReversible(in.Reason)
 }
 
-// restoreClearings repairs the Cleared intents from which the older version fcd4b56 has dropped the field Cleared. That
+// restoreClearings repairs the Cleared intents from which release 1 has dropped the field Cleared. That
 // field holds the reason for clearing and, in the resolve of an incident, the name of the trigger. The original name is
 // lost, so a resolve gets the first trigger of its provider and occurrence that no other resolve names.
 func restoreClearings(f Facts, d Decision, intents []v1alpha1.Intent) {
@@ -66,7 +66,7 @@ func restoreClearings(f Facts, d Decision, intents []v1alpha1.Intent) {
 	}
 }
 
-// hideOvertaken removes the reason Overtaken from a pending intent. Version f88c4f5c does so too, so during a rolling update it
+// hideOvertaken removes the reason Overtaken from a pending intent. Release 6 does so too, so during a rolling update it
 // would remove the reason and this version would add it again, in a loop. Remove this function once the previous release keeps
 // a stored reason.
 func hideOvertaken(in *v1alpha1.Intent) {
@@ -75,20 +75,20 @@ func hideOvertaken(in *v1alpha1.Intent) {
 	}
 }
 
-// matchesHash reports whether the status refers to the acknowledgement with this hash. The older version 0e26efe stored no
-// hash, so a status without a hash matches every acknowledgement. Remove that case when objects stored by 0e26efe are no
+// matchesHash reports whether the status refers to the acknowledgement with this hash. Release 2 stored no
+// hash, so a status without a hash matches every acknowledgement. Remove that case when objects stored by release 2 are no
 // longer supported.
 func matchesHash(st *v1alpha1.WorkItemStatus, hash string) bool {
 	return st.AcknowledgementDigest == "" || st.AcknowledgementDigest == hash
 }
 
-// isFromOlderVersion reports whether operator version 0e26efe or an earlier one wrote a status. Upgrading the operator must
+// isFromOlderVersion reports whether release 2 or an earlier one wrote a status. Upgrading the operator must
 // not send notifications, but three gaps in such a status look like reasons to notify:
 //   - The status has no assignee, so an assigned item seems to have been reassigned.
 //   - The status does not record that the expiry of an acknowledgement was handled, so the expiry seems new.
 //   - Those versions skipped repeats while an incident was unacknowledged, so a repeat seems to be due.
 //
-// Remove this function and the next two when objects stored by 0e26efe are no longer supported.
+// Remove this function and the next two when objects stored by release 2 are no longer supported.
 func isFromOlderVersion(st *v1alpha1.WorkItemStatus) bool { return st.UID == "" }
 
 // omitSkippedRepeats keeps an operator upgrade from sending the repeats that an older version skipped. Older versions sent
@@ -113,13 +113,13 @@ func omitSkippedRepeats(
 func omitNewFields(desired *v1alpha1.WorkItemStatus, item *v1alpha1.WorkItem) {
 	wasFinished := meta.IsStatusConditionTrue(item.Status.Conditions, v1alpha1.ConditionFinished)
 	isFinished := meta.IsStatusConditionTrue(desired.Conditions, v1alpha1.ConditionFinished)
-	if isFinished && !wasFinished { // Versions up to 8bcdf6fc do not set this condition.
+	if isFinished && !wasFinished { // Releases up to 5 do not set this condition.
 		meta.RemoveStatusCondition(&desired.Conditions, v1alpha1.ConditionFinished)
 	}
-	if item.Status.ObservedEscalations == nil { // Versions up to 3b38408 do not store this field.
+	if item.Status.ObservedEscalations == nil { // Releases up to 3 do not store this field.
 		desired.ObservedEscalations = nil
 	}
-	if item.Status.Deadline == 0 { // Versions up to 2d021a5c do not store this field.
+	if item.Status.Deadline == 0 { // Releases up to 4 do not store this field.
 		desired.Deadline = 0
 		for i := range desired.Notifications {
 			desired.Notifications[i].Deadline = 0
@@ -132,7 +132,7 @@ func omitNewFields(desired *v1alpha1.WorkItemStatus, item *v1alpha1.WorkItem) {
 	if isFromOlderVersion(&item.Status) && !needsNewFields {
 		desired.UID = ""
 		desired.Assignee = ""
-		if item.Status.CompletedDueTime == nil { // Version fcd4b56 does not store this field.
+		if item.Status.CompletedDueTime == nil { // Release 1 does not store this field.
 			desired.CompletedDueTime = nil
 		}
 	}
@@ -140,15 +140,15 @@ func omitNewFields(desired *v1alpha1.WorkItemStatus, item *v1alpha1.WorkItem) {
 
 // omitOlderEdits takes the providers that an edit has added to an escalation step that has already fired, and returns those
 // to notify now. It omits the providers that an older operator version saw and chose to skip, because upgrading the
-// operator must not send notifications. Remove this function when objects stored by 3b38408 are no longer supported.
+// operator must not send notifications. Remove this function when objects stored by release 3 are no longer supported.
 func omitOlderEdits(d *Decision, item *v1alpha1.WorkItem, targets []v1alpha1.NotifyTarget) []v1alpha1.NotifyTarget {
 	if !d.followsSpecEdits() {
-		return nil // Version fcd4b56 started the occurrence, and ignores all edits during an occurrence.
+		return nil // Release 1 started the occurrence, and ignores all edits during an occurrence.
 	}
 	if isEdited(item) {
 		return targets // The edit is new, so no older version has seen it.
 	}
-	// Versions up to 3b38408 skipped the providers that already had an escalation.
+	// Releases up to 3 skipped the providers that already had an escalation.
 	return omitNotified(d, item, targets, func(in *v1alpha1.Intent) bool {
 		return in.Transition == v1alpha1.TransitionEscalated
 	})
@@ -158,15 +158,15 @@ func omitOlderEdits(d *Decision, item *v1alpha1.WorkItem, targets []v1alpha1.Not
 // generation starts again at 1 and cannot be compared with status.observedGeneration.
 //
 // Upgrading the operator must not send notifications. Callers therefore wait for an edit before they send a notification
-// that version 3b38408 wrongly skipped.
+// that release 3 wrongly skipped.
 func isEdited(item *v1alpha1.WorkItem) bool {
 	return item.Generation != item.Status.ObservedGeneration && !intent.IsRestored(item)
 }
 
-// adoptIntents numbers the intents in a status that version 2d021a5c or an earlier one has written. Those of the deadline that
+// adoptIntents numbers the intents in a status that release 4 or an earlier one has written. Those of the deadline that
 // the status describes get its number, so that its threads and tickets continue. The others stay without one.
 //
-// Remove this function and the next when objects stored by 2d021a5c are no longer supported.
+// Remove this function and the next when objects stored by release 4 are no longer supported.
 func adoptIntents(item *v1alpha1.WorkItem, d Decision, intents []v1alpha1.Intent) {
 	if item.Status.Deadline != 0 {
 		return

@@ -136,7 +136,7 @@ func TestCleared_WaitsForItsTrigger(t *testing.T) {
 	}
 }
 
-// After a rollback, fcd4b56 has ended occurrences without a Cleared, dropped the link from a Cleared to its trigger, and
+// After a rollback, release 1 has ended occurrences without a Cleared, dropped the link from a Cleared to its trigger, and
 // superseded it. None of that may leave an incident open.
 func TestCleared_RestoredAfterOlderVersionLed(t *testing.T) {
 	t.Parallel()

@@ -126,7 +126,7 @@ func (s *story) edit(t *testing.T, verb string, at time.Time) {
 	}
 }
 
-// removeIdentity removes the fields that version 2d021a5c does not know.
+// removeIdentity removes the fields that release 4 does not know.
 func (s *story) removeIdentity() {
 	st := &s.item.Status
 	st.Deadline = 0

@@ -12,8 +12,8 @@ import (
 
 // wasGivenUp reports whether the item records a notification as GivenUp, which forbids a revival.
 //
-// The current version records GivenUp only if an attempt may have arrived, which forbids a revival anyway. Version 0e26efe
-// also recorded it for notifications that never arrived. Remove this check when objects stored by 0e26efe are no longer
+// The current version records GivenUp only if an attempt may have arrived, which forbids a revival anyway. Release 2
+// also recorded it for notifications that never arrived. Remove this check when objects stored by release 2 are no longer
 // supported.
 func wasGivenUp(notification *v1alpha1.Intent) bool {
 	return notification.Reason == v1alpha1.ReasonGivenUp
@@ -21,7 +21,7 @@ func wasGivenUp(notification *v1alpha1.Intent) bool {
 
 // TransitionTime returns when the transition of an outbox was recorded in its item. ok is false if that time is unknown.
 //
-// Version fcd4b56 stored the time only in the body. Remove that fallback when objects stored by fcd4b56 are no longer
+// Release 1 stored the time only in the body. Remove that fallback when objects stored by release 1 are no longer
 // supported.
 func TransitionTime(ob *v1alpha1.NotificationOutbox) (at time.Time, ok bool) {
 	if ob.Spec.TransitionTime != nil {

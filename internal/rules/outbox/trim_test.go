@@ -17,7 +17,7 @@ func TestTrimKeepsWhatDecisionsNeed(t *testing.T) {
 	t.Parallel()
 	for _, phase := range []v1alpha1.OutboxPhase{v1alpha1.OutboxSent, v1alpha1.OutboxHeld, v1alpha1.OutboxDeadLettered, v1alpha1.OutboxSuperseded} {
 		item, in, stored := newItemAndOutbox(makeProvider().Obj())
-		stored.Spec.TransitionTime = nil // As in fcd4b56.
+		stored.Spec.TransitionTime = nil // As in release 1.
 		stored.Status = v1alpha1.NotificationOutboxStatus{Phase: phase, Attempts: 2, Receipt: "1.2", FinishedTime: metaTime(noon), History: []v1alpha1.Attempt{
 			{Number: 1, Recipient: "ada", Outcome: v1alpha1.OutcomeAmbiguous}, {Number: 2, Recipient: "bob", Outcome: v1alpha1.OutcomeRejected},
 		}}

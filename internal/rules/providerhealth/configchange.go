@@ -49,7 +49,7 @@ func isChangedSince(provider *v1alpha1.NotificationProvider, observedChange, sta
 	if observedChange != nil {
 		return observedChange.Before(lastChange)
 	}
-	// observedChange is missing if a first attempt has no recorded result, or if operator version fcd4b56 or earlier wrote
+	// observedChange is missing if a first attempt has no recorded result, or if release 1 or earlier wrote
 	// the status. Fall back to the start time, although it may come from the clock of another replica.
 	return start == nil || start.Before(lastChange)
 }

@@ -15,10 +15,10 @@ import (
 
 // findStartTime returns when the rule in the status took effect, or zero if the schedule was suspended or invalid.
 //
-// A missing status.startTime normally means a suspension. But after a rollback, operator version 0e26efe also removes the field
+// A missing status.startTime normally means a suspension. But after a rollback, release 2 also removes the field
 // from each schedule whose syntax is too new for that version. The condition ExtendedSyntax survives the rollback and holds a
 // copy of the time. Without the copy, the planner would silently skip the due times that passed before the next upgrade.
-// Remove that fallback when objects stored by 0e26efe are no longer supported.
+// Remove that fallback when objects stored by release 2 are no longer supported.
 func findStartTime(status *v1alpha1.WorkItemScheduleStatus) time.Time {
 	if status.StartTime != nil {
 		return status.StartTime.Time
@@ -29,8 +29,8 @@ func findStartTime(status *v1alpha1.WorkItemScheduleStatus) time.Time {
 	return time.Time{}
 }
 
-// inferApplied reconstructs the record of the template for an item of 2d021a5c or earlier, from its managedFields.
-// Remove it when objects stored by 2d021a5c are no longer supported.
+// inferApplied reconstructs the record of the template for an item of release 4 or earlier, from its managedFields.
+// Remove it when objects stored by release 4 are no longer supported.
 func inferApplied(item, desired *v1alpha1.WorkItem) map[string]string {
 	applied := itemfields.InferApplied(item, desired, "labels/"+v1alpha1.LabelSchedule)
 	// "schedule run-now" and "assign" have the same field manager, so only the history shows that edit.

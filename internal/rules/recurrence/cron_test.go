@@ -54,7 +54,7 @@ func generateTerm(random *rand.Rand, field int) string {
 	return span
 }
 
-// Version 0e26efe parses schedules with robfig/cron.
+// Release 2 parses schedules with robfig/cron.
 func TestParse_AgreesWithRobfigOnStandardSyntax(t *testing.T) {
 	t.Parallel()
 	random := rand.New(rand.NewPCG(3, 4))

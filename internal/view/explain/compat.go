@@ -9,7 +9,7 @@ import (
 )
 
 // normalizeLegacyReason treats a key conflict as a plain rejection if the provider does not use idempotency keys.
-// Versions up to 0e26efe recorded every 422 as a key conflict. Remove it when objects stored by 0e26efe are no longer
+// Releases up to 2 recorded every 422 as a key conflict. Remove it when objects stored by release 2 are no longer
 // supported.
 func normalizeLegacyReason(reason string, p *v1alpha1.NotificationProvider) string {
 	if reason == outcome.ReasonIdempotencyKeyConflict && p != nil && p.Spec.Idempotency.Mode != v1alpha1.IdempotencyKeyed {

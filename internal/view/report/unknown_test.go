@@ -54,7 +54,7 @@ func TestADeadlineHasTheAssigneeOfItsTime(t *testing.T) {
 	}
 	check("ada/eve bob/eve eve/eve ")
 	for i := range s.item.Status.History.Actions {
-		s.item.Status.History.Actions[i].PreviousAssignee = nil // As 3b38408 records it.
+		s.item.Status.History.Actions[i].PreviousAssignee = nil // As release 3 records it.
 	}
 	check("(unknown)/eve bob/eve eve/eve ")
 }

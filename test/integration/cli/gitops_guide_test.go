@@ -236,7 +236,7 @@ func (m *moveToGit) transferOwnership(manager string) {
 	m.expect("set -e\n"+addNewObject+commands+commands, 0, "patched")
 }
 
-// mergeFieldManagers leaves objects as the plugin of 2d021a5c did, which wrote everything as workitem-cli.
+// mergeFieldManagers leaves objects as the plugin of release 4 did, which wrote everything as workitem-cli.
 func (term *terminal) mergeFieldManagers(objects string) {
 	term.T.Helper()
 	requireJQ(term.T)

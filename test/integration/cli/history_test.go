@@ -91,7 +91,7 @@ func listTimelineNotes(term *terminal, name, user string) (notes []string) {
 	return notes
 }
 
-// denyLastAction stands in for the policy of 0e26efe, which lets responders change only the fields that it knows.
+// denyLastAction stands in for the policy of release 2, which lets responders change only the fields that it knows.
 const denyLastAction = `
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy

@@ -19,7 +19,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// withAndWithoutStatusPatches runs a test with the shipped roles, and with those of 3b38408.
+// withAndWithoutStatusPatches runs a test with the shipped roles, and with those of release 3.
 func withAndWithoutStatusPatches(t *testing.T, test func(t *testing.T, env *framework.Env, m *framework.Manager)) {
 	t.Helper()
 	for name, isForbidden := range map[string]bool{"patch allowed": false, "patch forbidden": true} {

@@ -150,7 +150,7 @@ func (g *gitea) newRepository(t *testing.T, intercept interceptor) *repository {
 	return r
 }
 
-// newSilentRepository creates a repository and applies the sample of 2d021a5c, which adds no comments.
+// newSilentRepository creates a repository and applies the sample of release 4, which adds no comments.
 func (g *gitea) newSilentRepository(t *testing.T, intercept interceptor) *repository {
 	t.Helper()
 	return g.newRepositoryWith(t, "testdata/gitea-issues-2d021a5c.yaml", intercept)

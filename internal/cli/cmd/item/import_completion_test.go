@@ -152,7 +152,7 @@ func TestImport_CompletesThePreviousDeadlineOfAYearlyRow(t *testing.T) {
 	}
 }
 
-// 2d021a5c completed an expired training as this version does if the user chooses the column.
+// Release 4 completed an expired training as this version does if the user chooses the column.
 func TestImport_ReopensAndListsOnlyWhatAnImportCompleted(t *testing.T) {
 	t.Parallel()
 	const trainings = 25

@@ -142,7 +142,7 @@ func TestImport_KeepsTheOrderOfAnEarlierRun(t *testing.T) {
 	})
 }
 
-// 3b38408 records the date, but not the order.
+// Release 3 records the date, but not the order.
 func TestImport_KeepsTheOrderOfAReleasedPlugin(t *testing.T) {
 	t.Parallel()
 	s := clitest.NewShell(t, interceptor.Funcs{})

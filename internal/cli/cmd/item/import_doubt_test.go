@@ -86,7 +86,7 @@ func TestImport_APlannedStatusStaysInDoubtAfterItsDate(t *testing.T) {
 func TestImport_APreviousOrPlannedDateCompletesNothing(t *testing.T) {
 	t.Parallel()
 	const row, active, done = "\nA,2026-11-20,2026-09-20\n", "a 2026-11-20", "a 2026-11-20 Completed 09-20"
-	// This leaves the item that 8bcdf6fc created for each of the files.
+	// This leaves the item that release 5 created for each of the files.
 	earlier := importRun{file: "Title,Due,Closed" + row}
 	cases := map[string]importCase{
 		"actual":         {[]importRun{importWithoutDoubt("", "Title,Due,Completion date (actual)"+row, "")}, done},

@@ -12,7 +12,7 @@ import (
 
 // storedContentType returns the media type to store in the outbox, or "" to let the sender choose it on each attempt.
 //
-// Event types that fcd4b56 does not know always get a media type. That version cannot render them and never sets one,
+// Event types that release 1 does not know always get a media type. That version cannot render them and never sets one,
 // so the CRD rejects their outboxes if it is missing. Remove it once the CRD of the previous release lacks that
 // validation rule.
 func storedContentType(p *v1alpha1.NotificationProvider, event message.Event) string {

@@ -101,10 +101,15 @@ func (p *parser) decideDone(entry *Entry) decision {
 	// A row that an earlier release has completed despite its headers is only in doubt. Reopening it would notify again.
 	objection := p.headerObjection(field)
 	if objection != "" && len(dates) > 0 && !p.isUnchangedSinceDone(entry) {
-		if !isPlanned && !p.hasPlannedHeader(field) {
+		if p.hasPlannedHeader(field) {
+			p.rowWarnings.addText(entry.Row, p.describeReadings(result.withDoubt(objection)))
+			return result
+		}
+		// Beside "Next due", the date is that of the previous deadline. Choosing the column would complete the next one, and
+		// ignoring it would lose the completions, so there is nothing to advise.
+		if !isPlanned {
 			result.earlierDate = onlyDate(dates)
 		}
-		p.rowWarnings.addText(entry.Row, p.describeReadings(result.withDoubt(objection)))
 		return result
 	}
 

@@ -30,7 +30,11 @@ func (p *parser) describeReadings(d decision) string {
 	if p.IsOffline {
 		howOften = "in every run without a cluster"
 	}
-	return fmt.Sprintf("%s; if the column ends the task, pass %s; if not, pass %s (%s)", assumption, confirm, deny, howOften)
+	warning := fmt.Sprintf("%s; if the column ends the task, pass %s; if not, pass %s (%s)", assumption, confirm, deny, howOften)
+	if d.field == FieldStatus {
+		warning += "; " + formatColumnFlag(FieldStatus, "") + " ignores cancellations too"
+	}
+	return warning
 }
 
 // IsInDoubt reports whether the item's state rests on an assumption that no user has confirmed.

@@ -126,6 +126,34 @@ func TestImport_ANewDateBesideTheNextDeadlineCompletesThePreviousOne(t *testing.
 	}
 }
 
+func TestImport_AdvisesNoFlagForTheLastCompletionBesideTheNextDeadline(t *testing.T) {
+	t.Parallel()
+	const flag, quiet = "--column due=NextDue", "!Warning: row|!--column"
+	cases := map[string]importCase{
+		"planned": importOnce("", "Task,Done (planned),Due\nDrill,2026-11-19,2027-02-20\n", "if the column ends the task",
+			"drill 2027-02-20"),
+	}
+	for _, header := range []string{"Completed on", "Done"} {
+		start := "Task," + header + ",Next due\nDrill,"
+		first := importWithoutDoubt(flag, start+"2026-08-20,2026-11-20\n", quiet)
+		next := importWithoutDoubt(flag, start+"2026-11-19,2027-02-20\n", quiet)
+		cases[header] = importCase{[]importRun{first, next, next}, "drill 2027-02-20"}
+	}
+	runImportCases(t, cases)
+}
+
+func TestImport_WarnsThatAnIgnoredStatusCancelsNothing(t *testing.T) {
+	t.Parallel()
+	const warning = "--column status= ignores cancellations too"
+	const file = "Title,Expires,Status\nA,2026-11-20,done\nB,2026-11-20,cancelled\n"
+	runImportCases(t, map[string]importCase{
+		"status":  importOnce("", file, warning, "a 2026-11-20 Completed, b 2026-11-20 Cancelled"),
+		"ignored": importOnce("--column status=", file, "!"+warning, "a 2026-11-20, b 2026-11-20"),
+		"date of completion": importOnce("", "Title,Expires,Closed\nA,2026-11-20,2026-11-19\n",
+			"--column completed-at=|!cancellations", "a 2026-11-20"),
+	})
+}
+
 func TestImport_FindsTheDeadlineThatIsDone(t *testing.T) {
 	t.Parallel()
 	file := func(cells string) string { return "Title,Due,Status,Resolved\nA," + cells + "\n" }

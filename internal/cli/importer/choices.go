@@ -17,7 +17,10 @@ import (
 var doneFields = []Field{FieldStatus, FieldCompletedAt}
 
 // rememberedFields are the fields whose --column flag also applies to later runs.
-var rememberedFields = []Field{FieldStatus, FieldCompletedAt, FieldRemind}
+var rememberedFields = []Field{FieldID, FieldName, FieldStatus, FieldCompletedAt, FieldRemind}
+
+// keyFields are remembered only if they are ignored, which is the remedy for renumbered rows.
+var keyFields = []Field{FieldID, FieldName}
 
 // choices has the --column flags for rememberedFields. Each item records them.
 type choices struct {
@@ -50,6 +53,11 @@ func currentChoices(options Options) choices {
 		isReassigned := len(options.Mapping.listFieldsChosenFor(header)) > 0
 		if isRecorded && !isReassigned {
 			current[field] = header
+		}
+	}
+	for _, field := range keyFields {
+		if !current.isIgnored(field) {
+			delete(current, field)
 		}
 	}
 	var reminders []v1alpha1.Reminder

@@ -70,11 +70,7 @@ var changeChecks = []struct {
 			"complete the item",
 	},
 	{
-		func(c *Change) bool {
-			isRowChanged := c.isMoved() || c.isRetitled()
-			isOnlyItemFinished := !deadline.Of(c.After).IsActive() && deadline.Of(c.Entry.Item).IsActive()
-			return isRowChanged && isOnlyItemFinished
-		},
+		func(c *Change) bool { return (c.isMoved() || c.isRetitled()) && c.isOnlyItemFinished() },
 		`the item stays completed or cancelled, so the changed row sends no notification; use "reopen" if it is still needed`,
 	},
 	{
@@ -137,6 +133,11 @@ func (c *Change) isRetitled() bool {
 // isMoved reports whether a change gives an existing item another due time.
 func (c *Change) isMoved() bool {
 	return c.Before != nil && !c.Before.CurrentDueTime().Equal(c.After.CurrentDueTime())
+}
+
+// isOnlyItemFinished reports whether an item stays completed or cancelled although its row is open.
+func (c *Change) isOnlyItemFinished() bool {
+	return !deadline.Of(c.After).IsActive() && deadline.Of(c.Entry.Item).IsActive()
 }
 
 // IsDueTimeKept reports whether a row has a new date that does not change when its item is due. For example, the file catches

@@ -66,8 +66,8 @@ type Import struct {
 	choices choices
 	// missing has the import's items that have no row, sorted by name.
 	missing []*v1alpha1.WorkItem
-	// isRenumbered is the result of findRenumbered.
-	isRenumbered map[string]bool
+	// isRenumbered is the result of findRenumbered, and isShifted that of findShifted.
+	isRenumbered, isShifted map[string]bool
 }
 
 // Entry is the item that a row describes.
@@ -178,6 +178,7 @@ func Parse(table *spreadsheet.Table, options Options) (*Import, []error) {
 		return nil, errs
 	}
 	p.isRenumbered = p.findRenumbered()
+	p.isShifted = p.findShifted()
 	p.collectMessages(table)
 	return p.Import, nil
 }

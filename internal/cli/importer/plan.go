@@ -118,14 +118,14 @@ func (im *Import) planUpdate(entry *Entry, existing *v1alpha1.WorkItem) (Change,
 	}
 	after := existing.DeepCopy()
 	kept := im.merge(after, entry)
-	if err := im.checkRenumbering(entry, existing, kept); err != nil {
+	change := Change{Entry: entry, Operation: Updated, Before: existing, After: after, Kept: kept, now: metav1.NewTime(im.Now)}
+	if err := im.checkRenumbering(&change); err != nil {
 		return Change{}, err
 	}
-	operation := Updated
 	if equality.Semantic.DeepEqual(existing, after) {
-		operation = Unchanged
+		change.Operation = Unchanged
 	}
-	return Change{Entry: entry, Operation: operation, Before: existing, After: after, Kept: kept, now: metav1.NewTime(im.Now)}, nil
+	return change, nil
 }
 
 // planCancellation cancels an item whose row was removed from the file. It sets IsMissing in the item's record, so that a later

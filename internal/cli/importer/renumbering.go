@@ -41,20 +41,102 @@ func (e *Entry) titleHashes() (before, after string) {
 	return e.lastImport.Cells[titleName], hashText(e.Item.Spec.Title)
 }
 
-// checkRenumbering returns an error if what a user did to an item would pass to another task. kept is the result of merge.
-func (im *Import) checkRenumbering(entry *Entry, item *v1alpha1.WorkItem, kept []string) error {
-	if !im.isRenumbered[item.Name] || strings.EqualFold(item.Spec.Title, entry.Item.Spec.Title) {
+// findShifted returns the names of the items whose rows would part a finished or notified deadline from its item. Most items
+// are finished or notified sooner or later, so a title that moves is not enough: the whole deadline must have another ID.
+func (im *Import) findShifted() map[string]bool {
+	entryOf := map[string]*Entry{}
+	for i := range im.Entries {
+		entryOf[im.Entries[i].Item.Name] = &im.Entries[i]
+	}
+	// These have the items that lose their row or their title.
+	byName := map[string]*v1alpha1.WorkItem{}
+	byTitleAndDay := map[titleAndDay]*v1alpha1.WorkItem{}
+	activeByTitle := map[string]*v1alpha1.WorkItem{}
+	for i := range im.Existing {
+		item := &im.Existing[i]
+		if item.Labels[v1alpha1.LabelImport] != im.Name {
+			continue
+		}
+		last := readRecord(item)
+		title := last.Cells[titleName]
+		if entry := entryOf[item.Name]; entry != nil && hashText(entry.Item.Spec.Title) == title {
+			continue
+		}
+		byName[item.Name] = item
+		byTitleAndDay[titleAndDay{title, extractDay(last.LocalDue)}] = item
+		if deadline.Of(item).IsActive() {
+			activeByTitle[title] = item
+		}
+	}
+
+	shifted := map[string]bool{}
+	for i := range im.Entries {
+		entry := &im.Entries[i]
+		before, after := entry.titleHashes()
+		if before == after {
+			continue
+		}
+		to := byName[entry.Item.Name] // This is nil for a new ID.
+		from := byTitleAndDay[titleAndDay{after, extractDay(entry.localDue)}]
+		if from == nil && to != nil && entry.localDue != entry.lastImport.LocalDue {
+			from = activeByTitle[after] // The row was postponed too. A finished namesake would be last year's "VAT Q1".
+		}
+		if from == nil {
+			continue
+		}
+		if isFinishedOrNotified(from) {
+			shifted[from.Name] = true
+		}
+		// No row reports the error for an item that has lost its row, so the row that takes its deadline does.
+		isOrphaned := shifted[from.Name] && entryOf[from.Name] == nil
+		if to != nil && (isFinishedOrNotified(to) || isOrphaned) {
+			shifted[to.Name] = true
+		}
+	}
+	return shifted
+}
+
+// checkRenumbering returns an error if a change would give one task the item of another.
+func (im *Import) checkRenumbering(c *Change) error {
+	item, entry := c.Before, c.Entry
+	if strings.EqualFold(item.Spec.Title, entry.Item.Spec.Title) {
 		return nil
 	}
 	if im.Renames[item.Name] == entry.key || im.Renames[findKey(item)] == entry.key {
 		return nil // The user has confirmed that it is the same task.
 	}
-	if len(kept) == 0 && !hasUserAction(item) {
+	passesAction := im.isRenumbered[item.Name] && (len(c.Kept) > 0 || hasUserAction(item))
+	if !passesAction && !im.isShifted[item.Name] && !im.isIDReused(c) {
 		return nil
 	}
-	return fmt.Errorf("row %d: the rows seem to be renumbered, so what a user did to %s would pass to %s; give each row its former %s, "+
+	return fmt.Errorf("row %d: the rows seem to be renumbered, so the item of %s would pass to %s; give each row its former %s, "+
 		"or match the rows by title with --column %[4]s= (if it is the same task, add --rename %s=%s)", entry.Row,
 		spreadsheet.Quote(item.Spec.Title), spreadsheet.Quote(entry.Item.Spec.Title), entry.keyField, item.Name, entry.key)
+}
+
+// isIDReused reports whether an open row with another title and date would inherit a completion or cancellation.
+func (im *Import) isIDReused(c *Change) bool {
+	if c.Before.Labels[v1alpha1.LabelImport] != im.Name {
+		return false // The user has asked for this item with --adopt.
+	}
+	if c.Entry.key == deriveName(c.Entry.Item.Spec.Title) {
+		return false // The title identifies the row, so only its punctuation has changed.
+	}
+	return c.isRetitled() && c.isMoved() && c.isOnlyItemFinished()
+}
+
+func isFinishedOrNotified(item *v1alpha1.WorkItem) bool {
+	if len(item.Status.Notifications) > 0 {
+		return true
+	}
+	if history := item.Status.History; history != nil && len(history.Deliveries) > 0 {
+		return true
+	}
+	last := readRecord(item)
+	if last.isCancelledAsMissing(item) {
+		return false // Any row with its ID reopens it.
+	}
+	return !deadline.Of(item).IsActive()
 }
 
 func hasUserAction(item *v1alpha1.WorkItem) bool {

@@ -92,7 +92,7 @@ use --dry-run=server to preview an update.`,
 	flags := cmd.Flags()
 	flags.StringArrayVar(&o.columns, "column", nil, "column for a field, as `FIELD=HEADER`, or FIELD= to ignore it; FIELD is id, name, "+
 		"title, due, assignee, priority, description, link, status, completed-at or remind; id and due can join headers with +; "+
-		"status and completed-at are remembered (can be repeated)")
+		"status, completed-at, remind and an empty id or name are remembered (can be repeated)")
 	flags.StringVar(&o.sheet, "sheet", "", "`name` of the sheet to read, if a workbook has several")
 	flags.StringVar(&o.encoding, "encoding", "",
 		"`encoding` of a text file that is not UTF-8, UTF-16 or Windows-1252, such as windows-1250")

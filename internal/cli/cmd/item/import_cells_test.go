@@ -12,33 +12,8 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/clitest"
-	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
-
-func TestImport_PassesNoActionToAnotherRow(t *testing.T) {
-	t.Parallel()
-	const start = "ID,Title,Due\n"
-	const inserted = start + "1,Audit,2027-01-03\n2,VAT,2027-01-05\n3,Payroll,2027-01-20\n"
-	const both, done = "1 2027-01-05, 2 2027-01-20", " Completed 12-01"
-	first := importRun{file: start + "1,VAT,2027-01-05\n2,Payroll,2027-01-20\n"}
-	complete := importRun{file: "complete 2"}
-	refuse := func(file string) importRun { return importRun{"", file, cmdutil.ExitFailed, "--column id=|--rename"} }
-	runImportCases(t, map[string]importCase{
-		"completed":   {[]importRun{first, complete, refuse(inserted)}, both + done},
-		"cancelled":   {[]importRun{first, {file: "cancel 2 --yes"}, refuse(inserted)}, both + " Cancelled"},
-		"snoozed":     {[]importRun{first, {file: "snooze 1 --until 2027-02-01"}, refuse(inserted)}, both},
-		"row deleted": {[]importRun{first, {file: "assign 1 --to ada"}, refuse(start + "1,Payroll,2027-01-20\n")}, both},
-		"no action":   {[]importRun{first, {file: inserted}}, "1 2027-01-03, 2 2027-01-05, 3 2027-01-20"},
-		"retitled":    {[]importRun{first, complete, {file: strings.Replace(first.file, "Payroll", "VAT", 1)}}, both + done},
-		"by title": {
-			[]importRun{first, complete, {flags: "--column id=", file: inserted}, {file: inserted}}, both + done + ", audit 2027-01-03",
-		},
-		"confirmed": {
-			[]importRun{first, complete, {flags: "--rename 2=2", file: inserted}}, "1 2027-01-03, 2 2027-01-05" + done + ", 3 2027-01-20",
-		},
-	})
-}
 
 func TestImport_AnUnusableDetailRefusesNoFile(t *testing.T) {
 	t.Parallel()

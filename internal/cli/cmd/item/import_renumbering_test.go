@@ -1,0 +1,197 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package item_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/cli/clitest"
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+)
+
+func TestImport_PassesNoActionToAnotherRow(t *testing.T) {
+	t.Parallel()
+	const start = "ID,Title,Due\n"
+	const inserted = start + "1,Audit,2027-01-03\n2,VAT,2027-01-05\n3,Payroll,2027-01-20\n"
+	const both, done = "1 2027-01-05, 2 2027-01-20", " Completed 12-01"
+	first := importRun{file: start + "1,VAT,2027-01-05\n2,Payroll,2027-01-20\n"}
+	complete := importRun{file: "complete 2"}
+	refuse := func(file string) importRun { return importRun{"", file, cmdutil.ExitFailed, "--column id=|--rename"} }
+	runImportCases(t, map[string]importCase{
+		"completed":   {[]importRun{first, complete, refuse(inserted)}, both + done},
+		"cancelled":   {[]importRun{first, {file: "cancel 2 --yes"}, refuse(inserted)}, both + " Cancelled"},
+		"snoozed":     {[]importRun{first, {file: "snooze 1 --until 2027-02-01"}, refuse(inserted)}, both},
+		"row deleted": {[]importRun{first, {file: "assign 1 --to ada"}, refuse(start + "1,Payroll,2027-01-20\n")}, both},
+		"no action":   {[]importRun{first, {file: inserted}}, "1 2027-01-03, 2 2027-01-05, 3 2027-01-20"},
+		"retitled":    {[]importRun{first, complete, {file: strings.Replace(first.file, "Payroll", "VAT", 1)}}, both + done},
+		"by title": {
+			[]importRun{first, complete, {flags: "--column id=", file: inserted}, {file: inserted}}, both + done + ", audit 2027-01-03",
+		},
+		"confirmed": {
+			[]importRun{first, complete, {flags: "--rename 2=2", file: inserted}}, "1 2027-01-03, 2 2027-01-05" + done + ", 3 2027-01-20",
+		},
+	})
+}
+
+// numbered returns the import of a sheet whose IDs are its row numbers.
+func numbered(rows ...string) importRun {
+	var file strings.Builder
+	file.WriteString("ID,Title,Due,Status\n")
+	for i, row := range rows {
+		fmt.Fprintf(&file, "%d,%s\n", i+1, row)
+	}
+	return importRun{file: file.String()}
+}
+
+func (r importRun) refusedAsRenumbered() importRun {
+	return importRun{r.flags, r.file, cmdutil.ExitFailed, "seem to be renumbered|--column id="}
+}
+
+func (r importRun) withFlags(flags string) importRun {
+	r.flags = flags
+	return r
+}
+
+func TestImport_PassesNoFinishedItemToAnotherRow(t *testing.T) {
+	t.Parallel()
+	const audit, vat, payroll = "Audit,2026-11-28,done", "VAT,2026-11-30,", "Payroll,2027-01-20,"
+	const unchanged = "1 2026-11-28 Completed, 2 2026-11-30, 3 2027-01-20"
+	first := numbered(audit, vat, payroll)
+	tidied := numbered(vat, payroll)
+	runImportCases(t, map[string]importCase{
+		"done row deleted": {[]importRun{first, tidied.refusedAsRenumbered()}, unchanged},
+		"sorted":           {[]importRun{first, numbered(payroll, vat, audit).refusedAsRenumbered()}, unchanged},
+		"next row postponed": {
+			[]importRun{first, numbered("VAT,2026-12-30,", payroll).refusedAsRenumbered()}, unchanged,
+		},
+		"cancelled row deleted": {
+			[]importRun{numbered("Audit,2026-11-28,cancelled", vat), numbered(vat).refusedAsRenumbered()},
+			"1 2026-11-28 Cancelled, 2 2026-11-30",
+		},
+		"same date": {
+			[]importRun{numbered("Audit,2026-11-30,done", vat), numbered(vat).refusedAsRenumbered()},
+			"1 2026-11-30 Completed, 2 2026-11-30",
+		},
+		"row inserted": {
+			[]importRun{numbered(audit), numbered(vat, audit).refusedAsRenumbered()}, "1 2026-11-28 Completed",
+		},
+		"last row moves up": {
+			[]importRun{numbered(payroll, vat), {file: "complete 2"}, numbered(vat).refusedAsRenumbered()},
+			"1 2027-01-20, 2 2026-11-30 Completed 12-01",
+		},
+		"by title": {[]importRun{first, tidied.withFlags("--column id="), tidied}, unchanged},
+		"number of a removed row": {
+			[]importRun{
+				numbered(vat, "Lease,2027-02-01,"), numbered(vat).withFlags("--cancel-missing"), numbered(payroll, vat),
+			},
+			"1 2027-01-20, 2 2026-11-30",
+		},
+	})
+}
+
+func TestImport_PassesNoNotifiedItemToAnotherRow(t *testing.T) {
+	t.Parallel()
+	const vat, payroll = "VAT,2026-11-30,", "Payroll,2027-01-20,"
+	for name, status := range map[string]v1alpha1.WorkItemStatus{
+		"current":    {Notifications: []v1alpha1.Intent{{ProviderName: "chat"}}},
+		"in history": {History: &v1alpha1.History{Deliveries: []v1alpha1.DeliveryRecord{{}}}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			s := clitest.NewShell(t, clitest.FakeOperator(nil))
+			runImport(t, s, importInZone, numbered(payroll, vat).file, cmdutil.ExitOK)
+			item := s.GetItem("2")
+			item.Status = status
+			if err := s.Client.Status().Update(t.Context(), item); err != nil {
+				t.Fatal(err)
+			}
+			for _, run := range []importRun{numbered(vat, payroll), numbered(vat)} {
+				runImport(t, s, importInZone, run.file, cmdutil.ExitFailed, "seem to be renumbered")
+			}
+			runImport(t, s, importInZone, numbered(payroll, "VAT return,2026-12-30,").file, cmdutil.ExitOK)
+		})
+	}
+}
+
+func TestImport_PassesNoCompletionToAReusedID(t *testing.T) {
+	t.Parallel()
+	const vat, unchanged = "VAT,2027-01-05,", "1 2027-01-05, 2 2027-01-20 Completed 12-01"
+	first := numbered(vat, "Payroll,2027-01-20,")
+	complete := importRun{file: "complete 2"}
+	reused := numbered(vat, "Audit,2027-01-15,")
+	runImportCases(t, map[string]importCase{
+		"completed": {[]importRun{first, complete, reused.refusedAsRenumbered()}, unchanged},
+		"cancelled": {
+			[]importRun{first, {file: "cancel 2 --yes"}, numbered(vat, "Audit,2027-03-15,").refusedAsRenumbered()},
+			"1 2027-01-05, 2 2027-01-20 Cancelled",
+		},
+		"by title": {
+			[]importRun{first, complete, reused.withFlags("--column id="), reused}, unchanged + ", audit 2027-01-15",
+		},
+		"same task": {
+			[]importRun{first, complete, reused.withFlags("--rename 2=2"), reused},
+			"1 2027-01-05, 2 2027-01-15 Completed 12-01",
+		},
+	})
+}
+
+func TestImport_AcceptsEditsOfFinishedRowsThatKeepTheirIDs(t *testing.T) {
+	t.Parallel()
+	const q4, q1 = "VAT Q4,2026-11-10,", "VAT Q1,2027-02-10,"
+	const backup, lease = "Backup,2026-11-10,done", "Lease,2027-02-10,"
+	const both = "1 2026-11-10 Completed, 2 2027-02-10"
+	complete := importRun{file: "complete 1"}
+	runImportCases(t, map[string]importCase{
+		"next quarter":                {[]importRun{numbered(q4 + "done"), numbered(q1)}, "1 2027-02-10"},
+		"next quarter after complete": {[]importRun{numbered(q4), complete, numbered(q1)}, "1 2027-02-10"},
+		"title of last year's row": {
+			[]importRun{numbered(q4+"done", "VAT Q1,2026-02-10,done"), numbered(q1)},
+			"1 2027-02-10, 2 2026-02-10 Completed",
+		},
+		"titles swapped": {
+			[]importRun{numbered(backup, lease), numbered("Lease,2026-11-10,done", "Backup,2027-02-10,")}, both,
+		},
+		"title goes to a new row": {
+			[]importRun{numbered(backup), numbered("Backup 2026,2026-11-10,done", "Backup,2027-02-10,")}, both,
+		},
+		"date corrected": {
+			[]importRun{numbered(q4), complete, numbered("VAT Q4,2026-11-09,")}, "1 2026-11-09 Completed 12-01",
+		},
+		"no IDs": {
+			[]importRun{
+				{file: "Name,Due\nVAT Q4,2026-11-10\n"}, {file: "complete vat-q4"}, {file: "Name,Due\nVAT (Q4),2026-11-09\n"},
+			},
+			"vat-q4 2026-11-09 Completed 12-01",
+		},
+		"adopted": {
+			[]importRun{numbered(q4), complete, numbered("VAT,2026-11-09,").withFlags("--import-name other --adopt")},
+			"1 2026-11-09 Completed 12-01",
+		},
+	})
+}
+
+func TestImport_RemembersThatTheIDsAreIgnored(t *testing.T) {
+	t.Parallel()
+	cases := map[string]importCase{}
+	for _, field := range []string{"id", "name"} {
+		header := field + ",Title,Due\n"
+		flag := "--column " + field + "="
+		first := importRun{flags: flag, file: header + "1,VAT,2027-01-05\n2,Payroll,2027-01-20\n"}
+		sorted := importRun{file: header + "1,Payroll,2027-01-20\n2,VAT,2027-01-05\n"}
+		sorted.output = "2 unchanged|using " + flag + " as in an earlier run"
+		cases[field] = importCase{
+			[]importRun{first, {file: first.file}, {file: "complete vat"}, sorted},
+			"payroll 2027-01-20, vat 2027-01-05 Completed 12-01",
+		}
+	}
+	vat := numbered("VAT,2027-01-05,")
+	retitled := importRun{file: numbered("VAT return,2027-01-05,").file, output: "!as in an earlier run"}
+	cases["chosen again"] = importCase{
+		[]importRun{vat.withFlags("--column id="), vat.withFlags("--column id=ID"), retitled}, "vat 2027-01-05",
+	}
+	runImportCases(t, cases)
+}

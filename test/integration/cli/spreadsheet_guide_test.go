@@ -149,6 +149,8 @@ func (g *spreadsheetGuide) readFile(name string) string {
 func TestSpreadsheetGuideLeadsToADigestAndAReport(t *testing.T) {
 	t.Parallel()
 	g := openSpreadsheetGuide(t)
+	// The overdue items repeat on the hour. Start just after one, so that no repeat adds to the counted notifications.
+	g.Clock.Step(time.Until(time.Now().Truncate(time.Hour).Add(time.Hour + time.Second)))
 	g.StartManager()
 	g.follow("Create an email provider", "Accepted")
 	g.follow("Validate the spreadsheet", "domain-registration", "Reminder")
@@ -184,6 +186,28 @@ func TestSpreadsheetGuideLeadsToADigestAndAReport(t *testing.T) {
 	if len(g.sections) > 0 {
 		t.Errorf("the test does not follow the end of the guide: %q", g.sections)
 	}
+}
+
+func TestSpreadsheetGuideNotifiesAnOwnerWhoMissesADay(t *testing.T) {
+	t.Parallel()
+	const name, title, owner = "firewall-support-contract", "Firewall support contract", "bob@example.com"
+	g := openSpreadsheetGuide(t)
+	manager := g.StartManager()
+	g.follow("Create an email provider")
+	g.follow("Validate the spreadsheet")
+	g.follow("Import the spreadsheet")
+	due := g.AwaitReported(name, v1alpha1.NotificationSent, 1).Spec.DueTime.Time
+	resumeAt := func(at time.Time) {
+		manager.Stop()
+		g.Clock.Step(at.Sub(g.Clock.Now()))
+		manager = g.StartManager()
+	}
+
+	resumeAt(due)
+	g.awaitMail(owner, "Due today", title)
+	g.AwaitIntent(name, "ops-mail", v1alpha1.TransitionOverdue, v1alpha1.NotificationSent)
+	resumeAt(due.Add(24 * time.Hour))
+	g.awaitMail(owner, "Still open, 1 day overdue", title)
 }
 
 func (g *spreadsheetGuide) expectReports() {

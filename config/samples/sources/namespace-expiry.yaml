@@ -15,12 +15,14 @@ spec:
   resource: {version: v1, resource: namespaces}
   # Namespaces without the annotation get no item.
   dueTimeExpression: object.metadata.?annotations[?'example.com/expires']
-  # The time of day for a date that has none.
+  # When the item notifies on its day.
   dueAt: "09:00"
   timeZone: Europe/Berlin
   titleExpression: "'Delete or extend the namespace ' + object.metadata.name"
   template:
     spec:
+      # The work is on time until its day ends in timeZone.
+      allDay: true
       notify:
       - providerName: ops-webhook
       reminders:

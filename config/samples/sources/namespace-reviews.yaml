@@ -20,6 +20,8 @@ spec:
   itemNamespace: platform
   template:
     spec:
+      # The review is on time until its day ends in spec.timeZone, which defaults to UTC.
+      allDay: true
       notify:
       - providerName: platform/team-chat
       reminders:

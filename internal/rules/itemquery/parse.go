@@ -53,7 +53,7 @@ func Parse(params map[string][]string, validPhases []v1alpha1.WorkItemPhase, now
 	const startOfDay, endOfDay = 0, 24*time.Hour - time.Second
 	p := &parser{params: params}
 	q := Query{
-		Words:        strings.Fields(strings.ToLower(p.readText(ParamSearch))),
+		Words:        strings.Fields(fold(p.readText(ParamSearch))),
 		Phases:       p.parsePhases(validPhases),
 		Priorities:   parseChoices(p, ParamPriority, Priorities),
 		DueFrom:      p.parseTime(ParamDueFrom, now, startOfDay),

@@ -60,7 +60,7 @@ func (e Entry) Priority() v1alpha1.WorkItemPriority {
 // Query selects and orders entries. An entry must pass every filter that is set. The zero value selects all entries,
 // by urgency.
 type Query struct {
-	// Words are lowercase. Each must occur in the name, title, description or assignee.
+	// Words are lowercase and have no accents. Each must occur in the name, title, description or assignee.
 	Words      []string
 	Phases     []v1alpha1.WorkItemPhase
 	Priorities []v1alpha1.WorkItemPriority
@@ -133,7 +133,7 @@ func (q *Query) hasWords(item *v1alpha1.WorkItem) bool {
 	if len(q.Words) == 0 {
 		return true
 	}
-	text := strings.ToLower(item.Name + " " + item.Spec.Title + " " + item.Spec.Assignee + " " + item.Spec.Description)
+	text := fold(item.Name + " " + item.Spec.Title + " " + item.Spec.Assignee + " " + item.Spec.Description)
 	for _, word := range q.Words {
 		// Only a word with a slash, such as "payments/", is compared with namespace/name. Otherwise, a search for "pay"
 		// would match every item in the namespace "payments".

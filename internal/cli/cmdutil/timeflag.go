@@ -16,8 +16,10 @@ import (
 	"github.com/spf13/pflag"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 )
 
 // TimeExamples lists example formats of a future time, for help and error messages.
@@ -40,7 +42,8 @@ func AddTimeFlags(cmd *cobra.Command) *TimeFlags {
 	m := &TimeFlags{flags: cmd.Flags()}
 	cmd.Flags().StringVar(&m.duration, "for", "", "`duration` of the snooze or acknowledgement, such as 90m, 2h, 3d, 1w or 3mo")
 	cmd.Flags().StringVar(&m.until, "until", "",
-		"`time` at which the snooze or acknowledgement ends (local unless a zone is given), such as "+TimeExamples)
+		"`time` at which the snooze or acknowledgement ends (local unless a zone is given; a day is in the item's time zone), "+
+			"such as "+TimeExamples)
 	cmd.MarkFlagsMutuallyExclusive("for", "until")
 	return m
 }
@@ -60,6 +63,26 @@ func (m *TimeFlags) Resolve(now time.Time) (*metav1.Time, error) {
 	}
 	return apiutil.Timestamp(end), nil
 }
+
+// Check rejects the values that are invalid for every item. Whether a day has passed depends on the item's time zone.
+func (m *TimeFlags) Check(now time.Time) error {
+	if datetime.IsDay(m.until) {
+		return nil
+	}
+	_, err := m.Resolve(now)
+	return err
+}
+
+// ResolveFor is like Resolve, but reads a day in the item's time zone, if it has one.
+func (m *TimeFlags) ResolveFor(item *v1alpha1.WorkItem, now time.Time) (*metav1.Time, error) {
+	if datetime.IsDay(m.until) {
+		now = now.In(deadline.DayZone(item, now.Location()))
+	}
+	return m.Resolve(now)
+}
+
+// IsSet reports whether the user has given a time.
+func (m *TimeFlags) IsSet() bool { return strings.TrimSpace(m.duration+m.until) != "" }
 
 // CheckNotEmpty rejects flags that were set to an empty value, as in --until "$END" with an unset variable.
 func CheckNotEmpty(flags *pflag.FlagSet, names ...string) error {

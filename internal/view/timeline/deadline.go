@@ -42,7 +42,7 @@ func (t *builder) addDueTime() {
 	if d.Due.After(t.Now) {
 		f.Detail = "upcoming"
 	} else if d.IsSnoozedAt(t.Now) {
-		f.Detail = joinDetails(f.Detail, duration.HumanDuration(t.Now.Sub(d.Due.Time))+" late and snoozed")
+		f.Detail = joinDetails(f.Detail, t.describeLateness()+" and snoozed")
 	}
 	if d.Origin == deadline.FromManifest {
 		f.Detail = joinDetails(f.Detail, t.describeSpecChange("dueTime"))
@@ -50,6 +50,16 @@ func (t *builder) addDueTime() {
 		f.Source = t.itemSource("spec.rescheduled")
 	}
 	t.addFact(f)
+}
+
+// describeLateness returns a text such as "3h late" for work whose due time has passed.
+func (t *builder) describeLateness() string {
+	calendar := deadline.CalendarOf(t.Item)
+	due := t.deadline.Due.Time
+	if calendar.IsDueToday(due, t.Now) {
+		return "due today"
+	}
+	return duration.HumanDuration(t.Now.Sub(calendar.End(due))) + " late"
 }
 
 // addSnoozeEnd adds the end of the current snooze, or of an earlier one that delayed the overdue notification.

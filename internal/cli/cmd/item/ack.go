@@ -50,14 +50,20 @@ To remove an acknowledgement, use "reopen".`,
 	flags := resource.ChangeFlags{Output: printers.AddObjectOutput(cmd, nil)}
 	timeFlags := cmdutil.AddTimeFlags(cmd)
 	a.addDeadlineFlag(cmd, "acknowledge")
-	cmd.RunE = func(cmd *cobra.Command, args []string) (err error) {
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		args = timeFlags.ConsumeArgs(args, f.Clock.Now())
-		a.until, err = timeFlags.Resolve(f.Clock.Now())
-		if err != nil {
+		now := f.Clock.Now()
+		if err := timeFlags.Check(now); err != nil {
 			return err
 		}
 		f.WarnAboutTimeRange(timeFlags.UntilText())
-		return a.changeItems(cmd, args, flags, a.acknowledge)
+		return a.changeItems(cmd, args, flags, func(item *v1alpha1.WorkItem) (resource.ChangeResult, error) {
+			until, err := timeFlags.ResolveFor(item, now)
+			if err != nil {
+				return resource.ChangeResult{}, err
+			}
+			return a.acknowledge(item, until)
+		})
 	}
 	return cmd
 }
@@ -66,17 +72,16 @@ To remove an acknowledgement, use "reopen".`,
 type ackOptions struct {
 	requester
 
-	until    *metav1.Time
 	takeOver bool
 	// seen is the state of each item when it was first read, to detect a phase change between retries.
 	seen map[types.UID]lifecycle.Period
 }
 
-func (a *ackOptions) acknowledge(item *v1alpha1.WorkItem) (resource.ChangeResult, error) {
+func (a *ackOptions) acknowledge(item *v1alpha1.WorkItem, until *metav1.Time) (resource.ChangeResult, error) {
 	now := a.Clock.Now()
 	old := item.Spec.Acknowledgement
 	observed := lifecycle.PeriodOf(item.Status.Phase, item.Status.Occurrence)
-	result := a.apply(item, action.Acknowledge{Period: observed, Until: a.until, TakeOver: a.takeOver})
+	result := a.apply(item, action.Acknowledge{Period: observed, Until: until, TakeOver: a.takeOver})
 	if result.Target == action.TargetOther {
 		return a.due.skipOtherDeadline(item, result.Refusal), nil
 	}
@@ -96,9 +101,9 @@ func (a *ackOptions) acknowledge(item *v1alpha1.WorkItem) (resource.ChangeResult
 	}
 
 	output := a.report(item, result, "acknowledged")
-	end, note := a.findEnd(item, observed.Phase)
+	end, note := a.findEnd(item, observed.Phase, until)
 	if end != nil {
-		output.Operation += " until " + printers.LocalTime(end, now)
+		output.Operation += " until " + formatDueTime(item, end, now)
 	}
 	if note != "" {
 		output.Notes = []string{note}
@@ -107,24 +112,24 @@ func (a *ackOptions) acknowledge(item *v1alpha1.WorkItem) (resource.ChangeResult
 }
 
 // findEnd returns when the item's new acknowledgement ends, and a note if the user may not expect that.
-func (a *ackOptions) findEnd(item *v1alpha1.WorkItem, phase v1alpha1.WorkItemPhase) (end *metav1.Time, note string) {
+func (a *ackOptions) findEnd(item *v1alpha1.WorkItem, phase v1alpha1.WorkItemPhase, until *metav1.Time) (end *metav1.Time, note string) {
 	now := a.Clock.Now()
 	alertTime := deadline.Of(item).AlertTime
 	if phase == v1alpha1.PhaseOverdue || alertTime == nil {
-		if a.until == nil {
+		if until == nil {
 			return nil, "has an acknowledgement that does not expire, so its notifications stay paused; to set an expiry, " +
 				"run the command again with --for or --until"
 		}
-		return a.until, ""
+		return until, ""
 	}
 	if !alertTime.After(now) { // The operator's clock decides when the item is overdue, not ours.
-		return a.until, "was due " + display.RelativeTime(alertTime, now) + " but is not marked Overdue yet; acknowledge it again once it is"
+		return until, "was due " + display.RelativeTime(alertTime, now) + " but is not marked Overdue yet; acknowledge it again once it is"
 	}
-	if a.until == nil || a.until.After(alertTime.Time) {
-		return alertTime, "is due " + printers.LocalTime(alertTime, now) +
+	if until == nil || until.After(alertTime.Time) {
+		return alertTime, "is due " + formatDueTime(item, alertTime, now) +
 			"; the overdue notification is still sent unless you complete it by then"
 	}
-	return a.until, ""
+	return until, ""
 }
 
 // inactiveError explains that the item is already completed or cancelled.

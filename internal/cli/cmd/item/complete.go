@@ -17,6 +17,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
 	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
 	"github.com/workitem-operator/workitem-operator/internal/rules/action"
+	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 )
 
@@ -92,7 +93,11 @@ func (o *completeOptions) parseNext() error {
 		return nil
 	}
 	now := o.Clock.Now()
-	next, err := cmdutil.ParseFutureFlag("next", o.nextText, now)
+	parse := cmdutil.ParseFutureFlag
+	if datetime.IsDay(o.nextText) {
+		parse = cmdutil.ParseDueFlag // Whether a day has passed depends on the item's time zone.
+	}
+	next, err := parse("next", o.nextText, now)
 	if err != nil || next == nil {
 		return err
 	}
@@ -102,6 +107,12 @@ func (o *completeOptions) parseNext() error {
 }
 
 func (o *completeOptions) complete(item *v1alpha1.WorkItem) (resource.ChangeResult, error) {
+	if datetime.IsDay(o.nextText) {
+		now := o.Clock.Now()
+		if _, err := cmdutil.ParseFutureFlag("next", o.nextText, now.In(deadline.DayZone(item, now.Location()))); err != nil {
+			return resource.ChangeResult{}, err
+		}
+	}
 	request := o.action
 	if request.Next != nil {
 		request.Next = new(inItemZone(*request.Next, o.nextText, item, o.Clock.Now()))

@@ -10,7 +10,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
 	"github.com/workitem-operator/workitem-operator/internal/rules/action"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
@@ -38,10 +37,10 @@ func (o *completeOptions) describeLatePeriod(item *v1alpha1.WorkItem, result act
 	if !fromDue.Before(datetime.StartOfDay(result.NewDue.In(zone), zone)) {
 		return nil
 	}
-	other := printers.LocalTime(&metav1.Time{Time: fromDue}, now)
+	other := formatDueTime(item, &metav1.Time{Time: fromDue}, now)
 	command := apiutil.PluginCommand(item.Namespace, "reschedule "+item.Name+" --to "+fromDue.UTC().Format(time.RFC3339))
 	return []string{
-		"was due " + printers.LocalTime(result.OldDue, now) + ", but --next " + text + " counts from today. Counted from that " +
+		"was due " + formatDueTime(item, result.OldDue, now) + ", but --next " + text + " counts from today. Counted from that " +
 			"due time, it is next due " + other + ". If you meant that, run: " + command,
 	}
 }

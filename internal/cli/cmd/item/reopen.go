@@ -50,12 +50,16 @@ the item as you reopen it. Before the due time, a reminder that an onEnd follow-
 	r.addNoteFlag(cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		args = timeFlags.ConsumeArgs(args, f.Clock.Now())
-		until, err := timeFlags.Resolve(f.Clock.Now())
-		if err != nil {
+		now := f.Clock.Now()
+		if err := timeFlags.Check(now); err != nil {
 			return err
 		}
 		f.WarnAboutTimeRange(timeFlags.UntilText())
 		return r.changeItems(cmd, args, flags, func(item *v1alpha1.WorkItem) (resource.ChangeResult, error) {
+			until, err := timeFlags.ResolveFor(item, now)
+			if err != nil {
+				return resource.ChangeResult{}, err
+			}
 			return r.reopen(item, until), nil
 		})
 	}
@@ -82,7 +86,7 @@ func (r *requester) reopen(item *v1alpha1.WorkItem, until *metav1.Time) resource
 			output.Notes = append(output.Notes, describeIneffectiveSnooze(item, now))
 			return output
 		}
-		operation, notes := describeSnooze(result, until, now)
+		operation, notes := describeSnooze(item, result, until, now)
 		output.Operation += ", " + operation
 		output.Notes = append(output.Notes, notes...)
 		return output
@@ -90,8 +94,11 @@ func (r *requester) reopen(item *v1alpha1.WorkItem, until *metav1.Time) resource
 
 	wasNotifying := result.Undone == history.UndoneAcknowledgement || result.Undone == history.UndoneUnknown
 	if d.StateAt(now) == deadline.Missed && !wasNotifying {
-		output.Notes = append(output.Notes,
-			"was due "+display.RelativeTime(d.Due, now)+", so it becomes overdue again now"+describeEscalation(item, now))
+		note := "was due " + display.RelativeTime(d.Due, now) + ", so it becomes overdue again now"
+		if deadline.CalendarOf(item).IsDueToday(d.Due.Time, now) {
+			note = "is due today, so it returns to the phase Overdue now"
+		}
+		output.Notes = append(output.Notes, note+describeEscalation(item, now))
 	} else if wasActive && result.Undone == history.UndoneCompletion && d.Origin == deadline.FromManifest {
 		output.Notes = append(output.Notes,
 			"stays due "+formatDueTime(item, d.Due, now)+", which spec.dueTime sets; change it there to return to an earlier deadline")

@@ -85,7 +85,7 @@ func (r *requester) skipApplied(participle string) resource.ChangeResult {
 // inItemZone reads a day again in the item's own time zone, if it has one. "monday" would otherwise be 09:00 for the user, which
 // is Tuesday in Sydney for a user in Los Angeles.
 func inItemZone(date action.Date, text string, item *v1alpha1.WorkItem, now time.Time) action.Date {
-	zone := deadline.CalendarOf(item).Zone
+	zone := deadline.DayZone(item, nil)
 	if zone == nil || !datetime.IsDay(text) {
 		return date
 	}

@@ -131,7 +131,7 @@ func describePassedReminders(item *v1alpha1.WorkItem, now time.Time) []string {
 		return []string{"notifies now of its new due time"}
 	}
 	if next := lifecycle.NextNotification(item, nil, now); next.Transition == v1alpha1.TransitionReminder {
-		return []string{"sends one reminder of its new due time, on " + printers.LocalTime(apiutil.Timestamp(next.At), now)}
+		return []string{"sends one reminder of its new due time, on " + formatDueTime(item, apiutil.Timestamp(next.At), now)}
 	}
 	return []string{"has no reminder left before its new due time, because their times have passed"}
 }

@@ -60,12 +60,12 @@ To end a snooze early, use "reopen".`,
 		if err != nil {
 			return err
 		}
-		until, err := timeFlags.Resolve(f.Clock.Now())
-		if err != nil {
+		now := f.Clock.Now()
+		if err := timeFlags.Check(now); err != nil {
 			return err
 		}
 		f.WarnAboutTimeRange(timeFlags.UntilText())
-		if until == nil {
+		if !timeFlags.IsSet() {
 			return cmdutil.UsageErrorf("specify a duration (--for 2h) or an end time (--until 17:30)")
 		}
 		if overdue.all {
@@ -76,6 +76,10 @@ To end a snooze early, use "reopen".`,
 			}
 		}
 		return r.changeItems(cmd, args, flags, func(item *v1alpha1.WorkItem) (resource.ChangeResult, error) {
+			until, err := timeFlags.ResolveFor(item, now)
+			if err != nil {
+				return resource.ChangeResult{}, err
+			}
 			return r.snooze(item, until)
 		})
 	}
@@ -123,17 +127,17 @@ func (r *requester) snooze(item *v1alpha1.WorkItem, until *metav1.Time) (resourc
 	case result.IsAlreadyApplied():
 		return r.skipApplied("snoozed"), nil
 	}
-	operation, notes := describeSnooze(result, until, now)
+	operation, notes := describeSnooze(item, result, until, now)
 	output := r.report(item, result, operation)
 	output.Notes = notes
 	return output, nil
 }
 
-func describeSnooze(result action.Result, until *metav1.Time, now time.Time) (operation string, notes []string) {
+func describeSnooze(item *v1alpha1.WorkItem, result action.Result, until *metav1.Time, now time.Time) (operation string, notes []string) {
 	if result.OldDue == nil {
-		return "due " + printers.LocalTime(until, now), []string{"had no due time, so the end of the snooze is now its due time"}
+		return "due " + formatDueTime(item, until, now), []string{"had no due time, so the end of the snooze is now its due time"}
 	}
-	return "snoozed until " + printers.LocalTime(until, now), nil
+	return "snoozed until " + formatDueTime(item, until, now), nil
 }
 
 func describeIneffectiveSnooze(item *v1alpha1.WorkItem, now time.Time) string {

@@ -4,6 +4,7 @@
 package message
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 	"time"
@@ -53,15 +54,20 @@ func (e Event) describeState() string {
 	case TypeAcknowledged:
 		return e.describeAcknowledgement()
 	case TypeReminder:
-		if e.IsDueToday() {
-			return "Due " + e.describeToday()
+		if e.isHandover {
+			return e.describeAssignee() + ", due " + e.describeUpcoming()
 		}
-		if due := e.shownDue(); !due.IsZero() {
-			return "Due " + formatDue(e.calendar, due, shortDay)
-		}
-		return "Due soon"
+		return "Due " + e.describeUpcoming()
 	}
 	return e.describeOverdue()
+}
+
+// describeUpcoming returns when the item of a reminder is due.
+func (e Event) describeUpcoming() string {
+	if e.IsDueToday() {
+		return e.describeToday()
+	}
+	return cmp.Or(formatDue(e.calendar, e.shownDue(), shortDay), "soon")
 }
 
 // describeToday names the day, because quiet hours can delay a message to the next one, and its text never changes.
@@ -102,12 +108,16 @@ func (e Event) describeCause() string {
 	case v1alpha1.RepeatAcknowledgementEnded:
 		return "Acknowledgement ended"
 	case v1alpha1.RepeatReassigned:
-		if assignee := shortenName(e.Data.Assignee); assignee != "" {
-			return "Assigned to " + assignee
-		}
-		return "Unassigned"
+		return e.describeAssignee()
 	}
 	return "Still open"
+}
+
+func (e Event) describeAssignee() string {
+	if assignee := shortenName(e.Data.Assignee); assignee != "" {
+		return "Assigned to " + assignee
+	}
+	return "Unassigned"
 }
 
 func shortenName(name string) string { return apiutil.Shorten(collapseSpace(name), maxNameLength) }

@@ -14,6 +14,7 @@ import (
 	"encoding/hex"
 	"encoding/json"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -75,6 +76,8 @@ type Event struct {
 	correctedDueTime string
 	// isRenewed is true if Data.DueTime is the next due time after a completion.
 	isRenewed bool
+	// isHandover is true for a reminder that is sent because the item has a new assignee.
+	isHandover bool
 	// ticket has the details that only the comment of a ticket shows.
 	ticket ticketDetails
 	// rowLinks are the pages of the items that a digest lists; see WithRowLinks.
@@ -216,6 +219,7 @@ func applyTransition(e *Event, item *v1alpha1.WorkItem, notification *v1alpha1.I
 		e.Type = TypeEscalated
 	case v1alpha1.TransitionReminder:
 		e.Type = TypeReminder
+		e.isHandover = isRecordedWithHandover(item, notification)
 	case v1alpha1.TransitionRepeated:
 		e.Type = TypeRepeated
 		e.Data.Cause = string(notification.Cause)
@@ -243,6 +247,17 @@ func applyTransition(e *Event, item *v1alpha1.WorkItem, notification *v1alpha1.I
 		}
 	case v1alpha1.TransitionOverdue:
 	}
+}
+
+// isRecordedWithHandover reports whether the status write that added a notification also recorded the item's assignee as new.
+func isRecordedWithHandover(item *v1alpha1.WorkItem, notification *v1alpha1.Intent) bool {
+	if item.Status.History == nil || item.Spec.Assignee == "" {
+		return false
+	}
+	return slices.ContainsFunc(item.Status.History.Actions, func(action v1alpha1.ActionRecord) bool {
+		isHandover := action.Type == v1alpha1.ActionAssigned && action.Assignee == item.Spec.Assignee
+		return isHandover && action.RecordedTime.Equal(notification.TransitionTime)
+	})
 }
 
 // hasDeadlineEnded reports whether a Cleared concerns a deadline that has ended.

@@ -93,7 +93,7 @@ func (t *teamBoard) export(ctx context.Context, file download, inv *inventory, v
 		Selector:  labels.Everything(),
 		Period:    selected.period,
 		StartsNow: v.isNow(itemquery.ParamDueFrom),
-		Scope:     selected.describe(),
+		Scope:     selected.describe(t.describeUser(viewer.Name)),
 		Filter:    selected.isMatch,
 	})
 

@@ -16,6 +16,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/boarditem"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/server/itempage"
@@ -68,6 +69,8 @@ func (t *teamBoard) serveItemEdit(w http.ResponseWriter, req *http.Request, user
 
 	e.shown = boarditem.NewValues(func(field string) string { return req.PostFormValue(shownPrefix + field) })
 	e.warned = boarditem.NewValues(func(field string) string { return req.PostFormValue(warnedPrefix + field) })
+	formerOwner := e.shown[boarditem.FieldOwner]
+	isHandover := !apiutil.IsSameAssignee(formerOwner, e.Values[boarditem.FieldOwner])
 	err := e.save(ctx)
 	for apierrors.IsConflict(err) {
 		err = e.save(ctx) // This reads the item and decides again, until ctx ends.
@@ -75,7 +78,11 @@ func (t *teamBoard) serveItemEdit(w http.ResponseWriter, req *http.Request, user
 	if err != nil {
 		return e.showFields(err)
 	}
-	t.redirectToItem(w, req, key, ui.ActionResult{Message: ui.Sentence{Before: "Changes saved."}, IsSuccess: true})
+	message := ui.Sentence{Before: "Changes saved."}
+	if isHandover {
+		message = itempage.DescribeHandover(message.Before, e.item, e.Time, e.Time)
+	}
+	t.redirectToItem(w, req, key, ui.ActionResult{Message: message, IsSuccess: true})
 	return 0, nil
 }
 

@@ -4,6 +4,7 @@
 package board
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -27,7 +28,7 @@ func (b *server) buildHistory(item *v1alpha1.WorkItem) ui.History {
 		sent := &recorded.Deliveries[i]
 		out.Records = append(out.Records, ui.Record{
 			At:      apiutil.TimeOf(sent.Time).Local(),
-			Summary: report.NewNotification(sent).Describe(out.Calendar),
+			Summary: report.NewNotification(sent).Describe(out.Calendar, apiutil.TimeOf(sent.DueTime)),
 			Due:     apiutil.TimeOf(sent.DueTime).Local(),
 		})
 	}
@@ -49,7 +50,10 @@ var historyLayout = deadline.Layout{Day: "2 Jan 2006", Time: "2 Jan 2006, 15:04"
 // describeAction returns the line for actions[i].
 func (b *server) describeAction(actions []v1alpha1.ActionRecord, i int, calendar deadline.Calendar) ui.Record {
 	zone := b.Clock.Now().Location()
-	formatTime := func(at time.Time) string { return at.In(zone).Format(historyLayout.Time) }
+	formatTime := func(at time.Time) string {
+		shown := at.In(zone)
+		return shown.Format(historyLayout.Time) + ui.DescribeInZone(shown, cmp.Or(calendar.Zone, zone))
+	}
 	formatDue := func(due time.Time) string { return calendar.Format(due, zone, historyLayout) }
 	reported := report.NewAction(actions, i)
 	reported.By = b.describeUser(reported.By)

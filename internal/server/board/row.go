@@ -75,8 +75,9 @@ func (b *server) buildRow(ctx context.Context, inv *inventory, entry itemquery.E
 	row.Link = "items/" + item.Namespace + "/" + item.Name
 	d := deadline.Of(item)
 	if d.IsSnoozedAt(inv.now) {
-		row.SnoozeEnd = ui.NewDay(d.SnoozeEnd.Time, inv.now)
+		row.SnoozeEnd = ui.NewDueDay(calendar, d.SnoozeEnd.Time, inv.now)
 		if ui.CountDays(inv.now, d.SnoozeEnd.Time) == 0 {
+			row.SnoozeEnd = ui.NewDay(d.SnoozeEnd.Time, inv.now)
 			row.SnoozeEnd.Label = row.SnoozeEnd.At.Format("15:04") // "Until today" would not say when.
 		}
 	}

@@ -4,8 +4,6 @@
 package board
 
 import (
-	"cmp"
-	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -51,7 +49,7 @@ func (s *selection) isMatch(item *v1alpha1.WorkItem, d *report.Deadline) bool {
 	if s.view.isNow(itemquery.ParamDueTo) && s.isOpenDay(item, d) {
 		return false // As in the list, it is not overdue, even if it has already notified.
 	}
-	entry := itemquery.NewEntry(item, s.now)
+	entry := withShownPhase(itemquery.NewEntry(item, s.now), s.now)
 	if s.view.query.HasDueRange() && !d.IsCurrent {
 		entry = newEarlierEntry(item, d)
 	}
@@ -86,24 +84,29 @@ func newEarlierEntry(item *v1alpha1.WorkItem, d *report.Deadline) itemquery.Entr
 }
 
 // describe returns the description of the filters that is printed in a download, so that a reader knows that the file is
-// only a selection. An example is "items visible to ada, status unfinished, priority High".
-func (s *selection) describe() string {
+// only a selection. An example is "deadlines visible to ada · Status: Unfinished · Priority: High". user is the viewer's name.
+func (s *selection) describe(user string) string {
 	params := s.view.params
-	status := cmp.Or(params.Get(itemquery.ParamPhase), "unfinished")
-	if len(s.query.Phases) == 0 {
-		status = itemquery.AllPhases
-	}
-	parts := []string{"items visible to " + s.viewer.Name, "status " + status}
+	parts := []string{"deadlines visible to " + user}
 	if s.viewer.isMineOnly {
-		parts = append(parts, "assigned to that user")
+		parts = []string{"deadlines owned by " + user}
 	}
-	for _, param := range slices.Sorted(maps.Keys(params)) {
-		if param == itemquery.ParamPhase {
-			continue // parts already has the phase, under the name "status".
+	if len(s.query.Namespaces) > 0 {
+		parts = append(parts, "Team: "+strings.Join(s.query.Namespaces, ", "))
+	}
+	if params.Has(itemquery.ParamSearch) {
+		parts = append(parts, "Search: "+params.Get(itemquery.ParamSearch))
+	}
+	for _, field := range listFields() {
+		value := params.Get(field.Name)
+		isStatus := field.Name == itemquery.ParamPhase // Without a value, it still omits finished work.
+		if isStatus && len(s.query.Phases) == 0 {
+			value = itemquery.AllPhases
 		}
-		if slices.Contains(filterParams, param) {
-			parts = append(parts, param+" "+params.Get(param))
+		isSet := value != "" && slices.Contains(filterParams, field.Name)
+		if isSet || isStatus {
+			parts = append(parts, field.Label+": "+describeValue(fillField(field, value)))
 		}
 	}
-	return strings.Join(parts, ", ")
+	return strings.Join(parts, " · ")
 }

@@ -230,7 +230,7 @@ func TestPeriodCanBeDownloadedAfterAllItsItemsWereRenewed(t *testing.T) {
 	get := openTeam(t, clitest.NewShell(t, interceptor.Funcs{}, renew(makeContract("renewed", day(20)), day(19), day(400))))
 	page := get("?due-from=2026-11-01&due-to=2026-11-30")
 	assertContainsInOrder(t, page, "deadlines of this period", "No deadlines match")
-	assertContainsInOrder(t, get(findLink(t, page, "Report")), "2026-11-01 to 2026-11-30", "status All", "ops/renewed", "Completed on time")
+	assertContainsInOrder(t, get(findLink(t, page, "Report")), "2026-11-01 to 2026-11-30", "Status: All", "ops/renewed", "Completed on time")
 }
 
 func TestDownloadOfAMonthHasItsFinishedDeadlines(t *testing.T) {

@@ -16,6 +16,7 @@ import (
 // OpenTeam returns the team board as a user sees it after signing in.
 func OpenTeam(ctx context.Context, o TeamOptions, user *signin.User) (http.HandlerFunc, error) {
 	t := newTeamBoard(o)
+	t.userPrefix = "oidc:"
 	err := t.startMirrors(ctx, &client.ListOptions{LabelSelector: labels.Everything()})
 	return func(w http.ResponseWriter, req *http.Request) { t.serveUser(w, req, user) }, err
 }

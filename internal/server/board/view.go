@@ -50,6 +50,7 @@ type view struct {
 	params url.Values
 	query  itemquery.Query
 	page   int
+	now    time.Time
 	// isStart is true for the URL of the list without a query.
 	isStart bool
 }
@@ -57,7 +58,7 @@ type view struct {
 // parseView returns the view that a URL selects. If the URL is invalid, parseView returns a partly filled view with the error,
 // because the error page still shows the navigation links and the filter form.
 func parseView(path, rawQuery string, now time.Time) (*view, error) {
-	v := &view{path: path, params: url.Values{}, page: 1}
+	v := &view{path: path, params: url.Values{}, page: 1, now: now}
 	v.isStart = path == listPath && rawQuery == ""
 	if _, isDownload := findDownload(path); isDownload {
 		// A download takes the same filters as the list. If they are invalid, the user gets the list with the error instead of a file.
@@ -97,6 +98,7 @@ func (v *view) isMatch(e itemquery.Entry) bool {
 		return v.query.IsMatch(e)
 	}
 	query := v.query
+	e = withShownPhase(e, v.now)
 	if v.isNow(itemquery.ParamDueFrom) {
 		query.DueFrom = query.DueFrom.In(calendar.Zone)
 	}
@@ -105,6 +107,14 @@ func (v *view) isMatch(e itemquery.Entry) bool {
 		query.DueTo = today.Add(-time.Second)
 	}
 	return query.IsMatch(e)
+}
+
+// withShownPhase returns an entry for the status filter, for which all-day work is not overdue on its day.
+func withShownPhase(e itemquery.Entry, now time.Time) itemquery.Entry {
+	if e.Phase == v1alpha1.PhaseOverdue && deadline.CalendarOf(e.Item).IsDueToday(e.Due, now) {
+		e.Phase = v1alpha1.PhaseOpen
+	}
+	return e
 }
 
 func (v *view) isNow(param string) bool {

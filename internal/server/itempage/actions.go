@@ -42,7 +42,7 @@ func (p *Pages) listForms(item *v1alpha1.WorkItem, who actor, now time.Time) []u
 	forms := listCompletionForms(item, now)
 	if findScope(item, who, now) == scopeAll { // No other scope permits acknowledging or snoozing.
 		state := observeState(item, now)
-		acknowledge := p.buildAcknowledgeForm(state)
+		acknowledge := p.buildAcknowledgeForm(item, state, now)
 		if state.phase == v1alpha1.PhaseOverdue && !state.isAcknowledged {
 			forms = slices.Insert(forms, 0, acknowledge) // Others are waiting for a response.
 		} else {
@@ -96,12 +96,14 @@ func listCompletionForms(item *v1alpha1.WorkItem, now time.Time) []ui.Form {
 	return []ui.Form{renew, done}
 }
 
-func (p *Pages) buildAcknowledgeForm(state itemState) ui.Form {
+func (p *Pages) buildAcknowledgeForm(item *v1alpha1.WorkItem, state itemState, now time.Time) ui.Form {
 	form := ui.Form{Title: "Acknowledge", Answer: actionAcknowledge}
 	period := describeAcknowledgementPeriod(p.acknowledgeFor)
 	switch {
 	case state.isAcknowledged:
 		form.Effect = "Again, for the next " + period
+	case isDueToday(item, now):
+		form.Effect = "You are on it. Pauses notifications for " + period
 	case state.phase == v1alpha1.PhaseOverdue:
 		form.Effect = "You are on it. Pauses escalation for " + period
 	default:
@@ -123,9 +125,14 @@ func buildSnoozeForm(item *v1alpha1.WorkItem, who actor, now time.Time) ui.Form 
 		Input: &ui.Input{Type: "date", Name: fieldUntil, Label: "Snooze until"},
 	}
 	form.Snoozes, form.LateSnoozes = listSnoozes(item, who, now)
+	if hasOwnZone(item) {
+		zone := deadline.DayZone(item, time.Local)
+		form.Hints = append(form.Hints, ui.Sentence{Before: "Ends at 09:00 on that day, in the time zone " + zone.String() + "."})
+	}
 	shortest := action.Snooze{Until: apiutil.Timestamp(now.Add(time.Minute))}
 	if who.try(item, shortest, now).Refusal == action.NoEffect {
-		form.Hints = []ui.Sentence{{Before: "No notification is due before", At: findNextNotificationTime(item, now), After: "."}}
+		next := findNextNotificationTime(item, now)
+		form.Hints = append(form.Hints, ui.Sentence{Before: "No notification is due before", At: next, After: "."})
 	}
 	return form
 }

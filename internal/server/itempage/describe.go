@@ -5,6 +5,7 @@ package itempage
 
 import (
 	"cmp"
+	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/action"
@@ -22,10 +23,8 @@ func (a submission) describeSuccess(item *v1alpha1.WorkItem, undone history.Undo
 	due := d.Due
 	calendar := deadline.CalendarOf(item)
 	switch {
-	case a.kind == actionAssign && a.assignee == "":
-		return ui.Sentence{Before: "Saved. The deadline has no owner."}
 	case a.kind == actionAssign:
-		return ui.Sentence{Before: "Saved. The owner is now " + a.assignee + "."}
+		return DescribeHandover("Saved.", item, a.openedAt, a.receivedAt)
 
 	case a.kind == actionReschedule:
 		return ui.DueSentence(calendar, "Saved. The deadline is now due on", due.Time, ".")
@@ -44,7 +43,7 @@ func (a submission) describeSuccess(item *v1alpha1.WorkItem, undone history.Undo
 		return ui.DueSentence(calendar, describeUndone(undone)+" Notifications resume for the due date", due.Time, ".")
 
 	case a.isSnooze() && isActive:
-		return ui.Sentence{Before: "Snoozed until", At: d.SnoozeEnd.Time, After: ". " + describeSnoozeEnd(item)}
+		return describeSnooze(item, a.receivedAt)
 
 	case findScope(item, a.actor, a.receivedAt) != scopeAll:
 		// A later change has made the action irrelevant. For example, the user acknowledged the item, another user
@@ -58,12 +57,16 @@ func (a submission) describeSuccess(item *v1alpha1.WorkItem, undone history.Undo
 	}
 }
 
-// describeSnoozeEnd tells the user what follows the item's snooze.
-func describeSnoozeEnd(item *v1alpha1.WorkItem) string {
-	if observeState(item, deadline.Of(item).SnoozeEnd.Time).isAcknowledged {
-		return "Reminders stay paused after that, because the deadline is also acknowledged."
+// describeSnooze confirms a snooze, and tells the user what follows it.
+func describeSnooze(item *v1alpha1.WorkItem, now time.Time) ui.Sentence {
+	end := deadline.Of(item).SnoozeEnd.Time
+	advice := adviceNotifiedWhenDue
+	if findNextDelivery(item, now).IsZero() {
+		advice = "No further notifications are scheduled."
+	} else if observeState(item, end).isAcknowledged {
+		advice = "Reminders stay paused after that, because the deadline is also acknowledged."
 	}
-	return adviceNotifiedWhenDue
+	return ui.Sentence{Before: "Snoozed until", At: end, After: describeInOwnZone(item, end) + ". " + advice}
 }
 
 // describeUndone confirms an undo. What was undone is unknown if the form was resubmitted.
@@ -91,13 +94,22 @@ func (a submission) describeAcknowledgement(item *v1alpha1.WorkItem) ui.Sentence
 	if overdueAt == nil {
 		return ui.Sentence{Before: "Acknowledged. Mark the deadline as done when you finish."}
 	}
-	if a.pageState.phase == v1alpha1.PhaseOpen {
-		// The item was acknowledged before it became overdue, and such an acknowledgement ends when it does.
-		return ui.Sentence{
-			Before: "Acknowledged. If the deadline is not done by", At: overdueAt.Time, After: ", overdue notifications are still sent.",
-		}
+	saved := "Acknowledged."
+	isOverdue := a.pageState.phase == v1alpha1.PhaseOverdue
+	if isOverdue && !isDueToday(item, a.receivedAt) {
+		saved += " Escalation is paused."
 	}
-	return ui.Sentence{Before: "Acknowledged. Escalation is paused. Mark the deadline as done when you finish."}
+	next := findNextDelivery(item, a.receivedAt)
+	if next.IsZero() {
+		return ui.Sentence{Before: saved + " No further notifications are scheduled. Mark the deadline as done when you finish."}
+	}
+	if isOverdue || deadline.CalendarOf(item).IsAllDay {
+		return ui.Sentence{Before: saved + " Unless the deadline is done, the next notification is sent on", At: next, After: "."}
+	}
+	// The item was acknowledged before it became overdue, and such an acknowledgement ends when it does.
+	return ui.Sentence{
+		Before: saved + " If the deadline is not done by", At: overdueAt.Time, After: ", overdue notifications are still sent.",
+	}
 }
 
 // describeConflict explains why an action does not apply to the current state of the item.

@@ -4,11 +4,15 @@
 package itempage
 
 import (
+	"slices"
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/boarditem"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 	"github.com/workitem-operator/workitem-operator/internal/view/snapshot"
 )
@@ -41,4 +45,35 @@ func (a submission) describeDoubtfulOwner() string {
 		return ""
 	}
 	return boarditem.DescribeDoubtfulOwner(a.assignee, a.actor.user.Owners)
+}
+
+// DescribeHandover confirms a change of the owner, and says when the new owner is first notified. saved starts the sentence.
+// The user began the change at the time since.
+func DescribeHandover(saved string, item *v1alpha1.WorkItem, since, now time.Time) ui.Sentence {
+	if item.Spec.Assignee == "" {
+		return ui.Sentence{Before: saved + " The deadline has no owner."}
+	}
+	saved += " The owner is now " + item.Spec.Assignee + "."
+	if isHandoverNotified(item, since, now) {
+		return ui.Sentence{Before: saved + " They are notified now, unless their messages go to the same place as before."}
+	}
+	next := findNextDelivery(item, now)
+	if next.IsZero() {
+		return ui.Sentence{Before: saved + " No notification is scheduled, so let them know yourself."}
+	}
+	return ui.Sentence{Before: saved + " They are first notified on", At: next, After: "."}
+}
+
+// isHandoverNotified reports whether a new owner with their own address is notified at once.
+func isHandoverNotified(item *v1alpha1.WorkItem, since, now time.Time) bool {
+	providers := lifecycle.Providers{}
+	for _, notification := range item.Status.Notifications {
+		isNew := !apiutil.TimeOf(notification.TransitionTime).Before(since.Truncate(time.Second))
+		if isNew && !intent.IsFollowUp(notification.Transition) {
+			return true // The form was resubmitted, and the controller has already acted.
+		}
+		providers[notification.ProviderName] = intent.Capabilities{HasUnknownSettings: true} // A page may not read providers.
+	}
+	hasRecipients := func(firing lifecycle.Firing) bool { return len(firing.Notify) > 0 }
+	return slices.ContainsFunc(lifecycle.ImmediateFirings(item, providers, now), hasRecipients)
 }

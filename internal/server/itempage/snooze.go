@@ -30,7 +30,7 @@ type snoozeOption struct {
 	value, label string
 	// hasTimeOfDay is true if the label contains a time of day and therefore needs a time zone.
 	hasTimeOfDay bool
-	// until returns the end of a snooze that starts at now, which is in the user's time zone. It is nil for snoozeUntilDue.
+	// until returns the end of a snooze that starts at now, which is in the time zone of the item's days. It is nil for snoozeUntilDue.
 	until func(now time.Time) time.Time
 }
 
@@ -54,11 +54,12 @@ func (s snoozeOption) endTime(item *v1alpha1.WorkItem, now time.Time, zone *time
 
 // findSnoozeEnd returns the end of the submitted snooze, if it starts at now. The text of an error is shown to the user.
 func (a submission) findSnoozeEnd(item *v1alpha1.WorkItem, now time.Time) (time.Time, error) {
+	zone := deadline.DayZone(item, a.zone)
 	if option, isPredefined := a.findSnoozeOption(); isPredefined {
 		if a.fields.Get(fieldUntil) != "" {
 			return time.Time{}, fmt.Errorf("you entered one, but chose “%s”. Select “Snooze”, or clear the date", option.label)
 		}
-		return option.endTime(item, now, a.zone), nil
+		return option.endTime(item, now, zone), nil
 	}
 
 	date, err := a.parseDate(fieldUntil)
@@ -67,10 +68,10 @@ func (a submission) findSnoozeEnd(item *v1alpha1.WorkItem, now time.Time) (time.
 	}
 	until := date.Time
 	if date.IsDay {
-		until = time.Date(until.Year(), until.Month(), until.Day(), morningHour, 0, 0, 0, a.zone)
+		until = time.Date(until.Year(), until.Month(), until.Day(), morningHour, 0, 0, 0, zone)
 	}
 	if !until.After(now) {
-		return time.Time{}, fmt.Errorf("%s is in the past", until.In(a.zone).Format("2 January 2006, 15:04"))
+		return time.Time{}, fmt.Errorf("%s%s is in the past", until.In(zone).Format("2 January 2006, 15:04"), nameOwnZone(item))
 	}
 	return until.UTC().Truncate(time.Second), nil
 }
@@ -79,8 +80,8 @@ func (a submission) findSnoozeEnd(item *v1alpha1.WorkItem, now time.Time) (time.
 // a due time that is still ahead, and the page lists such snoozes under their own heading. All other snoozes are ordinary.
 func listSnoozes(item *v1alpha1.WorkItem, who actor, now time.Time) (ordinary, late []ui.Snooze) {
 	for _, option := range snoozeOptions {
-		// The browser sends its time zone only with a submitted form, so the buttons are chosen in the server's time zone.
-		until := option.endTime(item, now, time.Local)
+		// The browser sends its time zone only with a submitted form, so the server's stands in for it.
+		until := option.endTime(item, now, deadline.DayZone(item, time.Local))
 		tried := who.try(item, action.Snooze{Until: &metav1.Time{Time: until}}, now)
 		if tried.Refusal != action.NotRefused {
 			continue
@@ -91,7 +92,9 @@ func listSnoozes(item *v1alpha1.WorkItem, who actor, now time.Time) (ordinary, l
 			continue
 		}
 		button := ui.Snooze{Value: option.value, Label: option.label}
-		if option.hasTimeOfDay {
+		if option.hasTimeOfDay && hasOwnZone(item) {
+			button.Label += nameOwnZone(item)
+		} else if option.hasTimeOfDay {
 			button.Zone, _ = until.Local().Zone()
 		}
 		if tried.HasWarning(action.PostponesDueTime) {
@@ -101,6 +104,19 @@ func listSnoozes(item *v1alpha1.WorkItem, who actor, now time.Time) (ordinary, l
 		}
 	}
 	return ordinary, late
+}
+
+// nameOwnZone returns a suffix such as " in Australia/Sydney", or "" if an item's days are in the user's time zone.
+func nameOwnZone(item *v1alpha1.WorkItem) string {
+	if !hasOwnZone(item) {
+		return ""
+	}
+	return " in " + deadline.DayZone(item, time.Local).String()
+}
+
+// describeInOwnZone is ui.DescribeInZone for the time zone of an item's days.
+func describeInOwnZone(item *v1alpha1.WorkItem, at time.Time) string {
+	return ui.DescribeInZone(at.Local(), deadline.DayZone(item, time.Local))
 }
 
 // findNextNotificationTime returns when an item that is not due yet notifies next.

@@ -12,10 +12,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/boarditem"
-	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
-	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
-	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 	"github.com/workitem-operator/workitem-operator/internal/view/report"
 	"github.com/workitem-operator/workitem-operator/internal/view/snapshot"
@@ -51,6 +48,7 @@ func buildItemPage(item *v1alpha1.WorkItem, cluster string, now time.Time) ui.It
 	}
 	if d.IsSnoozedAt(now) {
 		page.SnoozedUntil = d.SnoozeEnd.Local()
+		page.SnoozeInZone = describeInOwnZone(item, d.SnoozeEnd.Time)
 		if snooze := deadline.SnoozeAction(item); snooze != nil {
 			page.SnoozedBy = describeActor(snooze.By)
 			page.SnoozeNote = snooze.Note
@@ -85,7 +83,7 @@ func describeState(item *v1alpha1.WorkItem, phase v1alpha1.WorkItemPhase, now ti
 		return "Snoozed"
 	case !d.IsActive():
 		return string(d.StateAt(now)) // "Completed" or "Cancelled".
-	case deadline.CalendarOf(item).IsDueToday(apiutil.TimeOf(d.Due), now):
+	case isDueToday(item, now):
 		return ui.DueToday
 	case phase == v1alpha1.PhaseOverdue:
 		return "Overdue"
@@ -130,18 +128,17 @@ func omitEmpty(facts []ui.Fact) []ui.Fact {
 	return slices.DeleteFunc(facts, func(fact ui.Fact) bool { return fact.Value == "" })
 }
 
-// transitionLabels describes the transitions that the page lists.
+// transitionLabels describes the transitions that the page lists, other than Overdue.
 var transitionLabels = map[v1alpha1.Transition]string{
 	v1alpha1.TransitionReminder:  "Reminder",
-	v1alpha1.TransitionOverdue:   "Overdue notification",
 	v1alpha1.TransitionEscalated: "Escalation",
 	v1alpha1.TransitionRepeated:  "Repeat notification",
 }
 
-// describeTransition returns "" for a transition that the page omits.
-func describeTransition(item *v1alpha1.WorkItem, transition v1alpha1.Transition) string {
-	if transition == v1alpha1.TransitionOverdue && deadline.CalendarOf(item).IsAllDay {
-		return report.DueDateNotification
+// describeTransition names a transition that fires at the given time. It returns "" for one that the page omits.
+func describeTransition(item *v1alpha1.WorkItem, transition v1alpha1.Transition, at time.Time) string {
+	if transition == v1alpha1.TransitionOverdue {
+		return report.NameOverdueNotification(deadline.CalendarOf(item), apiutil.TimeOf(item.CurrentDueTime()), at)
 	}
 	return transitionLabels[transition]
 }
@@ -159,7 +156,7 @@ func listHistory(item *v1alpha1.WorkItem) []ui.Event {
 	var events []ui.Event
 	// Iterate backward, so that of two notifications with the same time, the one that was recorded later is listed first.
 	for _, notification := range slices.Backward(item.Status.Notifications) {
-		label := describeTransition(item, notification.Transition)
+		label := describeTransition(item, notification.Transition, apiutil.TimeOf(notification.TransitionTime))
 		if label == "" || notification.Phase == v1alpha1.NotificationSuperseded {
 			continue
 		}
@@ -175,51 +172,4 @@ func listHistory(item *v1alpha1.WorkItem) []ui.Event {
 	}
 	slices.SortStableFunc(events, func(a, b ui.Event) int { return b.At.Compare(a.At) })
 	return events[:min(len(events), maxHistory)]
-}
-
-// listUpcoming lists the notifications that follow if no user acts. The first entry is the next notification, whatever its
-// kind. After that entry, the list has only the overdue notification and the escalations, and omits reminders and repeats.
-// If the item repeats its notifications, a last entry gives the interval.
-func listUpcoming(item *v1alpha1.WorkItem, now time.Time) []ui.Event {
-	var events []ui.Event
-	for upcoming := range lifecycle.Forecast(item, nil, now) {
-		isNext := len(events) == 0
-		if isNext || intent.IsStep(upcoming.Transition) {
-			events = append(events, describeUpcoming(item, upcoming))
-		}
-	}
-	if len(events) == 0 {
-		return nil
-	}
-	repeatEvery, err := datetime.ParsePeriod(item.Spec.RepeatEvery)
-	if err != nil {
-		return events // The item does not repeat: an empty repeatEvery fails to parse.
-	}
-	interval := strings.TrimPrefix(datetime.DescribePeriod(repeatEvery), "1 ") // "every day", not "every 1 day".
-	return append(events, ui.Event{Description: "The latest notification repeats every " + interval + "."})
-}
-
-// listSteps lists the overdue notification and the escalations that follow if no user acts.
-func listSteps(item *v1alpha1.WorkItem, now time.Time) []ui.Event {
-	var events []ui.Event
-	for upcoming := range lifecycle.Forecast(item, nil, now) {
-		if intent.IsStep(upcoming.Transition) {
-			events = append(events, describeUpcoming(item, upcoming))
-		}
-	}
-	return events
-}
-
-// describeUpcoming returns the entry for a future notification, which names its providers as the recipients.
-func describeUpcoming(item *v1alpha1.WorkItem, upcoming lifecycle.Upcoming) ui.Event {
-	at := upcoming.At.Local()
-	label := describeTransition(item, upcoming.Transition)
-	if len(upcoming.Notify) == 0 {
-		return ui.Event{At: at, Description: label + " (no recipients configured)"}
-	}
-	var providers []string
-	for _, target := range upcoming.Notify {
-		providers = append(providers, target.ProviderName)
-	}
-	return ui.Event{At: at, Recipient: strings.Join(providers, ", "), Description: label}
 }

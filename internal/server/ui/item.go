@@ -27,6 +27,8 @@ type Item struct {
 	// Due is the due time, or zero if unknown. SnoozedUntil is the end of the snooze, or zero if there is none.
 	Due, SnoozedUntil time.Time
 	Calendar          deadline.Calendar
+	// SnoozeInZone is the result of DescribeInZone for SnoozedUntil.
+	SnoozeInZone string
 	// SnoozedBy and SnoozeNote are empty if the snooze has no record, as after kubectl patch.
 	SnoozedBy, SnoozeNote string
 	// Distance, such as "in 3 days", is set for an unfinished item. IsLate is true after the due time, even during a snooze.

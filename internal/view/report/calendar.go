@@ -14,6 +14,7 @@ import (
 	"github.com/google/uuid"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 )
 
@@ -29,7 +30,7 @@ var tagPattern = regexp.MustCompile(`<([a-zA-Z/!?])`)
 func (r *Report) WriteCalendar(w io.Writer) error {
 	calendar := ics.NewCalendar()
 	calendar.SetProductId("-//workitem.dev//kubectl workitem//EN")
-	calendar.SetName("Work items: " + r.describeScope())
+	calendar.SetName(r.nameCalendar())
 	description := r.describeLimits()
 	if r.lacksUpcoming {
 		description += " Upcoming due times of one or more schedules are missing."
@@ -43,6 +44,13 @@ func (r *Report) WriteCalendar(w io.Writer) error {
 		addUTCZone(calendar) // RFC 5545 requires a component, and calendars do not display this one.
 	}
 	return calendar.SerializeTo(w, ics.WithNewLineWindows)
+}
+
+func (r *Report) nameCalendar() string {
+	if r.options.Scope != "" {
+		return apiutil.Capitalize(r.options.Scope)
+	}
+	return "Work items: " + r.describeScope()
 }
 
 func addUTCZone(calendar *ics.Calendar) {

@@ -23,12 +23,13 @@ var htmlTemplate string
 // WriteHTML writes a page that needs no other file and no script.
 func (r *Report) WriteHTML(w io.Writer) error {
 	page, err := template.New("report").Funcs(template.FuncMap{
-		"formatTime":    r.formatMinute,
+		"formatTime":    (*Report).formatMinute,
 		"formatDueTime": r.formatDueTime,
+		"inZoneOf":      r.inZoneOf,
 		"formatOverdue": formatOverdue,
 		"describeUser":  apiutil.DescribeUser,
-		"listEntries":   r.listEntries,
-		"describeGaps":  r.describeGaps,
+		"listEntries":   (*Report).listEntries,
+		"describeGaps":  (*Report).describeGaps,
 		"lower":         func(o Outcome) string { return strings.ToLower(string(o)) },
 	}).Parse(htmlTemplate)
 	if err != nil {
@@ -50,6 +51,18 @@ func (r *Report) WriteHTML(w io.Writer) error {
 	})
 }
 
+// inZoneOf returns the report that formats the times of an item's row. For an all-day item, they are in the zone of its day.
+// Otherwise, work that was done on its evening in Los Angeles would be "on time" a day late in Berlin.
+func (r *Report) inZoneOf(item *Item) *Report {
+	if !item.calendar.IsAllDay {
+		return r
+	}
+	zoned := *r
+	zoned.options.Now = r.options.Now.In(item.calendar.Zone)
+	zoned.TimeZone = item.calendar.Zone.String()
+	return &zoned
+}
+
 func formatOverdue(d *Deadline) string {
 	if d.Calendar.IsAllDay {
 		return apiutil.Pluralize(d.daysOverdue(), "day", "days")
@@ -68,7 +81,7 @@ type entry struct {
 func (r *Report) listEntries(d *Deadline) []entry {
 	var entries []entry
 	for _, n := range d.Notifications {
-		text := r.formatMinute(n.Time) + " " + n.Describe(d.Calendar)
+		text := r.formatMinute(n.Time) + " " + n.Describe(d.Calendar, d.DueTime)
 		entries = append(entries, entry{Text: text, IsNotification: true, time: n.Time})
 	}
 	formatDue := func(due time.Time) string { return d.Calendar.Format(due, r.options.Now.Location(), dueLayout) }

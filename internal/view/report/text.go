@@ -23,9 +23,6 @@ const (
 	secondsPerDay = 24 * 60 * 60
 )
 
-// DueDateNotification names the overdue notification of an all-day item, which is sent while the work is still on time.
-const DueDateNotification = "Due date notification"
-
 var dueLayout = deadline.Layout{Day: time.DateOnly, Time: minuteLayout}
 
 // Label returns the outcome in words.
@@ -172,11 +169,17 @@ func (a Action) Describe(formatTime, formatDue func(time.Time) string) string {
 }
 
 // Describe is like Summarize, but for a page, which does not call all-day work overdue on its day.
-func (n Notification) Describe(calendar deadline.Calendar) string {
-	if calendar.IsAllDay {
-		return n.summarize(DueDateNotification)
+func (n Notification) Describe(calendar deadline.Calendar, due time.Time) string {
+	return n.summarize(NameOverdueNotification(calendar, due, n.Time))
+}
+
+// NameOverdueNotification returns what a page calls an overdue notification that is sent at the given time. That of an
+// all-day item is sent while the work is still on time, unless a snooze has delayed it.
+func NameOverdueNotification(calendar deadline.Calendar, due, at time.Time) string {
+	if calendar.IsAllDay && !calendar.IsLate(due, at) {
+		return "Due date notification"
 	}
-	return n.Summarize()
+	return "Overdue notification"
 }
 
 // Summarize returns a text such as "Reminder sent to mail (ada@example.com)". It omits the time.

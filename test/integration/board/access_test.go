@@ -74,7 +74,7 @@ func TestDownloadsFollowTheFilter(t *testing.T) {
 	s.start(map[string]idp.Account{})
 	v := s.signIn("viewer")
 	v.expect(s.url+"/?mine=true", nil, http.StatusOK, `href="./calendar.ics?mine=true"`)
-	v.expect(s.url+"/report.html?search=own", nil, http.StatusOK, "status unfinished, search own")
+	v.expect(s.url+"/report.html?search=own", nil, http.StatusOK, "Search: own · Status: Unfinished")
 	v.expect(s.url+"/calendar.ics", nil, http.StatusOK, "Secret audit")
 	v.expect(s.url+"/report.csv?priority=Urgent", nil, http.StatusBadRequest, "Urgent")
 	for _, path := range []string{"/?mine=true", "/report.html?mine=true", "/report.csv?search=contract", "/calendar.ics?mine=true"} {

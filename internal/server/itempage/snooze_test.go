@@ -1,0 +1,38 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package itempage
+
+import (
+	"testing"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+)
+
+func TestSnoozeUntilADayEndsInTheItemsZone(t *testing.T) {
+	t.Parallel()
+	timed := func(item *v1alpha1.WorkItem) { item.Spec.AllDay = false }
+	onlyRenewalZone := func(item *v1alpha1.WorkItem) {
+		item.Spec.AllDay = false
+		item.Spec.Renewal = &v1alpha1.Renewal{Every: "1y", TimeZone: item.Spec.TimeZone}
+		item.Spec.TimeZone = ""
+	}
+	for _, change := range []func(*v1alpha1.WorkItem){func(*v1alpha1.WorkItem) {}, timed, onlyRenewalZone} {
+		o := newOwner(t, january(3, 8), remindBefore("30d"), change) // It is still 2 January in Berlin.
+		o.expect(o.submit(actionSnooze, fieldUntil, "2027-01-15"),
+			"Snoozed until 2027-01-14T19:00:00Z (15 January, 09:00 in Pacific/Kiritimati).",
+			"Ends at 09:00 on that day, in the time zone Pacific/Kiritimati.", "Tomorrow, 09:00 in Pacific/Kiritimati")
+		o.expect(o.submit("tomorrow"), "Snoozed until 2027-01-03T19:00:00Z")
+		o.expect(o.submit(actionSnooze, fieldUntil, "2027-01-02"), "2 January 2027, 09:00 in Pacific/Kiritimati is in the past")
+		o.expect(o.submit(actionSnooze, fieldUntil, "2027-01-15 12:00"), "Snoozed until 2027-01-15T11:00:00Z")
+	}
+}
+
+func TestSnoozeOfAnItemWithoutAZoneEndsInTheBrowsers(t *testing.T) {
+	t.Parallel()
+	o := newOwner(t, january(3, 8), remindBefore("30d"), func(item *v1alpha1.WorkItem) {
+		item.Spec.AllDay = false
+		item.Spec.TimeZone = ""
+	})
+	o.expect(o.submit(actionSnooze, fieldUntil, "2027-01-15"), "Snoozed until 2027-01-15T08:00:00Z. ", "!Ends at")
+}

@@ -1,0 +1,73 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package itempage
+
+import (
+	"testing"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+)
+
+const nothingAfterTheDay = "No notification follows if the day is missed."
+
+func TestAcknowledgementPromisesOnlyWhatFollows(t *testing.T) {
+	t.Parallel()
+	timed := func(item *v1alpha1.WorkItem) { item.Spec.AllDay = false }
+
+	o := newOwner(t, january(20, 9))
+	o.expect(o.submit(actionAcknowledge), "the next notification is sent on 2027-01-28T19:00:00Z.", "!overdue", nothingAfterTheDay)
+
+	o = newOwner(t, january(20, 9), repeatDaily)
+	o.expect(o.submit(actionAcknowledge), "repeats every day", "!"+nothingAfterTheDay)
+
+	o = newOwner(t, january(20, 9), timed)
+	o.expect(o.submit(actionAcknowledge), "overdue notifications are still sent", "!"+nothingAfterTheDay)
+
+	o = newOwner(t, january(20, 9), timed, notifyNoProvider)
+	o.expect(o.submit(actionAcknowledge), "Acknowledged. No further notifications are scheduled.", "!still sent")
+
+	// The end of the acknowledgement is notified.
+	o = newOwner(t, january(29, 10))
+	o.expect(o.submit(actionAcknowledge), "the next notification is sent on 2027-01-29T20:01:00Z.", "!scalation", "!"+nothingAfterTheDay)
+}
+
+func TestUpcomingNotificationsHaveEveryReminder(t *testing.T) {
+	t.Parallel()
+	o := newOwner(t, january(1, 9), remindBefore("21d", "7d", "1d"))
+	o.expect(o.submit(actionAcknowledge),
+		"Reminder to mail 2027-01-07T19:00:00Z", "Reminder to mail 2027-01-21T19:00:00Z", "Reminder to mail 2027-01-27T19:00:00Z",
+		"Due date notification to mail 2027-01-28T19:00:00Z")
+}
+
+func TestNotificationAfterTheDayIsCalledOverdue(t *testing.T) {
+	t.Parallel()
+	o := newOwner(t, january(20, 9))
+	o.expect(o.submit(actionSnooze, fieldUntil, "2027-01-31"),
+		"Notifications resume at that time", "Overdue notification to mail 2027-01-30T19:00:00Z", "!Due date notification", "!"+nothingAfterTheDay)
+
+	o = newOwner(t, january(20, 9), notifyNoProvider)
+	o.expect(o.submit(actionSnooze, fieldUntil, "2027-01-31"), "Snoozed until", "!Notifications resume at that time")
+}
+
+func TestHandoverSaysWhenTheNewOwnerIsNotified(t *testing.T) {
+	t.Parallel()
+	const now = "The owner is now bob. They are notified now"
+	for want, o := range map[string]*owner{
+		"The owner is now bob. They are first notified on 2027-01-21T19:00:00Z.": newOwner(t, january(3, 9), remindBefore("7d")),
+		"The owner is now bob. No notification is scheduled":                     newOwner(t, january(3, 9), notifyNoProvider),
+	} {
+		o.expect(o.submit(actionAssign, fieldAssignee, "bob"), want)
+	}
+
+	reminded := newOwner(t, january(3, 9), remindBefore("30d", "7d"))
+	reminded.expect(reminded.submit(actionAssign, fieldAssignee, "bob"), now)
+
+	late := newOwner(t, january(31, 9))
+	late.expect(late.submit(actionAssign, fieldAssignee, "bob"), now)
+
+	snoozed := newOwner(t, january(3, 9), remindBefore("30d"))
+	snoozed.submit(actionSnooze, fieldUntil, "2027-01-31")
+	snoozed.reconcile()
+	snoozed.expect(snoozed.submit(actionAssign, fieldAssignee, "bob"), "They are first notified on 2027-01-30T19:00:00Z.")
+}

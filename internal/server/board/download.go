@@ -88,13 +88,14 @@ func (t *teamBoard) export(ctx context.Context, file download, inv *inventory, v
 
 	selected := newSelection(viewer, v, inv.now)
 	out := report.New(report.Options{
-		Now:       inv.now,
-		TimeZone:  report.FindZoneName(inv.now),
-		Selector:  labels.Everything(),
-		Period:    selected.period,
-		StartsNow: v.isNow(itemquery.ParamDueFrom),
-		Scope:     selected.describe(t.describeUser(viewer.Name)),
-		Filter:    selected.isMatch,
+		Now:        inv.now,
+		TimeZone:   report.FindZoneName(inv.now),
+		Selector:   labels.Everything(),
+		Period:     selected.period,
+		StartsNow:  v.isNow(itemquery.ParamDueFrom),
+		Scope:      selected.describe(t.describeUser(viewer.Name)),
+		UserPrefix: t.userPrefix,
+		Filter:     selected.isMatch,
 	})
 
 	// The items come from the API server, because the mirror omits their histories.

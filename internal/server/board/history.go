@@ -4,7 +4,6 @@
 package board
 
 import (
-	"cmp"
 	"slices"
 	"time"
 
@@ -38,6 +37,9 @@ func (b *server) buildHistory(item *v1alpha1.WorkItem) ui.History {
 		}
 		out.Records = append(out.Records, b.describeAction(recorded.Actions, i, out.Calendar))
 	}
+	for i, record := range out.Records {
+		out.Records[i].InZone = ui.DescribeInZone(record.At, out.Calendar.Zone)
+	}
 	// Sort oldest first and then reverse, instead of sorting newest first. Two actions in the same second have equal times, and
 	// reversing puts the one that was recorded later on top.
 	slices.SortStableFunc(out.Records, func(a, b ui.Record) int { return a.At.Compare(b.At) })
@@ -52,7 +54,7 @@ func (b *server) describeAction(actions []v1alpha1.ActionRecord, i int, calendar
 	zone := b.Clock.Now().Location()
 	formatTime := func(at time.Time) string {
 		shown := at.In(zone)
-		return shown.Format(historyLayout.Time) + ui.DescribeInZone(shown, cmp.Or(calendar.Zone, zone))
+		return shown.Format(historyLayout.Time) + ui.DescribeInZone(shown, calendar.Zone)
 	}
 	formatDue := func(due time.Time) string { return calendar.Format(due, zone, historyLayout) }
 	reported := report.NewAction(actions, i)

@@ -127,6 +127,10 @@ func (t *teamBoard) decorateItem(item *v1alpha1.WorkItem, page *ui.Item) {
 	page.Origin = t.describeOrigin(item)
 	page.Problems = append(page.Problems, listProblems(item, now)...)
 	page.Warnings = append(page.Warnings, listWarnings(item, now)...)
+	page.SnoozeInZone = ui.DescribeInZone(page.SnoozedUntil, page.Calendar.Zone)
+	for i, event := range page.Upcoming {
+		page.Upcoming[i].InZone = ui.DescribeInZone(event.At, page.Calendar.Zone)
+	}
 	for i, fact := range page.Facts {
 		if fact.Name == itempage.FactOwner {
 			page.Facts[i].Value = t.describeUser(fact.Value)

@@ -41,7 +41,7 @@ func (a submission) buildConfirmation(item *v1alpha1.WorkItem, applied action.Re
 	case a.isSnooze():
 		snoozeEnd, _ := a.findSnoozeEnd(item, a.receivedAt) // An invalid date is rejected before a confirmation.
 		page.Label = "snooze"
-		page.Consequence = ui.Sentence{Before: "No notification is sent until", At: snoozeEnd, After: describeInOwnZone(item, snoozeEnd) + "."}
+		page.Consequence = ui.Sentence{Before: "No notification is sent until", At: snoozeEnd, After: a.describeInOwnZone(item, snoozeEnd) + "."}
 		page.Postponed = listSteps(item, a.receivedAt)
 		if len(page.Postponed) > 0 {
 			page.Consequence.After += " These are postponed:"

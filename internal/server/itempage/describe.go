@@ -5,7 +5,6 @@ package itempage
 
 import (
 	"cmp"
-	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/action"
@@ -43,7 +42,7 @@ func (a submission) describeSuccess(item *v1alpha1.WorkItem, undone history.Undo
 		return ui.DueSentence(calendar, describeUndone(undone)+" Notifications resume for the due date", due.Time, ".")
 
 	case a.isSnooze() && isActive:
-		return describeSnooze(item, a.receivedAt)
+		return a.describeSnooze(item)
 
 	case findScope(item, a.actor, a.receivedAt) != scopeAll:
 		// A later change has made the action irrelevant. For example, the user acknowledged the item, another user
@@ -58,15 +57,15 @@ func (a submission) describeSuccess(item *v1alpha1.WorkItem, undone history.Undo
 }
 
 // describeSnooze confirms a snooze, and tells the user what follows it.
-func describeSnooze(item *v1alpha1.WorkItem, now time.Time) ui.Sentence {
+func (a submission) describeSnooze(item *v1alpha1.WorkItem) ui.Sentence {
 	end := deadline.Of(item).SnoozeEnd.Time
 	advice := adviceNotifiedWhenDue
-	if findNextDelivery(item, now).IsZero() {
+	if findNextDelivery(item, a.receivedAt).IsZero() {
 		advice = "No further notifications are scheduled."
 	} else if observeState(item, end).isAcknowledged {
 		advice = "Reminders stay paused after that, because the deadline is also acknowledged."
 	}
-	return ui.Sentence{Before: "Snoozed until", At: end, After: describeInOwnZone(item, end) + ". " + advice}
+	return ui.Sentence{Before: "Snoozed until", At: end, After: a.describeInOwnZone(item, end) + ". " + advice}
 }
 
 // describeUndone confirms an undo. What was undone is unknown if the form was resubmitted.

@@ -63,8 +63,7 @@ func explainObsoleteLink(item *v1alpha1.WorkItem, who actor, now time.Time) ui.N
 		notice.Message = ui.Sentence{Before: "This link is from an earlier notification and no longer applies. The deadline is overdue."}
 		notice.Advice = adviceUseLatestLink
 	case d.IsSnoozedPastDue():
-		end := d.SnoozeEnd.Time
-		notice.Message = ui.Sentence{Before: "This deadline is snoozed until", At: end, After: describeInOwnZone(item, end) + "."}
+		notice.Message = ui.Sentence{Before: "This deadline is snoozed until", At: d.SnoozeEnd.Time, After: "."}
 		notice.Detail = new(ui.DueSentence(calendar, "Its due date is", d.Due.Time, "."))
 		notice.Advice = adviceNotifiedWhenDue
 	default:

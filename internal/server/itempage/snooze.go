@@ -114,9 +114,9 @@ func nameOwnZone(item *v1alpha1.WorkItem) string {
 	return " in " + deadline.DayZone(item, time.Local).String()
 }
 
-// describeInOwnZone is ui.DescribeInZone for the time zone of an item's days.
-func describeInOwnZone(item *v1alpha1.WorkItem, at time.Time) string {
-	return ui.DescribeInZone(at.Local(), deadline.DayZone(item, time.Local))
+// describeInOwnZone is ui.DescribeInZone for the user's page and the time zone of an item's days.
+func (a submission) describeInOwnZone(item *v1alpha1.WorkItem, at time.Time) string {
+	return ui.DescribeInZone(at.In(a.zone), deadline.DayZone(item, nil))
 }
 
 // findNextNotificationTime returns when an item that is not due yet notifies next.

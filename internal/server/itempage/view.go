@@ -48,7 +48,6 @@ func buildItemPage(item *v1alpha1.WorkItem, cluster string, now time.Time) ui.It
 	}
 	if d.IsSnoozedAt(now) {
 		page.SnoozedUntil = d.SnoozeEnd.Local()
-		page.SnoozeInZone = describeInOwnZone(item, d.SnoozeEnd.Time)
 		if snooze := deadline.SnoozeAction(item); snooze != nil {
 			page.SnoozedBy = describeActor(snooze.By)
 			page.SnoozeNote = snooze.Note

@@ -58,6 +58,8 @@ type History struct {
 
 // Record is an entry of a History.
 type Record struct {
+	// InZone is the result of DescribeInZone for At.
+	InZone string
 	// Due is the deadline that the entry applied to. Either time may be zero.
 	At, Due time.Time
 	// Note is the user's comment, if any.

@@ -6,7 +6,6 @@ package ui
 import (
 	"time"
 
-	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 )
 
@@ -50,10 +49,10 @@ func NewDueDay(c deadline.Calendar, due, now time.Time) *Day {
 	return &Day{At: at, Label: formatShortDate(at, now), IsAllDay: true}
 }
 
-// DescribeInZone returns a suffix for a time that a page shows, such as " (15 January, 09:00 in Australia/Sydney)". It is ""
-// if zone has the same offset as at. Without it, a user in Berlin who snoozes until the 15th would read only "14 January".
+// DescribeInZone returns a suffix for a time that a page shows, such as " (15 January, 09:00 in Australia/Sydney)". Without it,
+// a user in Berlin who snoozes until the 15th would read only "14 January". It is "" if zone is nil or has the same day.
 func DescribeInZone(at time.Time, zone *time.Location) string {
-	if datetime.Offset(zone, at) == datetime.Offset(at.Location(), at) {
+	if zone == nil || at.IsZero() || at.In(zone).Day() == at.Day() {
 		return ""
 	}
 	return " (" + at.In(zone).Format("2 January, 15:04") + " in " + zone.String() + ")"

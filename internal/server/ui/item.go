@@ -87,6 +87,8 @@ type Acknowledgement struct {
 type Event struct {
 	// At is zero for a recurring event.
 	At time.Time
+	// InZone is the result of DescribeInZone for At.
+	InZone string
 	// Recipient may be empty. Description describes the notification.
 	Recipient, Description string
 	// Problem explains why the notification was not delivered. It is empty if it was.

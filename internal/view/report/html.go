@@ -14,6 +14,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/duration"
 
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 )
 
@@ -27,7 +28,7 @@ func (r *Report) WriteHTML(w io.Writer) error {
 		"formatDueTime": r.formatDueTime,
 		"inZoneOf":      r.inZoneOf,
 		"formatOverdue": formatOverdue,
-		"describeUser":  apiutil.DescribeUser,
+		"describeUser":  r.describeUser,
 		"listEntries":   (*Report).listEntries,
 		"describeGaps":  (*Report).describeGaps,
 		"lower":         func(o Outcome) string { return strings.ToLower(string(o)) },
@@ -63,6 +64,10 @@ func (r *Report) inZoneOf(item *Item) *Report {
 	return &zoned
 }
 
+func (r *Report) describeUser(by string, linkUser *v1alpha1.LinkUser) string {
+	return apiutil.DescribeUser(strings.TrimPrefix(by, r.options.UserPrefix), linkUser)
+}
+
 func formatOverdue(d *Deadline) string {
 	if d.Calendar.IsAllDay {
 		return apiutil.Pluralize(d.daysOverdue(), "day", "days")
@@ -89,6 +94,8 @@ func (r *Report) listEntries(d *Deadline) []entry {
 		if a.isRenewalMove { // The move of an undo stays, because it explains the row of the abandoned due time.
 			continue
 		}
+		a.By = strings.TrimPrefix(a.By, r.options.UserPrefix)
+		a.Note = apiutil.OmitLinkName(a.Note, a.LinkUser)
 		text := r.formatAction(a, a.Describe(r.formatMinute, formatDue))
 		entries = append(entries, entry{Text: text, time: cmp.Or(a.findTime(), r.ExportTime)})
 	}

@@ -42,6 +42,8 @@ type Options struct {
 	// Filter, if set, selects among the deadlines of the period, and Scope then describes the selection.
 	Filter func(*v1alpha1.WorkItem, *Deadline) bool
 	Scope  string
+	// UserPrefix is the sign-in prefix of the board, which the HTML report omits from user names.
+	UserPrefix string
 }
 
 // New returns a report without items.

@@ -32,17 +32,22 @@ func runPlugin(offset time.Duration) int {
 }
 
 // startAt moves the clock, and starts a board at a new URL and a manager. Both have their shipped accounts.
-func (s *site) startAt(at time.Time) *framework.Manager {
+func (s *site) startAt(at time.Time, options ...framework.ManagerOption) *framework.Manager {
 	s.T.Helper()
 	s.Clock.Step(at.Sub(s.Clock.Now()))
 	s.T.Setenv(clockOffsetVariable, time.Until(at).String())
 	s.plugin = os.Args[0]
 	s.url = "http://" + s.FreeAddress()
 	s.startReplica(s.url)
-	operator := transport.ImpersonationConfig{UserName: "system:serviceaccount:" + system + ":workitem-operator"}
-	return s.StartManager(framework.WithBoardURL(s.url), framework.Prepare(func(m *framework.Manager) {
+	return s.StartManager(append(options, framework.WithBoardURL(s.url), runAs("workitem-operator"))...)
+}
+
+// runAs makes a manager use a ServiceAccount of the installation.
+func runAs(account string) framework.ManagerOption {
+	user := transport.ImpersonationConfig{UserName: "system:serviceaccount:" + system + ":" + account}
+	return framework.Prepare(func(m *framework.Manager) {
 		m.Above = func(next, _ http.RoundTripper) http.RoundTripper {
-			return transport.NewImpersonatingRoundTripper(operator, next)
+			return transport.NewImpersonatingRoundTripper(user, next)
 		}
-	}))
+	})
 }

@@ -5,6 +5,7 @@ package board
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"net/mail"
 	"path"
@@ -33,6 +34,8 @@ type device struct {
 	name       string
 	width      int64
 	hasScripts bool
+	// zone is the browser's time zone, if it is not UTC.
+	zone string
 }
 
 // person uses the board on a device, with the keyboard only.
@@ -61,7 +64,7 @@ func (p person) see(texts ...string) {
 		return
 	}
 	for _, isDark := range []bool{true, false} {
-		browser.Do(p.tab, p.t, browser.SetView(browser.View{Width: p.width, Scale: 1, Zone: "UTC", Dark: isDark}))
+		browser.Do(p.tab, p.t, browser.SetView(browser.View{Width: p.width, Scale: 1, Zone: cmp.Or(p.zone, "UTC"), Dark: isDark}))
 		if found := browser.FindViolations(p.tab, p.t); len(found) > 0 {
 			p.t.Errorf("the page with %q, dark: %t:\n%s", texts[0], isDark, strings.Join(found, "\n"))
 		}
@@ -71,7 +74,8 @@ func (p person) see(texts ...string) {
 // typeDate types the digits of a day in the order of the browser's locale.
 func (p person) typeDate(label string, day time.Time) {
 	p.t.Helper()
-	const digits = `new Date(%q).toLocaleDateString(undefined, {day: "2-digit", month: "2-digit", year: "numeric"}).replace(/\D/g, "")`
+	const digits = `new Date(%q).toLocaleDateString(undefined,
+		{day: "2-digit", month: "2-digit", year: "numeric", timeZone: "UTC"}).replace(/\D/g, "")`
 	p.fill(label, browser.Evaluate[string](p.tab, p.t, fmt.Sprintf(digits, day.Format(time.DateOnly))))
 }
 

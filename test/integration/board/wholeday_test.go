@@ -45,8 +45,8 @@ func (p person) openFile(content string) {
 	browser.Do(p.tab, p.t, chromedp.Navigate("data:text/html;charset=utf-8,"+url.PathEscape(content)))
 }
 
-// readMail inspects the nth message, which must be for ada, and returns its link to the board.
-func (s *site) readMail(p person, inbox *channels.MailServer, n int, texts ...string) string {
+// openMail shows the nth message, which must be for the owner, and returns its subject and its plain text.
+func (s *site) openMail(p person, inbox *channels.MailServer, n int, owner string) (subject, text string) {
 	s.T.Helper()
 	if err := inbox.WaitForMessages(s.Within(framework.Later), n); err != nil {
 		s.T.Fatal(err)
@@ -56,12 +56,22 @@ func (s *site) readMail(p person, inbox *channels.MailServer, n int, texts ...st
 		s.T.Fatal(err)
 	}
 	subject, text, page := channels.ReadMail(received)
-	if !strings.Contains(received.Header.Get("To"), s.email("ada")) || strings.Contains(strings.ToLower(subject), "overdue") {
-		s.T.Errorf("got %v, want a message for ada that does not call the work overdue", received.Header)
+	if !strings.Contains(received.Header.Get("To"), s.email(owner)) {
+		s.T.Errorf("got %v, want a message for %s", received.Header, owner)
 	}
 	p.openFile(page)
 	// A message leaves its background to the mail client. axe-core would assume white, even in the dark theme.
 	browser.Evaluate[string](p.tab, p.t, `document.documentElement.style.background = "Canvas"`)
+	return subject, text
+}
+
+// readMail inspects the nth message, which must be for ada, and returns its link to the board.
+func (s *site) readMail(p person, inbox *channels.MailServer, n int, texts ...string) string {
+	s.T.Helper()
+	subject, text := s.openMail(p, inbox, n, "ada")
+	if strings.Contains(strings.ToLower(subject), "overdue") {
+		s.T.Errorf("got the subject %q, want one that does not call the work overdue", subject)
+	}
 	p.inspect(fmt.Sprint("mail-", n), texts...)
 	link := regexp.MustCompile(`http\S+/items/\S+`).FindString(text)
 	s.AwaitReported(path.Base(link), v1alpha1.NotificationSent, n)

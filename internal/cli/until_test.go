@@ -4,6 +4,7 @@
 package cli_test
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -78,4 +79,15 @@ func TestPluginDoesNotCallWorkOfTodayLate(t *testing.T) {
 	s.run("snooze tax --for 3d")
 	s.Clock.Step(7 * time.Hour)
 	s.expect("timeline", s.run("timeline tax"), "3h late and snoozed")
+}
+
+func TestSnoozeWarnsOnlyIfItMakesAWholeDayLate(t *testing.T) {
+	t.Parallel()
+	for duration, want := range map[string]bool{"1h": false, "1w": true} {
+		s := newTaxIn(t, "Australia/Sydney", "2027-01-02") // It is 20:00 there.
+		_, errOut, _ := s.Run("snooze tax --for " + duration)
+		if got := strings.Contains(errOut, "wait until the snooze ends"); got != want {
+			t.Errorf("a snooze of %s warns: %t, want %t: %s", duration, got, want, errOut)
+		}
+	}
 }

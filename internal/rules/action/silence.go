@@ -4,6 +4,8 @@
 package action
 
 import (
+	"time"
+
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -98,12 +100,18 @@ func (a Snooze) snooze(c *change) Refusal {
 	if !delaysNotification && !correctsSnooze {
 		return NoEffect
 	}
-	if passesDueTime && due.After(c.Time) {
+	if makesLate(deadline.CalendarOf(c.item), due.Time, a.Until.Time, c.Time) {
 		c.warn(PostponesDueTime, a.Until.Time)
 	}
 	c.warnIfFarAhead(a.Until)
 	replaceSnooze(c, a.Until)
 	return NotRefused
+}
+
+// makesLate reports whether work that is still on time is late when a snooze ends.
+func makesLate(calendar deadline.Calendar, due, until, now time.Time) bool {
+	isOnTime := due.After(now) || calendar.IsDueToday(due, now)
+	return isOnTime && calendar.IsLate(due, until)
 }
 
 // replaceSnooze changes the end of the snooze, or removes the snooze if until is nil.

@@ -36,3 +36,20 @@ func TestSnoozeOfAnItemWithoutAZoneEndsInTheBrowsers(t *testing.T) {
 	})
 	o.expect(o.submit(actionSnooze, fieldUntil, "2027-01-15"), "Snoozed until 2027-01-15T08:00:00Z. ", "!Ends at")
 }
+
+func TestSnoozeAsksOnlyIfItMakesAWholeDayLate(t *testing.T) {
+	t.Parallel()
+	const question = "This snooze passes the due date, Friday, 29 January 2027."
+	for _, hour := range []int{0, 8, 9, 10, 22} {
+		o := newOwner(t, january(29, hour), remindBefore("7d"))
+		o.expect(o.submit("week", "ask", "true"), question)
+		o.expect(o.submit("tomorrow", "ask", "true"), question)
+		o.expect(o.submit("hour", "ask", "true"), "Snoozed until", "Snooze past the due date")
+	}
+
+	notified := newOwner(t, january(29, 10))
+	notified.expect(notified.submit("week", "ask", "true"), "!These are postponed")
+
+	late := newOwner(t, january(30, 0))
+	late.expect(late.submit("week", "ask", "true"), "Snoozed until", "!Snooze past the due date")
+}

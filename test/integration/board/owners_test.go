@@ -201,6 +201,9 @@ func (s *ownersStory) missADay() {
 	s.visit(sam, "sam", "licence")
 	sam.open("Snooze")
 	sam.inspect("due", "Due today", "!Overdue", "!escalation")
+	sam.press("1 week")
+	sam.inspect("question", "This snooze passes the due date")
+	sam.press("No, go back")
 
 	s.advanceTo(s.at(s.ada, time.January, 30, 9))
 	link := s.receive(sam, "sam", "licence", "Still open, 1 day overdue")

@@ -169,6 +169,7 @@ linters:
             - github.com/workitem-operator/workitem-operator/internal/rules/
             - github.com/workitem-operator/workitem-operator/internal/view/snapshot$
             - github.com/netresearch/go-cron$
+            - golang.org/x/text/unicode/norm$
             # CEL expressions have no access to the clock or to random numbers.
             - cel.dev/cel-go/
             - google.golang.org/protobuf/types/known/structpb$

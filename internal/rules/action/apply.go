@@ -4,7 +4,6 @@
 package action
 
 import (
-	"cmp"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/equality"
@@ -64,7 +63,7 @@ func (d Date) isDayOf(due *metav1.Time, item *v1alpha1.WorkItem, userZone *time.
 	if !d.IsDay || due == nil {
 		return false
 	}
-	zone := cmp.Or(deadline.CalendarOf(item).Zone, userZone)
+	zone := deadline.DayZone(item, userZone)
 	return due.In(zone).Format(time.DateOnly) == d.Time.Format(time.DateOnly)
 }
 

@@ -13,7 +13,7 @@ import (
 
 // adoptedDueTimes maps each due time that a user set, and whose day a manifest then adopted with another hour, to the
 // manifest's due time. The two are one deadline, unless something happened to the first.
-func adoptedDueTimes(actions []Action) map[time.Time]time.Time {
+func adoptedDueTimes(actions []Action, calendar deadline.Calendar) map[time.Time]time.Time {
 	adopted := map[time.Time]time.Time{}
 	var setByUser time.Time
 	for _, move := range actions {
@@ -29,7 +29,7 @@ func adoptedDueTimes(actions []Action) map[time.Time]time.Time {
 			continue
 		}
 		isSameDay := deadline.AdoptsDay(move.NewDueTime, move.dueTime)
-		wasMissed := move.findTime().After(move.dueTime)
+		wasMissed := calendar.IsLate(move.dueTime, move.findTime())
 		if move.dueTime.Equal(setByUser) && isSameDay && !wasMissed {
 			adopted[move.dueTime] = move.NewDueTime
 		}

@@ -28,3 +28,14 @@ func TestDayThatAManifestAdoptsWithAnotherHourHasOneRow(t *testing.T) {
 		}
 	}
 }
+
+func TestWholeDayIsNotMissedWhenAManifestAdoptsItOnThatDay(t *testing.T) {
+	t.Parallel()
+	s := newStory("x", "2026-03-01")
+	s.item.Spec.AllDay = true
+	s.renew("2026-03-01", "2026-06-01").move("2026-06-01 10:00", "2026-06-01 17:00").complete("2026-06-01 18:00", "ada", "")
+	want := []string{"03-01 CompletedOnTime ada", "06-01 CompletedOnTime ada"}
+	if diff := cmp.Diff(want, summarizeDeadlines(newReport(t, "", s))); diff != "" {
+		t.Errorf("(-want +got):\n%s", diff)
+	}
+}

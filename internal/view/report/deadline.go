@@ -28,7 +28,7 @@ func listDeadlines(item *v1alpha1.WorkItem, h *v1alpha1.History, now time.Time) 
 	if h.DroppedActions > 0 {
 		actions = restoreCompletion(actions, present)
 	}
-	adopted := adoptedDueTimes(actions)
+	adopted := adoptedDueTimes(actions, calendar)
 	retimed := retimedDueTimes(actions, present, calendar)
 	var deadlines []Deadline
 	findOrAdd := func(due time.Time) *Deadline {

@@ -43,16 +43,17 @@ func CatchUpTime(item *v1alpha1.WorkItem, kind Kind, now time.Time) *metav1.Time
 	return apiutil.Timestamp(halfwayTime(now, due.In(zone)))
 }
 
-// halfwayTime returns the first time from halfway to a due time that has its time of day, so that an item that is due at 09:00
-// reminds no one at night. If less than two days are left, there is none, and the result is exactly halfway.
+// halfwayTime returns the time nearest to halfway that has the due time's time of day, so that an item that is due at 09:00
+// reminds no one at night. If less than two days are left, it returns exactly halfway.
 func halfwayTime(now, due time.Time) time.Time {
+	const day = 24 * time.Hour
 	half := due.Sub(now) / 2
-	days := int(half / (24 * time.Hour))
-	if days == 0 {
+	if half < day {
 		return now.Add(half)
 	}
-	day := datetime.StartOfDay(due, time.UTC).AddDate(0, 0, -days)
-	return datetime.AtTimeOfDay(day, due)
+	daysBefore := int(half.Round(day) / day)
+	date := datetime.StartOfDay(due, time.UTC).AddDate(0, 0, -daysBefore)
+	return datetime.AtTimeOfDay(date, due)
 }
 
 // HasOnlyPassedReminders reports whether an item has reminders, and all their times have passed. It must have a due time.

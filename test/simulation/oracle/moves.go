@@ -50,7 +50,7 @@ func (j Journal) HalfwayTime(e Entry) time.Time {
 	if remaining < 2*day {
 		return e.At.Add(remaining / 2)
 	}
-	wholeDays := int(remaining / 2 / day)
+	wholeDays := int((remaining + day) / (2 * day))
 	return e.After.Due.In(cmp.Or(j.Zone, time.UTC)).AddDate(0, 0, -wholeDays)
 }
 

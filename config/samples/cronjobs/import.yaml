@@ -47,6 +47,7 @@ spec:
             - /files/expiries.csv
             - --notify=team-chat
             - --remind=30d,7d
+            - --repeat=1d
             - --time-zone=Europe/Berlin
             - --yes
             # The file is applied, but the Job fails while it is in doubt whether a row is done. Its log has the remedy.

@@ -115,18 +115,27 @@ func makesLate(calendar deadline.Calendar, due, until, now time.Time) bool {
 }
 
 // replaceSnooze changes the end of the snooze, or removes the snooze if until is nil.
-//
-// Pages of earlier releases stored a snooze's note in an acknowledgement with the same end. If that stayed, it would pause the
-// reminders after a shortened snooze.
 func replaceSnooze(c *change, until *metav1.Time) {
-	former := deadline.Of(c.item)
-	if until.Equal(former.SnoozeEnd) {
+	if until.Equal(deadline.Of(c.item).SnoozeEnd) {
 		return
 	}
-	ack := c.item.Spec.Acknowledgement
-	belongsToSnooze := ack != nil && former.IsSnoozedAt(c.Time) && ack.Until.Equal(former.SnoozeEnd)
-	if belongsToSnooze && c.Actor.CanUndoActionBy(ack.By) {
-		release(c)
+	if hasSnoozeAcknowledgement(c.item, c.Time) && c.Actor.CanUndoActionBy(c.item.Spec.Acknowledgement.By) {
+		release(c) // It would pause the reminders after a shortened snooze.
 	}
 	deadline.SetSnooze(c.item, until)
+}
+
+// hasSnoozeAcknowledgement reports whether an item's acknowledgement only shows the note of its running snooze. Pages up to
+// release 6 stored it with the same end and note.
+func hasSnoozeAcknowledgement(item *v1alpha1.WorkItem, now time.Time) bool {
+	ack := item.Spec.Acknowledgement
+	if ack == nil || ack.Note == "" {
+		return false
+	}
+	d := deadline.Of(item)
+	if !d.IsSnoozedAt(now) || !ack.Until.Equal(d.SnoozeEnd) {
+		return false
+	}
+	snooze := deadline.SnoozeAction(item)
+	return snooze == nil || snooze.Note == ack.Note
 }

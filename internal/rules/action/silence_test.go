@@ -50,27 +50,33 @@ func TestSnoozeWithTheSameEndRecordsANewNote(t *testing.T) {
 	}
 }
 
-// Releases up to f88c4f5c stored the note of a page's snooze in an acknowledgement with the same end.
+// Pages up to release 6 stored the note of a snooze in an acknowledgement with the same end.
 func TestCorrectingASnoozeReleasesOnlyTheAcknowledgementThatCameWithIt(t *testing.T) {
 	t.Parallel()
+	const snoozeNote = "Waiting for a quote"
 	for name, tc := range map[string]struct {
 		author, corrector action.Actor
 		acknowledgedDays  int
+		note              string
 		wantReminderDays  int
 	}{
-		"a user corrects a user's snooze": {ada, ada, 9, 4},
-		"a user corrects a link's snooze": {link, ada, 9, 4},
-		"a link corrects a link's snooze": {link, link, 9, 4},
-		"a link may not release a user's": {ada, link, 9, 9},
-		"a separate acknowledgement":      {ada, ada, 8, 8},
+		"a user corrects a user's snooze":      {ada, ada, 9, snoozeNote, 4},
+		"a user corrects a link's snooze":      {link, ada, 9, snoozeNote, 4},
+		"a link corrects a link's snooze":      {link, link, 9, snoozeNote, 4},
+		"a link may not release a user's":      {ada, link, 9, snoozeNote, 9},
+		"an acknowledgement with another end":  {ada, ada, 8, snoozeNote, 8},
+		"an acknowledgement with its own note": {ada, ada, 9, "Mine", 9},
+		"an acknowledgement without a note":    {ada, ada, 9, "", 9},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			open := lifecycle.PeriodOf(v1alpha1.PhaseOpen, 0)
 			item := makeItem(t, tc.author, action.Acknowledge{Period: open, Until: inDays(tc.acknowledgedDays)})
+			item.Spec.Acknowledgement.Note = tc.note
 			item.Spec.Notify = []v1alpha1.NotifyTarget{{ProviderName: "mail"}}
 			item.Spec.Reminders = []v1alpha1.Reminder{{Before: "7d"}}
-			item.Spec.SnoozedUntil = inDays(9)
+			deadline.SetSnooze(item, inDays(9))
+			deadline.Attribute(item, v1alpha1.ActionSnoozed, deadline.Author{By: tc.author.RecordedName(), Note: snoozeNote, Time: now})
 
 			item.Spec = *apply(item, tc.corrector, action.Snooze{Until: inDays(4)}).Spec
 			if next := lifecycle.NextNotification(item, nil, now); !next.At.Equal(inDays(tc.wantReminderDays).Time) {

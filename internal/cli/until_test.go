@@ -47,6 +47,16 @@ func TestUntilReadsADayInTheItemsZone(t *testing.T) {
 	}
 }
 
+func TestDayThatHasPassedEverywhereIsAUsageErrorWhateverTheItems(t *testing.T) {
+	t.Parallel()
+	for _, command := range []string{"snooze missing --until", "snooze tax missing --until", "snooze --overdue -l a=b --until", "complete missing --next"} {
+		_, errOut, code := newTaxIn(t, "Australia/Sydney", "2026-12-30").Run(command + " 2020-01-01")
+		if code != cmdutil.ExitUsage || strings.Count(errOut, "is in the past") != 1 {
+			t.Errorf("%s: got the exit code %d, want %d and one error: %s", command, code, cmdutil.ExitUsage, errOut)
+		}
+	}
+}
+
 func TestRenewalAcceptsADayThatHasPassedOnlyForTheUser(t *testing.T) {
 	t.Parallel()
 	s := newTaxIn(t, "America/Los_Angeles", "2026-12-30")
@@ -88,6 +98,20 @@ func TestSnoozeWarnsOnlyIfItMakesAWholeDayLate(t *testing.T) {
 		_, errOut, _ := s.Run("snooze tax --for " + duration)
 		if got := strings.Contains(errOut, "wait until the snooze ends"); got != want {
 			t.Errorf("a snooze of %s warns: %t, want %t: %s", duration, got, want, errOut)
+		}
+	}
+}
+
+func TestHandoverSaysIfASnoozeKeepsTheNewAssigneeWaiting(t *testing.T) {
+	t.Parallel()
+	for until, want := range map[string]bool{"": false, "2027-02-05": true} {
+		s := newTaxIn(t, "Australia/Sydney", "2027-01-29")
+		if until != "" {
+			s.run("snooze tax --until " + until)
+		}
+		_, errOut, _ := s.Run("assign tax --to bob@example.com")
+		if got := strings.Contains(errOut, "stays snoozed until 2027-02-05T09:00:00+11:00"); got != want {
+			t.Errorf("snoozed until %q: the note appears: %t, want %t: %s", until, got, want, errOut)
 		}
 	}
 }

@@ -64,10 +64,10 @@ func (m *TimeFlags) Resolve(now time.Time) (*metav1.Time, error) {
 	return apiutil.Timestamp(end), nil
 }
 
-// Check rejects the values that are invalid for every item. Whether a day has passed depends on the item's time zone.
+// Check rejects the values that are invalid for every item.
 func (m *TimeFlags) Check(now time.Time) error {
 	if datetime.IsDay(m.until) {
-		return nil
+		return CheckFutureFlag("until", m.until, now)
 	}
 	_, err := m.Resolve(now)
 	return err
@@ -76,7 +76,7 @@ func (m *TimeFlags) Check(now time.Time) error {
 // ResolveFor is like Resolve, but reads a day in the item's time zone, if it has one.
 func (m *TimeFlags) ResolveFor(item *v1alpha1.WorkItem, now time.Time) (*metav1.Time, error) {
 	if datetime.IsDay(m.until) {
-		now = now.In(deadline.DayZone(item, now.Location()))
+		return ParseFutureDay("until", m.until, item, now)
 	}
 	return m.Resolve(now)
 }
@@ -109,6 +109,30 @@ func ParseFutureFlag(flag, text string, now time.Time) (*metav1.Time, error) {
 			at.In(now.Location()).Format(time.RFC3339))
 	}
 	return at, err
+}
+
+// lastZone is the time zone in which a day passes last.
+var lastZone = time.FixedZone("", -12*60*60)
+
+// CheckFutureFlag returns the error of ParseFutureFlag, unless text is a day that may still be ahead in an item's time zone.
+func CheckFutureFlag(flag, text string, now time.Time) error {
+	if datetime.IsDay(text) {
+		earliestDay := datetime.StartOfDay(now.In(lastZone), lastZone)
+		if _, err := ParseFutureFlag(flag, text, earliestDay); err == nil {
+			return nil
+		}
+	}
+	_, err := ParseFutureFlag(flag, text, now)
+	return err
+}
+
+// ParseFutureDay parses a day that must be in the future in an item's time zone. The error follows the item's name.
+func ParseFutureDay(flag, text string, item *v1alpha1.WorkItem, now time.Time) (*metav1.Time, error) {
+	at, err := ParseFutureFlag(flag, text, now.In(deadline.DayZone(item, now.Location())))
+	if err != nil {
+		return nil, fmt.Errorf("is unchanged: %w", err)
+	}
+	return at, nil
 }
 
 // ParseDueFlag parses a time, which may be "now" or in the past. It returns nil if text is empty.

@@ -135,6 +135,10 @@ func (o *assignOptions) assign(item *v1alpha1.WorkItem) (resource.ChangeResult, 
 		output.Notes = []string{"was acknowledged by " + display.UserName(ack.By) + formatTimeAndNote(ack.Time, ack.Note, o.Clock.Now()) +
 			"; reassigning removes the acknowledgement"}
 	}
+	if d := deadline.Of(item); d.IsSnoozedAt(o.Clock.Now()) && !o.shouldUnassign {
+		output.Notes = append(output.Notes,
+			"stays snoozed until "+formatDueTime(item, d.SnoozeEnd, o.Clock.Now())+", so the new assignee is not notified before then")
+	}
 	return output, nil
 }
 

@@ -93,11 +93,10 @@ func (o *completeOptions) parseNext() error {
 		return nil
 	}
 	now := o.Clock.Now()
-	parse := cmdutil.ParseFutureFlag
-	if datetime.IsDay(o.nextText) {
-		parse = cmdutil.ParseDueFlag // Whether a day has passed depends on the item's time zone.
+	if err := cmdutil.CheckFutureFlag("next", o.nextText, now); err != nil {
+		return err
 	}
-	next, err := parse("next", o.nextText, now)
+	next, err := cmdutil.ParseDueFlag("next", o.nextText, now)
 	if err != nil || next == nil {
 		return err
 	}
@@ -108,8 +107,7 @@ func (o *completeOptions) parseNext() error {
 
 func (o *completeOptions) complete(item *v1alpha1.WorkItem) (resource.ChangeResult, error) {
 	if datetime.IsDay(o.nextText) {
-		now := o.Clock.Now()
-		if _, err := cmdutil.ParseFutureFlag("next", o.nextText, now.In(deadline.DayZone(item, now.Location()))); err != nil {
+		if _, err := cmdutil.ParseFutureDay("next", o.nextText, item, o.Clock.Now()); err != nil {
 			return resource.ChangeResult{}, err
 		}
 	}

@@ -5,6 +5,7 @@ package importer
 
 import (
 	"fmt"
+	"strconv"
 	"strings"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -41,8 +42,9 @@ func (e *Entry) titleHashes() (before, after string) {
 	return e.lastImport.Cells[titleName], hashText(e.Item.Spec.Title)
 }
 
-// findShifted returns the names of the items whose rows would part a finished or notified deadline from its item. Most items
-// are finished or notified sooner or later, so a title that moves is not enough: the whole deadline must have another ID.
+// findShifted returns the names of the finished or notified items whose title and date now appear under another ID, or that
+// receive those of another item. For example, deleting the done row 1 moves VAT from ID 2 to ID 1. Most items are finished or
+// notified sooner or later, so a title that moves is not enough.
 func (im *Import) findShifted() map[string]bool {
 	entryOf := map[string]*Entry{}
 	for i := range im.Entries {
@@ -109,9 +111,21 @@ func (im *Import) checkRenumbering(c *Change) error {
 	if !passesAction && !im.isShifted[item.Name] && !im.isIDReused(c) {
 		return nil
 	}
-	return fmt.Errorf("row %d: the rows seem to be renumbered, so the item of %s would pass to %s; give each row its former %s, "+
-		"or match the rows by title with --column %[4]s= (if it is the same task, add --rename %s=%s)", entry.Row,
-		spreadsheet.Quote(item.Spec.Title), spreadsheet.Quote(entry.Item.Spec.Title), entry.keyField, item.Name, entry.key)
+	remedy := fmt.Sprintf("give each row its former %s", entry.keyField)
+	if im.hasDistinctTitles() {
+		remedy += fmt.Sprintf(", or match the rows by title with --column %s=", entry.keyField)
+	}
+	return fmt.Errorf("row %d: the rows seem to be renumbered, so the item of %s would pass to %s; %s "+
+		"(if it is the same task, add --rename %s=%s)", entry.Row,
+		spreadsheet.Quote(item.Spec.Title), spreadsheet.Quote(entry.Item.Spec.Title), remedy, item.Name, entry.key)
+}
+
+func (im *Import) hasDistinctTitles() bool {
+	names := map[string]bool{}
+	for i := range im.Entries {
+		names[deriveName(im.Entries[i].Item.Spec.Title)] = true
+	}
+	return len(names) == len(im.Entries)
 }
 
 // isIDReused reports whether an open row with another title and date would inherit a completion or cancellation.
@@ -119,8 +133,8 @@ func (im *Import) isIDReused(c *Change) bool {
 	if c.Before.Labels[v1alpha1.LabelImport] != im.Name {
 		return false // The user has asked for this item with --adopt.
 	}
-	if c.Entry.key == deriveName(c.Entry.Item.Spec.Title) {
-		return false // The title identifies the row, so only its punctuation has changed.
+	if _, err := strconv.Atoi(c.Entry.key); err != nil {
+		return false // Only row numbers are given out again, unlike a key such as OPS-2.
 	}
 	return c.isRetitled() && c.isMoved() && c.isOnlyItemFinished()
 }

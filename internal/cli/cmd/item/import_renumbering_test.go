@@ -195,3 +195,18 @@ func TestImport_RemembersThatTheIDsAreIgnored(t *testing.T) {
 	}
 	runImportCases(t, cases)
 }
+
+func TestImport_AcceptsACorrectedRowWhoseIDIsNoNumber(t *testing.T) {
+	t.Parallel()
+	const start = "Issue key,Summary,Due\n"
+	runs := []importRun{{file: start + "OPS-2,Pay,2027-01-25\n"}, {file: "complete ops-2"}, {file: start + "OPS-2,Payroll,2027-01-22\n"}}
+	runImportCases(t, map[string]importCase{"completed": {runs, "ops-2 2027-01-22 Completed 12-01"}})
+}
+
+func TestImport_AdvisesMatchingByTitleOnlyIfTheTitlesDiffer(t *testing.T) {
+	t.Parallel()
+	const first, second = "VAT,2026-11-30,", "VAT,2027-03-30,"
+	tidied := importRun{"", numbered(first, second).file, cmdutil.ExitFailed, "give each row its former id (if it is the same task"}
+	runs := []importRun{numbered("Audit,2026-11-28,done", first, second), tidied}
+	runImportCases(t, map[string]importCase{"two are equal": {runs, "1 2026-11-28 Completed, 2 2026-11-30, 3 2027-03-30"}})
+}

@@ -5,5 +5,5 @@
 //
 // Manifests own spec.dueTime, so users' actions are stored beside it, in spec.rescheduled, spec.snoozedUntil and
 // spec.completion. Only this package and the API's own methods know how these fields combine. Rules and views call Of.
-// change.go decides what a changed due time means, and docs/concepts/lifecycle.md explains the concepts.
+// change.go, completion.go and catchup.go decide what a changed due time means. docs/concepts/lifecycle.md explains the concepts.
 package deadline

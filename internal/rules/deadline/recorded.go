@@ -54,6 +54,7 @@ func (r *Recorded) IsRepeatedBy(item *v1alpha1.WorkItem, completion *v1alpha1.Ac
 		return false
 	}
 	if r.Relation == NextFromManifest {
+		// Only the distance shows whether the manifest has corrected the date or has set the next one.
 		return isNear(item, first.DueTime, completion.DueTime, maxCorrection)
 	}
 	// A user may have rescheduled the item to next year instead of renewing it. That work is completed much later.
@@ -80,6 +81,9 @@ func (r *Recorded) addMove(move *v1alpha1.ActionRecord) {
 	r.move = *move
 	r.renewed = slices.DeleteFunc(r.renewed, func(due *metav1.Time) bool { return !due.Before(move.NewDueTime) })
 	if r.Completion != nil && r.Completion.DueTime.Before(move.NewDueTime) {
+		if r.Relation == Corrected && move.Time != nil {
+			return // A user has rescheduled the same work once more.
+		}
 		r.Relation = NextFromUser // The records do not distinguish a renewal from a manifest's next date.
 		r.renewed = append(r.renewed, r.Completion.DueTime)
 		return

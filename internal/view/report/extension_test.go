@@ -52,6 +52,11 @@ func TestWorkThatWasCompletedForItsFormerDateTooHasOneCompletedRow(t *testing.T)
 				completeFor("2026-03-03", first).completeFor("2026-03-04", "2026-03-15").completeFor("2026-03-05", "2026-03-20"),
 			[]string{"03-10" + moved, "03-15" + moved, "03-20" + done},
 		},
+		"a second extension between the completions": {
+			once().extend("2026-03-01", "2026-03-15").completeFor("2026-03-02", first).
+				extend("2026-03-03", "2026-03-20").completeFor("2026-03-05", "2026-03-20"),
+			[]string{"03-10" + moved, "03-15" + moved, "03-20" + done},
+		},
 		"a manifest's correction": {
 			monthly().move("2026-03-01", "2026-03-15").completeFor("2026-03-02", first).completeFor("2026-03-02", "2026-03-15"),
 			[]string{"03-10 Rescheduled", "03-15" + done},

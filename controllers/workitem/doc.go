@@ -7,5 +7,6 @@
 // reconciliation.run in reconciler.go shows the four steps of a reconciliation. facts.go has step 1, and commit.go has
 // the writes of steps 2 to 4.
 //
-// Only this package writes WorkItem.status and creates outboxes.
+// Only this package writes WorkItem.status and creates outboxes. Comments cite the guarantees of
+// docs/concepts/guarantees.md by number, such as I1.
 package workitem

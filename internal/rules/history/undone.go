@@ -88,8 +88,9 @@ func (s *undoable) apply(action *v1alpha1.ActionRecord) {
 	case v1alpha1.ActionAssigned:
 		// Another assignee ends an acknowledgement too, but leaves it in the spec for a user to release.
 		isHandover := action.Time != nil && action.Assignee != ""
-		if isHandover && !action.DueTime.Before(s.snoozeEnd) {
-			s.snoozeEnd = nil
+		onlyPausedReminders := !action.DueTime.Before(s.snoozeEnd)
+		if isHandover && onlyPausedReminders {
+			s.snoozeEnd = nil // See action.Assign.
 		}
 	case v1alpha1.ActionReopened:
 	}

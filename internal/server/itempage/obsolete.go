@@ -33,7 +33,7 @@ func (p *Pages) buildObsoletePage(item *v1alpha1.WorkItem, who actor, now time.T
 // does not exist.
 func explainObsoleteLink(item *v1alpha1.WorkItem, who actor, now time.Time) ui.Notice {
 	if !who.hasGrantFor(item) {
-		return ui.Notice{Title: "Work deadline not found", Message: ui.Sentence{Before: "This deadline was deleted."}, IsNeutral: true}
+		return ui.Notice{Title: "Deadline not found", Message: ui.Sentence{Before: "This deadline was deleted."}, IsNeutral: true}
 	}
 	const adviceNoAction = "No further action is needed."
 	notice := ui.Notice{Title: item.Spec.Title, IsNeutral: true}

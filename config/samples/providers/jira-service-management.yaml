@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # Creates alerts in Jira Service Management. Under the team's Operations, add an API integration, and copy its
-# key into the Secret. For Opsgenie, change the URL to https://api.opsgenie.com/v2/alerts.
+# key into the Secret.
 #
 # All notifications of one occurrence have the same alias, so they open one alert and increase its count. This
 # provider cannot close the alert, because that requires a different URL for each alias. Close alerts in Jira

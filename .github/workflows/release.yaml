@@ -55,15 +55,20 @@ jobs:
         GITHUB_TOKEN: ${{ github.token }}
     - run: make release-push release-sign VERSION="$VERSION"
     - uses: actions/attest-build-provenance@977bb373ede98d70efdf65b84cb5f73e068dcc2a # v3.0.0
+      if: ${{ !github.event.repository.private }}
       with:
         subject-name: ${{ steps.build.outputs.registry }}/manager
         subject-digest: ${{ steps.build.outputs.digest }}
         push-to-registry: true
     - uses: actions/attest-build-provenance@977bb373ede98d70efdf65b84cb5f73e068dcc2a # v3.0.0
+      if: ${{ !github.event.repository.private }}
       with:
         subject-name: ${{ steps.build.outputs.registry }}/kubectl-workitem
         subject-digest: ${{ steps.build.outputs.plugin }}
         push-to-registry: true
+    - name: Report the skipped attestations
+      if: github.event.repository.private
+      run: echo "::notice::Skipped the build provenance, because GitHub attests a private repository only with Enterprise Cloud."
     - run: make release-page VERSION="$VERSION"
       env:
         GH_TOKEN: ${{ github.token }}

@@ -57,6 +57,28 @@ func TestReleaseIsPublishedWhereTheWorkflowRuns(t *testing.T) {
 	}
 }
 
+func TestPrivateRepositorySkipsAttestationsAndReportsIt(t *testing.T) {
+	t.Parallel()
+	const isPrivate = "github.event.repository.private"
+	steps := parseWorkflow(t, readFile(t, ".github/workflows/release.yaml")).Jobs["release"].Steps
+	isReported := false
+	for _, s := range steps {
+		switch {
+		case s.isAction("actions/attest-build-provenance"):
+			if want := "${{ !" + isPrivate + " }}"; s.If != want {
+				t.Errorf("the attestation of %s has the condition %q, want %q", s.With["subject-name"], s.If, want)
+			}
+		case strings.Contains(s.Run, "::notice"):
+			isReported = s.If == isPrivate
+		case s.If != "":
+			t.Errorf("the step %+v has a condition, want it to run in every repository", s)
+		}
+	}
+	if !isReported {
+		t.Errorf("want a step that prints a notice only if %s", isPrivate)
+	}
+}
+
 func TestWorkflowsNameNoOwner(t *testing.T) {
 	t.Parallel()
 	for name, text := range readWorkflows(t) {

@@ -33,7 +33,7 @@ const (
 	waitTimeout = 2 * time.Minute
 )
 
-// Kustomization stands for a Flux Kustomization whose manifests are already built. It does not prune.
+// Kustomization stands for a Flux Kustomization whose manifests are already built. A sync does not prune.
 type Kustomization struct {
 	// Client connects to the cluster.
 	Client client.Client
@@ -64,6 +64,29 @@ func (k Kustomization) Sync(t *testing.T, manifests string) *ssa.ChangeSet {
 	changes, err := manager.ApplyAllStaged(t.Context(), objects, newApplyOptions())
 	if err != nil {
 		t.Fatal("syncing with Flux:", err)
+	}
+	return changes
+}
+
+// Prune deletes the objects of an earlier sync, as Flux does when they leave Git or the Kustomization is deleted.
+func (k Kustomization) Prune(t *testing.T, applied *ssa.ChangeSet) *ssa.ChangeSet {
+	t.Helper()
+	var objects []*unstructured.Unstructured
+	for _, entry := range applied.Entries {
+		obj := &unstructured.Unstructured{}
+		obj.SetGroupVersionKind(entry.ObjMetadata.GroupKind.WithVersion(entry.GroupVersion))
+		obj.SetNamespace(entry.ObjMetadata.Namespace)
+		obj.SetName(entry.ObjMetadata.Name)
+		objects = append(objects, obj)
+	}
+	manager := k.newManager(t)
+	changes, err := manager.DeleteAll(t.Context(), objects, ssa.DeleteOptions{
+		PropagationPolicy: metav1.DeletePropagationBackground,
+		Inclusions:        manager.GetOwnerLabels("apps", "flux-system"),
+		Exclusions:        map[string]string{group + "/prune": "disabled", group + "/reconcile": "disabled"},
+	})
+	if err != nil {
+		t.Fatal("pruning with Flux:", err)
 	}
 	return changes
 }

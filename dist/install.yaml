@@ -8061,6 +8061,10 @@ spec:
       protocol: UDP
     - port: 53
       protocol: TCP
+    - port: 5353
+      protocol: UDP
+    - port: 5353
+      protocol: TCP
   - ports:
     - port: 443
     - port: 6443
@@ -8108,6 +8112,10 @@ spec:
     - port: 53
       protocol: UDP
     - port: 53
+      protocol: TCP
+    - port: 5353
+      protocol: UDP
+    - port: 5353
       protocol: TCP
   - ports:
     - port: 443

@@ -36,6 +36,11 @@ spec:
       protocol: UDP
     - port: 53
       protocol: TCP
+    # OpenShift's DNS pods listen on this port.
+    - port: 5353
+      protocol: UDP
+    - port: 5353
+      protocol: TCP
   # The API server. No selector matches it on every network, so its usual ports are open to every address.
   - ports:
     - port: 443

@@ -51,6 +51,8 @@ monitoring:
   # Additional labels for the monitoring objects, such as `release: kube-prometheus-stack`, to match your Prometheus
   # selectors.
   labels: {}
+  # Secret whose key `token` Prometheus scrapes with. If empty, Prometheus uses its own ServiceAccount token.
+  tokenSecretName: ""
 trigger:
   # Serve the trigger API and create a Service for it.
   enabled: true

@@ -31,7 +31,7 @@ func TestEveryNetworkPolicyAllowsTheAPIServerPorts(t *testing.T) {
 						got = append(got, port.Port.IntVal)
 					}
 				}
-				if dns := []int32{53, 53}; !slices.Equal(got, append(dns, want...)) {
+				if dns := []int32{53, 53, 5353, 5353}; !slices.Equal(got, append(dns, want...)) {
 					t.Errorf("%s allows egress to the ports %v, want DNS and %v", name, got, want)
 				}
 			}

@@ -28,6 +28,11 @@ spec:
       protocol: UDP
     - port: 53
       protocol: TCP
+    # OpenShift's DNS pods listen on this port.
+    - port: 5353
+      protocol: UDP
+    - port: 5353
+      protocol: TCP
   - ports:
     - port: 443
     - port: 6443

@@ -11,6 +11,13 @@
 {{- range include "workitem.renamed" (list $root (printf "files/%s.yaml" .)) | splitList "\n---\n" }}
 {{- $object := fromYaml . }}
 {{- $_ := include "workitem.mergeLabels" (list $root $object.metadata.labels $monitoring.labels) | fromYaml | set $object.metadata "labels" }}
+{{- if and (eq $object.kind "ServiceMonitor") $monitoring.tokenSecretName }}
+{{- $credentials := dict "name" (include "workitem.text" $monitoring.tokenSecretName) "key" "token" }}
+{{- range $object.spec.endpoints }}
+{{- $_ := unset . "bearerTokenFile" }}
+{{- $_ := set . "authorization" (dict "credentials" $credentials) }}
+{{- end }}
+{{- end }}
 ---
 {{ toYaml $object }}
 {{- end }}

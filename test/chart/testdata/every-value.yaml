@@ -37,6 +37,7 @@ monitoring:
   enabled: true
   labels:
     release: prometheus
+  tokenSecretName: workitem-scraper
 trigger:
   enabled: true
 tlsSecretName: workitem-tls

@@ -1,6 +1,9 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
+// publicroots.Install needs this setting.
+//go:debug x509usefallbackroots=1
+
 // Command manager runs the controllers of the WorkItem operator.
 package main
 
@@ -13,7 +16,6 @@ import (
 
 	"github.com/KimMachineGun/automemlimit/memlimit"
 	"github.com/google/uuid"
-	_ "golang.org/x/crypto/x509roots/fallback"
 	"k8s.io/client-go/rest"
 	"k8s.io/klog/v2"
 	"k8s.io/utils/clock"
@@ -22,11 +24,13 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/controllers"
 	"github.com/workitem-operator/workitem-operator/internal/options"
+	"github.com/workitem-operator/workitem-operator/internal/options/publicroots"
 	"github.com/workitem-operator/workitem-operator/internal/telemetry/tracing"
 	"github.com/workitem-operator/workitem-operator/internal/telemetry/version"
 )
 
 func main() {
+	publicroots.Install()
 	if err := run(); err != nil {
 		ctrl.Log.Error(err, "Manager exited with an error")
 		os.Exit(1)

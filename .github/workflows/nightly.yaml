@@ -66,3 +66,21 @@ jobs:
       run: |
         kubectl -n workitem-system describe pods
         kubectl -n workitem-system logs --selector app.kubernetes.io/name=workitem-operator --prefix --tail 200
+
+  docker:
+    # A release does not use the Dockerfile.
+    if: github.ref_type != 'tag'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+    - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
+      with:
+        persist-credentials: false
+    - name: Build and run the manager
+      run: |
+        make docker-build IMG=manager:nightly
+        docker run --rm --read-only manager:nightly --version | grep "$GITHUB_SHA"
+    - name: Build and run the plugin
+      run: |
+        make docker-build IMG=plugin:nightly DOCKER_FLAGS='--target plugin'
+        docker run --rm --read-only plugin:nightly version --client | grep "$GITHUB_SHA"

@@ -14,6 +14,13 @@ SBOM ?= true
 IMAGE_LOAD ?= kind load image-archive
 # The node architecture for image-load.
 IMAGE_ARCH ?= $$(go env GOARCH)
+# The container engine for docker-build and docker-push, such as podman or buildah.
+CONTAINER_TOOL ?= docker
+# The images that docker-build compiles in and runs on. The Dockerfile has the defaults.
+BUILDER_IMAGE ?=
+BASE_IMAGE ?=
+# Additional flags for docker-build, such as --target plugin.
+DOCKER_FLAGS ?=
 # The repository that publishes a release. GitHub Actions sets both variables.
 github_host = $(or $(GITHUB_SERVER_URL:https://%=%),github.com)
 github_repository = $(or $(GITHUB_REPOSITORY),$(MODULE:github.com/%=%))
@@ -31,8 +38,8 @@ COSIGN_FLAGS ?=
 
 IMAGE_TOOLS := bin/crane bin/go-licenses bin/ko
 RELEASE_TOOLS := $(IMAGE_TOOLS) bin/goreleaser bin/helm bin/syft
-BUILD_ENV = VERSION="$(VERSION)" COMMIT=$$(git describe --always --abbrev=40 --exclude='*' --dirty) \
-	SOURCE_DATE_EPOCH=$$(git log -1 --format=%ct)
+commit = $$(git describe --always --abbrev=40 --exclude='*' --dirty)
+BUILD_ENV = VERSION="$(VERSION)" COMMIT=$(commit) SOURCE_DATE_EPOCH=$$(git log -1 --format=%ct)
 
 require_version = $(if $(filter file,$(origin VERSION)),$(error VERSION is required. Example: make $@ VERSION=v1.2.3))
 # release.sh writes checksums.txt last.
@@ -65,6 +72,16 @@ plugin-image: ## Build the kubectl plugin's image in bin/plugin-image, and print
 .PHONY: plugin-image-push
 plugin-image-push: plugin-image ## Build the kubectl plugin's image and push it to PLUGIN_IMG.
 	bin/crane push bin/plugin-image/oci $(PLUGIN_IMG)
+
+.PHONY: docker-build
+docker-build: ## Build the image IMG from the Dockerfile with CONTAINER_TOOL.
+	$(CONTAINER_TOOL) build --tag "$(IMG)" --build-arg VERSION="$(VERSION)" --build-arg COMMIT="$(commit)" \
+	  $(if $(BUILDER_IMAGE),--build-arg BUILDER_IMAGE="$(BUILDER_IMAGE)") \
+	  $(if $(BASE_IMAGE),--build-arg BASE_IMAGE="$(BASE_IMAGE)") $(DOCKER_FLAGS) .
+
+.PHONY: docker-push
+docker-push: ## Push the image IMG that docker-build has built.
+	$(CONTAINER_TOOL) push "$(IMG)"
 
 .PHONY: release
 release: $(RELEASE_TOOLS) ## Build the artifacts for release VERSION, such as v1.2.3, in bin/release.

@@ -8,11 +8,16 @@ import (
 	"io"
 	"reflect"
 
+	"github.com/go-json-experiment/json"
+	"github.com/go-json-experiment/json/jsontext"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/runtime/serializer"
 )
+
+// jsonOptions accept what client-go accepts. Field names are case-sensitive in both.
+var jsonOptions = json.JoinOptions(jsontext.AllowDuplicateNames(true), jsontext.AllowInvalidUTF8(true))
 
 // codecs are the standard codecs with another JSON serializer.
 type codecs struct {
@@ -60,7 +65,7 @@ func (s objectSerializer) Decode(
 	// The response to a write is decoded into the object that was sent, which may have fields that the API server has dropped.
 	value := reflect.ValueOf(obj).Elem()
 	value.SetZero()
-	err := unmarshal(data, obj)
+	err := json.Unmarshal(data, obj, jsonOptions)
 	kind := obj.GetObjectKind().GroupVersionKind()
 	expected := s.kind.GroupVersion().WithKind(value.Type().Name())
 	if err == nil && kind == expected {
@@ -81,7 +86,7 @@ func (s eventSerializer) Decode(
 	if !ok {
 		return s.Serializer.Decode(data, defaults, into)
 	}
-	return event, defaults, unmarshal(data, event)
+	return event, defaults, json.Unmarshal(data, event, jsonOptions)
 }
 
 // framer splits a watch into its events.
@@ -89,13 +94,13 @@ type framer struct{ runtime.Framer }
 
 // NewFrameReader implements runtime.Framer.
 func (framer) NewFrameReader(body io.ReadCloser) io.ReadCloser {
-	return &frameReader{Closer: body, decoder: newJSONDecoder(body)}
+	return &frameReader{Closer: body, decoder: jsontext.NewDecoder(body, jsonOptions)}
 }
 
 type frameReader struct {
 	io.Closer
 
-	decoder *jsonDecoder
+	decoder *jsontext.Decoder
 	unread  []byte
 }
 

@@ -249,6 +249,9 @@ func (l *longRun) findNextEvent(limit time.Time) time.Time {
 	for _, e := range l.journal.Entries {
 		times = append(times, l.journal.HalfwayTime(e))
 	}
+	if planned := item.Status.ReminderCatchUpTime; planned != nil {
+		times = append(times, planned.Time) // A reopening can plan one too.
+	}
 	if ack := item.Spec.Acknowledgement; ack != nil && ack.Until != nil {
 		times = append(times, ack.Until.Time)
 	}

@@ -105,7 +105,15 @@ func (j *judge) isReminderDue(t *term, m *message, before []*message) bool {
 		return m.Provider != Hook && !j.settings[m.Provider].ignoresEnd && o.committed.Before(t.activeAt(m.committed).from)
 	}
 	isResent := func(o *message) bool { return j.hasCauseToResend(t, m.Provider, o.committed, m.committed) }
+	// A held reminder cannot be replayed once an edit has removed it, so another one takes its place.
+	isHeldAndRemoved := func(o *message) bool {
+		times := t.listReminderTimes(t.item.specAt(m.committed).policy)
+		return j.settings[m.Provider].holds && o.IsUnconfirmed && !slices.ContainsFunc(times, findLatest(o).Equal)
+	}
 	own := findLatest(m)
+	covers := func(o *message) bool {
+		return !findLatest(o).Before(own) && !isCleared(o) && !isResent(o) && !isHeldAndRemoved(o)
+	}
 	return m.committed.Before(t.deadline) && slices.Contains(t.policy.Notify, m.Provider) && !own.IsZero() &&
-		!slices.ContainsFunc(before, func(o *message) bool { return !findLatest(o).Before(own) && !isCleared(o) && !isResent(o) })
+		!slices.ContainsFunc(before, covers)
 }

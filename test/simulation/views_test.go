@@ -90,6 +90,14 @@ func (s state) hasStableCauses() bool {
 		before.now = before.now.Add(-chat.Spec.Grouping.Wait.Duration)
 	}
 	all := s.listUnfinished()
+	for _, u := range all {
+		// Before its creation, an outbox would seem to wait for quiet hours that had not begun.
+		created := s
+		created.now = u.outbox.CreationTimestamp.Time
+		if created.now.After(before.now) && !slices.Contains(created.listUnfinished(), u) {
+			return false
+		}
+	}
 	isBehindSibling := func(u unfinished) bool {
 		return u.cause == outbox.CauseQuietHours && slices.ContainsFunc(all, func(other unfinished) bool {
 			return other.outbox.Spec.ProviderName == u.outbox.Spec.ProviderName && !other.cause.IsBlocking()

@@ -33,8 +33,12 @@ func (s *waitSampler) sample(w *world) {
 		if item == nil || item.UID != ob.Spec.WorkItemRef.UID || isAttended(item, s.previous) {
 			continue
 		}
-		if item.Status.Notification(ob.Name) == nil {
+		in := item.Status.Notification(ob.Name)
+		if in == nil {
 			continue // It is the replay of an event that the item has left behind.
+		}
+		if in.Reason == v1alpha1.ReasonOutdated && ob.Status.Decision == nil {
+			continue // A later reminder has replaced it, and only its last attempt has yet to end.
 		}
 		since[ob.UID] = s.previous // Nothing has changed since the previous sample's instant.
 		if earlier, isKnown := s.since[ob.UID]; isKnown {

@@ -14,14 +14,13 @@ import (
 )
 
 // CatchUpTime returns when to send a reminder whose time has passed, for an item that has just moved away from
-// status.reminderDueTime. It returns nil if the move needs none.
-func CatchUpTime(item *v1alpha1.WorkItem, kind Kind, now time.Time) *metav1.Time {
+// the due time former. It returns nil if the move needs none.
+func CatchUpTime(item *v1alpha1.WorkItem, kind Kind, former, now time.Time) *metav1.Time {
 	if hasSource(item) {
 		return nil // A drifting date or a short-lived certificate would cause a reminder every day.
 	}
 	st := &item.Status
 	due := item.CurrentDueTime().Time
-	former := st.ReminderDueTime.Time
 	zone := DayZone(item, time.UTC)
 	if due.Before(datetime.StartOfDay(former.In(zone), zone)) {
 		return apiutil.Timestamp(now)

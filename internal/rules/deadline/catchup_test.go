@@ -29,8 +29,7 @@ func TestHalfwayReminderKeepsTheItemsHourIfTwoDaysAreLeft(t *testing.T) {
 			item.Spec.DueTime = timeIn(t, zone, tc.due)
 			item.Spec.TimeZone = zone
 			item.Spec.Reminders = []v1alpha1.Reminder{{Before: "30d"}}
-			item.Status.ReminderDueTime = now
-			if got := deadline.CatchUpTime(item, deadline.Move, now.Time); !got.Equal(timeIn(t, zone, tc.want)) {
+			if got := deadline.CatchUpTime(item, deadline.Move, now.Time, now.Time); !got.Equal(timeIn(t, zone, tc.want)) {
 				t.Errorf("the reminder is planned for %v, want %s in %s", got, tc.want, zone)
 			}
 		})

@@ -8,6 +8,8 @@ import (
 	"slices"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
@@ -51,22 +53,33 @@ func applyReminders(d *Decision, item *v1alpha1.WorkItem, current deadline.Deadl
 	if due == nil || !current.IsActive() {
 		return // The status keeps the last due time, so that a move is detected when reminders resume.
 	}
-	hasMoved := st.ReminderDueTime != nil && !due.Equal(st.ReminderDueTime)
+	former := formerReminderDueTime(d, item)
+	hasMoved := former != nil && !due.Equal(former)
 	if hasMoved {
 		d.ReminderStartTime = apiutil.Timestamp(now)
-		d.ReminderPreviousDueTime = st.ReminderDueTime
+		d.ReminderPreviousDueTime = former
 	}
 	d.ReminderDueTime = due
 	if d.Phase != v1alpha1.PhaseOpen {
 		return
 	}
 	if hasMoved {
-		d.ReminderCatchUpTime = deadline.CatchUpTime(item, d.Edit.Kind, now)
+		d.ReminderCatchUpTime = deadline.CatchUpTime(item, d.Edit.Kind, former.Time, now)
 	}
 	fired := findDueReminders(d, item, providers, now)
 	d.Fired = append(d.Fired, fired...)
 	applyCatchUp(d, item, providers, now)
 	resendReminders(d, item, current, providers, now)
+}
+
+// formerReminderDueTime returns the due time from which a move counts for reminders, or nil. The status keeps the one from before
+// a snooze past the due time. If the date moved during that snooze, the overdue notification has named another.
+func formerReminderDueTime(d *Decision, item *v1alpha1.WorkItem) *metav1.Time {
+	st := &item.Status
+	if st.ReminderDueTime != nil && st.Phase == v1alpha1.PhaseOverdue && d.Edit.HasMoved {
+		return cmp.Or(d.Edit.FormerDue, st.ReminderDueTime)
+	}
+	return st.ReminderDueTime
 }
 
 // findDueReminders returns the reminders that fire now, at most one per provider, and schedules a check for future

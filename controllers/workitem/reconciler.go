@@ -59,7 +59,7 @@ type Reconciler struct {
 	created    *cache.Expiring
 	rejections kube.Rejections
 	missing    missingProviders
-	// waits has since when each notification has been outside an ordinary wait, by outbox name.
+	// waits has since when each notification has been outside an ordinary wait, by outbox name and assignee.
 	waits    startTimes
 	activity deliveryActivity
 	locks    itemLocks

@@ -30,14 +30,15 @@ func (p *reconciliation) observeStalls(ctx context.Context) {
 	known := p.waits.get(key)
 	starts := map[string]time.Time{}
 	for _, in := range awaited {
-		since, isKnown := known[in.OutboxName]
+		wait := in.OutboxName + " " + p.item.Spec.Assignee // For another assignee, it joins another group and waits again.
+		since, isKnown := known[wait]
 		if !isKnown {
 			since = p.now
 		}
 		activity := p.activity.of(apiutil.ProviderKey(p.item.Namespace, in.ProviderName))
 		stall := diagnosis.FindStall(p.item, in, lookup, activity, since, p.now)
 		if !stall.At.IsZero() {
-			starts[in.OutboxName] = since
+			starts[wait] = since
 		}
 		switch {
 		case stall.WaitEnd.After(p.now):

@@ -52,7 +52,7 @@ func (l *longRun) newRequest(s longStep) request {
 	}
 	switch {
 	case s.kind == oracle.Snooze:
-		r.SnoozeEnd = time.Now().In(s.user.zone).AddDate(0, 0, s.snoozeDays)
+		r.SnoozeEnd = time.Now().In(cmp.Or(l.setup.zone, s.user.zone)).AddDate(0, 0, s.snoozeDays)
 		r.usesWeekButton = s.snoozeDays == daysInWeek
 		r.note = s.note
 	case s.kind == oracle.Move:

@@ -18,9 +18,8 @@ func (j *journalJudge) checkSnoozeShortened(e Entry) {
 	if !e.Named.IsZero() && !e.Named.Equal(e.Before.Due) {
 		return // The request comes from an old message.
 	}
-	// "1 week" may differ from the entered end by a change of the clocks.
-	if latest := e.SnoozeEnd.Add(time.Hour); latest.Before(e.Before.SnoozedUntil) {
-		j.record(SnoozeShortened, e.At, !e.After.SnoozedUntil.After(latest), "want a snooze until %s", formatDate(e.SnoozeEnd))
+	if e.SnoozeEnd.Before(e.Before.SnoozedUntil) {
+		j.record(SnoozeShortened, e.At, !e.After.SnoozedUntil.After(e.SnoozeEnd), "want a snooze until %s", formatDate(e.SnoozeEnd))
 	}
 }
 

@@ -90,8 +90,9 @@ func (j *ticketJudge) checkRequest(r TicketRequest, tickets []*ticket) {
 		return
 	}
 	own := j.findWork(r)
+	mayBeCopy := j.followsDeletion(&message{Request: Request{At: r.At, Provider: Tracker}, item: r.Item})
 	for _, t := range tickets {
-		if t.work == own && !t.isLost {
+		if t.work == own && !t.isLost && !mayBeCopy {
 			j.verify(OneTicket, r.At, t == target, "the deadline already has %s: %s", t, r)
 		}
 		if t.work.isDistinctFrom(own) {

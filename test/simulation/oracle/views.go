@@ -111,7 +111,8 @@ func (j *journalJudge) listOutcomes(look Entry, earlier []Entry) map[time.Time]s
 				lastCompleted = e.After.Due
 			}
 		}
-		if e.Before.State == Active && e.Before.Due.Before(e.At) {
+		changesOnlyTodaysHour := j.isDueToday(e) && j.isSameDay(e.Before.Due, e.After.Due)
+		if e.Before.State == Active && e.Before.Due.Before(e.At) && !changesOnlyTodaysHour {
 			outcomes[e.Before.Due] = anyOutcome // A date that was missed stays in reports, even if it is moved.
 		}
 		if e.completesDeadline() {

@@ -4,6 +4,7 @@
 package action
 
 import (
+	"cmp"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/equality"
@@ -58,12 +59,13 @@ func (d Date) resolve(item *v1alpha1.WorkItem, userZone *time.Location) *metav1.
 	return apiutil.Timestamp(due)
 }
 
-// isDayOf reports whether the date is the day that a form shows for a due time of an item.
+// isDayOf reports whether the date is the day that a form or the plugin shows for a due time of an item. Unlike DayZone, it
+// ignores the zone of a renewal, because the plugin prints such an item's due times in the user's zone.
 func (d Date) isDayOf(due *metav1.Time, item *v1alpha1.WorkItem, userZone *time.Location) bool {
 	if !d.IsDay || due == nil {
 		return false
 	}
-	zone := deadline.DayZone(item, userZone)
+	zone := cmp.Or(deadline.CalendarOf(item).Zone, userZone)
 	return due.In(zone).Format(time.DateOnly) == d.Time.Format(time.DateOnly)
 }
 

@@ -270,3 +270,25 @@ func TestEdit_DoesNotRepeatToAProviderThatNoLongerOpensIncidents(t *testing.T) {
 	checkSent(t, w.runDay(t, 44, retitled), "pager: Repeated-1:1")
 	checkSent(t, w.runDay(t, 45, retitled))
 }
+
+func TestNewStep_IsSentAlthoughARemovedOneWasGivenUp(t *testing.T) {
+	t.Parallel()
+	w := escalatingWorld(t, stepOn(42, boss))
+	w.isDown = true
+	checkSent(t, w.runDay(t, 42, retitled))
+	w.recordAmbiguous(boss)
+	checkSent(t, w.runDay(t, 43, setSteps()))
+	w.isDown = false
+	checkSent(t, w.runDay(t, 44, setSteps(stepOn(41, boss))), "boss: Escalated-2:1")
+	checkSent(t, w.runDay(t, 45, retitled))
+}
+
+func TestStepAddedAfterARestore_IsSent(t *testing.T) {
+	t.Parallel()
+	w := escalatingWorld(t, stepOn(41, team), stepOn(42, boss))
+	checkSent(t, w.runDay(t, 42, retitled), "boss: Escalated-2:1", "team: Escalated-1:1")
+	w.item.UID, w.item.Generation = "restored", 1
+	clear(w.outboxes)
+	checkSent(t, w.runDay(t, 44, setSteps(stepOn(42, boss), stepOn(43, boss))), "boss: Escalated-3:1")
+	checkSent(t, w.runDay(t, 45, retitled))
+}

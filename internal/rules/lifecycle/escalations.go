@@ -23,6 +23,9 @@ const maxEscalationNumber = 8
 // therefore checks every step against the recorded intents and status.observedEscalations.
 func applyEscalations(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
 	committedLevel := int(d.Level)
+	observed := listObservedDelays(item)
+	fired := observed[:min(committedLevel, len(observed))]
+	waiting := observed[len(fired):]
 	// The status may come from a replica whose clock is ahead. A step that was due on that clock must count as passed here
 	// too.
 	latestNow := datetime.Later(now, apiutil.TimeOf(item.Status.TransitionTime))
@@ -31,12 +34,16 @@ func applyEscalations(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
 	d.Level = 0
 	for index, step := range item.Spec.Escalations {
 		at := item.DueAt().Add(step.After.Duration)
+		delay := v1alpha1.StepDelay(step.After.Duration.String())
 		unnotified := omitNotified(d, item, step.Notify, func(in *v1alpha1.Intent) bool {
+			if in.Reason == v1alpha1.ReasonGivenUp && !slices.Contains(fired, delay) {
+				return false // It may never have arrived, so it cannot stand in for a new step.
+			}
 			return intent.CoversStep(item, in, index)
 		})
 		// The step's time has passed, but the committed status was not waiting for a step with this delay. The step is
 		// either new, or has fired before with another delay. In the second case, its providers must not be notified again.
-		mayBeRetimed := !at.After(latestNow) && !wasScheduled(item, committedLevel, step)
+		mayBeRetimed := !at.After(latestNow) && !slices.Contains(waiting, delay)
 		if mayBeRetimed {
 			unnotified = omitRetimed(d, item, index, unnotified)
 		}
@@ -75,14 +82,12 @@ func applyEscalations(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
 	}
 }
 
-// wasScheduled reports whether a step with this delay was still waiting to fire when the status was committed.
-func wasScheduled(item *v1alpha1.WorkItem, committedLevel int, step v1alpha1.EscalationStep) bool {
-	observed := item.Status.ObservedEscalations
-	if observed == nil {
-		observed = listStepDelays(item) // Older versions list no steps, so they are assumed to be unchanged.
+// listObservedDelays returns the delays that the steps had when the status was committed.
+func listObservedDelays(item *v1alpha1.WorkItem) []v1alpha1.StepDelay {
+	if item.Status.ObservedEscalations == nil {
+		return listStepDelays(item) // Older versions list no steps, so they are assumed to be unchanged.
 	}
-	fired := min(committedLevel, len(observed))
-	return slices.Contains(observed[fired:], v1alpha1.StepDelay(step.After.Duration.String()))
+	return item.Status.ObservedEscalations
 }
 
 // listStepDelays returns the value for status.observedEscalations.

@@ -70,6 +70,13 @@ func (j *judge) wasReminded(t *term, provider string, at time.Time) bool {
 func (j *judge) expectReminderAfter(check Check, t *term, s spec, provider string, at time.Time, channel string) {
 	needed := j.findNeed(t, provider, at).within(span{at, earlier(s.to, t.deadline)})
 	j.expect(check, t, needed, []string{provider}, func(m *message) bool {
-		return m.kind == reminder && m.due.Equal(t.deadline) && !m.At.Before(at) && (channel == "" || m.channel == channel)
+		isInTime := !m.At.Before(at) || j.isStillInFlight(m, at)
+		return m.kind == reminder && m.due.Equal(t.deadline) && isInTime && (channel == "" || m.channel == channel)
 	})
+}
+
+// isStillInFlight reports whether the manager was frozen from the arrival of a message until a time, so that it saw the
+// response only afterwards.
+func (j *judge) isStillInFlight(m *message, at time.Time) bool {
+	return j.hasOccurred(span{m.At, m.At.Add(1)}, "", Freeze) && len(j.running.within(span{m.At, at})) == 0
 }

@@ -210,7 +210,9 @@ func (j *judge) isRepeatDue(t *term, m *message, before []*message) bool {
 	isUndeleted := m.Provider == Pager && slices.ContainsFunc(j.undeleted, func(a Action) bool { return a.Subject == m.item && isNew(a.At) })
 	hasSilenceEnded := slices.ContainsFunc(t.acks, func(ack acknowledgement) bool {
 		isHeardStep := previous.kind == escalated && !slices.Contains(j.unheard, previous)
-		wasDeferred := isHeardStep && !previous.At.Before(ack.possible.to) && j.wasObserved(ack.certain.from, ack.certain.to)
+		// A webhook also gets a waiting step that a user has removed and added again. The edit has deferred that one.
+		mayHaveReturned := m.Provider == Hook && j.hasOccurred(span{previous.committed, m.committed}, m.item, EditSteps)
+		wasDeferred := isHeardStep && !mayHaveReturned && !previous.At.Before(ack.possible.to) && j.wasObserved(ack.certain.from, ack.certain.to)
 		return (isNew(ack.certain.to) || isNew(ack.possible.to)) && !wasDeferred
 	})
 	if targets, _ := t.targetsAt(m.committed); isUndeleted || !slices.Contains(targets, m.Provider) {

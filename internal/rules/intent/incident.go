@@ -49,7 +49,7 @@ func WasNeverSent(in *v1alpha1.Intent) bool {
 	}
 	if in.Reason == v1alpha1.ReasonGivenUp || in.Outcome != "" {
 		// The notification was superseded after an attempt that may have arrived, such as a timeout. GivenUp records this to
-		// prevent a revival. Outcome, which is either Ambiguous or empty, records it for the trigger of an incident.
+		// prevent a revival. Outcome, which is either Ambiguous or empty, records it for every other reason too.
 		return false
 	}
 	// PreviousKey marks a notification that was restored from a backup. It may have been sent after the backup was taken.

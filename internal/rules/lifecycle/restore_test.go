@@ -97,6 +97,20 @@ func TestRestore_ResolvesIncidentOfAmbiguousTrigger(t *testing.T) {
 	checkSent(t, w.runDay(t, 42, completeItem), pager+": Cleared-1:1")
 }
 
+func TestRestore_KeepsTheFollowUpOfAnAmbiguousMessage(t *testing.T) {
+	t.Parallel()
+	w := upcomingWorld(team)
+	w.capabilities[team] = chatCapabilities
+	w.provider(team).Spec.OnEnd = v1alpha1.EndTell
+	w.item.Spec.Reminders, w.isDown = nil, true
+	w.runDay(t, 40, due(40))
+	w.recordAmbiguous(team)
+	w.runDay(t, 41, due(50))
+	w.restore(t, "second")
+	w.isDown = false
+	checkSent(t, w.runDay(t, 42, retitled), team+": Cleared-1:1")
+}
+
 // A step that the backup records as never sent is not ambiguous, so onAmbiguous: Hold must not hold it.
 func TestRestore_DeferredStepHasNoPreviousKey(t *testing.T) {
 	t.Parallel()

@@ -398,12 +398,8 @@ func copyReceipt(trigger *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox, prov
 	if provider.OpensIncidents || provider.UpdatesInPlace {
 		trigger.Receipt = ob.Status.Receipt
 	}
-	if !provider.OpensIncidents {
-		return
-	}
 	if ob.Status.Phase == v1alpha1.OutboxSuperseded && apiutil.MayHaveArrived(ob) {
-		// Superseded alone would suggest that nothing was sent. But an attempt may have opened the incident, which then needs
-		// a resolve.
+		// Superseded alone would suggest that nothing was sent. But an attempt may have arrived, and then needs its follow-up.
 		trigger.Outcome = v1alpha1.OutcomeAmbiguous
 	} else {
 		trigger.Outcome = ""

@@ -4,6 +4,7 @@
 package lifecycle_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -109,6 +110,28 @@ func TestCatchUp_SurvivesAShortDayAndACorrectedHour(t *testing.T) {
 	checkSent(t, w.runDay(t, 37, retitled), "team: Reminder-43200:1")
 	checkSent(t, w.runDay(t, 38, dueAtMinute(41*day+60)))
 	checkSent(t, w.runDay(t, 41, retitled))
+}
+
+// The move skips the 2h reminder, which quiet hours bring forward to 23:00 on Friday. The 1d reminder must not release it.
+func TestMoveBeforeQuietHoursSendsOneReminder(t *testing.T) {
+	t.Parallel()
+	weekend := v1alpha1.QuietTime{From: "00:00", To: "24:00", Weekdays: []v1alpha1.Weekday{"Saturday", "Sunday"}}
+	w := upcomingWorld(team)
+	w.capabilities[team] = intent.Capabilities{Quiet: &v1alpha1.QuietHours{TimeZone: "UTC", Weekly: []v1alpha1.QuietTime{weekend}}}
+	w.item.Spec.Reminders = []v1alpha1.Reminder{{Before: "1d"}, {Before: "2h"}}
+	countSent := func(now, due int) int {
+		w.now = minute(now)
+		w.item = w.item.DeepCopy()
+		w.item.Generation++
+		dueAtMinute(due)(&w.item.Spec)
+		sent, _ := w.runUntilIdle(t)
+		return len(sent)
+	}
+	const lateFriday, lateSaturday = day - 10, 2*day - 30
+	got := []int{countSent(day-60, lateFriday), countSent(day-50, lateSaturday), countSent(day-30, lateSaturday)}
+	if !slices.Equal(got, []int{1, 0, 1}) {
+		t.Errorf("got %v reminders before, at and after the move, want [1 0 1]", got)
+	}
 }
 
 func TestCatchUp_IsForecastBeforeTheMoveIsStored(t *testing.T) {

@@ -280,11 +280,13 @@ func wasRemindedOfSimilarTime(item *v1alpha1.WorkItem, d *Decision, r reminder, 
 		return false
 	}
 	return slices.ContainsFunc(latest, func(in *v1alpha1.Intent) bool {
-		if in.ProviderName != provider {
+		if in.ProviderName != provider || in.Phase == v1alpha1.NotificationSuperseded || isWithdrawn(item, d, in) {
 			return false
 		}
-		wasAttempted := !intent.IsPending(in.Phase) && in.Phase != v1alpha1.NotificationSuperseded
-		if !wasAttempted || isWithdrawn(item, d, in) {
+		if d.ReminderStartTime.Before(in.TransitionTime) {
+			return true // It has fired since the move, and so after r was planned. Its lead time does not matter.
+		}
+		if intent.IsPending(in.Phase) {
 			return false
 		}
 		before, _, _ := intent.ParseReminder(in)

@@ -67,8 +67,9 @@ func traceAcknowledgement(specs []spec, limit time.Time, av availability) acknow
 		if isReplaced || isReassigned {
 			ack.certain.to = earlier(ack.certain.to, s.from)
 		}
-		// Before its first reconcile, nothing records the previous assignee of an item.
-		if isReplaced || (isReassigned && av.wasObserved(s.created, s.from) && av.wasObserved(s.from, findReturn(specs[i+1:], first.assignee))) {
+		// Before its first reconcile, nothing records the previous assignee of an item. A later edit does not make up for that.
+		isNoticeable := normalizeName(s.assignee) != normalizeName(specs[i].assignee) && av.wasObserved(s.created, s.from)
+		if isReplaced || (isReassigned && isNoticeable && av.wasObserved(s.from, findReturn(specs[i+1:], first.assignee))) {
 			ack.possible.to = earlier(limit, s.from)
 			break
 		}

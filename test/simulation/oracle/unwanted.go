@@ -88,6 +88,10 @@ func (j *judge) checkOrder(m, previous *message) {
 	if m.Provider == Hook && m.kind == escalated && j.hasOccurred(span{previous.At, m.At.Add(1)}, m.item, EditSteps) {
 		return
 	}
+	// Reopening an item resumes a reminder that was waiting when the item was finished.
+	if m.kind == reminder && previous.kind == cleared && j.hasOccurred(span{previous.committed, m.At.Add(1)}, m.item, Reopen) {
+		return
+	}
 	isEarlierStep := m.committed.Equal(previous.committed) && m.isAlert() && previous.isAlert() && m.level < previous.level &&
 		!j.hasOccurred(span{to: m.At.Add(1)}, m.item, EditSteps)
 	j.verify(InOrder, m.At, !m.committed.Before(previous.committed) && !isEarlierStep, "%s arrived after %s", m, previous)
@@ -209,7 +213,9 @@ func (j *judge) isRepeatDue(t *term, m *message, before []*message) bool {
 	// The deletion has resolved the incidents that the backup records as open.
 	isUndeleted := m.Provider == Pager && slices.ContainsFunc(j.undeleted, func(a Action) bool { return a.Subject == m.item && isNew(a.At) })
 	hasSilenceEnded := slices.ContainsFunc(t.acks, func(ack acknowledgement) bool {
-		isHeardStep := previous.kind == escalated && !slices.Contains(j.unheard, previous)
+		// The operator cannot know whether a step from a backup has opened its incident before the acknowledgement silenced it.
+		mayBeSilent := m.Provider == Pager && previous.committed.Before(j.backup)
+		isHeardStep := previous.kind == escalated && !slices.Contains(j.unheard, previous) && !mayBeSilent
 		// A webhook also gets a waiting step that a user has removed and added again. The edit has deferred that one.
 		mayHaveReturned := m.Provider == Hook && j.hasOccurred(span{previous.committed, m.committed}, m.item, EditSteps)
 		wasDeferred := isHeardStep && !mayHaveReturned && !previous.At.Before(ack.possible.to) && j.wasObserved(ack.certain.from, ack.certain.to)

@@ -216,3 +216,16 @@ func TestReschedulingKeepsTheDeadlineAtAnyDistance(t *testing.T) {
 		t.Errorf("got deadline %d after a manifest adopted the day with another hour, want 1", got)
 	}
 }
+
+func TestUnsentReminderReturnsWithItsDueTime(t *testing.T) {
+	t.Parallel()
+	w := upcomingWorld(team)
+	w.isDown = true
+	checkSent(t, w.runDay(t, 10, due(40)))
+	checkSent(t, w.runDay(t, 10, dueAtMinute(40*day+60)))
+	checkSent(t, w.runDay(t, 11, retitled))
+	checkSent(t, w.runDay(t, 11, due(40)))
+	w.isDown = false
+	checkSent(t, w.runDay(t, 12, retitled), "team: Reminder-43200:1")
+	checkSent(t, w.runDay(t, 13, retitled))
+}

@@ -214,6 +214,11 @@ func wasReminded(item *v1alpha1.WorkItem, d *Decision, r reminder, provider stri
 		if due.Unix() != d.ReminderDueTime.Unix() || before > r.before {
 			continue
 		}
+		if isPresumedUnsent(in) && !slices.Contains(latest, in) {
+			// The due time has moved away and back. The reminder is never revived, because one of the other time has followed it.
+			wasDropped = true
+			continue
+		}
 		// Only an edit passes a failed reminder on, so that an upgrade sends nothing.
 		isUndelivered := isPresumedUnsent(in) || (intent.HasFailed(in) && isEdited(item))
 		if isUndelivered && !intent.IsTargeted(item, in) && slices.Contains(latest, in) {
@@ -316,7 +321,8 @@ func isWithdrawn(item *v1alpha1.WorkItem, d *Decision, in *v1alpha1.Intent) bool
 // example when the item was completed and then reopened.
 func findResendNumber(item *v1alpha1.WorkItem, d *Decision, r reminder, provider string) (number int, isNeeded bool) {
 	if !wasReminded(item, d, r, provider) {
-		return 0, true
+		number = findUnusedNumber(item, d, r, provider)
+		return number, number <= maxResends
 	}
 	if !isEdited(item) {
 		// Only the reconcile that first sees a change of the spec, such as the reopening, may resend. Otherwise an upgrade
@@ -341,4 +347,15 @@ func findResendNumber(item *v1alpha1.WorkItem, d *Decision, r reminder, provider
 		return 0, false
 	}
 	return number, true
+}
+
+// findUnusedNumber returns the first resend number after those that a provider has used for r and the current due time.
+func findUnusedNumber(item *v1alpha1.WorkItem, d *Decision, r reminder, provider string) (number int) {
+	for _, in := range item.Status.Notifications {
+		before, due, _ := intent.ParseReminder(&in)
+		if in.ProviderName == provider && before == r.before && due.Unix() == d.ReminderDueTime.Unix() {
+			number = max(number, intent.ResendNumber(in.IdempotencyKey)+1)
+		}
+	}
+	return number
 }

@@ -38,6 +38,9 @@ func (j *judge) expectReminders(t *term) {
 			since := at
 			if slices.ContainsFunc(entries, func(other entry) bool { return j.isBroughtForward(t, p, other.at) }) {
 				since = t.from // A reminder stands in for those with longer lead times.
+				if p == Hook {
+					since = time.Time{} // No follow-up withdraws it if the item moves away and back.
+				}
 			}
 			matches := func(m *message) bool {
 				return m.kind == reminder && m.due.Equal(t.deadline) && !m.committed.Before(since)

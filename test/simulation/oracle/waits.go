@@ -50,6 +50,9 @@ func (j *judge) isStalled(w Wait) bool {
 		due = later(due, s.quiet.to).Add(s.quiet.to.Sub(s.quiet.from)) // After quiet hours, the steps keep their intervals.
 	}
 	bound := Grace + s.groupWait + s.interval // The first attempt can take that long to show a fault.
+	if s.interval > 0 && j.hasOccurred(span{to: w.At}, "", StartPeer) {
+		bound += maxReservation // If two replicas reserve at once, the unused reservation counts too.
+	}
 	period := span{w.At.Add(-bound), w.At}
 	if period.from.Before(due) || !j.running.has(period.from) {
 		return false

@@ -38,8 +38,8 @@ func (j *judge) expectReminders(t *term) {
 			since := at
 			if slices.ContainsFunc(entries, func(other entry) bool { return j.isBroughtForward(t, p, other.at) }) {
 				since = t.from // A reminder stands in for those with longer lead times.
-				if p == Hook {
-					since = time.Time{} // No follow-up withdraws it if the item moves away and back.
+				if p != Pager {
+					since = time.Time{} // If the item moves away and back, only an incident is resolved and needs another.
 				}
 			}
 			matches := func(m *message) bool {

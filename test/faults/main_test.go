@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"os"
 	"runtime/debug"
+	"strconv"
 	"testing"
 
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
@@ -24,8 +25,8 @@ const (
 	defaultParallelism = "40"
 	// gcPercent is the GOGC of the tests and the API server. It trades memory for time.
 	gcPercent = 400
-	// memoryLimit keeps the complete suite from running out of memory at that GOGC.
-	memoryLimit = 8 << 30
+	// memoryLimit is the GOMEMLIMIT of each of the three processes, so that together they need less than 6 GiB at that GOGC.
+	memoryLimit = 1792 << 20
 )
 
 func TestMain(m *testing.M) {
@@ -44,9 +45,11 @@ func run(m *testing.M) int {
 	}
 	debug.SetGCPercent(gcPercent)
 	debug.SetMemoryLimit(memoryLimit)
-	if err := os.Setenv("GOGC", fmt.Sprint(gcPercent)); err != nil { // For the API server and etcd.
-		fmt.Fprintln(os.Stderr, "setting GOGC:", err)
-		return 1
+	for name, value := range map[string]int{"GOGC": gcPercent, "GOMEMLIMIT": memoryLimit} { // For the API server and etcd.
+		if err := os.Setenv(name, strconv.Itoa(value)); err != nil {
+			fmt.Fprintf(os.Stderr, "setting %s: %v\n", name, err)
+			return 1
+		}
 	}
 	code := framework.MainSlow(m, "make test-faults")
 	total.print(os.Stdout)

@@ -4,6 +4,7 @@
 package points
 
 import (
+	"context"
 	"net/http"
 	"strings"
 	"sync"
@@ -125,7 +126,7 @@ func (w *World) StartTracedManager(trap *Trap, opts ...framework.ManagerOption) 
 		w.managers[m.Identity] = m
 	}))...)
 	w.all.ended.Go(func() { <-m.Done() })
-	w.T.Cleanup(m.Crash)
+	context.AfterFunc(w.T.Context(), m.Crash) // T.Cleanup would keep the manager in memory until the whole suite ends.
 	return m
 }
 

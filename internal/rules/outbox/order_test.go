@@ -252,6 +252,23 @@ func TestOrder_NewAssigneeGetsOneMessage(t *testing.T) {
 	}
 }
 
+// The end of an acknowledgement caused a handover that was never sent. A second one has replaced it, and it was pruned.
+func TestOrder_HandoverBackStandsInForAPrunedRepeat(t *testing.T) {
+	t.Parallel()
+	s := newSiblings(v1alpha1.ProviderSlack)
+	s.provider.Spec.Recipients = map[string]v1alpha1.Recipient{"ada": "#ada", "bob": "#bob"}
+	s.item.Spec.Assignee = "ada"
+	s.attempt(s.add(v1alpha1.TransitionOverdue), 200)
+	s.addLater(v1alpha1.TransitionRepeated)
+	handover := &s.item.Status.Notifications[1]
+	handover.Cause = v1alpha1.RepeatReassigned
+	s.item.Status.RepeatTime = handover.TransitionTime
+	handover.TransitionTime = &metav1.Time{Time: handover.TransitionTime.Add(time.Second)}
+	if got := s.run(5*time.Minute, func(int) int { return 200 }); got != "1" {
+		t.Errorf("delivered %q, want the handover", got)
+	}
+}
+
 func TestOrder_NewAssigneeGetsOnlyTheStepThatFiresWithTheReassignment(t *testing.T) {
 	t.Parallel()
 	s := newSiblings(v1alpha1.ProviderSlack)

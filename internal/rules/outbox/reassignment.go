@@ -49,9 +49,11 @@ func wasNewAssigneeNotified(f Facts, repeat sibling, earlier []sibling) bool {
 	}
 
 	// The repeat may be needed for more than the reassignment. It may stand in for a superseded notification that came
-	// after the previous one. It may also stand in for an ordinary repeat that was due at the same time, for example
+	// after the previous one. It may also stand in for an ordinary repeat that has become due since, for example
 	// because an acknowledgement ended. In both cases, an old delivery to the new assignee is not enough.
-	hasSecondPurpose := previousIndex < lastIndex || repeat.TransitionTime.Equal(f.Item.Status.RepeatTime)
+	repeatTime := f.Item.Status.RepeatTime
+	wasRepeatDue := previous.TransitionTime.Before(repeatTime) || repeat.TransitionTime.Equal(repeatTime)
+	hasSecondPurpose := previousIndex < lastIndex || wasRepeatDue
 	if hasSecondPurpose && !isRecentEnough(previous, previousOutbox.Status.SentTime, repeat) {
 		return false
 	}

@@ -25,7 +25,7 @@ const (
 	defaultParallelism = "40"
 	// gcPercent is the GOGC of the tests and the API server. It trades memory for time.
 	gcPercent = 400
-	// memoryLimit is the GOMEMLIMIT of each of the three processes, so that together they need less than 6 GiB at that GOGC.
+	// memoryLimit is the GOMEMLIMIT of each of the three processes, which would otherwise outgrow a small machine at that GOGC.
 	memoryLimit = 1792 << 20
 )
 

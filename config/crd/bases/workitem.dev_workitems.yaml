@@ -1372,8 +1372,8 @@ spec:
                       type: string
                     outcome:
                       description: |-
-                        outcome is Ambiguous if the notification is Superseded but an attempt may have been delivered. Its
-                        incident must then be resolved. It is omitted otherwise.
+                        outcome is Ambiguous if the notification is Superseded but an attempt may have been delivered. It
+                        then still gets its follow-up, such as a resolve. The field is omitted otherwise.
                       enum:
                       - Accepted
                       - Rejected

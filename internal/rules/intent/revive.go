@@ -82,6 +82,7 @@ func isFormerReminder(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
 //
 // For example, an attempt times out and may have arrived, and then the provider is removed from the item. Only the outbox
 // records the attempt. Without GivenUp, adding the provider again after the outbox is deleted would send a duplicate.
+// An escalation step that a user adds later is a new notification, and is sent.
 func IsGivenUp(st *v1alpha1.WorkItemStatus, in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox) bool {
 	if ob == nil || ob.Status.Phase != v1alpha1.OutboxSuperseded {
 		return false

@@ -219,13 +219,30 @@ func TestReschedulingKeepsTheDeadlineAtAnyDistance(t *testing.T) {
 
 func TestUnsentReminderReturnsWithItsDueTime(t *testing.T) {
 	t.Parallel()
-	w := upcomingWorld(team)
-	w.isDown = true
-	checkSent(t, w.runDay(t, 10, due(40)))
-	checkSent(t, w.runDay(t, 10, dueAtMinute(40*day+60)))
-	checkSent(t, w.runDay(t, 11, retitled))
-	checkSent(t, w.runDay(t, 11, due(40)))
-	w.isDown = false
-	checkSent(t, w.runDay(t, 12, retitled), "team: Reminder-43200:1")
-	checkSent(t, w.runDay(t, 13, retitled))
+	for _, detour := range []int{60, -60} {
+		w := upcomingWorld(team)
+		w.isDown = true
+		checkSent(t, w.runDay(t, 10, due(40)))
+		checkSent(t, w.runDay(t, 10, dueAtMinute(40*day+detour)))
+		checkSent(t, w.runDay(t, 11, retitled))
+		checkSent(t, w.runDay(t, 11, due(40)))
+		w.isDown = false
+		checkSent(t, w.runDay(t, 12, retitled), "team: Reminder-43200:1")
+		checkSent(t, w.runDay(t, 13, retitled))
+	}
+}
+
+func TestUnsentReminderReturnsOnlyToItsProvider(t *testing.T) {
+	t.Parallel()
+	for _, order := range [][]string{{team, boss}, {boss, team}} {
+		w := upcomingWorld(team) // The other provider does not exist yet.
+		w.item.Spec.Notify = targets(order...)
+		checkSent(t, w.runDay(t, 10, due(40)), "team: Reminder-43200:1")
+		checkSent(t, w.runDay(t, 10, dueAtMinute(40*day+60)))
+		checkSent(t, w.runDay(t, 11, retitled), "team: Reminder-43200:1")
+		checkSent(t, w.runDay(t, 11, due(40)))
+		w.providers[boss] = true
+		checkSent(t, w.runDay(t, 12, retitled), "boss: Reminder-43200:1")
+		checkSent(t, w.runDay(t, 13, retitled))
+	}
 }

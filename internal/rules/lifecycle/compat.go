@@ -145,8 +145,9 @@ func omitOlderEdits(d *Decision, item *v1alpha1.WorkItem, targets []v1alpha1.Not
 	if !d.followsSpecEdits() {
 		return nil // Release 1 started the occurrence, and ignores all edits during an occurrence.
 	}
-	hasNewSteps := !slices.Equal(listObservedDelays(item), listStepDelays(item)) // This also shows after a restore.
-	if isEdited(item) || hasNewSteps {
+	// A restored item's generation shows no edit, but its delays can.
+	hasOtherDelays := !slices.Equal(listObservedDelays(item), listStepDelays(item))
+	if isEdited(item) || hasOtherDelays {
 		return targets // The edit is new, so no older version has seen it.
 	}
 	// Releases up to 3 skipped the providers that already had an escalation.

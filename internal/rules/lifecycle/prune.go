@@ -251,7 +251,8 @@ func canForgetReminder(recorded *v1alpha1.Intent, later incidents) bool {
 			continue
 		}
 		laterDueTimes[otherDue] = true
-		if otherDue.Equal(due) && otherBefore <= before {
+		isOwn := other.trigger.ProviderName == recorded.ProviderName
+		if otherDue.Equal(due) && otherBefore <= before && (isOwn || !isPresumedUnsent(recorded)) { // See wasLostInMove.
 			hasCloserReminder = true
 		}
 	}

@@ -22,8 +22,8 @@ import (
 // time.
 const quietMargin = time.Hour
 
-// maxResends limits how often a reminder is sent again after a Cleared has withdrawn it. The limit bounds the status if two
-// tools keep undoing each other's edits.
+// maxResends limits how often a reminder fires again after a Cleared has withdrawn it, or a move has dropped it. The limit
+// bounds the status if two tools keep undoing each other's edits.
 const maxResends = 8
 
 // reminder is an entry of spec.reminders for the current due time.
@@ -214,11 +214,6 @@ func wasReminded(item *v1alpha1.WorkItem, d *Decision, r reminder, provider stri
 		if due.Unix() != d.ReminderDueTime.Unix() || before > r.before {
 			continue
 		}
-		if isPresumedUnsent(in) && !slices.Contains(latest, in) {
-			// The due time has moved away and back. The reminder is never revived, because one of the other time has followed it.
-			wasDropped = true
-			continue
-		}
 		// Only an edit passes a failed reminder on, so that an upgrade sends nothing.
 		isUndelivered := isPresumedUnsent(in) || (intent.HasFailed(in) && isEdited(item))
 		if isUndelivered && !intent.IsTargeted(item, in) && slices.Contains(latest, in) {
@@ -243,7 +238,7 @@ func wasReminded(item *v1alpha1.WorkItem, d *Decision, r reminder, provider stri
 // reminder that was restored from a backup, and so may have been sent after the backup was taken. isPresumedUnsent ignores
 // that possibility, because a duplicate reminder does less harm than a missing one.
 //
-// A reminder with an ambiguous attempt after the restore has the reason GivenUp, and still counts as sent.
+// A reminder whose status records an ambiguous attempt still counts as sent.
 func isPresumedUnsent(in *v1alpha1.Intent) bool {
 	unrestored := *in
 	unrestored.PreviousKey = ""
@@ -256,6 +251,9 @@ func isPresumedUnsent(in *v1alpha1.Intent) bool {
 func isSkippedByMove(item *v1alpha1.WorkItem, d *Decision, r reminder, provider string, planned time.Time) bool {
 	moved := apiutil.TimeOf(d.ReminderStartTime)
 	if moved.IsZero() || planned.After(moved) {
+		return false
+	}
+	if wasLostInMove(item, d, r, provider) {
 		return false
 	}
 	if hasCaughtUp(item, d, r) {
@@ -272,7 +270,7 @@ func isSkippedByMove(item *v1alpha1.WorkItem, d *Decision, r reminder, provider 
 
 // wasRemindedOfSimilarTime reports whether a provider has had r, or a reminder with a shorter lead time, for a due time
 // that is similar to the current one. Two due times are similar if they differ by less than the time that remained after
-// the move.
+// the move. Any reminder since the move counts too.
 //
 // For example, a provider was reminded of a due time in 10 days. Moving that due time to 8 days from now sends no new
 // reminder, but moving it to 5 days from now does. This keeps a due time that drifts earlier from causing a reminder at
@@ -317,12 +315,15 @@ func isWithdrawn(item *v1alpha1.WorkItem, d *Decision, in *v1alpha1.Intent) bool
 }
 
 // findResendNumber reports whether a provider needs the reminder r, and returns the resend number that makes its key
-// unique. The number is 0 the first time. A provider needs the same reminder again only if a Cleared has withdrawn it, for
-// example when the item was completed and then reopened.
+// unique. The number is 0 the first time. A provider needs the same reminder again if it was lost in a move, or if a
+// Cleared has withdrawn it, for example when the item was completed and then reopened.
 func findResendNumber(item *v1alpha1.WorkItem, d *Decision, r reminder, provider string) (number int, isNeeded bool) {
-	if !wasReminded(item, d, r, provider) {
-		number = findUnusedNumber(item, d, r, provider)
+	if wasLostInMove(item, d, r, provider) {
+		_, number = listResendable(item)
 		return number, number <= maxResends
+	}
+	if !wasReminded(item, d, r, provider) {
+		return 0, true
 	}
 	if !isEdited(item) {
 		// Only the reconcile that first sees a change of the spec, such as the reopening, may resend. Otherwise an upgrade
@@ -349,13 +350,21 @@ func findResendNumber(item *v1alpha1.WorkItem, d *Decision, r reminder, provider
 	return number, true
 }
 
-// findUnusedNumber returns the first resend number after those that a provider has used for r and the current due time.
-func findUnusedNumber(item *v1alpha1.WorkItem, d *Decision, r reminder, provider string) (number int) {
-	for _, in := range item.Status.Notifications {
-		before, due, _ := intent.ParseReminder(&in)
-		if in.ProviderName == provider && before == r.before && due.Unix() == d.ReminderDueTime.Unix() {
-			number = max(number, intent.ResendNumber(in.IdempotencyKey)+1)
+// wasLostInMove reports whether a provider's reminders for the current due time will never be sent, because the item moved away
+// and back while they were waiting. Only those with r's lead time or a shorter one count. They are not revived, because a
+// reminder of the other due time has followed them.
+func wasLostInMove(item *v1alpha1.WorkItem, d *Decision, r reminder, provider string) (wasLost bool) {
+	_, latest := intent.LatestReminders(item.Status.Notifications)
+	for i := range item.Status.Notifications {
+		in := &item.Status.Notifications[i]
+		before, due, _ := intent.ParseReminder(in)
+		if in.ProviderName != provider || due.Unix() != d.ReminderDueTime.Unix() || before > r.before {
+			continue
 		}
+		if !isPresumedUnsent(in) || slices.Contains(latest, in) {
+			return false
+		}
+		wasLost = true
 	}
-	return number
+	return wasLost
 }

@@ -381,7 +381,7 @@ func shouldRevive(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
 // syncWithOutbox copies the delivery result from an outbox to its intent, because the intent can outlive the outbox.
 func syncWithOutbox(f Facts, d Decision, in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox) {
 	if !intent.IsFollowUp(in.Transition) {
-		copyReceipt(in, ob, findCapabilities(f, in))
+		copyTriggerResult(in, ob, findCapabilities(f, in))
 	}
 	copyPhase(in, ob)
 	// IsGivenUp reads only these two fields, to see whether the occurrence is still ongoing after this decision.
@@ -393,8 +393,8 @@ func syncWithOutbox(f Facts, d Decision, in *v1alpha1.Intent, ob *v1alpha1.Notif
 	}
 }
 
-// copyReceipt copies what later notifications need to update the incident, ticket or message of a trigger.
-func copyReceipt(trigger *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox, provider intent.Capabilities) {
+// copyTriggerResult copies what later notifications need to update the incident, ticket or message of a trigger.
+func copyTriggerResult(trigger *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox, provider intent.Capabilities) {
 	if provider.OpensIncidents || provider.UpdatesInPlace {
 		trigger.Receipt = ob.Status.Receipt
 	}

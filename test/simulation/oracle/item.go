@@ -129,6 +129,12 @@ func (t *term) listStepTimes(policy Policy, provider string) (out []time.Time) {
 	return out
 }
 
+// hasLostStep reports whether an edit in a period has removed one of a provider's steps.
+func (t *term) hasLostStep(provider string, during span) bool {
+	steps := t.traceEntries(func(policy Policy) []time.Time { return t.listStepTimes(policy, provider) })
+	return slices.ContainsFunc(steps, func(e entry) bool { return during.has(e.to) })
+}
+
 // isNotifiedBy reports whether a provider is in Notify or in a step that is due at a time.
 func (t *term) isNotifiedBy(provider string, at time.Time) bool {
 	times := t.listStepTimes(t.item.specAt(at).policy, provider)

@@ -38,8 +38,8 @@ func (j *judge) expectReminders(t *term) {
 			since := at
 			if slices.ContainsFunc(entries, func(other entry) bool { return j.isBroughtForward(t, p, other.at) }) {
 				since = t.from // A reminder stands in for those with longer lead times.
-				if p != Pager {
-					since = time.Time{} // If the item moves away and back, only an incident is resolved and needs another.
+				if slices.Contains([]Kind{Reschedule, Move}, t.specs[0].cause.Kind) {
+					since = time.Time{} // It is not repeated if the item moves away and back.
 				}
 			}
 			matches := func(m *message) bool {

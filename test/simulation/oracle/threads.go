@@ -22,8 +22,16 @@ func findRenewal(h History, name string, due time.Time) (at time.Time, ok bool) 
 func mayMissRenewal(h History, name string, renewed time.Time) bool {
 	av := newAvailability(timeline{actions: h.Actions, live: span{to: h.End}})
 	return slices.ContainsFunc(h.Actions, func(a Action) bool {
-		return a.Kind == Complete && a.Subject == name && !a.At.Before(renewed) && !av.wasObserved(renewed, a.At)
+		completes := a.Kind == Complete || (a.Kind == Renew && a.At.After(renewed))
+		return completes && a.Subject == name && !a.At.Before(renewed) && !av.wasObserved(renewed, a.At)
 	})
+}
+
+// wasRenewalUndone reports whether a message is about a next deadline that a user has undone by a time. Renewing the item
+// again only corrects that deadline's date.
+func wasRenewalUndone(h History, m *message, by time.Time) bool {
+	_, isAboutNext := findRenewal(h, m.item, m.due)
+	return isAboutNext && timeline{actions: h.Actions}.hasOccurred(span{m.committed, by}, m.item, UndoRenewal)
 }
 
 // checkThreads checks that no message about a renewed item replies to one from before the renewal.
@@ -37,7 +45,7 @@ func checkThreads(h History, messages []*message, report *Report) {
 			continue
 		}
 		isOldThread := m.thread != "" && slices.ContainsFunc(messages, func(root *message) bool {
-			return root.Receipt == m.thread && root.committed.Before(renewed)
+			return root.Receipt == m.thread && root.committed.Before(renewed) && !wasRenewalUndone(h, root, renewed)
 		})
 		report.record(NewThread, m.At, !isOldThread, "in the thread of the completed deadline: %s", m)
 	}

@@ -217,7 +217,7 @@ func (j *judge) isRepeatDue(t *term, m *message, before []*message) bool {
 		mayBeSilent := m.Provider == Pager && previous.committed.Before(j.backup)
 		isHeardStep := previous.kind == escalated && !slices.Contains(j.unheard, previous) && !mayBeSilent
 		// A webhook also gets a waiting step that a user has removed and added again. The edit has deferred that one.
-		mayHaveReturned := m.Provider == Hook && j.hasOccurred(span{previous.committed, m.committed}, m.item, EditSteps)
+		mayHaveReturned := m.Provider == Hook && t.hasLostStep(Hook, span{previous.committed, m.committed})
 		wasDeferred := isHeardStep && !mayHaveReturned && !previous.At.Before(ack.possible.to) && j.wasObserved(ack.certain.from, ack.certain.to)
 		return (isNew(ack.certain.to) || isNew(ack.possible.to)) && !wasDeferred
 	})

@@ -100,6 +100,12 @@ func (j *journalJudge) listOutcomes(look Entry, earlier []Entry) map[time.Time]s
 		if staysFinished && e.Before.State != e.After.State {
 			outcomes[e.Before.Due] = e.After.State // For example, the user has cancelled a completed item.
 		}
+		if _, isKnown := outcomes[e.Named]; isKnown && e.Kind == Complete && e.keepsDeadline() {
+			lastCompleted = e.Named // A user has completed an earlier due time again.
+		}
+		if e.Kind == Reopen && e.IsWarned && e.keepsDeadline() {
+			delete(outcomes, lastCompleted) // The completion is undone, and the user is told that the manifest's due time stays.
+		}
 		if e.keepsDeadline() {
 			continue
 		}

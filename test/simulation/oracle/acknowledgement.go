@@ -38,7 +38,7 @@ func findAcknowledgements(t *term, av availability) []acknowledgement {
 		if !s.cause.Time.IsZero() {
 			limit = earlier(limit, s.cause.Time)
 		}
-		ack := traceAcknowledgement(t.item.specs[i:], limit, av)
+		ack := traceAcknowledgement(t.item.specs[:i], t.item.specs[i:], limit, av)
 		if hasUnobservedReassignment(t.item.specs[:i+1], av) {
 			ack.certain.to = ack.certain.from // The manager cannot know which came first, and prefers to notify.
 		}
@@ -56,8 +56,8 @@ func hasUnobservedReassignment(specs []spec, av availability) bool {
 	})
 }
 
-// traceAcknowledgement finds the end of the acknowledgement that starts the first spec.
-func traceAcknowledgement(specs []spec, limit time.Time, av availability) acknowledgement {
+// traceAcknowledgement finds the end of the acknowledgement that starts the first of specs, which follow before.
+func traceAcknowledgement(before, specs []spec, limit time.Time, av availability) acknowledgement {
 	first := specs[0]
 	ack := acknowledgement{certain: span{first.from, limit}, possible: span{first.from, limit}}
 	for i, s := range specs[1:] {
@@ -68,7 +68,8 @@ func traceAcknowledgement(specs []spec, limit time.Time, av availability) acknow
 			ack.certain.to = earlier(ack.certain.to, s.from)
 		}
 		// Before its first reconcile, nothing records the previous assignee of an item. A later edit does not make up for that.
-		isNoticeable := normalizeName(s.assignee) != normalizeName(specs[i].assignee) && av.wasObserved(s.created, s.from)
+		isNoticeable := normalizeName(s.assignee) != normalizeName(specs[i].assignee) && av.wasObserved(s.created, s.from) &&
+			!mayLookUnchanged(before, s, av)
 		if isReplaced || (isReassigned && isNoticeable && av.wasObserved(s.from, findReturn(specs[i+1:], first.assignee))) {
 			ack.possible.to = earlier(limit, s.from)
 			break
@@ -76,6 +77,13 @@ func traceAcknowledgement(specs []spec, limit time.Time, av availability) acknow
 	}
 	ack.hasExpired = ack.possible.to.Equal(first.cause.Time) && av.wasObserved(first.cause.Time, first.to)
 	return ack
+}
+
+// mayLookUnchanged reports whether a spec returns to an assignee before the manager had to notice that the item had left them.
+func mayLookUnchanged(before []spec, s spec, av availability) bool {
+	return slices.ContainsFunc(before, func(o spec) bool {
+		return normalizeName(o.assignee) == normalizeName(s.assignee) && !av.wasObserved(o.to, s.from)
+	})
 }
 
 // findReturn returns when an item is next assigned to an assignee.

@@ -75,6 +75,7 @@ func (ss stages) plus(s stage, how succession, requests []TicketRequest) stages 
 	case hasMoved && ss.returnsToPrevious(s, requests):
 		last.work.isUndone = true
 		s.work = last.work.previous
+		s.work.previousDue = time.Time{} // An item remembers only one previous deadline.
 	case hasMoved && hadDueTime:
 		s.work = &work{era: len(ss), begin: s.from} // The item may have returned to an older deadline.
 	case hasMoved || s.isActive != last.isActive || !s.snoozed.Equal(last.snoozed):

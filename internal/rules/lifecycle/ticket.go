@@ -93,7 +93,7 @@ func (t ticket) findChange(f Facts, d Decision) (change v1alpha1.TicketChange, i
 	if t[0].Deadline != d.Deadline || isFinished(d.Phase) {
 		// A ticket whose state is unknown, as after a lost response to its creation, is closed only at the moment of the end.
 		endsNow := t[0].Deadline == committedDeadline(st) && !isFinished(st.Phase)
-		if endsNow || t.findState(f) == ticketOpen {
+		if endsNow || t.findState(f) == ticketOpen || t.mayBeReopened(f) {
 			return v1alpha1.TicketClose, true
 		}
 		return "", false
@@ -108,6 +108,12 @@ func (t ticket) findChange(f Facts, d Decision) (change v1alpha1.TicketChange, i
 		return v1alpha1.TicketUpdate, true
 	}
 	return "", false
+}
+
+// mayBeReopened reports whether an unconfirmed trigger has followed the ticket's last update.
+func (t ticket) mayBeReopened(f Facts) bool {
+	last := slices.Index(t, t.findLastUpdate(f))
+	return last >= 0 && sumDeliveries(f, t[last+1:]).mayHaveArrived
 }
 
 func (t ticket) hasNewDate(f Facts, d Decision) bool { return d.Edit.HasMoved || t.hasMissedMove(f) }

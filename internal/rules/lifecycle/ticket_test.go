@@ -143,6 +143,19 @@ func TestChangesOfATicketDoNotGrowTheStatus(t *testing.T) {
 	}
 }
 
+func TestTicketIsClosedAfterAnUnconfirmedReopening(t *testing.T) {
+	t.Parallel()
+	s := runStory(t, trackerWithComments, "day:3 complete collect receiver-down reopen")
+	s.recordAmbiguous(pager)
+	for step := range strings.FieldsSeq("provider-missing renew:20 receiver-up comments day:4") {
+		s.apply(t, step)
+		s.runUntilIdle(t)
+	}
+	if got, want := strings.Join(s.ticketLog, " "), "Reminder#1 CloseCompleted#1 CloseCompleted#1"; got != want {
+		t.Errorf("the tracker got %s, want %s", got, want)
+	}
+}
+
 func TestTicketIsClosedAfterARejectedComment(t *testing.T) {
 	t.Parallel()
 	s := runStory(t, trackerWithComments, "day:10")

@@ -264,7 +264,7 @@ func hasTrackerMoved(f outbox.Facts) bool {
 	}
 	withoutTicket := f
 	withoutTicket.CanUpdate = canUpdateNoTicket
-	return outbox.IsWaitingForOrder(withoutTicket)
+	return outbox.IsBlockedBySibling(withoutTicket)
 }
 
 // canUpdateNoTicket is the Facts.CanUpdate of a provider whose tickets are all at a previous URL.

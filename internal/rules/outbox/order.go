@@ -411,6 +411,12 @@ func IsWaitingForOrder(f Facts) bool {
 	return isWaiting
 }
 
+// IsBlockedBySibling reports whether an outbox waits for a sibling, and the dispatcher would record that wait.
+func IsBlockedBySibling(f Facts) bool {
+	d, _ := checkOrder(f)
+	return d.Cause == CauseFailingSibling
+}
+
 // QueuedSince returns the time by which an outbox is sorted in its provider's backlog. The outbox takes the transition time
 // of the oldest pending notification of its item to that provider. With its own time, each new repeat would move the item
 // to the end of the backlog.

@@ -67,10 +67,7 @@ func (j *journalJudge) checkHalfwayReminder(e Entry, following []Entry) {
 	window := span{expected.Add(-Lag), expected.Add(Grace)}
 	// The moves of a finished item count as one, and so do those during a snooze past the due time.
 	netMove := e.After.Due.Sub(j.lastDueWithReminders(e))
-	if e.Before.SnoozedUntil.After(e.Before.Due) && netMove < day {
-		window.from = e.At
-	}
-	if e.Before.State != Active && netMove <= -day {
+	if (e.Before.State != Active || e.Before.SnoozedUntil.After(e.Before.Due)) && netMove < day {
 		window.from = e.At
 	}
 	isReminded := j.hasReminder(e.After.Due, window)

@@ -75,8 +75,10 @@ func (j *judge) checkOrder(m, previous *message) {
 	if previous == nil || isUnknown || j.items[m.item].wasDeleted(span{earlier(m.committed, previous.committed), m.At}) {
 		return
 	}
-	// Except at a webhook, the latest trigger is tried first, and the earlier ones are dropped once it is confirmed.
-	if m.Provider != Hook && j.mayBeRetried(previous) {
+	// Except at a webhook without quiet hours, the latest trigger is tried first, and the earlier ones are dropped once it is
+	// confirmed.
+	getsEveryEvent := m.Provider == Hook && j.settings[Hook].quiet.to.IsZero()
+	if !getsEveryEvent && j.mayBeRetried(previous) {
 		return
 	}
 	late := span{m.committed.Add(overtakeAfter - time.Second), previous.At.Add(1)}

@@ -56,6 +56,7 @@ func benchBurst(ctx context.Context, l *lab, s sizes, r *report) error {
 			ratios = append(ratios, []figure{
 				{otherName, ratioName, this.rate() / other.rate(), "", ""},
 				{otherName, ratioName + ", manager CPU", this.cpu / other.cpu, "", ""},
+				{otherName, ratioName + ", API server CPU", this.serverCPU / other.serverCPU, "", ""},
 			})
 		}
 		r.addMedians(ratios)
@@ -70,6 +71,9 @@ const floorBinary = ""
 func (l *lab) compare(ctx context.Context, order []string, n int) (floor floorRun, runs map[string]*measurement, err error) {
 	runs = map[string]*measurement{}
 	for _, binary := range order {
+		if err := l.installFor(ctx, binary); err != nil {
+			return floor, nil, err
+		}
 		if binary == floorBinary {
 			floor, err = l.measureFloor(ctx, n)
 			if err != nil {

@@ -87,7 +87,7 @@ func (l *lab) startFleet(ctx context.Context, want fleetOptions) (*fixture, []*m
 	for range want.n {
 		var flags []string
 		if want.n > 1 {
-			flags = []string{"--leader-elect", "--leader-election-namespace=" + f.namespace}
+			flags = []string{"--leader-elect"}
 		}
 		m, err := f.start(ctx, flags...)
 		if err != nil {

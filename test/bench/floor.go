@@ -46,16 +46,16 @@ func (f *fixture) writeDelivery(ctx context.Context, item *v1alpha1.WorkItem, pr
 		return err
 	}
 	ob := wrappers.Desired(item, &item.Status.Notifications[0], provider)
-	if err := f.client.Create(ctx, ob); err != nil {
+	if err := f.operator.client.Create(ctx, ob); err != nil {
 		return fmt.Errorf("creating an outbox: %w", err)
 	}
 	now, d := time.Now(), provider.Spec.LeaseDuration.Duration
-	if err := f.client.Create(ctx, claim.New(ob, floorHolder, d, now)); err != nil {
+	if err := f.operator.client.Create(ctx, claim.New(ob, floorHolder, d, now)); err != nil {
 		return fmt.Errorf("creating a Lease: %w", err)
 	}
 	started := outbox.RunningAttempt{Number: 1, Holder: floorHolder, At: now}
 	ob.Status = outbox.RecordOutcome(ob, provider, started, httpcall.FromStatus(http.StatusOK), time.Now(), now.Add(d))
-	if err := f.client.Status().Update(ctx, ob); err != nil {
+	if err := f.operator.client.Status().Update(ctx, ob); err != nil {
 		return fmt.Errorf("recording an outcome: %w", err)
 	}
 	return nil
@@ -64,7 +64,7 @@ func (f *fixture) writeDelivery(ctx context.Context, item *v1alpha1.WorkItem, pr
 // updateStatus computes and writes an item's status as of now.
 func (f *fixture) updateStatus(ctx context.Context, item *v1alpha1.WorkItem, now time.Time) error {
 	item.Status = lifecycle.NextStatus(lifecycle.Facts{Item: item, Now: now}, lifecycle.Evaluate(item, nil, now)).Status
-	if err := f.client.Status().Update(ctx, item); err != nil {
+	if err := f.operator.client.Status().Update(ctx, item); err != nil {
 		return fmt.Errorf("writing the status of an item: %w", err)
 	}
 	return nil

@@ -165,7 +165,7 @@ func (f *fixture) startWithAnswerLinks(ctx context.Context, key []byte) ([]*mana
 	if err := os.WriteFile(filepath.Join(dir, "key"), key, 0o600); err != nil {
 		return nil, fmt.Errorf("writing the link signing key: %w", err)
 	}
-	flags := []string{"--leader-elect", "--leader-election-namespace=platform", "--answer-url=" + answerURL, "--answer-key-dir=" + dir}
+	flags := []string{"--leader-elect", "--answer-url=" + answerURL, "--answer-key-dir=" + dir}
 	managers := make([]*manager, stormReplicas)
 	for i := range managers {
 		managers[i], err = f.start(ctx, flags...)

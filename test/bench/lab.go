@@ -28,6 +28,10 @@ type harness struct {
 	binary string
 	// others are additional manager binaries to compare with.
 	others []string
+	// manifests is the file that installs the operator. otherManifests, if set, installs the other binaries for a burst.
+	manifests, otherManifests string
+	// assets has the binaries of the control plane.
+	assets string
 	logf   controlplane.Logf
 	// profiler is nil if profiling is disabled.
 	profiler *profiler
@@ -44,6 +48,7 @@ func newHarness(ctx context.Context, logf controlplane.Logf) (*harness, error) {
 		return nil, fmt.Errorf("creating a directory: %w", err)
 	}
 	w := &harness{root: root, dir: dir, binary: filepath.Join(dir, "manager"), logf: logf}
+	w.manifests = filepath.Join(root, "dist", "install.yaml")
 	err = os.Setenv("CGO_ENABLED", "0")
 	if err == nil {
 		err = launch.Build(ctx, root, w.binary, "-trimpath")
@@ -59,8 +64,10 @@ func (w *harness) close() error { return os.RemoveAll(w.dir) }
 // lab is a dedicated API server and receiver for one case, so that its leftovers cannot slow down the next case.
 type lab struct {
 	*harness
-	plane     *launch.Plane
+	plane *launch.Plane
+	// client is an administrator's. The managers and the floors use operator.
 	client    client.Client
+	operator  account
 	discovery *discovery.DiscoveryClient
 	receiver  *receiver
 	fixtures  int
@@ -77,6 +84,7 @@ func (w *harness) startLab(ctx context.Context, o launch.PlaneOptions) (l *lab, 
 		}
 	}()
 	o.Source = w.root
+	o.AssetsDir = w.assets
 	o.Kubeconfig = filepath.Join(w.dir, "kubeconfig")
 	o.Logf = w.logf
 	l.plane, err = launch.StartPlane(ctx, o)
@@ -90,6 +98,9 @@ func (w *harness) startLab(ctx context.Context, o launch.PlaneOptions) (l *lab, 
 	l.discovery, err = discovery.NewDiscoveryClientForConfig(l.plane.Config())
 	if err != nil {
 		return l, fmt.Errorf("creating a client: %w", err)
+	}
+	if err := l.install(ctx); err != nil {
+		return l, err
 	}
 	l.receiver, err = newReceiver(ctx)
 	return l, err

@@ -28,6 +28,7 @@ import (
 	"github.com/go-logr/logr"
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
+	"github.com/workitem-operator/workitem-operator/test/controlplane"
 	"github.com/workitem-operator/workitem-operator/test/util/launch"
 )
 
@@ -53,7 +54,9 @@ type flags struct {
 	json    string
 	profile string
 	others  []string
-	soak    time.Duration
+	// otherManifests is the file that installs the others.
+	otherManifests string
+	soak           time.Duration
 	// markdown is a results file to print instead of running the benchmarks.
 	markdown string
 }
@@ -71,6 +74,7 @@ func parseFlags(args []string, stderr io.Writer) (flags, error) {
 		f.others = append(f.others, path)
 		return nil
 	})
+	set.StringVar(&f.otherManifests, "other-manifests", "", "apply this `file` for the bursts of the other binaries, such as their install.yaml")
 	set.DurationVar(&f.soak, "soak", 0, "run a soak test for this `duration`: create, complete and delete items while managers are killed")
 	set.StringVar(&f.markdown, "markdown", "", "print the results in this JSON `file` as a Markdown table, and run nothing")
 	overrideSizes := addSizeFlags(set)
@@ -155,7 +159,15 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) (err erro
 		return err
 	}
 	defer func() { err = errors.Join(err, w.close()) }()
-	w.others = f.others
+	w.others, w.otherManifests = f.others, f.otherManifests
+	findAssets := controlplane.PinnedAssets
+	if f.strict {
+		findAssets = controlplane.Assets // The gate's targets hold on any version, so CI needs no build of Kubernetes.
+	}
+	w.assets, err = findAssets(ctx, w.logf)
+	if err != nil {
+		return err
+	}
 	if f.profile != "" {
 		w.profiler = &profiler{dir: f.profile}
 	}
@@ -197,7 +209,7 @@ func (f *flags) cases() []benchCase {
 func (w *harness) measure(ctx context.Context, c benchCase, s sizes, r *report) (err error) {
 	var plane launch.PlaneOptions
 	if c.name == caseUsed {
-		plane, err = w.prepareUsedPlane(ctx, r)
+		plane, err = w.prepareUsedPlane(ctx)
 		if err != nil {
 			return err
 		}

@@ -4,6 +4,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"path/filepath"
@@ -40,10 +41,13 @@ func (f *fixture) launch(ctx context.Context, o launch.Options) (*manager, error
 	}
 	m.started = time.Now()
 	var err error
-	o.Name, o.Binary, o.Kubeconfig = "the manager", f.binary, f.plane.Kubeconfig()
+	o.Name, o.Binary = "the manager", f.binary
+	o.Kubeconfig = cmp.Or(o.Kubeconfig, f.operator.kubeconfig)
 	// Log to a file to avoid overhead in this process.
 	o.LogFile = filepath.Join(f.dir, fmt.Sprintf("manager-%d.log", len(f.managers)))
-	o.Flags = append([]string{"--metrics-bind-address=" + m.metrics, "--pprof-bind-address=" + m.profile}, o.Flags...)
+	o.Flags = append([]string{
+		"--metrics-bind-address=" + m.metrics, "--pprof-bind-address=" + m.profile, "--leader-election-namespace=" + operatorNamespace,
+	}, o.Flags...)
 	m.Manager, err = launch.Start(o)
 	if err != nil {
 		return nil, err

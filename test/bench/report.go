@@ -87,8 +87,6 @@ type machine struct {
 	Go       string `json:"go"`
 	Server   string `json:"kubeAPIServer"`
 	Commit   string `json:"commit"`
-	// UsedEtcd is the version of etcd in the used case.
-	UsedEtcd string `json:"usedEtcd,omitempty"`
 }
 
 func describeMachine(root string) machine {

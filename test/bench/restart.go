@@ -96,6 +96,9 @@ func (f *fixture) measureRestart(ctx context.Context, limitMiB int64) (took rest
 		return took, err
 	}
 	defer func() { err = errors.Join(err, proxy.Close()) }()
+	if err := proxy.SetTarget(f.operator.config); err != nil {
+		return took, err
+	}
 	took.floor, err = measureListFloor(ctx, proxy)
 	if err != nil {
 		return took, err

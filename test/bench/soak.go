@@ -123,7 +123,7 @@ func (s *soakRun) recordError(err error) {
 // replace kills a manager and starts another one in its place.
 func (s *soakRun) replace(ctx context.Context, i int) error {
 	s.managers[i].Kill()
-	m, err := s.start(ctx, "--leader-elect", "--leader-election-namespace="+s.namespace)
+	m, err := s.start(ctx, "--leader-elect")
 	s.managers[i] = m
 	return err
 }

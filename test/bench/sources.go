@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"golang.org/x/sync/errgroup"
+	rbacv1 "k8s.io/api/rbac/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
@@ -66,7 +68,11 @@ func benchSources(ctx context.Context, l *lab, s sizes, r *report) error {
 	if err != nil {
 		return err
 	}
-	planner := launch.Options{Flags: []string{"--controllers=source"}, Controllers: 1}
+	reader, err := l.authorizePlanner(ctx)
+	if err != nil {
+		return err
+	}
+	planner := launch.Options{Kubeconfig: reader.kubeconfig, Flags: []string{"--controllers=source"}, Controllers: 1}
 	empty, err := f.launch(ctx, planner)
 	if err != nil {
 		return err
@@ -122,6 +128,25 @@ func benchSources(ctx context.Context, l *lab, s sizes, r *report) error {
 		figure{"sources", fmt.Sprintf("requests at startup, %d objects", s.sources), at.sum("rest_client_requests_total"), "", ""},
 	)
 	return m.measureIdle(ctx, "sources", s.sources, base, r)
+}
+
+// authorizePlanner lets the planner read the certificates. No controller aggregates roles here, so the role gets its own binding.
+func (l *lab) authorizePlanner(ctx context.Context) (account, error) {
+	meta := metav1.ObjectMeta{Name: "bench-certificates"}
+	role := &rbacv1.ClusterRole{ObjectMeta: meta, Rules: []rbacv1.PolicyRule{
+		{APIGroups: []string{"bench.example.com"}, Resources: []string{"certificates"}, Verbs: []string{"get", "list", "watch"}},
+	}}
+	binding := &rbacv1.ClusterRoleBinding{
+		ObjectMeta: meta,
+		RoleRef:    rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: role.Name},
+		Subjects:   []rbacv1.Subject{{Kind: rbacv1.ServiceAccountKind, Namespace: operatorNamespace, Name: plannerAccount}},
+	}
+	for _, object := range []client.Object{role, binding} {
+		if err := l.client.Create(ctx, object); err != nil {
+			return account{}, fmt.Errorf("authorizing the planner: %w", err)
+		}
+	}
+	return l.newAccount(ctx, plannerAccount)
 }
 
 // createCertificates installs the CRD and creates n certificates.

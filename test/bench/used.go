@@ -11,7 +11,6 @@ import (
 	"os/exec"
 	"path/filepath"
 
-	"github.com/workitem-operator/workitem-operator/test/controlplane"
 	"github.com/workitem-operator/workitem-operator/test/util/launch"
 )
 
@@ -53,18 +52,9 @@ type usedCase struct {
 	heap float64
 }
 
-// prepareUsedPlane returns the options of the case's control plane. The other cases, and with them CI, need no build of etcd.
-func (w *harness) prepareUsedPlane(ctx context.Context, r *report) (o launch.PlaneOptions, err error) {
-	o.EtcdPath, r.Machine.UsedEtcd, err = controlplane.PinnedEtcd(ctx, w.logf)
-	if err != nil {
-		return o, err
-	}
-	w.logf("This case replaces etcd with %s", r.Machine.UsedEtcd)
-	assets, err := controlplane.Assets(ctx, w.logf)
-	if err != nil {
-		return o, err
-	}
-	help, err := exec.CommandContext(ctx, filepath.Join(assets, "kube-apiserver"), "--help").Output()
+// prepareUsedPlane returns the options of the case's control plane.
+func (w *harness) prepareUsedPlane(ctx context.Context) (o launch.PlaneOptions, err error) {
+	help, err := exec.CommandContext(ctx, filepath.Join(w.assets, "kube-apiserver"), "--help").Output()
 	if err != nil {
 		return o, fmt.Errorf("listing the API server's feature gates: %w", err)
 	}

@@ -48,7 +48,7 @@ func newBuilder(root string, pinned pins, logf Logf) builder {
 func (b builder) targets() []target {
 	kubernetes := b.pins.kubernetesLinkFlags()
 	return []target{
-		etcdTarget,
+		{binary: "etcd", module: "etcd", pkg: etcdModule, linkFlags: "-s -w"},
 		{binary: "kube-apiserver", module: "kubernetes", pkg: kubernetesModule + "/cmd/kube-apiserver", linkFlags: kubernetes},
 		{binary: "kubectl", module: "kubernetes", pkg: kubernetesModule + "/cmd/kubectl", linkFlags: kubernetes},
 	}

@@ -4,7 +4,6 @@
 package controlplane
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -32,8 +31,6 @@ const (
 type Options struct {
 	// AssetsDir holds the binaries; empty means the result of [Assets].
 	AssetsDir string
-	// EtcdPath, if set, replaces the etcd in AssetsDir.
-	EtcdPath string
 	// FeatureGates, if set, is the API server's --feature-gates flag.
 	FeatureGates string
 	// CRDDirs are installed before Start returns.
@@ -120,7 +117,7 @@ func newEnvironment(opts Options, etcdOutput, serverOutput *lineTail) *envtest.E
 	}
 	env.ControlPlane.KubectlPath = filepath.Join(opts.AssetsDir, "kubectl")
 	env.ControlPlane.Etcd = &envtest.Etcd{
-		Path:    cmp.Or(opts.EtcdPath, filepath.Join(opts.AssetsDir, "etcd")),
+		Path:    filepath.Join(opts.AssetsDir, "etcd"),
 		DataDir: opts.DataDir,
 		Err:     etcdOutput,
 	}

@@ -30,8 +30,8 @@ type PlaneOptions struct {
 	Kubeconfig string
 	// DataDir keeps the etcd data across restarts. If it is empty, the data is discarded when the API server stops.
 	DataDir string
-	// EtcdPath, if set, is the etcd binary to run.
-	EtcdPath string
+	// AssetsDir, if set, has the binaries to run.
+	AssetsDir string
 	// FeatureGates, if set, is the API server's --feature-gates flag.
 	FeatureGates string
 	// Logf, if set, reports the progress of the first start, which may take minutes.
@@ -61,7 +61,7 @@ func StartPlane(ctx context.Context, o PlaneOptions) (*Plane, error) {
 // Start starts the API server and etcd, and points all proxies at the new address.
 func (p *Plane) Start(ctx context.Context) error {
 	o := controlplane.Options{
-		DataDir: p.options.DataDir, EtcdPath: p.options.EtcdPath, FeatureGates: p.options.FeatureGates, Logf: p.options.Logf,
+		DataDir: p.options.DataDir, AssetsDir: p.options.AssetsDir, FeatureGates: p.options.FeatureGates, Logf: p.options.Logf,
 	}
 	if p.options.Source != "" && p.current() == nil { // After a restart, the CRDs are already in etcd.
 		o.CRDDirs = []string{filepath.Join(p.options.Source, "config", "crd", "bases")}

@@ -94,7 +94,7 @@ func (j *judge) checkOrder(m, previous *message) {
 	if m.kind == reminder && previous.kind == cleared && j.hasOccurred(span{previous.committed, m.At.Add(1)}, m.item, Reopen) {
 		return
 	}
-	isEarlierStep := m.committed.Equal(previous.committed) && m.isAlert() && previous.isAlert() && m.level < previous.level &&
+	isEarlierStep := m.committed.Equal(previous.committed) && m.isAlert() && m.kind != repeated && m.level < previous.level &&
 		!j.hasOccurred(span{to: m.At.Add(1)}, m.item, EditSteps)
 	j.verify(InOrder, m.At, !m.committed.Before(previous.committed) && !isEarlierStep, "%s arrived after %s", m, previous)
 }
@@ -204,11 +204,12 @@ func (j *judge) isRepeatDue(t *term, m *message, before []*message) bool {
 	isNew := func(cause time.Time) bool { return isBetween(cause, previous.committed, m.committed) }
 	// An alert that was still waiting when the manager noticed the cause serves that cause too.
 	isNewRecipient := m.Provider == Chat && slices.ContainsFunc(t.reassignments(), func(s spec) bool {
-		if previous.kind == escalated && previous.committed.Equal(m.committed) && j.mayBeRetried(previous) {
-			return !s.from.After(m.committed) // The step that fired with the reassignment may not have arrived.
+		mayHaveMissedRecipient := j.mayBeRetried(previous) || previous.channel != m.channel
+		if previous.kind == escalated && previous.committed.Equal(m.committed) && mayHaveMissedRecipient {
+			return !s.from.After(m.committed) // The step that fired with the reassignment may not have reached the assignee.
 		}
-		if j.mayBeReplayed(m) {
-			return isNew(s.from) // It can stand in for a failed step, which the oracle has not seen.
+		if j.mayBeReplayed(m) || slices.ContainsFunc(t.listStepTimes(t.item.specAt(m.committed).policy, Chat), isNew) {
+			return isNew(s.from) // It can stand in for a failed or waiting step, which the oracle has not seen.
 		}
 		return isNew(s.from) && (previous.channel != m.channel || j.mayBeRetried(previous) || !j.wasObserved(s.from, j.findDecision(previous)))
 	})

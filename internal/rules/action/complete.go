@@ -73,7 +73,7 @@ func (a Complete) findTarget(c *change) Target {
 	// The message that follows a snooze can name the end of the snooze, which is after the due time.
 	isSameOccurrence := isCurrentDeadline(item, seen, c.Time)
 	isRenewed := d.IsActive() && d.IsRenewed()
-	if isRenewed && !isSameOccurrence && d.Previous.DueTime.Before(seen) {
+	if isRenewed && !isSameOccurrence && d.Previous.DueTime.Before(seen) && !wasBroughtForwardFrom(item, seen, c.Time) {
 		// The item has had no due time between the completed one and the current one, so the user saw this one before the
 		// renewal. For example, the item moved from 11 to 2 December, and "complete --due" with the 11th is run twice.
 		return TargetRenewed
@@ -114,6 +114,14 @@ func isCurrentDeadline(item *v1alpha1.WorkItem, seen *metav1.Time, now time.Time
 	return slices.ContainsFunc(history.Of(item, now).Actions, func(record v1alpha1.ActionRecord) bool {
 		isDuringOccurrence := item.Status.OccurrenceTime.Before(record.RecordedTime)
 		return isDuringOccurrence && record.Type == v1alpha1.ActionRescheduled && seen.Equal(record.DueTime)
+	})
+}
+
+// wasBroughtForwardFrom reports whether the item was moved from a later due time to its current one.
+func wasBroughtForwardFrom(item *v1alpha1.WorkItem, seen *metav1.Time, now time.Time) bool {
+	due := item.CurrentDueTime()
+	return due.Before(seen) && slices.ContainsFunc(history.Of(item, now).Actions, func(record v1alpha1.ActionRecord) bool {
+		return record.Type == v1alpha1.ActionRescheduled && record.DueTime.Equal(seen) && record.NewDueTime.Equal(due)
 	})
 }
 

@@ -86,3 +86,17 @@ func TestSecondCompletionSucceedsAfterAMovePastTheInterval(t *testing.T) {
 		t.Errorf("got %+v, want no change and no refusal", result)
 	}
 }
+
+func TestOldDateCompletesTheNextDeadlineAfterALateRecord(t *testing.T) {
+	t.Parallel()
+	item := makeItem(t, ada)
+	item.Spec.Renewal = nil
+	applyObserved(t, item, rescheduleTo(8))
+	applyObserved(t, item, action.Request{Action: action.Complete{Next: &action.Date{Time: inDays(100).Time}}})
+	applyObserved(t, item, rescheduleTo(99))
+	applyObserved(t, item, completeDayTen)
+	applyObserved(t, item, action.Request{Action: action.Complete{}, SeenDue: inDays(100)})
+	if d := deadline.Of(item); !d.IsCompleted() {
+		t.Errorf("got %+v, want day 99 to be completed", d)
+	}
+}

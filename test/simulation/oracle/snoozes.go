@@ -115,6 +115,10 @@ func (j *judge) expectRenewalAnnounced(t *term) {
 	if j.wasEndAnnounced(t.item, span{t.specs[i].from, t.to}) {
 		return // The item was reopened since, but the chat's last message promises no return.
 	}
+	beforeSnooze := t.item.specAt(t.specs[i].from.Add(-1))
+	if beforeSnooze.cause.Kind == Renew && !j.wasObserved(beforeSnooze.from, beforeSnooze.to) {
+		return // The manager may see the snooze together with the renewal before it, and announce only that.
+	}
 	wasAnnounced := slices.ContainsFunc(j.messages, func(m *message) bool {
 		isAboutSnooze := m.kind == cleared && m.committed.Equal(t.specs[i].from)
 		return m.Provider == Chat && m.item == t.item.name && isAboutSnooze && m.At.Before(t.to)

@@ -164,7 +164,7 @@ func (j *judge) checkCauses(t *term) {
 		case repeated:
 			hasCause = j.isRepeatDue(t, m, before)
 		default:
-			hasCause = isStepDue(t, m, before)
+			hasCause = j.isStepDue(t, m, before)
 		}
 		j.verify(NoneWithoutCause, m.At, hasCause, "nothing calls for %s", m)
 	}
@@ -172,7 +172,7 @@ func (j *judge) checkCauses(t *term) {
 
 // isStepDue allows each step once after the item was created or reopened. An escalation covers all steps whose time has
 // passed, so moving a step within the past does not repeat it.
-func isStepDue(t *term, m *message, before []*message) bool {
+func (j *judge) isStepDue(t *term, m *message, before []*message) bool {
 	times := t.listStepTimes(t.item.specAt(m.committed).policy, m.Provider)
 	if m.kind == overdue {
 		times = nil
@@ -184,6 +184,8 @@ func isStepDue(t *term, m *message, before []*message) bool {
 	for _, o := range before {
 		switch {
 		case o.kind != m.kind || o.committed.Before(t.activeAt(m.committed).from):
+		case o.kind == escalated && j.mayBeRetried(o) && j.hasOccurred(span{o.At, m.committed.Add(1)}, m.item, EditSteps):
+			// An unconfirmed escalation may have been given up, and then covers no step that an edit adds.
 		case o.committed.Equal(m.committed):
 			sentTogether++
 		default:

@@ -151,8 +151,8 @@ func TestTicketIsClosedAfterAnUnconfirmedReopening(t *testing.T) {
 		s.apply(t, step)
 		s.runUntilIdle(t)
 	}
-	if got, want := strings.Join(s.ticketLog, " "), "Reminder#1 CloseCompleted#1 CloseCompleted#1"; got != want {
-		t.Errorf("the tracker got %s, want %s", got, want)
+	if want := []string{"Reminder#1", "CloseCompleted#1", "CloseCompleted#1"}; !slices.Equal(s.ticketLog, want) {
+		t.Errorf("the tracker got %v, want %v", s.ticketLog, want)
 	}
 }
 

@@ -234,7 +234,9 @@ func findDroppedRenewal(entries []Entry) time.Time {
 	if !dropped.After(renewal.Before.Due) {
 		return time.Time{} // The user has moved the date to before the completed one, so it cannot follow that.
 	}
-	isManifestDate := func(o Entry) bool { return (o.Kind == Create || o.Kind == Reschedule) && o.Date.Equal(renewal.After.Due) }
+	isManifestDate := func(o Entry) bool {
+		return (o.Kind == Create || o.Kind == Reschedule) && o.Date.Equal(renewal.After.Due)
+	}
 	if !dropped.Equal(renewal.After.Due) && slices.ContainsFunc(entries[:i], isManifestDate) {
 		return time.Time{} // The user has renewed the item to the manifest's own date, and moved that.
 	}

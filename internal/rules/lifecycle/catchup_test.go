@@ -4,6 +4,7 @@
 package lifecycle_test
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -113,24 +114,72 @@ func TestCatchUp_SurvivesAShortDayAndACorrectedHour(t *testing.T) {
 }
 
 // The move skips the 2h reminder, which quiet hours bring forward to 23:00 on Friday. The 1d reminder must not release it.
+// quietWeekendWorld returns a world whose provider is quiet on days 1 and 2.
+func quietWeekendWorld(provider intent.Capabilities, reminders ...v1alpha1.Reminder) *world {
+	weekend := v1alpha1.QuietTime{From: "00:00", To: "24:00", Weekdays: []v1alpha1.Weekday{"Saturday", "Sunday"}}
+	provider.Quiet = &v1alpha1.QuietHours{TimeZone: "UTC", Weekly: []v1alpha1.QuietTime{weekend}}
+	w := upcomingWorld(team)
+	w.capabilities[team] = provider
+	w.item.Spec.Reminders = reminders
+	return w
+}
+
+// countReminders sets the due time, and returns how many reminders are then sent. Both times are in minutes.
+func (w *world) countReminders(t *testing.T, now, due int) int {
+	t.Helper()
+	w.now = minute(now)
+	w.item = w.item.DeepCopy()
+	w.item.Generation++
+	dueAtMinute(due)(&w.item.Spec)
+	sent, _ := w.runUntilIdle(t)
+	return strings.Count(fmt.Sprint(sent), "Reminder")
+}
+
 func TestMoveBeforeQuietHoursSendsOneReminder(t *testing.T) {
 	t.Parallel()
-	weekend := v1alpha1.QuietTime{From: "00:00", To: "24:00", Weekdays: []v1alpha1.Weekday{"Saturday", "Sunday"}}
-	w := upcomingWorld(team)
-	w.capabilities[team] = intent.Capabilities{Quiet: &v1alpha1.QuietHours{TimeZone: "UTC", Weekly: []v1alpha1.QuietTime{weekend}}}
-	w.item.Spec.Reminders = []v1alpha1.Reminder{{Before: "1d"}, {Before: "2h"}}
-	countSent := func(now, due int) int {
-		w.now = minute(now)
-		w.item = w.item.DeepCopy()
-		w.item.Generation++
-		dueAtMinute(due)(&w.item.Spec)
-		sent, _ := w.runUntilIdle(t)
-		return len(sent)
-	}
+	w := quietWeekendWorld(intent.Capabilities{}, v1alpha1.Reminder{Before: "1d"}, v1alpha1.Reminder{Before: "2h"})
 	const lateFriday, lateSaturday = day - 10, 2*day - 30
-	got := []int{countSent(day-60, lateFriday), countSent(day-50, lateSaturday), countSent(day-30, lateSaturday)}
+	got := []int{
+		w.countReminders(t, day-60, lateFriday),
+		w.countReminders(t, day-50, lateSaturday),
+		w.countReminders(t, day-30, lateSaturday),
+	}
 	if !slices.Equal(got, []int{1, 0, 1}) {
 		t.Errorf("got %v reminders before, at and after the move, want [1 0 1]", got)
+	}
+}
+
+func TestEarlyReminderReturnsWithItsDueTime(t *testing.T) {
+	t.Parallel()
+	const saturday, sunday = day + 9*60, 2*day + 12*60
+	for name, provider := range map[string]intent.Capabilities{"webhook": {}, "pager": pagerCapabilities} {
+		w := quietWeekendWorld(provider, v1alpha1.Reminder{Before: "1d"})
+		var got []int
+		for i, due := range []int{sunday, saturday, sunday} {
+			movedAt := day - 60 + 10*i
+			got = append(got, w.countReminders(t, movedAt, due)+w.countReminders(t, movedAt+5, due))
+		}
+		got = append(got, w.countReminders(t, day-1, sunday))
+		if !slices.Equal(got, []int{1, 1, 1, 0}) {
+			t.Errorf("%s: got %v reminders, want one for each date and none afterwards", name, got)
+		}
+	}
+}
+
+func TestEarlyReminderReturnsToEveryProvider(t *testing.T) {
+	t.Parallel()
+	const saturday, sunday = day + 9*60, 2*day + 12*60
+	w := quietWeekendWorld(intent.Capabilities{}, v1alpha1.Reminder{Before: "1d"})
+	w.providers[boss] = true
+	w.capabilities[boss] = w.capabilities[team]
+	w.item.Spec.Notify = targets(team, boss)
+	var got []int
+	for i, due := range []int{sunday, saturday, sunday} {
+		movedAt := day - 60 + 10*i
+		got = append(got, w.countReminders(t, movedAt, due)+w.countReminders(t, movedAt+5, due))
+	}
+	if !slices.Equal(got, []int{2, 2, 2}) {
+		t.Errorf("got %v reminders, want one for each date and provider", got)
 	}
 }
 

@@ -243,6 +243,7 @@ func (inc *incident) hasLastReceipt(later incidents) bool {
 // if the item moves back to that due time, the recorded reminder prevents a duplicate.
 func canForgetReminder(recorded *v1alpha1.Intent, later incidents) bool {
 	before, due, _ := intent.ParseReminder(recorded)
+	mayReturn := isPresumedUnsent(recorded) || hasFiredEarly(recorded) // See wasLostInMove.
 	laterDueTimes := map[time.Time]bool{}
 	hasCloserReminder := false // A later reminder has the same due time, and the same lead time or a shorter one.
 	for _, other := range later {
@@ -252,7 +253,7 @@ func canForgetReminder(recorded *v1alpha1.Intent, later incidents) bool {
 		}
 		laterDueTimes[otherDue] = true
 		isOwn := other.trigger.ProviderName == recorded.ProviderName
-		if otherDue.Equal(due) && otherBefore <= before && (isOwn || !isPresumedUnsent(recorded)) { // See wasLostInMove.
+		if otherDue.Equal(due) && otherBefore <= before && (isOwn || !mayReturn) {
 			hasCloserReminder = true
 		}
 	}

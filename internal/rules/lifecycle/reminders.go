@@ -225,13 +225,17 @@ func wasReminded(item *v1alpha1.WorkItem, d *Decision, r reminder, provider stri
 		if in.ProviderName == provider {
 			return true
 		}
-		// A reminder that fired early because of quiet hours counts only for its own provider.
-		firedEarly := in.TransitionTime != nil && in.TransitionTime.Time.Before(due.Add(-before))
-		if !firedEarly {
+		if !hasFiredEarly(in) {
 			hasFiredForOthers = true
 		}
 	}
 	return hasFiredForOthers && !wasDropped
+}
+
+// hasFiredEarly reports whether quiet hours brought a reminder forward. Such a reminder counts only for its own provider.
+func hasFiredEarly(in *v1alpha1.Intent) bool {
+	before, due, _ := intent.ParseReminder(in)
+	return in.TransitionTime != nil && in.TransitionTime.Time.Before(due.Add(-before))
 }
 
 // isPresumedUnsent reports whether a reminder can be treated as never sent. It differs from intent.WasNeverSent only for a
@@ -350,18 +354,23 @@ func findResendNumber(item *v1alpha1.WorkItem, d *Decision, r reminder, provider
 	return number, true
 }
 
-// wasLostInMove reports whether a provider's reminders for the current due time will never be sent, because the item moved away
-// and back while they were waiting. Only those with r's lead time or a shorter one count. They are not revived, because a
-// reminder of the other due time has followed them.
+// wasLostInMove reports whether the item has moved away and back, and a reminder of the other due time has displaced a
+// provider's reminders for the current one. Only those with r's lead time or a shorter one count. They are lost if they were
+// never sent, or if quiet hours sent them early and r is still ahead.
 func wasLostInMove(item *v1alpha1.WorkItem, d *Decision, r reminder, provider string) (wasLost bool) {
 	_, latest := intent.LatestReminders(item.Status.Notifications)
+	wasAheadAtMove := r.at.After(apiutil.TimeOf(d.ReminderStartTime))
 	for i := range item.Status.Notifications {
 		in := &item.Status.Notifications[i]
 		before, due, _ := intent.ParseReminder(in)
 		if in.ProviderName != provider || due.Unix() != d.ReminderDueTime.Unix() || before > r.before {
 			continue
 		}
-		if !isPresumedUnsent(in) || slices.Contains(latest, in) {
+		if slices.Contains(latest, in) {
+			return false
+		}
+		isNeededAgain := isPresumedUnsent(in) || (hasFiredEarly(in) && wasAheadAtMove)
+		if !isNeededAgain {
 			return false
 		}
 		wasLost = true

@@ -38,8 +38,8 @@ func (j *judge) expectReminders(t *term) {
 			since := at
 			if slices.ContainsFunc(entries, func(other entry) bool { return j.isBroughtForward(t, p, other.at) }) {
 				since = t.from // A reminder stands in for those with longer lead times.
-				if slices.Contains([]Kind{Reschedule, Move}, t.specs[0].cause.Kind) {
-					since = time.Time{} // It is not repeated if the item moves away and back.
+				if j.stillKnowsDueTime(t, p) {
+					since = time.Time{}
 				}
 			}
 			matches := func(m *message) bool {
@@ -50,6 +50,20 @@ func (j *judge) expectReminders(t *term) {
 			j.expectBeforeQuietHours(t, needed, p, matches)
 		}
 	}
+}
+
+// stillKnowsDueTime reports whether an item has moved back to the due time of a provider's last reminder. That is not enough
+// for Pager, because the move has resolved its incident.
+func (j *judge) stillKnowsDueTime(t *term, provider string) bool {
+	if provider == Pager || !slices.Contains([]Kind{Reschedule, Move}, t.specs[0].cause.Kind) {
+		return false
+	}
+	for _, m := range slices.Backward(j.messages) {
+		if m.item == t.item.name && m.Provider == provider && m.kind == reminder && !m.committed.After(t.from) {
+			return m.due.Equal(t.deadline)
+		}
+	}
+	return false
 }
 
 // expectBeforeQuietHours requires that the wait for a group does not push a reminder into quiet hours.

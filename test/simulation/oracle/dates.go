@@ -86,12 +86,18 @@ func dropsUserDate(e Entry, earlier []Entry) bool {
 	if e.Kind != Reschedule || e.After.Due.Equal(e.Before.Due) || !e.Before.Due.After(e.At) {
 		return false
 	}
-	for _, o := range slices.Backward(earlier) {
-		if o.Kind == Create || o.Kind == Reschedule {
-			return !o.Date.Equal(e.Before.Due) // A manifest may replace its own date.
+	synced, hasManifest := findManifestDate(earlier)
+	return hasManifest && !synced.Equal(e.Before.Due) // A manifest may replace its own date.
+}
+
+// findManifestDate returns the date that the manifest had after the entries.
+func findManifestDate(entries []Entry) (date time.Time, isFound bool) {
+	for _, e := range slices.Backward(entries) {
+		if e.Kind == Create || e.Kind == Reschedule {
+			return e.Date, true
 		}
 	}
-	return false
+	return time.Time{}, false
 }
 
 func (j *journalJudge) checkOldMessage(e Entry, earlier []Entry) {
@@ -234,10 +240,8 @@ func findDroppedRenewal(entries []Entry) time.Time {
 	if !dropped.After(renewal.Before.Due) {
 		return time.Time{} // The user has moved the date to before the completed one, so it cannot follow that.
 	}
-	isManifestDate := func(o Entry) bool {
-		return (o.Kind == Create || o.Kind == Reschedule) && o.Date.Equal(renewal.After.Due)
-	}
-	if !dropped.Equal(renewal.After.Due) && slices.ContainsFunc(entries[:i], isManifestDate) {
+	manifestDate, _ := findManifestDate(entries[:i])
+	if !dropped.Equal(renewal.After.Due) && manifestDate.Equal(renewal.After.Due) {
 		return time.Time{} // The user has renewed the item to the manifest's own date, and moved that.
 	}
 	isCorrection := sync.Date.Sub(renewal.Before.Due).Abs() < sync.Date.Sub(dropped).Abs()

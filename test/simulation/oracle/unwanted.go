@@ -184,8 +184,12 @@ func (j *judge) isStepDue(t *term, m *message, before []*message) bool {
 	for _, o := range before {
 		switch {
 		case o.kind != m.kind || o.committed.Before(t.activeAt(m.committed).from):
-		case o.kind == escalated && j.mayBeRetried(o) && j.hasOccurred(span{o.At, m.committed.Add(1)}, m.item, EditSteps):
-			// An unconfirmed escalation may have been given up, and then covers no step that an edit adds.
+		case o.kind == escalated && j.mayBeGivenUp(o, m.committed):
+			// It still covers the steps that it was sent for, but none that an edit adds.
+			sentFor := t.listStepTimes(t.item.specAt(o.committed).policy, m.Provider)
+			times = slices.DeleteFunc(times, func(at time.Time) bool {
+				return slices.Contains(sentFor, at) && !at.After(o.committed) && o.committed.Before(m.committed)
+			})
 		case o.committed.Equal(m.committed):
 			sentTogether++
 		default:
@@ -193,6 +197,14 @@ func (j *judge) isStepDue(t *term, m *message, before []*message) bool {
 		}
 	}
 	return len(slices.DeleteFunc(times, func(at time.Time) bool { return !isBetween(at, covered, m.committed) })) > sentTogether
+}
+
+// mayBeGivenUp reports whether the steps were edited by a time, and no attempt to send an escalation had been confirmed.
+func (j *judge) mayBeGivenUp(step *message, at time.Time) bool {
+	isConfirmed := slices.ContainsFunc(j.messages, func(o *message) bool {
+		return o.isCopyOf(step) && o.At.Before(at) && !j.mayBeRetried(o)
+	})
+	return !isConfirmed && j.hasOccurred(span{step.At, at.Add(1)}, step.item, EditSteps)
 }
 
 // isRepeatDue reports whether anything has happened since the provider's previous alert that calls for another one.

@@ -129,6 +129,14 @@ func (t *term) listStepTimes(policy Policy, provider string) (out []time.Time) {
 	return out
 }
 
+// keepsStep reports whether a provider has a step at a time throughout a period, which must not be empty.
+func (t *term) keepsStep(provider string, at time.Time, during span) bool {
+	steps := t.traceEntries(func(policy Policy) []time.Time { return t.listStepTimes(policy, provider) })
+	return during.from.Before(during.to) && slices.ContainsFunc(steps, func(e entry) bool {
+		return e.at.Equal(at) && e.has(during.from) && e.has(during.to)
+	})
+}
+
 // hasLostStep reports whether an edit in a period has removed one of a provider's steps.
 func (t *term) hasLostStep(provider string, during span) bool {
 	steps := t.traceEntries(func(policy Policy) []time.Time { return t.listStepTimes(policy, provider) })

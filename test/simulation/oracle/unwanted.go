@@ -185,10 +185,9 @@ func (j *judge) isStepDue(t *term, m *message, before []*message) bool {
 		switch {
 		case o.kind != m.kind || o.committed.Before(t.activeAt(m.committed).from):
 		case o.kind == escalated && j.mayBeGivenUp(o, m.committed):
-			// It still covers the steps that it was sent for, but none that an edit adds.
-			sentFor := t.listStepTimes(t.item.specAt(o.committed).policy, m.Provider)
+			// It still covers the steps that it was sent for, but none that an edit adds, or removes and adds again.
 			times = slices.DeleteFunc(times, func(at time.Time) bool {
-				return slices.Contains(sentFor, at) && !at.After(o.committed) && o.committed.Before(m.committed)
+				return !at.After(o.committed) && t.keepsStep(m.Provider, at, span{o.committed, m.committed})
 			})
 		case o.committed.Equal(m.committed):
 			sentTogether++
@@ -232,7 +231,11 @@ func (j *judge) isRepeatDue(t *term, m *message, before []*message) bool {
 	hasSilenceEnded := slices.ContainsFunc(t.acks, func(ack acknowledgement) bool {
 		// The operator cannot know whether a step from a backup has opened its incident before the acknowledgement silenced it.
 		mayBeSilent := m.Provider == Pager && previous.committed.Before(j.backup)
-		isHeardStep := previous.kind == escalated && !slices.Contains(j.unheard, previous) && !mayBeSilent
+		// A step that fired with an unconfirmed one is only its fallback. The unconfirmed one still needs the repeat.
+		isFallback := slices.ContainsFunc(before, func(o *message) bool {
+			return o.level > previous.level && o.committed.Equal(previous.committed) && j.mayBeRetried(o)
+		})
+		isHeardStep := previous.kind == escalated && !slices.Contains(j.unheard, previous) && !mayBeSilent && !isFallback
 		// A webhook also gets a waiting step that a user has removed and added again. The edit has deferred that one.
 		mayHaveReturned := m.Provider == Hook && t.hasLostStep(Hook, span{previous.committed, m.committed})
 		wasDeferred := isHeardStep && !mayHaveReturned && !previous.At.Before(ack.possible.to) && j.wasObserved(ack.certain.from, ack.certain.to)

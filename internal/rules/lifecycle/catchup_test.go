@@ -144,8 +144,24 @@ func TestMoveBeforeQuietHoursSendsOneReminder(t *testing.T) {
 		w.countReminders(t, day-50, lateSaturday),
 		w.countReminders(t, day-30, lateSaturday),
 	}
-	if !slices.Equal(got, []int{1, 0, 1}) {
-		t.Errorf("got %v reminders before, at and after the move, want [1 0 1]", got)
+	if !slices.Equal(got, []int{1, 1, 0}) {
+		t.Errorf("got %v reminders before, at and after the move, want [1 1 0]", got)
+	}
+}
+
+func TestEarlyReminderFollowsAnyMove(t *testing.T) {
+	t.Parallel()
+	const sundayNoon = 2*day + 12*60
+	for _, moved := range []int{sundayNoon - 11*60, sundayNoon + 60} {
+		w := quietWeekendWorld(intent.Capabilities{}, v1alpha1.Reminder{Before: "1d"})
+		got := []int{
+			w.countReminders(t, day-60, sundayNoon),
+			w.countReminders(t, day-50, moved) + w.countReminders(t, day-45, moved),
+			w.countReminders(t, day-1, moved),
+		}
+		if !slices.Equal(got, []int{1, 1, 0}) {
+			t.Errorf("moved to minute %d: got %v reminders, want one for each due time and none afterwards", moved, got)
+		}
 	}
 }
 
@@ -278,6 +294,23 @@ func TestUnsentReminderReturnsWithItsDueTime(t *testing.T) {
 		w.isDown = false
 		checkSent(t, w.runDay(t, 12, retitled), "team: Reminder-43200:1")
 		checkSent(t, w.runDay(t, 13, retitled))
+	}
+}
+
+func TestUnconfirmedReminderReturnsWithItsDueTime(t *testing.T) {
+	t.Parallel()
+	// Only the earlier time gets a reminder of its own.
+	for _, detour := range []int{60, -60} {
+		w := upcomingWorld(team)
+		w.isDown = true
+		checkSent(t, w.runDay(t, 10, due(40)))
+		w.recordAmbiguous(team)
+		checkSent(t, w.runDay(t, 11, dueAtMinute(40*day+detour)))
+		checkSent(t, w.runDay(t, 12, retitled))
+		checkSent(t, w.runDay(t, 12, due(40)))
+		w.isDown = false
+		checkSent(t, w.runDay(t, 13, retitled), "team: Reminder-43200:1")
+		checkSent(t, w.runDay(t, 14, retitled))
 	}
 }
 

@@ -243,7 +243,7 @@ func (inc *incident) hasLastReceipt(later incidents) bool {
 // if the item moves back to that due time, the recorded reminder prevents a duplicate.
 func canForgetReminder(recorded *v1alpha1.Intent, later incidents) bool {
 	before, due, _ := intent.ParseReminder(recorded)
-	mayReturn := isPresumedUnsent(recorded) || hasFiredEarly(recorded) // See wasLostInMove.
+	mayReturn := recorded.Phase == v1alpha1.NotificationSuperseded || hasFiredEarly(recorded) // See isLostInMove.
 	laterDueTimes := map[time.Time]bool{}
 	hasCloserReminder := false // A later reminder has the same due time, and the same lead time or a shorter one.
 	for _, other := range later {

@@ -104,10 +104,10 @@ func findDueReminders(d *Decision, item *v1alpha1.WorkItem, providers Providers,
 			if !isNeeded {
 				continue
 			}
-			planned := r.planTime(providers[provider].Quiet, now)
-			if isSkippedByMove(item, d, r, provider, planned) {
+			if isSkippedByMove(item, d, r, provider) {
 				continue
 			}
+			planned := r.planTime(providers[provider].Quiet, now)
 			if at := datetime.Later(planned, notBefore); now.Before(at) {
 				d.checkAgainAt(at)
 				continue
@@ -250,11 +250,11 @@ func isPresumedUnsent(in *v1alpha1.Intent) bool {
 }
 
 // isSkippedByMove reports whether a reminder is skipped because the due time has moved. This concerns only a reminder whose
-// planned time was already in the past at the moment of the move. For example, an item with a reminder one week ahead is
+// time was already in the past at the moment of the move. For example, an item with a reminder one week ahead is
 // postponed from today to tomorrow. applyCatchUp may send the reminder instead.
-func isSkippedByMove(item *v1alpha1.WorkItem, d *Decision, r reminder, provider string, planned time.Time) bool {
+func isSkippedByMove(item *v1alpha1.WorkItem, d *Decision, r reminder, provider string) bool {
 	moved := apiutil.TimeOf(d.ReminderStartTime)
-	if moved.IsZero() || planned.After(moved) {
+	if moved.IsZero() || r.at.After(moved) {
 		return false
 	}
 	if wasLostInMove(item, d, r, provider) {
@@ -264,17 +264,16 @@ func isSkippedByMove(item *v1alpha1.WorkItem, d *Decision, r reminder, provider 
 		return false // From now on it is like any reminder. For example, undoing a completion sends it again.
 	}
 	isPostponed := !d.ReminderDueTime.Before(d.ReminderPreviousDueTime)
-	if isPostponed && !r.at.After(moved) {
+	if isPostponed {
 		return true // A user who postpones an item needs no reminder at once.
 	}
-	// Either the due time moved earlier, or only quiet hours put the planned time before the move. The reminder fires at
-	// once, unless the provider was already reminded of a similar due time.
+	// The due time moved earlier. The reminder fires at once, unless the provider was already reminded of a similar due time.
 	return wasRemindedOfSimilarTime(item, d, r, provider)
 }
 
 // wasRemindedOfSimilarTime reports whether a provider has had r, or a reminder with a shorter lead time, for a due time
 // that is similar to the current one. Two due times are similar if they differ by less than the time that remained after
-// the move. Any reminder since the move counts too.
+// the move.
 //
 // For example, a provider was reminded of a due time in 10 days. Moving that due time to 8 days from now sends no new
 // reminder, but moving it to 5 days from now does. This keeps a due time that drifts earlier from causing a reminder at
@@ -287,13 +286,11 @@ func wasRemindedOfSimilarTime(item *v1alpha1.WorkItem, d *Decision, r reminder, 
 		return false
 	}
 	return slices.ContainsFunc(latest, func(in *v1alpha1.Intent) bool {
-		if in.ProviderName != provider || in.Phase == v1alpha1.NotificationSuperseded || isWithdrawn(item, d, in) {
+		if in.ProviderName != provider {
 			return false
 		}
-		if d.ReminderStartTime.Before(in.TransitionTime) {
-			return true // It has fired since the move, and so after r was planned. Its lead time does not matter.
-		}
-		if intent.IsPending(in.Phase) {
+		wasAttempted := !intent.IsPending(in.Phase) && in.Phase != v1alpha1.NotificationSuperseded
+		if !wasAttempted || isWithdrawn(item, d, in) {
 			return false
 		}
 		before, _, _ := intent.ParseReminder(in)
@@ -354,26 +351,32 @@ func findResendNumber(item *v1alpha1.WorkItem, d *Decision, r reminder, provider
 	return number, true
 }
 
-// wasLostInMove reports whether the item has moved away and back, and a reminder of the other due time has displaced a
-// provider's reminders for the current one. Only those with r's lead time or a shorter one count. They are lost if they were
-// never sent, or if quiet hours sent them early and r is still ahead.
+// wasLostInMove reports whether a provider needs r again because the item has moved away and back. That is the case if it has
+// reminders for the current due time, with r's lead time or a shorter one, and the move has cost it all of them.
 func wasLostInMove(item *v1alpha1.WorkItem, d *Decision, r reminder, provider string) (wasLost bool) {
-	_, latest := intent.LatestReminders(item.Status.Notifications)
-	wasAheadAtMove := r.at.After(apiutil.TimeOf(d.ReminderStartTime))
 	for i := range item.Status.Notifications {
 		in := &item.Status.Notifications[i]
 		before, due, _ := intent.ParseReminder(in)
 		if in.ProviderName != provider || due.Unix() != d.ReminderDueTime.Unix() || before > r.before {
 			continue
 		}
-		if slices.Contains(latest, in) {
-			return false
-		}
-		isNeededAgain := isPresumedUnsent(in) || (hasFiredEarly(in) && wasAheadAtMove)
-		if !isNeededAgain {
+		if !isLostInMove(item, d, r, in) {
 			return false
 		}
 		wasLost = true
 	}
 	return wasLost
+}
+
+func isLostInMove(item *v1alpha1.WorkItem, d *Decision, r reminder, in *v1alpha1.Intent) bool {
+	if in.Reason == v1alpha1.ReasonGivenUp && in.TransitionTime.Before(d.ReminderStartTime) {
+		return true // For example, its attempt got a 503, and the move cancelled the retry.
+	}
+	_, latest := intent.LatestReminders(item.Status.Notifications)
+	if slices.Contains(latest, in) {
+		return false // It was sent, or can be revived.
+	}
+	// A reminder of the other due time has followed it. So it is never revived, and the recipient was last given another date.
+	isStillAhead := hasFiredEarly(in) && r.at.After(apiutil.TimeOf(d.ReminderStartTime))
+	return in.Phase == v1alpha1.NotificationSuperseded || isStillAhead
 }

@@ -28,12 +28,12 @@ func (j *judge) expectReminders(t *term) {
 	entries := t.traceEntries(t.listReminderTimes)
 	for _, e := range entries {
 		for _, p := range t.policy.Notify {
+			if !j.wasObserved(t.from, e.at) && j.maySkipPassedReminders(t, p) {
+				continue
+			}
 			at := e.at
 			if j.isBroughtForward(t, p, at) {
 				at = t.from
-			}
-			if !j.wasObserved(t.from, at) && j.maySkipPassedReminders(t, p) {
-				continue
 			}
 			since := at
 			if slices.ContainsFunc(entries, func(other entry) bool { return j.isBroughtForward(t, p, other.at) }) {

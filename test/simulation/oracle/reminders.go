@@ -52,10 +52,13 @@ func (j *judge) expectReminders(t *term) {
 	}
 }
 
-// stillKnowsDueTime reports whether an item has moved back to the due time of a provider's last reminder. That is not enough
-// for Pager, because the move has resolved its incident.
+// stillKnowsDueTime reports whether an item has returned to the due time of a provider's last reminder, and no follow-up has
+// left that withdrawn. Only a chat's follow-up of a move names the date again.
 func (j *judge) stillKnowsDueTime(t *term, provider string) bool {
-	if provider == Pager || !slices.Contains([]Kind{Reschedule, Move}, t.specs[0].cause.Kind) {
+	cause := t.specs[0].cause.Kind
+	getsFollowUps := provider != Hook && !j.settings[provider].ignoresEnd
+	isGivenDate := provider == Chat && (cause == Reschedule || cause == Move)
+	if cause == Create || (getsFollowUps && !isGivenDate) {
 		return false
 	}
 	for _, m := range slices.Backward(j.messages) {

@@ -16,7 +16,7 @@ import (
 // CatchUpTime returns when to send a reminder whose time has passed, for an item that has just moved away from
 // the due time former. It returns nil if the move needs none.
 func CatchUpTime(item *v1alpha1.WorkItem, kind Kind, former, now time.Time) *metav1.Time {
-	if hasSource(item) {
+	if HasSource(item) {
 		return nil // A drifting date or a short-lived certificate would cause a reminder every day.
 	}
 	st := &item.Status

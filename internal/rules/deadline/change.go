@@ -105,7 +105,7 @@ func isRollover(item *v1alpha1.WorkItem, d Deadline, observed v1alpha1.ObservedS
 	if st.Phase == v1alpha1.PhaseCompleted || st.Phase == v1alpha1.PhaseCancelled {
 		return true // For example, Git gets next year's date after a completion.
 	}
-	if hasSource(item) {
+	if HasSource(item) {
 		return true // For example, the certificate was renewed.
 	}
 	if isRescheduledByUser(item, d, observed) {
@@ -130,7 +130,8 @@ func isRescheduledByUser(item *v1alpha1.WorkItem, d Deadline, observed v1alpha1.
 	return last.Type == v1alpha1.ActionRescheduled && last.DueTime.Equal(d.Due)
 }
 
-func hasSource(item *v1alpha1.WorkItem) bool { return item.Labels[v1alpha1.LabelSource] != "" }
+// HasSource reports whether a WorkItemSource sets the due time of an item.
+func HasSource(item *v1alpha1.WorkItem) bool { return item.Labels[v1alpha1.LabelSource] != "" }
 
 func countPassedReminders(item *v1alpha1.WorkItem, now time.Time) int {
 	due := item.CurrentDueTime().Time

@@ -10,6 +10,8 @@ import (
 	"testing"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
@@ -113,7 +115,6 @@ func TestCatchUp_SurvivesAShortDayAndACorrectedHour(t *testing.T) {
 	checkSent(t, w.runDay(t, 41, retitled))
 }
 
-// The move skips the 2h reminder, which quiet hours bring forward to 23:00 on Friday. The 1d reminder must not release it.
 // quietWeekendWorld returns a world whose provider is quiet on days 1 and 2.
 func quietWeekendWorld(provider intent.Capabilities, reminders ...v1alpha1.Reminder) *world {
 	weekend := v1alpha1.QuietTime{From: "00:00", To: "24:00", Weekdays: []v1alpha1.Weekday{"Saturday", "Sunday"}}
@@ -135,21 +136,25 @@ func (w *world) countReminders(t *testing.T, now, due int) int {
 	return strings.Count(fmt.Sprint(sent), "Reminder")
 }
 
+// Quiet hours bring the 2h reminder forward to 23:00 on Friday. A source's move skips it, and the 1d reminder must not release it.
 func TestMoveBeforeQuietHoursSendsOneReminder(t *testing.T) {
 	t.Parallel()
-	w := quietWeekendWorld(intent.Capabilities{}, v1alpha1.Reminder{Before: "1d"}, v1alpha1.Reminder{Before: "2h"})
 	const lateFriday, lateSaturday = day - 10, 2*day - 30
-	got := []int{
-		w.countReminders(t, day-60, lateFriday),
-		w.countReminders(t, day-50, lateSaturday),
-		w.countReminders(t, day-30, lateSaturday),
-	}
-	if !slices.Equal(got, []int{1, 1, 0}) {
-		t.Errorf("got %v reminders before, at and after the move, want [1 1 0]", got)
+	for source, want := range map[string][]int{"": {1, 1, 0}, "certificates": {1, 0, 1}} {
+		w := quietWeekendWorld(intent.Capabilities{}, v1alpha1.Reminder{Before: "1d"}, v1alpha1.Reminder{Before: "2h"})
+		w.item.Labels = map[string]string{v1alpha1.LabelSource: source}
+		got := []int{
+			w.countReminders(t, day-60, lateFriday),
+			w.countReminders(t, day-50, lateSaturday),
+			w.countReminders(t, day-30, lateSaturday),
+		}
+		if !slices.Equal(got, want) {
+			t.Errorf("source %q: got %v reminders before, at and after the move, want %v", source, got, want)
+		}
 	}
 }
 
-func TestEarlyReminderFollowsAnyMove(t *testing.T) {
+func TestEarlyReminderFollowsAUsersMove(t *testing.T) {
 	t.Parallel()
 	const sundayNoon = 2*day + 12*60
 	for _, moved := range []int{sundayNoon - 11*60, sundayNoon + 60} {
@@ -162,6 +167,38 @@ func TestEarlyReminderFollowsAnyMove(t *testing.T) {
 		if !slices.Equal(got, []int{1, 1, 0}) {
 			t.Errorf("moved to minute %d: got %v reminders, want one for each due time and none afterwards", moved, got)
 		}
+	}
+}
+
+func TestEarlyReminderIsNotRepeatedWhileASourceDrifts(t *testing.T) {
+	t.Parallel()
+	const lateSaturday = 2*day - 30
+	for _, drift := range []int{-1, 1} {
+		w := quietWeekendWorld(intent.Capabilities{}, v1alpha1.Reminder{Before: "2h"})
+		w.item.Labels = map[string]string{v1alpha1.LabelSource: "certificates"}
+		sent := 0
+		for i := range 10 {
+			sent += w.countReminders(t, day-60+2*i, lateSaturday+i*drift)
+			sent += w.countReminders(t, day-59+2*i, lateSaturday+i*drift)
+		}
+		if sent != 1 {
+			t.Errorf("drift by %d minutes: got %d reminders, want 1", drift, sent)
+		}
+	}
+}
+
+func TestReturningDueTimeRepeatsNoReminderOfAnotherProvider(t *testing.T) {
+	t.Parallel()
+	const sundayNoon = 2*day + 12*60
+	w := quietWeekendWorld(intent.Capabilities{}, v1alpha1.Reminder{Before: "1d"}, v1alpha1.Reminder{Before: "7d", Notify: targets(boss)})
+	w.providers[boss] = true
+	got := []int{w.countReminders(t, day-120, sundayNoon)}
+	for i, due := range []int{sundayNoon, sundayNoon + 6*60, sundayNoon} {
+		movedAt := day - 60 + 10*i
+		got = append(got, w.countReminders(t, movedAt, due)+w.countReminders(t, movedAt+5, due))
+	}
+	if !slices.Equal(got, []int{1, 1, 1, 1}) {
+		t.Errorf("got %v reminders, want one for the manager, and then one for the team for each date", got)
 	}
 }
 
@@ -312,6 +349,21 @@ func TestUnconfirmedReminderReturnsWithItsDueTime(t *testing.T) {
 		checkSent(t, w.runDay(t, 13, retitled), "team: Reminder-43200:1")
 		checkSent(t, w.runDay(t, 14, retitled))
 	}
+}
+
+func TestAbandonedReminderDoesNotReturn(t *testing.T) {
+	t.Parallel()
+	w := upcomingWorld(team)
+	w.isDown = true
+	checkSent(t, w.runDay(t, 10, due(40)))
+	name := w.item.Status.Notifications[0].OutboxName
+	w.recordAmbiguous(team)
+	w.finish(name, v1alpha1.OutboxSuperseded)
+	w.outboxes[name].Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionDelivered, Reason: v1alpha1.ReasonAbandoned}}
+	w.isDown = false
+	checkSent(t, w.runDay(t, 11, dueAtMinute(40*day-60)), "team: Reminder-43200:1")
+	checkSent(t, w.runDay(t, 12, due(40)))
+	checkSent(t, w.runDay(t, 13, retitled))
 }
 
 func TestUnsentReminderReturnsOnlyToItsProvider(t *testing.T) {

@@ -243,7 +243,6 @@ func (inc *incident) hasLastReceipt(later incidents) bool {
 // if the item moves back to that due time, the recorded reminder prevents a duplicate.
 func canForgetReminder(recorded *v1alpha1.Intent, later incidents) bool {
 	before, due, _ := intent.ParseReminder(recorded)
-	mayReturn := recorded.Phase == v1alpha1.NotificationSuperseded || hasFiredEarly(recorded) // See isLostInMove.
 	laterDueTimes := map[time.Time]bool{}
 	hasCloserReminder := false // A later reminder has the same due time, and the same lead time or a shorter one.
 	for _, other := range later {
@@ -253,7 +252,9 @@ func canForgetReminder(recorded *v1alpha1.Intent, later incidents) bool {
 		}
 		laterDueTimes[otherDue] = true
 		isOwn := other.trigger.ProviderName == recorded.ProviderName
-		if otherDue.Equal(due) && otherBefore <= before && (isOwn || !mayReturn) {
+		// The provider of a superseded reminder needs its own record; see isLostInMove.
+		countsForOthers := !hasFiredEarly(other.trigger) && recorded.Phase != v1alpha1.NotificationSuperseded
+		if otherDue.Equal(due) && otherBefore <= before && (isOwn || countsForOthers) {
 			hasCloserReminder = true
 		}
 	}

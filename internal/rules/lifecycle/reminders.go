@@ -104,10 +104,10 @@ func findDueReminders(d *Decision, item *v1alpha1.WorkItem, providers Providers,
 			if !isNeeded {
 				continue
 			}
-			if isSkippedByMove(item, d, r, provider) {
+			planned := r.planTime(providers[provider].Quiet, now)
+			if isSkippedByMove(item, d, r, provider, planned) {
 				continue
 			}
-			planned := r.planTime(providers[provider].Quiet, now)
 			if at := datetime.Later(planned, notBefore); now.Before(at) {
 				d.checkAgainAt(at)
 				continue
@@ -252,28 +252,33 @@ func isPresumedUnsent(in *v1alpha1.Intent) bool {
 // isSkippedByMove reports whether a reminder is skipped because the due time has moved. This concerns only a reminder whose
 // time was already in the past at the moment of the move. For example, an item with a reminder one week ahead is
 // postponed from today to tomorrow. applyCatchUp may send the reminder instead.
-func isSkippedByMove(item *v1alpha1.WorkItem, d *Decision, r reminder, provider string) bool {
+func isSkippedByMove(item *v1alpha1.WorkItem, d *Decision, r reminder, provider string, planned time.Time) bool {
+	at := r.at
+	if deadline.HasSource(item) {
+		at = planned // A date that drifts just before quiet hours would otherwise cause an early reminder at each move.
+	}
 	moved := apiutil.TimeOf(d.ReminderStartTime)
-	if moved.IsZero() || r.at.After(moved) {
+	if moved.IsZero() || at.After(moved) {
 		return false
 	}
-	if wasLostInMove(item, d, r, provider) {
+	if needsResendAfterReturn(item, d, r, provider) {
 		return false
 	}
 	if hasCaughtUp(item, d, r) {
 		return false // From now on it is like any reminder. For example, undoing a completion sends it again.
 	}
 	isPostponed := !d.ReminderDueTime.Before(d.ReminderPreviousDueTime)
-	if isPostponed {
+	if isPostponed && !r.at.After(moved) {
 		return true // A user who postpones an item needs no reminder at once.
 	}
-	// The due time moved earlier. The reminder fires at once, unless the provider was already reminded of a similar due time.
+	// Either the due time moved earlier, or only quiet hours put the planned time before the move. The reminder fires at
+	// once, unless the provider was already reminded of a similar due time.
 	return wasRemindedOfSimilarTime(item, d, r, provider)
 }
 
 // wasRemindedOfSimilarTime reports whether a provider has had r, or a reminder with a shorter lead time, for a due time
 // that is similar to the current one. Two due times are similar if they differ by less than the time that remained after
-// the move.
+// the move. Any reminder since the move counts too.
 //
 // For example, a provider was reminded of a due time in 10 days. Moving that due time to 8 days from now sends no new
 // reminder, but moving it to 5 days from now does. This keeps a due time that drifts earlier from causing a reminder at
@@ -286,11 +291,13 @@ func wasRemindedOfSimilarTime(item *v1alpha1.WorkItem, d *Decision, r reminder, 
 		return false
 	}
 	return slices.ContainsFunc(latest, func(in *v1alpha1.Intent) bool {
-		if in.ProviderName != provider {
+		if in.ProviderName != provider || in.Phase == v1alpha1.NotificationSuperseded || isWithdrawn(item, d, in) {
 			return false
 		}
-		wasAttempted := !intent.IsPending(in.Phase) && in.Phase != v1alpha1.NotificationSuperseded
-		if !wasAttempted || isWithdrawn(item, d, in) {
+		if d.ReminderStartTime.Before(in.TransitionTime) {
+			return true // It has fired since the move, and so after r was planned. Its lead time does not matter.
+		}
+		if intent.IsPending(in.Phase) {
 			return false
 		}
 		before, _, _ := intent.ParseReminder(in)
@@ -319,7 +326,7 @@ func isWithdrawn(item *v1alpha1.WorkItem, d *Decision, in *v1alpha1.Intent) bool
 // unique. The number is 0 the first time. A provider needs the same reminder again if it was lost in a move, or if a
 // Cleared has withdrawn it, for example when the item was completed and then reopened.
 func findResendNumber(item *v1alpha1.WorkItem, d *Decision, r reminder, provider string) (number int, isNeeded bool) {
-	if wasLostInMove(item, d, r, provider) {
+	if needsResendAfterReturn(item, d, r, provider) {
 		_, number = listResendable(item)
 		return number, number <= maxResends
 	}
@@ -351,9 +358,9 @@ func findResendNumber(item *v1alpha1.WorkItem, d *Decision, r reminder, provider
 	return number, true
 }
 
-// wasLostInMove reports whether a provider needs r again because the item has moved away and back. That is the case if it has
-// reminders for the current due time, with r's lead time or a shorter one, and the move has cost it all of them.
-func wasLostInMove(item *v1alpha1.WorkItem, d *Decision, r reminder, provider string) (wasLost bool) {
+// needsResendAfterReturn reports whether a provider needs r again because the item has moved away and back. That is the case if it
+// has reminders for the current due time, with r's lead time or a shorter one, and all of them are lost.
+func needsResendAfterReturn(item *v1alpha1.WorkItem, d *Decision, r reminder, provider string) (isNeeded bool) {
 	for i := range item.Status.Notifications {
 		in := &item.Status.Notifications[i]
 		before, due, _ := intent.ParseReminder(in)
@@ -363,11 +370,12 @@ func wasLostInMove(item *v1alpha1.WorkItem, d *Decision, r reminder, provider st
 		if !isLostInMove(item, d, r, in) {
 			return false
 		}
-		wasLost = true
+		isNeeded = true
 	}
-	return wasLost
+	return isNeeded
 }
 
+// isLostInMove reports whether a recorded reminder no longer stands for r, although its due time has returned.
 func isLostInMove(item *v1alpha1.WorkItem, d *Decision, r reminder, in *v1alpha1.Intent) bool {
 	if in.Reason == v1alpha1.ReasonGivenUp && in.TransitionTime.Before(d.ReminderStartTime) {
 		return true // For example, its attempt got a 503, and the move cancelled the retry.
@@ -376,7 +384,10 @@ func isLostInMove(item *v1alpha1.WorkItem, d *Decision, r reminder, in *v1alpha1
 	if slices.Contains(latest, in) {
 		return false // It was sent, or can be revived.
 	}
-	// A reminder of the other due time has followed it. So it is never revived, and the recipient was last given another date.
-	isStillAhead := hasFiredEarly(in) && r.at.After(apiutil.TimeOf(d.ReminderStartTime))
-	return in.Phase == v1alpha1.NotificationSuperseded || isStillAhead
+	// A reminder of another due time has followed it, so it is never revived.
+	if in.Phase == v1alpha1.NotificationSuperseded {
+		return in.Reason != v1alpha1.ReasonAbandoned
+	}
+	// Quiet hours sent it early, so r can still be ahead. It is then sent as usual.
+	return hasFiredEarly(in) && r.at.After(apiutil.TimeOf(d.ReminderStartTime))
 }

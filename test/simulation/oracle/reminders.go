@@ -53,12 +53,10 @@ func (j *judge) expectReminders(t *term) {
 }
 
 // stillKnowsDueTime reports whether an item has returned to the due time of a provider's last reminder, and no follow-up has
-// left that withdrawn. Only a chat's follow-up of a move names the date again.
+// withdrawn that.
 func (j *judge) stillKnowsDueTime(t *term, provider string) bool {
-	cause := t.specs[0].cause.Kind
 	getsFollowUps := provider != Hook && !j.settings[provider].ignoresEnd
-	isGivenDate := provider == Chat && (cause == Reschedule || cause == Move)
-	if cause == Create || (getsFollowUps && !isGivenDate) {
+	if t.specs[0].cause.Kind == Create || getsFollowUps {
 		return false
 	}
 	for _, m := range slices.Backward(j.messages) {

@@ -37,8 +37,8 @@ func (s *waitSampler) sample(w *world) {
 		if in == nil {
 			continue // It is the replay of an event that the item has left behind.
 		}
-		if in.Deadline < item.Status.Deadline && intent.IsTerminalReason(in.Reason) {
-			continue // A user has finished its deadline, and renewed the item.
+		if in.Deadline < item.Status.Deadline {
+			continue // Its deadline has ended, for example with a renewal.
 		}
 		if in.Reason == v1alpha1.ReasonOutdated && ob.Status.Decision == nil {
 			continue // A later reminder has replaced it, and only its last attempt has yet to end.

@@ -67,7 +67,9 @@ func (t timeline) hasOccurred(during span, subject string, kinds ...Kind) bool {
 // still be resolved. That does not hold after an action, because the backup may then record it as superseded.
 func (t timeline) rewind(backup, now time.Time) timeline {
 	out := timeline{live: span{from: now}, backup: backup}
-	out.discarded = t.discarded.within(span{to: backup}).plus(span{backup, now})
+	// A period stays even if it is empty, because a backup that is restored at once can still lack a ticket's number.
+	out.discarded = slices.DeleteFunc(slices.Clone(t.discarded), func(s span) bool { return !s.from.Before(backup) })
+	out.discarded = append(out.discarded, span{backup, now})
 	for _, a := range t.actions {
 		switch {
 		case a.At.Equal(backup) && a.Kind == Backup:

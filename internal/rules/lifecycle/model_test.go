@@ -292,7 +292,12 @@ func (p *model) planCatchUp(now int) int {
 	case isSmall && p.catchUpAt == 0, p.due-slices.Min(p.reminders) > now:
 		return 0
 	}
-	return (now + p.due) / 2
+	left := p.due - now
+	if left < 2*day {
+		return (now + p.due) / 2
+	}
+	daysAhead := (left + day) / (2 * day) // Half of the time that is left, rounded to whole days.
+	return p.due - daysAhead*day
 }
 
 // catchUp reminds the providers whose last reminder named another due time. The records from the index fresh on are new.

@@ -815,8 +815,8 @@ mutations:
     mechanism: after a due time change, reminders whose time has already passed are skipped
     change: a reminder whose time has already passed is sent immediately after a due time change
     file: internal/rules/lifecycle/reminders.go
-    old: 'if moved.IsZero() || planned.After(moved) {'
-    new: 'if moved.IsZero() || !planned.IsZero() {'
+    old: 'if moved.IsZero() || at.After(moved) {'
+    new: 'if moved.IsZero() || !at.IsZero() {'
     package: ./internal/rules/lifecycle
     tests: ^TestReminder_NotRepeatedWhenDueTimeIsRestored$
 

@@ -5,6 +5,7 @@ package delivery
 
 import (
 	"errors"
+	"strconv"
 	"testing"
 	"time"
 
@@ -60,6 +61,25 @@ func raceCommits(t *testing.T, env *framework.Env) (a, b *framework.Manager) {
 	return a, b
 }
 
+// newestVersion returns the highest resourceVersion that the matching writes of a WorkItem were based on.
+func newestVersion(t *testing.T, writes wire.Match, managers ...*framework.Manager) (newest uint64) {
+	t.Helper()
+	for _, m := range managers {
+		for _, request := range m.Wire.Requests(writes) {
+			var item v1alpha1.WorkItem
+			if err := request.Decode(&item); err != nil {
+				t.Fatal(err)
+			}
+			version, err := strconv.ParseUint(item.ResourceVersion, 10, 64)
+			if err != nil {
+				t.Fatal(err)
+			}
+			newest = max(newest, version)
+		}
+	}
+	return newest
+}
+
 // Not parallel: it reads counters that all managers of this process share.
 func TestI1_ConcurrentReconcilesCommitOneTransition(t *testing.T) {
 	env := framework.New(t)
@@ -70,7 +90,8 @@ func TestI1_ConcurrentReconcilesCommitOneTransition(t *testing.T) {
 
 	a, b := raceCommits(t, env)
 
-	committed := succeeded(transition.And(wire.BodyHas(`"phase":"Recorded"`)))
+	attempted := transition.And(wire.BodyHas(`"phase":"Recorded"`))
+	committed := succeeded(attempted)
 	// The winner can finish the delivery before the loser has its response.
 	env.Eventually("the conflict is counted", framework.Soon, func() error {
 		won := len(a.Wire.Requests(committed)) + len(b.Wire.Requests(committed))
@@ -85,6 +106,10 @@ func TestI1_ConcurrentReconcilesCommitOneTransition(t *testing.T) {
 		}
 		return nil
 	})
+	// A retry with a newer version could overwrite the winner, even if it has conflicted this time.
+	if newest := newestVersion(t, attempted, a, b); newest != newestVersion(t, committed, a, b) {
+		t.Errorf("a commit was retried with resourceVersion %d, want none after the winner's", newest)
+	}
 	if conflictCount := len(a.Wire.Requests(conflicted(transition))) + len(b.Wire.Requests(conflicted(transition))); conflictCount == 0 {
 		t.Error("no commit conflicted")
 	}

@@ -69,7 +69,7 @@ func parseFlags(args []string, stderr io.Writer) (flags, error) {
 	everything := set.Bool("full", false, "run with more items and for longer")
 	set.BoolVar(&f.strict, "gate", false, "run a short benchmark and fail if a hardware-independent target is missed")
 	set.StringVar(&f.json, "json", "", "write the results as JSON to this `file`")
-	set.StringVar(&f.profile, "profile", "", "write CPU profiles of the bursts and heap profiles of the used case to this `directory`")
+	set.StringVar(&f.profile, "profile", "", "write CPU profiles of the bursts and relists, and heap profiles of the used case to this `directory`")
 	set.Func("other", "also run the burst, neighbour and used cases with this manager `binary` (repeatable)", func(path string) error {
 		f.others = append(f.others, path)
 		return nil

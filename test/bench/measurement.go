@@ -103,7 +103,7 @@ func (f *fixture) burst(ctx context.Context, managers []*manager, provider *v1al
 	if err != nil {
 		return nil, err
 	}
-	f.profiler.begin(ctx, f, managers, due)
+	f.profiler.begin(ctx, f, managers[0], due, burstProfileLength)
 	return f.measureDelivery(ctx, before, items, due)
 }
 

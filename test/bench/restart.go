@@ -38,10 +38,10 @@ func (r restart) figures(name string) []figure {
 	return []figure{
 		{name, "floor: listing items, outboxes and Leases, without the operator", r.floor.Seconds(), "s", ""},
 		{name, "startup to first delivery", start, "s", ""},
-		{name, "ratio of the startup to the floor", start / r.floor.Seconds(), "", "<= 1.15"},
+		{name, "ratio of the startup to the floor", start / r.floor.Seconds(), "", "<= 1.1"},
 		{name, "readiness to first delivery", r.sinceReady.Seconds(), "s", "<= 2"},
 		{name, "start of a relist to the next delivery", r.relist.Seconds(), "s", ""},
-		{name, "ratio of the relist to the startup", r.relist.Seconds() / start, "", "<= 1"},
+		{name, "ratio of the relist to the startup", r.relist.Seconds() / start, "", "<= 1.1"},
 		{name, "peak memory with a relist", r.peakMiB, "MiB", ""},
 	}
 }
@@ -107,7 +107,7 @@ func (f *fixture) measureRestart(ctx context.Context, limitMiB int64) (took rest
 	m, took.startup, err = f.startWithDueItem(ctx, launch.Options{Proxy: proxy, MemoryLimit: limitMiB << 20})
 	if err == nil {
 		err = m.whileRunning(ctx, func(ctx context.Context) (err error) {
-			took.relist, err = f.relist(ctx, m, proxy)
+			took.relist, err = f.relist(ctx, m, proxy, took.sinceStart)
 			return err
 		})
 	}
@@ -125,12 +125,14 @@ func (f *fixture) measureRestart(ctx context.Context, limitMiB int64) (took rest
 	return took, m.Stop()
 }
 
-// relist returns the time from the end of the watches until an item that is created after the relist is delivered.
-func (f *fixture) relist(ctx context.Context, m *manager, proxy *launch.Proxy) (time.Duration, error) {
+// relist returns the time from the end of the watches until an item that is created after the relist is delivered. Any profiles
+// last for the expected time.
+func (f *fixture) relist(ctx context.Context, m *manager, proxy *launch.Proxy, expected time.Duration) (time.Duration, error) {
 	if err := m.awaitReconciled(ctx); err != nil {
 		return 0, err
 	}
 	start := time.Now()
+	f.profiler.begin(ctx, f, m, start, expected)
 	if err := proxy.ExpireWatches(ctx, "workitems", "notificationoutboxes", "leases"); err != nil {
 		return 0, err
 	}

@@ -78,7 +78,7 @@ func (a Complete) findTarget(c *change) Target {
 		// renewal. For example, the item moved from 11 to 2 December, and "complete --due" with the 11th is run twice.
 		return TargetRenewed
 	}
-	hasSource := item.Labels[v1alpha1.LabelSource] != ""
+	hasSource := deadline.HasSource(item)
 	isCorrected := isSameOccurrence && !hasSource
 	if seen.Before(d.Due) && !isCorrected {
 		return TargetEarlier // Such a request never completes or renews the current due time (guarantee I13).

@@ -23,7 +23,7 @@ func FindMoveAfterFinishing(item *v1alpha1.WorkItem, now time.Time) (finishedDue
 	if d.Completion != nil && d.Due.Equal(d.Completion.DueTime) {
 		return nil, false
 	}
-	if item.Labels[v1alpha1.LabelSource] != "" {
+	if deadline.HasSource(item) {
 		return nil, false // The source creates another item for the new date.
 	}
 	moves := listMovesSinceFinishing(Of(item, now).Actions)

@@ -206,7 +206,7 @@ func mayBeOfEarlierDeadline(item *v1alpha1.WorkItem, due *metav1.Time, trigger *
 	if completion != nil && completion.DueTime.Before(due) && !reminded.After(completion.DueTime.Time) {
 		return true
 	}
-	if item.Labels[v1alpha1.LabelSource] != "" {
+	if deadline.HasSource(item) {
 		return reminded.Before(due.Time)
 	}
 	return due.Sub(reminded) > deadline.MaxPostponement

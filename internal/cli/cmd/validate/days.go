@@ -46,7 +46,7 @@ func isGenerated(item *v1alpha1.WorkItem, written time.Time) bool {
 	if _, offset := written.Zone(); offset != 0 {
 		return false
 	}
-	if item.Labels[v1alpha1.LabelSchedule] != "" || item.Labels[v1alpha1.LabelSource] != "" {
+	if item.Labels[v1alpha1.LabelSchedule] != "" || deadline.HasSource(item) {
 		return true
 	}
 	local := written.In(deadline.DayZone(item, time.UTC))

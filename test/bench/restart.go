@@ -125,8 +125,8 @@ func (f *fixture) measureRestart(ctx context.Context, limitMiB int64) (took rest
 	return took, m.Stop()
 }
 
-// relist returns the time from the end of the watches until an item that is created after the relist is delivered. Any profiles
-// last for the expected time.
+// relist ends the manager's watches, creates a due item, and returns the time until its delivery. A profile needs its
+// duration in advance, so expected is an estimate of that time.
 func (f *fixture) relist(ctx context.Context, m *manager, proxy *launch.Proxy, expected time.Duration) (time.Duration, error) {
 	if err := m.awaitReconciled(ctx); err != nil {
 		return 0, err

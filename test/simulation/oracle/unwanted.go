@@ -231,7 +231,7 @@ func (j *judge) isRepeatDue(t *term, m *message, before []*message) bool {
 	hasSilenceEnded := slices.ContainsFunc(t.acks, func(ack acknowledgement) bool {
 		// The operator cannot know whether a step from a backup has opened its incident before the acknowledgement silenced it.
 		mayBeSilent := m.Provider == Pager && previous.committed.Before(j.backup)
-		// A step that fired with an unconfirmed one is only its fallback. The unconfirmed one still needs the repeat.
+		// If two steps fired together and the higher one is unconfirmed, the lower one does not replace the repeat.
 		isFallback := slices.ContainsFunc(before, func(o *message) bool {
 			return o.level > previous.level && o.committed.Equal(previous.committed) && j.mayBeRetried(o)
 		})

@@ -351,6 +351,40 @@ func TestUnconfirmedReminderReturnsWithItsDueTime(t *testing.T) {
 	}
 }
 
+// failReminder returns an item that is due on day 40, and whose first reminder has ended in a phase other than Sent.
+func failReminder(t *testing.T, phase v1alpha1.OutboxPhase) *world {
+	t.Helper()
+	w := upcomingWorld(team)
+	w.isDown = true
+	checkSent(t, w.runDay(t, 10, due(40)))
+	w.finishAll(phase)
+	w.isDown = false
+	checkSent(t, w.runDay(t, 10, retitled))
+	return w
+}
+
+// After the move, a replay of the failed reminder is refused as out of date.
+func TestFailedReminderDoesNotCoverAnEarlierTime(t *testing.T) {
+	t.Parallel()
+	for _, phase := range []v1alpha1.OutboxPhase{v1alpha1.OutboxDeadLettered, v1alpha1.OutboxHeld} {
+		w := failReminder(t, phase)
+		checkSent(t, w.runDay(t, 11, dueAtMinute(40*day+600))) // Makes room for an earlier time on the same day.
+		checkSent(t, w.runDay(t, 11, dueAtMinute(40*day+540)), "team: Reminder-43200:1")
+		checkSent(t, w.runDay(t, 12, dueAtMinute(40*day+480)))
+	}
+}
+
+func TestFailedReminderReturnsWithItsDueTime(t *testing.T) {
+	t.Parallel()
+	for _, phase := range []v1alpha1.OutboxPhase{v1alpha1.OutboxDeadLettered, v1alpha1.OutboxHeld} {
+		w := failReminder(t, phase)
+		checkSent(t, w.runDay(t, 10, dueAtMinute(40*day+60)))
+		checkSent(t, w.runDay(t, 11, retitled), "team: Reminder-43200:1")
+		checkSent(t, w.runDay(t, 11, due(40)), "team: Reminder-43200:1")
+		checkSent(t, w.runDay(t, 12, retitled))
+	}
+}
+
 func TestAbandonedReminderDoesNotReturn(t *testing.T) {
 	t.Parallel()
 	w := upcomingWorld(team)

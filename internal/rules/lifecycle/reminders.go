@@ -297,8 +297,8 @@ func wasRemindedOfSimilarTime(item *v1alpha1.WorkItem, d *Decision, r reminder, 
 		if d.ReminderStartTime.Before(in.TransitionTime) {
 			return true // It has fired since the move, and so after r was planned. Its lead time does not matter.
 		}
-		if intent.IsPending(in.Phase) {
-			return false
+		if in.Phase != v1alpha1.NotificationSent {
+			return false // It names another due time, so neither a retry nor a replay can deliver it.
 		}
 		before, _, _ := intent.ParseReminder(in)
 		// r.lead.Before returns r's lead time as a duration. It is computed for the reminded due time, because months differ
@@ -384,8 +384,8 @@ func isLostInMove(item *v1alpha1.WorkItem, d *Decision, r reminder, in *v1alpha1
 	if slices.Contains(latest, in) {
 		return false // It was sent, or can be revived.
 	}
-	// A reminder of another due time has followed it, so it is never revived.
-	if in.Phase == v1alpha1.NotificationSuperseded {
+	// A reminder of another due time has followed it, so it is never revived or replayed.
+	if in.Phase == v1alpha1.NotificationSuperseded || intent.HasFailed(in) {
 		return in.Reason != v1alpha1.ReasonAbandoned
 	}
 	// Quiet hours sent it early, so r can still be ahead. It is then sent as usual.

@@ -127,10 +127,22 @@ func (av availability) findDeadline(t *term, needed spans, extra time.Duration, 
 	}
 	for _, p := range providers {
 		working = working.without(av.outages[p]...).without(av.delays[p]...)
-		extra += av.settings[p].interval + av.settings[p].groupWait
+		extra += av.settings[p].interval + av.settings[p].groupWait + av.findHoldDelay(p, t.from)
 	}
 	deadline, ok = working.findRun(Grace + extra)
 	return deadline, ok && !slices.ContainsFunc(providers, func(p string) bool {
 		return av.settings[p].holds && av.mayBeAmbiguous(p, span{t.from, deadline})
 	})
+}
+
+// findHoldDelay returns how long the attempts that were lost before a time can use up a rate limit. Under Hold, the claim that
+// finds such an attempt takes the turn of its retry, but the receiver sees no request.
+func (av availability) findHoldDelay(provider string, before time.Time) (delay time.Duration) {
+	s := av.settings[provider]
+	for _, crash := range av.crashes {
+		if s.holds && crash.Before(before) {
+			delay += s.interval
+		}
+	}
+	return delay
 }

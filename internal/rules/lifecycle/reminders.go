@@ -298,7 +298,7 @@ func wasRemindedOfSimilarTime(item *v1alpha1.WorkItem, d *Decision, r reminder, 
 			return true // It has fired since the move, and so after r was planned. Its lead time does not matter.
 		}
 		if in.Phase != v1alpha1.NotificationSent {
-			return false // It names another due time, so neither a retry nor a replay can deliver it.
+			return false // It names another due time, so a retry or a replay would be out of date.
 		}
 		before, _, _ := intent.ParseReminder(in)
 		// r.lead.Before returns r's lead time as a duration. It is computed for the reminded due time, because months differ
@@ -384,7 +384,7 @@ func isLostInMove(item *v1alpha1.WorkItem, d *Decision, r reminder, in *v1alpha1
 	if slices.Contains(latest, in) {
 		return false // It was sent, or can be revived.
 	}
-	// A reminder of another due time has followed it, so it is never revived or replayed.
+	// A reminder of another due time has followed it, so it is never revived, and a replay would be out of date.
 	if in.Phase == v1alpha1.NotificationSuperseded || intent.HasFailed(in) {
 		return in.Reason != v1alpha1.ReasonAbandoned
 	}

@@ -385,6 +385,27 @@ func TestFailedReminderReturnsWithItsDueTime(t *testing.T) {
 	}
 }
 
+func TestFailedReminderReturnsAlthoughAnotherProviderGotIt(t *testing.T) {
+	t.Parallel()
+	for _, phase := range []v1alpha1.OutboxPhase{v1alpha1.OutboxDeadLettered, v1alpha1.OutboxHeld} {
+		t.Run(string(phase), func(t *testing.T) {
+			t.Parallel()
+			w := upcomingWorld(team)
+			w.providers[boss] = true
+			w.item.Spec.Notify = targets(team, boss)
+			w.isDown = true
+			checkSent(t, w.runDay(t, 10, due(40)))
+			w.finish(w.item.Status.Notifications[0].OutboxName, phase)
+			w.isDown = false
+			checkSent(t, w.runDay(t, 10, retitled), "boss: Reminder-43200:1")
+			checkSent(t, w.runDay(t, 10, dueAtMinute(40*day+60)))
+			checkSent(t, w.runDay(t, 11, retitled), "boss: Reminder-43200:1", "team: Reminder-43200:1")
+			checkSent(t, w.runDay(t, 11, due(40)), "team: Reminder-43200:1")
+			checkSent(t, w.runDay(t, 12, retitled))
+		})
+	}
+}
+
 func TestAbandonedReminderDoesNotReturn(t *testing.T) {
 	t.Parallel()
 	w := upcomingWorld(team)

@@ -252,8 +252,8 @@ func canForgetReminder(recorded *v1alpha1.Intent, later incidents) bool {
 		}
 		laterDueTimes[otherDue] = true
 		isOwn := other.trigger.ProviderName == recorded.ProviderName
-		// The provider of a superseded reminder needs its own record; see isLostInMove.
-		countsForOthers := !hasFiredEarly(other.trigger) && recorded.Phase != v1alpha1.NotificationSuperseded
+		// The provider of a superseded or failed reminder needs its own record; see isLostInMove.
+		countsForOthers := !hasFiredEarly(other.trigger) && !hasEndedUnconfirmed(recorded)
 		if otherDue.Equal(due) && otherBefore <= before && (isOwn || countsForOthers) {
 			hasCloserReminder = true
 		}

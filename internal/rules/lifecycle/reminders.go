@@ -375,6 +375,11 @@ func needsResendAfterReturn(item *v1alpha1.WorkItem, d *Decision, r reminder, pr
 	return isNeeded
 }
 
+// hasEndedUnconfirmed reports whether the dispatcher has stopped sending a reminder that is not known to have arrived.
+func hasEndedUnconfirmed(in *v1alpha1.Intent) bool {
+	return in.Phase == v1alpha1.NotificationSuperseded || intent.HasFailed(in)
+}
+
 // isLostInMove reports whether a recorded reminder no longer stands for r, although its due time has returned.
 func isLostInMove(item *v1alpha1.WorkItem, d *Decision, r reminder, in *v1alpha1.Intent) bool {
 	if in.Reason == v1alpha1.ReasonGivenUp && in.TransitionTime.Before(d.ReminderStartTime) {
@@ -385,7 +390,7 @@ func isLostInMove(item *v1alpha1.WorkItem, d *Decision, r reminder, in *v1alpha1
 		return false // It was sent, or can be revived.
 	}
 	// A reminder of another due time has followed it, so it is never revived, and a replay would be out of date.
-	if in.Phase == v1alpha1.NotificationSuperseded || intent.HasFailed(in) {
+	if hasEndedUnconfirmed(in) {
 		return in.Reason != v1alpha1.ReasonAbandoned
 	}
 	// Quiet hours sent it early, so r can still be ahead. It is then sent as usual.

@@ -65,6 +65,11 @@ func (w *world) facts(d lifecycle.Decision) lifecycle.Facts {
 		Item: w.item, Now: w.now, Outboxes: map[string]*v1alpha1.NotificationOutbox{},
 		AbsentOutboxes: map[string]bool{}, MissingProviders: map[string]bool{}, Providers: w.capabilities,
 	}
+	for _, name := range lifecycle.ProviderNames(w.item) {
+		if !w.providers[name] {
+			f.MissingProviders[name] = true
+		}
+	}
 	for _, in := range w.item.Status.Notifications {
 		if ob := w.outboxes[in.OutboxName]; ob != nil {
 			f.Outboxes[in.OutboxName] = ob
@@ -379,6 +384,20 @@ func TestItemInvariantsUnderRandomEvents(t *testing.T) {
 			},
 		})
 	})
+}
+
+func TestI10_ReminderMovesBetweenMissingProviders(t *testing.T) {
+	t.Parallel()
+	w := newWorld(wrappers.MakeWorkItem("renew", "ops").Due(noon.Add(time.Minute)).Notify("typo").Obj())
+	w.item.Spec.Reminders = []v1alpha1.Reminder{{Before: "3h"}}
+	w.reconcile(t)
+	w.item.Generation++
+	w.item.Spec.Reminders[0].Notify = targets("another-typo")
+	w.reconcile(t)
+	ready := meta.FindStatusCondition(w.item.Status.Conditions, v1alpha1.ConditionReady)
+	if ready.Reason != v1alpha1.ReasonProviderNotFound {
+		t.Errorf("got the reason %s for Ready, want ProviderNotFound", ready.Reason)
+	}
 }
 
 // I10: for any status, writing the result of NextStatus leaves nothing more to write.

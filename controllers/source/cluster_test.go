@@ -49,6 +49,8 @@ const (
 	watchReturnsError
 	watchEndsAtOnce
 	faultCount
+	// watchIsSilent is not among the random faults, because no status can show it before the watch's timeout.
+	watchIsSilent
 )
 
 // fakeCluster runs the reconciler and its informers on fake clients, inside a synctest bubble. A test on it
@@ -82,6 +84,7 @@ func newFakeCluster(t *testing.T) *fakeCluster {
 	c.objects.PrependReactor("list", "configmaps", func(clienttesting.Action) (bool, runtime.Object, error) {
 		return c.fault.Load() == everyRequestFails, nil, errInjected
 	})
+	c.objects.PrependWatchReactor("namespaces", c.openWatch)
 	c.objects.PrependWatchReactor("configmaps", c.serveWatch)
 	t.Cleanup(c.stopReconciler)
 	return c
@@ -98,7 +101,7 @@ func (c *fakeCluster) must(err error) {
 
 func (c *fakeCluster) newUID() types.UID { return types.UID(fmt.Sprint("uid-", c.lastUID.Add(1))) }
 
-func (c *fakeCluster) serveWatch(clienttesting.Action) (bool, watch.Interface, error) {
+func (c *fakeCluster) serveWatch(action clienttesting.Action) (bool, watch.Interface, error) {
 	switch c.fault.Load() {
 	case everyRequestFails:
 		return true, nil, errInjected
@@ -106,6 +109,8 @@ func (c *fakeCluster) serveWatch(clienttesting.Action) (bool, watch.Interface, e
 		return true, nil, apierrors.NewForbidden(configMaps.GroupResource(), "", errInjected)
 	case watchIsThrottled:
 		return true, nil, apierrors.NewTooManyRequests("injected", 1)
+	case watchIsSilent:
+		return true, watch.NewRaceFreeFake(), nil
 	case watchEndsAtOnce:
 		return true, watch.NewEmptyWatch(), nil
 	case watchReturnsError:
@@ -119,9 +124,21 @@ func (c *fakeCluster) serveWatch(clienttesting.Action) (bool, watch.Interface, e
 		c.watches = []watch.Interface{}
 		return true, nil, apierrors.NewResourceExpired("too old")
 	}
-	w, err := c.objects.Tracker().Watch(configMaps, "")
+	_, w, err := c.openWatch(action)
 	c.watches = append(c.watches, w)
 	return true, w, err
+}
+
+// openWatch ends a watch at its timeout, as the API server does. Otherwise the informer would report it as silent, at a time
+// that no seed controls.
+func (c *fakeCluster) openWatch(action clienttesting.Action) (bool, watch.Interface, error) {
+	w, err := c.objects.Tracker().Watch(action.GetResource(), "")
+	if err != nil {
+		return true, nil, err
+	}
+	timeout := action.(clienttesting.WatchActionImpl).ListOptions.TimeoutSeconds
+	time.AfterFunc(time.Duration(*timeout)*time.Second, w.Stop)
+	return true, w, nil
 }
 
 // setFault also closes the open watches.
@@ -171,8 +188,8 @@ func (c *fakeCluster) newReconciler() *Reconciler {
 	}
 }
 
-// startReconciler stands in for the manager: it watches sources and items, and runs one worker.
-func (c *fakeCluster) startReconciler(source string) {
+// startReconciler stands in for the manager: it watches the source cm and its items, and runs one worker.
+func (c *fakeCluster) startReconciler() {
 	if c.stop != nil {
 		return
 	}
@@ -186,11 +203,11 @@ func (c *fakeCluster) startReconciler(source string) {
 		context.AfterFunc(ctx, w.Stop)
 		go func() {
 			for e := range w.ResultChan() {
-				queue.Add(cmp.Or(append(mapItemToObject(ctx, e.Object.(client.Object)), newSourceRequest(source))...))
+				queue.Add(cmp.Or(append(mapItemToObject(ctx, e.Object.(client.Object)), newSourceRequest("cm"))...))
 			}
 		}()
 	}
-	queue.Add(newSourceRequest(source))
+	queue.Add(newSourceRequest("cm"))
 	go func() {
 		for req, isShutDown := queue.Get(); !isShutDown; req, isShutDown = queue.Get() {
 			if result, err := r.Reconcile(ctx, req); err != nil {

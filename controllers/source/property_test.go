@@ -238,7 +238,7 @@ func (s *simulation) getItem(object string) *v1alpha1.WorkItem {
 // settleAndCheck waits out all backoffs and the wait for a successor, stands in for the WorkItem controller, and checks the rule.
 func (s *simulation) settleAndCheck() {
 	s.logStep("settle")
-	s.startReconciler("cm")
+	s.startReconciler()
 	advanceTime(6 * time.Minute)
 	for name := range s.models {
 		if item := s.getItem(name); item != nil {
@@ -335,7 +335,7 @@ func TestItemIsNotWithdrawnWhileASuccessorCouldBeUnnoticed(t *testing.T) {
 		s.spec.DueTimeExpression = "'2027-03-01'"
 		s.updateSource()
 		s.changeObject("a")
-		s.startReconciler("cm")
+		s.startReconciler()
 		advanceTime(time.Minute)
 		s.must(s.objects.Tracker().Delete(configMaps, "shop", "a"))
 		advanceTime(time.Second)
@@ -345,5 +345,42 @@ func TestItemIsNotWithdrawnWhileASuccessorCouldBeUnnoticed(t *testing.T) {
 		s.setFault(noFault)
 		advanceTime(5 * time.Minute)
 		s.require(!isOpen(s.getItem("a")), "the item is still open after the watch has recovered")
+	})
+}
+
+func TestFailedWithdrawalStaysReportedWhileWatchesAreRenewed(t *testing.T) {
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) {
+		s := newSimulation(t, 0)
+		s.spec.DueTimeExpression = "'2027-03-01'"
+		s.updateSource()
+		s.changeObject("a")
+		s.startReconciler()
+		advanceTime(time.Minute)
+		s.rejectsWrites.Store(true)
+		s.spec.DueTimeExpression = "null"
+		s.updateSource()
+		advanceTime(time.Minute)
+		for end := time.Now().Add(time.Hour); time.Now().Before(end); advanceTime(5 * time.Second) {
+			s.require(s.getSource().Status.Failed == 1, "the failed withdrawal is not reported at %s", time.Now())
+		}
+	})
+}
+
+func TestChangeBehindASilentWatchIsNoticedAfterItsTimeout(t *testing.T) {
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) {
+		s := newSimulation(t, 0)
+		s.spec.DueTimeExpression = "'2027-03-01'"
+		s.updateSource()
+		s.setFault(watchIsSilent)
+		s.startReconciler()
+		advanceTime(time.Minute)
+		s.setFault(noFault) // The silent watch stays open.
+		s.changeObject("a")
+		advanceTime(time.Minute)
+		s.require(s.getItem("a") == nil, "the silent watch has delivered an event")
+		advanceTime(10 * time.Minute)
+		s.require(isOpen(s.getItem("a")), "the object has no item after the watch's timeout")
 	})
 }

@@ -135,12 +135,20 @@ func (av availability) findDeadline(t *term, needed spans, extra time.Duration, 
 	})
 }
 
-// findHoldDelay returns how long the attempts that were lost before a time can use up a rate limit. Under Hold, the claim that
-// finds such an attempt takes the turn of its retry, but the receiver sees no request.
-func (av availability) findHoldDelay(provider string, before time.Time) (delay time.Duration) {
+// findHoldDelay returns how long lost attempts can still use up a rate limit at a time. Under Hold, the claim that finds such an
+// attempt takes the turn of its retry, but the receiver sees no request.
+func (av availability) findHoldDelay(provider string, at time.Time) (delay time.Duration) {
 	s := av.settings[provider]
+	if !s.holds {
+		return 0
+	}
 	for _, crash := range av.crashes {
-		if s.holds && crash.Before(before) {
+		if !crash.Before(at) {
+			continue
+		}
+		idle := av.running.within(span{crash, at}).without(av.outages[provider]...).without(av.delays[provider]...)
+		catchUpTime := Grace + delay + s.interval // The attempts of earlier crashes go first.
+		if _, hasCaughtUp := idle.findRun(catchUpTime); !hasCaughtUp {
 			delay += s.interval
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"net"
 	"net/http"
 	"net/netip"
 	"sync"
@@ -214,6 +215,9 @@ func (m *Manager) start(c managerConfig) error {
 	cfg := cmp.Or(m.env.plane, shared.plane).Config()
 	cfg.ContentType = "application/json" // Keeps recorded bodies readable.
 	cfg.UserAgent = m.Identity
+	// A dialer gives the manager connections of its own, as a process has. They close when idle. On a shared HTTP/2 connection,
+	// the many watches and cancelled requests of other managers can make a test's request fail.
+	cfg.Dial = new(net.Dialer).DialContext
 	cfg.Wrap(func(next http.RoundTripper) http.RoundTripper {
 		if m.Above == nil {
 			return m.Wire.Wrap(next)

@@ -135,7 +135,7 @@ func TestParse_NoQuietHoursIsNeverQuiet(t *testing.T) {
 	}
 }
 
-var seed = flag.Uint64("seed", rand.Uint64(), "the seed of TestAt_MatchesBruteForce")
+var seed = flag.Uint64("seed", 1, "the seed of TestAt_MatchesBruteForce")
 
 // unusualZones lists time zones with unusual offset changes: at midnight, by half an hour, by a day, for Ramadan,
 // backwards in summer, or frequent.

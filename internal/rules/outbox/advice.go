@@ -5,6 +5,7 @@ package outbox
 
 import (
 	"strconv"
+	"strings"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
@@ -63,6 +64,11 @@ func decisionAdvice(ob *v1alpha1.NotificationOutbox, st *v1alpha1.NotificationOu
 		return replay + "; if it has arrived, run `" + MarkSentCommand(ob) + "`"
 	}
 	return ""
+}
+
+// TrimDecisionAdvice returns the message of a finished outbox without the commands, which may no longer apply.
+func TrimDecisionAdvice(ob *v1alpha1.NotificationOutbox, reason, message string) string {
+	return strings.TrimSuffix(message, decisionAdvice(ob, &ob.Status, reason))
 }
 
 // ReplayCommand returns the command that replays an outbox.

@@ -118,6 +118,7 @@ func (e explainer) explainFinished(f outbox.Facts) Finding {
 	name := ob.Spec.ProviderName
 	finding := Finding{State: State(st.Phase), Next: "Nothing.", Command: e.timelineCommand()}
 	reason, message := readDeliveredCondition(ob)
+	message = outbox.TrimDecisionAdvice(ob, reason, message)
 	message = e.DescribeResult(reason, message)
 	if last := st.LastAttempt; last != nil && last.Reason == reason && last.Message != "" {
 		message = last.Message // Unlike the condition, this omits the advice, which goes into Do.
@@ -189,6 +190,7 @@ func (e explainer) adviseIfObsolete(finding Finding, f outbox.Facts) Finding {
 		finding.Command = outbox.MarkSentCommand(ob)
 		return finding
 	}
+	finding.Next = "Nothing."
 	finding.Do = ""
 	finding.reassurance = "Nothing. The notification no longer applies (" + d.Reason + "), so a replay would not be sent."
 	finding.Command = e.timelineCommand()

@@ -130,3 +130,14 @@ func TestRecipientOfALostAttemptIsUnknownAfterAReassignment(t *testing.T) {
 		t.Errorf("got %q after the reassignment", s.DescribeRecipient("hook", lost))
 	}
 }
+
+func TestStaleHeldNotificationIsNotRecommendedForReplay(t *testing.T) {
+	t.Parallel()
+	s := newOverdueStage(makeWebhookProvider().OnAmbiguous(v1alpha1.AmbiguousHold).Obj())
+	s.RunAttempt(replicaA, "hook", httpcall.FromStatus(500), 0)
+	s.UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted }).Reconcile()
+	got := getFinding(t, explain.Build(&s.Snapshot), firstNotification)
+	if !strings.Contains(got.Do, "a replay would not be sent") || strings.Contains(got.Why+got.Next+got.Command, "replay") {
+		t.Errorf("got %+v, want no advice to replay", got)
+	}
+}

@@ -820,6 +820,16 @@ mutations:
     package: ./internal/rules/lifecycle
     tests: ^TestReminder_NotRepeatedWhenDueTimeIsRestored$
 
+  - name: postponement-drops-unsent-reminder
+    protects: [I9]
+    mechanism: a reminder that has not arrived is replaced when the due time moves later
+    change: a later due time skips the passed reminder for every provider
+    file: internal/rules/lifecycle/reminders.go
+    old: 'return !isAwaitingReminder(item, d, provider)'
+    new: 'return true'
+    package: ./internal/rules/lifecycle
+    tests: ^TestWaitingReminderIsSentForALaterTime$
+
   - name: restored-due-time-repeats-reminder
     protects: [I10]
     mechanism: a reminder stays in the status while its due time may be restored

@@ -351,15 +351,20 @@ func TestUnconfirmedReminderReturnsWithItsDueTime(t *testing.T) {
 	}
 }
 
-// failReminder returns an item that is due on day 40, and whose first reminder has ended in a phase other than Sent.
-func failReminder(t *testing.T, phase v1alpha1.OutboxPhase) *world {
+// failReminder returns an item that is due at a minute of day 40, and whose first reminder has ended in a phase other than Sent.
+func failReminder(t *testing.T, phase v1alpha1.OutboxPhase, dueMinute int) *world {
 	t.Helper()
 	w := upcomingWorld(team)
 	w.isDown = true
-	checkSent(t, w.runDay(t, 10, due(40)))
+	checkSent(t, w.runDay(t, 10, dueAtMinute(40*day+dueMinute)))
+	w.now = minute(10*day + dueMinute)
+	w.runUntilIdle(t)
 	w.finishAll(phase)
 	w.isDown = false
-	checkSent(t, w.runDay(t, 10, retitled))
+	notified, _ := w.runUntilIdle(t)
+	if len(notified) > 0 {
+		t.Fatalf("got %v after the reminder has failed", notified)
+	}
 	return w
 }
 
@@ -367,8 +372,7 @@ func failReminder(t *testing.T, phase v1alpha1.OutboxPhase) *world {
 func TestFailedReminderDoesNotCoverAnEarlierTime(t *testing.T) {
 	t.Parallel()
 	for _, phase := range []v1alpha1.OutboxPhase{v1alpha1.OutboxDeadLettered, v1alpha1.OutboxHeld} {
-		w := failReminder(t, phase)
-		checkSent(t, w.runDay(t, 11, dueAtMinute(40*day+600))) // Makes room for an earlier time on the same day.
+		w := failReminder(t, phase, 600)
 		checkSent(t, w.runDay(t, 11, dueAtMinute(40*day+540)), "team: Reminder-43200:1")
 		checkSent(t, w.runDay(t, 12, dueAtMinute(40*day+480)))
 	}
@@ -377,7 +381,7 @@ func TestFailedReminderDoesNotCoverAnEarlierTime(t *testing.T) {
 func TestFailedReminderReturnsWithItsDueTime(t *testing.T) {
 	t.Parallel()
 	for _, phase := range []v1alpha1.OutboxPhase{v1alpha1.OutboxDeadLettered, v1alpha1.OutboxHeld} {
-		w := failReminder(t, phase)
+		w := failReminder(t, phase, 0)
 		checkSent(t, w.runDay(t, 10, dueAtMinute(40*day+60)))
 		checkSent(t, w.runDay(t, 11, retitled), "team: Reminder-43200:1")
 		checkSent(t, w.runDay(t, 11, due(40)), "team: Reminder-43200:1")
@@ -404,6 +408,95 @@ func TestFailedReminderReturnsAlthoughAnotherProviderGotIt(t *testing.T) {
 			checkSent(t, w.runDay(t, 12, retitled))
 		})
 	}
+}
+
+// postponeByAnHour moves the due time from day 40 to an hour later, after the 30-day reminder of both times has passed.
+func postponeByAnHour(s *v1alpha1.WorkItemSpec) { s.DueTime = metaTime(minute(40*day + 60)) }
+
+func TestFailedReminderIsSentForALaterTime(t *testing.T) {
+	t.Parallel()
+	for _, phase := range []v1alpha1.OutboxPhase{v1alpha1.OutboxDeadLettered, v1alpha1.OutboxHeld} {
+		w := failReminder(t, phase, 0)
+		checkSent(t, w.runDay(t, 11, postponeByAnHour), "team: Reminder-43200:1")
+		checkSent(t, w.runDay(t, 12, dueAtMinute(40*day+120)))
+	}
+}
+
+func TestWaitingReminderIsSentForALaterTime(t *testing.T) {
+	t.Parallel()
+	w := upcomingWorld(team)
+	w.providers[boss] = true
+	w.item.Spec.Notify = targets(team, boss)
+	w.isDown = true
+	checkSent(t, w.runDay(t, 10, due(40)))
+	w.finish(w.item.Status.Notifications[1].OutboxName, v1alpha1.OutboxSent)
+	checkSent(t, w.runDay(t, 11, postponeByAnHour))
+	checkSent(t, w.runDay(t, 12, dueAtMinute(40*day+120)))
+	w.isDown = false
+	checkSent(t, w.runDay(t, 13, retitled), "team: Reminder-43200:1")
+	checkSent(t, w.runDay(t, 14, dueAtMinute(40*day+180)))
+}
+
+func TestOnlyTheFailingProviderIsRemindedAtEachMove(t *testing.T) {
+	t.Parallel()
+	w := upcomingWorld(team)
+	w.item.Spec.Notify = targets(team, boss)
+	w.isDown = true
+	checkSent(t, w.runDay(t, 10, due(40)))
+	checkSent(t, w.runDay(t, 11, postponeByAnHour))
+	w.isDown = false
+	checkSent(t, w.runDay(t, 12, retitled), "team: Reminder-43200:1")
+	checkSent(t, w.runDay(t, 13, dueAtMinute(40*day+120)))
+	checkSent(t, w.runDay(t, 14, dueAtMinute(40*day+180)))
+	w.providers[boss] = true
+	checkSent(t, w.runDay(t, 15, retitled), "boss: Reminder-43200:1")
+}
+
+func TestProviderCorrectedWithAMoveIsReminded(t *testing.T) {
+	t.Parallel()
+	for _, names := range [][]string{{"typo", boss}, {boss, "typo"}} {
+		w := upcomingWorld(team)
+		w.providers[boss] = true
+		w.item.Spec.Notify = targets(names...)
+		checkSent(t, w.runDay(t, 10, due(40)), "boss: Reminder-43200:1")
+		w.item.Spec.Notify = targets(team, boss)
+		checkSent(t, w.runDay(t, 11, postponeByAnHour), "team: Reminder-43200:1")
+		checkSent(t, w.runDay(t, 12, dueAtMinute(40*day+120)))
+	}
+}
+
+func TestProviderCorrectedAfterAMoveIsReminded(t *testing.T) {
+	t.Parallel()
+	w := upcomingWorld(team)
+	w.item.Spec.Notify = targets("typo")
+	checkSent(t, w.runDay(t, 10, due(40)))
+	checkSent(t, w.runDay(t, 11, postponeByAnHour))
+	w.item.Spec.Notify = targets(team)
+	checkSent(t, w.runDay(t, 12, retitled), "team: Reminder-43200:1")
+	checkSent(t, w.runDay(t, 13, retitled))
+}
+
+func TestCorrectedProviderGetsTheHalfwayReminder(t *testing.T) {
+	t.Parallel()
+	w := upcomingWorld(team)
+	w.item.Spec.Reminders[1] = v1alpha1.Reminder{Before: "7d", Notify: targets("typo")}
+	checkSent(t, w.runDay(t, 10, due(40)), "team: Reminder-43200:1")
+	checkSent(t, w.runDay(t, 36, due(42)))
+	checkSent(t, w.runDay(t, 40, retitled))
+	w.item.Spec.Reminders[1].Notify = targets(team)
+	checkSent(t, w.runDay(t, 41, retitled), "team: Reminder-10080:1")
+}
+
+func TestFailedReminderWaitsForTheHalfwayReminder(t *testing.T) {
+	t.Parallel()
+	w := upcomingWorld(team)
+	w.item.Spec.Reminders = w.item.Spec.Reminders[:1]
+	w.isDown = true
+	checkSent(t, w.runDay(t, 10, due(40)))
+	w.finishAll(v1alpha1.OutboxDeadLettered)
+	w.isDown = false
+	checkSent(t, w.runDay(t, 30, due(50)))
+	checkSent(t, w.runDay(t, 41, retitled), "team: Reminder-43200:1")
 }
 
 func TestAbandonedReminderDoesNotReturn(t *testing.T) {

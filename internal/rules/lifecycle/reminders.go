@@ -269,11 +269,35 @@ func isSkippedByMove(item *v1alpha1.WorkItem, d *Decision, r reminder, provider 
 	}
 	isPostponed := !d.ReminderDueTime.Before(d.ReminderPreviousDueTime)
 	if isPostponed && !r.at.After(moved) {
-		return true // A user who postpones an item needs no reminder at once.
+		if d.ReminderCatchUpTime != nil {
+			return true // Every provider is reminded halfway.
+		}
+		// A user who postpones an item needs no reminder at once, unless the move has made an undelivered one stale.
+		return !isAwaitingReminder(item, d, provider)
 	}
 	// Either the due time moved earlier, or only quiet hours put the planned time before the move. The reminder fires at
 	// once, unless the provider was already reminded of a similar due time.
 	return wasRemindedOfSimilarTime(item, d, r, provider)
+}
+
+// isAwaitingReminder reports whether a provider has one of the latest reminders of this deadline, and it is not known to have
+// arrived. A provider without one takes the place of a provider that an edit has removed, such as a misspelled one.
+func isAwaitingReminder(item *v1alpha1.WorkItem, d *Decision, provider string) bool {
+	_, latest := intent.LatestReminders(item.Status.Notifications)
+	replacesAnother := false
+	for _, in := range slices.Backward(latest) {
+		if in.Deadline != d.Deadline || in.Occurrence <= d.Occurrence {
+			continue
+		}
+		isOutstanding := in.Phase != v1alpha1.NotificationSent && in.Reason != v1alpha1.ReasonAbandoned
+		if in.ProviderName == provider {
+			return isOutstanding
+		}
+		if isOutstanding && !intent.IsTargeted(item, in) {
+			replacesAnother = true
+		}
+	}
+	return replacesAnother
 }
 
 // wasRemindedOfSimilarTime reports whether a provider has had r, or a reminder with a shorter lead time, for a due time

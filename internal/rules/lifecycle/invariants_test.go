@@ -63,7 +63,7 @@ func newWorld(obj *v1alpha1.WorkItem, providers ...string) *world {
 func (w *world) facts(d lifecycle.Decision) lifecycle.Facts {
 	f := lifecycle.Facts{
 		Item: w.item, Now: w.now, Outboxes: map[string]*v1alpha1.NotificationOutbox{},
-		AbsentOutboxes: map[string]bool{}, MissingProviders: map[string]bool{}, Providers: w.capabilities,
+		AbsentOutboxes: map[string]bool{}, MissingProviders: map[string]bool{}, Providers: w.knownCapabilities(),
 	}
 	for _, name := range lifecycle.ProviderNames(w.item) {
 		if !w.providers[name] {
@@ -82,6 +82,18 @@ func (w *world) facts(d lifecycle.Decision) lifecycle.Facts {
 		f.AbsentOutboxes[in.OutboxName] = w.outboxes[in.OutboxName] == nil
 	}
 	return f
+}
+
+// knownCapabilities omits a missing provider that has no outbox, because the controller cannot know its type.
+func (w *world) knownCapabilities() lifecycle.Providers {
+	known := maps.Clone(w.capabilities)
+	maps.DeleteFunc(known, func(name string, _ intent.Capabilities) bool {
+		hasOutbox := slices.ContainsFunc(w.item.Status.Notifications, func(in v1alpha1.Intent) bool {
+			return in.ProviderName == name && w.outboxes[in.OutboxName] != nil
+		})
+		return !w.providers[name] && !hasOutbox
+	})
+	return known
 }
 
 // reconcile simulates one reconcile: it commits a transition, creates outboxes and reports results.

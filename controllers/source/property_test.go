@@ -328,12 +328,19 @@ func (s *simulation) checkRecovery() {
 	}
 }
 
+// newSimulationWithFixedDate returns a simulation whose source gives every object the same date.
+func newSimulationWithFixedDate(t *testing.T) *simulation {
+	t.Helper()
+	s := newSimulation(t, 0)
+	s.spec.DueTimeExpression = "'2027-03-01'"
+	s.updateSource()
+	return s
+}
+
 func TestItemIsNotWithdrawnWhileASuccessorCouldBeUnnoticed(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
-		s := newSimulation(t, 0)
-		s.spec.DueTimeExpression = "'2027-03-01'"
-		s.updateSource()
+		s := newSimulationWithFixedDate(t)
 		s.changeObject("a")
 		s.startReconciler()
 		advanceTime(time.Minute)
@@ -351,9 +358,7 @@ func TestItemIsNotWithdrawnWhileASuccessorCouldBeUnnoticed(t *testing.T) {
 func TestFailedWithdrawalStaysReportedWhileWatchesAreRenewed(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
-		s := newSimulation(t, 0)
-		s.spec.DueTimeExpression = "'2027-03-01'"
-		s.updateSource()
+		s := newSimulationWithFixedDate(t)
 		s.changeObject("a")
 		s.startReconciler()
 		advanceTime(time.Minute)
@@ -370,9 +375,7 @@ func TestFailedWithdrawalStaysReportedWhileWatchesAreRenewed(t *testing.T) {
 func TestChangeBehindASilentWatchIsNoticedAfterItsTimeout(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
-		s := newSimulation(t, 0)
-		s.spec.DueTimeExpression = "'2027-03-01'"
-		s.updateSource()
+		s := newSimulationWithFixedDate(t)
 		s.setFault(watchIsSilent)
 		s.startReconciler()
 		advanceTime(time.Minute)

@@ -41,7 +41,7 @@ func benchBurst(ctx context.Context, l *lab, s sizes, r *report) error {
 			results[binary] = append(results[binary], result)
 			l.logf("%s: ratio %.2f", filepath.Base(binary), result.ratio)
 		}
-		// Later runs see more objects in the API server. Alternating the order cancels that out.
+		// The speed of the machine drifts. Alternating the order cancels that out.
 		slices.Reverse(order)
 	}
 	r.addMedians(floors)
@@ -67,7 +67,8 @@ func benchBurst(ctx context.Context, l *lab, s sizes, r *report) error {
 // floorBinary represents the floor in a list of binaries.
 const floorBinary = ""
 
-// compare measures the floor and each manager once, in order.
+// compare measures the floor and each manager once, in order. Each run deletes its objects. The API server would otherwise
+// load them all again when installFor changes a CRD, at the expense of the next run.
 func (l *lab) compare(ctx context.Context, order []string, n int) (floor floorRun, runs map[string]*measurement, err error) {
 	runs = map[string]*measurement{}
 	for _, binary := range order {
@@ -98,7 +99,7 @@ func (l *lab) measureBurst(ctx context.Context, binary string, n int) (result *m
 	if err != nil {
 		return nil, err
 	}
-	defer func() { err = errors.Join(err, managers[0].Stop()) }()
+	defer func() { err = errors.Join(err, managers[0].Stop(), f.deleteDeliveries(ctx)) }()
 	result, err = f.burst(ctx, managers, provider, n)
 	if err != nil {
 		return nil, err
@@ -185,6 +186,7 @@ func (l *lab) measureFloor(ctx context.Context, n int) (r floorRun, err error) {
 	if err != nil {
 		return r, err
 	}
+	defer func() { err = errors.Join(err, f.deleteDeliveries(ctx)) }()
 	provider, err := f.createProvider(ctx, "prompt", l.receiver.base+pathPrompt)
 	if err != nil {
 		return r, err

@@ -86,6 +86,21 @@ func (f *fixture) writeToEtcd(ctx context.Context, values []keyValue) error {
 	return f.postToEtcd(ctx, "txn", map[string]any{"success": puts}, nil)
 }
 
+// deleteDeliveries removes the items, outboxes and Leases of the fixture's namespace.
+func (f *fixture) deleteDeliveries(ctx context.Context) error {
+	for _, prefix := range []string{itemPrefix, outboxPrefix, leasePrefix} {
+		// The end of a range is exclusive, and "0" is the character after "/".
+		keys := map[string][]byte{
+			"key":       []byte(prefix + f.namespace + "/"),
+			"range_end": []byte(prefix + f.namespace + "0"),
+		}
+		if err := f.postToEtcd(ctx, "deleterange", keys, nil); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
 // awaitWatchCache waits until an object is in the API server's watch cache, so that the time to catch up with direct etcd writes
 // is not attributed to the manager.
 func (f *fixture) awaitWatchCache(ctx context.Context, key client.ObjectKey, obj client.Object) error {

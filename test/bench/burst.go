@@ -67,8 +67,7 @@ func benchBurst(ctx context.Context, l *lab, s sizes, r *report) error {
 // floorBinary represents the floor in a list of binaries.
 const floorBinary = ""
 
-// compare measures the floor and each manager once, in order. Each run deletes its objects. The API server would otherwise
-// load them all again when installFor changes a CRD, at the expense of the next run.
+// compare measures the floor and each manager once, in order.
 func (l *lab) compare(ctx context.Context, order []string, n int) (floor floorRun, runs map[string]*measurement, err error) {
 	runs = map[string]*measurement{}
 	for _, binary := range order {

@@ -86,7 +86,8 @@ func (f *fixture) writeToEtcd(ctx context.Context, values []keyValue) error {
 	return f.postToEtcd(ctx, "txn", map[string]any{"success": puts}, nil)
 }
 
-// deleteDeliveries removes the items, outboxes and Leases of the fixture's namespace.
+// deleteDeliveries removes the items, outboxes and Leases of the fixture's namespace. The API server would otherwise load
+// them again when installFor changes a CRD, which slows down the next run.
 func (f *fixture) deleteDeliveries(ctx context.Context) error {
 	for _, prefix := range []string{itemPrefix, outboxPrefix, leasePrefix} {
 		// The end of a range is exclusive, and "0" is the character after "/".

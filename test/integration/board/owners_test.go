@@ -118,6 +118,17 @@ func (s *ownersStory) awaitRecorded(name string) {
 	})
 }
 
+// awaitRefresh waits until the open list shows a text. Unlike an item's page, the list comes from a cache.
+func (s *ownersStory) awaitRefresh(p person, text string) {
+	s.T.Helper()
+	s.Eventually("the list shows "+text, framework.Soon, func() error {
+		if page := p.read(); !strings.Contains(page, text) {
+			return fmt.Errorf("it shows:\n%s", page)
+		}
+		return nil
+	})
+}
+
 // The API server dates an edit by the real clock. In a screenshot, a page can therefore claim that the operator is late.
 func TestOwnersInSydneyAndLosAngelesUseABoardInBerlin(t *testing.T) {
 	s := newOwnersStory(t)
@@ -164,6 +175,7 @@ func (s *ownersStory) snoozeAndCorrect() {
 		"23:00 CET (15 January, 09:00 in", "23:00 CET (22 January, 09:00 in")
 	s.awaitRecorded("licence")
 	ada.press("Back to the list")
+	s.awaitRefresh(ada, "until 8 Jan")
 	ada.inspect("list", "until 8 Jan")
 
 	s.advanceTo(s.at(ada, time.January, 8, 9))
@@ -237,6 +249,7 @@ func (s *ownersStory) finishInTheEvening() {
 func (s *ownersStory) readReport() {
 	sam := s.sam
 	sam.press("Back to the list")
+	sam.press("Team") // The list starts on "Mine" until it has caught up with sam's last completion.
 	sam.open("Filters")
 	sam.typeDate("Due from", s.at(sam, time.January, 1, 0))
 	sam.typeDate("Due to", s.at(sam, time.March, 31, 0))

@@ -5,6 +5,7 @@ package points
 
 import (
 	"context"
+	"fmt"
 	"net/http"
 	"strings"
 	"sync"
@@ -130,13 +131,20 @@ func (w *World) StartTracedManager(trap *Trap, opts ...framework.ManagerOption) 
 	return m
 }
 
-// hideOtherWorlds restricts a list of all WorkItems to the world's namespace. A manager makes one after a restore, and
-// would otherwise read the items of thousands of worlds.
+// hideOtherWorlds restricts the reads that span the cluster to this world. A manager lists all WorkItems after a restore, and
+// all namespaces for a shared provider. With thousands of worlds, that would take longer than a group waits for its members.
 func (w *World) hideOtherWorlds(next http.RoundTripper) http.RoundTripper {
+	prefix := "/apis/" + v1alpha1.GroupVersion.String()
+	ownNamespaces := fmt.Sprintf("%s in (%s)", corev1.LabelMetadataName, strings.Join(w.Namespaces(), ","))
 	return wire.RoundTripper(func(req *http.Request) (*http.Response, error) {
-		if prefix := "/apis/" + v1alpha1.GroupVersion.String(); req.URL.Path == prefix+"/workitems" {
-			req = req.Clone(req.Context())
+		req = req.Clone(req.Context())
+		switch req.URL.Path {
+		case prefix + "/workitems":
 			req.URL.Path = prefix + "/namespaces/" + w.Namespace + "/workitems"
+		case "/api/v1/namespaces":
+			query := req.URL.Query()
+			query.Set("labelSelector", ownNamespaces)
+			req.URL.RawQuery = query.Encode()
 		}
 		return next.RoundTrip(req)
 	})

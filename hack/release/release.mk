@@ -79,8 +79,9 @@ docker-build: ## Build the image IMG from the Dockerfile with CONTAINER_TOOL.
 	  $(if $(BUILDER_IMAGE),--build-arg BUILDER_IMAGE="$(BUILDER_IMAGE)") \
 	  $(if $(BASE_IMAGE),--build-arg BASE_IMAGE="$(BASE_IMAGE)") $(DOCKER_FLAGS) .
 
+# The prerequisite keeps make -j from pushing an older image while the build runs.
 .PHONY: docker-push
-docker-push: ## Push the image IMG that docker-build has built.
+docker-push: $(filter docker-build,$(MAKECMDGOALS)) ## Push the image IMG that docker-build has built.
 	$(CONTAINER_TOOL) push "$(IMG)"
 
 .PHONY: release

@@ -125,8 +125,8 @@ func (f *fixture) measureRestart(ctx context.Context, limitMiB int64) (took rest
 	return took, m.Stop()
 }
 
-// relist ends the manager's watches, creates a due item, and returns the time until its delivery. A profile needs its
-// duration in advance, so expected is an estimate of that time.
+// relist ends the manager's watches and creates a due item. It returns the time from the end of the watches to the item's
+// delivery. A profile needs its duration in advance, so expected is an estimate of that time.
 func (f *fixture) relist(ctx context.Context, m *manager, proxy *launch.Proxy, expected time.Duration) (time.Duration, error) {
 	if err := m.awaitReconciled(ctx); err != nil {
 		return 0, err

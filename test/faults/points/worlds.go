@@ -4,6 +4,7 @@
 package points
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"net/http"
@@ -131,8 +132,9 @@ func (w *World) StartTracedManager(trap *Trap, opts ...framework.ManagerOption) 
 	return m
 }
 
-// hideOtherWorlds restricts the reads that span the cluster to this world. A manager lists all WorkItems after a restore, and
-// all namespaces for a shared provider. With thousands of worlds, that would take longer than a group waits for its members.
+// hideOtherWorlds restricts a list of all WorkItems to the world's main namespace, and a list of all namespaces to the world's
+// own. A manager makes the first after a restore, and the second for a shared provider. With thousands of worlds, they
+// would be slow enough to change the course of a scenario.
 func (w *World) hideOtherWorlds(next http.RoundTripper) http.RoundTripper {
 	prefix := "/apis/" + v1alpha1.GroupVersion.String()
 	ownNamespaces := fmt.Sprintf("%s in (%s)", corev1.LabelMetadataName, strings.Join(w.Namespaces(), ","))
@@ -143,7 +145,7 @@ func (w *World) hideOtherWorlds(next http.RoundTripper) http.RoundTripper {
 			req.URL.Path = prefix + "/namespaces/" + w.Namespace + "/workitems"
 		case "/api/v1/namespaces":
 			query := req.URL.Query()
-			query.Set("labelSelector", ownNamespaces)
+			query.Set("labelSelector", cmp.Or(query.Get("labelSelector"), ownNamespaces))
 			req.URL.RawQuery = query.Encode()
 		}
 		return next.RoundTrip(req)

@@ -145,8 +145,7 @@ func (w *world) createItem(name string, due time.Time) {
 		select {
 		case <-tick.C:
 		case <-w.T.Context().Done():
-			w.T.Errorf("creating item %s: %v", name, err)
-			return
+			return // The test has already failed.
 		}
 	}
 	w.mu.Lock()
@@ -154,7 +153,7 @@ func (w *world) createItem(name string, due time.Time) {
 	w.items = append(w.items, name)
 }
 
-// startLoad creates rate items per second, each due a second later, until stop is called.
+// startLoad creates rate items per second, each due a second later, until stop is called or the test ends.
 func (w *world) startLoad(rate int) (stop func()) {
 	end := make(chan struct{})
 	var wg sync.WaitGroup
@@ -170,10 +169,12 @@ func (w *world) startLoad(rate int) (stop func()) {
 			}
 		}
 	})
-	return func() {
+	stop = sync.OnceFunc(func() {
 		close(end)
 		wg.Wait()
-	}
+	})
+	w.T.Cleanup(stop)
+	return stop
 }
 
 // finish waits until all notifications are sent and reported, checks the invariants, and adds the scenario to the results

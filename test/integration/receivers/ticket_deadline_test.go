@@ -61,7 +61,7 @@ func testNextDateInManifest(t *testing.T, g *gitea) {
 		it.Spec.Reminders = []v1alpha1.Reminder{{Before: "30d"}}
 	})
 	s.awaitSent(v1alpha1.TransitionReminder)
-	s.ChangeItem(itemName, wrappers.DueIn(10*day))
+	s.ChangeItem(itemName, wrappers.DueIn(15*day)) // A move that halves the remaining time would repeat the reminder.
 	s.awaitMail("#1 Reminder", "#1 Rescheduled")
 	s.wantDueDateInTitle(s.wantIssues("open")[0])
 

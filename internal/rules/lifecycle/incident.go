@@ -318,15 +318,10 @@ func (v incidents) findAlerting(occurrence int32, provider string) *incident {
 }
 
 // recordIncidents stores the incident key and the provider's onEnd in each trigger, because the provider and the outbox
-// may be gone when the incident ends. The intents from index firstNew on are being committed now.
-func recordIncidents(f Facts, d Decision, intents []v1alpha1.Intent, firstNew int) {
+// may be gone when the incident ends.
+func recordIncidents(f Facts, intents []v1alpha1.Intent) {
 	for i := range intents {
 		in := &intents[i]
-		// Only a new repeat can join an incident. A committed repeat may have an outbox already, so its key must not change.
-		isNew := i >= firstNew
-		if isNew && in.Transition == v1alpha1.TransitionRepeated {
-			joinAlertingIncident(f, d, in, intents[:firstNew])
-		}
 		isPendingTrigger := intent.IsPending(in.Phase) && !intent.IsFollowUp(in.Transition)
 		if isPendingTrigger && f.Providers[in.ProviderName].OpensIncidents {
 			in.IncidentKey = intent.IncidentKey(in) // If no incident key is set yet, the intent's idempotency key is used.
@@ -336,7 +331,8 @@ func recordIncidents(f Facts, d Decision, intents []v1alpha1.Intent, firstNew in
 }
 
 // joinAlertingIncident gives a new repeat the key of its provider's incident, if the incident is still alerting. The repeat
-// then triggers that incident again instead of opening a second one.
+// then triggers that incident again instead of opening a second one. A committed repeat may have an outbox already, so its
+// key must not change.
 func joinAlertingIncident(f Facts, d Decision, repeat *v1alpha1.Intent, committed []v1alpha1.Intent) {
 	provider := repeat.ProviderName
 	// The type of a missing provider is unknown, so it may be one that opens incidents.

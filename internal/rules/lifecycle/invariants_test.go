@@ -412,6 +412,27 @@ func TestI10_ReminderMovesBetweenMissingProviders(t *testing.T) {
 	}
 }
 
+func TestI10_RevivalRecordsIncidentKey(t *testing.T) {
+	t.Parallel()
+	w := newWorld(wrappers.MakeWorkItem("renew", "ops").Due(noon).Escalate(0, "pager").Obj())
+	w.capabilities = lifecycle.Providers{"pager": pagerCapabilities}
+	w.reconcile(t)
+	w.item.Generation++
+	w.item.Spec.Acknowledgement = &v1alpha1.Acknowledgement{By: "ada", Occurrence: 1}
+	w.reconcile(t)
+	if in := w.item.Status.Notifications[0]; in.Phase != v1alpha1.NotificationSuperseded || in.IncidentKey != "" {
+		t.Fatalf("got %+v, want a superseded intent without an incident key while the provider is missing", in)
+	}
+
+	w.providers["pager"] = true
+	w.item.Generation++
+	w.item.Spec.Acknowledgement = nil
+	w.reconcile(t)
+	if in := w.item.Status.Notifications[0]; !intent.IsPending(in.Phase) || in.IncidentKey != in.IdempotencyKey {
+		t.Errorf("got %+v, want a pending intent with its own key as the incident key", in)
+	}
+}
+
 // I10: for any status, writing the result of NextStatus leaves nothing more to write.
 func TestI10_SecondEvaluationWritesNothing(t *testing.T) {
 	t.Parallel()

@@ -237,7 +237,12 @@ func buildIntents(f Facts, d Decision, syncOutboxes bool) []v1alpha1.Intent {
 
 	firstNew := len(intents)
 	intents = appendFired(f, d, intents)
-	recordIncidents(f, d, intents, firstNew)
+	for i := firstNew; i < len(intents); i++ {
+		if in := &intents[i]; in.Transition == v1alpha1.TransitionRepeated {
+			joinAlertingIncident(f, d, in, intents[:firstNew])
+		}
+	}
+	recordIncidents(f, intents)
 
 	for i := range intents[:firstNew] {
 		in := &intents[i]
@@ -257,7 +262,11 @@ func buildIntents(f Facts, d Decision, syncOutboxes bool) []v1alpha1.Intent {
 	intents = reconcileTickets(f, d, intents)
 	orderEndedDeadlineFirst(d, intents[firstNew:])
 	markWithdrawn(intents)
-	rekeyRestored(f.Item, intents) // An intent that was revived above may still have its key from before a restore.
+
+	// An intent that was revived above may still have its key from before a restore, and may have no incident key.
+	rekeyRestored(f.Item, intents)
+	recordIncidents(f, intents)
+
 	if syncOutboxes {
 		intents = prune(f, d, intents)
 	}

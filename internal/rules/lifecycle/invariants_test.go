@@ -191,19 +191,38 @@ func (w *world) commit(t fataler, st v1alpha1.WorkItemStatus, d lifecycle.Decisi
 	}
 	w.item = w.item.DeepCopy()
 	w.item.Status = *st.DeepCopy()
-	w.replaceDroppedReminders(t, before)
+	w.replaceDropped(t, before)
 }
 
-// replaceDroppedReminders commits the reminders that can fire only after a write has recorded another as superseded.
-func (w *world) replaceDroppedReminders(t fataler, before v1alpha1.WorkItemStatus) {
+// replaceDropped commits what can fire only after a write has recorded that a notification will not be sent: a reminder in
+// place of a superseded one, or a repeat in place of a step that was given up.
+func (w *world) replaceDropped(t fataler, before v1alpha1.WorkItemStatus) {
 	t.Helper()
-	hasDropped := slices.ContainsFunc(w.item.Status.Notifications, func(in v1alpha1.Intent) bool {
-		was := before.Notification(in.OutboxName)
-		return in.Transition == v1alpha1.TransitionReminder && in.Phase == v1alpha1.NotificationSuperseded && was != nil && was.Phase != in.Phase
-	})
-	if d := w.decide(); hasDropped && d.Phase == v1alpha1.PhaseOpen && len(d.Fired) > 0 {
-		w.commit(t, lifecycle.NextStatus(w.facts(d), d).Status, d)
+	d := w.decide()
+	if len(d.Fired) == 0 {
+		return
 	}
+	for _, in := range w.item.Status.Notifications {
+		was := before.Notification(in.OutboxName)
+		if was == nil || was.Phase == in.Phase || in.Phase != v1alpha1.NotificationSuperseded {
+			continue
+		}
+		isDroppedReminder := in.Transition == v1alpha1.TransitionReminder && d.Phase == v1alpha1.PhaseOpen
+		if isDroppedReminder || repeatsGivenUpStep(d, in) {
+			w.commit(t, lifecycle.NextStatus(w.facts(d), d).Status, d)
+			return
+		}
+	}
+}
+
+// repeatsGivenUpStep reports whether a decision fires nothing but the repeat that replaces a step.
+func repeatsGivenUpStep(d lifecycle.Decision, step v1alpha1.Intent) bool {
+	if !intent.IsStep(step.Transition) || step.Reason != v1alpha1.ReasonGivenUp || len(d.Fired) != 1 {
+		return false
+	}
+	repeat := d.Fired[0]
+	target := v1alpha1.NotifyTarget{ProviderName: step.ProviderName}
+	return repeat.Cause == v1alpha1.RepeatAcknowledgementEnded && slices.Contains(repeat.Notify, target)
 }
 
 // checkOccurrence verifies that one occurrence starts each time the item becomes overdue, including when it misses a

@@ -331,8 +331,7 @@ func recordIncidents(f Facts, intents []v1alpha1.Intent) {
 }
 
 // joinAlertingIncident gives a new repeat the key of its provider's incident, if the incident is still alerting. The repeat
-// then triggers that incident again instead of opening a second one. A committed repeat may have an outbox already, so its
-// key must not change.
+// then triggers that incident again instead of opening a second one.
 func joinAlertingIncident(f Facts, d Decision, repeat *v1alpha1.Intent, committed []v1alpha1.Intent) {
 	provider := repeat.ProviderName
 	// The type of a missing provider is unknown, so it may be one that opens incidents.

@@ -237,12 +237,13 @@ func buildIntents(f Facts, d Decision, syncOutboxes bool) []v1alpha1.Intent {
 
 	firstNew := len(intents)
 	intents = appendFired(f, d, intents)
+	// Only a new repeat can join an incident. A committed repeat may have an outbox already, so its key must not change.
 	for i := firstNew; i < len(intents); i++ {
 		if in := &intents[i]; in.Transition == v1alpha1.TransitionRepeated {
 			joinAlertingIncident(f, d, in, intents[:firstNew])
 		}
 	}
-	recordIncidents(f, intents)
+	recordIncidents(f, intents) // Before the results are copied: a trigger that finishes in this write needs its key too.
 
 	for i := range intents[:firstNew] {
 		in := &intents[i]

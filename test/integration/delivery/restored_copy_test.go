@@ -81,6 +81,32 @@ func TestI15_CopyLeavesTheIncidentOfItsOriginalAlone(t *testing.T) {
 	}
 }
 
+// The manual says to delete the old namespace. Deleting only the item would activate its deletion resolve, which does not
+// look for the item in other namespaces.
+func TestI15_ItemMovedToAnotherNamespaceKeepsItsIncident(t *testing.T) {
+	t.Parallel()
+	old := newDeletionTest(framework.New(t))
+	backup := old.backUpIncident()
+	trigger := listIncidentEvents(t, old.pager)[0]
+	old.deleteItem("renew")
+	for _, resolve := range old.listResolves("renew") {
+		old.deleteObject(&resolve, resolve.Name) // No controller empties a deleted namespace here.
+	}
+
+	moved := newDeletionTest(framework.New(t))
+	createLikeVelero(moved.Env, "renew", backup)
+	restoreStatus(moved.Env, "renew", backup)
+	moved.StartManager()
+	moved.awaitResolve("renew", "is dormant", outbox.IsDormant)
+	moved.ChangeItem("renew", markCompleted)
+	moved.AwaitReported("renew", v1alpha1.NotificationSent, 2)
+
+	events := listIncidentEvents(t, moved.pager)
+	if len(events) != 1 || events[0].Action != "resolve" || events[0].Dedup != trigger.Dedup {
+		t.Errorf("the moved item sent %v, want only the resolve of %s", events, trigger.Dedup)
+	}
+}
+
 // The UID in the backup no longer exists, but the item that was restored first has its incident.
 func TestI15_OnlyOneOfSeveralRestoresAdoptsAnIncident(t *testing.T) {
 	t.Parallel()

@@ -4515,7 +4515,8 @@ spec:
                 - message: occurrenceTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
                   rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
               overdueTime:
-                description: overdueTime is the due time that started the latest occurrence.
+                description: overdueTime is the due time, or the end of a snooze,
+                  that started the latest occurrence.
                 format: date-time
                 type: string
                 x-kubernetes-validations:
@@ -4645,8 +4646,8 @@ spec:
                 - message: reminderStartTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
                   rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
               repeatTime:
-                description: repeatTime is when a repeat was last due in the latest
-                  occurrence, even if no provider needed it.
+                description: repeatTime is when a repeat was last due or an acknowledgement
+                  last ended in the latest occurrence.
                 format: date-time
                 type: string
                 x-kubernetes-validations:

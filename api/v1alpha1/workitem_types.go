@@ -654,7 +654,7 @@ type WorkItemStatus struct {
 	// +optional
 	Phase WorkItemPhase `json:"phase,omitempty"`
 
-	// overdueTime is the due time that started the latest occurrence.
+	// overdueTime is the due time, or the end of a snooze, that started the latest occurrence.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="self.getFullYear() >= 1970 && self.getFullYear() <= 9999",message="overdueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z"
 	OverdueTime *metav1.Time `json:"overdueTime,omitempty"`
@@ -670,7 +670,7 @@ type WorkItemStatus struct {
 	// +kubebuilder:validation:XValidation:rule="self.getFullYear() >= 1970 && self.getFullYear() <= 9999",message="transitionTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z"
 	TransitionTime *metav1.Time `json:"transitionTime,omitempty"`
 
-	// repeatTime is when a repeat was last due in the latest occurrence, even if no provider needed it.
+	// repeatTime is when a repeat was last due or an acknowledgement last ended in the latest occurrence.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="self.getFullYear() >= 1970 && self.getFullYear() <= 9999",message="repeatTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z"
 	RepeatTime *metav1.Time `json:"repeatTime,omitempty"`

@@ -5,6 +5,7 @@ package simulation
 
 import (
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -56,6 +57,34 @@ func TestReassignmentWhileARepeatAwaitsItsProvider(t *testing.T) {
 			for _, failure := range r.listFailures() {
 				t.Errorf("%s, %s: %s\n%s", provider, name, failure, r.formatTrace(failure))
 			}
+		}
+	}
+}
+
+// The dispatcher cannot tell which providers an earlier repeat was for. In doubt, it sends the handover.
+func TestReassignmentWhileAProviderOfAnEarlierStepIsMissing(t *testing.T) {
+	t.Parallel()
+	newStep := func(kind oracle.Kind, assignee string, offset time.Duration) step {
+		return step{kind: kind, items: []string{"a"}, provider: oracle.Chat, assignee: assignee, offset: offset, wait: 3 * time.Minute}
+	}
+	create := newStep(oracle.Create, "", time.Second)
+	create.policy.Notify = []string{oracle.Chat}
+	create.policy.Escalations = []oracle.Escalation{{After: time.Minute, Notify: []string{oracle.Hook}}}
+	handover := []step{newStep(oracle.Rename, "", 0), newStep(oracle.Reassign, "cy", 0), newStep(oracle.Repair, "", 0)}
+	for name, tc := range map[string]struct {
+		start       []step
+		wantRepeats int
+	}{
+		"no repeat was due":            {[]step{create}, 0},
+		"an acknowledgement has ended": {[]step{create, newStep(oracle.Acknowledge, "ada", time.Minute)}, 1},
+	} {
+		r := runPlan(t, slices.Concat(tc.start, handover))
+		for _, failure := range r.listFailures() {
+			t.Errorf("%s: %s\n%s", name, failure, r.formatTrace(failure))
+		}
+		trace := r.formatTrace("")
+		if got := strings.Count(trace, "-> chat a Repeated"); got != tc.wantRepeats {
+			t.Errorf("%s: the chat got %d repeats, want %d\n%s", name, got, tc.wantRepeats, trace)
 		}
 	}
 }

@@ -241,12 +241,23 @@ func (j *judge) isRepeatDue(t *term, m *message, before []*message) bool {
 		wasDeferred := isHeardStep && !mayHaveReturned && !previous.At.Before(ack.possible.to) && j.wasObserved(ack.certain.from, ack.certain.to)
 		return (isNew(ack.certain.to) || isNew(ack.possible.to)) && !wasDeferred
 	})
-	if targets, _ := t.targetsAt(m.committed); isUndeleted || !slices.Contains(targets, m.Provider) {
-		return isUndeleted || isNewRecipient || (m.Provider == Pager && hasSilenceEnded && t.isNotifiedBy(Pager, m.committed))
-	}
 	every := t.policy.RepeatEvery
 	isPeriodic := every > 0 && isNew(m.committed.Add(-m.committed.Sub(t.deadline)%every))
+	targets, _ := t.targetsAt(m.committed)
+	// If a repeat has been due, the dispatcher cannot tell whether a handover stands in for it, and sends the handover.
+	getsRepeats := slices.Contains(targets, m.Provider) || j.isHandoverToMissingChat(m, previous)
+	if isUndeleted || !getsRepeats {
+		return isUndeleted || isNewRecipient || (m.Provider == Pager && hasSilenceEnded && t.isNotifiedBy(Pager, m.committed))
+	}
 	return isNewRecipient || hasSilenceEnded || isPeriodic
+}
+
+// isHandoverToMissingChat reports whether a repeat was committed for a reassignment while Chat's recipients were unknown.
+func (j *judge) isHandoverToMissingChat(m, previous *message) bool {
+	if m.Provider != Chat || !j.hasOccurred(span{previous.committed, m.committed.Add(1)}, m.item, Reassign) {
+		return false
+	}
+	return len(j.missing[Chat].within(span{m.committed.Add(-Lag), m.committed.Add(1)})) > 0
 }
 
 // isBetween reports whether after < t <= until.

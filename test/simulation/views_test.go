@@ -247,7 +247,8 @@ func checkViews(t *testing.T, s state) {
 			t.Fatalf("explain omits %s:\n%s", label, v.explanation)
 		}
 		finding := explanation.Findings[i]
-		if !u.isExplainedBy(finding.State) || finding.State == explain.NotWatched {
+		isExplained := u.isExplainedBy(finding.State) || u.isRecentSecretBlock(finding, s.now)
+		if !isExplained || finding.State == explain.NotWatched {
 			t.Errorf("The cause is %q, but explain shows %+v", u.cause, finding)
 		}
 		if isComplete := !strings.Contains(v.itemPage, "earlier transition"); isComplete && !strings.Contains(v.itemPage, ">"+string(finding.State)+"<") {
@@ -284,6 +285,20 @@ func (u unfinished) isExplainedBy(shown explain.State) bool {
 	}
 	isBlock := outbox.Cause(shown).IsBlocking() && string(shown) != string(u.cause.Names().Finding)
 	return !isBlock && !slices.Contains([]explain.State{"Sent", "Superseded", "Held", "DeadLettered"}, shown)
+}
+
+// maxReasonDelay is how long an outbox that waits for the rate limit may keep the reason of a block that has ended. The
+// dispatcher writes the rate limit at most every 10 seconds, and a queued outbox polls every 5.
+const maxReasonDelay = 15 * time.Second
+
+// isRecentSecretBlock reports whether explain shows, with a caveat, a Secret that was missing just now. If the Secret
+// returned before the provider's status reported it, no object shows that the block has ended.
+func (u unfinished) isRecentSecretBlock(finding explain.Finding, now time.Time) bool {
+	if finding.State != v1alpha1.ReasonSecretNotFound || !strings.Contains(finding.Why, "may be out of date") {
+		return false
+	}
+	blockStart := apiutil.TimeOf(u.outbox.Status.ExcusedSince)
+	return now.Sub(blockStart) < maxReasonDelay
 }
 
 // checkList checks the item's row, whose one notice stands for all notifications.

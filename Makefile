@@ -188,8 +188,8 @@ test-rules: ## Test a change to the rules or the dispatcher: the reduced fault s
 
 .PHONY: test-all
 test-all: ## Run .ci/run and then every complete suite. This takes hours, and needs root for the end-to-end tests.
-	@FULL_SUITES_FOLLOW=1 RAPID_SEED=0 $(MAKE) --no-print-directory --keep-going --jobs=1 ci test-faults test-mutations test-model \
-	  test-simulation test-chaos test-integration-full test-observability verify-release test-e2e-full
+	@FULL_SUITES_FOLLOW=1 RAPID_SEED=0 INSTALL_PACKAGES=true $(MAKE) --no-print-directory --keep-going --jobs=1 ci test-faults \
+	  test-mutations test-model test-simulation test-chaos test-integration-full test-observability verify-release test-e2e-full
 
 .PHONY: ci
 ci: ## Run .ci/run, which has every check that must pass before a merge.

@@ -27,8 +27,8 @@ jobs:
         cache: false # The next step uses root's caches.
     # GitHub guarantees only 14 GB of free disk space, and this job compiles Kubernetes and many variants of the operator.
     - run: sudo rm -rf /usr/local/lib/android /usr/share/dotnet
-    # The e2e cluster needs root. sudo removes the variable CI, which would let the cluster install its packages.
-    - run: sudo env PATH="$PATH" INSTALL_PACKAGES=true WORKITEM_TEST_REQUIRE_TOOLS=1 make test-all
+    # The e2e cluster needs root.
+    - run: sudo env PATH="$PATH" WORKITEM_TEST_REQUIRE_TOOLS=1 make test-all
 
   kind:
     # The release workflow calls this one for a tag, and must not depend on a job that has never run.

@@ -11,8 +11,8 @@ import (
 )
 
 // setExtendedSyntax marks an active schedule on which release 2 stalls. That version removes status.startTime but keeps
-// this condition, from which recurrence.Decide recovers the time. Release 6 does so too, and would add a missing
-// condition or backfill from an outdated one. Remove this function one release after recurrence.Decide has stopped reading it.
+// this condition, from which recurrence.Decide recovers the time. The previous release does so too, and would add a missing
+// condition or backfill from an outdated one. Remove this function once the previous release neither sets nor reads the condition.
 func (p *reconciliation) setExtendedSyntax(st *v1alpha1.WorkItemScheduleStatus) {
 	const kind = v1alpha1.ConditionExtendedSyntax
 	if !p.plan.IsExtended || st.StartTime == nil {

@@ -5,7 +5,7 @@
 // previous release, it also tests that the two can run side by side, and that a rollback loses nothing. The manager of an
 // older release runs only to test a direct upgrade.
 //
-// testdata has a directory for each release, named after its commit. It holds the objects as
+// testdata has a directory for each release that stored something new, named after its commit. It holds the objects as
 // they were stored when the manager of that commit was killed. TestRecord produces it: it builds
 // the manager and the plugin of the commit and runs them against that commit's CRDs, with
 // receivers that accept, reject, fail or never respond, until there is an object in every phase.

@@ -26,11 +26,12 @@ const (
 	sixthRelease = "f88c4f5c"
 )
 
-// releases are the commits from which a direct upgrade is supported, oldest first.
+// releases are the commits that have a fixture, oldest first. A release that stores nothing new needs none.
 var releases = []string{firstRelease, secondRelease, thirdRelease, fourthRelease, fifthRelease, sixthRelease}
 
 // previousRelease is the only release that can run side by side with this version, and to which it can be rolled back.
-var previousRelease = releases[len(releases)-1]
+// It stores the same fields as sixthRelease.
+const previousRelease = "e9d3794b"
 
 // isAtLeast reports whether a release is the other one or a later one.
 func isAtLeast(commit, other string) bool {

@@ -326,8 +326,9 @@ func checkUnacknowledged(f Facts, in *v1alpha1.Intent) string {
 
 // isHandover reports whether an intent is a handover: the repeat that notifies a new assignee.
 //
-// A handover that has a reason, because it was suppressed, counts as an ordinary repeat. Release 6 agrees, and would
-// supersede the outbox again if this version revived it. That matters only beside release 6.
+// A handover that has a reason, because it was suppressed, counts as an ordinary repeat. The previous release agrees, and
+// would supersede the outbox again if this version revived it. Remove that exception once the previous release leaves a
+// revived handover pending.
 func isHandover(in *v1alpha1.Intent) bool {
 	return in.Cause == v1alpha1.RepeatReassigned && (in.Reason == "" || HasFailed(in))
 }

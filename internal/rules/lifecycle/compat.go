@@ -66,9 +66,9 @@ func restoreClearings(f Facts, d Decision, intents []v1alpha1.Intent) {
 	}
 }
 
-// hideOvertaken removes the reason Overtaken from a pending intent. Release 6 does so too, so during a rolling update it
-// would remove the reason and this version would add it again, in a loop. Remove this function once the previous release keeps
-// a stored reason.
+// hideOvertaken removes the reason Overtaken from a pending intent. The previous release does so too, so during a rolling
+// update it would remove the reason and this version would add it again, in a loop. Remove this function once the previous
+// release keeps a stored reason.
 func hideOvertaken(in *v1alpha1.Intent) {
 	if intent.IsPending(in.Phase) && in.Reason == v1alpha1.ReasonOvertaken {
 		in.Reason = ""

@@ -142,8 +142,8 @@ func providerMissingCondition(st *v1alpha1.WorkItemStatus, f Facts) condition {
 }
 
 func deletionResolveCondition(f Facts) condition {
-	// If the provider is missing, only Degraded reports the failure, because release 6 would keep removing this condition
-	// during a rolling update. Remove that exception once the previous release keeps the condition.
+	// If the provider is missing, only Degraded reports the failure, because the previous release would keep removing this
+	// condition during a rolling update. Remove that exception once the previous release keeps the condition.
 	if f.DeletionResolveError == "" || f.DeletionResolvesLackProvider {
 		return absentCondition()
 	}

@@ -14,7 +14,7 @@ import (
 
 func TestUpgradeTakesOverAClientSideInstallation(t *testing.T) {
 	t.Parallel()
-	older := filepath.Join(framework.CheckOut(t, "f88c4f5c"), "dist", "install.yaml")
+	older := filepath.Join(framework.CheckOut(t, "e9d3794b"), "dist", "install.yaml")
 	env := framework.NewPlane(t).New(t)
 	shell := newShell(env)
 	current := filepath.Join(root(t), "dist", "install.yaml")

@@ -1435,6 +1435,16 @@ mutations:
     package: ./internal/rules/outbox
     tests: ^TestReplayIsCheckedLikeAPendingNotification$
 
+  - name: replayed-follow-up-is-false
+    protects: [I9]
+    mechanism: a replayed follow-up to a user is superseded once the item has contradicted it
+    change: a user is told that a reopened item is completed
+    file: internal/rules/outbox/replay.go
+    old: notification == nil || isContradicted(f.Item, notification)
+    new: notification == nil
+    package: ./internal/rules/outbox
+    tests: ^TestReplayedFollowUpReachesAUserOnlyIfItIsStillTrue$
+
   - name: rejection-outlasts-a-pause
     protects: [I9]
     mechanism: the rejection of an assignee counts only for the attempt that follows at once

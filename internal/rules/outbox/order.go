@@ -110,7 +110,7 @@ func (s sibling) result() (v1alpha1.NotificationPhase, string) {
 
 // isLateReplay reports whether a sibling was replayed, and is sent even after a later one.
 func (s sibling) isLateReplay() bool {
-	return s.outbox != nil && isReplayed(s.outbox) && !isTriggerForUsers(s.outbox)
+	return s.outbox != nil && isReplayed(s.outbox) && !isMessageForUsers(s.outbox)
 }
 
 // skipsQueue reports whether a sibling is sent at once. A replay to a ticket waits for its turn, because it could otherwise

@@ -5,9 +5,11 @@ package outbox
 
 import (
 	"cmp"
+	"slices"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
@@ -26,15 +28,27 @@ func isTriggerForUsers(ob *v1alpha1.NotificationOutbox) bool {
 	return !intent.IsFollowUp(ob.Spec.Transition) && !apiutil.TraitsOf(ob.Spec.Payload.Format).WantsEveryEvent
 }
 
-// checkReplay supersedes a replayed trigger that the item has moved past. The status prunes a failed repeat once another
-// follows, so a missing intent means that it was replaced.
+// isMessageForUsers reports whether an outbox is a trigger for users, or a follow-up by email or in a chat. The follow-up of an
+// incident or a ticket is not: it is needed however late it is, because it closes something at the receiver.
+func isMessageForUsers(ob *v1alpha1.NotificationOutbox) bool {
+	if intent.IsFollowUp(ob.Spec.Transition) && (apiutil.HasIncident(ob) || HasTicket(ob)) {
+		return false
+	}
+	return !apiutil.TraitsOf(ob.Spec.Payload.Format).WantsEveryEvent
+}
+
+// checkReplay supersedes a replayed message that the item has moved past. The status prunes a failed repeat once another
+// follows, and a failed follow-up once the item is overdue again, so a missing intent means that it was replaced.
 func checkReplay(f Facts) (Decision, bool) {
-	if !isReplayed(f.Outbox) || !isTriggerForUsers(f.Outbox) {
+	if !isReplayed(f.Outbox) || !isMessageForUsers(f.Outbox) {
 		return Decision{}, false
 	}
 	notification := f.Item.Status.Notification(f.Outbox.Name)
-	if notification == nil {
+	if notification == nil || isContradicted(f.Item, notification) {
 		return finishAs(v1alpha1.OutboxSuperseded, v1alpha1.ReasonOutdated), true
+	}
+	if intent.IsFollowUp(notification.Transition) {
+		return Decision{}, false // The remaining checks are for triggers.
 	}
 	if !intent.Applies(f.Item, notification) {
 		return finishAs(v1alpha1.OutboxSuperseded, v1alpha1.ReasonLapsed), true
@@ -46,7 +60,39 @@ func checkReplay(f Facts) (Decision, bool) {
 	return Decision{}, false
 }
 
-// DescribeStaleReplay returns why a replay of an outbox is rejected as out of date, or "" if it is not. Applying that replay
+// isContradicted reports whether a notification is a Cleared that the item has since made false. checkReplaced finds that only
+// if a later message has arrived. For example, none follows if a user reopens a completed item and snoozes it.
+func isContradicted(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
+	if in.Cleared == nil {
+		return false
+	}
+	reason := in.Cleared.Reason
+	if reason == v1alpha1.ClearCompleted || reason == v1alpha1.ClearCancelled {
+		isSameDeadline := !intent.HasDeadlineEnded(item, item.Status.Deadline, in)
+		return isSameDeadline && deadline.Of(item).IsActive()
+	}
+	if item.Status.History == nil {
+		return false
+	}
+	return slices.ContainsFunc(item.Status.History.Actions, func(action v1alpha1.ActionRecord) bool {
+		if !in.TransitionTime.Before(action.RecordedTime) {
+			return false
+		}
+		switch action.Type {
+		case v1alpha1.ActionCompleted, v1alpha1.ActionCancelled:
+			return true
+		case v1alpha1.ActionSnoozed, v1alpha1.ActionReopened:
+			return reason == v1alpha1.ClearSnoozed
+		case v1alpha1.ActionRescheduled:
+			// After a further postponement, the Cleared is still the only message that withdraws the first date.
+			return reason == v1alpha1.ClearSnoozed || action.NewDueTime.Before(action.DueTime)
+		case v1alpha1.ActionAcknowledged, v1alpha1.ActionAssigned:
+		}
+		return false
+	})
+}
+
+// DescribeStaleReplay returns why a replay of a trigger is rejected as out of date, or "" if it is not. Applying that replay
 // would only supersede the outbox, and so hide its failure. f.Item must not come from a cache.
 func DescribeStaleReplay(f Facts) string {
 	if !isTriggerForUsers(f.Outbox) {

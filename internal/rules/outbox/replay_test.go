@@ -13,6 +13,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/test/util/stage"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
@@ -22,6 +23,14 @@ import (
 func failLatest(s *stage.Stage) string {
 	s.Reconcile().RunAttempt("a", "team", httpcall.FromStatus(413), 0).Reconcile()
 	return s.LastOutboxFor("team").Name
+}
+
+// deliverLatest sends the latest notification to "team", unless it has finished.
+func deliverLatest(s *stage.Stage) {
+	s.Reconcile().AdvanceTime(time.Second).Reconcile()
+	if !apiutil.IsFinished(&s.LastOutboxFor("team").Status) {
+		s.RunAttempt("a", "team", httpcall.FromStatus(200), 0).Reconcile().Reconcile()
+	}
 }
 
 func TestReplayIsCheckedLikeAPendingNotification(t *testing.T) {
@@ -90,6 +99,73 @@ func TestReplayIsCheckedLikeAPendingNotification(t *testing.T) {
 			degraded := meta.FindStatusCondition(s.Item.Status.Conditions, v1alpha1.ConditionDegraded)
 			if degraded != nil && strings.Contains(degraded.Message, "=Replay") != (tc.reason == "") {
 				t.Errorf("%s, %s: the problem is %q, want it to advise a replay only of what is still true", name, format, degraded.Message)
+			}
+		}
+	}
+}
+
+func TestReplayedFollowUpReachesAUserOnlyIfItIsStillTrue(t *testing.T) {
+	t.Parallel()
+	const day = 24 * time.Hour
+	type edits = []func(*v1alpha1.WorkItem)
+	moveTo := func(days time.Duration) func(*v1alpha1.WorkItem) { return wrappers.Due(noon.Add(days * day)) }
+	complete := func(it *v1alpha1.WorkItem) { it.Spec.State = v1alpha1.StateCompleted }
+	cancel := func(it *v1alpha1.WorkItem) { it.Spec.State = v1alpha1.StateCancelled }
+	snooze := func(it *v1alpha1.WorkItem) { it.Spec.SnoozedUntil = wrappers.DueTime(noon.Add(3 * day)) }
+	retitle := func(it *v1alpha1.WorkItem) { it.Spec.Title += " soon" }
+	reopen := func(it *v1alpha1.WorkItem) {
+		it.Spec.State = v1alpha1.StateActive
+		it.Spec.SnoozedUntil = nil
+	}
+	renew := func(it *v1alpha1.WorkItem) {
+		it.Spec.Completion = &v1alpha1.Completion{DueTime: it.Spec.DueTime}
+		moveTo(364)(it)
+	}
+	reopenSnoozed := func(it *v1alpha1.WorkItem) {
+		reopen(it)
+		snooze(it)
+	}
+	for name, tc := range map[string]struct {
+		dueIn time.Duration
+		// The follow-up of the first edit fails, and the notifications of the others arrive.
+		edits  edits
+		isTrue bool
+	}{
+		"rescheduled":                     {16 * day, edits{moveTo(24), retitle}, true},
+		"rescheduled, and then earlier":   {16 * day, edits{moveTo(24), moveTo(7)}, false},
+		"postponed twice":                 {-day, edits{moveTo(50), moveTo(60)}, true},
+		"postponed, and then earlier":     {-day, edits{moveTo(60), moveTo(50)}, false},
+		"postponed and snoozed":           {-day, edits{moveTo(50), snooze}, true},
+		"postponed and completed":         {-day, edits{moveTo(50), complete}, false},
+		"completed, and due next year":    {-day, edits{complete, renew}, true},
+		"completed":                       {-day, edits{complete, retitle}, true},
+		"completed and reopened":          {-day, edits{complete, reopen}, false},
+		"completed early and reopened":    {16 * day, edits{complete, reopen}, false},
+		"completed and reopened, snoozed": {-day, edits{complete, reopenSnoozed}, false},
+		"cancelled and reopened, snoozed": {-day, edits{cancel, reopenSnoozed}, false},
+		"snoozed":                         {-day, edits{snooze, retitle}, true},
+		"snoozed and reopened":            {-day, edits{snooze, reopen}, false},
+		"snoozed and completed":           {-day, edits{snooze, complete}, false},
+	} {
+		for _, format := range []v1alpha1.ProviderType{v1alpha1.ProviderMicrosoftTeams, v1alpha1.ProviderWebhook, v1alpha1.ProviderPagerDuty} {
+			item := wrappers.MakeWorkItem("permit", "ops").Due(noon.Add(tc.dueIn)).Notify("team").Obj()
+			item.Spec.Reminders = []v1alpha1.Reminder{{Before: "30d"}}
+			provider := wrappers.MakeProvider("team", "ops").Type(format).Obj()
+			provider.Spec.OnEnd = v1alpha1.EndTell
+			s := stage.New(noon, item, provider)
+			deliverLatest(s)
+			failed := failLatest(s.AdvanceTime(time.Minute).UpdateSpec(tc.edits[0]))
+			deliverLatest(s.AdvanceTime(time.Minute).UpdateSpec(tc.edits[1]))
+
+			ob := s.Outbox(failed)
+			ob.Status = outbox.RecordDecision(ob, provider, nil, v1alpha1.Decision{Action: v1alpha1.DecisionReplay}, s.Now)
+			got := outbox.Decide(outbox.Facts{Outbox: ob, Item: s.Item, IsItemLive: true, Provider: provider, FindOutbox: s.Outbox, Now: s.Now})
+			want := outbox.Decision{Action: outbox.Attempt}
+			if !tc.isTrue && format == v1alpha1.ProviderMicrosoftTeams {
+				want = outbox.Decision{Action: outbox.Finish, Reason: v1alpha1.ReasonOutdated}
+			}
+			if ob.Spec.Transition != v1alpha1.TransitionCleared || got.Action != want.Action || got.Reason != want.Reason {
+				t.Errorf("%s, %s: the replay of %s gives %+v, want %+v for a Cleared", name, format, ob.Spec.Transition, got, want)
 			}
 		}
 	}

@@ -45,7 +45,7 @@ func FindRootToEdit(f Facts, thread string) string {
 	}
 	isReplayed := f.Outbox.Status.Decision != nil
 	if isReplayed && latest != f.Outbox.Name {
-		return "" // A replay is exempt from ordering, and must not overwrite a later state.
+		return "" // A replay can follow a later notification that has failed, and must not hide the later state.
 	}
 	return root
 }

@@ -144,6 +144,48 @@ func TestOutboxReplaySendsOnlyWhatIsStillTrue(t *testing.T) {
 	awaitProblem(term, "audit", "")
 }
 
+func TestOutboxReplaySkipsAFollowUpThatTheItemHasContradicted(t *testing.T) {
+	t.Parallel()
+	const day = 24 * time.Hour
+	term := openTerminal(t)
+	withFollowUps := func(p *v1alpha1.NotificationProvider) { p.Spec.OnEnd = v1alpha1.EndTell }
+	room := openMailRoom(term, "451 4.3.5 Server configuration error", wrappers.Retry(time.Second, time.Second, time.Second), withFollowUps)
+	inDays := func(n int) string { return time.Now().AddDate(0, 0, n).UTC().Format(time.RFC3339) }
+	room.isFixed.Store(true)
+	room.createItem("permit", 16*day)
+	room.createItem("audit", -day)
+	room.createItem("licence", -day)
+	names := []string{"permit", "audit", "licence"}
+	for _, name := range names {
+		term.AwaitReported(name, v1alpha1.NotificationSent, 1)
+	}
+
+	room.isFixed.Store(false)
+	term.expect("kubectl workitem reschedule permit --to "+inDays(24), 0)
+	term.expect("kubectl workitem complete audit licence", 0)
+	failed := map[string]string{}
+	for _, name := range names {
+		failed[name] = term.AwaitIntent(name, "mail", v1alpha1.TransitionCleared, v1alpha1.NotificationDeadLettered).OutboxName
+	}
+
+	room.isFixed.Store(true)
+	term.expect("kubectl workitem reschedule permit --to "+inDays(7), 0)
+	term.expect("kubectl workitem reopen audit", 0)
+	term.Eventually("both changes are announced", framework.Soon, func() error {
+		if len(room.Mails()) < len(names)+2 {
+			return errors.New("a mail is missing")
+		}
+		return nil
+	})
+
+	term.expect("kubectl workitem outbox replay --provider mail --yes", 0,
+		failed["permit"]+" skipped, superseded (Outdated)", failed["audit"]+" skipped, superseded (Outdated)",
+		failed["licence"]+" replayed and sent")
+	room.expectMails("permit", "ada@x.test", "ada@x.test")  // These are the reminders of the first and the last date.
+	room.expectMails("audit", "ada@x.test", "ada@x.test")   // Both say that it is overdue.
+	room.expectMails("licence", "ada@x.test", "ada@x.test") // The second is the replay.
+}
+
 func TestAssigneeNotReachedNamesACommandThatReachesTheOwner(t *testing.T) {
 	t.Parallel()
 	for name, dueIn := range map[string]time.Duration{"reminded": 7 * 24 * time.Hour, "late": -time.Hour} {

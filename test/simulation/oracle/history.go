@@ -29,7 +29,7 @@ const DefaultChannel = "CTEAM"
 
 // Headline is the spec.headline of Pager and Chat. It makes the oracle independent of the wording of messages.
 const Headline = `event.data.name + '|' + event.data.transition + '|' + string(event.data.escalationLevel) + '|' + ` +
-	`event.time + '|' + event.data.dueTime`
+	`event.time + '|' + event.data.dueTime + '|' + (has(event.data.reason) ? event.data.reason : '')`
 
 // Kind is the kind of an Action.
 type Kind string

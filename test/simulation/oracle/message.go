@@ -31,6 +31,8 @@ type message struct {
 	item, kind     string
 	level          int
 	committed, due time.Time
+	// reason is the cause of a Cleared to Chat, such as "Completed".
+	reason string
 	// key is PagerDuty's dedup_key, and channel is Slack's.
 	key, channel string
 	// eventID is the idempotency key of a message to Hook.
@@ -107,7 +109,7 @@ func decodeRequest(r Request) ([]*message, error) {
 	case b.Action == acknowledge || b.Action == resolve:
 		return []*message{{Request: r, key: b.Key, kind: b.Action}}, nil
 	case r.Provider == Hook:
-		headlines = []string{strings.Join([]string{b.Data.Name, b.Data.Transition, strconv.Itoa(b.Data.Level), b.Time, b.Data.Due}, "|")}
+		headlines = []string{strings.Join([]string{b.Data.Name, b.Data.Transition, strconv.Itoa(b.Data.Level), b.Time, b.Data.Due, ""}, "|")}
 	case len(headlines) == 0:
 		headlines = []string{cmp.Or(b.Payload.Summary, b.Text)}
 	}
@@ -123,7 +125,7 @@ func decodeRequest(r Request) ([]*message, error) {
 
 func (m *message) parseHeadline(headline string) error {
 	fields := strings.Split(headline, "|")
-	if len(fields) != 5 {
+	if len(fields) != 6 {
 		return fmt.Errorf("unexpected headline %q", headline)
 	}
 	var errs [3]error
@@ -131,6 +133,7 @@ func (m *message) parseHeadline(headline string) error {
 	m.level, errs[0] = strconv.Atoi(fields[2])
 	m.committed, errs[1] = time.Parse(time.RFC3339, fields[3])
 	m.due, errs[2] = time.Parse(time.RFC3339, fields[4])
+	m.reason = fields[5]
 	return cmp.Or(errs[:]...)
 }
 

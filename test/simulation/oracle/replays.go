@@ -10,19 +10,20 @@ const (
 	ReplayIsTrue   Check = "no replayed trigger reaches a user once it is out of date"
 	ReplayIsLatest Check = "no replayed reminder or repeat reaches a user once a later trigger has replaced it"
 	ReplayArrives  Check = "a replayed trigger that is still true arrives"
+	FollowUpIsTrue Check = "no replayed follow-up reaches a user once the item has contradicted it"
 )
 
 // ReplayChecks lists the checks of Judge that need a replay.
-var ReplayChecks = []Check{ReplayIsTrue, ReplayIsLatest, ReplayArrives}
+var ReplayChecks = []Check{ReplayIsTrue, ReplayIsLatest, ReplayArrives, FollowUpIsTrue}
 
 // mayBeReplayed reports whether a user may have asked for a message.
 func (j *judge) mayBeReplayed(m *message) bool {
 	return j.hasOccurred(span{m.committed, m.At.Add(1)}, m.Provider, Replay)
 }
 
-// mayBeStale reports whether a message can be late and out of order, which only a replayed follow-up or webhook event can.
+// mayBeStale reports whether a message can be late and out of order, which only a replayed webhook event can.
 func (j *judge) mayBeStale(m *message) bool {
-	return j.mayBeReplayed(m) && (m.Provider == Hook || !m.isTrigger())
+	return j.mayBeReplayed(m) && m.Provider == Hook
 }
 
 // checkReplay checks that no later trigger had replaced a replayed reminder or repeat.
@@ -38,4 +39,33 @@ func (j *judge) checkReplay(m *message) {
 		return isSibling && other.committed.After(m.committed) && j.wasObserved(other.committed, j.findDecision(m))
 	})
 	j.verify(ReplayIsLatest, m.At, !isReplaced, "sent anyway: %s", m)
+}
+
+// checkReplayedFollowUp checks that a Cleared in the chat is still true. It may name a date that was postponed again, but
+// checkOrder allows that only if no later message has arrived.
+func (j *judge) checkReplayedFollowUp(m *message) {
+	it := j.items[m.item]
+	if it == nil || m.Provider != Chat || !j.mayBeReplayed(m) {
+		return
+	}
+	described := it.specAt(m.committed)
+	current := it.specAt(m.At)
+	if !j.wasObserved(current.from, j.findDecision(m)) {
+		return
+	}
+	isStillOpen := current.isActive() && !current.done.After(described.done)
+	var isTrue bool
+	switch m.reason {
+	case "Rescheduled":
+		isTrue = isStillOpen && !current.due.Before(m.due)
+	case "Snoozed":
+		isTrue = isStillOpen && current.snoozed.Equal(described.snoozed)
+	default:
+		finishedDue := described.due
+		if described.isActive() {
+			finishedDue = described.done // The item was renewed.
+		}
+		isTrue = !current.isActive() || current.due.After(finishedDue)
+	}
+	j.verify(FollowUpIsTrue, m.At, isTrue, "%s is false after %q: %s", m.reason, current.cause.Kind, m)
 }

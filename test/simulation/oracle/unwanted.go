@@ -21,6 +21,9 @@ func (j *judge) checkArrivals() {
 			j.checkOrder(m, latest[stream])
 			latest[stream] = m
 		}
+		if m.kind == cleared {
+			j.checkReplayedFollowUp(m)
+		}
 		if !m.isTrigger() {
 			continue
 		}

@@ -15,6 +15,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/internal/rules/quiethours"
 )
 
@@ -280,6 +281,12 @@ func isSkippedByMove(item *v1alpha1.WorkItem, d *Decision, r reminder, provider 
 	return wasRemindedOfSimilarTime(item, d, r, provider)
 }
 
+// hasArrived reports whether a reminder is known to have reached a recipient. An email to a list with one dead address has,
+// although it is dead-lettered. Sending it again would only repeat it to the other addresses.
+func hasArrived(in *v1alpha1.Intent) bool {
+	return in.Phase == v1alpha1.NotificationSent || in.Reason == outcome.ReasonPartiallyDelivered
+}
+
 // isAwaitingReminder reports whether a provider has one of the latest reminders of this deadline, and it is not known to have
 // arrived. A provider without one takes the place of a provider that an edit has removed, such as a misspelled one.
 func isAwaitingReminder(item *v1alpha1.WorkItem, d *Decision, provider string) bool {
@@ -289,7 +296,7 @@ func isAwaitingReminder(item *v1alpha1.WorkItem, d *Decision, provider string) b
 		if in.Deadline != d.Deadline || in.Occurrence <= d.Occurrence {
 			continue
 		}
-		isOutstanding := in.Phase != v1alpha1.NotificationSent && in.Reason != v1alpha1.ReasonAbandoned
+		isOutstanding := !hasArrived(in) && in.Reason != v1alpha1.ReasonAbandoned
 		if in.ProviderName == provider {
 			return isOutstanding
 		}
@@ -321,7 +328,7 @@ func wasRemindedOfSimilarTime(item *v1alpha1.WorkItem, d *Decision, r reminder, 
 		if d.ReminderStartTime.Before(in.TransitionTime) {
 			return true // It has fired since the move, and so after r was planned. Its lead time does not matter.
 		}
-		if in.Phase != v1alpha1.NotificationSent {
+		if !hasArrived(in) {
 			return false // It names another due time, so a retry or a replay would be out of date.
 		}
 		before, _, _ := intent.ParseReminder(in)
@@ -401,7 +408,7 @@ func needsResendAfterReturn(item *v1alpha1.WorkItem, d *Decision, r reminder, pr
 
 // hasEndedUnconfirmed reports whether the dispatcher has stopped sending a reminder that is not known to have arrived.
 func hasEndedUnconfirmed(in *v1alpha1.Intent) bool {
-	return in.Phase == v1alpha1.NotificationSuperseded || intent.HasFailed(in)
+	return !intent.IsPending(in.Phase) && !hasArrived(in)
 }
 
 // isLostInMove reports whether a recorded reminder no longer stands for r, although its due time has returned.

@@ -40,6 +40,7 @@ var observedReasons = slices.Concat(
 )
 
 // problemReasons ranks all problems, worst first. A block precedes a failure, because it would also stop a replay.
+// NotDelivered has no alert of its own, so it follows every problem that has one, and precedes those that stop no notification.
 var problemReasons = slices.Concat(
 	[]string{v1alpha1.ReasonOutboxNameTaken, v1alpha1.ReasonOutboxRefused, v1alpha1.ReasonProviderNotFound},
 	blockReasons,
@@ -47,8 +48,9 @@ var problemReasons = slices.Concat(
 		v1alpha1.ReasonDeadLettered, outcome.ReasonTicketNotFound, v1alpha1.ReasonHeld,
 		v1alpha1.ReasonMovedWhileFinished, v1alpha1.ReasonMovedWhileSnoozed, v1alpha1.ReasonAssigneeNotReached,
 		v1alpha1.ConditionIncidentUnresolved, v1alpha1.ConditionDeletionResolveMissing, v1alpha1.ConditionDueTimeDropped,
+		v1alpha1.ReasonNotDelivered,
 		v1alpha1.ReasonNotRenewed, v1alpha1.ReasonCompletionOutdated, v1alpha1.ReasonDueTimeCompleted, v1alpha1.ConditionMisleading,
-		v1alpha1.ReasonTimeZoneUnknown, v1alpha1.ReasonTimeZoneMismatch, v1alpha1.ReasonNotDelivered,
+		v1alpha1.ReasonTimeZoneUnknown, v1alpha1.ReasonTimeZoneMismatch,
 	},
 )
 

@@ -138,3 +138,43 @@ func TestStallYieldsToTransitionsAndLastsUntilItsNotificationEnds(t *testing.T) 
 		t.Error("want no problem for an acknowledged item")
 	}
 }
+
+func TestUndeliveredNotificationOutranksANoteButNoProblemWithAnAlert(t *testing.T) {
+	t.Parallel()
+	for name, tc := range map[string]struct {
+		change func(*v1alpha1.WorkItem)
+		// before is the problem until the notification stalls.
+		before, want string
+	}{
+		"unknown zone": {
+			func(it *v1alpha1.WorkItem) { it.Spec.TimeZone = "Australia/Sidney" }, v1alpha1.ReasonTimeZoneUnknown, v1alpha1.ReasonNotDelivered,
+		},
+		"months in UTC": {
+			func(it *v1alpha1.WorkItem) { it.Spec.TimeZone = "America/New_York" }, v1alpha1.ReasonTimeZoneMismatch, v1alpha1.ReasonNotDelivered,
+		},
+		"dead letter": {
+			func(it *v1alpha1.WorkItem) { it.Status.Notifications[1].Phase = v1alpha1.NotificationDeadLettered },
+			v1alpha1.ReasonDeadLettered, v1alpha1.ReasonDeadLettered,
+		},
+	} {
+		due := time.Date(2027, 7, 1, 3, 59, 0, 0, time.UTC)
+		item := wrappers.MakeWorkItem("x", "ops").Due(due).Notify("chat", "mail").Obj()
+		item.Spec.Reminders = []v1alpha1.Reminder{{Before: "6mo"}, {Before: "1mo"}}
+		f := lifecycle.Facts{Item: item, Now: due.AddDate(0, -5, 0)}
+		commitPlan(f)
+		tc.change(item)
+		checkProblem := func(want string) {
+			t.Helper()
+			commitPlan(f)
+			degraded := meta.FindStatusCondition(item.Status.Conditions, v1alpha1.ConditionDegraded)
+			if degraded == nil || degraded.Reason != want {
+				t.Errorf("%s: Degraded is %+v, want %s", name, degraded, want)
+			}
+		}
+		checkProblem(tc.before)
+		f.StalledProviders = []string{"chat"}
+		checkProblem(tc.want)
+		item.Status.Notifications[0].Phase = v1alpha1.NotificationSent
+		checkProblem(tc.before)
+	}
+}

@@ -48,7 +48,6 @@ func (p *reconciliation) gatherFacts(ctx context.Context) error {
 	}
 	p.evaluate()
 	p.reportMissingProviders()
-	p.observeStalls(ctx)
 	if history.SnoozeHidesDueTime(p.item, p.now) {
 		p.requeueBy(deadline.Of(p.item).SnoozeEnd.Time) // The problem ends then, even if no transition is due.
 	}

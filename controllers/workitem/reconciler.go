@@ -59,7 +59,7 @@ type Reconciler struct {
 	created    *cache.Expiring
 	rejections kube.Rejections
 	missing    missingProviders
-	// waits has since when each notification has been outside an ordinary wait, by outbox name and assignee.
+	// waits has since when each notification has been outside an ordinary wait, by waitKey.
 	waits    startTimes
 	activity deliveryActivity
 	locks    itemLocks
@@ -184,6 +184,7 @@ func (p *reconciliation) run(ctx context.Context) (ctrl.Result, error) {
 
 	// 4. Commit what remains, such as the results of notifications. If a crash prevents this, the next reconciliation
 	// reads them from the outboxes again.
+	p.observeStalls(ctx)
 	plan := lifecycle.NextStatus(p.facts, p.decision)
 	if plan.ShouldWrite {
 		if err := p.commitOrDefer(ctx, plan); err != nil {

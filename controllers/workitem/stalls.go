@@ -5,6 +5,7 @@ package workitem
 
 import (
 	"context"
+	"strconv"
 	"time"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -19,6 +20,7 @@ import (
 const stallCheckInterval = 30 * time.Second
 
 // observeStalls finds the providers for which a notification has waited for too long, and requeues the item for the others.
+// Call it after creating the missing outboxes, because only an outbox shows an ordinary wait such as quiet hours.
 func (p *reconciliation) observeStalls(ctx context.Context) {
 	key := client.ObjectKeyFromObject(p.item)
 	awaited := lifecycle.ListAwaited(p.item, p.facts.Outboxes)
@@ -30,7 +32,7 @@ func (p *reconciliation) observeStalls(ctx context.Context) {
 	known := p.waits.get(key)
 	starts := map[string]time.Time{}
 	for _, in := range awaited {
-		wait := in.OutboxName + " " + p.item.Spec.Assignee // For another assignee, it joins another group and waits again.
+		wait := p.waitKey(in)
 		since, isKnown := known[wait]
 		if !isKnown {
 			since = p.now
@@ -50,6 +52,14 @@ func (p *reconciliation) observeStalls(ctx context.Context) {
 		}
 	}
 	p.waits.set(key, starts)
+}
+
+// waitKey identifies the current wait of a notification, which starts again when the key changes:
+//   - For another assignee, the notification joins another group.
+//   - The wait for a missing provider or a refused outbox is another problem. It must not count once a user has fixed that.
+func (p *reconciliation) waitKey(in *v1alpha1.Intent) string {
+	isEnqueued := p.facts.Outboxes[in.OutboxName] != nil && !p.facts.MissingProviders[in.ProviderName]
+	return in.OutboxName + " " + strconv.FormatBool(isEnqueued) + " " + p.item.Spec.Assignee
 }
 
 // newLookup returns the outboxes and providers of the item. It reads each provider once.

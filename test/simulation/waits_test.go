@@ -60,3 +60,36 @@ func TestWaitingNotificationCostsOneWriteHoweverManyAttemptsFail(t *testing.T) {
 		}
 	}
 }
+
+func TestWaitForAMissingProviderDoesNotCountOnceItExists(t *testing.T) {
+	t.Parallel()
+	quiet := step{kind: oracle.SetQuietHours, provider: oracle.Hook, duration: time.Hour, wait: time.Second}
+	grouping := step{kind: oracle.SetGrouping, provider: oracle.Chat, duration: 5 * time.Minute, wait: time.Second}
+	for name, tc := range map[string]struct {
+		provider string
+		settings []step
+		// afterwards is a fault that begins as soon as the provider exists.
+		afterwards oracle.Kind
+		isStalled  bool
+	}{
+		"ready":                        {provider: oracle.Hook},
+		"quiet hours":                  {provider: oracle.Hook, settings: []step{quiet}},
+		"grouping":                     {provider: oracle.Chat, settings: []step{grouping}},
+		"suspended during quiet hours": {provider: oracle.Hook, settings: []step{quiet}, afterwards: oracle.Suspend},
+		"suspended":                    {provider: oracle.Hook, afterwards: oracle.Suspend, isStalled: true},
+	} {
+		create := step{kind: oracle.Create, items: []string{"a"}, offset: time.Minute, isVariant: true, wait: 10 * time.Minute}
+		create.policy.Notify = []string{tc.provider}
+		plan := slices.Concat(tc.settings, []step{{kind: oracle.Rename, provider: tc.provider, wait: time.Second}, create})
+		if tc.afterwards == "" {
+			plan = append(plan, step{kind: oracle.Repair, provider: tc.provider, wait: 10 * time.Minute})
+		} else {
+			plan = append(plan, step{kind: oracle.Repair, provider: tc.provider})
+			plan = append(plan, step{kind: tc.afterwards, provider: tc.provider, wait: 10 * time.Minute})
+		}
+		got := listStatusWrites(t, plan)
+		if !slices.Contains(got, v1alpha1.ReasonProviderNotFound) || slices.Contains(got, v1alpha1.ReasonNotDelivered) != tc.isStalled {
+			t.Errorf("%s: the status writes show the problems %q, want ProviderNotFound, and then NotDelivered: %t", name, got, tc.isStalled)
+		}
+	}
+}

@@ -91,7 +91,7 @@ func TestPluginDoesNotCallWorkOfTodayLate(t *testing.T) {
 	s.expect("timeline", s.run("timeline tax"), "3h late and snoozed")
 }
 
-func TestSnoozeWarnsOnlyIfItMakesAWholeDayLate(t *testing.T) {
+func TestSnoozeAfterTheDueTimeWarnsOnlyIfItPassesTheDay(t *testing.T) {
 	t.Parallel()
 	for duration, want := range map[string]bool{"1h": false, "1w": true} {
 		s := newTaxIn(t, "Australia/Sydney", "2027-01-02") // It is 20:00 there.
@@ -112,6 +112,22 @@ func TestHandoverSaysIfASnoozeKeepsTheNewAssigneeWaiting(t *testing.T) {
 		_, errOut, _ := s.Run("assign tax --to bob@example.com")
 		if got := strings.Contains(errOut, "stays snoozed until 2027-02-05T09:00:00+11:00"); got != want {
 			t.Errorf("snoozed until %q: the note appears: %t, want %t: %s", until, got, want, errOut)
+		}
+	}
+}
+
+func TestSnoozeWarnsIfItPassesTheDueTimeWithinItsDay(t *testing.T) {
+	t.Parallel()
+	for flags, want := range map[string]bool{"--for 7d": true, "--for 6d": false, "--until 2027-01-09": false} {
+		s := newTaxIn(t, "Australia/Sydney", "2027-01-09") // It is 20:00 there, seven days earlier.
+		s.edit(func(item *v1alpha1.WorkItem) {
+			item.Spec.Reminders = []v1alpha1.Reminder{{Before: "3d"}}
+			item.Status.Phase = v1alpha1.PhaseOpen
+		})
+		out, errOut, _ := s.Run("snooze tax " + flags)
+		s.expect(flags, out, "snoozed until")
+		if got := strings.Contains(errOut, "wait until the snooze ends"); got != want {
+			t.Errorf("a snooze with %s warns: %t, want %t: %s", flags, got, want, errOut)
 		}
 	}
 }

@@ -128,7 +128,7 @@ const (
 	ShiftsSeries WarningKind = "ShiftsSeries"
 	// UnknownZone means that spec.timeZone or spec.renewal.timeZone is ignored, because there is no such zone.
 	UnknownZone WarningKind = "UnknownZone"
-	// PostponesDueTime names the end of a snooze that makes the work late.
+	// PostponesDueTime names the end of a snooze that passes an upcoming due time, or the end of the current due day.
 	PostponesDueTime WarningKind = "PostponesDueTime"
 	// ManifestSetsState means that a manifest has state: Active, so that the next sync reopens the item.
 	ManifestSetsState WarningKind = "ManifestSetsState"

@@ -100,7 +100,7 @@ func (a Snooze) snooze(c *change) Refusal {
 	if !delaysNotification && !correctsSnooze {
 		return NoEffect
 	}
-	if makesLate(deadline.CalendarOf(c.item), due.Time, a.Until.Time, c.Time) {
+	if postponesDueTime(deadline.CalendarOf(c.item), due.Time, a.Until.Time, c.Time) {
 		c.warn(PostponesDueTime, a.Until.Time)
 	}
 	c.warnIfFarAhead(a.Until)
@@ -108,10 +108,12 @@ func (a Snooze) snooze(c *change) Refusal {
 	return NotRefused
 }
 
-// makesLate reports whether work that is still on time is late when a snooze ends.
-func makesLate(calendar deadline.Calendar, due, until, now time.Time) bool {
-	isOnTime := due.After(now) || calendar.IsDueToday(due, now)
-	return isOnTime && calendar.IsLate(due, until)
+// postponesDueTime reports whether a snooze passes a due time that is still ahead, or the end of a due day that has begun.
+func postponesDueTime(calendar deadline.Calendar, due, until, now time.Time) bool {
+	if due.After(now) {
+		return until.After(due) // Even within the due day: a snooze until 22:40 moves the notification of 09:00 into the night.
+	}
+	return calendar.IsDueToday(due, now) && calendar.IsLate(due, until)
 }
 
 // replaceSnooze changes the end of the snooze, or removes the snooze if until is nil.

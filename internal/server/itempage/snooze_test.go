@@ -37,10 +37,30 @@ func TestSnoozeOfAnItemWithoutAZoneEndsInTheBrowsers(t *testing.T) {
 	o.expect(o.submit(actionSnooze, fieldUntil, "2027-01-15"), "Snoozed until 2027-01-15T08:00:00Z. ", "!Ends at")
 }
 
-func TestSnoozeAsksOnlyIfItMakesAWholeDayLate(t *testing.T) {
+func TestSnoozeAsksIfItPassesTheDueTimeWithinItsDay(t *testing.T) {
+	t.Parallel()
+	const question = "This snooze passes the due date"
+	for _, isAllDay := range []bool{true, false} {
+		setAllDay := func(item *v1alpha1.WorkItem) { item.Spec.AllDay = isAllDay }
+		o := newOwner(t, january(22, 22), remindBefore("7d"), setAllDay)
+		o.expect(o.submit("week", "ask", "true"), question, "These are postponed", "notification to mail 2027-01-28T19:00:00Z")
+		o.expect(o.submit(actionSnooze, fieldUntil, "2027-01-28T19:01:00Z", "ask", "true"), question)
+		o.expect(o.submit("hour", "ask", "true"), "Snoozed until", "Until it is due", "Snooze past the due date\n1 week")
+		o.expect(o.submit(snoozeUntilDue, "ask", "true"), "Snoozed until 2027-01-28T19:00:00Z")
+		o.expect(o.submit(actionSnooze, fieldUntil, "2027-01-29", "ask", "true"), "Snoozed until 2027-01-28T19:00:00Z")
+
+		o = newOwner(t, january(22, 8), remindBefore("30d"), setAllDay)
+		o.expect(o.submit("week", "ask", "true"), "Snoozed until", "!Snooze past the due date")
+
+		o = newOwner(t, january(29, 8), remindBefore("7d"), setAllDay)
+		o.expect(o.submit("hour", "ask", "true"), question)
+	}
+}
+
+func TestSnoozeOnTheDueDayAsksIfItPassesTheDay(t *testing.T) {
 	t.Parallel()
 	const question = "This snooze passes the due date, Friday, 29 January 2027."
-	for _, hour := range []int{0, 8, 9, 10, 22} {
+	for _, hour := range []int{0, 7, 9, 10, 22} {
 		o := newOwner(t, january(29, hour), remindBefore("7d"))
 		o.expect(o.submit("week", "ask", "true"), question)
 		o.expect(o.submit("tomorrow", "ask", "true"), question)

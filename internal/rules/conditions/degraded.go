@@ -12,6 +12,8 @@ var (
 	NotificationFailed  = Message{"the $2 notification to $1 failed ($3); fix the cause that `$4` shows, and run `$5`"}
 	TicketNotFound      = Message{
 		"the ticket at $1 was deleted or moved, so the $2 notification failed; for a new ticket, snooze the item briefly once it is " +
+			"overdue (escalation starts again); if the ticket exists, run `$3`",
+		"the ticket at $1 was deleted or moved, so the $2 notification failed; for a new ticket, snooze the item briefly once it is " +
 			"overdue; if the ticket exists, run `$3`",
 	}
 	NotificationHeld = Message{
@@ -21,6 +23,8 @@ var (
 		"the $2 notification to $1 failed or is unconfirmed ($3), and is out of date; fix the cause that `$4` shows, and run `$5`",
 	}
 	OutboxDeleted = Message{
+		"the $2 notification to $1 failed ($3), and its outbox $4 no longer exists; " +
+			"fix the cause, and snooze the item briefly to send a new notification (escalation starts again)",
 		"the $2 notification to $1 failed ($3), and its outbox $4 no longer exists; " +
 			"fix the cause, and snooze the item briefly to send a new notification",
 	}
@@ -38,7 +42,7 @@ var (
 		"the receiver of $1 did not accept a notification for the assignee $2, so it went to the default recipient; " +
 			"fix spec.assignee, the provider's spec.recipients, or the mailbox or channel",
 	}
-	// SnoozeToResend or BeforeNextOne follows AssigneeNotReached.
+	// SnoozeToResend or BeforeNextOne can follow AssigneeNotReached.
 	SnoozeToResend   = Message{", and then run `$1`, or set spec.snoozedUntil a minute ahead, to send it again", ""}
 	BeforeNextOne    = Message{" before the next notification is due", ""}
 	EndsWithDelivery = Message{"; a later delivery, or acknowledging the item, clears this condition"}

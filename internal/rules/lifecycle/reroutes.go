@@ -43,13 +43,17 @@ func listReroutes(item *v1alpha1.WorkItem) []Problem {
 }
 
 func describeReroute(item *v1alpha1.WorkItem, provider string) conditions.Message {
-	remedy := conditions.BeforeNextOne
-	if isResentAfterSnooze(item, provider) {
-		snooze := apiutil.PluginCommand(item.Namespace, "snooze "+item.Name+" --for 1m")
-		remedy = conditions.SnoozeToResend.With(snooze)
-	}
 	cause := conditions.AssigneeNotReached.With(provider, strconv.Quote(item.Spec.Assignee))
-	return cause.Append(remedy).Append(conditions.EndsWithDelivery)
+	if !isResentAfterSnooze(item, provider) {
+		return cause.Append(conditions.BeforeNextOne).Append(conditions.EndsWithDelivery)
+	}
+	if item.Status.Phase == v1alpha1.PhaseOverdue && len(item.Spec.Escalations) > 0 {
+		// A snooze would resolve the item's incidents, and a step after 48 hours would page only in another 48.
+		// Beside release 7, nothing can follow the cause: it would replace any other remedy with its advice to snooze.
+		return cause.Append(conditions.EndsWithDelivery)
+	}
+	snooze := apiutil.PluginCommand(item.Namespace, "snooze "+item.Name+" --for 1m")
+	return cause.Append(conditions.SnoozeToResend.With(snooze)).Append(conditions.EndsWithDelivery)
 }
 
 // isResentAfterSnooze reports whether a new, brief snooze would make an item notify a provider again.

@@ -33,7 +33,7 @@ func rejectionAdvice(ob *v1alpha1.NotificationOutbox, res outcome.Result) string
 		advice += "shorten the item's description and "
 	}
 	snooze := apiutil.PluginCommand(ob.Namespace, "snooze "+ob.Spec.WorkItemRef.Name+" --for 1m")
-	return advice + "run `" + snooze + "`: the item becomes overdue again and all its providers are notified again"
+	return advice + "run `" + snooze + "`: the providers in spec.notify are then notified, and escalation starts again"
 }
 
 // timeoutAdvice returns the remedy to append to the message of a timeout.

@@ -175,12 +175,10 @@ func (e explainer) adviseOnDeadLetter(ob *v1alpha1.NotificationOutbox) (do, comm
 			" with a different payload. If it processed that request, mark this notification as sent.", outbox.MarkSentCommand(ob)
 	case isContentRejected && last != nil && last.HTTPStatus == outcome.StatusTooLarge:
 		return "The payload is too large for the receiver, and a replay would send the same payload. Shorten the title or " +
-			"description, then snooze the item for a minute. When the snooze ends, all providers are notified again with " +
-			"the new text.", e.renotifyCommand()
+			"description, then snooze the item for a minute." + renotifyEffect, e.renotifyCommand()
 	case isContentRejected && e.hasAcceptedAny(name):
 		return name + " accepts other notifications, so it is rejecting this content, and a replay would send the same payload. " +
-			"Change the title or description, then snooze the item for a minute. When the snooze ends, all providers are " +
-			"notified again with the new text.", e.renotifyCommand()
+			"Change the title or description, then snooze the item for a minute." + renotifyEffect, e.renotifyCommand()
 	case reason == outcome.ReasonRedirected && p != nil:
 		return "Fix the address: " + locateAddress(p) + ". Then replay the dead-lettered notifications for " + name + ".",
 			e.replayAllCommand(name)

@@ -59,6 +59,10 @@ func (e explainer) replayAllCommand(provider string) string {
 	return e.pluginCommand("outbox replay --provider " + provider)
 }
 
+// renotifyEffect follows any advice to run renotifyCommand.
+const renotifyEffect = " The snooze resolves open incidents. When it ends, the providers in spec.notify get a new message, " +
+	"and escalation starts again."
+
 // renotifyCommand returns a short snooze, after which the providers are notified again with the item's current text.
 func (e explainer) renotifyCommand() string {
 	return e.actionCommand("snooze") + " --for 1m"

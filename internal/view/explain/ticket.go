@@ -27,9 +27,10 @@ func adviseClosingTicket(ob *v1alpha1.NotificationOutbox) string {
 
 // adviseOnLostTicket returns advice and a command for a notification whose ticket the tracker no longer has.
 func (e explainer) adviseOnLostTicket(ob *v1alpha1.NotificationOutbox) (do, command string) {
-	const ifItExists = " If it still exists, correct the provider's token, idField or updateMethod, and replay the notification."
+	const ifItExists = " If the ticket still exists, correct the provider's token, idField or updateMethod, and replay the notification."
 	if outbox.IsRenewedBySnooze(ob) && e.Item.Status.Phase == v1alpha1.PhaseOverdue {
-		return "If the ticket was deleted or transferred, snooze the item for a minute to get a new one." + ifItExists, e.renotifyCommand()
+		return "If the ticket was deleted or transferred, snooze the item for a minute to get a new one." + renotifyEffect + ifItExists,
+			e.renotifyCommand()
 	}
 	return "If the ticket was deleted or transferred, tell its readers yourself, and mark the notification as sent." + ifItExists,
 		outbox.MarkSentCommand(ob)

@@ -1,0 +1,114 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package lifecycle_test
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+	"github.com/workitem-operator/workitem-operator/test/util/stage"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
+)
+
+// stageWithProviders returns a reconciled item of Ada's at noon. It can notify mail and oncall.
+func stageWithProviders(builder *wrappers.WorkItem) *stage.Stage {
+	item := builder.Obj()
+	item.Spec.Assignee = "ada"
+	item.Spec.Reminders = []v1alpha1.Reminder{{Before: "7d"}}
+	return stage.New(noon, item, wrappers.MakeProvider("mail", "ops").Obj(), wrappers.MakeProvider("oncall", "ops").Obj()).Reconcile()
+}
+
+// missAssignee delivers the last notification of mail to the default recipient.
+func missAssignee(s *stage.Stage) *stage.Stage {
+	s.RunAttempt("a", "mail", outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowRetry, Reason: outcome.ReasonRecipientRefused}, time.Second)
+	s.RunAttempt("a", "mail", outcome.Result{Class: outcome.Accepted, Reason: outcome.ReasonAccepted}, time.Second)
+	return s.AdvanceTime(time.Minute).Reconcile() // The status waits briefly for the results of other providers.
+}
+
+func getDegraded(t *testing.T, s *stage.Stage, reason string) *metav1.Condition {
+	t.Helper()
+	c := meta.FindStatusCondition(s.Item.Status.Conditions, v1alpha1.ConditionDegraded)
+	if c == nil || c.Reason != reason {
+		t.Fatalf("Degraded is %+v, want the reason %s", c, reason)
+	}
+	return c
+}
+
+func makeItemDueIn(d time.Duration) *wrappers.WorkItem {
+	return wrappers.MakeWorkItem("renew", "ops").Due(noon.Add(d))
+}
+
+func TestMissedAssigneeGetsNoAdviceThatPostponesAnEscalation(t *testing.T) {
+	t.Parallel()
+	for name, tc := range map[string]struct {
+		item        *wrappers.WorkItem
+		wantsSnooze bool
+	}{
+		"a step has fired":       {makeItemDueIn(-72*time.Hour).Notify("mail").Escalate(48*time.Hour, "oncall"), false},
+		"a step is ahead":        {makeItemDueIn(-time.Hour).Notify("mail").Escalate(48*time.Hour, "oncall"), false},
+		"only a step sends mail": {makeItemDueIn(-72*time.Hour).Notify("oncall").Escalate(48*time.Hour, "mail"), false},
+		"no escalations":         {makeItemDueIn(-time.Hour).Notify("mail"), true},
+		"not due yet":            {makeItemDueIn(time.Hour).Notify("mail").Escalate(48*time.Hour, "oncall"), true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			s := missAssignee(stageWithProviders(tc.item))
+			got := getDegraded(t, s, v1alpha1.ReasonAssigneeNotReached).Message
+			if strings.Contains(got, "snooze") != tc.wantsSnooze {
+				t.Errorf("got %q, want advice to snooze: %t", got, tc.wantsSnooze)
+			}
+		})
+	}
+}
+
+func TestStoredAdviceToSnoozeIsReplacedByAWordingThatRelease7Keeps(t *testing.T) {
+	t.Parallel()
+	const (
+		cause = `the receiver of mail did not accept a notification for the assignee "ada", so it went to the default recipient; ` +
+			"fix spec.assignee, the provider's spec.recipients, or the mailbox or channel"
+		snooze = ", and then run `kubectl workitem -n ops snooze renew --for 1m`, or set spec.snoozedUntil a minute ahead, to send it again"
+		end    = "; a later delivery, or acknowledging the item, clears this condition"
+	)
+	s := missAssignee(stageWithProviders(makeItemDueIn(-time.Hour).Notify("mail").Escalate(48*time.Hour, "oncall")))
+	getDegraded(t, s, v1alpha1.ReasonAssigneeNotReached).Message = cause + snooze + end
+	if got := getDegraded(t, s.Reconcile(), v1alpha1.ReasonAssigneeNotReached).Message; got != cause+end {
+		t.Errorf("got %q, want %q", got, cause+end)
+	}
+}
+
+func TestAdviceToSnoozeAfterAFailureNamesTheEscalation(t *testing.T) {
+	t.Parallel()
+	for name, tc := range map[string]struct {
+		failure, problem string
+		hasExpired       bool
+	}{
+		"the ticket is gone": {outcome.ReasonTicketNotFound, outcome.ReasonTicketNotFound, false},
+		"the outbox is gone": {outcome.ReasonRefused, v1alpha1.ReasonDeadLettered, true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			s := stageWithProviders(makeItemDueIn(-time.Hour).Notify("mail").Escalate(48*time.Hour, "oncall"))
+			s.RunAttempt("a", "mail", outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowDeadLetter, Reason: tc.failure}, time.Second)
+			s.Reconcile()
+			if tc.hasExpired {
+				s.DeleteOutboxes().Reconcile()
+			}
+			stored := getDegraded(t, s, tc.problem)
+			before, after, isNamed := strings.Cut(stored.Message, " (escalation starts again)")
+			if !isNamed {
+				t.Fatalf("got %q, want it to say that escalation starts again", stored.Message)
+			}
+			stored.Message = before + after
+			if got := getDegraded(t, s.Reconcile(), tc.problem).Message; got != before+after {
+				t.Errorf("got %q, want the wording of release 7 to be kept", got)
+			}
+		})
+	}
+}

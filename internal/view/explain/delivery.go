@@ -12,6 +12,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/diagnosis"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/internal/view/snapshot"
@@ -188,6 +189,13 @@ func (e explainer) adviseIfObsolete(finding Finding, f outbox.Facts) Finding {
 	if outbox.MayHaveCreatedTicket(ob) { // Other notifications may wait for a decision.
 		finding.Do = adviseClosingTicket(ob) + "Then mark the notification as sent, because it no longer applies (" + d.Reason + ")."
 		finding.Command = outbox.MarkSentCommand(ob)
+		return finding
+	}
+	isOfOutbox := func(in *v1alpha1.Intent) bool { return in.OutboxName == ob.Name }
+	if slices.ContainsFunc(lifecycle.FindReplayable(e.Item), isOfOutbox) {
+		finding.Next = "The item stays Degraded until you abandon this notification, or " + ob.Spec.ProviderName + " accepts a later one."
+		finding.Do = "Fix the cause, so that later notifications arrive. Then abandon this one, which no longer applies (" + d.Reason + ")."
+		finding.Command = e.pluginCommand("outbox resolve " + ob.Name + " --mark abandoned --reason outdated")
 		return finding
 	}
 	finding.Next = "Nothing."

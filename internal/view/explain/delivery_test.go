@@ -9,11 +9,13 @@ import (
 	"testing"
 	"time"
 
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/diagnosis"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
@@ -139,5 +141,47 @@ func TestStaleHeldNotificationIsNotRecommendedForReplay(t *testing.T) {
 	got := getFinding(t, explain.Build(&s.Snapshot), firstNotification)
 	if !strings.Contains(got.Do, "a replay would not be sent") || strings.Contains(got.Why+got.Next+got.Command, "replay") {
 		t.Errorf("got %+v, want no advice to replay", got)
+	}
+}
+
+func TestOutdatedFailureIsAdvisedToBeAbandonedWhileTheItemIsDegraded(t *testing.T) {
+	t.Parallel()
+	nextWeek := wrappers.DueTime(noon.Add(7 * 24 * time.Hour))
+	postpone := func(item *v1alpha1.WorkItem) { deadline.Reschedule(item, nextWeek, noon) }
+	renew := func(item *v1alpha1.WorkItem) { deadline.Renew(item, nextWeek, deadline.Author{By: "ada", Time: noon}) }
+	cancel := func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCancelled }
+	const rejected, held = 400, 500
+	for name, tc := range map[string]struct {
+		status     int
+		change     func(*v1alpha1.WorkItem)
+		isDegraded bool
+	}{
+		"postponed":          {rejected, postpone, true},
+		"snoozed":            {rejected, snoozeItem, true},
+		"held and postponed": {held, postpone, true},
+		"renewed":            {rejected, renew, false},
+		"cancelled":          {rejected, cancel, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			p := makeWebhookProvider().Type(v1alpha1.ProviderSlack).OnAmbiguous(v1alpha1.AmbiguousHold).Obj()
+			p.Spec.Slack = &v1alpha1.SlackProvider{}
+			s := newOverdueStage(p).RunAttempt(replicaA, "hook", httpcall.FromStatus(tc.status), 0).Reconcile()
+			s.UpdateSpec(tc.change).Reconcile()
+			isDegraded := func() bool { return meta.IsStatusConditionTrue(s.Item.Status.Conditions, v1alpha1.ConditionDegraded) }
+			if isDegraded() != tc.isDegraded {
+				t.Fatalf("got the conditions %+v, want Degraded: %t", s.Item.Status.Conditions, tc.isDegraded)
+			}
+
+			got := getFinding(t, explain.Build(&s.Snapshot), firstNotification)
+			abandon := "outbox resolve " + s.LastOutboxFor("hook").Name + " --mark abandoned"
+			if got.NeedsUserAction() != tc.isDegraded || strings.Contains(got.Command, abandon) != tc.isDegraded {
+				t.Errorf("got %+v, want advice to abandon it: %t", got, tc.isDegraded)
+			}
+			s.ApplyDecision("hook", v1alpha1.DecisionAbandon, "outdated", "ada").Reconcile()
+			if isDegraded() {
+				t.Error("want no problem after the notification is abandoned")
+			}
+		})
 	}
 }

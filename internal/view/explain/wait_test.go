@@ -60,7 +60,7 @@ func TestResumedProviderIsNotReportedAsSuspended(t *testing.T) {
 func TestReplayIsNotSuggestedIfItWouldBeSuperseded(t *testing.T) {
 	t.Parallel()
 	s := newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(400), 0).UpdateSpec(snoozeItem).Reconcile()
-	if got := getFinding(t, explain.Build(&s.Snapshot), firstNotification); got.NeedsUserAction() || strings.Contains(got.Command, "replay") {
+	if got := getFinding(t, explain.Build(&s.Snapshot), firstNotification); strings.Contains(got.Next+got.Do+got.Command, "replay") {
 		t.Errorf("unexpected finding: %+v", got)
 	}
 }

@@ -60,7 +60,7 @@ func (a submission) describeSuccess(item *v1alpha1.WorkItem, undone history.Undo
 func (a submission) describeSnooze(item *v1alpha1.WorkItem) ui.Sentence {
 	end := deadline.Of(item).SnoozeEnd.Time
 	advice := adviceNotifiedWhenDue
-	if findNextDelivery(item, a.receivedAt).IsZero() {
+	if action.NextDelivery(item, a.receivedAt).IsZero() {
 		advice = "No further notifications are scheduled."
 	} else if observeState(item, end).isAcknowledged {
 		advice = "Reminders stay paused after that, because the deadline is also acknowledged."
@@ -98,7 +98,7 @@ func (a submission) describeAcknowledgement(item *v1alpha1.WorkItem) ui.Sentence
 	if isOverdue && !isDueToday(item, a.receivedAt) {
 		saved += " Escalation is paused."
 	}
-	next := findNextDelivery(item, a.receivedAt)
+	next := action.NextDelivery(item, a.receivedAt)
 	if next.IsZero() {
 		return ui.Sentence{Before: saved + " No further notifications are scheduled. Mark the deadline as done when you finish."}
 	}

@@ -4,15 +4,14 @@
 package itempage
 
 import (
-	"slices"
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/action"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/boarditem"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
-	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 	"github.com/workitem-operator/workitem-operator/internal/view/snapshot"
 )
@@ -57,7 +56,7 @@ func DescribeHandover(saved string, item *v1alpha1.WorkItem, since, now time.Tim
 	if isHandoverNotified(item, since, now) {
 		return ui.Sentence{Before: saved + " They are notified now, unless their messages go to the same place as before."}
 	}
-	next := findNextDelivery(item, now)
+	next := action.NextDelivery(item, now)
 	if next.IsZero() {
 		return ui.Sentence{Before: saved + " No notification is scheduled, so let them know yourself."}
 	}
@@ -66,14 +65,11 @@ func DescribeHandover(saved string, item *v1alpha1.WorkItem, since, now time.Tim
 
 // isHandoverNotified reports whether a new owner with their own address is notified at once.
 func isHandoverNotified(item *v1alpha1.WorkItem, since, now time.Time) bool {
-	providers := lifecycle.Providers{}
 	for _, notification := range item.Status.Notifications {
 		isNew := !apiutil.TimeOf(notification.TransitionTime).Before(since.Truncate(time.Second))
 		if isNew && !intent.IsFollowUp(notification.Transition) {
 			return true // The form was resubmitted, and the controller has already acted.
 		}
-		providers[notification.ProviderName] = intent.Capabilities{HasUnknownSettings: true} // A page may not read providers.
 	}
-	hasRecipients := func(firing lifecycle.Firing) bool { return len(firing.Notify) > 0 }
-	return slices.ContainsFunc(lifecycle.ImmediateFirings(item, providers, now), hasRecipients)
+	return action.NotifiesNewAssignee(item, now)
 }

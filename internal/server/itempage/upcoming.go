@@ -41,16 +41,6 @@ func listUpcoming(item *v1alpha1.WorkItem, now time.Time) []ui.Event {
 	return events
 }
 
-// findNextDelivery returns when an item next notifies a provider if no user acts, or zero if it never does.
-func findNextDelivery(item *v1alpha1.WorkItem, now time.Time) time.Time {
-	for upcoming := range lifecycle.Forecast(item, nil, now) {
-		if len(upcoming.Notify) > 0 {
-			return upcoming.At
-		}
-	}
-	return time.Time{}
-}
-
 // isDueToday reports whether an all-day item is due on the day of the given time.
 func isDueToday(item *v1alpha1.WorkItem, at time.Time) bool {
 	return deadline.CalendarOf(item).IsDueToday(apiutil.TimeOf(item.CurrentDueTime()), at)

@@ -66,6 +66,10 @@ func TestHandoverSaysWhenTheNewOwnerIsNotified(t *testing.T) {
 	late := newOwner(t, january(31, 9))
 	late.expect(late.submit(actionAssign, fieldAssignee, "bob"), now)
 
+	waiting := newOwner(t, january(31, 9))
+	waiting.item.Status.Notifications[0].Phase = v1alpha1.NotificationPending
+	waiting.expect(waiting.submit(actionAssign, fieldAssignee, "bob"), now)
+
 	snoozed := newOwner(t, january(3, 9), remindBefore("30d"))
 	snoozed.submit(actionSnooze, fieldUntil, "2027-01-31")
 	snoozed.reconcile()

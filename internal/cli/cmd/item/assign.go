@@ -8,6 +8,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 	utilerrors "k8s.io/apimachinery/pkg/util/errors"
@@ -17,6 +18,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
 	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
 	"github.com/workitem-operator/workitem-operator/internal/rules/action"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/view/display"
 	"github.com/workitem-operator/workitem-operator/internal/view/snapshot"
@@ -29,9 +31,10 @@ func NewAssignCommand(f *cmdutil.Factory) *cobra.Command {
 		Use:        "assign (NAME... | --from USER | -l SELECTOR)\n    (--to USER | --unassign)",
 		SuggestFor: []string{"reassign", "unassign", "handover"},
 		Short:      "Change the assignee of work items",
-		Long: `Change the assignee of work items. If an item is overdue or has had a reminder, providers that route by
-assignee notify the new recipient. An acknowledgement is removed unless the new assignee gave it, and a snooze
-that only pauses reminders ends.
+		Long: `Change the assignee of work items. If an item is overdue or has had a reminder for its current due time,
+providers that route by assignee notify the new recipient. The command says when the new assignee is first
+notified. An acknowledgement is removed unless the new assignee gave it, and a snooze that only pauses
+reminders ends.
 
 If a manifest sets the assignee, change it there too, or applying the manifest reverts the change. This command
 requires the workitem-editor role; workitem-responder is not sufficient.`,
@@ -110,6 +113,7 @@ func (o *assignOptions) validate(cmd *cobra.Command, args []string) error {
 func (o *assignOptions) assign(item *v1alpha1.WorkItem) (resource.ChangeResult, error) {
 	ack := item.Spec.Acknowledgement
 	wasSnoozed := deadline.Of(item).SnoozeEnd != nil
+	isHandover := !o.shouldUnassign && !apiutil.IsSameAssignee(item.Spec.Assignee, o.assignee)
 	result := o.apply(item, action.Assign{Assignee: o.assignee})
 	if result.Refusal == action.Finished {
 		return resource.ChangeResult{}, fmt.Errorf(`is %s, so it cannot be assigned; use "reopen" first`, item.Spec.State)
@@ -135,11 +139,28 @@ func (o *assignOptions) assign(item *v1alpha1.WorkItem) (resource.ChangeResult, 
 		output.Notes = []string{"was acknowledged by " + display.UserName(ack.By) + formatTimeAndNote(ack.Time, ack.Note, o.Clock.Now()) +
 			"; reassigning removes the acknowledgement"}
 	}
-	if d := deadline.Of(item); d.IsSnoozedAt(o.Clock.Now()) && !o.shouldUnassign {
-		output.Notes = append(output.Notes,
-			"stays snoozed until "+formatDueTime(item, d.SnoozeEnd, o.Clock.Now())+", so the new assignee is not notified before then")
+	if isHandover {
+		output.Notes = append(output.Notes, describeFirstNotification(item, o.Clock.Now()))
 	}
 	return output, nil
+}
+
+// describeFirstNotification says when the new assignee of an item is first notified.
+func describeFirstNotification(item *v1alpha1.WorkItem, now time.Time) string {
+	saved := *item
+	saved.Generation++ // As the API server will. The rules recognize an edit by it.
+	if action.NotifiesNewAssignee(&saved, now) {
+		return "notifies the new assignee now, unless their messages go to the same place as before"
+	}
+	next := action.NextDelivery(&saved, now)
+	if next.IsZero() {
+		return "has no notification scheduled, so let the new assignee know yourself"
+	}
+	first := formatDueTime(item, apiutil.Timestamp(next), now)
+	if next.Equal(apiutil.TimeOf(deadline.Of(item).SnoozeEnd)) {
+		return "stays snoozed until " + first + ", so the new assignee is not notified before then"
+	}
+	return "first notifies the new assignee on " + first
 }
 
 // describeAssigneeOwner returns a warning if a manifest, source or schedule defines an item's assignee, and "" otherwise.

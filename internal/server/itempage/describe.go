@@ -5,12 +5,15 @@ package itempage
 
 import (
 	"cmp"
+	"slices"
+	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/action"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/history"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 )
 
@@ -59,13 +62,42 @@ func (a submission) describeSuccess(item *v1alpha1.WorkItem, undone history.Undo
 // describeSnooze confirms a snooze, and tells the user what follows it.
 func (a submission) describeSnooze(item *v1alpha1.WorkItem) ui.Sentence {
 	end := deadline.Of(item).SnoozeEnd.Time
-	advice := adviceNotifiedWhenDue
-	if action.NextDelivery(item, a.receivedAt).IsZero() {
-		advice = "No further notifications are scheduled."
-	} else if observeState(item, end).isAcknowledged {
-		advice = "Reminders stay paused after that, because the deadline is also acknowledged."
+	sentence := ui.Sentence{Before: "Snoozed until", At: end, After: a.describeInOwnZone(item, end) + "."}
+	sentence.Next = describeSilenceAfterSnooze(item, a.receivedAt)
+	if sentence.Next == nil {
+		sentence.After += " " + adviceNotifiedWhenDue
 	}
-	return ui.Sentence{Before: "Snoozed until", At: end, After: a.describeInOwnZone(item, end) + ". " + advice}
+	return sentence
+}
+
+// describeSilenceAfterSnooze names the next notification of a snoozed item. It returns nil if that is sent when the snooze ends.
+func describeSilenceAfterSnooze(item *v1alpha1.WorkItem, now time.Time) *ui.Sentence {
+	const nextIsSent = "Unless the deadline is done, the next notification is sent on"
+	end := deadline.Of(item).SnoozeEnd.Time
+	next := action.NextDelivery(item, now)
+	if next.IsZero() {
+		return &ui.Sentence{Before: "No further notifications are scheduled."}
+	}
+	if !next.After(end) {
+		return nil
+	}
+	if observeState(item, end).isAcknowledged {
+		const paused = "Reminders stay paused after that, because the deadline is also acknowledged. "
+		return &ui.Sentence{Before: paused + nextIsSent, At: next, After: "."}
+	}
+	if hasUnsentReminder(item) {
+		return nil // It has already fired, for example during quiet hours, so the forecast omits it.
+	}
+	return &ui.Sentence{Before: nextIsSent, At: next, After: "."}
+}
+
+// hasUnsentReminder reports whether a reminder for the current due time waits to be sent.
+func hasUnsentReminder(item *v1alpha1.WorkItem) bool {
+	return slices.ContainsFunc(item.Status.Notifications, func(in v1alpha1.Intent) bool {
+		_, due, isReminder := intent.ParseReminder(&in)
+		isUnsent := intent.IsPending(in.Phase) || in.Reason == v1alpha1.ReasonLapsed
+		return isReminder && isUnsent && due.Equal(apiutil.TimeOf(item.CurrentDueTime()))
+	})
 }
 
 // describeUndone confirms an undo. What was undone is unknown if the form was resubmitted.

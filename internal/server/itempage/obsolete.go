@@ -65,7 +65,10 @@ func explainObsoleteLink(item *v1alpha1.WorkItem, who actor, now time.Time) ui.N
 	case d.IsSnoozedPastDue():
 		notice.Message = ui.Sentence{Before: "This deadline is snoozed until", At: d.SnoozeEnd.Time, After: "."}
 		notice.Detail = new(ui.DueSentence(calendar, "Its due date is", d.Due.Time, "."))
-		notice.Advice = adviceNotifiedWhenDue
+		notice.Message.Next = describeSilenceAfterSnooze(item, now)
+		if notice.Message.Next == nil {
+			notice.Advice = adviceNotifiedWhenDue
+		}
 	default:
 		notice.Message = ui.DueSentence(calendar, "This deadline was rescheduled to", d.Due.Time, ".")
 		notice.Advice = "Notifications continue for that due date."

@@ -39,3 +39,18 @@ func TestObsoleteLinkLeadsToTheBoard(t *testing.T) {
 		s.expectPage(status, page, http.StatusGone, `href="`+board+`"`) // An expired link does not name its item.
 	})
 }
+
+func TestObsoleteLinkPromisesNothingAfterASnoozeWithoutProviders(t *testing.T) {
+	runWithFixture(t, func(s *fixture) {
+		seal := s.openPage()
+		item := s.getItem()
+		item.Generation++
+		item.Spec.Notify = nil
+		item.Spec.SnoozedUntil = apiutil.Timestamp(time.Now().Add(time.Hour))
+		if err := s.client.Update(s.Context(), item); err != nil {
+			s.Fatal(err)
+		}
+		status, page := s.submitForm(seal, "have")
+		s.expectPage(status, page, http.StatusConflict, "01:00 UTC. No further notifications are scheduled.")
+	})
+}

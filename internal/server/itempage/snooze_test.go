@@ -5,6 +5,9 @@ package itempage
 
 import (
 	"testing"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
@@ -72,4 +75,34 @@ func TestSnoozeOnTheDueDayAsksIfItPassesTheDay(t *testing.T) {
 
 	late := newOwner(t, january(30, 0))
 	late.expect(late.submit("week", "ask", "true"), "Snoozed until", "!Snooze past the due date")
+}
+
+func TestSnoozeNamesTheNextNotificationUnlessItComesAtTheEnd(t *testing.T) {
+	t.Parallel()
+	const resume = "Notifications resume at that time"
+	const next = "Unless the deadline is done, the next notification is sent on "
+
+	corrected := newOwner(t, january(3, 9), remindBefore("7d"))
+	corrected.expect(corrected.submit(actionSnooze, fieldUntil, "2027-01-25"), resume, "!"+next)
+	corrected.reconcile()
+	corrected.expect(corrected.submit(actionSnooze, fieldUntil, "2027-01-10"),
+		"Snoozed until 2027-01-09T19:00:00Z (10 January, 09:00 in Pacific/Kiritimati). "+next+"2027-01-21T19:00:00Z.", "!"+resume)
+
+	reminded := newOwner(t, january(3, 9), remindBefore("30d", "7d"))
+	reminded.expect(reminded.submit(actionSnooze, fieldUntil, "2027-01-10"), resume, "!"+next)
+
+	waiting := newOwner(t, january(3, 9), remindBefore("30d", "7d"))
+	waiting.item.Status.Notifications[0].Phase = v1alpha1.NotificationPending
+	waiting.expect(waiting.submit(actionSnooze, fieldUntil, "2027-01-10"), resume, "!"+next)
+
+	acknowledged := newOwner(t, january(3, 9), remindBefore("30d", "7d"))
+	acknowledged.submit(actionAcknowledge)
+	acknowledged.reconcile()
+	acknowledged.expect(acknowledged.submit("hour"), "is also acknowledged. "+next+"2027-01-03T19:01:00Z.", "!"+resume)
+
+	onlyEscalated := newOwner(t, january(20, 9), notifyNoProvider, func(item *v1alpha1.WorkItem) {
+		boss := []v1alpha1.NotifyTarget{{ProviderName: "boss"}}
+		item.Spec.Escalations = []v1alpha1.EscalationStep{{After: metav1.Duration{Duration: 24 * time.Hour}, Notify: boss}}
+	})
+	onlyEscalated.expect(onlyEscalated.submit(actionSnooze, fieldUntil, "2027-01-30"), next+"2027-01-30T19:00:00Z.", "!"+resume)
 }

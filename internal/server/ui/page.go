@@ -139,6 +139,8 @@ type Sentence struct {
 	Before string
 	At     time.Time
 	After  string
+	// Next is an optional sentence that follows, with a time of its own.
+	Next *Sentence
 }
 
 // Notice is a page that shows a single status message.

@@ -44,7 +44,7 @@ func (e *Entry) titleHashes() (before, after string) {
 
 // findShifted returns the names of the finished or notified items whose title and date now appear under another ID, or that
 // receive those of another item. For example, deleting the done row 1 moves VAT from ID 2 to ID 1. Most items are finished or
-// notified sooner or later, so a title that moves is not enough.
+// notified sooner or later, so a title that moves is not enough: with stable IDs, one case reaches "Review" as another leaves it.
 func (im *Import) findShifted() map[string]bool {
 	entryOf := map[string]*Entry{}
 	for i := range im.Entries {
@@ -54,6 +54,8 @@ func (im *Import) findShifted() map[string]bool {
 	byName := map[string]*v1alpha1.WorkItem{}
 	byTitleAndDay := map[titleAndDay]*v1alpha1.WorkItem{}
 	activeByTitle := map[string]*v1alpha1.WorkItem{}
+	// This has the former days of the items that keep their title and get another day.
+	isVacated := map[titleAndDay]bool{}
 	for i := range im.Existing {
 		item := &im.Existing[i]
 		if item.Labels[v1alpha1.LabelImport] != im.Name {
@@ -61,11 +63,15 @@ func (im *Import) findShifted() map[string]bool {
 		}
 		last := readRecord(item)
 		title := last.Cells[titleName]
+		former := titleAndDay{title, extractDay(last.LocalDue)}
 		if entry := entryOf[item.Name]; entry != nil && hashText(entry.Item.Spec.Title) == title {
+			if extractDay(entry.localDue) != former.dueDay {
+				isVacated[former] = true
+			}
 			continue
 		}
 		byName[item.Name] = item
-		byTitleAndDay[titleAndDay{title, extractDay(last.LocalDue)}] = item
+		byTitleAndDay[former] = item
 		if deadline.Of(item).IsActive() {
 			activeByTitle[title] = item
 		}
@@ -79,9 +85,11 @@ func (im *Import) findShifted() map[string]bool {
 			continue
 		}
 		to := byName[entry.Item.Name] // This is nil for a new ID.
-		from := byTitleAndDay[titleAndDay{after, extractDay(entry.localDue)}]
-		if from == nil && to != nil && entry.localDue != entry.lastImport.LocalDue {
-			from = activeByTitle[after] // The row was postponed too. A finished namesake would be last year's "VAT Q1".
+		taken := titleAndDay{after, extractDay(entry.localDue)}
+		from := byTitleAndDay[taken]
+		isRedated := to != nil && entry.localDue != entry.lastImport.LocalDue
+		if from == nil && isRedated && isVacated[taken] {
+			from = activeByTitle[after] // If two rows "VAT" move up, only the item of the second loses that title.
 		}
 		if from == nil {
 			continue

@@ -65,9 +65,6 @@ func TestImport_PassesNoFinishedItemToAnotherRow(t *testing.T) {
 	runImportCases(t, map[string]importCase{
 		"done row deleted": {[]importRun{first, tidied.refusedAsRenumbered()}, unchanged},
 		"sorted":           {[]importRun{first, numbered(payroll, vat, audit).refusedAsRenumbered()}, unchanged},
-		"next row postponed": {
-			[]importRun{first, numbered("VAT,2026-12-30,", payroll).refusedAsRenumbered()}, unchanged,
-		},
 		"cancelled row deleted": {
 			[]importRun{numbered("Audit,2026-11-28,cancelled", vat), numbered(vat).refusedAsRenumbered()},
 			"1 2026-11-28 Cancelled, 2 2026-11-30",
@@ -171,6 +168,57 @@ func TestImport_AcceptsEditsOfFinishedRowsThatKeepTheirIDs(t *testing.T) {
 			[]importRun{numbered(q4), complete, numbered("VAT,2026-11-09,").withFlags("--import-name other --adopt")},
 			"1 2026-11-09 Completed 12-01",
 		},
+	})
+}
+
+func TestImport_AcceptsATitleThatPassesToARowWithAnotherDay(t *testing.T) {
+	t.Parallel()
+	const start = "ID,Title,Due,Status\n"
+	const first = start + "1001,Send draft,2026-12-02,\n1002,Client review,2026-12-03,\n1003,Kick-off,2026-11-20,done\n"
+	for name, tc := range map[string]struct{ rows, want string }{
+		"next steps": {
+			"1001,Client review,2026-12-16,\n1002,File return,2026-12-09,\n",
+			"1001 2026-12-16, 1002 2026-12-09, 1003 2026-11-20 Completed",
+		},
+		"titles swapped": {
+			"1001,Client review,2026-12-16,\n1002,Send draft,2026-12-09,\n",
+			"1001 2026-12-16, 1002 2026-12-09, 1003 2026-11-20 Completed",
+		},
+		"day of another title": {
+			"1001,Client review,2026-12-16,\n1002,File return,2026-12-02,\n",
+			"1001 2026-12-16, 1002 2026-12-02, 1003 2026-11-20 Completed",
+		},
+		"from a removed row": {"1001,Client review,2026-12-16,\n", "1001 2026-12-16, 1002 2026-12-03, 1003 2026-11-20 Completed"},
+		"to a finished row": {
+			"1001,Client review,2026-12-16,\n1002,File return,2026-12-09,\n1003,Send draft,2026-12-18,\n",
+			"1001 2026-12-16, 1002 2026-12-09, 1003 2026-12-18",
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			s := clitest.NewShell(t, clitest.FakeOperator(nil))
+			runImport(t, s, importInZone, first, cmdutil.ExitOK)
+			reminded := s.GetItem("1002")
+			reminded.Status.Notifications = []v1alpha1.Intent{{ProviderName: "chat"}}
+			if err := s.Client.Status().Update(t.Context(), reminded); err != nil {
+				t.Fatal(err)
+			}
+			runImport(t, s, importInZone, start+tc.rows, cmdutil.ExitOK, "both the title and the date change")
+			if got := describeItems(t, s); got != tc.want {
+				t.Errorf("got the items %q, want %q", got, tc.want)
+			}
+		})
+	}
+}
+
+// VAT looks like the next step of row 1, and Payroll involves no finished or notified item.
+func TestImport_OnlyWarnsOfARenumberedRowThatIsPostponedToo(t *testing.T) {
+	t.Parallel()
+	first := numbered("Audit,2026-11-28,done", "VAT,2026-11-30,", "Payroll,2027-01-20,")
+	tidied := numbered("VAT,2026-12-30,", "Payroll,2027-01-20,")
+	tidied.output = "both the title and the date change|no longer in the file, but still active: 3"
+	runImportCases(t, map[string]importCase{
+		"next row postponed": {[]importRun{first, tidied}, "1 2026-12-30, 2 2027-01-20, 3 2027-01-20"},
 	})
 }
 

@@ -4,6 +4,7 @@
 package importer
 
 import (
+	"fmt"
 	"maps"
 	"regexp"
 	"slices"
@@ -92,6 +93,32 @@ func (c choices) addTo(flags Mapping, headerRow spreadsheet.Row) (combined Mappi
 		notes = append(notes, "using "+flag+" as in an earlier run")
 	}
 	return combined, notes
+}
+
+// describeIgnoredKey names the column that would identify the rows, if only the choice of an earlier run ignores it. flags are
+// those of this run.
+func (im *Import) describeIgnoredKey(flags Mapping) string {
+	candidates := flags.findCandidates(im.columns.header)
+	for _, field := range keyFields {
+		if im.columns.has(field) {
+			return ""
+		}
+		if !im.choices.Columns.isIgnored(field) || len(candidates[field]) == 0 {
+			continue
+		}
+		column := candidates[field][0]
+		return fmt.Sprintf("an earlier run had --column %s=, so %s is ignored; if the rows have never been renumbered, use %s",
+			field, im.columns.describe(column), formatColumnFlag(field, im.columns.header.Cell(column).Text))
+	}
+	return ""
+}
+
+// withIgnoredKey completes an error about how a row is identified. A failed run shows no preview, whose notes name the choices.
+func (im *Import) withIgnoredKey(err error) error {
+	if im.ignoredKey == "" {
+		return err
+	}
+	return fmt.Errorf("%w (%s)", err, im.ignoredKey)
 }
 
 // isIgnored reports whether the user has passed an empty --column for a field.

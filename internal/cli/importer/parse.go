@@ -64,6 +64,8 @@ type Import struct {
 
 	columns columns
 	choices choices
+	// ignoredKey is the result of describeIgnoredKey.
+	ignoredKey string
 	// missing has the import's items that have no row, sorted by name.
 	missing []*v1alpha1.WorkItem
 	// isRenumbered is the result of findRenumbered, and isShifted that of findShifted.
@@ -146,6 +148,7 @@ func Parse(table *spreadsheet.Table, options Options) (*Import, []error) {
 		Import:   &Import{Options: options, columns: mapped, choices: chosen, Notes: slices.Concat(table.Notes, notes)},
 		rowOfKey: map[string]int{},
 	}
+	p.ignoredKey = p.describeIgnoredKey(given.Mapping)
 
 	skipped := p.selectRows(table.Rows)
 	if len(p.Entries) == 0 && len(skipped) > 0 {
@@ -164,7 +167,7 @@ func Parse(table *spreadsheet.Table, options Options) (*Import, []error) {
 
 	// Match the items before reading the dates. An item's record shows whether its row's 03/04/2027 meant 3 April or 4 March.
 	if err := p.matchItems(skipped); err != nil {
-		return nil, []error{err}
+		return nil, []error{p.withIgnoredKey(err)}
 	}
 	if items := p.findHandedOver(); len(items) > 0 && !given.isResumed {
 		given.resumeFrom(items)
@@ -265,9 +268,13 @@ func (p *parser) parseRow(entry *Entry) {
 		case cell.Text != "":
 			err = p.setField(entry, field, cell)
 		}
-		if err != nil {
-			p.addError(entry.cells, field, err)
+		if err == nil {
+			continue
 		}
+		if field == FieldName {
+			err = p.withIgnoredKey(err) // With an ID column, the name is not required.
+		}
+		p.addError(entry.cells, field, err)
 	}
 	p.setZoneName(entry)
 	p.setStatus(entry)
@@ -296,7 +303,7 @@ func (p *parser) checkKey(entry *Entry) {
 	}
 	err := fmt.Errorf("row %d gives the same item name, %s; change one of the cells, or identify rows by columns "+
 		"with unique values, with --column id=HEADER or id=HEADER+HEADER", earlierRow, entry.key)
-	p.addError(entry.cells, entry.keyField, err)
+	p.addError(entry.cells, entry.keyField, p.withIgnoredKey(err))
 }
 
 // setField copies a cell that is not empty to an entry's item.

@@ -65,7 +65,7 @@ func (im *Import) NewPlan() (*Plan, []error) {
 		entry := &im.Entries[i]
 		change, err := im.PlanChange(entry, byName[entry.Item.Name])
 		if err != nil {
-			errs = append(errs, err)
+			errs = append(errs, im.withIgnoredKey(err))
 		}
 		plan.Changes = append(plan.Changes, change)
 	}

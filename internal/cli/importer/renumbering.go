@@ -121,11 +121,12 @@ func (im *Import) checkRenumbering(c *Change) error {
 	}
 	remedy := fmt.Sprintf("give each row its former %s", entry.keyField)
 	if im.hasDistinctTitles() {
-		remedy += fmt.Sprintf(", or match the rows by title with --column %s=", entry.keyField)
+		remedy += fmt.Sprintf(", or match the rows by title in this and later runs with --column %s=", entry.keyField)
 	}
-	return fmt.Errorf("row %d: the rows seem to be renumbered, so the item of %s would pass to %s; %s "+
-		"(if it is the same task, add --rename %s=%s)", entry.Row,
-		spreadsheet.Quote(item.Spec.Title), spreadsheet.Quote(entry.Item.Spec.Title), remedy, item.Name, entry.key)
+	// --rename comes first, because matching by title would give a corrected row a new item, which notifies of finished work.
+	return fmt.Errorf("row %d: the item of %s would pass to %s; if the %s is unchanged and it is the same task, add --rename %s=%s; "+
+		"otherwise the rows seem to be renumbered, so %s", entry.Row,
+		spreadsheet.Quote(item.Spec.Title), spreadsheet.Quote(entry.Item.Spec.Title), entry.keyField, item.Name, entry.key, remedy)
 }
 
 func (im *Import) hasDistinctTitles() bool {

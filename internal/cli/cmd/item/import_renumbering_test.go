@@ -254,7 +254,69 @@ func TestImport_AcceptsACorrectedRowWhoseIDIsNoNumber(t *testing.T) {
 func TestImport_AdvisesMatchingByTitleOnlyIfTheTitlesDiffer(t *testing.T) {
 	t.Parallel()
 	const first, second = "VAT,2026-11-30,", "VAT,2027-03-30,"
-	tidied := importRun{"", numbered(first, second).file, cmdutil.ExitFailed, "give each row its former id (if it is the same task"}
+	tidied := importRun{"", numbered(first, second).file, cmdutil.ExitFailed, "give each row its former id|!--column id="}
 	runs := []importRun{numbered("Audit,2026-11-28,done", first, second), tidied}
 	runImportCases(t, map[string]importCase{"two are equal": {runs, "1 2026-11-28 Completed, 2 2026-11-30, 3 2027-03-30"}})
+}
+
+func TestImport_AdvisesRenameFirstForACorrectedRow(t *testing.T) {
+	t.Parallel()
+	const start = "ID,Title,Due\n"
+	const corrected = start + "1001,Audit 2026 (external),2026-11-11\n"
+	const advice = `"Audit 2026 (external)"; if the id is unchanged and it is the same task, add --rename 1001=1001; otherwise` +
+		"|in this and later runs with --column id="
+	runs := []importRun{
+		{file: start + "1001,Audit 2026,2026-11-15\n"},
+		{file: "complete 1001"},
+		{"", corrected, cmdutil.ExitFailed, advice},
+		{"--rename 1001=1001", corrected, cmdutil.ExitOK, "Notifications sent immediately: 0"},
+		{"", corrected, cmdutil.ExitOK, "1 unchanged"},
+	}
+	runImportCases(t, map[string]importCase{"completed": {runs, "1001 2026-11-11 Completed 12-01"}})
+}
+
+func TestImport_ErrorsNameARememberedEmptyColumnFlag(t *testing.T) {
+	t.Parallel()
+	const cause = `an earlier run had --column id=, so "ID" (A) is ignored; if the rows have never been renumbered, use --column id=ID`
+	const absent = "!an earlier run"
+	const vat, onlyVAT = "VAT,2027-01-05,", "vat 2027-01-05"
+	const named = "ID,Name,Title,Due\n"
+	first := numbered(vat).withFlags("--column id=")
+	repeated := numbered(vat, "VAT,2027-03-30,").file
+	retitled := numbered("VAT return,2027-01-05,").file
+	runImportCases(t, map[string]importCase{
+		"repeated title": {
+			[]importRun{first, {"", repeated, cmdutil.ExitUsage, cause}, {flags: "--column id=ID", file: repeated}},
+			"2 2027-03-30, " + onlyVAT,
+		},
+		"empty name":   {[]importRun{first, {"", named + "1,,VAT,2027-01-05\n", cmdutil.ExitUsage, cause}}, onlyVAT},
+		"rename to ID": {[]importRun{first, {"--rename vat=1", retitled, cmdutil.ExitUsage, cause}}, onlyVAT},
+		"item of another import": {
+			[]importRun{
+				first,
+				{flags: "--import-name other", file: "Title,Due\nLease,2027-02-01\n"},
+				{"", numbered(vat, "Lease,2027-03-01,").file, cmdutil.ExitFailed, cause},
+			},
+			"lease 2027-02-01, " + onlyVAT,
+		},
+		"names swapped": {
+			[]importRun{
+				{flags: "--column id=", file: named + "1,a,VAT,2027-01-05\n2,b,Lease,2027-02-01\n"},
+				{file: "complete a"},
+				{"", named + "1,b,VAT,2027-01-05\n2,a,Lease,2027-02-01\n", cmdutil.ExitFailed, cause},
+			},
+			"a 2027-01-05 Completed 12-01, b 2027-02-01",
+		},
+		"ignored names": {
+			[]importRun{
+				{flags: "--column name=", file: "Name,Title,Due\na,VAT,2027-01-05\n"},
+				{"", "Name,Title,Due\na,VAT,2027-01-05\nb,VAT,2027-03-30\n", cmdutil.ExitUsage, "an earlier run had --column name=, so"},
+			},
+			onlyVAT,
+		},
+		"flag of this run": {[]importRun{first, {"--column id=", repeated, cmdutil.ExitUsage, absent}}, onlyVAT},
+		"no ID column":     {[]importRun{first, {"", "Title,Due\nVAT,2027-01-05\nVAT,2027-03-30\n", cmdutil.ExitUsage, absent}}, onlyVAT},
+		"invalid date":     {[]importRun{first, {"", numbered("VAT,2027-02-31,").file, cmdutil.ExitUsage, absent}}, onlyVAT},
+		"empty title":      {[]importRun{first, {"", numbered(",2027-01-05,").file, cmdutil.ExitUsage, absent}}, onlyVAT},
+	})
 }

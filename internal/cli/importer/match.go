@@ -43,6 +43,8 @@ type matcher struct {
 	foreign map[string][]*v1alpha1.WorkItem
 	// rowKeys has the keys of all rows, and the names that chooseName has generated.
 	rowKeys map[string]bool
+	// generated has the result of generateName for each key.
+	generated map[string]string
 }
 
 func newMatcher(p *parser) *matcher {
@@ -52,6 +54,7 @@ func newMatcher(p *parser) *matcher {
 		unclaimed: map[string]*v1alpha1.WorkItem{},
 		foreign:   map[string][]*v1alpha1.WorkItem{},
 		rowKeys:   map[string]bool{},
+		generated: map[string]string{},
 	}
 	for i := range p.Existing {
 		item := &p.Existing[i]
@@ -288,10 +291,14 @@ func (m *matcher) chooseName(entry *Entry) string {
 // generateName returns and reserves a free name for a row whose key is already the name of another item. For the import "certs"
 // and the key 1, it tries certs-1, then certs-1-2, and so on.
 func (m *matcher) generateName(key string) string {
+	if name := m.generated[key]; name != "" {
+		return name // checkKey rejects the repeated key. Finding a name for each repetition would take quadratic time.
+	}
 	name := makeSlug(m.Name + " " + key)
 	for number := 2; m.byName[name] != nil || m.rowKeys[name]; number++ {
 		name = makeSlug(m.Name + " " + key + " " + strconv.Itoa(number))
 	}
 	m.rowKeys[name] = true
+	m.generated[key] = name
 	return name
 }

@@ -70,6 +70,8 @@ type Import struct {
 	missing []*v1alpha1.WorkItem
 	// isRenumbered is the result of findRenumbered, and isShifted that of findShifted.
 	isRenumbered, isShifted map[string]bool
+	// canMatchByTitle is the result of hasDistinctTitles.
+	canMatchByTitle bool
 }
 
 // Entry is the item that a row describes.
@@ -182,6 +184,7 @@ func Parse(table *spreadsheet.Table, options Options) (*Import, []error) {
 	}
 	p.isRenumbered = p.findRenumbered()
 	p.isShifted = p.findShifted()
+	p.canMatchByTitle = p.hasDistinctTitles()
 	p.collectMessages(table)
 	return p.Import, nil
 }

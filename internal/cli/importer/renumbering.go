@@ -120,7 +120,7 @@ func (im *Import) checkRenumbering(c *Change) error {
 		return nil
 	}
 	remedy := fmt.Sprintf("give each row its former %s", entry.keyField)
-	if im.hasDistinctTitles() {
+	if im.canMatchByTitle {
 		remedy += fmt.Sprintf(", or match the rows by title in this and later runs with --column %s=", entry.keyField)
 	}
 	// --rename comes first, because matching by title would give a corrected row a new item, which notifies of finished work.

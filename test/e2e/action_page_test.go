@@ -70,7 +70,7 @@ func (w *world) checkAcknowledgeByLink() {
 	if err != nil || !regexp.MustCompile(`Acknowledged .*Ada: Investigating; until .*; by link:ops`).MatchString(timeline) {
 		w.T.Errorf("the timeline does not show who acknowledged the item and how: %v\n%s", err, timeline)
 	}
-	w.expectPageText(link, "a recipient (via ops link)")
+	w.expectPageText(link, "Ada (unverified, via ops link")
 	w.expectPageText(link, "Ends the acknowledgement now")
 	if n := len(w.endpoint.ledger().Calls); n != 3 {
 		w.T.Errorf("got %d requests, want one for the acknowledged item and two for the other", n)

@@ -14,6 +14,9 @@ import (
 // the provider that delivered the link. The admission policy for the page requires this prefix.
 const LinkActorPrefix = "link:"
 
+// DefaultSignInPrefix starts the names of the team board's users, unless the board is given another prefix.
+const DefaultSignInPrefix = "oidc:"
+
 // DescribeActor formats the "by" field of an acknowledgement or a completion for display. "link:mail" becomes
 // "a recipient (via mail link)".
 func DescribeActor(by string) string {

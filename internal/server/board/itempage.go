@@ -21,9 +21,9 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 	"github.com/workitem-operator/workitem-operator/internal/view/diagram"
-	"github.com/workitem-operator/workitem-operator/internal/view/display"
 	"github.com/workitem-operator/workitem-operator/internal/view/report"
 )
 
@@ -220,11 +220,13 @@ func (b *server) buildItemPage(ctx context.Context, key client.ObjectKey, loader
 func (b *server) buildFacts(item *v1alpha1.WorkItem) []ui.Fact {
 	var out []ui.Fact
 	add := func(name, value string) {
-		if value != display.None && value != "" { // AcknowledgedBy returns display.None for an unacknowledged item.
+		if value != "" {
 			out = append(out, ui.Fact{Name: name, Value: value})
 		}
 	}
-	add("Acknowledged by", display.AcknowledgedBy(item, b.Clock.Now()))
+	if lifecycle.Evaluate(item, nil, b.Clock.Now()).IsAcknowledged {
+		add("Acknowledged by", b.describeAcknowledger(item))
+	}
 	add("Owner", item.Spec.Assignee)
 	add("Team", item.Namespace)
 	add("Time zone", item.Spec.TimeZone)

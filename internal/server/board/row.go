@@ -16,7 +16,6 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/itemquery"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
-	"github.com/workitem-operator/workitem-operator/internal/view/display"
 	"github.com/workitem-operator/workitem-operator/internal/view/snapshot"
 )
 
@@ -82,7 +81,7 @@ func (b *server) buildRow(ctx context.Context, inv *inventory, entry itemquery.E
 		}
 	}
 	if entry.IsAcknowledged {
-		row.AcknowledgedBy = b.describeUser(display.AcknowledgedBy(item, inv.now))
+		row.AcknowledgedBy = b.describeAcknowledger(item)
 	}
 	row.Warning = describeWarning(item)
 	row.Problem = b.describeDeliveryProblem(entry, b.loadNotice(ctx, item))

@@ -12,6 +12,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/kube/undecodable"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
+	"github.com/workitem-operator/workitem-operator/internal/view/display"
 )
 
 // describeStaleness reports when the data on a page was last current, and why it cannot be refreshed. The time is in UTC,
@@ -38,6 +39,12 @@ func (b *server) formatName(namespace, name string) string {
 		return namespace + "/" + name
 	}
 	return name
+}
+
+// describeAcknowledger names who acknowledged an item, as its history does. The item must have an acknowledgement.
+func (b *server) describeAcknowledger(item *v1alpha1.WorkItem) string {
+	ack := item.Spec.Acknowledgement
+	return display.UserName(apiutil.DescribeUser(b.describeUser(ack.By), ack.LinkUser))
 }
 
 // snoozedLabel is shown in place of the phase during a snooze, as on the answer page.

@@ -112,7 +112,7 @@ func (t *teamBoard) checkItemPermissions(ctx context.Context, user *signin.User,
 	if err != nil {
 		return nil, err
 	}
-	permitted := &itempage.User{Name: user.Name, CanAct: canAct, CanEdit: canEdit}
+	permitted := &itempage.User{Name: user.Name, Prefix: t.userPrefix, CanAct: canAct, CanEdit: canEdit}
 	if canEdit {
 		permitted.Owners = t.listOwners(key.Namespace, user)
 	}
@@ -130,14 +130,5 @@ func (t *teamBoard) decorateItem(item *v1alpha1.WorkItem, page *ui.Item) {
 	page.SnoozeInZone = ui.DescribeInZone(page.SnoozedUntil, page.Calendar.Zone)
 	for i, event := range page.Upcoming {
 		page.Upcoming[i].InZone = ui.DescribeInZone(event.At, page.Calendar.Zone)
-	}
-	for i, fact := range page.Facts {
-		if fact.Name == itempage.FactOwner {
-			page.Facts[i].Value = t.describeUser(fact.Value)
-		}
-	}
-	page.SnoozedBy = t.describeUser(page.SnoozedBy)
-	if page.Acknowledgement != nil {
-		page.Acknowledgement.By = t.describeUser(page.Acknowledgement.By)
 	}
 }

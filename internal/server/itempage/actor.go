@@ -4,12 +4,15 @@
 package itempage
 
 import (
+	"cmp"
+	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/action"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/server/signedlink"
 )
@@ -85,6 +88,25 @@ func (who actor) hasGrantFor(item *v1alpha1.WorkItem) bool {
 		return false
 	}
 	return intent.HasUID(item, who.uid)
+}
+
+// describeAuthor returns the text that the actor sees for a name that an item records, such as spec.completion.by.
+func (who actor) describeAuthor(by string, linkUser *v1alpha1.LinkUser) string {
+	return cmp.Or(apiutil.DescribeUser(who.omitSignInPrefix(by), linkUser), "an unknown user")
+}
+
+// omitSignInPrefix returns a user name as the board shows it. The server of links does not know the board's prefix, so it
+// omits the default one, and any before an email address. A name such as "system:admin" stays.
+func (who actor) omitSignInPrefix(name string) string {
+	if who.isUser() {
+		return strings.TrimPrefix(name, who.user.Prefix)
+	}
+	_, rest, _ := strings.Cut(name, ":")
+	isAddress := strings.Contains(rest, "@") && !strings.ContainsAny(rest, ":/")
+	if isAddress {
+		return rest
+	}
+	return strings.TrimPrefix(name, apiutil.DefaultSignInPrefix)
 }
 
 // describeInvalidSeal explains why a form was rejected whose seal was not issued to this actor.

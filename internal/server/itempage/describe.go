@@ -4,7 +4,6 @@
 package itempage
 
 import (
-	"cmp"
 	"slices"
 	"time"
 
@@ -164,9 +163,4 @@ func (a submission) describeConflict(item *v1alpha1.WorkItem, refusal action.Ref
 		return ui.Sentence{Before: notSaved + "the deadline has changed and is already acknowledged. Review it and try again if needed."}
 	}
 	return ui.Sentence{Before: notSaved + "the deadline has changed since you opened the page. Review it and try again."}
-}
-
-// describeActor returns the text to show for a name that an item records, such as spec.completion.by.
-func describeActor(by string) string {
-	return cmp.Or(apiutil.DescribeActor(by), "an unknown user")
 }

@@ -86,7 +86,7 @@ func (p *Pages) handleGet(ctx context.Context, who actor) Response {
 
 // buildActionPage returns the page for an item, with the form and the controls that the actor may use.
 func (p *Pages) buildActionPage(item *v1alpha1.WorkItem, who actor, now time.Time) ui.Item {
-	page := buildItemPage(item, p.clusterName, now)
+	page := buildItemPage(item, who, p.clusterName, now)
 	page.Actions = p.buildActions(item, who, now)
 	if who.isLink() {
 		page.Handover = describeReassignment(item, who.link, now)

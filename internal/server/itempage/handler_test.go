@@ -172,7 +172,7 @@ func TestAcknowledgeViaLink(t *testing.T) {
 	runWithFixture(t, func(s *fixture) {
 		status, page := s.submitForm(s.openPage(), "have", "name", " Ada\x00 ", "note", "waiting for\r\nthe CA ")
 		s.expectPage(status, page, http.StatusOK, "Acknowledged. Escalation is paused.")
-		s.expectPage(status, page, http.StatusOK, "Acknowledged by a recipient (via pager link) on")
+		s.expectPage(status, page, http.StatusOK, "Acknowledged by Ada (unverified, via pager link) on")
 		item := s.getItem()
 		now := metav1.Time{Time: time.Now()}
 		if ack := item.Spec.Acknowledgement; ack == nil || ack.By != "link:pager" || ack.Note != "Ada: waiting for\nthe CA" || ack.UID != item.UID ||

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
@@ -37,18 +38,18 @@ func explainObsoleteLink(item *v1alpha1.WorkItem, who actor, now time.Time) ui.N
 	}
 	const adviceNoAction = "No further action is needed."
 	notice := ui.Notice{Title: item.Spec.Title, IsNeutral: true}
-	notice.Warnings = listItemWarnings(item)
+	notice.Warnings = listItemWarnings(item, who)
 	d := deadline.Of(item)
 	calendar := deadline.CalendarOf(item)
 	switch {
 	case d.IsCompleted():
 		notice.IsSuccess = true
-		notice.Message = describeCompletion(d.Completion)
+		notice.Message = describeCompletion(d.Completion, who)
 		notice.Advice = adviceNoAction
 		notice.UndoCommand = "kubectl workitem reopen " + item.Name + " -n " + item.Namespace
 	case who.isLink() && isLinkedRenewal(item, who.link):
 		notice.IsSuccess = true
-		notice.Message = describeCompletion(d.Previous)
+		notice.Message = describeCompletion(d.Previous, who)
 		notice.Detail = new(ui.DueSentence(calendar, "The deadline is next due on", d.Due.Time, "."))
 	case d.IsCancelled():
 		notice.Message = ui.Sentence{Before: "This deadline was cancelled."}
@@ -78,17 +79,18 @@ func explainObsoleteLink(item *v1alpha1.WorkItem, who actor, now time.Time) ui.N
 
 // describeCompletion returns "Completed by NAME on TIME. Note: NOTE". A missing time or note is omitted, and a missing name
 // becomes "an unknown user".
-func describeCompletion(completion *v1alpha1.Completion) ui.Sentence {
+func describeCompletion(completion *v1alpha1.Completion, who actor) ui.Sentence {
 	if completion == nil {
 		return ui.Sentence{Before: "Completed."}
 	}
-	sentence := ui.Sentence{Before: "Completed by " + describeActor(completion.By), After: "."}
+	sentence := ui.Sentence{Before: "Completed by " + who.describeAuthor(completion.By, completion.LinkUser), After: "."}
 	if completion.Time != nil {
 		sentence.Before += " on"
 		sentence.At = completion.Time.Time
 	}
-	if note := strings.Join(strings.Fields(completion.Note), " "); note != "" {
-		sentence.After = ". Note: " + note
+	note := apiutil.OmitLinkName(completion.Note, completion.LinkUser)
+	if words := strings.Fields(note); len(words) > 0 {
+		sentence.After = ". Note: " + strings.Join(words, " ")
 	}
 	return sentence
 }

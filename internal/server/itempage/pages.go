@@ -74,6 +74,8 @@ func (p *Pages) ServeLink(w http.ResponseWriter, req *http.Request, link signedl
 type User struct {
 	// Name is the user's name in Kubernetes.
 	Name string
+	// Prefix starts the names of the board's users. The page omits it.
+	Prefix string
 	// CanAct is true if the user may patch the item, and CanEdit if the user may update it.
 	CanAct, CanEdit bool
 	// Owners are the known assignees of the item's namespace.

@@ -24,8 +24,8 @@ func dueOn29January(item *v1alpha1.WorkItem) {
 func TestCorrectedSnoozeShowsItsOwnNoteAndKeepsTheReminders(t *testing.T) {
 	runWithFixture(t, func(s *fixture) {
 		status, page := s.submitForm(s.openPage(), "snooze", "until", "2000-01-28", "name", "Ada", "note", "Waiting for a quote")
-		s.expectPage(status, page, http.StatusOK, "by a recipient (via pager link)")
-		s.expectPage(status, page, http.StatusOK, "Ada: Waiting for a quote")
+		s.expectPage(status, page, http.StatusOK, "by Ada (unverified, via pager link)")
+		s.expectPage(status, page, http.StatusOK, ">Waiting for a quote<")
 
 		status, page = s.submitForm(s.openPage(), "snooze", "until", "2000-01-08")
 		s.expectPage(status, page, http.StatusOK, "the next notification is sent on Saturday, 22 January 2000")

@@ -22,7 +22,7 @@ import (
 const maxHistory = 20
 
 // buildItemPage returns the page for an item, without the form.
-func buildItemPage(item *v1alpha1.WorkItem, cluster string, now time.Time) ui.Item {
+func buildItemPage(item *v1alpha1.WorkItem, who actor, cluster string, now time.Time) ui.Item {
 	spec := &item.Spec
 	d := deadline.Of(item)
 	state := observeState(item, now)
@@ -32,9 +32,9 @@ func buildItemPage(item *v1alpha1.WorkItem, cluster string, now time.Time) ui.It
 		IsOverdue:   state.phase == v1alpha1.PhaseOverdue,
 		Due:         apiutil.TimeOf(d.Due).Local(),
 		Calendar:    deadline.CalendarOf(item),
-		Warnings:    listItemWarnings(item),
+		Warnings:    listItemWarnings(item, who),
 		Description: strings.TrimSpace(normalizeNewlines(spec.Description)),
-		Facts:       listFacts(item),
+		Facts:       listFacts(item, who),
 		Details:     listDetails(item, cluster),
 		Upcoming:    listUpcoming(item, now),
 		History:     listHistory(item),
@@ -49,8 +49,8 @@ func buildItemPage(item *v1alpha1.WorkItem, cluster string, now time.Time) ui.It
 	if d.IsSnoozedAt(now) {
 		page.SnoozedUntil = d.SnoozeEnd.Local()
 		if snooze := deadline.SnoozeAction(item); snooze != nil {
-			page.SnoozedBy = describeActor(snooze.By)
-			page.SnoozeNote = snooze.Note
+			page.SnoozedBy = who.describeAuthor(snooze.By, snooze.LinkUser)
+			page.SnoozeNote = apiutil.OmitLinkName(snooze.Note, snooze.LinkUser)
 		}
 	}
 	if d.IsActive() && d.Due != nil {
@@ -65,10 +65,10 @@ func buildItemPage(item *v1alpha1.WorkItem, cluster string, now time.Time) ui.It
 	if state.isAcknowledged {
 		ack := spec.Acknowledgement
 		page.Acknowledgement = &ui.Acknowledgement{
-			By:    describeActor(ack.By),
+			By:    who.describeAuthor(ack.By, ack.LinkUser),
 			Since: apiutil.TimeOf(ack.Time).Local(),
 			Until: apiutil.TimeOf(ack.Until).Local(),
-			Note:  ack.Note,
+			Note:  apiutil.OmitLinkName(ack.Note, ack.LinkUser),
 		}
 	}
 	return page
@@ -93,14 +93,11 @@ func describeState(item *v1alpha1.WorkItem, phase v1alpha1.WorkItemPhase, now ti
 	}
 }
 
-// FactOwner names the fact that shows an item's assignee, which can be a user name.
-const FactOwner = "Owner"
-
 // listFacts returns what every reader should know about an item.
-func listFacts(item *v1alpha1.WorkItem) []ui.Fact {
+func listFacts(item *v1alpha1.WorkItem, who actor) []ui.Fact {
 	facts := []ui.Fact{
 		{Name: "For", Value: item.Labels[v1alpha1.LabelEntry]}, // The entry of a schedule's spec.each.
-		{Name: FactOwner, Value: item.Spec.Assignee},
+		{Name: "Owner", Value: who.omitSignInPrefix(item.Spec.Assignee)},
 		{Name: "Team", Value: item.Namespace},
 		{Name: "Time zone", Value: item.Spec.TimeZone},
 	}

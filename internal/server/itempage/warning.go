@@ -90,7 +90,7 @@ func (a submission) listResultWarnings(item *v1alpha1.WorkItem, applied action.R
 }
 
 // listItemWarnings describes the users' actions on an item that a manifest has overridden.
-func listItemWarnings(item *v1alpha1.WorkItem) []ui.Sentence {
+func listItemWarnings(item *v1alpha1.WorkItem, who actor) []ui.Sentence {
 	var sentences []ui.Sentence
 	if d := deadline.Of(item); d.HasDroppedDay() {
 		dropped := ui.DueSentence(deadline.CalendarOf(item), "An update from Git or a spreadsheet has replaced the due date", d.Dropped.Time,
@@ -101,8 +101,9 @@ func listItemWarnings(item *v1alpha1.WorkItem) []ui.Sentence {
 		sentences = append(sentences, dropped)
 	}
 	if completion := action.FindRevertedCompletion(item); completion != nil {
+		author := who.describeAuthor(completion.By, completion.LinkUser)
 		sentences = append(sentences, ui.Sentence{
-			Before: "This deadline was completed by " + describeActor(completion.By) + ", but was reopened by setting state: Active, " +
+			Before: "This deadline was completed by " + author + ", but was reopened by setting state: Active, " +
 				"probably in a manifest. " + adviceOmitState,
 		})
 	}

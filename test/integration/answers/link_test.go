@@ -131,7 +131,7 @@ func TestAnswerLinkRecordsAnAction(t *testing.T) {
 	browser.Evaluate[chromedp.Void](tab, t, `document.querySelector("input[name=name]").focus()`)
 	browser.Do(tab, t, chromedp.KeyEvent("Ada"+kb.Tab+"Investigating"+kb.Tab))
 	browser.Submit(tab, t)
-	wantText("Acknowledged. Escalation is paused.", "Acknowledged by a recipient (via mail link)", "Ada: Investigating")
+	wantText("Acknowledged. Escalation is paused.", "Acknowledged by Ada (unverified, via mail link", "\nInvestigating")
 
 	env.ChangeItem("approve", func(it *v1alpha1.WorkItem) { it.Spec.Escalations[0].After = metav1.Duration{Duration: time.Second} })
 	env.Consistently("the escalation is not sent", 3*time.Second, func() error {

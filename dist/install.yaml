@@ -7845,6 +7845,14 @@ spec:
       spec.snoozedUntil
     messageExpression: object.metadata.name + ' is snoozed until ' + string(variables.spec.snoozedUntil)
       + ', which also silences its new dueTime; remove or change spec.snoozedUntil'
+  - expression: '!variables.changesCompletedTime || variables.dueTimeToComplete ==
+      '''' || variables.completesKnownTime || variables.recordsEarlierWork'
+    message: the item has no record of the due time in spec.completion.dueTime; set
+      it to the due time that you completed
+    messageExpression: object.metadata.name + ' has no record of the due time ' +
+      string(variables.spec.completion.dueTime) + '; to complete the work that is
+      due at ' + variables.dueTimeToComplete + ', set spec.completion.dueTime to that
+      time'
   variables:
   - expression: request.resource.resource == 'workitems'
     name: isItem
@@ -7872,7 +7880,7 @@ spec:
   - expression: 'variables.specs.map(s, { ''manifest'': timestamp(s.?dueTime.orValue(variables.unset)),
       ''snoozeEnd'': timestamp(s.?snoozedUntil.orValue(variables.unset)), ''completed'':
       timestamp(s.?completion.?dueTime.orValue(variables.unset)), ''rescheduled'':
-      timestamp(s.?rescheduled.?dueTime.orValue(variables.unset))})'
+      timestamp(s.?rescheduled.?dueTime.orValue(variables.unset)), ''replaced'': timestamp(s.?rescheduled.?replaces.orValue(variables.unset))})'
     name: times
   - expression: variables.times[0]
     name: after
@@ -7970,6 +7978,28 @@ spec:
   - expression: '!variables.wasUndated && variables.oldDue <= variables.now && variables.now
       < variables.after.manifest'
     name: replacesMissedDeadline
+  - expression: variables.isItem && !variables.creates && variables.spec.?completion.?dueTime.hasValue()
+      && variables.after.completed != variables.before.completed
+    name: changesCompletedTime
+  - expression: has(variables.oldSpec.rescheduled) && ((has(variables.oldSpec.dueTime)
+      && variables.before.manifest <= variables.before.completed && variables.before.completed
+      < variables.before.rescheduled) || (variables.before.replaced == variables.before.manifest
+      && dyn(oldObject).?status.?overriddenReschedule != variables.oldSpec.?rescheduled))
+    name: wasRescheduled
+  - expression: 'string(variables.wasRescheduled ? variables.oldSpec.rescheduled.dueTime
+      : variables.oldSpec.?dueTime.orValue(''''))'
+    name: dueTimeToComplete
+  - expression: ([dyn(oldObject).?status.?history.?observed.?dueTime] + dyn(oldObject).?status.?history.?actions.orValue([]).filter(a,
+      a.type == 'Rescheduled').map(a, a.?dueTime)) .filter(t, t.hasValue()).map(t,
+      timestamp(t.value()))
+    name: recordedDueTimes
+  - expression: variables.times.exists(t, variables.after.completed in [t.manifest,
+      t.rescheduled, t.replaced]) || variables.after.completed in variables.recordedDueTimes
+    name: completesKnownTime
+  - expression: has(variables.spec.completion.time) && variables.spec.?completion.?time
+      != variables.oldSpec.?completion.?time && (variables.after.completed < variables.after.manifest
+      || variables.after.completed < variables.after.rescheduled)
+    name: recordsEarlierWork
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

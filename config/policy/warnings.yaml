@@ -1,9 +1,9 @@
 # SPDX-FileCopyrightText: The WorkItem Operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# Warns when a request asks for a notification that will not be sent, or means another day than the one that it names.
-# It never denies, and ignores mistakes that the stored object already has. Status writes use a subresource, which the
-# rule does not match.
+# Warns when a request asks for a notification that will not be sent, means another day than the one that it names, or
+# completes a due time that the item never had. It never denies, and ignores mistakes that the stored object already has.
+# Status writes use a subresource, which the rule does not match.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -68,7 +68,8 @@ spec:
       'manifest': timestamp(s.?dueTime.orValue(variables.unset)),
       'snoozeEnd': timestamp(s.?snoozedUntil.orValue(variables.unset)),
       'completed': timestamp(s.?completion.?dueTime.orValue(variables.unset)),
-      'rescheduled': timestamp(s.?rescheduled.?dueTime.orValue(variables.unset))})
+      'rescheduled': timestamp(s.?rescheduled.?dueTime.orValue(variables.unset)),
+      'replaced': timestamp(s.?rescheduled.?replaces.orValue(variables.unset))})
   - name: after
     expression: variables.times[0]
   - name: before
@@ -195,6 +196,38 @@ spec:
     expression: variables.wasUndated || variables.after.snoozeEnd <= variables.oldDue
   - name: replacesMissedDeadline
     expression: "!variables.wasUndated && variables.oldDue <= variables.now && variables.now < variables.after.manifest"
+  - name: changesCompletedTime
+    expression: >-
+      variables.isItem && !variables.creates && variables.spec.?completion.?dueTime.hasValue() &&
+      variables.after.completed != variables.before.completed
+  # As in WorkItem.IsRescheduled. oldDue would name the former date until the operator has seen a renewal.
+  - name: wasRescheduled
+    expression: >-
+      has(variables.oldSpec.rescheduled) &&
+      ((has(variables.oldSpec.dueTime) &&
+      variables.before.manifest <= variables.before.completed && variables.before.completed < variables.before.rescheduled) ||
+      (variables.before.replaced == variables.before.manifest &&
+      dyn(oldObject).?status.?overriddenReschedule != variables.oldSpec.?rescheduled))
+  # It is empty for an item without a date.
+  - name: dueTimeToComplete
+    expression: >-
+      string(variables.wasRescheduled ? variables.oldSpec.rescheduled.dueTime : variables.oldSpec.?dueTime.orValue(''))
+  # The history has the former dates. The last of them is only in observed until the operator has seen the move.
+  - name: recordedDueTimes
+    expression: >-
+      ([dyn(oldObject).?status.?history.?observed.?dueTime] +
+      dyn(oldObject).?status.?history.?actions.orValue([]).filter(a, a.type == 'Rescheduled').map(a, a.?dueTime))
+      .filter(t, t.hasValue()).map(t, timestamp(t.value()))
+  - name: completesKnownTime
+    expression: >-
+      variables.times.exists(t, variables.after.completed in [t.manifest, t.rescheduled, t.replaced]) ||
+      variables.after.completed in variables.recordedDueTimes
+  # The plugin shares the guide's field manager, and has its own warning for an earlier date. It sets completion.time, as
+  # does a backup that is applied over a new item. A merge patch only inherits the time of the previous completion.
+  - name: recordsEarlierWork
+    expression: >-
+      has(variables.spec.completion.time) && variables.spec.?completion.?time != variables.oldSpec.?completion.?time &&
+      (variables.after.completed < variables.after.manifest || variables.after.completed < variables.after.rescheduled)
   # The messages name the object, because kubectl does not, and prints identical warnings only once.
   validations:
   - expression: variables.newlyUnusable.size() == 0 || variables.isFinished
@@ -234,6 +267,13 @@ spec:
     messageExpression: >-
       object.metadata.name + ' is snoozed until ' + string(variables.spec.snoozedUntil) +
       ', which also silences its new dueTime; remove or change spec.snoozedUntil'
+  - expression: >-
+      !variables.changesCompletedTime || variables.dueTimeToComplete == '' ||
+      variables.completesKnownTime || variables.recordsEarlierWork
+    message: the item has no record of the due time in spec.completion.dueTime; set it to the due time that you completed
+    messageExpression: >-
+      object.metadata.name + ' has no record of the due time ' + string(variables.spec.completion.dueTime) +
+      '; to complete the work that is due at ' + variables.dueTimeToComplete + ', set spec.completion.dueTime to that time'
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

@@ -89,7 +89,8 @@ func (im *Import) findShifted() map[string]bool {
 		from := byTitleAndDay[taken]
 		isRedated := to != nil && entry.localDue != entry.lastImport.LocalDue
 		if from == nil && isRedated && isVacated[taken] {
-			from = activeByTitle[after] // If two rows "VAT" move up, only the item of the second loses that title.
+			// Two rows "VAT" moved up: the first item keeps its title and vacates its day, and the second loses the title.
+			from = activeByTitle[after]
 		}
 		if from == nil {
 			continue
@@ -115,7 +116,7 @@ func (im *Import) checkRenumbering(c *Change) error {
 	if im.Renames[item.Name] == entry.key || im.Renames[findKey(item)] == entry.key {
 		return nil // The user has confirmed that it is the same task.
 	}
-	passesAction := im.isRenumbered[item.Name] && (len(c.Kept) > 0 || hasUserAction(item))
+	passesAction := im.isRenumbered[item.Name] && (len(c.Kept) > 0 || hasUserAction(item) || im.misplacesCompletion(c))
 	if !passesAction && !im.isShifted[item.Name] && !im.isIDReused(c) {
 		return nil
 	}
@@ -127,6 +128,32 @@ func (im *Import) checkRenumbering(c *Change) error {
 	return fmt.Errorf("row %d: the item of %s would pass to %s; if the %s is unchanged and it is the same task, add --rename %s=%s; "+
 		"otherwise the rows seem to be renumbered, so %s", entry.Row,
 		spreadsheet.Quote(item.Spec.Title), spreadsheet.Quote(entry.Item.Spec.Title), entry.keyField, item.Name, entry.key, remedy)
+}
+
+// misplacesCompletion reports whether an open row would inherit a user's completion, or the completed work appears under another
+// ID. Neither happens if the completed step "Review" becomes "Filing" with a later date, and another case reaches "Review".
+func (im *Import) misplacesCompletion(c *Change) bool {
+	if !isCompletedByUser(c.Before) {
+		return false
+	}
+	last := c.Entry.lastImport
+	completed := titleAndDay{last.Cells[titleName], extractDay(last.LocalDue)}
+	return c.isOnlyItemFinished() || im.isArriving[completed]
+}
+
+// findArriving returns the titles and days that rows have now, and did not have in the last run.
+func (im *Import) findArriving() map[titleAndDay]bool {
+	arriving := map[titleAndDay]bool{}
+	for i := range im.Entries {
+		entry := &im.Entries[i]
+		before, after := entry.titleHashes()
+		current := titleAndDay{after, extractDay(entry.localDue)}
+		former := titleAndDay{before, extractDay(entry.lastImport.LocalDue)}
+		if current != former {
+			arriving[current] = true
+		}
+	}
+	return arriving
 }
 
 func (im *Import) hasDistinctTitles() bool {
@@ -162,8 +189,9 @@ func isFinishedOrNotified(item *v1alpha1.WorkItem) bool {
 	return !deadline.Of(item).IsActive()
 }
 
+// hasUserAction omits a completion, which covers only its own date; see misplacesCompletion.
 func hasUserAction(item *v1alpha1.WorkItem) bool {
-	if isCompletedByUser(item) || item.Spec.Acknowledgement != nil || item.Spec.LastAction != nil {
+	if item.Spec.Acknowledgement != nil || item.Spec.LastAction != nil {
 		return true
 	}
 	// kubectl patch records no action.

@@ -211,6 +211,27 @@ func TestImport_AcceptsATitleThatPassesToARowWithAnotherDay(t *testing.T) {
 	}
 }
 
+func TestImport_PassesATitleOfACompletedItemUnlessTheCompletionIsMisplaced(t *testing.T) {
+	t.Parallel()
+	const draft, review, nextReview = "Draft,2026-12-02,", "Review,2026-12-03,", "Review,2026-12-16,"
+	const unchanged = "1 2026-12-02, 2 2026-12-03 Completed 12-01"
+	after := func(run importRun) []importRun {
+		return []importRun{numbered(draft, review), {file: "complete 2"}, run}
+	}
+	runImportCases(t, map[string]importCase{
+		"next steps":          {after(numbered(nextReview, "Filing,2026-12-09,")), "1 2026-12-16, 2 2026-12-09"},
+		"open row inherits":   {after(numbered(nextReview, "Filing,2026-12-03,").refusedAsRenumbered()), unchanged},
+		"completed row moves": {after(numbered(review, "Filing,2026-12-09,").refusedAsRenumbered()), unchanged},
+		"completed row moves to a namesake": {
+			[]importRun{
+				numbered(review, nextReview), {file: "complete 1"},
+				{"", numbered("Filing,2026-12-09,", review, nextReview).file, cmdutil.ExitFailed, "seem to be renumbered"},
+			},
+			"1 2026-12-03 Completed 12-01, 2 2026-12-16",
+		},
+	})
+}
+
 // VAT looks like the next step of row 1, and Payroll involves no finished or notified item.
 func TestImport_OnlyWarnsOfARenumberedRowThatIsPostponedToo(t *testing.T) {
 	t.Parallel()

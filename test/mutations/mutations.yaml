@@ -1439,9 +1439,9 @@ mutations:
     protects: [I9]
     mechanism: a replayed follow-up to a user is superseded once the item has contradicted it
     change: a user is told that a reopened item is completed
-    file: internal/rules/outbox/replay.go
-    old: notification == nil || isContradicted(f.Item, notification)
-    new: notification == nil
+    file: internal/rules/outbox/contradiction.go
+    old: listed != nil && !isContradicted(f.Item, listed)
+    new: listed != nil
     package: ./internal/rules/outbox
     tests: ^TestReplayedFollowUpReachesAUserOnlyIfItIsStillTrue$
 

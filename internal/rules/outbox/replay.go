@@ -5,11 +5,9 @@ package outbox
 
 import (
 	"cmp"
-	"slices"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
-	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
@@ -38,17 +36,17 @@ func isMessageForUsers(ob *v1alpha1.NotificationOutbox) bool {
 }
 
 // checkReplay supersedes a replayed message that the item has moved past. The status prunes a failed repeat once another
-// follows, and a failed follow-up once the item is overdue again, so a missing intent means that it was replaced.
+// follows, so a missing intent means that it was replaced.
 func checkReplay(f Facts) (Decision, bool) {
 	if !isReplayed(f.Outbox) || !isMessageForUsers(f.Outbox) {
 		return Decision{}, false
 	}
-	notification := f.Item.Status.Notification(f.Outbox.Name)
-	if notification == nil || isContradicted(f.Item, notification) {
-		return finishAs(v1alpha1.OutboxSuperseded, v1alpha1.ReasonOutdated), true
+	if intent.IsFollowUp(f.Outbox.Spec.Transition) {
+		return checkReplayedFollowUp(f)
 	}
-	if intent.IsFollowUp(notification.Transition) {
-		return Decision{}, false // The remaining checks are for triggers.
+	notification := f.Item.Status.Notification(f.Outbox.Name)
+	if notification == nil {
+		return finishAs(v1alpha1.OutboxSuperseded, v1alpha1.ReasonOutdated), true
 	}
 	if !intent.Applies(f.Item, notification) {
 		return finishAs(v1alpha1.OutboxSuperseded, v1alpha1.ReasonLapsed), true
@@ -58,38 +56,6 @@ func checkReplay(f Facts) (Decision, bool) {
 		return finishAs(v1alpha1.OutboxSuperseded, v1alpha1.ReasonLapsed), true
 	}
 	return Decision{}, false
-}
-
-// isContradicted reports whether a notification is a Cleared that the item has since made false. checkReplaced finds that only
-// if a later message has arrived. For example, none follows if a user reopens a completed item and snoozes it.
-func isContradicted(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
-	if in.Cleared == nil {
-		return false
-	}
-	reason := in.Cleared.Reason
-	if reason == v1alpha1.ClearCompleted || reason == v1alpha1.ClearCancelled {
-		isSameDeadline := !intent.HasDeadlineEnded(item, item.Status.Deadline, in)
-		return isSameDeadline && deadline.Of(item).IsActive()
-	}
-	if item.Status.History == nil {
-		return false
-	}
-	return slices.ContainsFunc(item.Status.History.Actions, func(action v1alpha1.ActionRecord) bool {
-		if !in.TransitionTime.Before(action.RecordedTime) {
-			return false
-		}
-		switch action.Type {
-		case v1alpha1.ActionCompleted, v1alpha1.ActionCancelled:
-			return true
-		case v1alpha1.ActionSnoozed, v1alpha1.ActionReopened:
-			return reason == v1alpha1.ClearSnoozed
-		case v1alpha1.ActionRescheduled:
-			// After a further postponement, the Cleared is still the only message that withdraws the first date.
-			return reason == v1alpha1.ClearSnoozed || action.NewDueTime.Before(action.DueTime)
-		case v1alpha1.ActionAcknowledged, v1alpha1.ActionAssigned:
-		}
-		return false
-	})
 }
 
 // DescribeStaleReplay returns why a replay of a trigger is rejected as out of date, or "" if it is not. Applying that replay

@@ -33,6 +33,14 @@ func deliverLatest(s *stage.Stage) {
 	}
 }
 
+// decideReplay replays an outbox to "team", and returns the dispatcher's next step.
+func decideReplay(s *stage.Stage, name string) outbox.Decision {
+	ob := s.Outbox(name)
+	provider := s.Provider("team")
+	ob.Status = outbox.RecordDecision(ob, provider, nil, v1alpha1.Decision{Action: v1alpha1.DecisionReplay}, s.Now)
+	return outbox.Decide(outbox.Facts{Outbox: ob, Item: s.Item, IsItemLive: true, Provider: provider, FindOutbox: s.Outbox, Now: s.Now})
+}
+
 func TestReplayIsCheckedLikeAPendingNotification(t *testing.T) {
 	t.Parallel()
 	const day = 24 * time.Hour
@@ -121,6 +129,10 @@ func TestReplayedFollowUpReachesAUserOnlyIfItIsStillTrue(t *testing.T) {
 		it.Spec.Completion = &v1alpha1.Completion{DueTime: it.Spec.DueTime}
 		moveTo(364)(it)
 	}
+	completeAndRenew := func(it *v1alpha1.WorkItem) {
+		complete(it)
+		renew(it)
+	}
 	reopenSnoozed := func(it *v1alpha1.WorkItem) {
 		reopen(it)
 		snooze(it)
@@ -131,21 +143,28 @@ func TestReplayedFollowUpReachesAUserOnlyIfItIsStillTrue(t *testing.T) {
 		edits  edits
 		isTrue bool
 	}{
-		"rescheduled":                     {16 * day, edits{moveTo(24), retitle}, true},
-		"rescheduled, and then earlier":   {16 * day, edits{moveTo(24), moveTo(7)}, false},
-		"postponed twice":                 {-day, edits{moveTo(50), moveTo(60)}, true},
-		"postponed, and then earlier":     {-day, edits{moveTo(60), moveTo(50)}, false},
-		"postponed and snoozed":           {-day, edits{moveTo(50), snooze}, true},
-		"postponed and completed":         {-day, edits{moveTo(50), complete}, false},
-		"completed, and due next year":    {-day, edits{complete, renew}, true},
-		"completed":                       {-day, edits{complete, retitle}, true},
-		"completed and reopened":          {-day, edits{complete, reopen}, false},
-		"completed early and reopened":    {16 * day, edits{complete, reopen}, false},
-		"completed and reopened, snoozed": {-day, edits{complete, reopenSnoozed}, false},
-		"cancelled and reopened, snoozed": {-day, edits{cancel, reopenSnoozed}, false},
-		"snoozed":                         {-day, edits{snooze, retitle}, true},
-		"snoozed and reopened":            {-day, edits{snooze, reopen}, false},
-		"snoozed and completed":           {-day, edits{snooze, complete}, false},
+		"rescheduled":                             {16 * day, edits{moveTo(24), retitle}, true},
+		"rescheduled, and then earlier":           {16 * day, edits{moveTo(24), moveTo(7)}, false},
+		"postponed twice":                         {-day, edits{moveTo(50), moveTo(60)}, true},
+		"postponed, and then earlier":             {-day, edits{moveTo(60), moveTo(50)}, false},
+		"postponed and snoozed":                   {-day, edits{moveTo(50), snooze}, true},
+		"postponed and completed":                 {-day, edits{moveTo(50), complete}, false},
+		"completed, and due next year":            {-day, edits{complete, renew}, true},
+		"completed":                               {-day, edits{complete, retitle}, true},
+		"completed and reopened":                  {-day, edits{complete, reopen}, false},
+		"completed early and reopened":            {16 * day, edits{complete, reopen}, false},
+		"completed and reopened, snoozed":         {-day, edits{complete, reopenSnoozed}, false},
+		"cancelled and reopened, snoozed":         {-day, edits{cancel, reopenSnoozed}, false},
+		"completed and cancelled":                 {-day, edits{complete, cancel}, false},
+		"cancelled and completed":                 {-day, edits{cancel, complete}, false},
+		"renewed":                                 {-day, edits{completeAndRenew, retitle}, true},
+		"renewed, and then earlier":               {-day, edits{completeAndRenew, moveTo(100)}, false},
+		"postponed and renewed":                   {-day, edits{moveTo(50), completeAndRenew}, false},
+		"postponed, completed and reopened":       {-day, edits{moveTo(50), complete, reopen}, true},
+		"completed twice, with a message between": {-day, edits{complete, reopen, complete}, false},
+		"snoozed":               {-day, edits{snooze, retitle}, true},
+		"snoozed and reopened":  {-day, edits{snooze, reopen}, false},
+		"snoozed and completed": {-day, edits{snooze, complete}, false},
 	} {
 		for _, format := range []v1alpha1.ProviderType{v1alpha1.ProviderMicrosoftTeams, v1alpha1.ProviderWebhook, v1alpha1.ProviderPagerDuty} {
 			item := wrappers.MakeWorkItem("permit", "ops").Due(noon.Add(tc.dueIn)).Notify("team").Obj()
@@ -155,11 +174,12 @@ func TestReplayedFollowUpReachesAUserOnlyIfItIsStillTrue(t *testing.T) {
 			s := stage.New(noon, item, provider)
 			deliverLatest(s)
 			failed := failLatest(s.AdvanceTime(time.Minute).UpdateSpec(tc.edits[0]))
-			deliverLatest(s.AdvanceTime(time.Minute).UpdateSpec(tc.edits[1]))
+			for _, edit := range tc.edits[1:] {
+				deliverLatest(s.AdvanceTime(time.Minute).UpdateSpec(edit))
+			}
 
 			ob := s.Outbox(failed)
-			ob.Status = outbox.RecordDecision(ob, provider, nil, v1alpha1.Decision{Action: v1alpha1.DecisionReplay}, s.Now)
-			got := outbox.Decide(outbox.Facts{Outbox: ob, Item: s.Item, IsItemLive: true, Provider: provider, FindOutbox: s.Outbox, Now: s.Now})
+			got := decideReplay(s, failed)
 			want := outbox.Decision{Action: outbox.Attempt}
 			if !tc.isTrue && format == v1alpha1.ProviderMicrosoftTeams {
 				want = outbox.Decision{Action: outbox.Finish, Reason: v1alpha1.ReasonOutdated}
@@ -167,6 +187,30 @@ func TestReplayedFollowUpReachesAUserOnlyIfItIsStillTrue(t *testing.T) {
 			if ob.Spec.Transition != v1alpha1.TransitionCleared || got.Action != want.Action || got.Reason != want.Reason {
 				t.Errorf("%s, %s: the replay of %s gives %+v, want %+v for a Cleared", name, format, ob.Spec.Transition, got, want)
 			}
+		}
+	}
+}
+
+// The reopening prunes the follow-up. No other follows, because the provider has not been notified again.
+func TestReplayedCompletionArrivesIfItIsTrueAgain(t *testing.T) {
+	t.Parallel()
+	setState := func(state v1alpha1.WorkItemState) func(*v1alpha1.WorkItem) {
+		return func(it *v1alpha1.WorkItem) { it.Spec.State = state }
+	}
+	for last, want := range map[v1alpha1.WorkItemState]outbox.Action{
+		v1alpha1.StateCompleted: outbox.Attempt, v1alpha1.StateCancelled: outbox.Finish, v1alpha1.StateActive: outbox.Finish,
+	} {
+		item := wrappers.MakeWorkItem("permit", "ops").Due(noon).Notify("team").Obj()
+		provider := wrappers.MakeProvider("team", "ops").Type(v1alpha1.ProviderMicrosoftTeams).Obj()
+		provider.Spec.OnEnd = v1alpha1.EndTell
+		s := stage.New(noon, item, provider)
+		deliverLatest(s)
+		failed := failLatest(s.AdvanceTime(time.Minute).UpdateSpec(setState(v1alpha1.StateCompleted)))
+		failLatest(s.AdvanceTime(time.Minute).UpdateSpec(setState(v1alpha1.StateActive)))
+		s.AdvanceTime(time.Minute).UpdateSpec(setState(last)).Reconcile()
+
+		if got := decideReplay(s, failed); got.Action != want || s.Item.Status.Notification(failed) != nil {
+			t.Errorf("%s: got %+v for %+v, want the action %d for a pruned follow-up", last, got, s.Item.Status.Notifications, want)
 		}
 	}
 }

@@ -66,6 +66,9 @@ func (j *judge) checkReplayedFollowUp(m *message) {
 			finishedDue = described.done // The item was renewed.
 		}
 		isTrue = !current.isActive() || current.due.After(finishedDue)
+		if described.isActive() && current.due.Before(described.due) {
+			isTrue = false // The message names the next due time.
+		}
 	}
 	j.verify(FollowUpIsTrue, m.At, isTrue, "%s is false after %q: %s", m.reason, current.cause.Kind, m)
 }

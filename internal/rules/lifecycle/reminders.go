@@ -21,15 +21,15 @@ import (
 
 // Reminders follow four rules. They are frozen: read docs/development/scope.md before you change one.
 //
-//  1. A provider gets the closest reminder whose time has come, once for each due time. findDueReminders selects it, and
-//     wasReminded prevents a second one.
+//  1. A provider gets the closest reminder whose time has come; findDueReminders selects it. Each reminder fires once for a
+//     due time, so a provider that is added later gets none that has passed; see wasReminded.
 //  2. After a move, a reminder that has already passed is sent at once, halfway or never, as the table in
 //     docs/reference/due-time-changes.md says. deadline.CatchUpTime plans it for an earlier day or halfway, and applyCatchUp
 //     sends it then. isSkippedByMove decides the other cases.
-//  3. A reminder that did not arrive, or was withdrawn, does not count. One that failed is replaced only after an edit, and
-//     otherwise needs a replay. hasArrived and isWithdrawn define the two terms. isAwaitingReminder and wasRemindedOfSimilarTime
-//     apply them to a move, and findResendNumber to a date that returns or an item that is reopened.
-//  4. The end of a snooze, or a new recipient, repeats the latest reminder, if there is one for the current due time.
+//  3. A reminder that did not arrive (hasArrived) or was withdrawn (isWithdrawn) does not count, unless a user abandoned it.
+//     isAwaitingReminder and wasRemindedOfSimilarTime apply this to a move, and findResendNumber to a date that returns or an
+//     item that is reopened. If nothing changes, only a replay sends a reminder that has failed.
+//  4. A snooze that ends before the due time, or a new recipient, repeats the latest reminder for the current due time;
 //     resendReminders sends it.
 
 // quietMargin is how long before the start of quiet hours a reminder is sent, if waiting for their end would miss the due

@@ -49,7 +49,8 @@ func describeReroute(item *v1alpha1.WorkItem, provider string) conditions.Messag
 	}
 	if item.Status.Phase == v1alpha1.PhaseOverdue && len(item.Spec.Escalations) > 0 {
 		// A snooze would resolve the item's incidents, and a step after 48 hours would page only in another 48.
-		// Beside release 7, nothing can follow the cause: it would replace any other remedy with its advice to snooze.
+		// The message has no remedy, because the previous release would replace any with its advice to snooze. Add one once
+		// the previous release accepts its wording.
 		return cause.Append(conditions.EndsWithDelivery)
 	}
 	snooze := apiutil.PluginCommand(item.Namespace, "snooze "+item.Name+" --for 1m")

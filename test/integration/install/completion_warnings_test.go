@@ -121,7 +121,7 @@ func TestKubectlWarnsAboutAMistypedCompletionInEveryCommand(t *testing.T) {
 		"merge patch":       patch + "--type=merge -p 'spec: " + fields + "'",
 		"client-side apply": edited + "kubectl apply -f -",
 		"server-side apply": edited + "kubectl apply --server-side --force-conflicts -f -",
-		"edit":              `KUBE_EDITOR="sed -i 's/^spec:/&\n  completion: {dueTime: \"` + typo + `\"}/'" kubectl edit workitem ` + guideItem,
+		"edit":              `KUBE_EDITOR="perl -pi -e 's/^spec:/spec:\n  completion: {dueTime: \"` + typo + `\"}/'" kubectl edit workitem ` + guideItem,
 	} {
 		if got := reader.run(command + " 2>&1"); !strings.Contains(got, want) {
 			t.Errorf("%s: got %q, want a warning with %q", name, got, want)

@@ -38,6 +38,14 @@ type storeCache struct {
 
 // NewCache returns the manager's cache; see ListItems, ListOutboxes and FindOutbox.
 func NewCache(cfg *rest.Config, o crcache.Options) (crcache.Cache, error) {
+	if o.HTTPClient == nil {
+		httpClient, err := rest.HTTPClientFor(cfg)
+		if err != nil {
+			return nil, err
+		}
+		o.HTTPClient = httpClient
+	}
+	o.HTTPClient = withPageTimerRestarts(o.HTTPClient)
 	fastListWatches, err := fastclient.NewListWatches(cfg, o)
 	if err != nil {
 		return nil, err
@@ -91,16 +99,14 @@ func nameUndecodable(lw cache.ListerWatcher, example runtime.Object, api client.
 	return &cache.ListWatch{ListWithContextFunc: list, WatchFuncWithContext: from.WatchWithContext}
 }
 
-// limitLists makes each list request of lw hold one of the slots, for at most ListTimeout.
+// limitLists makes each list request of lw hold one of the slots, until it ends or times out.
 func limitLists(lw cache.ListerWatcher, slots chan struct{}) cache.ListerWatcher {
 	from := cache.ToListerWatcherWithContext(lw)
 	list := func(ctx context.Context, o metav1.ListOptions) (runtime.Object, error) {
 		select {
 		case slots <- struct{}{}:
 			defer func() { <-slots }()
-			ctx, cancel := context.WithTimeout(ctx, ListTimeout)
-			defer cancel()
-			return from.ListWithContext(ctx, o)
+			return listWithTimeout(ctx, from, o)
 		case <-ctx.Done():
 			return nil, context.Cause(ctx)
 		}

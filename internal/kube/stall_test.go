@@ -46,7 +46,8 @@ func (i recordedInformer) RunWithContext(ctx context.Context) {
 	i.SharedIndexInformer.RunWithContext(i.server.WithLogger(ctx))
 }
 
-func startStallingCache(t *testing.T, server *stall.Server, newInformer informerFunc) {
+// startRecordedCache starts a cache of WorkItems that sends its requests to transport, and its log to server.
+func startRecordedCache(t *testing.T, transport http.RoundTripper, server *stall.Server, newInformer informerFunc) crcache.Cache {
 	t.Helper()
 	scheme, mapper := runtime.NewScheme(), meta.NewDefaultRESTMapper(nil)
 	if err := v1alpha1.AddToScheme(scheme); err != nil {
@@ -54,7 +55,7 @@ func startStallingCache(t *testing.T, server *stall.Server, newInformer informer
 	}
 	mapper.Add(v1alpha1.GroupVersion.WithKind(v1alpha1.KindWorkItem), meta.RESTScopeNamespace)
 	c, err := NewCache(server.Config(), crcache.Options{
-		Scheme: scheme, Mapper: mapper, HTTPClient: &http.Client{Transport: server},
+		Scheme: scheme, Mapper: mapper, HTTPClient: &http.Client{Transport: transport},
 		NewInformer: func(lw cache.ListerWatcher, example runtime.Object, resync time.Duration, indexers cache.Indexers) cache.SharedIndexInformer {
 			return recordedInformer{newInformer(lw, example, resync, indexers), server}
 		},
@@ -66,6 +67,7 @@ func startStallingCache(t *testing.T, server *stall.Server, newInformer informer
 		t.Fatal(err)
 	}
 	go func() { _ = c.Start(t.Context()) }()
+	return c
 }
 
 func countFailingWatches() float64 {
@@ -82,7 +84,7 @@ func TestCacheReplacesAndReportsOnlyAStalledRequest(t *testing.T) {
 				synctest.Test(t, func(t *testing.T) {
 					server := &stall.Server{ListKind: "WorkItemList", APIVersion: v1alpha1.GroupVersion.String(), Fault: fault}
 					before := countFailingWatches()
-					startStallingCache(t, server, newInformer)
+					startRecordedCache(t, server, server, newInformer)
 					wasCounted := false
 					for range stall.RecoveryTime / time.Second {
 						time.Sleep(time.Second)

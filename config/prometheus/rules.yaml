@@ -169,10 +169,14 @@ spec:
         runbook_url: https://github.com/workitem-operator/workitem-operator/blob/main/docs/runbook.md#workitemleadermissing
     - alert: WorkItemPlannerAbsent
       # The planner is optional, so this fires only if one ran recently and its scrape target still exists.
+      # A pod that ran both controllers counts once. If they run in separate pods, neither hides the other: a schedule
+      # controller that keeps restarting would otherwise reset the 15 minutes of a source controller that is down.
       expr: |-
-        max by (job, namespace, controller) (max_over_time(workitem_controller_info{controller=~"schedule|source"}[2d]))
-          unless on (job, namespace, controller) workitem_controller_info
-          and on (job, namespace) up
+        max by (job, namespace, controller) (
+          (max_over_time(workitem_controller_info{controller="schedule"}[2d]) unless on (job, namespace, controller) workitem_controller_info)
+            or ignoring (controller)
+          (max_over_time(workitem_controller_info{controller="source"}[2d]) unless on (job, namespace, controller) workitem_controller_info)
+        ) and on (job, namespace) up
       for: 15m
       labels:
         severity: warning

@@ -101,6 +101,10 @@ func writeYAML(t *testing.T, dir, name string, value any) string {
 	return path
 }
 
+func controllerSeries(controller, pod string) string {
+	return fmt.Sprintf("workitem_controller_info{controller=%q,pod=%q}", controller, pod)
+}
+
 // healthy holds one hour of metrics from two healthy replicas, a planner and a board.
 var healthy = map[string]string{
 	`up{pod="a"}`: "1x120",
@@ -147,7 +151,7 @@ func withoutFirstManager(change map[string]string) map[string]string {
 	for _, pod := range []string{"a", "b"} {
 		change[leaderSeries(pod)] = ""
 		for _, controller := range []string{"workitem", "dispatcher"} {
-			change[fmt.Sprintf("workitem_controller_info{controller=%q,pod=%q}", controller, pod)] = ""
+			change[controllerSeries(controller, pod)] = ""
 		}
 	}
 	return change
@@ -399,7 +403,55 @@ func TestAlerts(t *testing.T) {
 		},
 		"the planner is down": {
 			change: map[string]string{`workitem_controller_info{controller="schedule",pod="p"}`: "1 1 stale", `workitem_controller_info{controller="source",pod="p"}`: "1 1 stale"},
-			firing: []string{`WorkItemPlannerAbsent", controller="schedule", severity="warning"`, `WorkItemPlannerAbsent", controller="source", severity="warning"`},
+			firing: []string{`WorkItemPlannerAbsent", controller="schedule", severity="warning"`},
+		},
+		"the planner is down after its pod was replaced": {
+			change: map[string]string{
+				controllerSeries("schedule", "p"): "1 1 stale", controllerSeries("source", "p"): "1 1 stale",
+				controllerSeries("schedule", "r"): "_ _ 1 1 stale", controllerSeries("source", "r"): "_ _ 1 1 stale",
+			},
+			firing: []string{`WorkItemPlannerAbsent", controller="schedule", severity="warning"`},
+		},
+		"the planner's pod was replaced": {
+			change: map[string]string{
+				controllerSeries("schedule", "p"): "1 1 stale", controllerSeries("source", "p"): "1 1 stale",
+				controllerSeries("schedule", "r"): "_ _ 1x118", controllerSeries("source", "r"): "_ _ 1x118",
+			},
+		},
+		"only the source controller is down": {
+			change: map[string]string{controllerSeries("source", "p"): "1 1 stale"},
+			firing: []string{`WorkItemPlannerAbsent", controller="source", severity="warning"`},
+		},
+		"a planner without schedules is down": {
+			change: map[string]string{controllerSeries("schedule", "p"): "", controllerSeries("source", "p"): "1 1 stale"},
+			firing: []string{`WorkItemPlannerAbsent", controller="source", severity="warning"`},
+		},
+		"the source controller is down, and a separate schedule controller keeps restarting": {
+			change: map[string]string{
+				controllerSeries("source", "p"):   "1 1 stale",
+				controllerSeries("schedule", "p"): "",
+				controllerSeries("schedule", "r"): "1x20 stale 1x20 stale 1x70",
+			},
+			firing: []string{`WorkItemPlannerAbsent", controller="source", severity="warning"`},
+		},
+		"the planners of two installations are down": {
+			change: merge(
+				map[string]string{controllerSeries("schedule", "p"): "", controllerSeries("source", "p"): "1 1 stale"},
+				secondInstallation(map[string]string{
+					`workitem_controller_info{controller="schedule"}`: "1 1 stale", `workitem_controller_info{controller="source"}`: "1 1 stale",
+				}),
+			),
+			firing: []string{
+				`WorkItemPlannerAbsent", controller="source", severity="warning"`,
+				`WorkItemPlannerAbsent", controller="schedule", ` + second + `severity="warning"`,
+			},
+		},
+		"both replicas of the answer page and of the board are down": {
+			change: map[string]string{
+				controllerSeries("answers", "q"): "1 1 stale", controllerSeries("answers", "r"): "1 1 stale",
+				controllerSeries("board", "t"): "1 1 stale", controllerSeries("board", "u"): "1 1 stale",
+			},
+			firing: []string{`WorkItemAnswersAbsent", controller="answers", severity="warning"`, `WorkItemBoardAbsent", controller="board", severity="warning"`},
 		},
 		"the answer page is down": {
 			change: map[string]string{`workitem_controller_info{controller="answers",pod="q"}`: "1 1 stale"},

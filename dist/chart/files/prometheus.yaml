@@ -175,9 +175,11 @@ spec:
         runbook_url: https://github.com/workitem-operator/workitem-operator/blob/main/docs/runbook.md#workitemplannerabsent
         summary: The planner is down
       expr: |-
-        max by (job, namespace, controller) (max_over_time(workitem_controller_info{controller=~"schedule|source"}[2d]))
-          unless on (job, namespace, controller) workitem_controller_info
-          and on (job, namespace) up
+        max by (job, namespace, controller) (
+          (max_over_time(workitem_controller_info{controller="schedule"}[2d]) unless on (job, namespace, controller) workitem_controller_info)
+            or ignoring (controller)
+          (max_over_time(workitem_controller_info{controller="source"}[2d]) unless on (job, namespace, controller) workitem_controller_info)
+        ) and on (job, namespace) up
       for: 15m
       labels:
         severity: warning

@@ -4,6 +4,14 @@
 # Builds the manager, or with --target plugin the kubectl plugin, which also runs the board. Releases use ko instead.
 ARG BUILDER_IMAGE=docker.io/library/golang:1.26
 ARG BASE_IMAGE=gcr.io/distroless/static:nonroot
+# The version and commit that the programs report. make docker-build passes both.
+ARG VERSION
+ARG COMMIT
+
+# Inside a stage, a variable of the builder image can hide an argument of the same name: Red Hat's sets VERSION to the
+# version of Go. So the stages read the arguments under other names.
+ARG WORKITEM_VERSION=${VERSION}
+ARG WORKITEM_COMMIT=${COMMIT}
 
 FROM ${BUILDER_IMAGE} AS source
 WORKDIR /workspace
@@ -11,13 +19,12 @@ WORKDIR /workspace
 COPY go.mod go.sum ./
 RUN go mod download
 COPY . .
-# The version and commit that the programs report. make docker-build passes both.
-ARG VERSION
-ARG COMMIT
+ARG WORKITEM_VERSION
+ARG WORKITEM_COMMIT
 ENV CGO_ENABLED=0
 ENV LDFLAGS="-s -w \
-  -X github.com/workitem-operator/workitem-operator/internal/telemetry/version.version=${VERSION} \
-  -X github.com/workitem-operator/workitem-operator/internal/telemetry/version.commit=${COMMIT}"
+  -X github.com/workitem-operator/workitem-operator/internal/telemetry/version.version=${WORKITEM_VERSION} \
+  -X github.com/workitem-operator/workitem-operator/internal/telemetry/version.commit=${WORKITEM_COMMIT}"
 
 # The output goes to /tmp, where a builder image without root can write too.
 FROM source AS build-plugin

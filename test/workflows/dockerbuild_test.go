@@ -1,0 +1,90 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package workflows
+
+import (
+	"maps"
+	"os"
+	"os/exec"
+	"regexp"
+	"strings"
+	"testing"
+)
+
+type variables = map[string]string
+
+// runDockerfile returns what the Dockerfile's RUN instructions print if go is the shell command fakeGo. As in Buildah,
+// a variable of the builder image hides an argument of the same name.
+func runDockerfile(t *testing.T, builderEnv, buildArgs variables, fakeGo string) string {
+	t.Helper()
+	globalArgs := variables{}
+	args := globalArgs
+	env := variables{}
+	stageEnvs := map[string]variables{"${BUILDER_IMAGE}": builderEnv}
+	visible := func() variables {
+		all := maps.Clone(args)
+		maps.Copy(all, env)
+		return all
+	}
+
+	var output strings.Builder
+	for line := range strings.Lines(strings.ReplaceAll(readFile(t, "Dockerfile"), "\\\n", "")) {
+		instruction, rest, _ := strings.Cut(strings.TrimSpace(line), " ")
+		name, value, hasValue := strings.Cut(rest, "=")
+		value = os.Expand(strings.Trim(value, `"`), func(name string) string { return visible()[name] })
+		switch instruction {
+		case "FROM":
+			parent, stage, _ := strings.Cut(rest, " AS ")
+			args = variables{}
+			env = variables{}
+			maps.Copy(env, stageEnvs[parent])
+			stageEnvs[stage] = env
+		case "ARG":
+			if !hasValue {
+				value = globalArgs[name]
+			}
+			if given, ok := buildArgs[name]; ok {
+				value = given
+			}
+			args[name] = value
+		case "ENV":
+			env[name] = value
+		case "RUN":
+			cmd := exec.CommandContext(t.Context(), "sh", "-ec", "go() { "+fakeGo+"; }; "+rest)
+			cmd.Env = []string{"PATH=" + os.Getenv("PATH")}
+			for name, value := range visible() {
+				cmd.Env = append(cmd.Env, name+"="+value)
+			}
+			out, err := cmd.CombinedOutput()
+			if err != nil {
+				t.Fatalf("%s: %v\n%s", rest, err, out)
+			}
+			output.Write(out)
+		}
+	}
+	return output.String()
+}
+
+func TestDockerfileStampsOnlyTheGivenVersionAndCommit(t *testing.T) {
+	t.Parallel()
+	given := variables{"VERSION": "v1.2.3", "COMMIT": "abc123"}
+	builders := variables{"VERSION": "1.26.0", "COMMIT": "def456"}
+	for name, c := range map[string]struct {
+		builderEnv, buildArgs variables
+		want                  string
+	}{
+		"arguments":                        {buildArgs: given, want: "version=v1.2.3 commit=abc123"},
+		"arguments and a builder's values": {buildArgs: given, builderEnv: builders, want: "version=v1.2.3 commit=abc123"},
+		"only a builder's values":          {builderEnv: builders, want: "version= commit="},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			out := runDockerfile(t, c.builderEnv, c.buildArgs, `echo "$*"`)
+			got := strings.Join(regexp.MustCompile(`(version|commit)=\S*`).FindAllString(out, -1), " ")
+			if got != c.want+" "+c.want {
+				t.Errorf("want %q for both programs in these commands:\n%s", c.want, out)
+			}
+		})
+	}
+}

@@ -7,17 +7,21 @@ ARG BASE_IMAGE=gcr.io/distroless/static:nonroot
 # The version and commit that the programs report. make docker-build passes both.
 ARG VERSION
 ARG COMMIT
+# The Go module proxy. The default is the builder image's.
+ARG GOPROXY=""
 
 # Inside a stage, a variable of the builder image can hide an argument of the same name: Red Hat's sets VERSION to the
 # version of Go. So the stages read the arguments under other names.
 ARG WORKITEM_VERSION=${VERSION}
 ARG WORKITEM_COMMIT=${COMMIT}
+ARG WORKITEM_GOPROXY=${GOPROXY}
 
 FROM ${BUILDER_IMAGE} AS source
 WORKDIR /workspace
 # The modules have their own layer, so that a change to the code does not download them again.
 COPY go.mod go.sum ./
-RUN go mod download
+ARG WORKITEM_GOPROXY
+RUN GOPROXY="${WORKITEM_GOPROXY:-$GOPROXY}" go mod download
 COPY . .
 ARG WORKITEM_VERSION
 ARG WORKITEM_COMMIT

@@ -88,3 +88,28 @@ func TestDockerfileStampsOnlyTheGivenVersionAndCommit(t *testing.T) {
 		})
 	}
 }
+
+func TestDockerfileDownloadsThroughTheGivenProxy(t *testing.T) {
+	t.Parallel()
+	const proxies = "https://go.example.com|https://fallback.example.com,off"
+	const buildersProxy = "https://builder.example.com"
+	given := variables{"GOPROXY": proxies}
+	builders := variables{"GOPROXY": buildersProxy}
+	for name, c := range map[string]struct {
+		builderEnv, buildArgs variables
+		want                  string
+	}{
+		"no proxy":                          {},
+		"an argument":                       {buildArgs: given, want: proxies},
+		"an argument and a builder's proxy": {buildArgs: given, builderEnv: builders, want: proxies},
+		"only a builder's proxy":            {builderEnv: builders, want: buildersProxy},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			out := runDockerfile(t, c.builderEnv, c.buildArgs, `echo "$* with [$GOPROXY]"`)
+			if want := "mod download with [" + c.want + "]"; !strings.Contains(out, want) {
+				t.Errorf("want %q in these commands:\n%s", want, out)
+			}
+		})
+	}
+}

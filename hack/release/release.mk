@@ -6,6 +6,8 @@ IMG ?= ghcr.io/workitem-operator/manager:dev
 PLUGIN_IMG ?= ghcr.io/workitem-operator/kubectl-workitem:dev
 # The version that the manager and the plugin report.
 VERSION ?= $$(git describe --tags --always --abbrev=12 --dirty)
+# The commit that an image reports, by default that of the checkout. A release ignores it.
+COMMIT ?=
 # Additional flags for hack/release/image.sh. See the script for the list.
 IMAGE_FLAGS ?=
 # SBOM=false builds the image without SBOMs, and does not install Syft.
@@ -39,7 +41,10 @@ COSIGN_FLAGS ?=
 IMAGE_TOOLS := bin/crane bin/go-licenses bin/ko
 RELEASE_TOOLS := $(IMAGE_TOOLS) bin/goreleaser bin/helm bin/syft
 commit = $$(git describe --always --abbrev=40 --exclude='*' --dirty)
-BUILD_ENV = VERSION="$(VERSION)" COMMIT=$(commit) SOURCE_DATE_EPOCH=$$(git log -1 --format=%ct)
+BUILD_ENV = VERSION="$(VERSION)" COMMIT="$(commit)" SOURCE_DATE_EPOCH=$$(git log -1 --format=%ct || echo $(SOURCE_DATE_EPOCH))
+ifneq ($(COMMIT),)
+image docker-build: commit = $(COMMIT)
+endif
 
 require_version = $(if $(filter file,$(origin VERSION)),$(error VERSION is required. Example: make $@ VERSION=v1.2.3))
 # release.sh writes checksums.txt last.

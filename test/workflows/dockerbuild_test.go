@@ -10,6 +10,7 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+	"testing/fstest"
 )
 
 type variables = map[string]string
@@ -111,5 +112,49 @@ func TestDockerfileDownloadsThroughTheGivenProxy(t *testing.T) {
 				t.Errorf("want %q in these commands:\n%s", want, out)
 			}
 		})
+	}
+}
+
+// runWithoutGit runs a shell command in a copy of the makefiles that has no repository. The container engine and
+// image.sh print what they are given.
+func runWithoutGit(t *testing.T, command string) string {
+	t.Helper()
+	dir := t.TempDir()
+	err := os.CopyFS(dir, fstest.MapFS{
+		"Makefile":                {Data: []byte(readFile(t, "Makefile"))},
+		"hack/release/release.mk": {Data: []byte(readFile(t, "hack/release/release.mk"))},
+		"hack/release/image.sh":   {Data: []byte("#!/bin/sh\necho $VERSION $COMMIT $SOURCE_DATE_EPOCH\n"), Mode: 0o700},
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	cmd := exec.CommandContext(t.Context(), "sh", "-ec", command)
+	cmd.Dir = dir
+	cmd.Env = []string{"PATH=" + os.Getenv("PATH"), "GIT_DIR=missing", "MAKEFLAGS=--silent LINT_ID=0", "CONTAINER_TOOL=echo"}
+	out, err := cmd.CombinedOutput()
+	if err != nil {
+		t.Fatalf("%s: %v\n%s", command, err, out)
+	}
+	return string(out)
+}
+
+func TestImagesGetTheGivenCommitWithoutGit(t *testing.T) {
+	t.Parallel()
+	const buildArgs = "--build-arg VERSION=v1.2.3 --build-arg COMMIT=abc123 "
+	for command, want := range map[string]string{
+		"make docker-build VERSION=v1.2.3 COMMIT=abc123":                                         buildArgs,
+		"VERSION=v1.2.3 COMMIT=abc123 make docker-build":                                         buildArgs,
+		"make image IMAGE_TOOLS= SBOM=false VERSION=v1.2.3 COMMIT=abc123 SOURCE_DATE_EPOCH=1700": "v1.2.3 abc123 1700",
+	} {
+		if out := runWithoutGit(t, command); !strings.Contains(out, want) {
+			t.Errorf("%s printed %q, want %q in it", command, out, want)
+		}
+	}
+}
+
+func TestReleaseIgnoresACommitInTheEnvironment(t *testing.T) {
+	t.Setenv("COMMIT", "stray")
+	if recipes := printRecipes(t, []string{"release"}); strings.Contains(recipes, "stray") {
+		t.Errorf("want the commit from git in these commands:\n%s", recipes)
 	}
 }

@@ -158,3 +158,15 @@ func TestReleaseIgnoresACommitInTheEnvironment(t *testing.T) {
 		t.Errorf("want the commit from git in these commands:\n%s", recipes)
 	}
 }
+
+func TestManualShowsHowToChooseThePlatform(t *testing.T) {
+	t.Parallel()
+	command := regexp.MustCompile(`(?m)^make docker-build .*--platform.*`).FindString(readFile(t, "docs/operations/install.md"))
+	if command == "" {
+		t.Fatal("want a command with --platform in the installation guide")
+	}
+	out := runWithoutGit(t, command)
+	if !regexp.MustCompile(`(?m)^build .* --platform linux/amd64 `).MatchString(out) {
+		t.Errorf("%s printed %q, want a build for linux/amd64", command, out)
+	}
+}

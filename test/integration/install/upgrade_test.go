@@ -12,9 +12,11 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 )
 
+const previousRelease = "e9d3794b"
+
 func TestUpgradeTakesOverAClientSideInstallation(t *testing.T) {
 	t.Parallel()
-	older := filepath.Join(framework.CheckOut(t, "e9d3794b"), "dist", "install.yaml")
+	older := filepath.Join(framework.CheckOut(t, previousRelease), "dist", "install.yaml")
 	env := framework.NewPlane(t).New(t)
 	shell := newShell(env)
 	current := filepath.Join(root(t), "dist", "install.yaml")

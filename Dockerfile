@@ -12,8 +12,9 @@ ARG GOPROXY=""
 
 # Inside a stage, a variable of the builder image can hide an argument of the same name: Red Hat's sets VERSION to the
 # version of Go. So the stages read the arguments under other names.
-ARG WORKITEM_VERSION=${VERSION}
-ARG WORKITEM_COMMIT=${COMMIT}
+ARG WORKITEM_LDFLAGS="-s -w \
+  -X github.com/workitem-operator/workitem-operator/internal/telemetry/version.version=${VERSION} \
+  -X github.com/workitem-operator/workitem-operator/internal/telemetry/version.commit=${COMMIT}"
 ARG WORKITEM_GOPROXY=${GOPROXY}
 
 FROM ${BUILDER_IMAGE} AS source
@@ -23,19 +24,17 @@ COPY go.mod go.sum ./
 ARG WORKITEM_GOPROXY
 RUN GOPROXY="${WORKITEM_GOPROXY:-$GOPROXY}" go mod download
 COPY . .
-ARG WORKITEM_VERSION
-ARG WORKITEM_COMMIT
 ENV CGO_ENABLED=0
-ENV LDFLAGS="-s -w \
-  -X github.com/workitem-operator/workitem-operator/internal/telemetry/version.version=${WORKITEM_VERSION} \
-  -X github.com/workitem-operator/workitem-operator/internal/telemetry/version.commit=${WORKITEM_COMMIT}"
 
 # The output goes to /tmp, where a builder image without root can write too.
+# The flags are not in an ENV, which Buildah takes from its cache even if the version has changed.
 FROM source AS build-plugin
-RUN go build -trimpath -ldflags="${LDFLAGS}" -o /tmp/kubectl-workitem ./cmd/kubectl-workitem
+ARG WORKITEM_LDFLAGS
+RUN go build -trimpath -ldflags="${WORKITEM_LDFLAGS}" -o /tmp/kubectl-workitem ./cmd/kubectl-workitem
 
 FROM source AS build-manager
-RUN go build -trimpath -ldflags="${LDFLAGS}" -o /tmp/manager ./cmd/manager
+ARG WORKITEM_LDFLAGS
+RUN go build -trimpath -ldflags="${WORKITEM_LDFLAGS}" -o /tmp/manager ./cmd/manager
 
 FROM ${BASE_IMAGE} AS base
 COPY LICENSE /licenses/LICENSE

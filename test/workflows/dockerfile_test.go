@@ -51,3 +51,12 @@ func TestBuildContextHasEveryPackageOfBothPrograms(t *testing.T) {
 		}
 	}
 }
+
+// Buildah reuses the cached layer of an ENV instruction when an argument in its value has changed.
+func TestDockerfileKeepsArgumentsOutOfCachedVariables(t *testing.T) {
+	t.Parallel()
+	text := strings.ReplaceAll(readFile(t, "Dockerfile"), "\\\n", "")
+	if instruction := regexp.MustCompile(`(?m)^ENV .*\$.*`).FindString(text); instruction != "" {
+		t.Errorf("the Dockerfile has %q, want RUN to read the argument itself", instruction)
+	}
+}

@@ -7,6 +7,9 @@
 # it notifies. If your renewBefore is shorter than this preset's lead time, lower the latter. Do not add reminders,
 # because they would fire before healthy renewals. The planner needs the flag --read-tls-secrets.
 #
+# If the certificate depends on a CA in tls.crt or ca.crt that expires earlier, that expiry counts instead, because
+# cert-manager does not issue a certificate again when its CA is renewed.
+#
 # This ClusterRole lets the ServiceAccount workitem-operator-planner read every Secret in the cluster. See
 # tls-secrets.yaml, which covers the other TLS Secrets.
 apiVersion: rbac.authorization.k8s.io/v1
@@ -32,13 +35,23 @@ spec:
     cel.bind(chain, object.?data[?'tls.crt'].orValue(''),
       !isManaged || chain == '' ? dyn(null) :
       cel.bind(lead, [7 * 86400, certificateLifetime(chain).getSeconds() / 10].min(),
-        timestamp(int(certificateExpiry(chain)) - lead))))
+      cel.bind(caExpiry, certificateExpiries(chain, object.data[?'ca.crt']).?issuerExpiry,
+        timestamp(int([certificateExpiry(chain), ?caExpiry].min()) - lead)))))
   titleExpression: |-
-    'Renewal of the certificate in the Secret ' + object.metadata.name + ', which expires at ' +
-    string(certificateExpiry(object.data['tls.crt']))
+    cel.bind(expiry, certificateExpiry(object.data['tls.crt']),
+    cel.bind(caExpiry, certificateExpiries(object.data['tls.crt'], object.data[?'ca.crt']).?issuerExpiry,
+      'Renewal of the certificate in the Secret ' + object.metadata.name + (caExpiry.hasValue() && caExpiry.value() <= expiry
+      ? ', whose CA expires at ' + string(caExpiry.value())
+      : ', which expires at ' + string(expiry))))
   descriptionExpression: |-
-    'If this item is overdue, cert-manager has not renewed the Secret. Restore or fix the Certificate ' +
-    object.metadata.annotations['cert-manager.io/certificate-name'] + ', or delete the Secret if it is unused.'
+    cel.bind(name, object.metadata.annotations['cert-manager.io/certificate-name'],
+    cel.bind(caExpiry, certificateExpiries(object.data['tls.crt'], object.data[?'ca.crt']).?issuerExpiry,
+      caExpiry.hasValue() && caExpiry.value() <= certificateExpiry(object.data['tls.crt'])
+      ? 'A CA in the Secret expires before the certificate, and renewing the CA does not update the Secret. ' +
+        'Renew the CA so that it outlasts the certificate, then run: cmctl renew -n ' + object.metadata.namespace + ' ' + name +
+        '. If that Certificate is missing, restore it, or delete the Secret if it is unused.'
+      : 'If this item is overdue, cert-manager has not renewed the Secret. Restore or fix the Certificate ' +
+        name + ', or delete the Secret if it is unused.'))
   assigneeExpression: object.metadata.?annotations[?'workitem.dev/owner']
   template:
     spec:

@@ -7,6 +7,8 @@ import (
 	"encoding/base64"
 	"errors"
 	"slices"
+	"sync"
+	"time"
 
 	"cel.dev/cel-go/cel"
 	celast "cel.dev/cel-go/common/ast"
@@ -72,12 +74,34 @@ func declareLifetimeFunction() cel.EnvOption {
 		cel.Overload("certificate_lifetime", []*cel.Type{cel.DynType}, cel.DurationType, cel.UnaryBinding(evaluateLifetime)))
 }
 
-// expiries is the result of certificateExpiries. An expression can only return it.
+// expiries is the result of certificateExpiries.
 type expiries struct {
 	list []certificate.Expiry
 	// err is set if some certificates are missing from the list.
 	err error
+	// issuerExpiry calls certificate.IssuerExpiry. It is nil for a bundle, which has no chain.
+	issuerExpiry func() (time.Time, bool)
 }
+
+// issuerExpiryField is a field instead of a function, so that an expression which reads it as .?issuerExpiry still works after a
+// rollback to release 7. That release finds no value, but could not compile an unknown function.
+const issuerExpiryField = types.String("issuerExpiry")
+
+// expiriesValue carries expiries through an expression, which can return it or read issuerExpiryField.
+type expiriesValue struct{ opaque[expiries] }
+
+// Get implements traits.Indexer.
+func (v *expiriesValue) Get(field ref.Val) ref.Val {
+	if field == issuerExpiryField && v.value.issuerExpiry != nil {
+		if expiry, ok := v.value.issuerExpiry(); ok {
+			return types.Timestamp{Time: expiry}
+		}
+	}
+	return types.NewErr("no such key: %v", field)
+}
+
+// IsSet implements traits.FieldTester.
+func (v *expiriesValue) IsSet(field ref.Val) ref.Val { return types.Bool(!types.IsError(v.Get(field))) }
 
 // unwrapReader returns the value of readerVariable. CEL checks argument types before a call.
 func unwrapReader(value ref.Val) *certificate.Reader {
@@ -156,11 +180,12 @@ func evaluateExpiries(reader ref.Val, args []ref.Val) ref.Val {
 			return types.WrapErr(err)
 		}
 		result.list, result.err = unwrapReader(reader).ListChainExpiries(data, cas)
+		result.issuerExpiry = sync.OnceValues(func() (time.Time, bool) { return certificate.IssuerExpiry(data, cas) })
 	}
 	if len(result.list) == 0 {
 		return types.WrapErr(result.err)
 	}
-	return &opaque[expiries]{celType: expiriesType, value: result}
+	return &expiriesValue{opaque[expiries]{celType: expiriesType, value: result}}
 }
 
 // expiryCost charges the functions by the size of their arguments, so that a loop cannot parse a large bundle thousands of times.

@@ -190,7 +190,7 @@ func (e *expression) evaluateDates(o *Object, reader *certificate.Reader, zone *
 			return nil, err
 		}
 		return []*Task{{Date: date}}, nil
-	case *opaque[expiries]:
+	case *expiriesValue:
 		found := value.value
 		for _, expiry := range found.list {
 			name := sanitizeText(expiry.Name, maxTitle, singleLine)

@@ -801,6 +801,13 @@ type WorkItemStatus struct {
 	History *History `json:"history,omitempty"`
 }
 
+// Web consoles cannot evaluate the path of the Due column, so docs/operations/install.md has a patch for their users. It relies on
+// the column's position. These alternatives are worse:
+//   - .spec.dueTime for everyone shows last year's date after a renewal, and breaks scripts that were written for release 7.
+//   - .status.history.observed.dueTime shows Sydney's 1 March as 28 February, and nothing while no manager runs.
+//   - A new status field needs a write for every stored item, and is empty after a rollback.
+//   - A further column shifts what scripts read, and consoles hide wide columns.
+
 // WorkItem is a task with a due time. When the due time passes, the operator notifies the
 // configured providers and escalates while the item remains overdue.
 //

@@ -60,6 +60,16 @@ func (j *journalJudge) checkNewThread(e Entry, following []Entry) {
 	if slices.ContainsFunc(following, returns) {
 		return // The former deadline continues.
 	}
+	// A manifest has corrected a renewal's date and restored it, and a user then undoes the renewal.
+	reopensThread := func(o Entry) bool {
+		isOlderDeadline := o.Kind == Reopen && !o.At.After(first.committed) && o.After.Due.Before(e.Before.Due)
+		return isOlderDeadline && slices.ContainsFunc(j.posts[:i], func(root *message) bool {
+			return root.Receipt == first.thread && root.due.Equal(o.After.Due)
+		})
+	}
+	if slices.ContainsFunc(following, reopensThread) {
+		return
+	}
 	isUndoneRoot := func(root *message) bool { return root.Receipt == first.thread && j.wasUndone(root, e.At) }
 	if slices.ContainsFunc(j.posts[:i], isUndoneRoot) {
 		return // The item gets the same next deadline again, as when a user undoes a renewal to correct its date.

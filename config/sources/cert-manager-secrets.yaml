@@ -48,9 +48,10 @@ spec:
     cel.bind(caExpiry, certificateExpiries(object.data['tls.crt'], object.data[?'ca.crt']).?issuerExpiry,
       caExpiry.hasValue() && caExpiry.value() <= certificateExpiry(object.data['tls.crt'])
       ? 'A CA in the Secret expires before the certificate, and renewing the CA does not update the Secret. ' +
-        'Renew the CA so that it outlasts the certificate, then run: cmctl renew -n ' + object.metadata.namespace + ' ' + name +
+        'Check that the CA has been renewed and lasts longer than a new certificate, then run: cmctl renew -n ' +
+        object.metadata.namespace + ' ' + name +
         '. If that Certificate is missing, restore it, or delete the Secret if it is unused. ' +
-        'Do not complete this item: it moves by itself, and then tracks the expiry of the new certificate.'
+        'Do not complete or cancel this item: it moves by itself, and then tracks the expiry of the new certificate.'
       : 'If this item is overdue, cert-manager has not renewed the Secret. Restore or fix the Certificate ' +
         name + ', or delete the Secret if it is unused.'))
   assigneeExpression: object.metadata.?annotations[?'workitem.dev/owner']

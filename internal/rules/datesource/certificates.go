@@ -79,6 +79,8 @@ type expiries struct {
 	list []certificate.Expiry
 	// err is set if some certificates are missing from the list.
 	err error
+	// replaced has the CAs that are left out of a chain's list. They are reported only if the expression returns the list.
+	replaced []certificate.Expiry
 	// issuerExpiry calls certificate.IssuerExpiry. It is nil for a bundle, which has no chain.
 	issuerExpiry func() (time.Time, bool)
 }
@@ -179,7 +181,10 @@ func evaluateExpiries(reader ref.Val, args []ref.Val) ref.Val {
 		if err != nil && !errors.Is(err, errMissingKey) { // The CAs are optional: not every Secret has ca.crt.
 			return types.WrapErr(err)
 		}
-		result.list, result.err = unwrapReader(reader).ListChainExpiries(data, cas)
+		chainReader := *unwrapReader(reader)
+		chainReader.Replaced = nil
+		result.list, result.err = chainReader.ListChainExpiries(data, cas)
+		result.replaced = chainReader.Replaced
 		result.issuerExpiry = sync.OnceValues(func() (time.Time, bool) { return certificate.IssuerExpiry(data, cas) })
 	}
 	if len(result.list) == 0 {

@@ -192,6 +192,7 @@ func (e *expression) evaluateDates(o *Object, reader *certificate.Reader, zone *
 		return []*Task{{Date: date}}, nil
 	case *expiriesValue:
 		found := value.value
+		reader.Replaced = append(reader.Replaced, found.replaced...)
 		for _, expiry := range found.list {
 			name := sanitizeText(expiry.Name, maxTitle, singleLine)
 			tasks = append(tasks, &Task{Date: newInstantDate(expiry.Time), certificate: name})

@@ -115,8 +115,8 @@ func TestPresetTracksOnlyTheCAsThatACertificateDependsOn(t *testing.T) {
 			if !strings.Contains(task.Description, remedy) {
 				t.Errorf("got the description %q, want %q in it", task.Description, remedy)
 			}
-			if task.Hidden != "" {
-				t.Errorf("got the hidden expiry %q, want none", task.Hidden)
+			if task.Hidden != "" || len(task.Replaced) > 0 {
+				t.Errorf("got the hidden expiry %q and the replaced CAs %q, want none", task.Hidden, task.Replaced)
 			}
 		})
 	}

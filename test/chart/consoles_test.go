@@ -36,6 +36,8 @@ func TestDocumentedPatchForConsolesAppliesToAReleaseAndAllowsUpgrades(t *testing
 		t.Run(name, func(t *testing.T) {
 			c := newCluster(t)
 			c.helm(t, "install", release, chartDir, "--create-namespace", installFlag)
+			// The patch carries the CRD's resourceVersion, so it would conflict with the first status write.
+			c.runScript(t, chartDir, "kubectl wait --for=condition=Established crd/"+itemCRD)
 			c.runScript(t, chartDir, patch)
 			if got := c.duePath(t); got != consoleDuePath {
 				t.Errorf("got the path %v after the patch, want %s", got, consoleDuePath)

@@ -12,8 +12,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
-// checkReplayedFollowUp supersedes a follow-up that is no longer true. checkReplaced does so only if a later message has arrived.
-// For example, none follows if a user reopens a completed item and snoozes it.
+// checkReplayedFollowUp supersedes a Cleared that is no longer true, and a pruned follow-up unless it is true again.
+// checkReplaced needs a later message for that, but none is sent if a user reopens a completed item and snoozes it.
 func checkReplayedFollowUp(f Facts) (Decision, bool) {
 	listed := f.Item.Status.Notification(f.Outbox.Name)
 	if listed != nil && !isContradicted(f.Item, listed) {

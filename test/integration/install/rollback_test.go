@@ -21,7 +21,7 @@ func TestRollbackOfAnOverlayChangesOnlyTheVersion(t *testing.T) {
 	shell := newShell(framework.NewPlane(t).New(t))
 	const applyOverlay = "kubectl apply --server-side --force-conflicts -k my-overlay"
 
-	shell.run("mkdir my-overlay; ln -s " + older + " workitem-operator")
+	shell.run("mkdir my-overlay; ln -s '" + older + "' workitem-operator")
 	shell.writeOverlay("older")
 	shell.run(applyOverlay)
 	want := shell.installedObjects()
@@ -32,7 +32,7 @@ func TestRollbackOfAnOverlayChangesOnlyTheVersion(t *testing.T) {
 		}
 	}
 
-	shell.run("rm workitem-operator; git clone --quiet --shared " + root(t) + " workitem-operator")
+	shell.run("rm workitem-operator; git clone --quiet --shared '" + root(t) + "' workitem-operator")
 	shell.writeOverlay("newer")
 	shell.run(applyOverlay)
 	// Two releases can have the same CRDs. This field makes the installed ones newer.

@@ -41,13 +41,13 @@ func TestOnlyARollbackRepeatsAPartlyDeliveredReminder(t *testing.T) {
 	manager := env.StartProcessWith(released)
 	env.AwaitReported("moved", v1alpha1.NotificationDeadLettered, 1)
 	env.AwaitReported("unmoved", v1alpha1.NotificationDeadLettered, 1)
-	manager.Stop()
+	env.Await("stopping the release", manager.Stop())
 
 	manager = env.StartProcessWith(launch.Options{Name: "current"})
 	expectMails("upgrade", 2)
 	env.ChangeItem("moved", wrappers.DueIn(dueIn+time.Hour))
 	expectMails("move", 2)
-	manager.Stop()
+	env.Await("stopping this version", manager.Stop())
 
 	released.Name = "rolled-back"
 	env.StartProcessWith(released)

@@ -116,7 +116,7 @@ func TestReplayedFollowUpReachesAUserOnlyIfItIsStillTrue(t *testing.T) {
 	t.Parallel()
 	const day = 24 * time.Hour
 	type edits = []func(*v1alpha1.WorkItem)
-	moveTo := func(days time.Duration) func(*v1alpha1.WorkItem) { return wrappers.Due(noon.Add(days * day)) }
+	moveTo := func(days int) func(*v1alpha1.WorkItem) { return wrappers.Due(noon.AddDate(0, 0, days)) }
 	complete := func(it *v1alpha1.WorkItem) { it.Spec.State = v1alpha1.StateCompleted }
 	cancel := func(it *v1alpha1.WorkItem) { it.Spec.State = v1alpha1.StateCancelled }
 	snooze := func(it *v1alpha1.WorkItem) { it.Spec.SnoozedUntil = wrappers.DueTime(noon.Add(3 * day)) }

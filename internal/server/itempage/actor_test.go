@@ -15,6 +15,7 @@ import (
 )
 
 func TestLinkShowsAnEnteredNameAsTheActorAndNotAsANote(t *testing.T) {
+	t.Parallel()
 	for kind, verb := range map[string]string{"have": "Acknowledged", "hour": "UTC", "done": "Completed"} {
 		t.Run(kind, func(t *testing.T) {
 			runWithFixture(t, func(s *fixture) {
@@ -31,6 +32,7 @@ func TestLinkShowsAnEnteredNameAsTheActorAndNotAsANote(t *testing.T) {
 }
 
 func TestLinkOmitsTheSignInPrefix(t *testing.T) {
+	t.Parallel()
 	actions := map[string]func(*v1alpha1.WorkItem, deadline.Author){
 		"acknowledged": func(item *v1alpha1.WorkItem, a deadline.Author) {
 			item.Generation++

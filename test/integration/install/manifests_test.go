@@ -55,7 +55,7 @@ func buildActionPageOverlay(t *testing.T) string {
 // buildDocumentedOverlay builds the first overlay in docs/operations/install.md, which has every component.
 func buildDocumentedOverlay(t *testing.T) string {
 	t.Helper()
-	return buildOverlay(t, readDocumentedBlock(t, "## Customizing with Kustomize", "yaml"), nil)
+	return buildOverlay(t, readDocumentedBlock(t, "## Customizing with Kustomize"), nil)
 }
 
 // TestManifestsAreAcceptedAndPodsAdmitted applies every manifest with strict field

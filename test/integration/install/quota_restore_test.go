@@ -23,18 +23,18 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// readDocumentedBlock returns the first code block in a language after a heading of docs/operations/install.md.
-func readDocumentedBlock(t *testing.T, heading, language string) string {
+// readDocumentedBlock returns the first YAML block after a heading of docs/operations/install.md.
+func readDocumentedBlock(t *testing.T, heading string) string {
 	t.Helper()
 	text, err := os.ReadFile(filepath.Join(root(t), "docs", "operations", "install.md"))
 	if err != nil {
 		t.Fatal(err)
 	}
 	_, after, _ := strings.Cut(string(text), "\n"+heading+"\n")
-	_, after, _ = strings.Cut(after, "```"+language+"\n")
+	_, after, _ = strings.Cut(after, "```yaml\n")
 	block, _, found := strings.Cut(after, "```")
 	if !found {
-		t.Fatalf("docs/operations/install.md has no %s below %s", language, heading)
+		t.Fatalf("docs/operations/install.md has no YAML below %s", heading)
 	}
 	return block
 }
@@ -75,7 +75,7 @@ func TestResourceQuotaAdmitsThePods(t *testing.T) {
 		}
 		return nil
 	})
-	patched := buildOverlay(t, base+readDocumentedBlock(t, "### Resource quotas", "yaml"), nil)
+	patched := buildOverlay(t, base+readDocumentedBlock(t, "### Resource quotas"), nil)
 	deployments := decodeAll[appsv1.Deployment](t, patched, "Deployment")
 	for i := range deployments {
 		d := &deployments[i]

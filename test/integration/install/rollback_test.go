@@ -55,9 +55,9 @@ func TestRollbackOfAnOverlayChangesOnlyTheVersion(t *testing.T) {
 // writeOverlay saves the installation guide's overlay with another namespace, the private CA and an image tag.
 func (s *shell) writeOverlay(tag string) {
 	s.T.Helper()
-	overlay := readDocumentedBlock(s.T, "## Customizing with Kustomize", "yaml")
+	overlay := readDocumentedBlock(s.T, "## Customizing with Kustomize")
 	overlay = strings.Replace(overlay, `newTag: "1.2"`, "newTag: "+tag, 1)
-	overlay += strings.TrimPrefix(readDocumentedBlock(s.T, "### Private CA", "yaml"), "patches:\n")
+	overlay += strings.TrimPrefix(readDocumentedBlock(s.T, "### Private CA"), "patches:\n")
 	overlay += "namespace: platform\n"
 	if err := os.WriteFile(filepath.Join(s.dir, "my-overlay", "kustomization.yaml"), []byte(overlay), 0o600); err != nil {
 		s.T.Fatal(err)

@@ -224,7 +224,8 @@ func TestImport_PassesATitleOfACompletedItemUnlessTheCompletionIsMisplaced(t *te
 		"completed row moves": {after(numbered(review, "Filing,2026-12-09,").refusedAsRenumbered()), unchanged},
 		"completed row moves to a namesake": {
 			[]importRun{
-				numbered(review, nextReview), {file: "complete 1"},
+				numbered(review, nextReview),
+				{file: "complete 1"},
 				{"", numbered("Filing,2026-12-09,", review, nextReview).file, cmdutil.ExitFailed, "seem to be renumbered"},
 			},
 			"1 2026-12-03 Completed 12-01, 2 2026-12-16",

@@ -11,8 +11,15 @@
 //	source                 WorkItemSource.status, its items           every replica
 //	answers                user actions on a WorkItem                 every replica
 //
-// Each status has one writer. The controllers communicate through the API server, with one exception: the dispatcher
-// reports provider responses to the provider controller in the same replica through providerstate.Store.
+// Each status has one writer, except that a restore writes the first status of an item or a schedule. Updates and
+// deletions are conditional on the resourceVersion that the controller read. New objects have deterministic names, so
+// two replicas cannot create the same object twice.
+//
+// The controllers communicate through the API server, with one exception: the dispatcher reports provider responses and
+// pending retries to the provider controller in the same replica through providerstate.Store.
+//
+// The cache holds only what decisions need; see docs/development/design/0031-trimmed-cache.md. If a controller reads a
+// new annotation, add it to cachedAnnotations in transform.go.
 package controllers
 
 import (

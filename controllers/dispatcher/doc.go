@@ -17,9 +17,14 @@
 //   - job.go: renewing a claim. tracker.go: the in-memory state of each outbox.
 //   - health.go: pausing and probing a provider. peers.go: which replica tries an outbox first.
 //   - workers.go: the goroutines of steps 5 and 6, and graceful shutdown.
-//   - events.go: Events, logs and metrics. compat.go: version skew during rolling upgrades.
+//   - events.go: Events, logs and metrics.
 //
 // Package flowcontrol grants the slots and enforces the rate limits.
 //
-// The dispatcher is the only writer of NotificationOutbox.status and of the Leases that carry our label.
+// The dispatcher is the only writer of NotificationOutbox.status and of the Leases that carry our label. It also removes
+// the annotations of an applied decision, and deletes finished outboxes and the deletion resolves that are no longer needed.
+//
+// A first attempt costs two writes: the creation of the Lease, and the outcome. Each retry costs a Lease update, a read of
+// the outbox and two status writes. A blocked outbox costs one status write for each reason, and one more if another wait
+// follows the block.
 package dispatcher

@@ -11,4 +11,9 @@
 // resourceVersion that was read, item names are derived from the object and its date, and before creating an item the
 // controller checks the API server for items missing from the cache. It lists a namespace's items at most once a
 // minute, and reads an object's items individually if the cache lacks any of them.
+//
+// The feeds watch the kinds that sources name, namespaces and the metadata of CRDs. Of Secrets they watch only the
+// metadata. A source with spec.certificates has separate feeds, which keep only certificates and safe metadata.
+//
+// Only this package writes WorkItemSource.status.
 package source

@@ -2,7 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package kube provides controller helpers that are independent of the WorkItem rules, such as detecting stale cache
-// entries and classifying API server errors.
+// entries and classifying API server errors. It also builds the manager's cache and client, and watches the addresses of
+// the API servers, which providers must not reach.
 //
 // Write safety comes from the resourceVersion in every write, not from this package, which only avoids requests that
 // could not succeed.

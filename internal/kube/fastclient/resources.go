@@ -6,6 +6,8 @@
 // client-go scans a response four times and a watch event ten times, partly to find a kind that the caller already knows.
 // controller-runtime has no option to replace the decoder, so this package has its own REST clients. They send the same requests
 // and return the same results as controller-runtime's.
+//
+// A manager that watches several namespaces uses this package only for writes; see NewListWatches.
 package fastclient
 
 import (

@@ -1,7 +1,8 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package ratelimit schedules the requests to a provider within its rate limit.
+// Package ratelimit schedules the requests to a provider within its configured rate limit, and within the adaptive limit
+// that follows a 429.
 //
 // Every replica feeds the reservations of all replicas into its own Ledger, in the order in which the API
 // server stored them, and so arrives at the same schedule. It is a rule package and reads no clock.

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package recurrence implements the rules of WorkItemSchedules: when work is due, which items to create for it, and
-// when finished items expire.
+// when finished items expire. All views take their forecast of a schedule's items from here.
 //
 // Its functions are pure: they take objects and the current time, and never modify their arguments.
 package recurrence

@@ -4,7 +4,10 @@
 // Package board serves the local board, a read-only dashboard on the loopback interface, and the team board, which has sign-in
 // and actions. "kubectl workitem board" and "team-board" run them.
 //
-// The markers below list all permissions of the team board. Admission policies restrict its patches to user actions.
+// Both boards cache WorkItems, mostly without their histories, and WorkItemSchedules; see mirror.
+//
+// The team board has its own ServiceAccount. The markers below list its permissions, and admission policies restrict its
+// patches to user actions and spec.assignee. With config/board-editing, it can also create items and edit those.
 //
 // +kubebuilder:rbac:groups=workitem.dev,resources=workitems,verbs=get;list;watch;patch
 // +kubebuilder:rbac:groups=workitem.dev,resources=workitemschedules,verbs=list;watch

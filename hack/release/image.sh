@@ -57,7 +57,7 @@ metadata=(
 )
 
 # push_base pushes the base image. ko cannot build from scratch, and puts the binary in /ko-app, while the manifests
-# run /manager.
+# run /manager. The base needs nothing else, because the manager embeds its CA certificates and time zone data.
 push_base() {
   mkdir -p "$work/base/licenses"
   ln -s "ko-app/$command" "$work/base/$command"

@@ -14,6 +14,10 @@
 #   notes.md                           the version's section of the changelog
 #   checksums.txt                      the SHA-256 of each file
 #
+# This script writes the digest into the manifests and the chart, because ko resolve does not support charts and helm package
+# cannot set an annotation. It writes the notes and the checksums, because GoReleaser takes its notes from commits instead of
+# the changelog, and omits the krew manifest from its checksums.
+#
 # Usage: release.sh DIRECTORY IMAGE_REPOSITORY PLATFORMS PLUGIN_PLATFORMS
 # shellcheck source=hack/release/common.sh
 source "$(dirname "${BASH_SOURCE[0]}")/common.sh"

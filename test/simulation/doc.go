@@ -16,6 +16,9 @@
 //   - plan.go and trackerplan.go generate a sequence, actions.go applies it, and run.go judges and shrinks it.
 //   - plugin.go and pages.go run the real commands and pages for a user.
 //
+// Each sequence enables a random subset of the features and draws from a few groups of actions, so that it can reach deep
+// combinations. The tests report how often each check applied, and fail if one never did.
+//
 // Such a sequence lasts minutes. A long sequence follows one item over months or years instead, and only its tracker fails:
 //
 //   - longplan.go generates it, and longrun.go runs it.
@@ -25,5 +28,18 @@
 // A third kind of sequence has temporary faults and no user, and checks that delivery resumes by itself. outageplan.go
 // generates it, and outagerun.go runs it.
 //
-// There are no admission policies, leader election, clock skew, schedules or sources.
+// Further tests check what users see:
+//
+//   - degraded_test.go compares an item's Degraded condition with its outboxes.
+//   - views_test.go renders the commands and pages for a tenth of the sequences, with permission to read all providers. They
+//     must agree with the dispatcher's cause for each wait.
+//
+// The oracle accepts a delay of two minutes, so make test-simulation also runs the reference model in
+// internal/rules/lifecycle, which checks the exact minute of each notification.
+//
+// The oracle ignores a ticket whose creation lost its response or followed a restored backup. It ignores one that changed
+// after that backup until the next update. A provider without comments may close the ticket of a moved or snoozed item.
+//
+// There are no admission policies, leader election, clock skew, schedules or sources. A provider keeps its settings
+// throughout a sequence, apart from the URL of a renamed repository.
 package simulation

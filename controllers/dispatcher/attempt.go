@@ -40,6 +40,7 @@ const (
 )
 
 // admitRequest reads the provider's Secrets and acquires a slot. It returns no request if the outbox has to wait.
+// It runs before the claim, so that a missing Secret costs no write.
 func (r *Reconciler) admitRequest(ctx context.Context, f outbox.Facts, candidate flowcontrol.Candidate) (*providerRequest, error) {
 	_, err := r.Resolver.Resolve(ctx, f.Provider, requiredSecretFreshness(f))
 	if problem, ok := errors.AsType[*endpoint.Problem](err); ok {

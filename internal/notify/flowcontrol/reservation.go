@@ -23,6 +23,9 @@ const watchTimeout = 15 * time.Second
 // rateLimit enforces the rate limit of one provider across replicas, without additional writes. The claim before each
 // attempt carries a reservation, and a replica sends only once the watch has delivered its own reservation, and with
 // it all earlier ones. The Limiter's mutex guards it.
+//
+// Watch events are unordered during a relist, and across the namespaces in --watch-namespaces. Two replicas that race then can
+// both send. A new process sees only the latest reservation of each existing outbox.
 type rateLimit struct {
 	// limit is nil if the provider has no rate limit.
 	limit  *v1alpha1.RateLimit

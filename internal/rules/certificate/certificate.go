@@ -61,7 +61,7 @@ func readBundle(data []byte) (summaries []*summary, err error) {
 }
 
 // Filter removes everything but the certificates from PEM data. It encodes each certificate again, so that no private key, PEM
-// header or other text remains.
+// header or other text remains. A certificate is kept whole, because anything that its issuer put into it counts as public.
 //
 // At a corrupt certificate, Filter writes an empty CERTIFICATE block and stops. The corrupt block could contain a key, so it is
 // not copied. The empty block does not parse either, so FindExpiry reports the same error for the output as for the input.

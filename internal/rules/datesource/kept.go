@@ -45,7 +45,8 @@ func ListKeptKeys(spec *v1alpha1.SourceCertificates) []string {
 
 // checkKeptFields rejects an expression that reads a field which the planner discards. For a source with spec.certificates, the
 // planner keeps only the certificates and some metadata of each object. Without this check, a discarded field would seem to be
-// missing from every object, and the user would get no error.
+// missing from every object, and the user would get no error. The check misses computed keys, and fields that are read through
+// a variable.
 func checkKeptFields(spec *v1alpha1.WorkItemSourceSpec, e *expression) error {
 	if spec.Certificates == nil {
 		return nil

@@ -53,6 +53,7 @@ func ListAppliedAnnotations(item *v1alpha1.WorkItem) (keys []string) {
 
 // mergeFields copies the values of the template and the expressions to an item, and records their hashes in
 // AnnotationLastApplied. A field that differs from its recorded hash was edited by a user, and keeps the user's value.
+// A change by a mutating webhook looks the same.
 //
 // If reapply is false, mergeFields copies only the fields whose expression has a new result. It postpones changes of the
 // template, because adding a provider to the template would otherwise send a notification for every overdue item at once.

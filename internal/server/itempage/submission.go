@@ -66,6 +66,7 @@ type submission struct {
 	acknowledgeFor time.Duration
 	// shouldConfirm is true if the server asks before it writes a risky action, such as an early completion. The item's
 	// form sets it with the hidden field "ask". The confirmation form omits that field, so the user is asked only once.
+	// The prompt prevents mistakes and is not access control, so a script may omit the field too.
 	shouldConfirm bool
 }
 

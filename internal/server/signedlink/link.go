@@ -103,7 +103,8 @@ func (g Grant) UnsignedURL(baseURL string) string {
 func (g Grant) Token(keys Keys) string { return g.encode() + keys.tokenSignature(g) }
 
 // Sign replaces the placeholder in each of the grant's links with the signature. It returns the message body unchanged if
-// the body has no such link, or if there are no keys.
+// the body has no such link, or if there are no keys. A link that a provider's expression has encoded, for example as base64,
+// is not found, and so stays unsigned.
 func (g Grant) Sign(body []byte, keys Keys) []byte {
 	unsigned := []byte(g.encode() + signaturePlaceholder)
 	if len(keys) == 0 || !bytes.Contains(body, unsigned) {

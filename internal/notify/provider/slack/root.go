@@ -11,6 +11,7 @@ import (
 )
 
 // shouldEditRoot reports whether a message needs a second request, which copies it to the first message of its thread.
+// spec.rateLimit does not count that request.
 func (s *Sender) shouldEditRoot(msg delivery.Message) bool {
 	if !s.editsMessages || msg.Root == "" {
 		return false

@@ -26,7 +26,7 @@ func TestCertificateExpiry(t *testing.T) {
 	webhook := func(config map[string]any) any { return map[string]any{"clientConfig": config} }
 	const (
 		call = "certificateExpiry(object.value)"
-		// docs/development/design/0030-certificates.md has this expression.
+		// docs/guides/certificates.md has this expression.
 		webhooks = "object.value.map(w, has(w.clientConfig.caBundle), certificateExpiry(w.clientConfig.caBundle)).sort().first()"
 	)
 	for name, tc := range map[string]struct {

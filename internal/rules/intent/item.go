@@ -110,6 +110,30 @@ func isReminderTarget(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
 	})
 }
 
+// isRetimed reports whether a reminder is the provider's only one for an entry of the spec with a longer lead time, for example
+// after a user changed 30d to 31d. That entry fires only if the reminder was never sent. After a timeout no one knows, so
+// the retry must go on.
+func isRetimed(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
+	ownLeadTime, due, _ := ParseReminder(in)
+	for i := range item.Spec.Reminders {
+		reminder := &item.Spec.Reminders[i]
+		parsed, err := datetime.ParseLeadTime(reminder.Before)
+		if err != nil || !hasTarget(ReminderTargets(item, reminder), in.ProviderName) {
+			continue
+		}
+		leadTime := parsed.Before(due)
+		hasAnother := slices.ContainsFunc(item.Status.Notifications, func(other v1alpha1.Intent) bool {
+			otherLeadTime, otherDue, _ := ParseReminder(&other)
+			isBetween := otherLeadTime > ownLeadTime && otherLeadTime <= leadTime
+			return isBetween && other.ProviderName == in.ProviderName && otherDue.Equal(due)
+		})
+		if leadTime > ownLeadTime && !hasAnother {
+			return true
+		}
+	}
+	return false
+}
+
 // IsOngoing reports whether an occurrence is the latest one and the item is still overdue.
 func IsOngoing(st *v1alpha1.WorkItemStatus, occurrence int32) bool {
 	return st.Phase == v1alpha1.PhaseOverdue && st.Occurrence == occurrence

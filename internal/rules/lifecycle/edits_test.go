@@ -196,7 +196,7 @@ func TestWaitingReminder_SurvivesAnEdit(t *testing.T) {
 		w.isDown = true
 		checkSent(t, w.runDay(t, 12, due(40)))
 		w.isDown = false
-		checkSent(t, w.runDay(t, 13, func(s *v1alpha1.WorkItemSpec) { s.Reminders[0].Before = "31d" }), "team: Reminder-44640:1")
+		checkSent(t, w.runDay(t, 13, func(s *v1alpha1.WorkItemSpec) { s.Reminders[0].Before = "31d" }), "team: Reminder-43200:1")
 		checkSent(t, w.runDay(t, 14, func(s *v1alpha1.WorkItemSpec) { s.Reminders[0].Before = "30d" }))
 	})
 }
@@ -210,14 +210,41 @@ func TestStepsEditedDuringAnAcknowledgement_AreSentAtItsEnd(t *testing.T) {
 	checkSent(t, w.runDay(t, 46, retitled), "boss: Escalated-1:1", "boss: Escalated-2:1")
 }
 
-func TestRetimedReminder_IsNotSentAgainIfItMayHaveArrived(t *testing.T) {
+// The attempt may not have arrived, so it needs its retry. It may have, so the retry needs the same key.
+func TestRetimedReminder_IsRetriedWithItsKey(t *testing.T) {
 	t.Parallel()
 	w := upcomingWorld(team)
 	w.isDown = true
 	checkSent(t, w.runDay(t, 12, due(40)))
 	w.recordAmbiguous(team)
 	w.isDown = false
-	checkSent(t, w.runDay(t, 13, func(s *v1alpha1.WorkItemSpec) { s.Reminders[0].Before = "31d" }))
+	checkSent(t, w.runDay(t, 13, func(s *v1alpha1.WorkItemSpec) { s.Reminders[0].Before = "31d" }), "team: Reminder-43200:1")
+	checkSent(t, w.runDay(t, 14, retitled))
+}
+
+func TestWaitingReminder_IsSentOnlyIfTheEditedListNeedsIt(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		reminders []v1alpha1.Reminder
+		want      []string
+	}{
+		"longer lead time": {[]v1alpha1.Reminder{{Before: "30d"}, {Before: "2d"}}, []string{"team: Reminder-1440:1"}},
+		"removed":          {[]v1alpha1.Reminder{{Before: "30d"}}, nil},
+		"all removed":      {nil, nil},
+		"still ahead":      {[]v1alpha1.Reminder{{Before: "30d"}, {Before: "1h"}}, nil},
+		"another provider": {[]v1alpha1.Reminder{{Before: "30d"}, {Before: "2d", Notify: targets("missing")}}, nil},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			w := upcomingWorld(team)
+			checkSent(t, w.runDay(t, 12, due(40)), "team: Reminder-43200:1")
+			w.isDown = true
+			checkSent(t, w.runDay(t, 39, retitled))
+			w.recordAmbiguous(team)
+			w.isDown = false
+			checkSent(t, w.runDay(t, 39, func(s *v1alpha1.WorkItemSpec) { s.Reminders = c.reminders }), c.want...)
+		})
+	}
 }
 
 func TestProviderThatReturnsAfterAnAcknowledgement_AlertsAgain(t *testing.T) {

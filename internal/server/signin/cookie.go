@@ -20,7 +20,8 @@ const (
 	signedOutCookie   = "workitem-signed-out"
 	signedOutLifetime = 365 * 24 * time.Hour
 	// A long value is split into several cookies, called parts.
-	// Browsers drop a cookie over 4 KiB, and proxies such as nginx reject a header over 8 KiB.
+	// Browsers drop a cookie over 4 KiB, and proxies such as nginx reject a header over 8 KiB. A session therefore holds
+	// about 200 groups with UUIDs as names.
 	maxPartLength = 3600
 	maxParts      = 2
 )

@@ -11,6 +11,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider/oauth"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/webhook"
 )
 
@@ -128,6 +129,7 @@ func TestNewRejectsInvalidConfig(t *testing.T) {
 		"a pseudo-header":              {header(":authority", hidden), `":authority"`},
 		"a broken header value":        {header("X-Team", "a\r\nX-Other: hunter22"), "X-Team"},
 		"credentials given twice":      {webhook.Config{URL: "https://user:hunter22@example.com/", Headers: []webhook.Header{{Name: "Authorization", Value: "Bearer hunter22"}}}, "Authorization"},
+		"OAuth2 and a password":        {webhook.Config{URL: "https://user:hunter22@example.com/", OAuth2: &oauth.Config{}}, "cannot be combined"},
 		"two Authorization headers":    {webhook.Config{URL: "https://example.com/", Headers: []webhook.Header{{Name: "Authorization", Value: "a"}, {Name: "authorization", Value: hidden}}}, "Authorization"},
 	}
 	for name, tc := range cases {

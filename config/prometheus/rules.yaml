@@ -127,7 +127,7 @@ spec:
         severity: warning
       annotations:
         summary: A NotificationProvider is not ready
-        description: "Provider {{ $labels.provider }} in namespace {{ $labels.namespace }} cannot send its next notification: {{ $labels.reason }}."
+        description: "Provider {{ $labels.provider }} in namespace {{ $labels.namespace }} is not Ready, and may not send its next notification: {{ $labels.reason }}."
         runbook_url: https://github.com/workitem-operator/workitem-operator/blob/main/docs/runbook.md#workitemprovidernotready
     - alert: WorkItemOperatorAbsent
       # One alert for each installation: it names the dispatcher only if the workitem controller is running.

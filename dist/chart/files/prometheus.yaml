@@ -110,7 +110,8 @@ spec:
     - alert: WorkItemProviderNotReady
       annotations:
         description: 'Provider {{ $labels.provider }} in namespace {{ $labels.namespace
-          }} cannot send its next notification: {{ $labels.reason }}.'
+          }} is not Ready, and may not send its next notification: {{ $labels.reason
+          }}.'
         runbook_url: https://github.com/workitem-operator/workitem-operator/blob/main/docs/runbook.md#workitemprovidernotready
         summary: A NotificationProvider is not ready
       expr: |-

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # Exposes the board through a Gateway with a TLS listener. Replace the host name and the Gateway.
-# docs/operations/board.md lists what the proxy must allow. On GKE, use gke.yaml instead.
+# docs/guides/team-board.md lists what the proxy must allow. On GKE, use gke.yaml instead.
 apiVersion: gateway.networking.k8s.io/v1
 kind: HTTPRoute
 metadata:

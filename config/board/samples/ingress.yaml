@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # Exposes the board through an Ingress. Replace the host name, and set ingressClassName if the cluster has no default class.
-# docs/operations/board.md lists what the proxy must allow.
+# docs/guides/team-board.md lists what the proxy must allow.
 apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata:

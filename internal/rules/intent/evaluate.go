@@ -218,7 +218,7 @@ func checkReminder(f Facts, reminder *v1alpha1.Intent) string {
 	if f.IsAcknowledged && isBeforeOverdue {
 		return v1alpha1.ReasonLapsed
 	}
-	if !IsTargeted(f.Item, reminder) && !isRetimed(f.Item, reminder) {
+	if !IsTargeted(f.Item, reminder) {
 		return v1alpha1.ReasonNoLongerNotified
 	}
 	if IsReplaced(st.Notifications, reminder) {

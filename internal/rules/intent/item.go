@@ -110,28 +110,26 @@ func isReminderTarget(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
 	})
 }
 
-// isRetimed reports whether a reminder is the provider's only one for an entry of the spec with a longer lead time, for example
-// after a user changed 30d to 31d. That entry fires only if the reminder was never sent. After a timeout no one knows, so
-// the retry must go on.
-func isRetimed(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
-	ownLeadTime, due, _ := ParseReminder(in)
-	for i := range item.Spec.Reminders {
-		reminder := &item.Spec.Reminders[i]
+// isLengthened reports whether the spec has a longer lead time for a reminder's provider, with no reminder of its own. That is
+// the case after a user changed 30d to 31d. It is not after they removed 1d from a list whose 30d has already fired.
+func isLengthened(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
+	recorded, due, _ := ParseReminder(in)
+	return slices.ContainsFunc(item.Spec.Reminders, func(reminder v1alpha1.Reminder) bool {
 		parsed, err := datetime.ParseLeadTime(reminder.Before)
-		if err != nil || !hasTarget(ReminderTargets(item, reminder), in.ProviderName) {
-			continue
+		if err != nil {
+			return false
 		}
 		leadTime := parsed.Before(due)
-		hasAnother := slices.ContainsFunc(item.Status.Notifications, func(other v1alpha1.Intent) bool {
+		if leadTime <= recorded || !hasTarget(ReminderTargets(item, &reminder), in.ProviderName) {
+			return false
+		}
+		hasOwnReminder := slices.ContainsFunc(item.Status.Notifications, func(other v1alpha1.Intent) bool {
 			otherLeadTime, otherDue, _ := ParseReminder(&other)
-			isBetween := otherLeadTime > ownLeadTime && otherLeadTime <= leadTime
+			isBetween := otherLeadTime > recorded && otherLeadTime <= leadTime
 			return isBetween && other.ProviderName == in.ProviderName && otherDue.Equal(due)
 		})
-		if leadTime > ownLeadTime && !hasAnother {
-			return true
-		}
-	}
-	return false
+		return !hasOwnReminder
+	})
 }
 
 // IsOngoing reports whether an occurrence is the latest one and the item is still overdue.
@@ -156,7 +154,10 @@ func IsTargeted(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
 	case v1alpha1.TransitionRepeated:
 		return hasTarget(item.Spec.Notify, in.ProviderName) || isFiredStepTarget(item, in.ProviderName)
 	case v1alpha1.TransitionReminder:
-		return isReminderTarget(item, in)
+		// A reminder that is sent or under way stays valid if its lead time grows. Stopping it could lose it: after a timeout it
+		// may have arrived, so no other takes its place.
+		isSentOrPending := in.Phase == v1alpha1.NotificationSent || IsPending(in.Phase)
+		return isReminderTarget(item, in) || (isSentOrPending && isLengthened(item, in))
 	case v1alpha1.TransitionCleared, v1alpha1.TransitionAcknowledged:
 		return true // A follow-up goes to the provider of its trigger, even if that was removed from the spec.
 	case v1alpha1.TransitionOverdue:

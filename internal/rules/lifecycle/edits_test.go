@@ -222,6 +222,33 @@ func TestRetimedReminder_IsRetriedWithItsKey(t *testing.T) {
 	checkSent(t, w.runDay(t, 14, retitled))
 }
 
+func TestLengthenedReminder_IsRepeatedLikeAnyOther(t *testing.T) {
+	t.Parallel()
+	lengthen := func(s *v1alpha1.WorkItemSpec) { s.Reminders[0].Before = "31d" }
+	remindedWorld := func(t *testing.T) *world {
+		t.Helper()
+		w := upcomingWorld(team)
+		w.capabilities[team] = routingCapabilities
+		w.item.Spec.Assignee = "ada"
+		checkSent(t, w.runDay(t, 12, due(40)), "team: Reminder-43200:1")
+		checkSent(t, w.runDay(t, 13, lengthen))
+		return w
+	}
+	t.Run("after a snooze", func(t *testing.T) {
+		t.Parallel()
+		w := remindedWorld(t)
+		checkSent(t, w.runDay(t, 14, func(s *v1alpha1.WorkItemSpec) { s.SnoozedUntil = metaTime(minute(16 * day)) }))
+		checkSent(t, w.runDay(t, 16, retitled), "team: Reminder-43200:1")
+		checkSent(t, w.runDay(t, 17, retitled))
+	})
+	t.Run("for a new recipient", func(t *testing.T) {
+		t.Parallel()
+		w := remindedWorld(t)
+		checkSent(t, w.runDay(t, 14, assignTo("bob")), "team: Reminder-43200:1")
+		checkSent(t, w.runDay(t, 15, retitled))
+	})
+}
+
 func TestWaitingReminder_IsSentOnlyIfTheEditedListNeedsIt(t *testing.T) {
 	t.Parallel()
 	for name, c := range map[string]struct {

@@ -75,6 +75,7 @@ func (p *reconciliation) listMatchingWork(ctx context.Context, q *digest.Query) 
 		}
 		scope = metav1.NamespaceAll
 	}
+	// List the schedules before the items. In the other order, an item that is created in between would be in neither list.
 	var schedules v1alpha1.WorkItemScheduleList
 	if err := p.api.List(ctx, &schedules, client.InNamespace(scope)); err != nil {
 		return work, fmt.Errorf("listing WorkItemSchedules for the digest: %w", err)

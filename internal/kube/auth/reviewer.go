@@ -3,7 +3,8 @@
 
 // Package auth authenticates and authorizes HTTP requests through the API server, using a TokenReview for the bearer
 // token and a SubjectAccessReview for the user. Results are not cached, so revoking a token or permission takes effect
-// immediately.
+// immediately. A request with an invalid token also causes a TokenReview. API Priority and Fairness limits that load on the
+// API server.
 //
 // It also checks the permissions of this process itself; see PermissionChecker.
 package auth

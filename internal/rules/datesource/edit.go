@@ -15,7 +15,8 @@ import (
 // source would cancel all its items. objectOf returns an item's object, or nil if the object was deleted.
 //
 // CheckEdit tries the expression on each object that has an open item, because such an object had a date before the edit. It
-// returns ErrMissingField if no object yields a date, and at least one object lacks a field that the expression reads.
+// returns ErrMissingField if no object yields a date, and at least one object lacks a field that the expression reads. It does
+// not detect a typo in optional syntax or in a selector.
 //
 // Each item records a hash of the expression that produced its date, so the check also works after the planner restarts.
 func (s *Source) CheckEdit(items []*v1alpha1.WorkItem, objectOf func(*v1alpha1.WorkItem) *Object) error {

@@ -78,7 +78,8 @@ type Facts struct {
 	Occurrence     int32
 	IsAcknowledged bool
 
-	// The remaining fields describe the delivery. Only the dispatcher sets them.
+	// The remaining fields describe the delivery. Only the dispatcher sets them. If the WorkItem controller did, it would record
+	// reasons that older replicas remove.
 
 	Provider Capabilities
 	// IsReplayedEvent is true if a user has replayed a notification to a webhook, which gets it even if it is out of date.

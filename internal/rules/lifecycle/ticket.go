@@ -87,7 +87,8 @@ func (t ticket) mayGet(f Facts, change v1alpha1.TicketChange) bool {
 }
 
 // findChange returns the change that a ticket needs after a decision. It compares states, so a ticket is also closed or
-// reopened if its provider was missing at the time of the edit.
+// reopened if its provider was missing at the time of the edit. A reassignment is not caught up in that way: until the item is
+// overdue, only the ticket's next comment names the new assignee.
 func (t ticket) findChange(f Facts, d Decision) (change v1alpha1.TicketChange, isNeeded bool) {
 	st := &f.Item.Status
 	if t[0].Deadline != d.Deadline || isFinished(d.Phase) {

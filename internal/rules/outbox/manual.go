@@ -131,7 +131,8 @@ func RecordDecision(
 		st.FinishedTime = nil
 		// StateOf recognizes a replay by a nextAttemptTime that equals the decision's time.
 		st.NextAttemptTime = apiutil.Timestamp(now)
-		// The retry deadline starts again.
+		// The retry deadline starts again. firstAttemptTime stays, so that status.guarantee still shows whether the
+		// idempotency window has ended.
 		st.RetryStartTime = apiutil.Timestamp(now)
 		st.ExcusedSince = nil
 		st.ExcusedSeconds = 0

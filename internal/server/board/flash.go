@@ -23,7 +23,7 @@ const (
 )
 
 // redirectToItem responds to a saved form. The item's page then shows the result once, and neither Back nor Reload submits the
-// form again.
+// form again. The answer page does not redirect, because scripts post to it.
 func (t *teamBoard) redirectToItem(w http.ResponseWriter, req *http.Request, key client.ObjectKey, result ui.ActionResult) {
 	// Marshal fails only for a year after 9999. The page then shows the saved item without a message.
 	if encoded, err := json.Marshal(result); err == nil {

@@ -13,7 +13,8 @@ import (
 )
 
 // isApplied reports whether the item already shows the effect of this action, as it does after a double click. An action
-// has no ID, so the item is compared with what the action would have written.
+// has no ID, so the item is compared with what the action would have written. If two users of one link take the same action
+// without a name or a note, the second therefore counts as a repeat. Both see a confirmation.
 func (a submission) isApplied(item *v1alpha1.WorkItem) bool {
 	if item.Generation == a.pageState.generation {
 		return false // The spec has not changed since the page was opened.

@@ -16,7 +16,7 @@ type Actions struct {
 	Forms  []Form
 }
 
-// Form submits one action.
+// Form submits one action. Each action has its own form, so that Enter submits what the user has typed.
 type Form struct {
 	// Title names the action, and Effect describes it. Button defaults to Title.
 	Title, Effect, Button string

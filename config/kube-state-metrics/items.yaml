@@ -1,7 +1,8 @@
 # SPDX-FileCopyrightText: The WorkItem Operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# Optional: configures kube-state-metrics to export metrics for individual WorkItems. See docs/operations/monitoring.md.
+# Optional: configures kube-state-metrics to export metrics for individual WorkItems.
+# See docs/reference/metrics.md#per-item-metrics.
 kind: CustomResourceStateMetrics
 spec:
   resources:

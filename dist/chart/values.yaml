@@ -27,15 +27,15 @@ acknowledgeFor: ""
 # CIDR ranges that providers can connect to although they are blocked by default, such as `100.64.0.0/10`.
 allowProviderCidrs: []
 # Seconds that in-flight requests have to finish during graceful shutdown. The pod's termination grace period is 20
-# seconds longer.
+# seconds longer. It does not apply to the team board.
 gracePeriodSeconds: 10
 # Additional manager flags, such as `--zap-log-level=debug`.
 extraArgs: []
 # Additional environment variables, with `name` and either `value` or `valueFrom`.
 env: []
-# Additional pod volumes, such as a Secret with certificates.
+# Additional pod volumes, such as a Secret with certificates. The team board does not get them.
 extraVolumes: []
-# Additional container volume mounts.
+# Additional container volume mounts, except for the team board.
 extraVolumeMounts: []
 
 metrics:

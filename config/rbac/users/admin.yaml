@@ -3,7 +3,7 @@
 
 # Grants the editor permissions and write access to NotificationProviders. A provider can send any Secret in its
 # namespace to any address, so grant this role only to users who are allowed to read those Secrets. The role also allows
-# deleting outboxes, which the runbook requires to resolve a name conflict.
+# deleting outboxes, which resolves a name conflict. See docs/operations/troubleshooting.md.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

@@ -94,7 +94,8 @@ func (s state) hasStableCauses() bool {
 		// Before its creation, an outbox would seem to wait for quiet hours that had not begun.
 		created := s
 		created.now = u.outbox.CreationTimestamp.Time
-		if created.now.After(before.now) && !slices.Contains(created.listUnfinished(), u) {
+		isRecent := created.now.After(before.now)
+		if (isRecent || s.isInFirstAttempt(u.outbox)) && !slices.Contains(created.listUnfinished(), u) {
 			return false
 		}
 	}
@@ -104,6 +105,13 @@ func (s state) hasStableCauses() bool {
 		})
 	}
 	return slices.Equal(all, before.listUnfinished()) && !slices.ContainsFunc(all, isBehindSibling)
+}
+
+// isInFirstAttempt reports whether a replica has claimed an outbox and recorded nothing yet. Its request is not stopped by
+// quiet hours that have begun since.
+func (s state) isInFirstAttempt(ob *v1alpha1.NotificationOutbox) bool {
+	_, isClaimed := s.objects[kindLease][client.ObjectKeyFromObject(ob)]
+	return isClaimed && outbox.StateOf(ob) == outbox.StateNew
 }
 
 // listSituations describes what may affect the views. Only a state with a new situation is worth rendering.

@@ -36,14 +36,17 @@ func (j *judge) expectReminders(t *term) {
 				at = t.from
 			}
 			since := at
-			if slices.ContainsFunc(entries, func(other entry) bool { return j.isBroughtForward(t, p, other.at) }) {
+			hasEarlyReminder := slices.ContainsFunc(entries, func(other entry) bool { return j.isBroughtForward(t, p, other.at) })
+			if hasEarlyReminder {
 				since = t.from // A reminder stands in for those with longer lead times.
 				if j.stillKnowsDueTime(t, p) {
 					since = time.Time{}
 				}
 			}
 			matches := func(m *message) bool {
-				return m.kind == reminder && m.due.Equal(t.deadline) && !m.committed.Before(since)
+				// An early reminder that a completion stopped is sent with its original time when the item is reopened.
+				isRevived := hasEarlyReminder && !m.At.Before(since)
+				return m.kind == reminder && m.due.Equal(t.deadline) && (!m.committed.Before(since) || isRevived)
 			}
 			needed := j.findNeed(t, p, later(at, t.specs[0].snoozed)).without(t.listSnoozes()...).within(span{e.from, earlier(e.to, t.deadline)})
 			j.expect(ReminderNotified, t, needed, []string{p}, matches)

@@ -78,8 +78,8 @@ type Facts struct {
 	Occurrence     int32
 	IsAcknowledged bool
 
-	// The remaining fields describe the delivery. Only the dispatcher sets them. If the WorkItem controller did, it would record
-	// reasons that older replicas remove.
+	// The remaining fields describe the delivery. Only the dispatcher sets them. If the WorkItem controller set Provider, the
+	// intents would get suppression reasons that an older replica does not compute, and so keeps removing.
 
 	Provider Capabilities
 	// IsReplayedEvent is true if a user has replayed a notification to a webhook, which gets it even if it is out of date.
@@ -219,7 +219,7 @@ func checkReminder(f Facts, reminder *v1alpha1.Intent) string {
 	if f.IsAcknowledged && isBeforeOverdue {
 		return v1alpha1.ReasonLapsed
 	}
-	if !IsTargeted(f.Item, reminder) {
+	if !IsReminderInSpec(f.Item, reminder) {
 		return v1alpha1.ReasonNoLongerNotified
 	}
 	if IsReplaced(st.Notifications, reminder) {

@@ -110,8 +110,14 @@ func isReminderTarget(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
 	})
 }
 
-// isLengthened reports whether the spec has a longer lead time for a reminder's provider, with no reminder of its own. That is
-// the case after a user changed 30d to 31d. It is not after they removed 1d from a list whose 30d has already fired.
+// IsReminderInSpec reports whether a reminder still serves an entry of the spec: its own, or one whose lead time has grown.
+// The longer entry does not fire if this reminder may have arrived, so this one must still be retried and repeated.
+func IsReminderInSpec(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
+	return isReminderTarget(item, in) || isLengthened(item, in)
+}
+
+// isLengthened reports whether the spec has a longer lead time for a reminder's provider, with no reminder of its own. For
+// example, a user changed 30d to 31d. Removing 1d does not count if the list's 30d has already fired.
 func isLengthened(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
 	recorded, due, _ := ParseReminder(in)
 	return slices.ContainsFunc(item.Spec.Reminders, func(reminder v1alpha1.Reminder) bool {
@@ -154,10 +160,7 @@ func IsTargeted(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
 	case v1alpha1.TransitionRepeated:
 		return hasTarget(item.Spec.Notify, in.ProviderName) || isFiredStepTarget(item, in.ProviderName)
 	case v1alpha1.TransitionReminder:
-		// A reminder that is sent or under way stays valid if its lead time grows. Stopping it could lose it: after a timeout it
-		// may have arrived, so no other takes its place.
-		isSentOrPending := in.Phase == v1alpha1.NotificationSent || IsPending(in.Phase)
-		return isReminderTarget(item, in) || (isSentOrPending && isLengthened(item, in))
+		return isReminderTarget(item, in)
 	case v1alpha1.TransitionCleared, v1alpha1.TransitionAcknowledged:
 		return true // A follow-up goes to the provider of its trigger, even if that was removed from the spec.
 	case v1alpha1.TransitionOverdue:

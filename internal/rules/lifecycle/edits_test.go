@@ -241,6 +241,20 @@ func TestLengthenedReminder_IsRepeatedLikeAnyOther(t *testing.T) {
 		checkSent(t, w.runDay(t, 16, retitled), "team: Reminder-43200:1")
 		checkSent(t, w.runDay(t, 17, retitled))
 	})
+	t.Run("not at every edit after a failure", func(t *testing.T) {
+		t.Parallel()
+		w := remindedWorld(t)
+		checkSent(t, w.runDay(t, 14, func(s *v1alpha1.WorkItemSpec) {
+			s.SnoozedUntil = metaTime(minute(16 * day))
+			s.LastAction = &v1alpha1.LastAction{Until: s.SnoozedUntil, DueTime: s.DueTime}
+		}))
+		w.isDown = true
+		checkSent(t, w.runDay(t, 16, retitled))
+		w.finishAll(v1alpha1.OutboxHeld)
+		w.runUntilIdle(t)
+		w.isDown = false
+		checkSent(t, w.runDay(t, 17, retitled))
+	})
 	t.Run("for a new recipient", func(t *testing.T) {
 		t.Parallel()
 		w := remindedWorld(t)

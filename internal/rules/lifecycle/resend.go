@@ -141,7 +141,7 @@ func listResendable(item *v1alpha1.WorkItem) (latest []*v1alpha1.Intent, number 
 			continue
 		}
 		number = max(number, intent.ResendNumber(in.IdempotencyKey)+1)
-		if intent.IsTargeted(item, in) {
+		if intent.IsReminderInSpec(item, in) {
 			isSameProvider := func(earlier *v1alpha1.Intent) bool { return earlier.ProviderName == in.ProviderName }
 			latest = slices.DeleteFunc(latest, isSameProvider)
 			latest = append(latest, in)

@@ -40,6 +40,5 @@
 // The oracle ignores a ticket whose creation lost its response or followed a restored backup. It ignores one that changed
 // after that backup until the next update. A provider without comments may close the ticket of a moved or snoozed item.
 //
-// There are no admission policies, leader election, clock skew, schedules or sources. A provider keeps its settings
-// throughout a sequence, apart from the URL of a renamed repository.
+// A provider keeps its settings throughout a sequence, apart from the URL of a renamed repository.
 package simulation

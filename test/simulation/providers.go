@@ -95,7 +95,8 @@ func (w *world) replayAll(phase v1alpha1.OutboxPhase) {
 	})
 	outbox.SortForReplay(selected)
 	for i := range selected {
-		w.record(oracle.Action{Kind: oracle.Replay, Subject: path.Base(selected[i].Spec.ProviderName)})
+		spec := selected[i].Spec
+		w.record(oracle.Action{Kind: oracle.Replay, Subject: path.Base(spec.ProviderName), Time: spec.TransitionTime.Time})
 		w.replay(&selected[i])
 	}
 }

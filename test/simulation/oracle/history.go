@@ -131,7 +131,8 @@ type Action struct {
 	Kind Kind
 	// Subject is the name of the item or the provider.
 	Subject string
-	// Time is the new due time, or the end of a snooze, an acknowledgement or a freeze. It may be zero.
+	// Time is the new due time, or the end of a snooze, an acknowledgement or a freeze. For Replay, it is when the
+	// notification was committed. It may be zero.
 	Time time.Time
 	// Duration is the value of a provider's setting.
 	Duration time.Duration

@@ -45,8 +45,14 @@ func (j *judge) checkReplay(m *message) {
 // checkOrder allows that only if no later message has arrived.
 func (j *judge) checkReplayedFollowUp(m *message) {
 	it := j.items[m.item]
-	if it == nil || m.Provider != Chat || !j.mayBeReplayed(m) {
+	if it == nil || m.Provider != Chat {
 		return
+	}
+	isReplayed := slices.ContainsFunc(j.actions, func(a Action) bool {
+		return a.Kind == Replay && a.Subject == m.Provider && a.Time.Equal(m.committed) && !a.At.After(m.At)
+	})
+	if !isReplayed {
+		return // A follow-up that was only delayed, for example by a rate limit, is sent as it was recorded.
 	}
 	described := it.specAt(m.committed)
 	current := it.specAt(m.At)

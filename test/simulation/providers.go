@@ -13,6 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/test/simulation/oracle"
 )
@@ -96,7 +97,8 @@ func (w *world) replayAll(phase v1alpha1.OutboxPhase) {
 	outbox.SortForReplay(selected)
 	for i := range selected {
 		spec := selected[i].Spec
-		w.record(oracle.Action{Kind: oracle.Replay, Subject: path.Base(spec.ProviderName), Time: spec.TransitionTime.Time})
+		committed := apiutil.TimeOf(spec.TransitionTime) // A deletion resolve has none.
+		w.record(oracle.Action{Kind: oracle.Replay, Subject: path.Base(spec.ProviderName), Time: committed})
 		w.replay(&selected[i])
 	}
 }

@@ -78,8 +78,8 @@ type Facts struct {
 	Occurrence     int32
 	IsAcknowledged bool
 
-	// The remaining fields describe the delivery. Only the dispatcher sets them. If the WorkItem controller set Provider, the
-	// intents would get suppression reasons that an older replica does not compute, and so keeps removing.
+	// The remaining fields describe the delivery. Only the dispatcher sets them. With Provider set, the WorkItem controller
+	// would record suppression reasons that an older replica does not compute. That replica would keep removing them.
 
 	Provider Capabilities
 	// IsReplayedEvent is true if a user has replayed a notification to a webhook, which gets it even if it is out of date.

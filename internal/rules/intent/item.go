@@ -95,19 +95,23 @@ func isReminderOfDueTime(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
 	return isReminder && current != nil && current.Unix() == due.Unix()
 }
 
+// listLeadTimes returns the lead times of the spec's reminders that notify a provider. The spec can give one in months,
+// whose length depends on the due time.
+func listLeadTimes(item *v1alpha1.WorkItem, provider string, due time.Time) []time.Duration {
+	var leadTimes []time.Duration
+	for _, reminder := range item.Spec.Reminders {
+		leadTime, err := datetime.ParseLeadTime(reminder.Before)
+		if err == nil && hasTarget(ReminderTargets(item, &reminder), provider) {
+			leadTimes = append(leadTimes, leadTime.Before(due))
+		}
+	}
+	return leadTimes
+}
+
 // isReminderTarget reports whether the spec still has a reminder with the intent's lead time and provider.
 func isReminderTarget(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
-	intentLeadTime, due, _ := ParseReminder(in)
-	return slices.ContainsFunc(item.Spec.Reminders, func(reminder v1alpha1.Reminder) bool {
-		leadTime, err := datetime.ParseLeadTime(reminder.Before)
-		if err != nil {
-			return false
-		}
-		// The intent stores its lead time in seconds. The spec can give it in months, whose length depends on the due
-		// time. Before returns that length as a duration.
-		isSameLeadTime := leadTime.Before(due) == intentLeadTime
-		return isSameLeadTime && hasTarget(ReminderTargets(item, &reminder), in.ProviderName)
-	})
+	recorded, due, _ := ParseReminder(in)
+	return slices.Contains(listLeadTimes(item, in.ProviderName, due), recorded)
 }
 
 // IsReminderInSpec reports whether a reminder still serves an entry of the spec: its own, or one whose lead time has grown.
@@ -120,13 +124,8 @@ func IsReminderInSpec(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
 // example, a user changed 30d to 31d. Removing 1d does not count if the list's 30d has already fired.
 func isLengthened(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
 	recorded, due, _ := ParseReminder(in)
-	return slices.ContainsFunc(item.Spec.Reminders, func(reminder v1alpha1.Reminder) bool {
-		parsed, err := datetime.ParseLeadTime(reminder.Before)
-		if err != nil {
-			return false
-		}
-		leadTime := parsed.Before(due)
-		if leadTime <= recorded || !hasTarget(ReminderTargets(item, &reminder), in.ProviderName) {
+	return slices.ContainsFunc(listLeadTimes(item, in.ProviderName, due), func(leadTime time.Duration) bool {
+		if leadTime <= recorded {
 			return false
 		}
 		hasOwnReminder := slices.ContainsFunc(item.Status.Notifications, func(other v1alpha1.Intent) bool {

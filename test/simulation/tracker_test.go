@@ -5,6 +5,7 @@ package simulation
 
 import (
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -36,6 +37,32 @@ func TestTicketCatchesUpAfterAFault(t *testing.T) {
 			if r.Exercised[oracle.TitleCurrent] == 0 {
 				t.Errorf("%s: want an open ticket to check\n%s", name, r.formatTrace(""))
 			}
+		}
+	}
+}
+
+func TestRestoreDoesNotCallACompletedDeadlineReplaced(t *testing.T) {
+	t.Parallel()
+	newStep := func(kind oracle.Kind, offset time.Duration) step {
+		return step{kind: kind, items: []string{"a"}, provider: oracle.Tracker, offset: offset, wait: time.Minute}
+	}
+	create := newStep(oracle.Create, time.Hour)
+	create.policy.Reminders = []time.Duration{2 * time.Hour}
+	start := []step{newStep(oracle.AddTracker, 0), create, newStep(oracle.Disconnect, 0)}
+	renew := newStep(oracle.Renew, 48*time.Hour)
+	stop := newStep(oracle.Stop, 0)
+	restore := []step{newStep(oracle.Backup, 0), newStep(oracle.Repair, 0), newStep(oracle.Restore, 0)}
+	for name, edits := range map[string][]step{
+		"the backup has the closing":   {newStep(oracle.Move, 3*time.Hour), renew, stop},
+		"the backup lacks the closing": {newStep(oracle.Snooze, 30*time.Minute), stop, renew},
+	} {
+		r := runPlan(t, slices.Concat(start, edits, restore))
+		for _, failure := range r.listFailures() {
+			t.Errorf("%s: %s\n%s", name, failure, r.formatTrace(failure))
+		}
+		trace := r.formatTrace("")
+		if strings.Count(trace, "comment on ticket 1") != 1 || !strings.Contains(trace, "**Completed**") {
+			t.Errorf("%s: want Completed as the only comment\n%s", name, trace)
 		}
 	}
 }

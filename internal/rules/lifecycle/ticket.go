@@ -41,7 +41,7 @@ func listTickets(f Facts, intents []v1alpha1.Intent) []ticket {
 // announce moves, snoozes and reassignments.
 func reconcileTickets(f Facts, d Decision, intents []v1alpha1.Intent) []v1alpha1.Intent {
 	for i := range intents {
-		supersedeNeedlessChange(f, &intents[i], intents)
+		supersedeNeedlessChange(f, d, &intents[i], intents)
 	}
 	for _, t := range listTickets(f, intents) {
 		provider := findCapabilities(f, t[0])
@@ -56,8 +56,9 @@ func reconcileTickets(f Facts, d Decision, intents []v1alpha1.Intent) []v1alpha1
 	return intents
 }
 
-// supersedeNeedlessChange supersedes the change of a ticket once it is certain that there is no ticket to change.
-func supersedeNeedlessChange(f Facts, in *v1alpha1.Intent, intents []v1alpha1.Intent) {
+// supersedeNeedlessChange supersedes the change of a ticket once it is certain that there is no ticket to change, or that
+// only the ticket's closing is still needed.
+func supersedeNeedlessChange(f Facts, d Decision, in *v1alpha1.Intent, intents []v1alpha1.Intent) {
 	if !intent.IsTicketChange(in) || !intent.IsPending(in.Phase) {
 		return
 	}
@@ -68,7 +69,18 @@ func supersedeNeedlessChange(f Facts, in *v1alpha1.Intent, intents []v1alpha1.In
 	if triggers.isFinished && !triggers.allowsChange(in.Cleared.Ticket) {
 		in.Phase = v1alpha1.NotificationSuperseded
 		in.Reason = v1alpha1.ReasonNothingToClear
+		return
 	}
+	if isOutdatedChange(f.Item, d.Deadline, in) {
+		in.Phase = v1alpha1.NotificationSuperseded
+		in.Reason = v1alpha1.ReasonOutdated
+	}
+}
+
+// isOutdatedChange reports whether a change would update or reopen the ticket of an ended deadline. It must not get an outbox.
+// For example, a restored "Rescheduled" of a renewed item would be rendered as "Replaced by another deadline".
+func isOutdatedChange(item *v1alpha1.WorkItem, currentDeadline int32, in *v1alpha1.Intent) bool {
+	return in.Cleared.Ticket != v1alpha1.TicketClose && intent.HasDeadlineEnded(item, currentDeadline, in)
 }
 
 // allowsChange reports whether the triggers of a ticket have left anything for a change to act on.

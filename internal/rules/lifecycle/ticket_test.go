@@ -104,6 +104,25 @@ func TestTicketIsClosedAfterSeveralDeadlinesWithoutItsProvider(t *testing.T) {
 	})
 }
 
+// A pending change whose outbox is gone, as after a restore, gets its comment from the item's current state.
+func TestTicketOfAnEndedDeadlineGetsOnlyItsClosing(t *testing.T) {
+	t.Parallel()
+	const recreate = " collect receiver-up manager-up"
+	checkTickets(t, trackerWithComments, map[string]string{
+		"day:10 receiver-down move:20 manager-down renew:375" + recreate:                 "Overdue#1 CloseCompleted#1",
+		"day:10 receiver-down move:20 renew:375 manager-down" + recreate:                 "Overdue#1 CloseCompleted#1",
+		"day:10 receiver-down snooze:12 renew:375 manager-down" + recreate:               "Overdue#1 CloseCompleted#1",
+		"day:10 receiver-down assign renew:375 manager-down" + recreate:                  "Overdue#1 CloseCompleted#1",
+		"day:10 receiver-down move:20 sync:375 manager-down" + recreate:                  "Overdue#1 CloseRescheduled#1",
+		"day:10 unnotify complete receiver-down reopen manager-down sync:375" + recreate: "Overdue#1 CloseCompleted#1 CloseRescheduled#1",
+		// The deadline has not been replaced, so each comment is true.
+		"day:10 receiver-down move:20 manager-down" + recreate:          "Overdue#1 UpdateRescheduled#1",
+		"day:10 receiver-down move:20 complete manager-down" + recreate: "Overdue#1 UpdateRescheduled#1 CloseCompleted#1",
+		// The deadline is back before a closing was recorded, so the ticket still needs its new date.
+		"day:3 receiver-down move:20 provider-missing renew:375 collect undo comments receiver-up": "Reminder#1 UpdateRescheduled#1",
+	})
+}
+
 func TestTicketGetsTheDateThatItsProviderHasMissed(t *testing.T) {
 	t.Parallel()
 	checkTickets(t, trackerWithComments, map[string]string{

@@ -288,7 +288,8 @@ func clearReason(item *v1alpha1.WorkItem, d Decision) v1alpha1.ClearReason {
 
 // IsBlockedByTrigger reports whether an intent is a follow-up that must not get an outbox yet. A follow-up waits until all
 // of its triggers have finished, so that it cannot reach the receiver before them. It also stays blocked if no trigger can
-// have arrived, because the receiver then has nothing to update, or if it is an outdated change of a ticket.
+// have arrived, because the receiver then has nothing to update. An outdated change of a ticket is blocked until it is
+// superseded.
 func IsBlockedByTrigger(f Facts, in *v1alpha1.Intent) bool {
 	if !intent.IsFollowUp(in.Transition) {
 		return false
@@ -298,7 +299,7 @@ func IsBlockedByTrigger(f Facts, in *v1alpha1.Intent) bool {
 		return true
 	}
 	if intent.IsTicketChange(in) {
-		currentDeadline := intent.NewFacts(f.Item, f.Now).Deadline // It counts a renewal that is not committed yet.
+		currentDeadline := Evaluate(f.Item, nil, f.Now).Deadline // The status may not show the next deadline yet.
 		return !triggers.allowsChange(in.Cleared.Ticket) || isOutdatedChange(f.Item, currentDeadline, in)
 	}
 	return !triggers.mayHaveArrived

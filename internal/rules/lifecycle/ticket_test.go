@@ -114,6 +114,7 @@ func TestTicketOfAnEndedDeadlineGetsOnlyItsClosing(t *testing.T) {
 		"day:10 receiver-down snooze:12 renew:375 manager-down" + recreate:               "Overdue#1 CloseCompleted#1",
 		"day:10 receiver-down assign renew:375 manager-down" + recreate:                  "Overdue#1 CloseCompleted#1",
 		"day:10 receiver-down move:20 sync:375 manager-down" + recreate:                  "Overdue#1 CloseRescheduled#1",
+		"day:10 receiver-down move:20 manager-down sync:375" + recreate:                  "Overdue#1 CloseRescheduled#1",
 		"day:10 unnotify complete receiver-down reopen manager-down sync:375" + recreate: "Overdue#1 CloseCompleted#1 CloseRescheduled#1",
 		// The deadline has not been replaced, so each comment is true.
 		"day:10 receiver-down move:20 manager-down" + recreate:          "Overdue#1 UpdateRescheduled#1",

@@ -27,7 +27,7 @@ import (
 )
 
 // importReleases lists the releases that have the command "import".
-var importReleases = []string{"3b38408", "2d021a5c", "8bcdf6fc", "f88c4f5c", "e9d3794b"}
+var importReleases = []string{"3b38408", "2d021a5c", "8bcdf6fc", "f88c4f5c", "e9d3794b", "e2c20cec"}
 
 var recordImports = flag.Bool("record-imports", false, "record what the plugin of each release makes of imports/cases.yaml")
 

@@ -31,7 +31,7 @@ var releases = []string{firstRelease, secondRelease, thirdRelease, fourthRelease
 
 // previousRelease is the only release that can run side by side with this version, and to which it can be rolled back.
 // It stores the same fields as sixthRelease.
-const previousRelease = "e9d3794b"
+const previousRelease = "e2c20cec"
 
 // isAtLeast reports whether a release is the other one or a later one.
 func isAtLeast(commit, other string) bool {

@@ -14,8 +14,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// The previous release counts a partly delivered reminder as unsent once the due time has moved.
-func TestOnlyARollbackRepeatsAPartlyDeliveredReminder(t *testing.T) {
+func TestUpgradeAndRollbackRepeatNoPartlyDeliveredReminder(t *testing.T) {
 	t.Parallel()
 	const dueIn = 25 * 24 * time.Hour
 	released := launch.Options{Name: "released", Binary: buildManager(t, previousRelease)}
@@ -28,8 +27,9 @@ func TestOnlyARollbackRepeatsAPartlyDeliveredReminder(t *testing.T) {
 		})
 	}
 	// A reminder waits for a second after a move. An item that becomes due later shows that the manager has had that time.
-	expectMails := func(step string, want int) {
+	expectNoNewMail := func(step string) {
 		t.Helper()
+		const want = 2
 		env.Item(step, wrappers.Notify("accepting"), wrappers.DueIn(3*time.Second))
 		env.AwaitReported(step, v1alpha1.NotificationSent, 1)
 		recorded := len(env.GetItem("moved").Status.Notifications) + len(env.GetItem("unmoved").Status.Notifications)
@@ -44,15 +44,14 @@ func TestOnlyARollbackRepeatsAPartlyDeliveredReminder(t *testing.T) {
 	env.Await("stopping the release", manager.Stop())
 
 	manager = env.StartProcessWith(launch.Options{Name: "current"})
-	expectMails("upgrade", 2)
+	expectNoNewMail("upgrade")
 	env.ChangeItem("moved", wrappers.DueIn(dueIn+time.Hour))
-	expectMails("move", 2)
+	expectNoNewMail("move")
 	env.Await("stopping this version", manager.Stop())
 
 	released.Name = "rolled-back"
 	env.StartProcessWith(released)
-	env.AwaitReported("moved", v1alpha1.NotificationDeadLettered, 2)
-	expectMails("rollback", 3)
+	expectNoNewMail("rollback")
 }
 
 // createListWithADeadAddress creates the provider "list", whose server accepts one of its two addresses.

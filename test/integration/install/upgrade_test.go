@@ -12,7 +12,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 )
 
-const previousRelease = "e9d3794b"
+const previousRelease = "e2c20cec"
 
 func TestUpgradeTakesOverAClientSideInstallation(t *testing.T) {
 	t.Parallel()

@@ -64,7 +64,7 @@ func assertContainsInOrder(t *testing.T, page string, texts ...string) {
 	for _, text := range texts {
 		_, after, ok := strings.Cut(rest, text)
 		if !ok {
-			t.Fatalf("%q not found in the rest of the page:\n%s", text, rest)
+			t.Fatalf("%q not found in the rest of the page:\n%s", text, stripTags(rest))
 		}
 		rest = after
 	}

@@ -26,7 +26,7 @@ func expectTexts(t *testing.T, page string, texts ...string) {
 	for _, text := range texts {
 		text, isUnwanted := strings.CutPrefix(text, "!")
 		if strings.Contains(page, text) == isUnwanted {
-			t.Errorf("the page has %q: %t, want %t:\n%s", text, isUnwanted, !isUnwanted, page)
+			t.Errorf("the page has %q: %t, want %t:\n%s", text, isUnwanted, !isUnwanted, stripTags(page))
 		}
 	}
 }

@@ -72,7 +72,7 @@ func TestLinkOmitsTheSignInPrefix(t *testing.T) {
 				runWithFixture(t, func(s *fixture) {
 					_, page := s.request(http.MethodGet, s.grant.Token(keys), nil)
 					if !strings.Contains(page, " by "+want) {
-						s.Errorf("want the actor %q:\n%s", want, page)
+						s.Errorf("want the actor %q:\n%s", want, visibleText(page))
 					}
 				}, func(item *v1alpha1.WorkItem) { act(item, deadline.Author{By: recorded, Time: time.Now()}) })
 			})

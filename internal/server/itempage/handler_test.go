@@ -148,11 +148,18 @@ func (s *fixture) submitForm(seal, kind string, more ...string) (status int, pag
 	return s.request(http.MethodPost, s.grant.Token(keys), form)
 }
 
+// visibleText shortens a page to the text that a user sees, for the message of a failure.
+func visibleText(page string) string {
+	_, body, _ := strings.Cut(page, "<body")
+	text := regexp.MustCompile(`(?s)<script.*?</script>|<[^>]*>`).ReplaceAllString("<body"+body, " ")
+	return strings.Join(strings.Fields(text), " ")
+}
+
 // expectPage checks the status code and that the page contains want.
 func (s *fixture) expectPage(status int, page string, wantStatus int, want string) {
 	s.Helper()
 	if status != wantStatus || !strings.Contains(page, want) {
-		s.Errorf("got %d, want %d with %q:\n%s", status, wantStatus, want, page)
+		s.Errorf("got %d, want %d with %q:\n%s", status, wantStatus, want, visibleText(page))
 	}
 }
 
@@ -196,7 +203,7 @@ func TestPageUsesServerTimeZone(t *testing.T) {
 	s.expectPage(status, page, http.StatusOK, "Due "+now.Format("Monday, 2 January 2006, 15:04")+" IST")
 	s.expectPage(status, page, http.StatusOK, "Tomorrow, 09:00 IST")
 	if strings.Contains(page, " UTC") {
-		s.Errorf("the page also shows times in UTC:\n%s", page)
+		s.Errorf("the page also shows times in UTC:\n%s", visibleText(page))
 	}
 }
 
@@ -367,7 +374,7 @@ func TestPageListsUpcomingNotifications(t *testing.T) {
 					got = append(got, found[1])
 				}
 				if !slices.Equal(got, tc.want) {
-					s.Errorf("the page lists %v, want %v:\n%s", got, tc.want, page)
+					s.Errorf("the page lists %v, want %v:\n%s", got, tc.want, visibleText(page))
 				}
 			}, wrappers.Escalate(0, "team"), wrappers.Escalate(time.Hour, "boss"), wrappers.Escalate(time.Hour, "director"), tc.change)
 		})
@@ -479,7 +486,7 @@ func TestInvalidLinksAndFormsAreRejected(t *testing.T) {
 		} {
 			status, page := s.request(tc.method, tc.token, tc.form, tc.headers...)
 			if status != tc.status || !strings.Contains(page, tc.message) || strings.Contains(page, "Title of approve") {
-				s.Errorf("%s: got %d, want %d with %q:\n%s", name, status, tc.status, tc.message, page)
+				s.Errorf("%s: got %d, want %d with %q:\n%s", name, status, tc.status, tc.message, visibleText(page))
 			}
 		}
 		if s.writes > 0 || s.getItem().Generation != 1 {
@@ -578,7 +585,7 @@ func TestPageListsRepeats(t *testing.T) {
 	runWithFixture(t, func(s *fixture) {
 		_, page := s.request(http.MethodGet, s.grant.Token(keys), nil)
 		if !strings.Contains(page, "Repeat notification to <strong>pager</strong> <small>") || !strings.Contains(page, "repeats every hour.") {
-			s.Errorf("want the next repeat and the interval:\n%s", page)
+			s.Errorf("want the next repeat and the interval:\n%s", visibleText(page))
 		}
 	}, func(i *v1alpha1.WorkItem) { i.Spec.RepeatEvery = "1h" })
 }

@@ -31,7 +31,7 @@ func TestCorrectedSnoozeShowsItsOwnNoteAndKeepsTheReminders(t *testing.T) {
 		s.expectPage(status, page, http.StatusOK, "the next notification is sent on Saturday, 22 January 2000")
 		s.expectPage(status, page, http.StatusOK, "Reminder to pager Sat 22 Jan 2000")
 		if strings.Contains(page, "Waiting for a quote") || strings.Contains(page, "Acknowledged by") {
-			s.Errorf("want neither the replaced note nor an acknowledgement:\n%s", page)
+			s.Errorf("want neither the replaced note nor an acknowledgement:\n%s", visibleText(page))
 		}
 	}, dueOn29January)
 }

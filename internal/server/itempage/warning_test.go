@@ -188,7 +188,7 @@ func TestUndoNoticeCallsOnlyAnOverdueItemOverdue(t *testing.T) {
 		s.expectPage(status, page, http.StatusOK, "The deadline is overdue")
 		s.changeItem(func(spec *v1alpha1.WorkItemSpec) { spec.DueTime = timeIn(30 * day) })
 		if _, page := s.submitForm(seal, "undo"); strings.Contains(page, "The deadline is overdue") {
-			s.Errorf("the item is due in 30 days, but the page calls it overdue:\n%s", page)
+			s.Errorf("the item is due in 30 days, but the page calls it overdue:\n%s", visibleText(page))
 		}
 	})
 }

@@ -310,6 +310,11 @@ linters:
       forbid:
         - pattern: ^time\.(Now|Since|Until|Sleep|After|Tick)$
           msg: take the time from the injected clock
+        - pattern: ^v1\.Now(Micro)?$
+          pkg: ^k8s\.io/apimachinery/pkg/apis/meta/v1$
+          msg: take the time from the injected clock
+        - pattern: ^wrappers\.DueIn$
+          msg: take the time from the injected clock
         - pattern: ^retry\.RetryOnConflict$
           pkg: ^k8s\.io/client-go/util/retry$
           msg: a conflict means that the facts have changed; return it and decide again
@@ -446,7 +451,8 @@ linters:
       # --- Where a rule does not apply.
       - path-except: ^api/
         linters: [kubeapilinter]
-      - path: ^(cmd|test)/|_test\.go$
+      # The tests of internal/rules are not exempt. They have fixed dates, which the real clock would pass one day.
+      - path: ^(cmd|test)/|^(api|controllers|hack|internal/(cli|kube|notify|options|server|telemetry|view))/.*_test\.go$
         text: take the time from the injected clock
         linters: [forbidigo]
       - path: ^(api|internal/rules/deadline|test)/|_test\.go$

@@ -317,7 +317,7 @@ func TestPlanSteps(t *testing.T) {
 			if tc.date != "" {
 				task = taskFor(t, s, tc.date)
 			}
-			steps := s.PlanSteps(newCertificate(), task, tc.items, time.Now())
+			steps := s.PlanSteps(newCertificate(), task, tc.items, february.Time)
 			var got []string
 			for _, item := range tc.items {
 				result := "-"
@@ -400,7 +400,7 @@ func TestFinishingAMovedItem(t *testing.T) {
 			for _, change := range tc.changes {
 				change(item)
 			}
-			for _, change := range s.PlanSteps(newCertificate(), taskFor(t, s, second), []*v1alpha1.WorkItem{item}, time.Now()).Change {
+			for _, change := range s.PlanSteps(newCertificate(), taskFor(t, s, second), []*v1alpha1.WorkItem{item}, february.Time).Change {
 				item = change.To
 			}
 			if got := item.Annotations[v1alpha1.AnnotationObjectDate]; got != tc.wantDate {

@@ -166,9 +166,9 @@ func TestEvaluationIsBounded(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			began := time.Now()
+			began := time.Now() //nolint:forbidigo // Only the elapsed time is used, which no date affects.
 			_, err = program.Evaluate(ev)
-			took := time.Since(began)
+			took := time.Since(began) //nolint:forbidigo // See above.
 			if err == nil || !strings.Contains(err.Error(), "simplify it") {
 				t.Errorf("got %v", err)
 			}

@@ -26,7 +26,7 @@ func TestFinishedIsAddedOnlyWithAnOrdinaryWrite(t *testing.T) {
 	t.Parallel()
 	item := wrappers.MakeWorkItem("x", "ops").Obj()
 	item.Spec.State = v1alpha1.StateCancelled
-	f := lifecycle.Facts{Item: item, Now: time.Now()}
+	f := lifecycle.Facts{Item: item, Now: noon}
 	commitPlan(f)
 	meta.RemoveStatusCondition(&item.Status.Conditions, v1alpha1.ConditionFinished)
 	if commitPlan(f) {
@@ -42,9 +42,9 @@ func TestFinishedIsAddedOnlyWithAnOrdinaryWrite(t *testing.T) {
 func TestDegradedNamesNoSecretOfAnotherNamespace(t *testing.T) {
 	t.Parallel()
 	for provider, isNamed := range map[string]bool{"chat": true, "platform/chat": false} {
-		item := wrappers.MakeWorkItem("x", "ops").Due(time.Now().Add(-time.Hour)).Notify(provider).Obj()
+		item := wrappers.MakeWorkItem("x", "ops").Due(noon.Add(-time.Hour)).Notify(provider).Obj()
 		configs := map[string]lifecycle.ProviderConfig{provider: {Fault: v1alpha1.ReasonSecretNotFound, Message: "chat-token is missing"}}
-		commitPlan(lifecycle.Facts{Item: item, Now: time.Now(), ProviderConfigs: configs})
+		commitPlan(lifecycle.Facts{Item: item, Now: noon, ProviderConfigs: configs})
 		degraded := meta.FindStatusCondition(item.Status.Conditions, v1alpha1.ConditionDegraded)
 		if degraded == nil || strings.Contains(degraded.Message, "chat-token") != isNamed {
 			t.Errorf("%s: Degraded is %+v, want the Secret to be named: %t", provider, degraded, isNamed)
@@ -54,7 +54,7 @@ func TestDegradedNamesNoSecretOfAnotherNamespace(t *testing.T) {
 
 func TestSlowClockDoesNotRestoreTheProblemOfAnEndedSnooze(t *testing.T) {
 	t.Parallel()
-	now := time.Now().Truncate(time.Second)
+	now := noon
 	end := now.Add(time.Hour)
 	item := wrappers.MakeWorkItem("x", "ops").Due(now.Add(-time.Hour)).Obj()
 	item.Spec.SnoozedUntil = wrappers.DueTime(end)

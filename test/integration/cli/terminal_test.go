@@ -10,8 +10,10 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"strconv"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/google/go-cmp/cmp"
 	"k8s.io/client-go/rest"
@@ -51,6 +53,13 @@ func openWithConfig(t *testing.T, env *framework.Env, cfg *rest.Config) *termina
 func (term *terminal) login(cfg *rest.Config) {
 	term.T.Helper()
 	term.WriteKubeconfig(term.kubeconfig, cfg)
+}
+
+// keepExampleYearAhead makes the year 2035 in commands and golden files stand for a year that is ahead of the real clock.
+func (term *terminal) keepExampleYearAhead() {
+	year := strconv.Itoa(time.Now().Year() + 2)
+	term.placeholders["2035-"] = year + "-"
+	term.placeholders["3.2035"] = "3." + year
 }
 
 // run runs a shell command and returns its output and exit code, without adding them to the transcript.

@@ -44,12 +44,13 @@ func TestComplete(t *testing.T) {
 func TestCreate(t *testing.T) {
 	t.Parallel()
 	term := openTerminal(t)
+	term.keepExampleYearAhead()
 	term.Provider("team-chat", nil)
 	term.Provider("boss", nil)
-	term.record(`kubectl workitem create renew-ingress-certificate --due "2030-03-01 09:00" --notify team-chat --remind 30d,7d,1d --repeat 1d --escalate 1h=boss`)
-	term.record("kubectl workitem create rotate-database-password --due 2030-03-01 --notify team-chat --dry-run=client -o yaml")
+	term.record(`kubectl workitem create renew-ingress-certificate --due "2035-03-01 09:00" --notify team-chat --remind 30d,7d,1d --repeat 1d --escalate 1h=boss`)
+	term.record("kubectl workitem create rotate-database-password --due 2035-03-01 --notify team-chat --dry-run=client -o yaml")
 	term.record("kubectl workitem create renew-ingress-certificate --due 14d --notify team-chat")
-	term.record("kubectl workitem create rotate-database-password --due 1.3.2030")
+	term.record("kubectl workitem create rotate-database-password --due 1.3.2035")
 	term.record("kubectl workitem create rotate-database-password --due tomorrow --repeat 1m --notify team-chat")
 	term.checkGolden("create")
 	if output, code := term.run("kubectl workitem create upgrade-cluster --due 30d --dry-run=server && kubectl workitem list upgrade-cluster"); code != 4 {
@@ -60,7 +61,7 @@ func TestCreate(t *testing.T) {
 	}
 	term.transcript.Reset()
 	for _, format := range []string{"name", "json", "yaml", "jsonpath={.spec.title}", "xml"} {
-		term.record("kubectl workitem create rotate-database-password --due 2030-03-01 --dry-run=client -o " + format)
+		term.record("kubectl workitem create rotate-database-password --due 2035-03-01 --dry-run=client -o " + format)
 	}
 	term.checkGolden("formats/create")
 	const template = `'go-template={{.kind}} {{exists . "spec" "dueTime"}} {{base64decode "b2s="}}'`
@@ -112,15 +113,16 @@ func TestReopen(t *testing.T) {
 func TestSnooze(t *testing.T) {
 	t.Parallel()
 	term := openTerminal(t)
+	term.keepExampleYearAhead()
 	term.Item("renew-ingress-certificate")
 	term.Item("upgrade-cluster", func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted })
 	term.record("kubectl workitem snooze renew-ingress-certificate --for 2h")
-	term.record(`kubectl workitem snooze renew-ingress-certificate --until "2030-12-02 09:00"`)
+	term.record(`kubectl workitem snooze renew-ingress-certificate --until "2035-12-02 09:00"`)
 	term.record("kubectl workitem snooze renew-ingress-certificate --until 2020-01-01T00:00:00Z")
 	term.record("kubectl workitem snooze upgrade-cluster --for 1w")
 	term.record("kubectl workitem snooze --overdue --until tomorrow")
 	term.checkGolden("snooze")
-	checkOutputFormats(term, "snooze renew-ingress-certificate --until 2030-12-02T09:00:00Z", "snooze")
+	checkOutputFormats(term, "snooze renew-ingress-certificate --until 2035-12-02T09:00:00Z", "snooze")
 }
 
 func TestActionsAreWrittenWithTheirOwnFieldManager(t *testing.T) {

@@ -17,6 +17,9 @@ import (
 // and gh. Its software is listed at https://github.com/actions/runner-images.
 const runner = "ubuntu-24.04"
 
+// macRunner is the image of the job "macos", which needs only Git and make.
+const macRunner = "macos-15"
+
 // What a job can lack, besides the tools in hack/tools/versions.txt.
 const (
 	needsGo       = "Go from actions/setup-go"
@@ -38,8 +41,12 @@ func TestEachJobInstallsTheToolsThatItRequires(t *testing.T) {
 			}
 			t.Run(name+"/"+id, func(t *testing.T) {
 				t.Parallel()
-				if j.RunsOn != runner {
-					t.Errorf("the job runs on %q, want %s, whose software it relies on", j.RunsOn, runner)
+				want := runner
+				if id == "macos" {
+					want = macRunner
+				}
+				if j.RunsOn != want {
+					t.Errorf("the job runs on %q, want %s, whose software it relies on", j.RunsOn, want)
 				}
 				for _, missing := range findMissing(t, w, j) {
 					t.Errorf("the job needs %s", missing)

@@ -3,7 +3,7 @@
 
 # Creates a WorkItem in each namespace that has an expiry date:
 #
-#   kubectl annotate namespace NAMESPACE example.com/expires=2027-03-01
+#   kubectl annotate namespace NAMESPACE example.com/expires=2035-03-01
 #
 # The items notify the provider ops-webhook in their own namespace. A WorkItemSource is cluster-scoped. For
 # details, see docs/guides/sources.md, and for more sources, see config/sources.

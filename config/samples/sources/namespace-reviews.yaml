@@ -3,7 +3,7 @@
 
 # Creates a WorkItem for each namespace that has a review date:
 #
-#   kubectl annotate namespace NAMESPACE example.com/review=2027-03-01
+#   kubectl annotate namespace NAMESPACE example.com/review=2035-03-01
 #
 # The preset config/sources/namespaces.yaml reads another annotation, so that applying both creates no duplicates.
 apiVersion: workitem.dev/v1alpha1

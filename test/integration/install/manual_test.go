@@ -39,7 +39,7 @@ type guideReader struct {
 func newGuideReader(env *framework.Env) *guideReader {
 	env.T.Helper()
 	// The page's future dates must stay in the future.
-	page := strings.ReplaceAll(readPage(env.T, "guides/kubectl.md"), "2030-", "2090-")
+	page := strings.ReplaceAll(readPage(env.T, "guides/kubectl.md"), "2035-", "2090-")
 	if framework.IsKubernetesBefore(env.T, framework.Config(), "1.31") {
 		page = strings.ReplaceAll(page, " --field-selector status.phase=Overdue", "")
 		page = strings.ReplaceAll(page, "--field-selector status.phase=DeadLettered,spec.providerName=team-chat", "--all")

@@ -44,7 +44,7 @@ their UID, so importing a later export moves them.
   kubectl workitem export -A --period last-quarter --output-file report.html
 
   # Export one team's deadlines for a spreadsheet
-  kubectl workitem export -l team=sre --from 2026-10-01 --to today > sre.csv
+  kubectl workitem export -l team=sre --from -3mo --to today > sre.csv
 
   # Export overdue and upcoming work as a calendar
   kubectl workitem export --from today --output-file deadlines.ics`,

@@ -48,7 +48,7 @@ To undo a completion or a renewal, use "reopen".`,
   kubectl workitem complete renew-ingress-certificate --note "serial 4711"
 
   # Complete this year's deadline and track the next one
-  kubectl workitem complete renew-contract --next 2028-01-10
+  kubectl workitem complete renew-contract --next 1y
 
   # Complete an item, wait until its incidents are resolved, and delete it
   kubectl workitem complete renew --wait &&
@@ -61,7 +61,7 @@ To undo a completion or a renewal, use "reopen".`,
 	}
 	cmd.Flags().StringVar(&o.note, "note", "", "note to record with the completion")
 	cmd.Flags().BoolVar(&o.action.TakeOver, "take-over", false, "replace another user's completion record")
-	cmd.Flags().StringVar(&o.nextText, "next", "", "next due `time`, such as 2028-01-10, or "+noNextDueTime+" to ignore spec.renewal")
+	cmd.Flags().StringVar(&o.nextText, "next", "", "next due `time`, such as 1y or 2035-01-10, or "+noNextDueTime+" to ignore spec.renewal")
 	flags := resource.ChangeFlags{Output: printers.AddObjectOutput(cmd, nil), Wait: resource.AddWaitFlags(cmd)}
 	o.addDeadlineFlag(cmd, "complete")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {

@@ -56,7 +56,7 @@ must name a provider.`,
   kubectl workitem create renew-certificate --due monday --notify team-chat
 
   # Add reminders, a daily repeat and an escalation after one hour
-  kubectl workitem create renew-certificate --due "2027-03-01 09:00" \
+  kubectl workitem create renew-certificate --due 3mo \
     --remind 30d,7d,1d=pager --notify team-chat --repeat 1d --escalate 1h=pager
 
   # Print the manifest without creating the item

@@ -38,7 +38,7 @@ that it replaced. To confirm the new due time and end that warning, reschedule t
 
 To complete an item and set its next due time, use "complete --next".`,
 		Example: `  # Move a deadline
-  kubectl workitem reschedule file-report --to 2027-03-15`,
+  kubectl workitem reschedule file-report --to 6w`,
 		DisableFlagsInUseLine: true,
 		Args:                  cmdutil.RequireNames(v1alpha1.KindWorkItem),
 		ValidArgsFunction:     cmdutil.CompleteNames(f, v1alpha1.KindWorkItem, 0),
@@ -74,7 +74,7 @@ func (o *rescheduleOptions) parseTo() error {
 		return err
 	}
 	if to == nil {
-		return cmdutil.UsageErrorf("specify the new due time, such as --to 2027-03-01")
+		return cmdutil.UsageErrorf("specify the new due time, such as --to 2035-03-01")
 	}
 	o.to = newDate(to, o.text, now.Location())
 	_, o.pastErr = cmdutil.ParseFutureFlag("to", o.text, now)

@@ -97,11 +97,17 @@ func NewShell(t *testing.T, funcs interceptor.Funcs, objects ...client.Object) *
 // Run runs a command line, such as "list -o name", and returns its output and exit code.
 func (s *Shell) Run(command string) (out, errOut string, code int) {
 	s.t.Helper()
+	return s.RunArgs(strings.Fields(command)...)
+}
+
+// RunArgs is like Run, for arguments that are empty or contain spaces.
+func (s *Shell) RunArgs(args ...string) (out, errOut string, code int) {
+	s.t.Helper()
 	var stdout, stderr bytes.Buffer
 	f := cmdutil.NewFactory(genericiooptions.IOStreams{In: strings.NewReader(s.Input), Out: &stdout, ErrOut: &stderr})
 	f.Clock = s.Clock
 	f.TerminalWidth = func(io.Writer) int { return s.Width }
 	f.NewClient = func(*cmdutil.Factory) (client.WithWatch, error) { return s.Client, nil }
-	code = cli.RunWithFactory(s.t.Context(), f, append([]string{"-n", "ops"}, strings.Fields(command)...))
+	code = cli.RunWithFactory(s.t.Context(), f, append([]string{"-n", "ops"}, args...))
 	return stdout.String(), stderr.String(), code
 }

@@ -92,7 +92,8 @@ func (o *options) checkFlags() error {
 	if o.previewDueTimes < 1 || o.previewDueTimes > maxPreviewDueTimes {
 		return cmdutil.UsageErrorf("--preview-due-times must be between 1 and %d", maxPreviewDueTimes)
 	}
-	for _, pattern := range o.exclude {
+	for i, pattern := range o.exclude {
+		o.exclude[i] = strings.TrimSpace(pattern) // The second pattern of "charts, vendor" would silently match nothing.
 		if _, err := path.Match(pattern, ""); err != nil {
 			return cmdutil.UsageErrorf("invalid --exclude %q: use a name or a pattern such as '*.enc.yaml'", pattern)
 		}

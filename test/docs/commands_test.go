@@ -15,6 +15,7 @@ import (
 	"k8s.io/cli-runtime/pkg/genericiooptions"
 
 	"github.com/workitem-operator/workitem-operator/internal/cli"
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 )
 
 var (
@@ -57,6 +58,7 @@ func TestWrongCommandsAreFound(t *testing.T) {
 		"`kubectl workitem explain a b`":                      "expected one",
 		"`kubectl workitem list && kubectl workitem ack --x`": "unknown flag",
 		"```sh\nkubectl workitem list \\\n  --late\n```":      "unknown flag",
+		"`kubectl workitem list -l a=1 -l b=2`":               "is repeated",
 		"`kubectl delete wi renew`":                           "short name",
 	} {
 		page, err := parsePage([]byte(source))
@@ -109,9 +111,29 @@ func parseArguments(line string) error {
 		return err
 	}
 	cmd.InitDefaultHelpFlag()
-	// A sentence may name a command without its arguments.
-	if err := cmd.ParseFlags(args); err != nil || cmd.Flags().NArg() == 0 {
+	if err := cmd.ParseFlags(args); err != nil {
 		return err
 	}
+	if err := checkFlagValues(cmd, args); err != nil {
+		return err
+	}
+	if cmd.Flags().NArg() == 0 {
+		return nil // A sentence may name a command without its arguments.
+	}
 	return errors.Join(cmd.ValidateArgs(cmd.Flags().Args()), cmd.ValidateFlagGroups())
+}
+
+// checkFlagValues returns the error or the warnings that the plugin prints for a command's flags.
+func checkFlagValues(cmd *cobra.Command, args []string) error {
+	if cmd.DisableFlagParsing {
+		return nil
+	}
+	streams, _, _, warnings := genericiooptions.NewTestIOStreams()
+	if err := cmdutil.CheckFlagValues(cmdutil.NewFactory(streams), cmd, args); err != nil {
+		return err
+	}
+	if warnings.Len() > 0 {
+		return errors.New(warnings.String())
+	}
+	return nil
 }

@@ -1,0 +1,127 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package cli_test
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+	"k8s.io/cli-runtime/pkg/genericiooptions"
+
+	"github.com/workitem-operator/workitem-operator/internal/cli"
+	"github.com/workitem-operator/workitem-operator/internal/cli/clitest"
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+)
+
+func TestMissingValueBeforeATargetFlagWritesNothing(t *testing.T) {
+	t.Parallel()
+	for _, command := range []string{
+		"assign x --to --dry-run", "assign x --to --dry-run=server", "complete x --note --dry-run",
+		"complete x --note -n team", "complete x --note -n=team", "complete x --note -nteam", "complete x --note --namespace team",
+		"ack x --note --context=prod", "snooze x --for 1h --note --kubeconfig=prod.yaml",
+	} {
+		s := clitest.NewShell(t, clitest.FakeOperator(nil), clitest.MakeOverdueItem("x").Obj())
+		before := s.GetItem("x").ResourceVersion
+		_, errOut, code := s.Run(command)
+		if code != cmdutil.ExitUsage || !strings.Contains(errOut, "check for an unset variable") {
+			t.Errorf("%s: got exit code %d and %q, want a usage error about an unset variable", command, code, errOut)
+		}
+		if s.GetItem("x").ResourceVersion != before {
+			t.Errorf("%s changed the item, want no write", command)
+		}
+	}
+}
+
+func TestDroppedFlagValuesGetOneWarning(t *testing.T) {
+	t.Parallel()
+	for want, args := range map[string][]string{
+		"--note has no value, so it took --for":    {"ack", "x", "--note", "--for=2h"},
+		"--note has no value, so it took --output": {"ack", "x", "--note", "-oyaml"},
+		"--selector is repeated":                   {"list", "-l", "a=1", "-l", "b=2", "--selector", "c=3"},
+		"--assignee is repeated":                   {"list", "--assignee", "ada", "--assignee=bob"},
+		"--from is repeated":                       {"assign", "--from", "ada", "--from", "bob", "--to", "cy"},
+		"--to is repeated":                         {"assign", "x", "--to", "ada", "--to", "bob"},
+		"--url is repeated":                        {"provider", "create", "webhook", "p", "--url", "https://a.test/secret", "--url", "https://b.test"},
+		"only the first line of --provider":        {"outbox", "list", "--provider", "a\nb"},
+		"every overdue item is selected":           {"snooze", "--overdue", "-l", "", "--for", "1h"},
+	} {
+		_, errOut, code := clitest.NewShell(t, clitest.FakeOperator(nil), clitest.MakeOverdueItem("x").Obj()).RunArgs(args...)
+		if code != cmdutil.ExitOK || strings.Count(errOut, "Warning: "+want) != 1 || strings.Contains(errOut, "secret") {
+			t.Errorf("%q: got exit code %d and %q, want 0 and one warning %q that quotes no value", args, code, errOut, want)
+		}
+	}
+}
+
+func TestCorrectFlagsGetNoWarning(t *testing.T) {
+	t.Parallel()
+	for _, args := range [][]string{
+		{"list", "-n", "other", "-n", "ops", "-o", "yaml", "-o", "name"},
+		{"list", "-l", "a=1", "-l", "a=1,b=2"},
+		{"list", "--due-from", "-7d", "--sort-by", "-name"},
+		{"outbox", "list", "--provider", "a\n", "--provider", "b"},
+		{"ack", "x", "--note", "--dry-run looked fine"},
+		{"ack", "x", "--note", "-n team\tis next"},
+		{"ack", "x", "--note", "-hotfix"},
+		{"ack", "x", "--note", "-"},
+		{"ack", "x", "--note=-n", "-n", "ops"},
+		{"snooze", "--overdue", "--for", "1h"},
+		{"provider", "create", "email", "p", "--host", "relay", "--from", "a@x.test", "--to", "b@x.test", "--to", "c@x.test"},
+		{"completion", "bash"},
+		{cobra.ShellCompRequestCmd, "ack", "x", "--note", "--dry-run", ""},
+	} {
+		_, errOut, code := clitest.NewShell(t, clitest.FakeOperator(nil), clitest.MakeOverdueItem("x").Obj()).RunArgs(args...)
+		if code != cmdutil.ExitOK || strings.Contains(errOut, "Warning") {
+			t.Errorf("%q: got exit code %d and %q, want 0 and no warning", args, code, errOut)
+		}
+	}
+}
+
+// listUsage matches the help of a flag that takes several values. A plural between backticks names the flag's value.
+var listUsage = regexp.MustCompile("(?i)comma-separated|can be repeated|`selector`|`\\w+[^s]s`|`\\w+sses`")
+
+func TestEveryListFlagAddsUpOrWarns(t *testing.T) {
+	t.Parallel()
+	checked := 0
+	for _, path := range listCommandPaths(cli.New(genericiooptions.NewTestIOStreamsDiscard()), nil) {
+		streams, _, _, errOut := genericiooptions.NewTestIOStreams()
+		cmd, _, err := cli.New(streams).Find(path)
+		if err != nil {
+			t.Fatal(err)
+		}
+		cmd.LocalFlags().VisitAll(func(flag *pflag.Flag) {
+			if !listUsage.MatchString(flag.Usage) {
+				return
+			}
+			checked++
+			args := []string{"--" + flag.Name, "first", "--" + flag.Name, "second"}
+			if err := cmd.ParseFlags(args); err != nil {
+				t.Fatal(err)
+			}
+			errOut.Reset()
+			if err := cmdutil.CheckFlagValues(cmdutil.NewFactory(streams), cmd, args); err != nil {
+				t.Fatal(err)
+			}
+			addsUp := strings.Contains(flag.Value.String(), "first,second")
+			if warns := strings.Contains(errOut.String(), "is repeated"); warns == addsUp {
+				t.Errorf("%s --%s adds up: %t, and warns: %t; want one of them", cmd.CommandPath(), flag.Name, addsUp, warns)
+			}
+		})
+	}
+	if checked == 0 {
+		t.Error("found no flag that takes a list")
+	}
+}
+
+// listCommandPaths returns the words that select a command and each of its subcommands.
+func listCommandPaths(cmd *cobra.Command, path []string) [][]string {
+	paths := [][]string{path}
+	for _, child := range cmd.Commands() {
+		paths = append(paths, listCommandPaths(child, append(slices.Clone(path), child.Name()))...)
+	}
+	return paths
+}

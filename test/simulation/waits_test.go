@@ -93,3 +93,27 @@ func TestWaitForAMissingProviderDoesNotCountOnceItExists(t *testing.T) {
 		}
 	}
 }
+
+func TestProblemStaysWhenAnotherNotificationReplacesTheStalledOne(t *testing.T) {
+	t.Parallel()
+	reminders := []time.Duration{15 * time.Minute, 5 * time.Minute}
+	for name, tc := range map[string]struct {
+		fault oracle.Kind
+		// after is when the fault begins. The item is due after 20 minutes.
+		after  time.Duration
+		policy oracle.Policy
+	}{
+		"repeats":              {oracle.Disconnect, 22 * time.Minute, oracle.Policy{RepeatEvery: 5 * time.Minute}},
+		"reminders":            {oracle.Disconnect, time.Minute, oracle.Policy{Reminders: reminders}},
+		"a suspended provider": {oracle.Suspend, time.Minute, oracle.Policy{Reminders: reminders, RepeatEvery: 5 * time.Minute}},
+	} {
+		create := step{kind: oracle.Create, items: []string{"a"}, offset: 20 * time.Minute, policy: tc.policy, wait: tc.after}
+		create.policy.Notify = []string{oracle.Hook}
+		fault := step{kind: tc.fault, provider: oracle.Hook, wait: 30 * time.Minute}
+		repair := step{kind: oracle.Repair, provider: oracle.Hook, wait: 20 * time.Minute}
+		got := slices.Compact(listStatusWrites(t, []step{create, fault, repair}))
+		if want := []string{"", v1alpha1.ReasonNotDelivered, ""}; !slices.Equal(got, want) {
+			t.Errorf("%s: the problem changes as %q, want %q", name, got, want)
+		}
+	}
+}

@@ -25,7 +25,7 @@ const (
 	ReasonRequestInProgress = "RequestInProgress"
 	// ReasonEndpointGone is 410: the receiver accepts no more requests.
 	ReasonEndpointGone = "EndpointGone"
-	// ReasonIdempotencyKeyConflict is 422 from a webhook that stores keys: it has the key with a different payload.
+	// ReasonIdempotencyKeyConflict is 422 from a webhook that stores keys in the IETF dialect: it has the key with another payload.
 	ReasonIdempotencyKeyConflict = "IdempotencyKeyConflict"
 	// ReasonTooEarly is 425: the provider does not process a request that might be a replay of early data.
 	ReasonTooEarly = "TooEarly"

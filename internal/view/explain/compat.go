@@ -4,15 +4,22 @@
 package explain
 
 import (
+	"cmp"
+
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-// normalizeLegacyReason treats a key conflict as a plain rejection if the provider does not use idempotency keys.
-// Releases up to 2 recorded every 422 as a key conflict. Remove it when objects stored by release 2 are no longer
-// supported.
+// normalizeLegacyReason treats a key conflict as a plain rejection unless the provider has keys in the IETF dialect.
+// Releases up to 2 recorded every 422 as a key conflict, and releases up to 8 did so for every dialect. Remove it when objects
+// stored by release 8 are no longer supported.
 func normalizeLegacyReason(reason string, p *v1alpha1.NotificationProvider) string {
-	if reason == outcome.ReasonIdempotencyKeyConflict && p != nil && p.Spec.Idempotency.Mode != v1alpha1.IdempotencyKeyed {
+	if reason != outcome.ReasonIdempotencyKeyConflict || p == nil {
+		return reason
+	}
+	idempotency := p.Spec.Idempotency
+	isIETF := cmp.Or(idempotency.Dialect, v1alpha1.DialectIETF) == v1alpha1.DialectIETF
+	if idempotency.Mode != v1alpha1.IdempotencyKeyed || !isIETF {
 		return outcome.ReasonRefused
 	}
 	return reason

@@ -626,6 +626,11 @@ func TestAdviceMatchesFailure(t *testing.T) {
 			stage: newOverdueStage(makeWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(422), 0),
 			do:    "Fix the receiver", command: "outbox replay",
 		},
+		"a key conflict is stored for a receiver with raw keys": {
+			stage: newOverdueStage(wrappers.DraftProvider("hook", "ops", "https://hooks.example.com", wrappers.KeyedIdempotency(v1alpha1.DialectRaw))).
+				RunAttempt(replicaA, "hook", httpcall.FromStatus(422), 0),
+			do: "Fix the receiver", command: "outbox replay",
+		},
 		"idempotency key conflict": {
 			stage: newOverdueStage(makeWebhookProvider().Keyed(time.Hour).Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(422), 0),
 			do:    "mark this notification as sent", command: "outbox resolve renew-overdue-1-",

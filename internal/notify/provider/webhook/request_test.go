@@ -200,3 +200,18 @@ func TestUnsendableMessages(t *testing.T) {
 		t.Errorf("%d requests, want 0", len(calls))
 	}
 }
+
+func TestStatus422IsAKeyConflictOnlyInTheIETFDialect(t *testing.T) {
+	t.Parallel()
+	server := deliverytest.StartServer(t, deliverytest.ServerOptions{})
+	endpoint := server.Endpoint("/hook", deliverytest.None, deliverytest.AlwaysStatus(http.StatusUnprocessableEntity))
+	for dialect, want := range map[webhook.Dialect]string{
+		"": outcome.ReasonIdempotencyKeyConflict, webhook.IETF: outcome.ReasonIdempotencyKeyConflict,
+		webhook.Raw: outcome.ReasonRefused, webhook.UUID: outcome.ReasonRefused,
+	} {
+		sender := newSender(t, webhook.Config{URL: endpoint.URL(), Keyed: true, Dialect: dialect})
+		if got := sender.Send(t.Context(), newMessage()); got.Reason != want {
+			t.Errorf("dialect %q: got %+v, want the reason %s", dialect, got, want)
+		}
+	}
+}

@@ -342,3 +342,26 @@ func TestImport_ErrorsNameARememberedEmptyColumnFlag(t *testing.T) {
 		"empty title":      {[]importRun{first, {"", numbered(",2027-01-05,").file, cmdutil.ExitUsage, absent}}, onlyVAT},
 	})
 }
+
+func TestImport_WarnsThatPastDeadlinesGetTheNewTitle(t *testing.T) {
+	t.Parallel()
+	const warning = "reports show its past deadlines under the new title"
+	after := func(run importRun, output string) []importRun {
+		run.output = output
+		december := numbered("Bank reconciliation,2026-12-05,", "VAT return,2026-12-10,", "Payroll,2026-12-28,")
+		return []importRun{december, {file: "complete 1 3"}, run}
+	}
+	const payroll = ", 3 2026-12-28 Completed 12-01"
+	runImportCases(t, map[string]importCase{
+		"next month without the first row": {
+			after(numbered("VAT return,2027-01-10,", "Payroll,2027-01-28,"), warning), "1 2027-01-10, 2 2027-01-28" + payroll,
+		},
+		"next month with the same titles": {
+			after(numbered("Bank reconciliation,2027-01-05,", "VAT return,2027-01-10,"), "!"+warning), "1 2027-01-05, 2 2027-01-10" + payroll,
+		},
+		"title corrected": {
+			after(numbered("Bank reconciliation,2026-12-05,", "VAT filing,2026-12-10,"), "!"+warning),
+			"1 2026-12-05 Completed 12-01, 2 2026-12-10" + payroll,
+		},
+	})
+}

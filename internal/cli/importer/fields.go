@@ -28,16 +28,17 @@ type itemField struct {
 
 // The names of the fields that have rules of their own.
 const (
-	titleName   = "title"
-	dueTimeName = "dueTime"
-	stateName   = "state"
+	titleName    = "title"
+	dueTimeName  = "dueTime"
+	assigneeName = "assignee"
+	stateName    = "state"
 )
 
 // specFields is applied in order. The state comes last, because it depends on the due time.
 var specFields = []itemField{
 	newTextField(titleName, FieldTitle, func(s *v1alpha1.WorkItemSpec) *string { return &s.Title }),
 	newSpecField(dueTimeName, FieldDue, func(s *v1alpha1.WorkItemSpec) **metav1.Time { return &s.DueTime }, apiutil.FormatTimestamp),
-	newTextField("assignee", FieldAssignee, func(s *v1alpha1.WorkItemSpec) *string { return &s.Assignee }),
+	newTextField(assigneeName, FieldAssignee, func(s *v1alpha1.WorkItemSpec) *string { return &s.Assignee }),
 	newTextField("priority", FieldPriority, func(s *v1alpha1.WorkItemSpec) *v1alpha1.WorkItemPriority { return &s.Priority }),
 	newTextField("description", FieldDescription, func(s *v1alpha1.WorkItemSpec) *string { return &s.Description }),
 	newSpecField("links", FieldLink, func(s *v1alpha1.WorkItemSpec) *[]v1alpha1.Link { return &s.Links }, formatLinks),

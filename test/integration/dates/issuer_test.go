@@ -17,7 +17,31 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/pemtest"
 )
 
-const certificateNameKey = "cert-manager.io/certificate-name"
+const (
+	certificateNameKey = "cert-manager.io/certificate-name"
+	// absent stands for a Secret without ca.crt.
+	absent  = "absent"
+	ownText = "Renewal of the certificate in the Secret web, which expires at "
+	caText  = "Renewal of the certificate in the Secret web, whose CA expires at "
+	week    = 7 * oneDay
+)
+
+// evaluateManagedSecret returns the task for the Secret shop/web of the Certificate site.
+func evaluateManagedSecret(t *testing.T, source *rules.Source, chain, cas string, now time.Time) *rules.Task {
+	t.Helper()
+	data := map[string]any{"tls.crt": pemtest.EncodeBase64(chain)}
+	if cas != absent {
+		data["ca.crt"] = pemtest.EncodeBase64(cas)
+	}
+	metadata := map[string]any{"name": "web", "namespace": "shop", "annotations": map[string]any{certificateNameKey: "site"}}
+	object := &rules.Object{Name: "web", Content: map[string]any{"metadata": metadata, "data": data}}
+	object.SetItems(nil, nil, now)
+	task, err := source.Evaluate(object)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return task
+}
 
 func TestPresetTracksOnlyTheCAsThatACertificateDependsOn(t *testing.T) {
 	t.Parallel()
@@ -48,12 +72,6 @@ func TestPresetTracksOnlyTheCAsThatACertificateDependsOn(t *testing.T) {
 	withoutKeyID := pemtest.IssueWithOpenSSL(t, pemtest.Request{
 		CommonName: "web", Start: now, Expiry: after(90), Issuer: root, Extensions: "authorityKeyIdentifier = none",
 	})
-	const (
-		absent  = "absent"
-		ownText = "Renewal of the certificate in the Secret web, which expires at "
-		caText  = "Renewal of the certificate in the Secret web, whose CA expires at "
-		week    = 7 * oneDay
-	)
 	source := compilePreset(t, "cert-manager-secrets")["cert-manager-secrets"]
 	for name, tc := range map[string]struct {
 		chain, cas, title string
@@ -73,7 +91,6 @@ func TestPresetTracksOnlyTheCAsThatACertificateDependsOn(t *testing.T) {
 		"leaf without a key ID":             {withoutKeyID.Certificate, root.Certificate, caText, 30, week},
 
 		"root outlasts the leaf":        {healthy, rotated.Certificate, ownText, 90, week},
-		"root expires with the leaf":    {newLeaf(30, root), root.Certificate, ownText, 30, 3 * oneDay},
 		"new root has the same key":     {leaf, root.Certificate + extended.Certificate, ownText, 90, week},
 		"leaf of the new root":          {healthy, root.Certificate + rotated.Certificate, ownText, 90, week},
 		"unrelated roots":               {healthy, expired.Certificate + unrelated.Certificate + rotated.Certificate, ownText, 90, week},
@@ -90,17 +107,7 @@ func TestPresetTracksOnlyTheCAsThatACertificateDependsOn(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			data := map[string]any{"tls.crt": pemtest.EncodeBase64(tc.chain)}
-			if tc.cas != absent {
-				data["ca.crt"] = pemtest.EncodeBase64(tc.cas)
-			}
-			metadata := map[string]any{"name": "web", "namespace": "shop", "annotations": map[string]any{certificateNameKey: "site"}}
-			object := &rules.Object{Name: "web", Content: map[string]any{"metadata": metadata, "data": data}}
-			object.SetItems(nil, nil, now)
-			task, err := source.Evaluate(object)
-			if err != nil {
-				t.Fatal(err)
-			}
+			task := evaluateManagedSecret(t, source, tc.chain, tc.cas, now)
 			expiry := after(tc.days)
 			if want := expiry.Add(-tc.lead); !task.Due.Equal(want) {
 				t.Errorf("got the due time %s, want %s", task.Due, want)

@@ -18,6 +18,7 @@ const (
 	OverdueNotified     Check = "an overdue item is notified for its current deadline"
 	SnoozeEnds          Check = "a snooze ends with a notification"
 	AcknowledgementEnds Check = "an acknowledgement ends with a notification"
+	AllAlertedAgain     Check = "every provider of the last step is notified when an acknowledgement ends"
 	StepNotified        Check = "a due escalation step is notified"
 	RepeatNotified      Check = "a due repeat is notified"
 	ReminderNotified    Check = "a due reminder is notified"
@@ -26,6 +27,7 @@ const (
 	RenewalNotified     Check = "a renewed or rescheduled item is notified for its new deadline"
 	RecipientNotified   Check = "a new recipient is notified"
 	EndNotified         Check = "a chat is notified of the end of a deadline"
+	EndFollowsReminder  Check = "a chat that was reminded is notified of the end of a deadline"
 	SnoozeAnnounced     Check = "a chat that was reminded is notified of a snooze"
 	RenewalAnnounced    Check = "a chat is notified of a renewal during a snooze"
 	RestoreLosesNothing Check = "a restore loses nothing"
@@ -35,6 +37,7 @@ const (
 const (
 	NoneWithoutCause      Check = "every notification has its own cause"
 	NoCopies              Check = "only an unconfirmed notification is sent again"
+	DueTimeTrue           Check = "a notification names the due time that its item had"
 	NoneWhileSilenced     Check = "nothing is sent while an item is silenced"
 	InOrder               Check = "notifications arrive in order"
 	NewThread             Check = "the next deadline has its own thread"
@@ -59,6 +62,7 @@ const (
 	ResolvedWhenDeleted     Check = "the incidents of a deleted item are resolved"
 	ResolvedAfterOutage     Check = "an incident is resolved once its provider is back"
 	ResolvedAfterRestore    Check = "an incident from before a restore is resolved"
+	ResolvedWhenReplaced    Check = "an incident is resolved once another one has replaced it"
 	ResolvedOnlyIfReplaced  Check = "a live incident is resolved only after its replacement"
 	NoIncidentWhileSnoozed  Check = "a snooze before the due time has no incident, and one afterwards"
 	IncidentAcknowledged    Check = "incidents are acknowledged with their item, and only then"
@@ -98,6 +102,7 @@ var Checks = append([]Check{
 	IncidentAcknowledged, AlertsAgain, TriggeredAgain, HeldUntilReplayed, NoneWhileBlocked, NoneInQuietHours, WithinRateLimit,
 	CriticalFirst, GroupedByKind, EarlySnoozeEnds, RecipientReminded, RenewalNotified,
 	NewThread, SnoozeAnnounced, RenewalAnnounced, NoIncidentWhileSnoozed, WaitShown, OrdinaryIsQuiet,
+	DueTimeTrue, ResolvedWhenReplaced, AllAlertedAgain, EndFollowsReminder,
 }, ticketChecks...)
 
 // Violation is a failed check.

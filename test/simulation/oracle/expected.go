@@ -19,6 +19,7 @@ func (j *judge) checkExpected(t *term) {
 	j.expectAcknowledgementEnds(t)
 	j.expectRecipients(t)
 	j.expectEnd(t)
+	j.expectEndAfterReminder(t)
 	j.expectSnoozeAnnounced(t)
 	j.expectRenewalAnnounced(t)
 }
@@ -180,6 +181,23 @@ func (j *judge) expectAcknowledgementEnds(t *term) {
 			isRecentStep := m.kind == escalated && m.At.After(ack.certain.to.Add(-Lag))
 			return isAlert(m) && (isRecentStep || !m.At.Before(ack.certain.to))
 		})
+		j.expectRepeatAfter(t, ack, needed[:1])
+	}
+}
+
+// expectRepeatAfter requires an alert for each provider that gets repeats, unless a step may take its place.
+func (j *judge) expectRepeatAfter(t *term, ack acknowledgement, needed spans) {
+	hasRecentStep := slices.ContainsFunc(t.triggers, func(m *message) bool {
+		return m.kind == escalated && !m.committed.After(ack.possible.to.Add(Lag)) && m.At.After(ack.possible.from.Add(-Lag))
+	})
+	if hasRecentStep || j.hasOccurred(t.span, t.item.name, EditSteps) {
+		return
+	}
+	targets, nextStep := t.targetsAt(ack.possible.from)
+	for _, p := range targets {
+		j.expect(AllAlertedAgain, t, needed.within(span{to: nextStep}), []string{p}, func(m *message) bool {
+			return isAlertSince(t, t.deadline)(m) && !m.At.Before(ack.certain.to)
+		})
 	}
 }
 
@@ -253,5 +271,17 @@ func (j *judge) expectEnd(t *term) {
 		// After a crash, a restore or a server error, the operator may not know who got the last alert.
 		isAnnouncement := m.kind == cleared && (slices.Contains(channels, m.channel) || j.mayBeAmbiguous(Chat, span{t.from, m.At}))
 		return (isAnnouncement || m.isTrigger()) && !m.committed.Before(end)
+	})
+}
+
+// expectEndAfterReminder is expectEnd for an item that is finished, or snoozed past its due time, after a reminder.
+func (j *judge) expectEndAfterReminder(t *term) {
+	isAnnounced := slices.Contains([]Kind{Complete, Renew, Cancel, Snooze}, t.endedBy)
+	if !isAnnounced || !j.mustNotifyOfEnds() || !j.wasReminded(t, Chat, t.to) {
+		return
+	}
+	reminded := t.findLastTrigger(Chat, t.to)
+	j.expect(EndFollowsReminder, t, spans{t.item.specAt(t.to).span}, []string{Chat}, func(m *message) bool {
+		return m.committed.After(reminded)
 	})
 }

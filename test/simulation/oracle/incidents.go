@@ -5,6 +5,7 @@ package oracle
 
 import (
 	"slices"
+	"strings"
 	"time"
 )
 
@@ -43,6 +44,7 @@ func (j *judge) checkIncidents() {
 	}
 	for _, in := range j.incidents {
 		j.expectResolve(in)
+		j.expectResolveOfReplaced(in)
 		j.expectSilentSnoozes(in)
 		j.expectAcknowledge(in)
 		j.expectAlertAgain(in)
@@ -114,7 +116,7 @@ func (j *judge) findLastTerm(in *incident) *term {
 	}
 	for _, t := range last.item.terms {
 		isNext := t.from.After(in.term.from) && !t.item.wasDeleted(span{in.term.to, t.from})
-		if isNext && t.deadline.Before(t.to) && !j.wasObserved(in.term.to, t.deadline) {
+		if isNext && t.deadline.Before(t.to) && !j.wasObserved(in.term.to, later(t.from, t.deadline)) {
 			last = t
 		}
 	}
@@ -153,6 +155,32 @@ func (j *judge) expectResolve(in *incident) {
 	for _, check := range checks {
 		j.verify(check, deadline, !in.has(deadline), "still open: %s", in.trigger)
 	}
+}
+
+// expectResolveOfReplaced requires that an incident does not stay open beside the one that replaces it.
+func (j *judge) expectResolveOfReplaced(old *incident) {
+	replacement := j.findIncident(func(in *incident) bool { return in.replaces(old) })
+	if replacement == nil {
+		return
+	}
+	needed := old.term.unsilenced(replacement.from)
+	if deadline, ok := j.findDeadline(old.term, needed, 0, Pager); ok {
+		j.verify(ResolvedWhenReplaced, deadline, !old.has(deadline), "still open beside %s: %s", replacement.trigger, old.trigger)
+	}
+}
+
+// replaces reports whether an incident pages again after an acknowledgement of the missed deadline, or after a reopening. The
+// second overdue notification proves that the manager has noticed the completion, however short it was.
+func (in *incident) replaces(old *incident) bool {
+	if in.term != old.term || in.trigger.key == old.trigger.key {
+		return false
+	}
+	if in.trigger.kind == repeated {
+		// A repeat that stands in for a waiting step has the key of that step, and replaces nothing.
+		hasOwnKey := strings.Contains(in.trigger.key, repeated)
+		return hasOwnKey && isBetween(old.acknowledged, old.term.deadline, in.trigger.committed)
+	}
+	return in.trigger.kind == overdue && old.trigger.isAlert() && in.trigger.committed.After(old.trigger.committed)
 }
 
 func (j *judge) expectAcknowledge(in *incident) {

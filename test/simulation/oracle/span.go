@@ -13,6 +13,8 @@ type span struct{ from, to time.Time }
 
 func (s span) has(t time.Time) bool { return !t.Before(s.from) && t.Before(s.to) }
 
+func (s span) overlaps(o span) bool { return later(s.from, o.from).Before(earlier(s.to, o.to)) }
+
 // spans are disjoint periods in chronological order.
 type spans []span
 

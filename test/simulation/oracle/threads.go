@@ -70,10 +70,11 @@ func omitRootCopies(messages []*message) []*message {
 			return false
 		}
 		hasReply := slices.ContainsFunc(messages, func(o *message) bool { return o.thread == m.edited })
-		arrivedElsewhere := slices.ContainsFunc(messages, func(o *message) bool { return o.isCopyOf(m) && o.edited != m.edited })
+		hasSameText := func(o *message) bool { return o.isCopyOf(m) && o.due.Equal(m.due) }
+		arrivedElsewhere := slices.ContainsFunc(messages, func(o *message) bool { return hasSameText(o) && o.edited != m.edited })
 		// If the edit of the reply fails, the retry gives the root the same text again, which no one can see.
 		earlier := messages[:slices.Index(messages, m)]
-		isRepeated := slices.ContainsFunc(earlier, func(o *message) bool { return o.isCopyOf(m) && o.edited == m.edited })
+		isRepeated := slices.ContainsFunc(earlier, func(o *message) bool { return hasSameText(o) && o.edited == m.edited })
 		return hasReply && (arrivedElsewhere || isRepeated)
 	})
 }

@@ -35,6 +35,8 @@ func (j *judge) checkTickets(history stages, requests []TicketRequest, formatTit
 	for i, r := range requests {
 		if j.live.has(r.At) {
 			tj.checkRequest(r, tj.listTickets(requests[:i]))
+			tj.checkCopies(r, requests[:i])
+			tj.checkTitle(r)
 		}
 	}
 	working := j.running.without(j.outages[Tracker]...).without(j.delays[Tracker]...)
@@ -90,7 +92,7 @@ func (j *ticketJudge) checkRequest(r TicketRequest, tickets []*ticket) {
 		return
 	}
 	own := j.findWork(r)
-	mayBeCopy := j.followsDeletion(&message{Request: Request{At: r.At, Provider: Tracker}, item: r.Item})
+	mayBeCopy := j.followsDeletion(r.asMessage())
 	for _, t := range tickets {
 		if t.work == own && !t.isLost && !mayBeCopy {
 			j.verify(OneTicket, r.At, t == target, "the deadline already has %s: %s", t, r)
@@ -99,6 +101,33 @@ func (j *ticketJudge) checkRequest(r TicketRequest, tickets []*ticket) {
 			j.verify(NewTicket, r.At, t != target, "the ticket belongs to another deadline: %s", r)
 		}
 	}
+}
+
+// checkCopies checks that the operator could not know of an earlier attempt to post a comment.
+func (j *ticketJudge) checkCopies(r TicketRequest, before []TicketRequest) {
+	if r.Operation != CommentOnTicket {
+		return
+	}
+	for _, previous := range slices.Backward(before) {
+		if previous.Operation != r.Operation || previous.Key != r.Key {
+			continue
+		}
+		isAllowed := j.mayBeRetried(previous.asMessage()) || j.followsDeletion(r.asMessage())
+		j.verify(NoCopies, r.At, isAllowed, "already confirmed at %s: %s", formatTime(previous.At), r)
+		return
+	}
+}
+
+// checkTitle is checkDueTime for a request to Tracker.
+func (j *ticketJudge) checkTitle(r TicketRequest) {
+	if r.Title == "" {
+		return
+	}
+	pending := span{r.Committed, r.At.Add(1)}
+	isTrue := slices.ContainsFunc(j.stages, func(s stage) bool {
+		return s.overlaps(pending) && strings.HasSuffix(r.Title, j.formatTitle(s.due))
+	})
+	j.verify(DueTimeTrue, r.At, isTrue, "the item was due at %s: %s", formatTime(j.stages.at(r.Committed).due), r)
 }
 
 // listTicketsAt returns the tickets at a time, without those of a deleted item with the same name.

@@ -56,6 +56,11 @@ func (r TicketRequest) String() string {
 	return text
 }
 
+// asMessage returns what the rules for retries need to know of a request.
+func (r TicketRequest) asMessage() *message {
+	return &message{Request: Request{At: r.At, Provider: Tracker, IsUnconfirmed: r.IsUnconfirmed}, item: r.Item}
+}
+
 func (r TicketRequest) isFollowUp() bool {
 	return r.Transition == cleared || r.Transition == "Acknowledged"
 }
@@ -127,7 +132,7 @@ func (j *ticketJudge) applyRequest(t *ticket, r TicketRequest) {
 	t.hasSilentChange = t.hasSilentChange || hasChanged
 	t.committed = later(t.committed, r.Committed)
 	// An update proves that the operator knows the number, but not that a backup in the next seconds has it.
-	isUnconfirmedCreation := r.Operation == CreateTicket && j.mayBeRetried(&message{Request: Request{At: r.At, IsUnconfirmed: r.IsUnconfirmed}})
+	isUnconfirmedCreation := r.Operation == CreateTicket && j.mayBeRetried(r.asMessage())
 	mayMissBackup := slices.ContainsFunc(j.discarded, func(s span) bool { return r.At.Before(s.from) && !j.wasObserved(t.creation.At, s.from) })
 	t.isLost = isUnconfirmedCreation || mayMissBackup
 	if r.Operation == CreateTicket || !r.isFollowUp() {

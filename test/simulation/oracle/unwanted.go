@@ -15,6 +15,7 @@ func (j *judge) checkArrivals() {
 		if m.item == "" {
 			continue
 		}
+		j.checkDueTime(m)
 		isCopy := j.checkCopies(m, j.messages[:i])
 		if !isCopy && !m.isAfterBackup && !j.mayBeStale(m) && (m.isTrigger() || m.kind == cleared) {
 			stream := [2]string{m.item, m.Provider}
@@ -53,6 +54,23 @@ func (j *judge) findTerm(m *message) *term {
 		return it.termAt(m.committed)
 	}
 	return nil
+}
+
+// checkDueTime checks the due time in a message. If a user moves the item between the commit and the creation of the outbox,
+// the message names the new one.
+func (j *judge) checkDueTime(m *message) {
+	it := j.items[m.item]
+	if it == nil {
+		return // checkArrivals reports a trigger for an unknown item.
+	}
+	pending := span{m.committed, m.At.Add(1)}
+	isTrue := slices.ContainsFunc(it.specs, func(s spec) bool { return s.overlaps(pending) && s.due.Equal(m.due) })
+	committed := it.specAt(m.committed)
+	// The operator has a known fault here. If a snooze had passed the due time, and the item has moved since the commit, a late
+	// step to a webhook names the end of that snooze.
+	hasMoved := !it.specAt(m.At).due.Equal(committed.due)
+	namesSnoozeEnd := m.Provider == Hook && m.isAlert() && hasMoved && m.due.Equal(committed.deadline())
+	j.verify(DueTimeTrue, m.At, isTrue || namesSnoozeEnd, "the item was due at %s: %s", formatTime(committed.due), m)
 }
 
 // checkCopies reports whether a message has arrived before, and checks that the operator could not know.

@@ -34,6 +34,9 @@
 //   - views_test.go renders the commands and pages for a tenth of the sequences, with permission to read all providers. They
 //     must agree with the dispatcher's cause for each wait.
 //
+// oracle_test.go shows that the oracle can fail. plant_test.go plants one fault at a time in the requests of short sequences
+// that pass, and each must be reported unless tolerance_test.go has a reason.
+//
 // The oracle accepts a delay of two minutes, so make test-simulation also runs the reference model in
 // internal/rules/lifecycle, which checks the exact minute of each notification.
 //

@@ -369,7 +369,23 @@ func findMissedDueTime(item *v1alpha1.WorkItem, occurrence int32) (due, snoozedU
 	if due != nil && due.Before(overdueTime) && overdueTime.Equal(deadline.Of(item).SnoozeEnd) {
 		return due, overdueTime // The item became overdue when its snooze ended.
 	}
+	if former := dueTimeBeforeMove(item); former.Before(overdueTime) {
+		return former, overdueTime // The same, but a user has moved the item since, for example while its provider was missing.
+	}
 	return overdueTime, nil
+}
+
+// dueTimeBeforeMove returns the due time with which the latest occurrence began, or nil if no user has changed it since.
+func dueTimeBeforeMove(item *v1alpha1.WorkItem) *metav1.Time {
+	if item.Status.History == nil {
+		return nil
+	}
+	for _, action := range item.Status.History.Actions {
+		if action.Type == v1alpha1.ActionRescheduled && item.Status.OccurrenceTime.Before(action.RecordedTime) {
+			return action.DueTime
+		}
+	}
+	return nil
 }
 
 // JSON returns the event in the CloudEvents JSON format. The result is valid JSON for any user input.

@@ -137,6 +137,30 @@ func TestRender_KeepsDueTimeAfterSnooze(t *testing.T) {
 	}
 }
 
+func TestRender_KeepsTheMissedDueTimeAfterAMove(t *testing.T) {
+	t.Parallel()
+	at := func(hours time.Duration) *metav1.Time { return &metav1.Time{Time: noon.Add(hours * time.Hour)} }
+	for name, tc := range map[string]struct {
+		// The item has been overdue since 11:00. A user moved it from former at the time recorded.
+		former, recorded  *metav1.Time
+		due, snoozedUntil string
+	}{
+		"overdue after a snooze":     {at(-48), at(0), "2026-11-29T12:00:00Z", "2026-12-01T11:00:00Z"},
+		"overdue at its due time":    {at(-1), at(0), "2026-12-01T11:00:00Z", ""},
+		"moved before it was missed": {at(-48), at(-2), "2026-12-01T11:00:00Z", ""},
+		"overdue through the move":   {at(-48), at(-1), "2026-12-01T11:00:00Z", ""},
+	} {
+		item, in := newOverdueItem()
+		item.Spec.DueTime = at(24)
+		item.Status.OccurrenceTime = at(-1)
+		move := v1alpha1.ActionRecord{Type: v1alpha1.ActionRescheduled, DueTime: tc.former, RecordedTime: tc.recorded}
+		item.Status.History = &v1alpha1.History{Actions: []v1alpha1.ActionRecord{move}}
+		if data := message.NewEvent(item, in).Data; data.DueTime != tc.due || data.SnoozedUntil != tc.snoozedUntil {
+			t.Errorf("%s: due at %s and snoozed until %q, want %s and %q", name, data.DueTime, data.SnoozedUntil, tc.due, tc.snoozedUntil)
+		}
+	}
+}
+
 // Any user input survives a JSON round trip.
 func TestAnyTextIsValidJSON(t *testing.T) {
 	t.Parallel()

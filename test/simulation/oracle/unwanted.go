@@ -65,12 +65,7 @@ func (j *judge) checkDueTime(m *message) {
 	}
 	pending := span{m.committed, m.At.Add(1)}
 	isTrue := slices.ContainsFunc(it.specs, func(s spec) bool { return s.overlaps(pending) && s.due.Equal(m.due) })
-	committed := it.specAt(m.committed)
-	// The operator has a known fault here. If a snooze had passed the due time, and the item has moved since the commit, a late
-	// step to a webhook names the end of that snooze.
-	hasMoved := !it.specAt(m.At).due.Equal(committed.due)
-	namesSnoozeEnd := m.Provider == Hook && m.isAlert() && hasMoved && m.due.Equal(committed.deadline())
-	j.verify(DueTimeTrue, m.At, isTrue || namesSnoozeEnd, "the item was due at %s: %s", formatTime(committed.due), m)
+	j.verify(DueTimeTrue, m.At, isTrue, "the item was due at %s: %s", formatTime(it.specAt(m.committed).due), m)
 }
 
 // checkCopies reports whether a message has arrived before, and checks that the operator could not know.

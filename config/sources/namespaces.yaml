@@ -3,7 +3,7 @@
 
 # Creates a WorkItem for each namespace that has a review date:
 #
-#   kubectl annotate namespace shop workitem.dev/review=2027-03-01
+#   kubectl annotate namespace shop workitem.dev/review=2035-03-01
 #
 # The annotation workitem.dev/owner sets the assignee. This source needs no additional RBAC permissions.
 #

@@ -132,10 +132,11 @@ func (im *Import) checkOwnerShift(c *Change) error {
 
 	// A completion covers only its own date, so a rota can move on to the next week.
 	startsNextDeadline := deadline.Of(c.After).IsActive() && isLater(c.After.CurrentDueTime(), c.Before.CurrentDueTime())
-	misplacesFinishedWork := isFinished(c.Before) && (shift.hasFormerMoved || !startsNextDeadline)
+	passesCompletion := isFinished(c.Before) && !startsNextDeadline
+	losesCompletion := isFinished(c.Before) && shift.hasFormerMoved
 	// No row reports the error for an item that has lost its row, so the row that takes its assignment does.
 	leavesWorkBehind := shift.orphan != nil && (isFinished(shift.orphan) || hasUserAction(shift.orphan))
-	if !hasUserAction(c.Before) && !misplacesFinishedWork && !leavesWorkBehind {
+	if !hasUserAction(c.Before) && !passesCompletion && !losesCompletion && !leavesWorkBehind {
 		return nil
 	}
 	entry := c.Entry

@@ -37,7 +37,8 @@ recipients who were notified. A deadline belongs to a period if it was due or ov
 action or notification in it. Without a period, all deadlines are exported.
 
 A calendar has one event per item, at its current due time, and the upcoming due times of schedules. Events keep
-their UID, so importing a later export moves them. Thunderbird rejects them instead, so subscribe to the file there.
+their UID, so importing a later export moves them. Thunderbird rejects events that it already has, so
+subscribe to the file there.
 
 ` + report.Notice,
 		Example: `  # Write last quarter's report for an auditor

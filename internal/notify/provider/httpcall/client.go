@@ -147,8 +147,8 @@ func (r bodyRecorder) Read(p []byte) (int, error) {
 // Classifier classifies a response. The result's message must not quote the body: the Client appends a redacted excerpt.
 type Classifier func(response Response) outcome.Result
 
-// ClassifyByStatus is the Classifier for services that report the result in the status and do not store
-// idempotency keys. For them, 422 is an ordinary validation error.
+// ClassifyByStatus is the Classifier for services that report the result in the status, and use 422 for an invalid
+// request.
 func ClassifyByStatus(response Response) outcome.Result {
 	result := ClassifyByKeyedStatus(response)
 	if result.Reason == outcome.ReasonIdempotencyKeyConflict {
@@ -157,7 +157,7 @@ func ClassifyByStatus(response Response) outcome.Result {
 	return result
 }
 
-// ClassifyByKeyedStatus is ClassifyByStatus for receivers that store the header Idempotency-Key.
+// ClassifyByKeyedStatus is ClassifyByStatus for receivers that follow the IETF draft, in which 422 means a reused key.
 func ClassifyByKeyedStatus(response Response) outcome.Result {
 	return FromResponse(response.Status, response.RetryAfter)
 }

@@ -48,6 +48,7 @@ func TestDroppedFlagValuesGetOneWarning(t *testing.T) {
 		"--to is repeated":                         {"assign", "x", "--to", "ada", "--to", "bob"},
 		"--url is repeated":                        {"provider", "create", "webhook", "p", "--url", "https://a.test/secret", "--url", "https://b.test"},
 		"only the first line of --provider":        {"outbox", "list", "--provider", "a\nb"},
+		"one value of --to is empty":               {"provider", "create", "email", "p", "--host", "relay", "--from", "a@x.test", "--to", "b@x.test", "--to", ""},
 		"every overdue item is selected":           {"snooze", "--overdue", "-l", "", "--for", "1h"},
 	} {
 		_, errOut, code := clitest.NewShell(t, clitest.FakeOperator(nil), clitest.MakeOverdueItem("x").Obj()).RunArgs(args...)

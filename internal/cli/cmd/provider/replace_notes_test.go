@@ -9,6 +9,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
@@ -64,5 +65,22 @@ func TestProviderReplace_WarnsThatAManifestRevertsIt(t *testing.T) {
 		if code != cmdutil.ExitOK || strings.Count(errOut, "Warning: a manifest defines chat") != tc.warnings {
 			t.Errorf("%s: got exit code %d and %q, want 0 and %d warnings", name, code, errOut, tc.warnings)
 		}
+	}
+}
+
+// A manifest that has the stored values takes over no field of the spec.
+func TestProviderReplace_WarnsOfAManifestThatWasAppliedLater(t *testing.T) {
+	t.Parallel()
+	s := clitest.NewShell(t, interceptor.Funcs{})
+	s.Client = fake.NewClientBuilder().WithScheme(s.Client.Scheme()).WithReturnManagedFields().Build()
+	s.Run("provider create webhook chat --url https://hooks.example.com/old")
+	provider := wrappers.MakeProvider("chat", "ops").Obj()
+	patch := client.RawPatch(types.MergePatchType, []byte(`{"metadata": {"annotations": {"`+corev1.LastAppliedConfigAnnotation+`": "{}"}}}`))
+	if err := s.Client.Patch(t.Context(), provider, patch, client.FieldOwner("kubectl-client-side-apply")); err != nil {
+		t.Fatal(err)
+	}
+	_, errOut, _ := s.Run("provider create webhook chat --url https://hooks.example.com/new --replace")
+	if want := "Warning: a manifest defines chat"; !strings.Contains(errOut, want) {
+		t.Errorf("got %q, want %q", errOut, want)
 	}
 }

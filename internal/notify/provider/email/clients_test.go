@@ -45,6 +45,22 @@ func TestDigestHasNoLinkWhoseTextIsAHostName(t *testing.T) {
 	}
 }
 
+func TestItemHasNoLinkWhoseTextIsAnotherHostName(t *testing.T) {
+	t.Parallel()
+	const url = "https://wiki.example.com/shop"
+	for title, want := range map[string]string{
+		"shop.example.org": `shop.example.org <a href="` + url + `">Open</a>`,
+		"Runbook":          `<a href="` + url + `">Runbook</a>`,
+		"":                 `<a href="` + url + `">` + url + "</a>",
+	} {
+		event := overdue()
+		event.Data.Links = []message.Link{{Title: title, URL: url}}
+		if page := renderHTML(t, event); !strings.Contains(page, want) {
+			t.Errorf("the link %q: want %s:\n%s", title, want, page)
+		}
+	}
+}
+
 // Thunderbird's dark theme removes the colors of an element whose contrast is below 3.5. It measures luminance without gamma.
 func TestOverdueLabelAndButtonKeepTheirColorsInThunderbirdsDarkTheme(t *testing.T) {
 	t.Parallel()

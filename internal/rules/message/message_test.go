@@ -139,7 +139,7 @@ func TestRender_KeepsDueTimeAfterSnooze(t *testing.T) {
 
 func TestRender_KeepsTheMissedDueTimeAfterAMove(t *testing.T) {
 	t.Parallel()
-	at := func(hours time.Duration) *metav1.Time { return &metav1.Time{Time: noon.Add(hours * time.Hour)} }
+	at := func(hours int) *metav1.Time { return &metav1.Time{Time: noon.Add(time.Duration(hours) * time.Hour)} }
 	for name, tc := range map[string]struct {
 		// The item has been overdue since 11:00. A user moved it from former at the time recorded.
 		former, recorded  *metav1.Time

@@ -6,7 +6,8 @@
 #
 # Resend remembers the Idempotency-Key header for 24 hours, so a retry sends no second email.
 #
-# As with any webhook, a replay is sent even if the due time has changed since.
+# As with any webhook, a replay is sent even if the due time has changed since. It also keeps its
+# recipient, so after you correct an address, snooze the item for a minute instead.
 apiVersion: v1
 kind: Secret
 metadata:

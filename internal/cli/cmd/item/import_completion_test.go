@@ -145,7 +145,7 @@ func TestImport_CompletesThePreviousDeadlineOfAYearlyRow(t *testing.T) {
 			if item.Wanted() != v1alpha1.StateActive {
 				t.Errorf("got the state %s, want Active", item.Wanted())
 			}
-			if c := item.Spec.Completion; c == nil || c.DueTime.Year() != 2026 || c.Time.Day() != 18 {
+			if c := item.Spec.Completion; c == nil || c.DueTime.Year() != 2026 || c.Time.UTC().Day() != 18 {
 				t.Errorf("got the completion %+v, want that of 18 November for the first deadline", c)
 			}
 		})

@@ -24,7 +24,7 @@ func TestUpgradeWithSourcePresets(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, method := range []string{"kubectl", "helm"} {
-		for _, from := range []string{"0e26efe", "current"} {
+		for _, from := range []string{framework.PreviousRelease, "current"} {
 			t.Run(method+" from "+from, func(t *testing.T) {
 				installed := root
 				if from != "current" {

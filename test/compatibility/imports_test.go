@@ -26,21 +26,17 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 )
 
-// importReleases lists the releases that have the command "import".
-var importReleases = []string{"3b38408", "2d021a5c", "8bcdf6fc", "f88c4f5c", "e9d3794b", "e2c20cec"}
-
-var recordImports = flag.Bool("record-imports", false, "record what the plugin of each release makes of imports/cases.yaml")
+var recordImports = flag.Bool("record-imports", false, "record what the previous release's plugin makes of imports/cases.yaml")
 
 // importCase is an entry of imports/cases.yaml.
 type importCase struct {
-	Args      string       `json:"args"`
-	Corrected []correction `json:"corrected"`
+	Args    string         `json:"args"`
+	Changed *changedImport `json:"changed"`
 }
 
-// correction is today's result of a case where that of earlier releases was wrong.
-type correction struct {
-	Releases []string `json:"releases"`
-	Reason   string   `json:"reason"`
+// changedImport is today's result of a case, where that differs from the previous release's on purpose.
+type changedImport struct {
+	Step     string   `json:"step"`
 	ExitCode int      `json:"exitCode"`
 	Items    []string `json:"items"`
 }
@@ -54,127 +50,132 @@ type importRecording struct {
 type importResult struct {
 	ExitCode int                 `json:"exitCode,omitempty"`
 	Items    []v1alpha1.WorkItem `json:"items,omitempty"`
-
-	hasWholeDays bool
 }
 
-// command returns the command line of a case. A later --time-zone overrides the first.
-func (c importCase) command(flags string) string {
-	return "import --time-zone UTC imports/" + c.Args + " " + flags
+// storedImport is an entry of imports/stored.yaml.
+type storedImport struct {
+	Args   string              `json:"args"`
+	Commit string              `json:"commit"`
+	Reason string              `json:"reason"`
+	Time   time.Time           `json:"time"`
+	Want   []string            `json:"want"`
+	Items  []v1alpha1.WorkItem `json:"items"`
 }
 
-func (c importCase) findCorrection(release string) *correction {
-	i := slices.IndexFunc(c.Corrected, func(corrected correction) bool { return slices.Contains(corrected.Releases, release) })
-	if i < 0 {
-		return nil
-	}
-	return &c.Corrected[i]
-}
-
-func (c importCase) isRefusedOnPurpose() bool {
-	return slices.ContainsFunc(c.Corrected, func(corrected correction) bool { return corrected.ExitCode != 0 })
+// importCommand returns the command line of a case. A later --time-zone overrides the first.
+func importCommand(args, flags string) string {
+	return "import --time-zone UTC imports/" + args + " " + flags
 }
 
 const printManifests = "--dry-run=client -o json"
 
-func TestImportGivesTheItemsOfEachRelease(t *testing.T) {
+func TestImportGivesTheItemsOfThePreviousRelease(t *testing.T) {
 	var cases []importCase
 	readYAML(t, "imports/cases.yaml", &cases)
-	for i, release := range importReleases {
-		path := filepath.Join("imports", release+".yaml")
-		if *recordImports {
-			writeFile(t, path, recordRelease(t, release, cases))
-		}
-		var recording importRecording
-		readYAML(t, path, &recording)
-		for _, c := range cases {
-			t.Run(release+" "+filepath.Base(c.Args), func(t *testing.T) {
-				released, isRecorded := recording.Results[c.Args]
-				if !isRecorded {
-					t.Fatal("the case is not recorded; run make verify-compatibility PROOF_FLAGS=-record-imports")
-				}
-				released.hasWholeDays = i >= slices.Index(importReleases, "f88c4f5c")
-				checkFirstImport(t, c, released, c.findCorrection(release), recording.Time)
-				checkNextImport(t, c, released, c.findCorrection(release), recording.Time)
-			})
-		}
+	path := filepath.Join("imports", framework.PreviousRelease+".yaml")
+	if *recordImports {
+		writeFile(t, path, recordRelease(t, cases))
+	}
+	var recording importRecording
+	readYAML(t, path, &recording)
+	for _, c := range cases {
+		t.Run(filepath.Base(c.Args), func(t *testing.T) {
+			released, isRecorded := recording.Results[c.Args]
+			if !isRecorded {
+				t.Fatal("the case is not recorded; run make verify-compatibility PROOF_FLAGS=-record-imports")
+			}
+			checkFirstImport(t, c, released, recording.Time)
+			checkNextImport(t, c, released, recording.Time)
+		})
+	}
+}
+
+func TestImportKeepsTheItemsOfEarlierFormats(t *testing.T) {
+	var cases []storedImport
+	readYAML(t, "imports/stored.yaml", &cases)
+	for _, c := range cases {
+		t.Run(c.Commit+" "+c.Args, func(t *testing.T) {
+			items := importOver(t, c.Args, c.Items, c.Time)
+			if got := omitNames(summarize(items)); !slices.Equal(got, c.Want) {
+				t.Errorf("importing the same file again gives %q, want %q. %s", got, c.Want, c.Reason)
+			}
+		})
 	}
 }
 
 // checkFirstImport compares the manifests that the release and this version generate.
-func checkFirstImport(t *testing.T, c importCase, released importResult, corrected *correction, now time.Time) {
+func checkFirstImport(t *testing.T, c importCase, released importResult, now time.Time) {
 	t.Helper()
 	shell := clitest.NewShell(t, interceptor.Funcs{})
 	shell.Clock.SetTime(now)
-	out, errOut, code := shell.Run(c.command(printManifests))
+	out, errOut, code := shell.Run(importCommand(c.Args, printManifests))
 	items := decodeItems(t, out)
-	diff := diffSpecs(released, items)
-	if corrected != nil {
-		if diff == "" {
-			t.Errorf("the result is listed as corrected, but is the same: %s", corrected.Reason)
-		}
-		if got := summarize(items); code != corrected.ExitCode || !slices.Equal(got, corrected.Items) {
-			t.Errorf("got exit code %d and %q, want %d and %q\n%s", code, got, corrected.ExitCode, corrected.Items, errOut)
+	diff := diffSpecs(released.Items, items)
+	isSame := diff == "" && code == released.ExitCode
+	if c.Changed == nil {
+		if !isSame {
+			t.Errorf("got exit code %d, want %d; fix the result, or list it as changed (-release +now):\n%s%s", code, released.ExitCode, diff, errOut)
 		}
 		return
 	}
-	if c.isRefusedOnPurpose() && code == released.ExitCode {
-		return // The release already had the correction.
+	if isSame {
+		t.Error("the result is listed as changed, but is the same")
 	}
-	if code != 0 {
-		t.Fatalf("the file is refused:\n%s", errOut)
+	if !slices.Contains(listUpgradeSteps(readFile(t, changelog)), c.Changed.Step) {
+		t.Errorf("the changelog has no upgrade step %q", c.Changed.Step)
 	}
-	if released.ExitCode == 0 && diff != "" {
-		t.Errorf("the items differ; fix that, or list it as corrected (-release +now):\n%s", diff)
+	if got := summarize(items); code != c.Changed.ExitCode || !slices.Equal(got, c.Changed.Items) {
+		t.Errorf("got exit code %d and %q, want %d and %q\n%s", code, got, c.Changed.ExitCode, c.Changed.Items, errOut)
 	}
 }
 
-// checkNextImport imports the file over the items of the release. Each row must keep its item, even if a new one gets another name.
-func checkNextImport(t *testing.T, c importCase, released importResult, corrected *correction, now time.Time) {
+// checkNextImport imports the file over the items of the release.
+func checkNextImport(t *testing.T, c importCase, released importResult, now time.Time) {
 	t.Helper()
-	if released.ExitCode != 0 || (corrected != nil && corrected.ExitCode != 0) {
+	isRefusedNow := c.Changed != nil && c.Changed.ExitCode != 0
+	if released.ExitCode != 0 || isRefusedNow {
 		return
 	}
+	items := importOver(t, c.Args, released.Items, now)
+	if c.Changed == nil {
+		if diff := diffSpecs(released.Items, items); diff != "" {
+			t.Errorf("importing the same file again changes the items (-release +now):\n%s", diff)
+		}
+		return
+	}
+	if got, want := omitNames(summarize(items)), omitNames(c.Changed.Items); !slices.Equal(got, want) {
+		t.Errorf("importing the same file again gives %q, want %q", got, want)
+	}
+}
+
+// importOver imports a file over stored items. Each row must keep its item, even if a new one would get another name.
+func importOver(t *testing.T, args string, stored []v1alpha1.WorkItem, now time.Time) []v1alpha1.WorkItem {
+	t.Helper()
 	var objects []client.Object
-	for i := range released.Items {
-		item := released.Items[i].DeepCopy()
+	for i := range stored {
+		item := stored[i].DeepCopy()
 		item.Namespace = "ops"
 		objects = append(objects, item)
 	}
 	shell := clitest.NewShell(t, interceptor.Funcs{}, objects...)
 	shell.Clock.SetTime(now)
-	out, errOut, code := shell.Run(c.command("--yes -o json"))
+	out, errOut, code := shell.Run(importCommand(args, "--yes -o json"))
 	if code != 0 || !strings.Contains(errOut, "Items: 0 to create") {
 		t.Fatalf("want every row to keep its item, got exit code %d and\n%s", code, errOut)
 	}
-	items := decodeItems(t, out)
-	if corrected == nil {
-		if diff := diffSpecs(released, items); diff != "" {
-			t.Errorf("importing the same file again changes the items (-release +now):\n%s", diff)
-		}
-		return
-	}
-	if got, want := omitNames(summarize(items)), omitNames(corrected.Items); !slices.Equal(got, want) {
-		t.Errorf("importing the same file again gives %q, want %q", got, want)
-	}
+	return decodeItems(t, out)
 }
 
-// diffSpecs compares what users see of each item. That excludes the annotation that records the import. If the release has no
-// whole days, it also excludes their fields, which change no due time.
-func diffSpecs(released importResult, items []v1alpha1.WorkItem) string {
+// diffSpecs compares what users see of each item. That excludes the annotation that records the import.
+func diffSpecs(released, current []v1alpha1.WorkItem) string {
 	describe := func(items []v1alpha1.WorkItem) map[string][]any {
 		specs := map[string][]any{}
 		for i := range items {
-			spec := items[i].Spec
-			if !released.hasWholeDays {
-				spec.AllDay = false
-				spec.TimeZone = ""
-			}
-			specs[items[i].Name] = []any{items[i].Labels, spec}
+			specs[items[i].Name] = []any{items[i].Labels, items[i].Spec}
 		}
 		return specs
 	}
-	return cmp.Diff(describe(released.Items), describe(items))
+	return cmp.Diff(describe(released), describe(current))
 }
 
 func summarize(items []v1alpha1.WorkItem) []string {
@@ -201,13 +202,13 @@ func omitNames(summaries []string) []string {
 	return lines
 }
 
-// recordRelease builds the plugin of a release, and runs each case with it.
-func recordRelease(t *testing.T, release string, cases []importCase) string {
+// recordRelease builds the plugin of the previous release, and runs each case with it.
+func recordRelease(t *testing.T, cases []importCase) string {
 	t.Helper()
-	plugin := framework.BuildRelease(t, release, "kubectl-workitem")
+	plugin := framework.BuildRelease(t, framework.PreviousRelease, "kubectl-workitem")
 	recording := importRecording{Time: time.Now().UTC().Truncate(time.Second), Results: map[string]importResult{}}
 	for _, c := range cases {
-		cmd := exec.Command(plugin, strings.Fields(c.command(printManifests))...)
+		cmd := exec.Command(plugin, strings.Fields(importCommand(c.Args, printManifests))...)
 		out, err := cmd.Output()
 		if _, hasExited := errors.AsType[*exec.ExitError](err); err != nil && !hasExited {
 			t.Fatal(err)

@@ -6,11 +6,9 @@ package compatibility
 import (
 	"errors"
 	"flag"
-	"io/fs"
 	"os"
 	"os/exec"
 	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
 
@@ -20,7 +18,10 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 )
 
-const root = "../.."
+const (
+	root      = "../.."
+	changelog = root + "/CHANGELOG.md"
+)
 
 var record = flag.String("record", "", "record the working tree as the baseline of this `release`")
 
@@ -33,7 +34,6 @@ func TestReleasedSurfaceIsKept(t *testing.T) {
 		"crds":           describeCRDs(t, readFile(t, root+"/dist/crds.yaml")),
 		"chart-schema":   describeChartSchema(t, readFile(t, root+"/dist/chart/values.schema.json")),
 		"chart-values":   describeChartValues(t, readFile(t, root+"/dist/chart/values.yaml")),
-		"make-targets":   describeMakefile(t, run(t, exec.Command("make", "-C", root, "--print-data-base", "--dry-run", "help"))),
 		"manager-flags":  describeFlags(t, run(t, exec.Command("go", "run", root+"/cmd/manager", "-h"))),
 		"metrics":        describeMetrics(t, listCollectors(t)...),
 		"plugin":         describeCommands(cli.New(genericiooptions.NewTestIOStreamsDiscard())),
@@ -49,30 +49,16 @@ func TestReleasedSurfaceIsKept(t *testing.T) {
 		}
 		return
 	}
-	entries, err := os.ReadDir("testdata")
-	releases := slices.DeleteFunc(entries, func(e fs.DirEntry) bool { return !e.IsDir() })
-	if len(releases) == 0 {
-		t.Fatal("testdata has no baseline:", err)
+	var findings []string
+	for name, current := range parts {
+		released := parseSurface(readFile(t, filepath.Join("testdata", framework.PreviousRelease, name+".txt")))
+		for _, finding := range findBreaks(released, current) {
+			findings = append(findings, name+": "+finding)
+		}
 	}
-	accepted := strings.Split(readFile(t, "testdata/accepted.txt"), "\n")
-	for _, release := range releases {
-		dir := filepath.Join("testdata", release.Name())
-		var findings []string
-		t.Run("Go API of "+release.Name(), func(t *testing.T) {
-			exports := t.TempDir()
-			recordGoAPI(t, framework.CheckOut(t, release.Name()), exports)
-			findings = compareGoAPI(t, root, exports)
-		})
-		for name, current := range parts {
-			for _, finding := range findBreaks(parseSurface(readFile(t, filepath.Join(dir, name+".txt"))), current) {
-				findings = append(findings, name+": "+finding)
-			}
-		}
-		findings = slices.DeleteFunc(findings, func(finding string) bool { return slices.Contains(accepted, finding) })
-		slices.Sort(findings)
-		if len(findings) > 0 {
-			t.Errorf("incompatible with %s; see \"Compatibility\" in CONTRIBUTING.md:\n%s", release.Name(), strings.Join(findings, "\n"))
-		}
+	problems := checkAccepted(findings, readFile(t, "testdata/accepted.txt"), readFile(t, changelog))
+	if len(problems) > 0 {
+		t.Errorf("incompatible with %s; see \"Compatibility\" in CONTRIBUTING.md:\n%s", framework.PreviousRelease, strings.Join(problems, "\n"))
 	}
 }
 

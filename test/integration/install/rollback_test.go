@@ -17,7 +17,7 @@ import (
 
 func TestRollbackOfAnOverlayChangesOnlyTheVersion(t *testing.T) {
 	t.Parallel()
-	older := framework.CheckOut(t, previousRelease)
+	older := framework.CheckOut(t, framework.PreviousRelease)
 	shell := newShell(framework.NewPlane(t).New(t))
 	const applyOverlay = "kubectl apply --server-side --force-conflicts -k my-overlay"
 

@@ -12,11 +12,9 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 )
 
-const previousRelease = "e2c20cec"
-
 func TestUpgradeTakesOverAClientSideInstallation(t *testing.T) {
 	t.Parallel()
-	older := filepath.Join(framework.CheckOut(t, previousRelease), "dist", "install.yaml")
+	older := filepath.Join(framework.CheckOut(t, framework.PreviousRelease), "dist", "install.yaml")
 	env := framework.NewPlane(t).New(t)
 	shell := newShell(env)
 	current := filepath.Join(root(t), "dist", "install.yaml")

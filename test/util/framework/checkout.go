@@ -17,6 +17,9 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/prerequisite"
 )
 
+// PreviousRelease is the only commit that can run beside this version, and to which it can be rolled back.
+const PreviousRelease = "a163f13e"
+
 // CheckOut extracts a commit into a temporary directory. A commit that is not in the git history counts as a missing
 // prerequisite.
 func CheckOut(t *testing.T, commit string) string {

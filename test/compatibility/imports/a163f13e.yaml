@@ -5,51 +5,59 @@ results:
       kind: WorkItem
       metadata:
         annotations:
-          workitem.dev/last-imported: '{"cells":{"description":"27a803f6709c","dueTime":"a9a01d5248b2","title":"cb69dd7cacea"},"flags":{"label
+          workitem.dev/last-imported: '{"cells":{"allDay":"7e5f76c94a63","description":"27a803f6709c","dueTime":"a9a01d5248b2","title":"cb69dd7cacea"},"flags":{"label
             workitem.dev/import":"04fb69ae459c"},"localDue":"2027-10-02 09:00:00","timeZone":"UTC"}'
         labels:
           workitem.dev/import: half-converted
         name: vpn-certificate
       spec:
+        allDay: true
         description: typed as 10/02/2027
         dueTime: "2027-10-02T09:00:00Z"
+        timeZone: UTC
         title: VPN certificate
     - apiVersion: workitem.dev/v1alpha1
       kind: WorkItem
       metadata:
         annotations:
-          workitem.dev/last-imported: '{"cells":{"dueTime":"8d19d6d37775","title":"79fa33618d8e"},"flags":{"label
-            workitem.dev/import":"04fb69ae459c"},"localDue":"2027-03-15 09:00:00","timeZone":"UTC"}'
+          workitem.dev/last-imported: '{"cells":{"allDay":"7e5f76c94a63","dueTime":"8d19d6d37775","title":"79fa33618d8e"},"flags":{"label
+            workitem.dev/import":"04fb69ae459c"},"localDue":"2027-03-15 09:00:00","timeZone":"UTC","dateStyle":"1/1","dateOrder":"DMY"}'
         labels:
           workitem.dev/import: half-converted
         name: domain
       spec:
+        allDay: true
         dueTime: "2027-03-15T09:00:00Z"
+        timeZone: UTC
         title: Domain
     - apiVersion: workitem.dev/v1alpha1
       kind: WorkItem
       metadata:
         annotations:
-          workitem.dev/last-imported: '{"cells":{"description":"5900dc4b6564","dueTime":"9b177b4fcd58","title":"f3ec8e880a46"},"flags":{"label
+          workitem.dev/last-imported: '{"cells":{"allDay":"7e5f76c94a63","description":"5900dc4b6564","dueTime":"9b177b4fcd58","title":"f3ec8e880a46"},"flags":{"label
             workitem.dev/import":"04fb69ae459c"},"localDue":"2027-11-04 09:00:00","timeZone":"UTC"}'
         labels:
           workitem.dev/import: half-converted
         name: licence
       spec:
+        allDay: true
         description: typed as 11/04/2027
         dueTime: "2027-11-04T09:00:00Z"
+        timeZone: UTC
         title: Licence
     - apiVersion: workitem.dev/v1alpha1
       kind: WorkItem
       metadata:
         annotations:
-          workitem.dev/last-imported: '{"cells":{"dueTime":"099384e4ed7e","title":"bb6aea287396"},"flags":{"label
-            workitem.dev/import":"04fb69ae459c"},"localDue":"2027-04-28 09:00:00","timeZone":"UTC"}'
+          workitem.dev/last-imported: '{"cells":{"allDay":"7e5f76c94a63","dueTime":"099384e4ed7e","title":"bb6aea287396"},"flags":{"label
+            workitem.dev/import":"04fb69ae459c"},"localDue":"2027-04-28 09:00:00","timeZone":"UTC","dateStyle":"1/1","dateOrder":"DMY"}'
         labels:
           workitem.dev/import: half-converted
         name: audit
       spec:
+        allDay: true
         dueTime: "2027-04-28T09:00:00Z"
+        timeZone: UTC
         title: Audit
   ../../../internal/cli/cmd/item/testdata/import/half-pasted.xlsx:
     items:
@@ -57,109 +65,127 @@ results:
       kind: WorkItem
       metadata:
         annotations:
-          workitem.dev/last-imported: '{"cells":{"dueTime":"c288d876853b","title":"314234653d9d"},"flags":{"label
+          workitem.dev/last-imported: '{"cells":{"allDay":"7e5f76c94a63","dueTime":"c288d876853b","title":"314234653d9d"},"flags":{"label
             workitem.dev/import":"d40a5f19af62"},"localDue":"2027-01-31 09:00:00","timeZone":"UTC"}'
         labels:
           workitem.dev/import: half-pasted
         name: typed-1
       spec:
+        allDay: true
         dueTime: "2027-01-31T09:00:00Z"
+        timeZone: UTC
         title: Typed 1
     - apiVersion: workitem.dev/v1alpha1
       kind: WorkItem
       metadata:
         annotations:
-          workitem.dev/last-imported: '{"cells":{"dueTime":"c4affdc08eb0","title":"3811867bfa15"},"flags":{"label
+          workitem.dev/last-imported: '{"cells":{"allDay":"7e5f76c94a63","dueTime":"c4affdc08eb0","title":"3811867bfa15"},"flags":{"label
             workitem.dev/import":"d40a5f19af62"},"localDue":"2027-02-15 09:00:00","timeZone":"UTC"}'
         labels:
           workitem.dev/import: half-pasted
         name: typed-2
       spec:
+        allDay: true
         dueTime: "2027-02-15T09:00:00Z"
+        timeZone: UTC
         title: Typed 2
     - apiVersion: workitem.dev/v1alpha1
       kind: WorkItem
       metadata:
         annotations:
-          workitem.dev/last-imported: '{"cells":{"dueTime":"f46cb6cfb583","title":"d1762e946bb5"},"flags":{"label
+          workitem.dev/last-imported: '{"cells":{"allDay":"7e5f76c94a63","dueTime":"f46cb6cfb583","title":"d1762e946bb5"},"flags":{"label
             workitem.dev/import":"d40a5f19af62"},"localDue":"2027-03-31 09:00:00","timeZone":"UTC"}'
         labels:
           workitem.dev/import: half-pasted
         name: typed-3
       spec:
+        allDay: true
         dueTime: "2027-03-31T09:00:00Z"
+        timeZone: UTC
         title: Typed 3
     - apiVersion: workitem.dev/v1alpha1
       kind: WorkItem
       metadata:
         annotations:
-          workitem.dev/last-imported: '{"cells":{"dueTime":"1d143109b844","title":"7c5207c95eaa"},"flags":{"label
+          workitem.dev/last-imported: '{"cells":{"allDay":"7e5f76c94a63","dueTime":"1d143109b844","title":"7c5207c95eaa"},"flags":{"label
             workitem.dev/import":"d40a5f19af62"},"localDue":"2027-06-30 09:00:00","timeZone":"UTC"}'
         labels:
           workitem.dev/import: half-pasted
         name: typed-4
       spec:
+        allDay: true
         dueTime: "2027-06-30T09:00:00Z"
+        timeZone: UTC
         title: Typed 4
     - apiVersion: workitem.dev/v1alpha1
       kind: WorkItem
       metadata:
         annotations:
-          workitem.dev/last-imported: '{"cells":{"dueTime":"5b77c3bd984b","title":"55921f433733"},"flags":{"label
+          workitem.dev/last-imported: '{"cells":{"allDay":"7e5f76c94a63","dueTime":"5b77c3bd984b","title":"55921f433733"},"flags":{"label
             workitem.dev/import":"d40a5f19af62"},"localDue":"2027-09-01 09:00:00","timeZone":"UTC"}'
         labels:
           workitem.dev/import: half-pasted
         name: typed-5
       spec:
+        allDay: true
         dueTime: "2027-09-01T09:00:00Z"
+        timeZone: UTC
         title: Typed 5
     - apiVersion: workitem.dev/v1alpha1
       kind: WorkItem
       metadata:
         annotations:
-          workitem.dev/last-imported: '{"cells":{"dueTime":"a9a01d5248b2","title":"ab484fbd0560"},"flags":{"label
+          workitem.dev/last-imported: '{"cells":{"allDay":"7e5f76c94a63","dueTime":"a9a01d5248b2","title":"ab484fbd0560"},"flags":{"label
             workitem.dev/import":"d40a5f19af62"},"localDue":"2027-10-02 09:00:00","timeZone":"UTC"}'
         labels:
           workitem.dev/import: half-pasted
         name: pasted-1
       spec:
+        allDay: true
         dueTime: "2027-10-02T09:00:00Z"
+        timeZone: UTC
         title: Pasted 1
     - apiVersion: workitem.dev/v1alpha1
       kind: WorkItem
       metadata:
         annotations:
-          workitem.dev/last-imported: '{"cells":{"dueTime":"8d19d6d37775","title":"4f39c466d705"},"flags":{"label
-            workitem.dev/import":"d40a5f19af62"},"localDue":"2027-03-15 09:00:00","timeZone":"UTC"}'
+          workitem.dev/last-imported: '{"cells":{"allDay":"7e5f76c94a63","dueTime":"8d19d6d37775","title":"4f39c466d705"},"flags":{"label
+            workitem.dev/import":"d40a5f19af62"},"localDue":"2027-03-15 09:00:00","timeZone":"UTC","dateStyle":"1/1","dateOrder":"DMY"}'
         labels:
           workitem.dev/import: half-pasted
         name: pasted-2
       spec:
+        allDay: true
         dueTime: "2027-03-15T09:00:00Z"
+        timeZone: UTC
         title: Pasted 2
     - apiVersion: workitem.dev/v1alpha1
       kind: WorkItem
       metadata:
         annotations:
-          workitem.dev/last-imported: '{"cells":{"dueTime":"9b177b4fcd58","title":"7bd977c9f816"},"flags":{"label
+          workitem.dev/last-imported: '{"cells":{"allDay":"7e5f76c94a63","dueTime":"9b177b4fcd58","title":"7bd977c9f816"},"flags":{"label
             workitem.dev/import":"d40a5f19af62"},"localDue":"2027-11-04 09:00:00","timeZone":"UTC"}'
         labels:
           workitem.dev/import: half-pasted
         name: pasted-3
       spec:
+        allDay: true
         dueTime: "2027-11-04T09:00:00Z"
+        timeZone: UTC
         title: Pasted 3
     - apiVersion: workitem.dev/v1alpha1
       kind: WorkItem
       metadata:
         annotations:
-          workitem.dev/last-imported: '{"cells":{"dueTime":"099384e4ed7e","title":"d6d2c52679bb"},"flags":{"label
-            workitem.dev/import":"d40a5f19af62"},"localDue":"2027-04-28 09:00:00","timeZone":"UTC"}'
+          workitem.dev/last-imported: '{"cells":{"allDay":"7e5f76c94a63","dueTime":"099384e4ed7e","title":"d6d2c52679bb"},"flags":{"label
+            workitem.dev/import":"d40a5f19af62"},"localDue":"2027-04-28 09:00:00","timeZone":"UTC","dateStyle":"1/1","dateOrder":"DMY"}'
         labels:
           workitem.dev/import: half-pasted
         name: pasted-4
       spec:
+        allDay: true
         dueTime: "2027-04-28T09:00:00Z"
+        timeZone: UTC
         title: Pasted 4
   card-url.csv:
     items:
@@ -167,25 +193,29 @@ results:
       kind: WorkItem
       metadata:
         annotations:
-          workitem.dev/last-imported: '{"cells":{"dueTime":"14f0e35fb44d","title":"1c0405390890"},"flags":{"label
+          workitem.dev/last-imported: '{"cells":{"allDay":"7e5f76c94a63","dueTime":"14f0e35fb44d","title":"1c0405390890"},"flags":{"label
             workitem.dev/import":"aba667c8f42b"},"localDue":"2027-03-01 09:00:00","timeZone":"UTC"}'
         labels:
           workitem.dev/import: card-url
         name: renew-a
       spec:
+        allDay: true
         dueTime: "2027-03-01T09:00:00Z"
+        timeZone: UTC
         title: Renew A
     - apiVersion: workitem.dev/v1alpha1
       kind: WorkItem
       metadata:
         annotations:
-          workitem.dev/last-imported: '{"cells":{"dueTime":"e9166d4738ab","title":"a6b9c61e4bfb"},"flags":{"label
+          workitem.dev/last-imported: '{"cells":{"allDay":"7e5f76c94a63","dueTime":"e9166d4738ab","title":"a6b9c61e4bfb"},"flags":{"label
             workitem.dev/import":"aba667c8f42b"},"localDue":"2027-04-01 09:00:00","timeZone":"UTC"}'
         labels:
           workitem.dev/import: card-url
         name: renew-b
       spec:
+        allDay: true
         dueTime: "2027-04-01T09:00:00Z"
+        timeZone: UTC
         title: Renew B
   closed-on.csv:
     items:
@@ -193,49 +223,61 @@ results:
       kind: WorkItem
       metadata:
         annotations:
-          workitem.dev/last-imported: '{"cells":{"dueTime":"a560d91699ba","title":"559aead08264"},"flags":{"label
+          workitem.dev/last-imported: '{"cells":{"allDay":"7e5f76c94a63","dueTime":"a560d91699ba","state":"22a970d2e5b1","title":"559aead08264"},"flags":{"label
             workitem.dev/import":"4a48c368facd"},"localDue":"2026-11-20 09:00:00","timeZone":"UTC"}'
         labels:
           workitem.dev/import: closed-on
         name: a
       spec:
+        allDay: true
+        completion:
+          dueTime: "2026-11-20T09:00:00Z"
+          note: Marked as done in the imported file
         dueTime: "2026-11-20T09:00:00Z"
+        state: Completed
+        timeZone: UTC
         title: A
     - apiVersion: workitem.dev/v1alpha1
       kind: WorkItem
       metadata:
         annotations:
-          workitem.dev/last-imported: '{"cells":{"dueTime":"a560d91699ba","title":"df7e70e50215"},"flags":{"label
+          workitem.dev/last-imported: '{"cells":{"allDay":"7e5f76c94a63","dueTime":"a560d91699ba","title":"df7e70e50215"},"flags":{"label
             workitem.dev/import":"4a48c368facd"},"localDue":"2026-11-20 09:00:00","timeZone":"UTC"}'
         labels:
           workitem.dev/import: closed-on
         name: b
       spec:
+        allDay: true
         dueTime: "2026-11-20T09:00:00Z"
+        timeZone: UTC
         title: B
     - apiVersion: workitem.dev/v1alpha1
       kind: WorkItem
       metadata:
         annotations:
-          workitem.dev/last-imported: '{"cells":{"dueTime":"a560d91699ba","title":"6b23c0d5f35d"},"flags":{"label
+          workitem.dev/last-imported: '{"cells":{"allDay":"7e5f76c94a63","dueTime":"a560d91699ba","title":"6b23c0d5f35d"},"flags":{"label
             workitem.dev/import":"4a48c368facd"},"localDue":"2026-11-20 09:00:00","timeZone":"UTC"}'
         labels:
           workitem.dev/import: closed-on
         name: c
       spec:
+        allDay: true
         dueTime: "2026-11-20T09:00:00Z"
+        timeZone: UTC
         title: C
     - apiVersion: workitem.dev/v1alpha1
       kind: WorkItem
       metadata:
         annotations:
-          workitem.dev/last-imported: '{"cells":{"dueTime":"a560d91699ba","title":"3f39d5c348e5"},"flags":{"label
+          workitem.dev/last-imported: '{"cells":{"allDay":"7e5f76c94a63","dueTime":"a560d91699ba","title":"3f39d5c348e5"},"flags":{"label
             workitem.dev/import":"4a48c368facd"},"localDue":"2026-11-20 09:00:00","timeZone":"UTC"}'
         labels:
           workitem.dev/import: closed-on
         name: d
       spec:
+        allDay: true
         dueTime: "2026-11-20T09:00:00Z"
+        timeZone: UTC
         title: D
   completed-at.csv:
     items:
@@ -243,25 +285,35 @@ results:
       kind: WorkItem
       metadata:
         annotations:
-          workitem.dev/last-imported: '{"cells":{"dueTime":"7dc31eb00160","title":"bb6aea287396"},"flags":{"label
-            workitem.dev/import":"8d9fc4dab345"},"localDue":"2026-11-05 09:00:00","timeZone":"UTC"}'
+          workitem.dev/last-imported: '{"cells":{"allDay":"7e5f76c94a63","dueTime":"7dc31eb00160","state":"22a970d2e5b1","title":"bb6aea287396"},"flags":{"label
+            workitem.dev/import":"8d9fc4dab345"},"localDue":"2026-11-05 09:00:00","localDone":"2026-11-02
+            09:00:00","timeZone":"UTC"}'
         labels:
           workitem.dev/import: completed-at
         name: audit
       spec:
+        allDay: true
+        completion:
+          dueTime: "2026-11-05T09:00:00Z"
+          note: Marked as done in the imported file
+          time: "2026-11-02T09:00:00Z"
         dueTime: "2026-11-05T09:00:00Z"
+        state: Completed
+        timeZone: UTC
         title: Audit
     - apiVersion: workitem.dev/v1alpha1
       kind: WorkItem
       metadata:
         annotations:
-          workitem.dev/last-imported: '{"cells":{"dueTime":"14f0e35fb44d","title":"aff0766a5290"},"flags":{"label
+          workitem.dev/last-imported: '{"cells":{"allDay":"7e5f76c94a63","dueTime":"14f0e35fb44d","title":"aff0766a5290"},"flags":{"label
             workitem.dev/import":"8d9fc4dab345"},"localDue":"2027-03-01 09:00:00","timeZone":"UTC"}'
         labels:
           workitem.dev/import: completed-at
         name: review
       spec:
+        allDay: true
         dueTime: "2027-03-01T09:00:00Z"
+        timeZone: UTC
         title: Review
   completed-column.csv:
     items:
@@ -269,65 +321,73 @@ results:
       kind: WorkItem
       metadata:
         annotations:
-          workitem.dev/last-imported: '{"cells":{"dueTime":"ae08979bc5d8","state":"22a970d2e5b1","title":"ee250566cff8"},"flags":{"label
+          workitem.dev/last-imported: '{"cells":{"allDay":"7e5f76c94a63","dueTime":"ae08979bc5d8","state":"22a970d2e5b1","title":"ee250566cff8"},"flags":{"label
             workitem.dev/import":"df17011ac19d"},"localDue":"2026-11-01 09:00:00","localDone":"2026-10-20
             09:00:00","timeZone":"UTC"}'
         labels:
           workitem.dev/import: completed-column
         name: dated
       spec:
+        allDay: true
         completion:
           dueTime: "2026-11-01T09:00:00Z"
           note: Marked as done in the imported file
           time: "2026-10-20T09:00:00Z"
         dueTime: "2026-11-01T09:00:00Z"
         state: Completed
+        timeZone: UTC
         title: Dated
     - apiVersion: workitem.dev/v1alpha1
       kind: WorkItem
       metadata:
         annotations:
-          workitem.dev/last-imported: '{"cells":{"dueTime":"ae08979bc5d8","state":"22a970d2e5b1","title":"955618542a6b"},"flags":{"label
+          workitem.dev/last-imported: '{"cells":{"allDay":"7e5f76c94a63","dueTime":"ae08979bc5d8","state":"22a970d2e5b1","title":"955618542a6b"},"flags":{"label
             workitem.dev/import":"df17011ac19d"},"localDue":"2026-11-01 09:00:00","localDone":"2025-10-20
             09:00:00","timeZone":"UTC"}'
         labels:
           workitem.dev/import: completed-column
         name: long-ago
       spec:
+        allDay: true
         completion:
           dueTime: "2026-11-01T09:00:00Z"
           note: Marked as done in the imported file
           time: "2025-10-20T09:00:00Z"
         dueTime: "2026-11-01T09:00:00Z"
         state: Completed
+        timeZone: UTC
         title: Long ago
     - apiVersion: workitem.dev/v1alpha1
       kind: WorkItem
       metadata:
         annotations:
-          workitem.dev/last-imported: '{"cells":{"dueTime":"ae08979bc5d8","state":"22a970d2e5b1","title":"0efd92a33590"},"flags":{"label
+          workitem.dev/last-imported: '{"cells":{"allDay":"7e5f76c94a63","dueTime":"ae08979bc5d8","state":"22a970d2e5b1","title":"0efd92a33590"},"flags":{"label
             workitem.dev/import":"df17011ac19d"},"localDue":"2026-11-01 09:00:00","timeZone":"UTC"}'
         labels:
           workitem.dev/import: completed-column
         name: checked
       spec:
+        allDay: true
         completion:
           dueTime: "2026-11-01T09:00:00Z"
           note: Marked as done in the imported file
         dueTime: "2026-11-01T09:00:00Z"
         state: Completed
+        timeZone: UTC
         title: Checked
     - apiVersion: workitem.dev/v1alpha1
       kind: WorkItem
       metadata:
         annotations:
-          workitem.dev/last-imported: '{"cells":{"dueTime":"ae08979bc5d8","title":"ed077f3d8125"},"flags":{"label
+          workitem.dev/last-imported: '{"cells":{"allDay":"7e5f76c94a63","dueTime":"ae08979bc5d8","title":"ed077f3d8125"},"flags":{"label
             workitem.dev/import":"df17011ac19d"},"localDue":"2026-11-01 09:00:00","timeZone":"UTC"}'
         labels:
           workitem.dev/import: completed-column
         name: open
       spec:
+        allDay: true
         dueTime: "2026-11-01T09:00:00Z"
+        timeZone: UTC
         title: Open
   date-completed.csv:
     items:
@@ -335,55 +395,93 @@ results:
       kind: WorkItem
       metadata:
         annotations:
-          workitem.dev/last-imported: '{"cells":{"dueTime":"14f0e35fb44d","title":"8220dbb430d7"},"flags":{"label
+          workitem.dev/last-imported: '{"cells":{"allDay":"7e5f76c94a63","dueTime":"14f0e35fb44d","title":"8220dbb430d7"},"flags":{"label
             workitem.dev/import":"ba09f3dadd0e"},"localDue":"2027-03-01 09:00:00","timeZone":"UTC"}'
         labels:
           workitem.dev/import: date-completed
         name: first-aid-training
       spec:
+        allDay: true
         dueTime: "2027-03-01T09:00:00Z"
+        timeZone: UTC
         title: First aid training
     - apiVersion: workitem.dev/v1alpha1
       kind: WorkItem
       metadata:
         annotations:
-          workitem.dev/last-imported: '{"cells":{"dueTime":"a6c13b00328c","title":"8377b855d99f"},"flags":{"label
+          workitem.dev/last-imported: '{"cells":{"allDay":"7e5f76c94a63","dueTime":"a6c13b00328c","title":"8377b855d99f"},"flags":{"label
             workitem.dev/import":"ba09f3dadd0e"},"localDue":"2026-12-20 09:00:00","timeZone":"UTC"}'
         labels:
           workitem.dev/import: date-completed
         name: fire-drill
       spec:
+        allDay: true
         dueTime: "2026-12-20T09:00:00Z"
+        timeZone: UTC
         title: Fire drill
   domains.csv:
-    exitCode: 2
+    items:
+    - apiVersion: workitem.dev/v1alpha1
+      kind: WorkItem
+      metadata:
+        annotations:
+          workitem.dev/last-imported: '{"cells":{"allDay":"7e5f76c94a63","assignee":"f8c9d775ccac","dueTime":"cc57e939fa20","title":"7a83c63c25f0"},"flags":{"label
+            workitem.dev/import":"1b0ec1954eec"},"localDue":"2027-01-20 09:00:00","timeZone":"UTC"}'
+        labels:
+          workitem.dev/import: domains
+        name: example.eu
+      spec:
+        allDay: true
+        assignee: ada@example.com, bob@example.com
+        dueTime: "2027-01-20T09:00:00Z"
+        timeZone: UTC
+        title: example.eu
+    - apiVersion: workitem.dev/v1alpha1
+      kind: WorkItem
+      metadata:
+        annotations:
+          workitem.dev/last-imported: '{"cells":{"allDay":"7e5f76c94a63","assignee":"c42f5d0033a8","dueTime":"6250c8bae2ee","title":"a1b7f4eb3093"},"flags":{"label
+            workitem.dev/import":"1b0ec1954eec"},"localDue":"2027-08-01 09:00:00","timeZone":"UTC"}'
+        labels:
+          workitem.dev/import: domains
+        name: example.de
+      spec:
+        allDay: true
+        assignee: cy@example.com
+        dueTime: "2027-08-01T09:00:00Z"
+        timeZone: UTC
+        title: example.de
   domains.csv --column title=Domain:
     items:
     - apiVersion: workitem.dev/v1alpha1
       kind: WorkItem
       metadata:
         annotations:
-          workitem.dev/last-imported: '{"cells":{"assignee":"f8c9d775ccac","dueTime":"cc57e939fa20","title":"7a83c63c25f0"},"flags":{"label
+          workitem.dev/last-imported: '{"cells":{"allDay":"7e5f76c94a63","assignee":"f8c9d775ccac","dueTime":"cc57e939fa20","title":"7a83c63c25f0"},"flags":{"label
             workitem.dev/import":"1b0ec1954eec"},"localDue":"2027-01-20 09:00:00","timeZone":"UTC"}'
         labels:
           workitem.dev/import: domains
         name: example.eu
       spec:
+        allDay: true
         assignee: ada@example.com, bob@example.com
         dueTime: "2027-01-20T09:00:00Z"
+        timeZone: UTC
         title: example.eu
     - apiVersion: workitem.dev/v1alpha1
       kind: WorkItem
       metadata:
         annotations:
-          workitem.dev/last-imported: '{"cells":{"assignee":"c42f5d0033a8","dueTime":"6250c8bae2ee","title":"a1b7f4eb3093"},"flags":{"label
+          workitem.dev/last-imported: '{"cells":{"allDay":"7e5f76c94a63","assignee":"c42f5d0033a8","dueTime":"6250c8bae2ee","title":"a1b7f4eb3093"},"flags":{"label
             workitem.dev/import":"1b0ec1954eec"},"localDue":"2027-08-01 09:00:00","timeZone":"UTC"}'
         labels:
           workitem.dev/import: domains
         name: example.de
       spec:
+        allDay: true
         assignee: cy@example.com
         dueTime: "2027-08-01T09:00:00Z"
+        timeZone: UTC
         title: example.de
   header-zone.csv --time-zone America/Los_Angeles:
     items:
@@ -391,13 +489,13 @@ results:
       kind: WorkItem
       metadata:
         annotations:
-          workitem.dev/last-imported: '{"cells":{"dueTime":"ceff77c7aadc","title":"509b1035c55f"},"flags":{"label
-            workitem.dev/import":"8463a25927f9"},"localDue":"2027-03-01 18:00:00","timeZone":"America/Los_Angeles"}'
+          workitem.dev/last-imported: '{"cells":{"dueTime":"3cfd1dfbd644","title":"509b1035c55f"},"flags":{"label
+            workitem.dev/import":"8463a25927f9"},"localDue":"2027-03-01 18:00:00","timeZone":"America/Los_Angeles","headerZone":"UTC"}'
         labels:
           workitem.dev/import: header-zone
         name: freeze
       spec:
-        dueTime: "2027-03-02T02:00:00Z"
+        dueTime: "2027-03-01T18:00:00Z"
         title: Freeze
   issue-key-blank.csv:
     items:
@@ -405,25 +503,29 @@ results:
       kind: WorkItem
       metadata:
         annotations:
-          workitem.dev/last-imported: '{"cells":{"dueTime":"14f0e35fb44d","title":"1c0405390890"},"flags":{"label
+          workitem.dev/last-imported: '{"cells":{"allDay":"7e5f76c94a63","dueTime":"14f0e35fb44d","title":"1c0405390890"},"flags":{"label
             workitem.dev/import":"11a176129ae0"},"localDue":"2027-03-01 09:00:00","timeZone":"UTC"}'
         labels:
           workitem.dev/import: issue-key-blank
         name: renew-a
       spec:
+        allDay: true
         dueTime: "2027-03-01T09:00:00Z"
+        timeZone: UTC
         title: Renew A
     - apiVersion: workitem.dev/v1alpha1
       kind: WorkItem
       metadata:
         annotations:
-          workitem.dev/last-imported: '{"cells":{"dueTime":"e9166d4738ab","title":"a6b9c61e4bfb"},"flags":{"label
+          workitem.dev/last-imported: '{"cells":{"allDay":"7e5f76c94a63","dueTime":"e9166d4738ab","title":"a6b9c61e4bfb"},"flags":{"label
             workitem.dev/import":"11a176129ae0"},"localDue":"2027-04-01 09:00:00","timeZone":"UTC"}'
         labels:
           workitem.dev/import: issue-key-blank
         name: renew-b
       spec:
+        allDay: true
         dueTime: "2027-04-01T09:00:00Z"
+        timeZone: UTC
         title: Renew B
   issue-key-repeated.csv:
     items:
@@ -431,25 +533,29 @@ results:
       kind: WorkItem
       metadata:
         annotations:
-          workitem.dev/last-imported: '{"cells":{"dueTime":"14f0e35fb44d","title":"1c0405390890"},"flags":{"label
+          workitem.dev/last-imported: '{"cells":{"allDay":"7e5f76c94a63","dueTime":"14f0e35fb44d","title":"1c0405390890"},"flags":{"label
             workitem.dev/import":"eb0416e98a40"},"localDue":"2027-03-01 09:00:00","timeZone":"UTC"}'
         labels:
           workitem.dev/import: issue-key-repeated
         name: renew-a
       spec:
+        allDay: true
         dueTime: "2027-03-01T09:00:00Z"
+        timeZone: UTC
         title: Renew A
     - apiVersion: workitem.dev/v1alpha1
       kind: WorkItem
       metadata:
         annotations:
-          workitem.dev/last-imported: '{"cells":{"dueTime":"e9166d4738ab","title":"a6b9c61e4bfb"},"flags":{"label
+          workitem.dev/last-imported: '{"cells":{"allDay":"7e5f76c94a63","dueTime":"e9166d4738ab","title":"a6b9c61e4bfb"},"flags":{"label
             workitem.dev/import":"eb0416e98a40"},"localDue":"2027-04-01 09:00:00","timeZone":"UTC"}'
         labels:
           workitem.dev/import: issue-key-repeated
         name: renew-b
       spec:
+        allDay: true
         dueTime: "2027-04-01T09:00:00Z"
+        timeZone: UTC
         title: Renew B
   plain.csv --notify chat --remind 30d,7d --escalate 1h=pager --repeat 1d --label team=a --assignee sre:
     items:
@@ -457,7 +563,7 @@ results:
       kind: WorkItem
       metadata:
         annotations:
-          workitem.dev/last-imported: '{"cells":{"assignee":"fdee430d40bd","description":"e38cccadfee6","dueTime":"8cf6583b2f17","links":"b29a7c07346d","priority":"c4ebc6d4a583","title":"cb69dd7cacea"},"flags":{"escalations":"afed5e86a01b","label
+          workitem.dev/last-imported: '{"cells":{"allDay":"7e5f76c94a63","assignee":"fdee430d40bd","description":"e38cccadfee6","dueTime":"8cf6583b2f17","links":"b29a7c07346d","priority":"c4ebc6d4a583","title":"cb69dd7cacea"},"flags":{"escalations":"afed5e86a01b","label
             team":"ca978112ca1b","label workitem.dev/import":"a116c9ed46d6","notify":"31e06f7d89fe","reminders":"860eb3b35c8e","repeatEvery":"de3246094525"},"localDue":"2027-02-05
             09:00:00","timeZone":"UTC"}'
         labels:
@@ -465,6 +571,7 @@ results:
           workitem.dev/import: plain
         name: vpn-certificate
       spec:
+        allDay: true
         assignee: ada
         description: Serial 4711
         dueTime: "2027-02-05T09:00:00Z"
@@ -481,6 +588,7 @@ results:
         - before: 30d
         - before: 7d
         repeatEvery: 1d
+        timeZone: UTC
         title: VPN certificate
     - apiVersion: workitem.dev/v1alpha1
       kind: WorkItem
@@ -537,14 +645,15 @@ results:
       kind: WorkItem
       metadata:
         annotations:
-          workitem.dev/last-imported: '{"cells":{"dueTime":"8d19d6d37775","title":"aa04025262ac"},"flags":{"assignee":"69b4bcbc6ed3","escalations":"afed5e86a01b","label
+          workitem.dev/last-imported: '{"cells":{"allDay":"7e5f76c94a63","dueTime":"8d19d6d37775","title":"aa04025262ac"},"flags":{"assignee":"69b4bcbc6ed3","escalations":"afed5e86a01b","label
             team":"ca978112ca1b","label workitem.dev/import":"a116c9ed46d6","notify":"31e06f7d89fe","reminders":"860eb3b35c8e","repeatEvery":"de3246094525"},"localDue":"2027-03-15
-            09:00:00","timeZone":"UTC"}'
+            09:00:00","timeZone":"UTC","dateStyle":"1/1","dateOrder":"DMY"}'
         labels:
           team: a
           workitem.dev/import: plain
         name: item-aa04025262ac
       spec:
+        allDay: true
         assignee: sre
         dueTime: "2027-03-15T09:00:00Z"
         escalations:
@@ -557,6 +666,7 @@ results:
         - before: 30d
         - before: 7d
         repeatEvery: 1d
+        timeZone: UTC
         title: 証明書
     - apiVersion: workitem.dev/v1alpha1
       kind: WorkItem
@@ -587,18 +697,20 @@ results:
       kind: WorkItem
       metadata:
         annotations:
-          workitem.dev/last-imported: '{"cells":{"assignee":"fdee430d40bd","description":"e38cccadfee6","dueTime":"09f0eb07df82","links":"b29a7c07346d","priority":"c4ebc6d4a583","title":"cb69dd7cacea"},"flags":{"label
+          workitem.dev/last-imported: '{"cells":{"allDay":"99f0b5e419f7","assignee":"fdee430d40bd","description":"e38cccadfee6","dueTime":"09f0eb07df82","links":"b29a7c07346d","priority":"c4ebc6d4a583","title":"cb69dd7cacea"},"flags":{"label
             workitem.dev/import":"a116c9ed46d6"},"localDue":"2027-02-05 09:00:00","timeZone":"Europe/Berlin"}'
         labels:
           workitem.dev/import: plain
         name: vpn-certificate
       spec:
+        allDay: true
         assignee: ada
         description: Serial 4711
         dueTime: "2027-02-05T08:00:00Z"
         links:
         - url: https://wiki.example.com/vpn
         priority: High
+        timeZone: Europe/Berlin
         title: VPN certificate
     - apiVersion: workitem.dev/v1alpha1
       kind: WorkItem
@@ -630,13 +742,15 @@ results:
       kind: WorkItem
       metadata:
         annotations:
-          workitem.dev/last-imported: '{"cells":{"dueTime":"5bced35ac162","title":"aa04025262ac"},"flags":{"label
-            workitem.dev/import":"a116c9ed46d6"},"localDue":"2027-03-15 09:00:00","timeZone":"Europe/Berlin"}'
+          workitem.dev/last-imported: '{"cells":{"allDay":"99f0b5e419f7","dueTime":"5bced35ac162","title":"aa04025262ac"},"flags":{"label
+            workitem.dev/import":"a116c9ed46d6"},"localDue":"2027-03-15 09:00:00","timeZone":"Europe/Berlin","dateStyle":"1/1","dateOrder":"DMY"}'
         labels:
           workitem.dev/import: plain
         name: item-aa04025262ac
       spec:
+        allDay: true
         dueTime: "2027-03-15T08:00:00Z"
+        timeZone: Europe/Berlin
         title: 証明書
     - apiVersion: workitem.dev/v1alpha1
       kind: WorkItem
@@ -669,27 +783,31 @@ results:
       kind: WorkItem
       metadata:
         annotations:
-          workitem.dev/last-imported: '{"cells":{"assignee":"fdee430d40bd","dueTime":"f97a8c0fe57e","title":"8cdd0dda52de"},"flags":{"label
-            workitem.dev/import":"e7c113e67413"},"localDue":"2027-02-01 09:00:00","timeZone":"UTC"}'
+          workitem.dev/last-imported: '{"cells":{"allDay":"7e5f76c94a63","assignee":"fdee430d40bd","dueTime":"f97a8c0fe57e","title":"8cdd0dda52de"},"flags":{"label
+            workitem.dev/import":"e7c113e67413"},"localDue":"2027-02-01 09:00:00","timeZone":"UTC","dateStyle":"1.1","dateOrder":"DMY"}'
         labels:
           workitem.dev/import: semicolons
         name: miete
       spec:
+        allDay: true
         assignee: ada
         dueTime: "2027-02-01T09:00:00Z"
+        timeZone: UTC
         title: Miete
     - apiVersion: workitem.dev/v1alpha1
       kind: WorkItem
       metadata:
         annotations:
-          workitem.dev/last-imported: '{"cells":{"assignee":"81b637d8fcd2","dueTime":"32ca3414aeb0","title":"854f69bdf5bf"},"flags":{"label
-            workitem.dev/import":"e7c113e67413"},"localDue":"2027-04-03 09:00:00","timeZone":"UTC"}'
+          workitem.dev/last-imported: '{"cells":{"allDay":"7e5f76c94a63","assignee":"81b637d8fcd2","dueTime":"32ca3414aeb0","title":"854f69bdf5bf"},"flags":{"label
+            workitem.dev/import":"e7c113e67413"},"localDue":"2027-04-03 09:00:00","timeZone":"UTC","dateStyle":"1.1","dateOrder":"DMY"}'
         labels:
           workitem.dev/import: semicolons
         name: wartung
       spec:
+        allDay: true
         assignee: bob
         dueTime: "2027-04-03T09:00:00Z"
+        timeZone: UTC
         title: Wartung
   statuses.csv:
     items:
@@ -697,54 +815,62 @@ results:
       kind: WorkItem
       metadata:
         annotations:
-          workitem.dev/last-imported: '{"cells":{"dueTime":"ae08979bc5d8","title":"ed077f3d8125"},"flags":{"label
+          workitem.dev/last-imported: '{"cells":{"allDay":"7e5f76c94a63","dueTime":"ae08979bc5d8","title":"ed077f3d8125"},"flags":{"label
             workitem.dev/import":"145a211dae5f"},"localDue":"2026-11-01 09:00:00","timeZone":"UTC"}'
         labels:
           workitem.dev/import: statuses
         name: "1"
       spec:
+        allDay: true
         dueTime: "2026-11-01T09:00:00Z"
+        timeZone: UTC
         title: Open
     - apiVersion: workitem.dev/v1alpha1
       kind: WorkItem
       metadata:
         annotations:
-          workitem.dev/last-imported: '{"cells":{"dueTime":"ae08979bc5d8","state":"22a970d2e5b1","title":"11a6767d5674"},"flags":{"label
+          workitem.dev/last-imported: '{"cells":{"allDay":"7e5f76c94a63","dueTime":"ae08979bc5d8","state":"22a970d2e5b1","title":"11a6767d5674"},"flags":{"label
             workitem.dev/import":"145a211dae5f"},"localDue":"2026-11-01 09:00:00","timeZone":"UTC"}'
         labels:
           workitem.dev/import: statuses
         name: "2"
       spec:
+        allDay: true
         completion:
           dueTime: "2026-11-01T09:00:00Z"
           note: Marked as done in the imported file
         dueTime: "2026-11-01T09:00:00Z"
         state: Completed
+        timeZone: UTC
         title: Done
     - apiVersion: workitem.dev/v1alpha1
       kind: WorkItem
       metadata:
         annotations:
-          workitem.dev/last-imported: '{"cells":{"dueTime":"ae08979bc5d8","state":"d353a99eb455","title":"d353a99eb455"},"flags":{"label
+          workitem.dev/last-imported: '{"cells":{"allDay":"7e5f76c94a63","dueTime":"ae08979bc5d8","state":"d353a99eb455","title":"d353a99eb455"},"flags":{"label
             workitem.dev/import":"145a211dae5f"},"localDue":"2026-11-01 09:00:00","timeZone":"UTC"}'
         labels:
           workitem.dev/import: statuses
         name: "3"
       spec:
+        allDay: true
         dueTime: "2026-11-01T09:00:00Z"
         state: Cancelled
+        timeZone: UTC
         title: Cancelled
     - apiVersion: workitem.dev/v1alpha1
       kind: WorkItem
       metadata:
         annotations:
-          workitem.dev/last-imported: '{"cells":{"dueTime":"ae08979bc5d8","title":"b764cdc0eab7"},"flags":{"label
+          workitem.dev/last-imported: '{"cells":{"allDay":"7e5f76c94a63","dueTime":"ae08979bc5d8","title":"b764cdc0eab7"},"flags":{"label
             workitem.dev/import":"145a211dae5f"},"localDue":"2026-11-01 09:00:00","timeZone":"UTC"}'
         labels:
           workitem.dev/import: statuses
         name: "4"
       spec:
+        allDay: true
         dueTime: "2026-11-01T09:00:00Z"
+        timeZone: UTC
         title: Unknown
   task-id.csv:
     items:
@@ -752,13 +878,15 @@ results:
       kind: WorkItem
       metadata:
         annotations:
-          workitem.dev/last-imported: '{"cells":{"dueTime":"cd03255cc478","title":"95fdf0c80cdf"},"flags":{"label
+          workitem.dev/last-imported: '{"cells":{"allDay":"7e5f76c94a63","dueTime":"cd03255cc478","title":"95fdf0c80cdf"},"flags":{"label
             workitem.dev/import":"7d394c395767"},"localDue":"2026-12-01 09:00:00","timeZone":"UTC"}'
         labels:
           workitem.dev/import: task-id
-        name: renew-ga
+        name: t1
       spec:
+        allDay: true
         dueTime: "2026-12-01T09:00:00Z"
+        timeZone: UTC
         title: Renew GA
   task-id.csv --column id=:
     items:
@@ -766,77 +894,53 @@ results:
       kind: WorkItem
       metadata:
         annotations:
-          workitem.dev/last-imported: '{"cells":{"dueTime":"cd03255cc478","title":"95fdf0c80cdf"},"flags":{"label
-            workitem.dev/import":"7d394c395767"},"localDue":"2026-12-01 09:00:00","timeZone":"UTC"}'
+          workitem.dev/last-imported: '{"cells":{"allDay":"7e5f76c94a63","dueTime":"cd03255cc478","title":"95fdf0c80cdf"},"flags":{"label
+            workitem.dev/import":"7d394c395767"},"localDue":"2026-12-01 09:00:00","timeZone":"UTC","choices":{"columns":{"id":""},"revision":1}}'
         labels:
           workitem.dev/import: task-id
         name: renew-ga
       spec:
+        allDay: true
         dueTime: "2026-12-01T09:00:00Z"
+        timeZone: UTC
         title: Renew GA
   time-range.csv:
-    items:
-    - apiVersion: workitem.dev/v1alpha1
-      kind: WorkItem
-      metadata:
-        annotations:
-          workitem.dev/last-imported: '{"cells":{"dueTime":"e96ede789992","title":"c1f6888685c5"},"flags":{"label
-            workitem.dev/import":"5332c6430fee"},"localDue":"2027-03-01 21:00:00","timeZone":"UTC"}'
-        labels:
-          workitem.dev/import: time-range
-        name: maintenance-window
-      spec:
-        dueTime: "2027-03-01T21:00:00Z"
-        title: Maintenance window
-    - apiVersion: workitem.dev/v1alpha1
-      kind: WorkItem
-      metadata:
-        annotations:
-          workitem.dev/last-imported: '{"cells":{"dueTime":"bf4274e2a793","title":"234dafdc0778"},"flags":{"label
-            workitem.dev/import":"5332c6430fee"},"localDue":"2027-03-02 21:00:00","timeZone":"UTC"}'
-        labels:
-          workitem.dev/import: time-range
-        name: night-window
-      spec:
-        dueTime: "2027-03-02T21:00:00Z"
-        title: Night window
+    exitCode: 2
   training-completed.csv:
     items:
     - apiVersion: workitem.dev/v1alpha1
       kind: WorkItem
       metadata:
         annotations:
-          workitem.dev/last-imported: '{"cells":{"dueTime":"a560d91699ba","state":"22a970d2e5b1","title":"fadf5734aeb9"},"flags":{"label
-            workitem.dev/import":"e37286fb93af"},"localDue":"2026-11-20 09:00:00","localDone":"2023-11-20
-            09:00:00","timeZone":"UTC"}'
+          workitem.dev/last-imported: '{"cells":{"allDay":"7e5f76c94a63","dueTime":"a560d91699ba","title":"fadf5734aeb9"},"flags":{"label
+            workitem.dev/import":"e37286fb93af"},"localDue":"2026-11-20 09:00:00","timeZone":"UTC"}'
         labels:
           workitem.dev/import: training-completed
         name: forklift-licence
       spec:
-        completion:
-          dueTime: "2026-11-20T09:00:00Z"
-          note: Marked as done in the imported file
-          time: "2023-11-20T09:00:00Z"
+        allDay: true
         dueTime: "2026-11-20T09:00:00Z"
-        state: Completed
+        timeZone: UTC
         title: Forklift licence
     - apiVersion: workitem.dev/v1alpha1
       kind: WorkItem
       metadata:
         annotations:
-          workitem.dev/last-imported: '{"cells":{"dueTime":"6f0aec3131a5","state":"22a970d2e5b1","title":"2a93a8a442e3"},"flags":{"label
+          workitem.dev/last-imported: '{"cells":{"allDay":"7e5f76c94a63","dueTime":"6f0aec3131a5","state":"22a970d2e5b1","title":"2a93a8a442e3"},"flags":{"label
             workitem.dev/import":"e37286fb93af"},"localDue":"2026-11-21 09:00:00","localDone":"2026-11-18
             09:00:00","timeZone":"UTC"}'
         labels:
           workitem.dev/import: training-completed
         name: certificate
       spec:
+        allDay: true
         completion:
           dueTime: "2026-11-21T09:00:00Z"
           note: Marked as done in the imported file
           time: "2026-11-18T09:00:00Z"
         dueTime: "2026-11-21T09:00:00Z"
         state: Completed
+        timeZone: UTC
         title: Certificate
   training.csv:
     items:
@@ -844,25 +948,29 @@ results:
       kind: WorkItem
       metadata:
         annotations:
-          workitem.dev/last-imported: '{"cells":{"dueTime":"a560d91699ba","title":"fadf5734aeb9"},"flags":{"label
+          workitem.dev/last-imported: '{"cells":{"allDay":"7e5f76c94a63","dueTime":"a560d91699ba","title":"fadf5734aeb9"},"flags":{"label
             workitem.dev/import":"c2fb788c7dee"},"localDue":"2026-11-20 09:00:00","timeZone":"UTC"}'
         labels:
           workitem.dev/import: training
         name: forklift-licence
       spec:
+        allDay: true
         dueTime: "2026-11-20T09:00:00Z"
+        timeZone: UTC
         title: Forklift licence
     - apiVersion: workitem.dev/v1alpha1
       kind: WorkItem
       metadata:
         annotations:
-          workitem.dev/last-imported: '{"cells":{"dueTime":"14f0e35fb44d","title":"bc3dfbbc586f"},"flags":{"label
+          workitem.dev/last-imported: '{"cells":{"allDay":"7e5f76c94a63","dueTime":"14f0e35fb44d","title":"bc3dfbbc586f"},"flags":{"label
             workitem.dev/import":"c2fb788c7dee"},"localDue":"2027-03-01 09:00:00","timeZone":"UTC"}'
         labels:
           workitem.dev/import: training
         name: fire-warden
       spec:
+        allDay: true
         dueTime: "2027-03-01T09:00:00Z"
+        timeZone: UTC
         title: Fire warden
   values-like-headers.csv:
     items:
@@ -870,25 +978,29 @@ results:
       kind: WorkItem
       metadata:
         annotations:
-          workitem.dev/last-imported: '{"cells":{"dueTime":"14f0e35fb44d","title":"5d5d4ddac3b8"},"flags":{"label
+          workitem.dev/last-imported: '{"cells":{"allDay":"7e5f76c94a63","dueTime":"14f0e35fb44d","title":"5d5d4ddac3b8"},"flags":{"label
             workitem.dev/import":"f78efa55e870"},"localDue":"2027-03-01 09:00:00","timeZone":"UTC"}'
         labels:
           workitem.dev/import: values-like-headers
         name: deploy-key
       spec:
+        allDay: true
         dueTime: "2027-03-01T09:00:00Z"
+        timeZone: UTC
         title: Deploy key
     - apiVersion: workitem.dev/v1alpha1
       kind: WorkItem
       metadata:
         annotations:
-          workitem.dev/last-imported: '{"cells":{"dueTime":"e9166d4738ab","title":"d00aae6b7fbf"},"flags":{"label
+          workitem.dev/last-imported: '{"cells":{"allDay":"7e5f76c94a63","dueTime":"e9166d4738ab","title":"d00aae6b7fbf"},"flags":{"label
             workitem.dev/import":"f78efa55e870"},"localDue":"2027-04-01 09:00:00","timeZone":"UTC"}'
         labels:
           workitem.dev/import: values-like-headers
         name: shop
       spec:
+        allDay: true
         dueTime: "2027-04-01T09:00:00Z"
+        timeZone: UTC
         title: Shop
   zero-dates.csv:
     items:
@@ -896,38 +1008,98 @@ results:
       kind: WorkItem
       metadata:
         annotations:
-          workitem.dev/last-imported: '{"cells":{"dueTime":"cd03255cc478","title":"e7c1f91c1adb"},"flags":{"label
-            workitem.dev/import":"7e7583b4da21"},"localDue":"2026-12-01 09:00:00","timeZone":"UTC"}'
+          workitem.dev/last-imported: '{"cells":{"allDay":"7e5f76c94a63","dueTime":"cd03255cc478","state":"22a970d2e5b1","title":"e7c1f91c1adb"},"flags":{"label
+            workitem.dev/import":"7e7583b4da21"},"localDue":"2026-12-01 09:00:00","localDone":"2026-11-30
+            09:00:00","timeZone":"UTC"}'
         labels:
           workitem.dev/import: zero-dates
         name: filed
       spec:
+        allDay: true
+        completion:
+          dueTime: "2026-12-01T09:00:00Z"
+          note: Marked as done in the imported file
+          time: "2026-11-30T09:00:00Z"
         dueTime: "2026-12-01T09:00:00Z"
+        state: Completed
+        timeZone: UTC
         title: Filed
     - apiVersion: workitem.dev/v1alpha1
       kind: WorkItem
       metadata:
         annotations:
-          workitem.dev/last-imported: '{"cells":{"dueTime":"cd03255cc478","title":"f8f792aced92"},"flags":{"label
+          workitem.dev/last-imported: '{"cells":{"allDay":"7e5f76c94a63","dueTime":"cd03255cc478","title":"f8f792aced92"},"flags":{"label
             workitem.dev/import":"7e7583b4da21"},"localDue":"2026-12-01 09:00:00","timeZone":"UTC"}'
         labels:
           workitem.dev/import: zero-dates
         name: not-filed
       spec:
+        allDay: true
         dueTime: "2026-12-01T09:00:00Z"
+        timeZone: UTC
         title: Not filed
     - apiVersion: workitem.dev/v1alpha1
       kind: WorkItem
       metadata:
         annotations:
-          workitem.dev/last-imported: '{"cells":{"dueTime":"cd03255cc478","title":"d7c6522bc41e"},"flags":{"label
+          workitem.dev/last-imported: '{"cells":{"allDay":"7e5f76c94a63","dueTime":"cd03255cc478","title":"d7c6522bc41e"},"flags":{"label
             workitem.dev/import":"7e7583b4da21"},"localDue":"2026-12-01 09:00:00","timeZone":"UTC"}'
         labels:
           workitem.dev/import: zero-dates
         name: also-not-filed
       spec:
+        allDay: true
         dueTime: "2026-12-01T09:00:00Z"
+        timeZone: UTC
         title: Also not filed
   zero-dates.csv --column completed-at=finished-on:
-    exitCode: 2
-time: "2027-01-01T11:46:34Z"
+    items:
+    - apiVersion: workitem.dev/v1alpha1
+      kind: WorkItem
+      metadata:
+        annotations:
+          workitem.dev/last-imported: '{"cells":{"allDay":"7e5f76c94a63","dueTime":"cd03255cc478","state":"22a970d2e5b1","title":"e7c1f91c1adb"},"flags":{"label
+            workitem.dev/import":"7e7583b4da21"},"localDue":"2026-12-01 09:00:00","localDone":"2026-11-30
+            09:00:00","timeZone":"UTC","choices":{"columns":{"completed-at":"finished-on"},"revision":1}}'
+        labels:
+          workitem.dev/import: zero-dates
+        name: filed
+      spec:
+        allDay: true
+        completion:
+          dueTime: "2026-12-01T09:00:00Z"
+          note: Marked as done in the imported file
+          time: "2026-11-30T09:00:00Z"
+        dueTime: "2026-12-01T09:00:00Z"
+        state: Completed
+        timeZone: UTC
+        title: Filed
+    - apiVersion: workitem.dev/v1alpha1
+      kind: WorkItem
+      metadata:
+        annotations:
+          workitem.dev/last-imported: '{"cells":{"allDay":"7e5f76c94a63","dueTime":"cd03255cc478","title":"f8f792aced92"},"flags":{"label
+            workitem.dev/import":"7e7583b4da21"},"localDue":"2026-12-01 09:00:00","timeZone":"UTC","choices":{"columns":{"completed-at":"finished-on"},"revision":1}}'
+        labels:
+          workitem.dev/import: zero-dates
+        name: not-filed
+      spec:
+        allDay: true
+        dueTime: "2026-12-01T09:00:00Z"
+        timeZone: UTC
+        title: Not filed
+    - apiVersion: workitem.dev/v1alpha1
+      kind: WorkItem
+      metadata:
+        annotations:
+          workitem.dev/last-imported: '{"cells":{"allDay":"7e5f76c94a63","dueTime":"cd03255cc478","title":"d7c6522bc41e"},"flags":{"label
+            workitem.dev/import":"7e7583b4da21"},"localDue":"2026-12-01 09:00:00","timeZone":"UTC","choices":{"columns":{"completed-at":"finished-on"},"revision":1}}'
+        labels:
+          workitem.dev/import: zero-dates
+        name: also-not-filed
+      spec:
+        allDay: true
+        dueTime: "2026-12-01T09:00:00Z"
+        timeZone: UTC
+        title: Also not filed
+time: "2027-01-05T04:03:02Z"

@@ -77,11 +77,15 @@ func Start(ctx context.Context, p Process) (stop func(), err error) {
 	if err != nil {
 		return func() {}, fmt.Errorf("reading OTEL_RESOURCE_ATTRIBUTES: %w", err)
 	}
+	otel.SetLogger(p.Log) // The exporter logs the variables that it ignores.
 	exporter, err := newExporter(ctx, endpoint)
 	if err != nil {
-		return func() {}, err
+		return func() {}, fmt.Errorf("starting the trace exporter: %w", err)
 	}
-	otel.SetErrorHandler(otel.ErrorHandlerFunc(func(err error) { p.Log.Info("Failed to export traces", "cause", err.Error()) }))
+	origin := endpoint.Scheme + "://" + endpoint.Host
+	// Some collectors take a token in the path.
+	describe := func(err error) string { return strings.ReplaceAll(err.Error(), endpoint.String(), origin) }
+	otel.SetErrorHandler(otel.ErrorHandlerFunc(func(err error) { p.Log.Info("Failed to export traces", "cause", describe(err)) }))
 	// The SDK reads OTEL_TRACES_SAMPLER, OTEL_BSP_* and the limits by itself.
 	provider := sdktrace.NewTracerProvider(
 		sdktrace.WithBatcher(exporter),
@@ -89,12 +93,12 @@ func Start(ctx context.Context, p Process) (stop func(), err error) {
 		sdktrace.WithIDGenerator(seededIDGenerator{}),
 	)
 	tracer = provider.Tracer("github.com/workitem-operator/workitem-operator")
-	p.Log.Info("Sending traces", "endpoint", endpoint.Scheme+"://"+endpoint.Host)
+	p.Log.Info("Sending traces", "endpoint", origin)
 	return func() {
 		flushCtx, cancel := context.WithTimeout(context.WithoutCancel(ctx), flushTimeout)
 		defer cancel()
 		if err := provider.Shutdown(flushCtx); err != nil {
-			p.Log.Info("Failed to flush traces during shutdown", "cause", err.Error())
+			p.Log.Info("Failed to flush traces during shutdown", "cause", describe(err))
 		}
 	}, nil
 }

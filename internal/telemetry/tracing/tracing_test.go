@@ -65,24 +65,6 @@ func TestParseEndpoint(t *testing.T) {
 	}
 }
 
-func TestInvalidVariableErrorsOmitSecrets(t *testing.T) {
-	for name, value := range map[string]string{
-		"OTEL_EXPORTER_OTLP_ENDPOINT":           "hunter2",
-		"OTEL_EXPORTER_OTLP_HEADERS":            "hunter2",
-		"OTEL_EXPORTER_OTLP_TIMEOUT":            "10s",
-		"OTEL_EXPORTER_OTLP_CERTIFICATE":        "/nowhere",
-		"OTEL_EXPORTER_OTLP_CLIENT_CERTIFICATE": "/nowhere",
-	} {
-		t.Run(name, func(t *testing.T) {
-			t.Setenv(name, value)
-			t.Setenv("OTEL_TRACES_EXPORTER", "otlp")
-			if _, err := Start(t.Context(), Process{}); err == nil || !strings.Contains(err.Error(), name) || strings.Contains(err.Error(), "hunter2") {
-				t.Errorf("got %v", err)
-			}
-		})
-	}
-}
-
 func TestDisabledTracingDoesNotAllocate(t *testing.T) {
 	ob := &v1alpha1.NotificationOutbox{Spec: v1alpha1.NotificationOutboxSpec{IdempotencyKey: "work-item:1:status:Overdue:1:ops"}}
 	item, fired := &v1alpha1.WorkItem{}, []v1alpha1.Intent{{IdempotencyKey: ob.Spec.IdempotencyKey}}

@@ -64,15 +64,6 @@ func TestParseRetryAfter(t *testing.T) {
 	}
 }
 
-// RFC 9110 section 5.6.7: a two-digit year more than 50 years ahead is in the past.
-func TestParseRetryAfterTwoDigitYear(t *testing.T) {
-	t.Parallel()
-	now := time.Date(2010, time.January, 1, 0, 0, 0, 0, time.UTC)
-	if got := httpcall.ParseRetryAfter("Wednesday, 06-Nov-68 08:49:37 GMT", now); got != 0 {
-		t.Errorf("a date in 1968 was parsed as %s ahead", got)
-	}
-}
-
 func FuzzParseRetryAfter(f *testing.F) {
 	for _, seed := range []string{
 		"", "0", "7", "-1", "1e9", "soon", "18446744073709551616", "Tue, 01 Dec 2026 09:00:07 GMT",

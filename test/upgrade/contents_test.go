@@ -19,8 +19,8 @@ import (
 // The takeover test passes on any consistent fixture, so it would not notice that a recording lacks a feature.
 func TestFixturesCoverTheStoredFeatures(t *testing.T) {
 	t.Parallel()
-	for _, commit := range releases {
-		if !isAtLeast(commit, thirdRelease) {
+	for _, commit := range formats {
+		if !isAtLeast(commit, withHistory) {
 			continue
 		}
 		checkContains(t, commit, "notificationproviders.yaml", map[string]func(v1alpha1.NotificationProvider) bool{
@@ -66,18 +66,18 @@ func TestFixturesCoverTheStoredFeatures(t *testing.T) {
 				return ob.Spec.PreviousKey != "" && ob.Status.Phase == v1alpha1.OutboxHeld
 			},
 		})
-		if isAtLeast(commit, fourthRelease) {
+		if isAtLeast(commit, withRenewals) {
 			checkContainsRenewals(t, commit)
 			checkContainsTicketsAndEdits(t, commit)
 			checkContainsImportedAndWithdrawnItems(t, commit)
 		}
-		if isAtLeast(commit, fifthRelease) {
+		if isAtLeast(commit, numberedDeadlines) {
 			checkContainsNumberedDeadlines(t, commit)
 			checkContainsComments(t, commit)
 			checkContainsRetainedItems(t, commit)
 			checkContainsBoardItems(t, commit)
 		}
-		if isAtLeast(commit, sixthRelease) {
+		if isAtLeast(commit, wholeDays) {
 			checkContainsDaysAndChoices(t, commit)
 			checkContainsProblems(t, commit)
 		}

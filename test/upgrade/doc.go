@@ -1,17 +1,16 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package upgrade tests that this version takes over the objects stored by each earlier release. For the
-// previous release, it also tests that the two can run side by side, and that a rollback loses nothing. The manager of an
-// older release runs only to test a direct upgrade.
+// Package upgrade tests that this version takes over the objects of every stored format, and that a rolling upgrade from the
+// previous release and a rollback to it lose and repeat nothing. No older manager runs.
 //
-// testdata has a directory for each release that stored something new, named after its commit. It holds the objects as
+// testdata has a directory for each format, named after its commit. It holds the objects as
 // they were stored when the manager of that commit was killed. TestRecord produces it: it builds
 // the manager and the plugin of the commit and runs them against that commit's CRDs, with
 // receivers that accept, reject, fail or never respond, until there is an object in every phase.
-// TestFixturesCoverTheStoredFeatures lists what else a recording must contain. From release 4 on, it also has
+// TestFixturesCoverTheStoredFeatures lists what else a recording must contain. From 2d021a5c on, it also has
 // the tickets and Slack messages that the receivers held. testdata/imports has the files that were imported.
-// To add a release, record it and append it to releases:
+// A directory with a suffix holds the few objects of one case in stored_test.go. To add a format, record it and append it to formats:
 //
 //	go test ./test/upgrade -run TestRecord -record COMMIT
 //

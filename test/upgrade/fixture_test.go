@@ -109,6 +109,15 @@ func writeFixture(env *framework.Env, commit string, info recording) {
 	}
 }
 
+// newFixtureEnv starts an API server for one fixture. Fixtures use the same names, and sources are cluster-scoped.
+func newFixtureEnv(t *testing.T) *framework.Env {
+	t.Helper()
+	env := framework.NewPlane(t).New(t)
+	env.Namespace = namespace
+	env.Create(&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}})
+	return env
+}
+
 // restoreFixture stores the recorded objects of a commit, and returns a clock that starts at the time of the
 // recording.
 func restoreFixture(env *framework.Env, commit string, services *services) clock.WithTicker {
@@ -124,7 +133,7 @@ func restoreSelected(env *framework.Env, commit string, services *services, isSe
 		"leaseDurationSeconds: 60\n", "leaseDurationSeconds: 5\n",
 		"leaseDuration: 5s", "leaseDuration: 1m0s",
 	}
-	if isAtLeast(commit, fourthRelease) {
+	if isAtLeast(commit, withRenewals) {
 		var state receiverState
 		readYAML(env.T, filepath.Join(fixtureDir(commit), receiversFile), &state)
 		services.restoreState(state)
@@ -132,7 +141,7 @@ func restoreSelected(env *framework.Env, commit string, services *services, isSe
 	}
 	for _, kind := range kinds {
 		file := filepath.Join(fixtureDir(commit), kind.file)
-		if _, err := os.Stat(file); commit == firstRelease && errors.Is(err, fs.ErrNotExist) {
+		if _, err := os.Stat(file); errors.Is(err, fs.ErrNotExist) {
 			continue
 		}
 		var objects []map[string]any

@@ -129,3 +129,24 @@ func hasPendingNotification(item *v1alpha1.WorkItem) bool {
 func isAcknowledged(item *v1alpha1.WorkItem) bool {
 	return meta.IsStatusConditionTrue(item.Status.Conditions, v1alpha1.ConditionAcknowledged)
 }
+
+// groupSize is the number of items that createMembers creates.
+const groupSize = 5
+
+// createMembers creates overdue items that are named after their provider, and returns their outboxes.
+func createMembers(env *framework.Env, provider string) []*v1alpha1.NotificationOutbox {
+	env.T.Helper()
+	outboxes := make([]*v1alpha1.NotificationOutbox, groupSize)
+	for i := range outboxes {
+		item := env.Item(fmt.Sprintf("%s-%d", provider, i), wrappers.Notify(provider))
+		outboxes[i] = env.OutboxOf(item.Name, provider)
+	}
+	return outboxes
+}
+
+// editAndAwait changes an item, and waits until a manager has reconciled that.
+func editAndAwait(env *framework.Env, name string, change wrappers.ItemChange) {
+	env.T.Helper()
+	env.ChangeItem(name, change)
+	env.EventuallyItem(name, "is reconciled", framework.Soon, isReconciled)
+}

@@ -4,6 +4,7 @@
 package upgrade
 
 import (
+	"encoding/json"
 	"net/http"
 	"net/netip"
 	"slices"
@@ -164,4 +165,26 @@ func (s *services) checkReceived(t *testing.T, want map[string][]string) {
 	if got := len(s.mail.Mails()); got != len(want["mail"]) {
 		t.Errorf("provider mail received %d messages, want %q", got, want["mail"])
 	}
+}
+
+// countIncidents counts how often each incident was opened and resolved.
+func countIncidents(t *testing.T, pager *deliverytest.Endpoint) (opened, resolved map[string]int) {
+	t.Helper()
+	opened, resolved = map[string]int{}, map[string]int{}
+	for _, call := range pager.Calls() {
+		var event struct {
+			Action string `json:"event_action"`
+			Key    string `json:"dedup_key"`
+		}
+		if err := json.Unmarshal(call.Body, &event); err != nil {
+			t.Fatal(err)
+		}
+		switch event.Action {
+		case "trigger":
+			opened[event.Key]++
+		case "resolve":
+			resolved[event.Key]++
+		}
+	}
+	return opened, resolved
 }

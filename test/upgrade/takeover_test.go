@@ -12,9 +12,7 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
-	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -32,7 +30,7 @@ var allControllers = []string{options.WorkItem, options.Dispatcher, options.Sche
 // Sent notifications must not be repeated. Each pending one must be sent once, at the latest when its provider is
 // fixed.
 func TestTakeover(t *testing.T) {
-	for _, commit := range releases {
+	for _, commit := range formats {
 		// Not in parallel: awaitIdle reads metrics that all managers of this process share.
 		t.Run(commit, func(t *testing.T) { checkTakeover(t, commit) })
 	}
@@ -40,14 +38,12 @@ func TestTakeover(t *testing.T) {
 
 func checkTakeover(t *testing.T, commit string) {
 	t.Helper()
-	env := framework.NewPlane(t).New(t) // Fixtures use the same names, and sources are cluster-scoped.
-	env.Namespace = namespace
-	env.Create(&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}})
+	env := newFixtureEnv(t)
 	services := startServices(env)
 	clk := restoreFixture(env, commit, services)
 	before, waiting, suspended := itemsByName(env), listUnsentKeys(env), listSuspendedProviders(env)
 	outboxes, schedules := env.Outboxes(), listSchedules(env)
-	hasSources := isAtLeast(commit, secondRelease)
+	hasSources := isAtLeast(commit, fiveKinds)
 	start := func() *framework.Manager {
 		m := env.StartManager(framework.Run(allControllers...), framework.WatchAllNamespaces, framework.WithClock(clk))
 		if hasSources {
@@ -84,17 +80,17 @@ func checkTakeover(t *testing.T, commit string) {
 	if hasSources {
 		checkItemFollowsItsObject(env)
 	}
-	if isAtLeast(commit, thirdRelease) {
+	if isAtLeast(commit, withHistory) {
 		checkRestoredIncidentsEnd(env, services.endpoints["pager"], before)
 	}
-	if isAtLeast(commit, fourthRelease) {
+	if isAtLeast(commit, withRenewals) {
 		checkStateIsUsable(env, services, newCurrentPlugin(env, clk))
 	}
-	if isAtLeast(commit, fifthRelease) {
+	if isAtLeast(commit, numberedDeadlines) {
 		checkCommentsContinue(env, services, newCurrentPlugin(env, clk))
 		checkBoardItemsAreEditable(env)
 	}
-	if isAtLeast(commit, sixthRelease) {
+	if isAtLeast(commit, wholeDays) {
 		checkColumnsAreRemembered(env, newCurrentPlugin(env, clk))
 	}
 	checkNoErrors(t, second)

@@ -9,18 +9,12 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
-	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/yaml"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/options"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
-	"github.com/workitem-operator/workitem-operator/test/util/launch"
-	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
 // ticketTest follows the tickets of items whose titles are their names.
@@ -87,11 +81,9 @@ func (tt ticketTest) countRequests() int { return len(tt.services.listReceived()
 // manager. That must send the creation and the closing that were pending, and nothing else.
 func takeOverTickets(t *testing.T, resume func(ticketTest)) (ticketTest, plugin) {
 	t.Helper()
-	env := framework.NewPlane(t).New(t) // The fixture has a fixed namespace.
-	env.Namespace = namespace
-	env.Create(&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}})
+	env := newFixtureEnv(t)
 	tt := ticketTest{Env: env, services: startServices(env)}
-	clk := restoreSelected(env, fourthRelease, tt.services, func(name string) bool {
+	clk := restoreSelected(env, withRenewals, tt.services, func(name string) bool {
 		return name == ticketProvider || name == editingProvider || strings.Contains(name, "tracked-")
 	})
 	resume(tt)
@@ -150,53 +142,4 @@ func TestTicketsContinueAfterSwitchingToComments(t *testing.T) {
 	tt.wantTickets("tracked-completed", "open overdue")
 	tt.ChangeItem("tracked-renewed", remindNow)
 	tt.wantTickets("tracked-renewed", "closed", "open")
-}
-
-func TestExtendedAndReassignedTicketsSurviveAChangeOfVersion(t *testing.T) {
-	t.Parallel()
-	binary := buildManager(t, previousRelease)
-	env := framework.New(t)
-	tt := ticketTest{Env: env, services: startServices(env)}
-	r := &recorder{Env: env, services: tt.services}
-	r.createUpdatingProviders()
-	tt.useSample()
-	extend := func(item *v1alpha1.WorkItem) {
-		deadline.Reschedule(item, wrappers.DueTime(time.Now().Add(45*day)), time.Now())
-	}
-	assign := func(item *v1alpha1.WorkItem) { item.Spec.Assignee = "grace" }
-	want := map[string]string{
-		"new-extension": "open rescheduled", "new-assignee": "open reassigned",
-		"old-extension": "open rescheduled", "old-assignee": "open reassigned",
-	}
-	check := func(stage string) {
-		t.Helper()
-		for name, ticket := range want {
-			editAndAwait(env, name, func(item *v1alpha1.WorkItem) { item.Spec.Description = stage })
-			tt.wantTickets(name, ticket)
-		}
-	}
-	current := env.StartManager()
-	for name := range want {
-		env.Item(name, wrappers.Notify(ticketProvider), func(item *v1alpha1.WorkItem) { item.Spec.Title = name })
-		tt.wantTickets(name, "open")
-	}
-	current.Stop()
-
-	// Without a dispatcher, the comments are left to the release.
-	current = env.StartManager(framework.Run(options.WorkItem))
-	for name, change := range map[string]wrappers.ItemChange{"new-extension": extend, "new-assignee": assign} {
-		editAndAwait(env, name, change)
-		env.AwaitIntent(name, ticketProvider, v1alpha1.TransitionCleared, v1alpha1.NotificationPending)
-		env.OutboxOf(name, ticketProvider)
-	}
-	current.Stop()
-
-	old := env.StartProcessWith(launch.Options{Name: "rolled-back", Binary: binary})
-	editAndAwait(env, "old-extension", extend)
-	editAndAwait(env, "old-assignee", assign)
-	check("rolled back")
-	env.StartManager()
-	check("side by side")
-	env.Await("stopping the release", old.Stop())
-	check("upgraded")
 }

@@ -33,7 +33,7 @@ func checkImportChangesNothing(env *framework.Env, runPlugin plugin) {
 		specs := map[string]v1alpha1.WorkItemSpec{}
 		for _, item := range env.Items() {
 			if item.Labels[v1alpha1.LabelImport] != "" {
-				// A row with a plain day gains these; see TestImportGainsWholeDaysWithoutNotifying.
+				// A row with a plain day gains these; see TestImportedDaysBecomeWholeDaysWithoutNotifying.
 				item.Spec.AllDay = false
 				item.Spec.TimeZone = ""
 				specs[item.Name] = item.Spec

@@ -1,0 +1,2 @@
+commit: 0e26efec59c78dbf0be5eab3f080398269d41400
+time: "2027-01-05T04:09:37Z"

@@ -45,8 +45,7 @@ func addElection(mgr ctrl.Manager, s Settings) (*leaderelection.Election, error)
 	return election, nil
 }
 
-// newLock returns controller-runtime's resource lock, for compatibility with earlier versions of the manager. Its
-// client times out a request before leadership is lost.
+// newLock returns controller-runtime's resource lock, whose client times out a request before leadership is lost.
 func newLock(mgr ctrl.Manager, o options.Options) (resourcelock.Interface, error) {
 	lock, err := crleaderelection.NewResourceLock(rest.CopyConfig(mgr.GetConfig()), mgr, crleaderelection.Options{
 		LeaderElection: true, LeaderElectionID: electionID(o), LeaderElectionNamespace: electionNamespace(o),

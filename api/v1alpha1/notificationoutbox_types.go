@@ -125,7 +125,6 @@ type Payload struct {
 //
 // +kubebuilder:validation:XValidation:rule="self == oldSelf",message="spec is immutable because every delivery attempt must send the same key and payload; to resend the notification, use kubectl workitem outbox replay"
 // +kubebuilder:validation:XValidation:rule="(self.transition == 'Escalated') == has(self.escalationLevel)",message="escalationLevel must be set if and only if transition is Escalated"
-// +kubebuilder:validation:XValidation:rule="self.payload.format == 'Webhook' && self.transition in ['Overdue', 'Escalated'] || has(self.payload.contentType)",message="payload.contentType must be set unless payload.format is Webhook and transition is Overdue or Escalated; older operator versions that support only webhooks cannot create this outbox"
 // +kubebuilder:validation:XValidation:rule="self.idempotencyKey.split(':') == ['work-item', self.workItemRef.uid, 'status', has(self.escalationLevel) ? ['Escalated-1', 'Escalated-2', 'Escalated-3', 'Escalated-4', 'Escalated-5', 'Escalated-6', 'Escalated-7', 'Escalated-8'][self.escalationLevel - 1] : self.transition == 'Overdue' ? 'Overdue' : self.idempotencyKey.contains(':status:' + self.transition + '-') ? self.idempotencyKey.split(':')[3] : '-', string(self.occurrence), self.providerName]",message="idempotencyKey must be work-item:<workItemRef.uid>:status:<transition>:<occurrence>:<providerName>; only the operator should create outboxes"
 type NotificationOutboxSpec struct {
 	// workItemRef references the WorkItem that the notification is about.
@@ -151,8 +150,8 @@ type NotificationOutboxSpec struct {
 	// +kubebuilder:validation:Maximum=2147483647
 	Occurrence int32 `json:"occurrence,omitempty"`
 
-	// transitionTime is when the operator recorded the transition. Outboxes created by older operator
-	// versions omit it.
+	// transitionTime is when the operator recorded the transition. If it is omitted, the time is in the
+	// payload.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="self.getFullYear() >= 1970 && self.getFullYear() <= 9999",message="transitionTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z"
 	TransitionTime *metav1.Time `json:"transitionTime,omitempty"`

@@ -141,8 +141,7 @@ const (
 	TicketReopen TicketChange = "Reopen"
 )
 
-// TicketCause is why a ticket is updated although its deadline is unchanged. It is not a ClearReason,
-// because the CRD of an older version would reject a new one after a rollback.
+// TicketCause is why a ticket is updated although its deadline is unchanged.
 // +kubebuilder:validation:Enum=Reassigned
 type TicketCause string
 

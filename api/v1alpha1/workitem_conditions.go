@@ -35,8 +35,8 @@ const (
 	// ConditionDegraded is True while the item needs attention. Its reason and message give the worst problem and its remedy.
 	// It is absent otherwise, and does not affect Ready.
 	ConditionDegraded = "Degraded"
-	// ConditionFinished is True while the item is completed or cancelled. It is absent otherwise. An item that an older operator
-	// version finished gets it with its next status update.
+	// ConditionFinished is True while the item is completed or cancelled. It is absent otherwise. If a finished item
+	// lacks it, the next status update adds it.
 	ConditionFinished = "Finished"
 )
 

@@ -54,13 +54,3 @@ func (w *WorkItem) Wanted() WorkItemState {
 	}
 	return s.State
 }
-
-// DueAt is WorkItem.DueAt for an item without a status.
-//
-// Deprecated: Use WorkItem.DueAt, which knows whether spec.rescheduled was overridden.
-func (s *WorkItemSpec) DueAt() *metav1.Time { return (&WorkItem{Spec: *s}).DueAt() }
-
-// Wanted is WorkItem.Wanted for an item without a status.
-//
-// Deprecated: Use WorkItem.Wanted, which knows whether spec.rescheduled was overridden.
-func (s *WorkItemSpec) Wanted() WorkItemState { return (&WorkItem{Spec: *s}).Wanted() }

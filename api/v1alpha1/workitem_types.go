@@ -514,7 +514,7 @@ type Intent struct {
 
 	// incidentKey identifies the incident that the notification triggers, such as the dedup_key in
 	// PagerDuty. A repeat can have the key of an earlier notification. It is omitted for providers
-	// without incidents, and by older operator versions, which always use idempotencyKey.
+	// without incidents. For other providers, an omitted value means idempotencyKey.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=255
@@ -601,6 +601,33 @@ type Intent struct {
 	// +kubebuilder:validation:MinLength=0
 	// +kubebuilder:validation:MaxLength=128
 	Reason string `json:"reason,omitempty"`
+
+	// stalled is true while the item's Degraded condition reports this notification as NotDelivered.
+	// +optional
+	Stalled bool `json:"stalled,omitempty"`
+
+	// outboxDeleted is true if the notification has failed and its NotificationOutbox no longer exists, so
+	// that it cannot be replayed.
+	// +optional
+	OutboxDeleted bool `json:"outboxDeleted,omitempty"`
+}
+
+// MissingProvider is a provider that an item needs, and that does not exist or is not shared with its namespace.
+type MissingProvider struct {
+	// name is the provider, as referenced in the item's spec.
+	// +required
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=127
+	Name string `json:"name,omitempty"`
+
+	// sharedNamesakes lists up to 3 providers with this name that other namespaces share with the item's, as
+	// NAMESPACE/NAME.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=3
+	// +kubebuilder:validation:items:MinLength=1
+	// +kubebuilder:validation:items:MaxLength=317
+	SharedNamesakes []string `json:"sharedNamesakes,omitempty"`
 }
 
 // StepDelay is the after value of an escalation step, such as 1h30m0s.
@@ -627,7 +654,7 @@ type WorkItemStatus struct {
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
 
 	// uid is the metadata.uid of the item that this status belongs to. If it differs, the status was
-	// restored from a backup, and the operator adopts it. Older operator versions omit it.
+	// restored from a backup, and the operator adopts it. If it is omitted, the idempotency keys show the UID.
 	// +optional
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:MinLength=1
@@ -676,8 +703,8 @@ type WorkItemStatus struct {
 	RepeatTime *metav1.Time `json:"repeatTime,omitempty"`
 
 	// deadline distinguishes the item's current deadline from earlier ones, so that each gets its own
-	// thread and ticket. It increases when the next deadline begins, for example with a renewal. Older
-	// operator versions remove it, and it then starts again at 1.
+	// thread and ticket. It increases when the next deadline begins, for example with a renewal. An
+	// omitted value means 1.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=2147483647
@@ -703,15 +730,15 @@ type WorkItemStatus struct {
 
 	// observedEscalations lists the after value of each step in spec.escalations, as the operator last
 	// observed it. It distinguishes a step that has not fired yet from one that was retimed. It is
-	// omitted unless the item is overdue. Older operator versions omit it.
+	// omitted unless the item is overdue. If an overdue item lacks it, its steps count as unchanged.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=8
 	ObservedEscalations []StepDelay `json:"observedEscalations,omitempty"`
 
 	// notifyOccurrence is the latest occurrence to which changes of spec.notify and spec.escalations
-	// apply. During that occurrence, added providers are notified and removed providers are not. Such
-	// changes do not apply to an occurrence that an older operator version started.
+	// apply. During that occurrence, added providers are notified and removed providers are not. If it
+	// differs from occurrence, such changes apply from the next occurrence on.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	// +kubebuilder:validation:Maximum=2147483647
@@ -751,8 +778,8 @@ type WorkItemStatus struct {
 	// +kubebuilder:validation:XValidation:rule="self.getFullYear() >= 1970 && self.getFullYear() <= 9999",message="reminderStartTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z"
 	ReminderStartTime *metav1.Time `json:"reminderStartTime,omitempty"`
 
-	// reminderPreviousDueTime is the value that reminderDueTime had until reminderStartTime. Older
-	// operator versions omit it.
+	// reminderPreviousDueTime is the value that reminderDueTime had until reminderStartTime. It is
+	// omitted if that is unknown.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="self.getFullYear() >= 1970 && self.getFullYear() <= 9999",message="reminderPreviousDueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z"
 	ReminderPreviousDueTime *metav1.Time `json:"reminderPreviousDueTime,omitempty"`
@@ -788,6 +815,12 @@ type WorkItemStatus struct {
 	// +kubebuilder:validation:MaxLength=71
 	EndedAcknowledgementDigest string `json:"endedAcknowledgementDigest,omitempty"`
 
+	// missingProviders lists the providers that the conditions report as missing, by name.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=256
+	MissingProviders []MissingProvider `json:"missingProviders,omitempty"`
+
 	// notifications contains one entry for each notification of the latest occurrence. Entries from
 	// earlier occurrences remain until their final phase is reported, or while a ticket needs them.
 	// +optional
@@ -796,14 +829,14 @@ type WorkItemStatus struct {
 	// +kubebuilder:validation:MaxItems=2048
 	Notifications []Intent `json:"notifications,omitempty"`
 
-	// history contains the latest user actions and notifications. Older operator versions remove it.
+	// history contains the latest user actions and notifications.
 	// +optional
 	History *History `json:"history,omitempty"`
 }
 
 // Web consoles cannot evaluate the path of the Due column, so docs/operations/install.md has a patch for their users. It relies on
 // the column's position. These alternatives are worse:
-//   - .spec.dueTime for everyone shows last year's date after a renewal, and breaks scripts that were written for release 7.
+//   - .spec.dueTime for everyone shows last year's date after a renewal.
 //   - .status.history.observed.dueTime shows Sydney's 1 March as 28 February, and nothing while no manager runs.
 //   - A new status field needs a write for every stored item, and is empty after a rollback.
 //   - A further column shifts what scripts read, and consoles hide wide columns.

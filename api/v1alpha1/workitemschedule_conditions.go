@@ -11,10 +11,6 @@ const ConditionMissedTimes = "MissedTimes"
 // absent otherwise, and does not affect Ready.
 const ConditionMisleading = "Misleading"
 
-// ConditionExtendedSyntax is True while an active WorkItemSchedule uses spec.recurrence or a cron extension, with which it stalls
-// after a rollback to an operator that lacks them. It is absent otherwise. Its lastTransitionTime equals status.startTime.
-const ConditionExtendedSyntax = "ExtendedSyntax"
-
 // The reasons of a WorkItemSchedule's conditions, besides ReasonReconciled, ReasonSuspended and ReasonNobodyToNotify.
 const (
 	// ReasonScheduleInvalid means that the schedule is invalid. The message suggests a fix.

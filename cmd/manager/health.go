@@ -65,11 +65,8 @@ func addHealthChecks(ctx context.Context, mgr ctrl.Manager, o options.Options) e
 		mgr.GetLogger().WithName("rights"), o.WatchNamespaces, namespaced, clusterWide)
 	// Do not wait for the caches: a missing permission may be what keeps them from syncing.
 	go checker.Watch(ctx)
-	// Manifests of earlier versions probe /readyz/claims.
-	for _, name := range []string{"rights", "claims"} {
-		if err := mgr.AddReadyzCheck(name, func(*http.Request) error { return checker.Ready() }); err != nil {
-			return fmt.Errorf("adding the %s readiness check: %w", name, err)
-		}
+	if err := mgr.AddReadyzCheck("rights", func(*http.Request) error { return checker.Ready() }); err != nil {
+		return fmt.Errorf("adding the permission readiness check: %w", err)
 	}
 	return nil
 }

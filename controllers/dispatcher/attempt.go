@@ -118,7 +118,7 @@ func (r *Reconciler) acquireClaim(ctx context.Context, f outbox.Facts, reserved 
 // blockOnDeniedClaim records that the API server denied the claim, and requeues the outbox for the next try.
 func (r *Reconciler) blockOnDeniedClaim(ctx context.Context, f outbox.Facts, denial kube.Rejection) error {
 	hint := conditions.ExemptionHint(conditions.Leases, denial.Message)
-	message := conditions.ClaimDenied.With(denial.Message).Append(hint)
+	message := conditions.ClaimDenied.With(denial.Message) + hint
 	d := outbox.WaitFor(outbox.CauseClaimRefused, denial.Until).WithMessage(message)
 	return r.wait(ctx, f, d)
 }

@@ -37,8 +37,6 @@ func TestNextDetectsConfigurationChanges(t *testing.T) {
 		"retry-now removed":              {func(f *provider.Facts) { f.Provider.Annotations = nil }, false},
 		"an older version's status":      {func(f *provider.Facts) { f.Provider.Status.Correction = nil }, false},
 		"changed under an older version": {func(f *provider.Facts) { f.Provider.Status.Correction, f.Provider.Generation = nil, 4 }, true},
-		"remembered":                     {func(f *provider.Facts) { f.Provider.Status.Correction, f.Remembered = nil, &seen }, false},
-		"remembered and Secret changed":  {func(f *provider.Facts) { f.Provider.Status.Correction, f.Remembered, f.Secrets = nil, &seen, "s@2" }, true},
 		"a new provider": {func(f *provider.Facts) {
 			f.Provider.Status = v1alpha1.NotificationProviderStatus{ObservedGeneration: -1}
 		}, false},

@@ -38,8 +38,6 @@ type Facts struct {
 	Problem *endpoint.Problem
 	// Waiting is the value for status.waiting; nil if no notification is waiting.
 	Waiting *v1alpha1.ProviderWaiting
-	// Remembered stands in for a missing status.correction, and may be nil. The Reconciler does not set it.
-	Remembered *v1alpha1.ProviderCorrection
 }
 
 // Next returns the status that a provider should have.

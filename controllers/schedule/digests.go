@@ -22,9 +22,6 @@ import (
 // +kubebuilder:rbac:groups=workitem.dev,resources=workitems,verbs=patch
 
 // expandEntry returns the entries that an element of spec.each stands for. ok is false if they cannot be determined now.
-//
-// The wildcard is an entry instead of a field, because release 3 would ignore a field and send all items in one digest. The entry
-// gives its item an invalid name there, so the schedule stalls.
 func (p *reconciliation) expandEntry(
 	ctx context.Context, entry v1alpha1.ScheduledFor, due time.Time,
 ) (entries []v1alpha1.ScheduledFor, ok bool) {

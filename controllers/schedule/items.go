@@ -216,7 +216,7 @@ func (p *reconciliation) resolveNameConflict(ctx context.Context, item *v1alpha1
 	return nil
 }
 
-// protectItems protects the items from pruning that were created by an earlier version, or labeled afterward.
+// protectItems protects the items from pruning that were stored without that protection, or labeled afterward.
 func (p *reconciliation) protectItems(ctx context.Context) error {
 	for _, item := range p.items {
 		protected := apiutil.ProtectFromPruning(item) // It returns a copy only if it has changed something.

@@ -92,7 +92,6 @@ func (p *reconciliation) computeStatus() v1alpha1.WorkItemScheduleStatus {
 		st.LastDueTime = toAPITime(last)
 		st.ObservedSchedule = p.plan.ObservedSchedule
 		st.ObservedRecurrence = p.plan.ObservedRecurrence.DeepCopy()
-		p.setExtendedSyntax(&st)
 	}
 	st.StartedDueTimes = p.startedDueTimes()
 	st.NextDueTime = toAPITime(p.plan.Next)
@@ -114,6 +113,7 @@ func (p *reconciliation) computeStatus() v1alpha1.WorkItemScheduleStatus {
 			st.UpcomingDueTime = toAPITime(due.Time)
 		}
 	}
+	removeStoredConditions(&st)
 	p.setConditions(&st)
 	return st
 }
@@ -173,7 +173,7 @@ func (p *reconciliation) computeReadiness() (ready metav1.ConditionStatus, reaso
 		return metav1.ConditionFalse, v1alpha1.ReasonScheduleInvalid, p.invalid.Error()
 	case conditions.IsPolicyDenial(p.rejection):
 		hint := conditions.ExemptionHint(conditions.WorkItems, p.rejection)
-		return metav1.ConditionFalse, v1alpha1.ReasonItemRefused, p.rejection + hint.String() + ", or make spec.template comply with it"
+		return metav1.ConditionFalse, v1alpha1.ReasonItemRefused, p.rejection + hint + ", or make spec.template comply with it"
 	case p.rejection != "":
 		return metav1.ConditionFalse, v1alpha1.ReasonItemRefused, p.rejection
 	case p.schedule.Spec.Suspend:

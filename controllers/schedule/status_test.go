@@ -63,52 +63,14 @@ func TestReconcile_ReportsAMisleadingScheduleOnce(t *testing.T) {
 	}
 }
 
-// The copy of the start time in ExtendedSyntax must not cause a backfill after a suspension or an edit.
-func TestReconcile_ExtendedSyntaxFollowsTheStartTime(t *testing.T) {
+func TestReconcile_StoredExtendedSyntaxDoesNotOutliveASuspension(t *testing.T) {
 	t.Parallel()
 	l := newFixture(t, func(s *v1alpha1.WorkItemSchedule) {
-		s.CreationTimestamp, s.Status = metav1.Time{Time: noon}, v1alpha1.WorkItemScheduleStatus{}
+		s.Spec.Suspend = true
+		s.Status.Conditions = []metav1.Condition{{Type: "ExtendedSyntax", Status: metav1.ConditionTrue}}
 	})
-	l.accepts = quota(10)
-	for i, step := range []struct {
-		change func(*v1alpha1.WorkItemScheduleSpec)
-		isSet  bool
-	}{
-		{func(spec *v1alpha1.WorkItemScheduleSpec) { spec.Schedule = "0 9 * * 1-7" }, true},
-		{func(spec *v1alpha1.WorkItemScheduleSpec) { spec.Schedule = "0 9 * * 0-7" }, true},
-		{func(spec *v1alpha1.WorkItemScheduleSpec) { spec.Suspend = true }, false},
-		{func(spec *v1alpha1.WorkItemScheduleSpec) { spec.Suspend = false; l.clock.Step(48 * time.Hour) }, true},
-		{func(spec *v1alpha1.WorkItemScheduleSpec) { spec.Schedule = "0 9 * * *" }, false},
-	} {
-		l.editSpec(step.change)
-		l.reconcile()
-		c := meta.FindStatusCondition(l.status().Conditions, v1alpha1.ConditionExtendedSyntax)
-		if (c != nil) != step.isSet || (c != nil && !c.LastTransitionTime.Equal(l.status().StartTime)) {
-			t.Errorf("step %d: got the status %+v", i, l.status())
-		}
-		l.expectItems("no due time has passed while the schedule was active")
-	}
-}
-
-// Release 2 removes status.startTime from a schedule that it cannot parse. That is an outage, not a suspension.
-func TestReconcile_CatchesUpFromTheStartTimeInExtendedSyntax(t *testing.T) {
-	t.Parallel()
-	l := newFixture(t, func(s *v1alpha1.WorkItemSchedule) {
-		s.CreationTimestamp = metav1.Time{Time: noon}
-		s.Spec.Schedule = "0 9 * * 1-7"
-		s.Status = v1alpha1.WorkItemScheduleStatus{}
-	})
-	l.accepts = quota(10)
 	l.reconcile()
-	stalled := l.schedule()
-	stalled.Status.StartTime = nil
-	if err := l.client.Status().Update(t.Context(), stalled); err != nil {
-		t.Fatal(err)
-	}
-	l.clock.Step(48 * time.Hour)
-	l.reconcile()
-	l.expectItems("the latest due time gets its item", "review-20270303t0900")
-	if !meta.IsStatusConditionTrue(l.status().Conditions, v1alpha1.ConditionMissedTimes) {
-		t.Errorf("got the status %+v, want the earlier due time to be reported", l.status())
+	if c := meta.FindStatusCondition(l.status().Conditions, "ExtendedSyntax"); c != nil {
+		t.Errorf("got %+v, want it to be removed", c)
 	}
 }

@@ -34,8 +34,7 @@ const deletionResolveTimeout = 5 * time.Second
 // the triggers get their outboxes, so that no crash leaves an incident without one. A failure must not stop them, so it
 // is only reported.
 func (p *reconciliation) createDeletionResolves(ctx context.Context) {
-	withProvider, withoutProvider := p.findMissingDeletionResolves(ctx)
-	missing := slices.Concat(withProvider, withoutProvider)
+	missing := p.findMissingDeletionResolves(ctx)
 	if len(missing) == 0 {
 		return
 	}
@@ -54,13 +53,12 @@ func (p *reconciliation) createDeletionResolves(ctx context.Context) {
 		metrics.RecordDeletionResolveFailure()
 	}
 	p.facts.DeletionResolveError = failure
-	p.facts.DeletionResolvesLackProvider = len(withProvider) == 0
 	p.requeueBy(retryAt)
 }
 
 // findMissingDeletionResolves returns the outboxes that the cache lacks, for the newest incident first. An incident needs
 // one even if its provider is missing or has another type, because the provider may return after the item is deleted.
-func (p *reconciliation) findMissingDeletionResolves(ctx context.Context) (withProvider, withoutProvider []*v1alpha1.NotificationOutbox) {
+func (p *reconciliation) findMissingDeletionResolves(ctx context.Context) (missing []*v1alpha1.NotificationOutbox) {
 	isSeen := map[string]bool{}
 	for _, in := range slices.Backward(p.item.Status.Notifications) {
 		if !lifecycle.ResolvesIncident(p.facts, &in) {
@@ -82,13 +80,12 @@ func (p *reconciliation) findMissingDeletionResolves(ctx context.Context) (withP
 		if err != nil {
 			continue // observeProviders has requeued the item.
 		}
-		if target != nil && provider.OpensIncidents(target) {
-			withProvider = append(withProvider, p.renderDeletionResolve(target, id, incidentKey))
-		} else {
-			withoutProvider = append(withoutProvider, p.renderDeletionResolve(provider.NewIncidentPlaceholder(), id, incidentKey))
+		if target == nil || !provider.OpensIncidents(target) {
+			target = provider.NewIncidentPlaceholder()
 		}
+		missing = append(missing, p.renderDeletionResolve(target, id, incidentKey))
 	}
-	return withProvider, withoutProvider
+	return missing
 }
 
 func (p *reconciliation) renderDeletionResolve(

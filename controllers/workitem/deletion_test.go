@@ -58,12 +58,11 @@ func TestOpenIncidentGetsADeletionResolveWithoutItsProvider(t *testing.T) {
 	const key = "work-item:former:status:Overdue:1:pager"
 	denied := errors.New("exceeded quota")
 	for name, tc := range map[string]struct {
-		providerType  v1alpha1.ProviderType
-		incidentKey   string
-		onEnd         v1alpha1.EndPolicy
-		createErr     error
-		want          []string
-		wantCondition bool
+		providerType v1alpha1.ProviderType
+		incidentKey  string
+		onEnd        v1alpha1.EndPolicy
+		createErr    error
+		want         []string
 	}{
 		"provider missing":            {incidentKey: key, want: []string{key}},
 		"provider of another type":    {providerType: v1alpha1.ProviderSlack, incidentKey: key, want: []string{key}},
@@ -71,7 +70,7 @@ func TestOpenIncidentGetsADeletionResolveWithoutItsProvider(t *testing.T) {
 		"no incident":                 {},
 		"denied without the provider": {incidentKey: key, createErr: denied, want: []string{key}},
 		"denied with the provider": {
-			providerType: v1alpha1.ProviderPagerDuty, incidentKey: key, createErr: denied, want: []string{key}, wantCondition: true,
+			providerType: v1alpha1.ProviderPagerDuty, incidentKey: key, createErr: denied, want: []string{key},
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -103,8 +102,8 @@ func TestOpenIncidentGetsADeletionResolveWithoutItsProvider(t *testing.T) {
 			if isShown := degraded != nil && degraded.Reason == v1alpha1.ConditionDeletionResolveMissing; isShown != (tc.createErr != nil) {
 				t.Errorf("Degraded is %+v, want it to report a denial, and only that", degraded)
 			}
-			if hasCondition := meta.IsStatusConditionTrue(conditions, v1alpha1.ConditionDeletionResolveMissing); hasCondition != tc.wantCondition {
-				t.Errorf("reports DeletionResolveMissing: got %t, want %t", hasCondition, tc.wantCondition)
+			if hasCondition := meta.IsStatusConditionTrue(conditions, v1alpha1.ConditionDeletionResolveMissing); hasCondition != (tc.createErr != nil) {
+				t.Errorf("reports DeletionResolveMissing: got %t, want it only for a denial", hasCondition)
 			}
 		})
 	}

@@ -173,7 +173,7 @@ func (p *reconciliation) recordDueTimeMovedEvent(before, after *v1alpha1.WorkIte
 	}
 	if previous == nil {
 		// Warn only if an edit has added a due time to an item that was already finished. A status without a UID proves
-		// nothing, because older versions recorded neither completedDueTime nor cancelledDueTime.
+		// nothing, because its format has neither completedDueTime nor cancelledDueTime.
 		isEdited := before.Status.ObservedGeneration != after.Generation
 		if !isEdited || hasPhaseChanged || before.Status.UID == "" {
 			return

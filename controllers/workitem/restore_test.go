@@ -109,7 +109,7 @@ func TestRemedyDoesNotReplayADeletedOutbox(t *testing.T) {
 	}
 
 	s.Item.Status = planStatus(t, s, without, without).Status
-	remedy := lifecycle.ListProblems(s.Item, s.Now)[0].Message.String()
+	remedy := lifecycle.ListProblems(s.Item, s.Now)[0].Message
 	if strings.Contains(remedy, "annotate") || !strings.Contains(remedy, "snooze") {
 		t.Errorf("got %q, want a snooze instead of a replay", remedy)
 	}

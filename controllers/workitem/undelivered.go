@@ -16,8 +16,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
-	"github.com/workitem-operator/workitem-operator/internal/rules/conditions"
 	"github.com/workitem-operator/workitem-operator/internal/rules/diagnosis"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
 )
 
@@ -74,7 +74,7 @@ type relatedObjects struct {
 	providers map[types.NamespacedName]*v1alpha1.NotificationProvider
 }
 
-// lookupFor returns the lookup functions for an item. It relies on the item's ProviderMissing condition to determine
+// lookupFor returns the lookup functions for an item. It relies on the item's status.missingProviders to determine
 // whether a provider in another namespace is shared with the item's namespace.
 func (s *relatedObjects) lookupFor(ctx context.Context, item *v1alpha1.WorkItem) diagnosis.Lookup {
 	return diagnosis.Lookup{
@@ -92,7 +92,7 @@ func (s *relatedObjects) lookupFor(ctx context.Context, item *v1alpha1.WorkItem)
 			if provider == nil || !apiutil.IsCrossNamespace(item.Namespace, name) {
 				return provider
 			}
-			if provider.Spec.SharedWith == nil || conditions.NamesMissingProvider(item, name) {
+			if provider.Spec.SharedWith == nil || lifecycle.FindMissingProvider(item, name) != nil {
 				return nil
 			}
 			return provider

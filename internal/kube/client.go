@@ -9,7 +9,6 @@ import (
 	"fmt"
 	"maps"
 
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/rest"
@@ -74,13 +73,11 @@ func (c *trimAwareClient) restoreAnnotations(ctx context.Context, obj client.Obj
 
 // Status implements client.StatusClient.
 func (c *trimAwareClient) Status() client.SubResourceWriter {
-	return trimAwareStatus{SubResourceWriter: c.Client.Status(), client: c}
+	return trimAwareStatus{SubResourceWriter: c.Client.Status()}
 }
 
 type trimAwareStatus struct {
 	client.SubResourceWriter
-
-	client *trimAwareClient
 }
 
 // Update implements client.SubResourceWriter. It patches the status of a trimmed object. An update would keep the
@@ -90,15 +87,7 @@ func (s trimAwareStatus) Update(ctx context.Context, obj client.Object, options 
 	if !IsTrimmed(obj) {
 		return s.SubResourceWriter.Update(ctx, obj, options...)
 	}
-	err := s.Patch(ctx, obj, statusPatch{})
-	if !apierrors.IsForbidden(err) {
-		return err
-	}
-	// The roles of release 3 and earlier, and users' copies of them, allow only updates.
-	if err := s.client.restoreAnnotations(ctx, obj); err != nil {
-		return err
-	}
-	return s.SubResourceWriter.Update(ctx, obj, options...)
+	return s.Patch(ctx, obj, statusPatch{})
 }
 
 // statusPatch replaces the whole status. Like an update, it conflicts unless the stored object has the same

@@ -248,8 +248,8 @@ spec:
                 type: string
               transitionTime:
                 description: |-
-                  transitionTime is when the operator recorded the transition. Outboxes created by older operator
-                  versions omit it.
+                  transitionTime is when the operator recorded the transition. If it is omitted, the time is in the
+                  payload.
                 format: date-time
                 type: string
                 x-kubernetes-validations:
@@ -296,11 +296,6 @@ spec:
               rule: self == oldSelf
             - message: escalationLevel must be set if and only if transition is Escalated
               rule: (self.transition == 'Escalated') == has(self.escalationLevel)
-            - message: payload.contentType must be set unless payload.format is Webhook
-                and transition is Overdue or Escalated; older operator versions that
-                support only webhooks cannot create this outbox
-              rule: self.payload.format == 'Webhook' && self.transition in ['Overdue',
-                'Escalated'] || has(self.payload.contentType)
             - message: idempotencyKey must be work-item:<workItemRef.uid>:status:<transition>:<occurrence>:<providerName>;
                 only the operator should create outboxes
               rule: 'self.idempotencyKey.split('':'') == [''work-item'', self.workItemRef.uid,

@@ -967,8 +967,8 @@ spec:
               deadline:
                 description: |-
                   deadline distinguishes the item's current deadline from earlier ones, so that each gets its own
-                  thread and ticket. It increases when the next deadline begins, for example with a renewal. Older
-                  operator versions remove it, and it then starts again at 1.
+                  thread and ticket. It increases when the next deadline begins, for example with a renewal. An
+                  omitted value means 1.
                 format: int32
                 maximum: 2147483647
                 minimum: 1
@@ -989,7 +989,6 @@ spec:
                 type: integer
               history:
                 description: history contains the latest user actions and notifications.
-                  Older operator versions remove it.
                 properties:
                   actions:
                     description: actions lists the latest 32 user actions, oldest
@@ -1252,6 +1251,36 @@ spec:
                 required:
                 - startTime
                 type: object
+              missingProviders:
+                description: missingProviders lists the providers that the conditions
+                  report as missing, by name.
+                items:
+                  description: MissingProvider is a provider that an item needs, and
+                    that does not exist or is not shared with its namespace.
+                  properties:
+                    name:
+                      description: name is the provider, as referenced in the item's
+                        spec.
+                      maxLength: 127
+                      minLength: 1
+                      type: string
+                    sharedNamesakes:
+                      description: |-
+                        sharedNamesakes lists up to 3 providers with this name that other namespaces share with the item's, as
+                        NAMESPACE/NAME.
+                      items:
+                        maxLength: 317
+                        minLength: 1
+                        type: string
+                      maxItems: 3
+                      type: array
+                      x-kubernetes-list-type: atomic
+                  required:
+                  - name
+                  type: object
+                maxItems: 256
+                type: array
+                x-kubernetes-list-type: atomic
               notifications:
                 description: |-
                   notifications contains one entry for each notification of the latest occurrence. Entries from
@@ -1344,7 +1373,7 @@ spec:
                       description: |-
                         incidentKey identifies the incident that the notification triggers, such as the dedup_key in
                         PagerDuty. A repeat can have the key of an earlier notification. It is omitted for providers
-                        without incidents, and by older operator versions, which always use idempotencyKey.
+                        without incidents. For other providers, an omitted value means idempotencyKey.
                       maxLength: 255
                       minLength: 1
                       type: string
@@ -1364,6 +1393,11 @@ spec:
                       - Tell
                       - Ignore
                       type: string
+                    outboxDeleted:
+                      description: |-
+                        outboxDeleted is true if the notification has failed and its NotificationOutbox no longer exists, so
+                        that it cannot be replayed.
+                      type: boolean
                     outboxName:
                       description: outboxName is the name of the NotificationOutbox
                         that delivers the notification.
@@ -1418,6 +1452,10 @@ spec:
                       maxLength: 1024
                       minLength: 1
                       type: string
+                    stalled:
+                      description: stalled is true while the item's Degraded condition
+                        reports this notification as NotDelivered.
+                      type: boolean
                     transition:
                       description: |-
                         transition is the event that triggered the notification: Overdue, Escalated, Reminder, Repeated,
@@ -1454,8 +1492,8 @@ spec:
               notifyOccurrence:
                 description: |-
                   notifyOccurrence is the latest occurrence to which changes of spec.notify and spec.escalations
-                  apply. During that occurrence, added providers are notified and removed providers are not. Such
-                  changes do not apply to an occurrence that an older operator version started.
+                  apply. During that occurrence, added providers are notified and removed providers are not. If it
+                  differs from occurrence, such changes apply from the next occurrence on.
                 format: int32
                 maximum: 2147483647
                 minimum: 0
@@ -1464,7 +1502,7 @@ spec:
                 description: |-
                   observedEscalations lists the after value of each step in spec.escalations, as the operator last
                   observed it. It distinguishes a step that has not fired yet from one that was retimed. It is
-                  omitted unless the item is overdue. Older operator versions omit it.
+                  omitted unless the item is overdue. If an overdue item lacks it, its steps count as unchanged.
                 items:
                   description: StepDelay is the after value of an escalation step,
                     such as 1h30m0s.
@@ -1600,8 +1638,8 @@ spec:
                   rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
               reminderPreviousDueTime:
                 description: |-
-                  reminderPreviousDueTime is the value that reminderDueTime had until reminderStartTime. Older
-                  operator versions omit it.
+                  reminderPreviousDueTime is the value that reminderDueTime had until reminderStartTime. It is
+                  omitted if that is unknown.
                 format: date-time
                 type: string
                 x-kubernetes-validations:
@@ -1654,7 +1692,7 @@ spec:
               uid:
                 description: |-
                   uid is the metadata.uid of the item that this status belongs to. If it differs, the status was
-                  restored from a backup, and the operator adopts it. Older operator versions omit it.
+                  restored from a backup, and the operator adopts it. If it is omitted, the idempotency keys show the UID.
                 maxLength: 64
                 minLength: 1
                 type: string

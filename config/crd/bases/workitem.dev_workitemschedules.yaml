@@ -743,8 +743,8 @@ spec:
             properties:
               conditions:
                 description: |-
-                  conditions contains the Ready condition. Stalled, MissedTimes, Misleading, ItemsOutdated and
-                  ExtendedSyntax are present only while they are True. MissedTimes means that due times passed without items being
+                  conditions contains the Ready condition. Stalled, MissedTimes, Misleading and ItemsOutdated
+                  are present only while they are True. MissedTimes means that due times passed without items being
                   created, for example because the operator was down. It is removed when the next items are created
                   on time.
                 items:

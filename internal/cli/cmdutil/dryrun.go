@@ -26,7 +26,7 @@ func (d *DryRun) validate() error {
 	switch d.value {
 	case "none", "client", "server":
 		return nil
-	case "true": // true and false are accepted for backward compatibility.
+	case "true": // kubectl users type true and false.
 		d.value = "client"
 	case "false":
 		d.value = "none"

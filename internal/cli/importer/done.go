@@ -98,7 +98,7 @@ func (p *parser) decideDone(entry *Entry) decision {
 		return result.completed()
 	}
 
-	// A row that an earlier release has completed despite its headers is only in doubt. Reopening it would notify again.
+	// A row whose stored item was completed despite its headers is only in doubt. Reopening it would notify again.
 	objection := p.headerObjection(field)
 	if objection != "" && len(dates) > 0 && !p.isUnchangedSinceDone(entry) {
 		if p.hasPlannedHeader(field) {

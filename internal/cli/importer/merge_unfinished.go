@@ -46,7 +46,7 @@ func (r *record) applyDoneToUnfinishedDeadline(item *v1alpha1.WorkItem, entry *E
 	}
 	unfinished := r.UnfinishedDue
 	if unfinished == nil {
-		unfinished = unfinishedInHistory(item) // Older plugins do not record it.
+		unfinished = unfinishedInHistory(item) // Not every stored record has it.
 	}
 	if !isLater(due, unfinished) {
 		return

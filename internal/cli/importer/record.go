@@ -56,7 +56,7 @@ func (r *record) findOrder(cell dateCell) DateOrder {
 }
 
 // inferOrder deduces the order of day and month in which the last import read a cell. It is needed for records without DateOrder,
-// such as those that release 3 wrote. If the cell is 03/04/2027 and the record has 2027-04-03, the day came first. The
+// as in the format 3b38408. If the cell is 03/04/2027 and the record has 2027-04-03, the day came first. The
 // result is unknownOrder if the cell is not ambiguous, or if no single order gives the recorded day.
 func (r *record) inferOrder(cell dateCell) DateOrder {
 	isAmbiguous := len(cell.readings) > 1

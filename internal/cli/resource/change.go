@@ -6,9 +6,7 @@ package resource
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
-	"strings"
 
 	"github.com/spf13/cobra"
 	"k8s.io/apimachinery/pkg/api/equality"
@@ -20,7 +18,6 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
-	"github.com/workitem-operator/workitem-operator/internal/kube"
 )
 
 // MaxWriteAttempts limits how often a write is attempted when it conflicts with a status update. The operator writes at
@@ -115,31 +112,11 @@ func changeItem(
 		if dryRun.IsClient() {
 			return item, result, nil
 		}
-		err = patchItem(ctx, dryRun.WrapClient(c), before, item, &result)
+		// A patch preserves the fields of a newer API version that this plugin does not know.
+		err = dryRun.WrapClient(c).Patch(ctx, item, client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{}))
 		if !apierrors.IsConflict(err) {
 			return item, result, err
 		}
 	}
 	return nil, ChangeResult{}, fmt.Errorf("work item %s could not be updated because of repeated conflicts; try again later", key.Name)
-}
-
-// patchItem writes a change as a patch, which preserves fields of a newer API version that this plugin does not know.
-//
-// spec.lastAction is only for the history, so it does not prevent an action if the CRD lacks it, or if an admission
-// policy denies it, such as a user's copy of the one from release 2.
-func patchItem(ctx context.Context, c client.Client, before, item *v1alpha1.WorkItem, result *ChangeResult) error {
-	patch := client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{})
-	err := c.Patch(ctx, item, patch)
-	_, isOutdated := errors.AsType[*kube.OutdatedCRDError](err)
-	isDenied := apierrors.IsInvalid(err) && strings.Contains(err.Error(), "ValidatingAdmissionPolicy")
-	if !isOutdated && !isDenied {
-		return err
-	}
-	if equality.Semantic.DeepEqual(before.Spec.LastAction, item.Spec.LastAction) {
-		return err // The patch does not change spec.lastAction, so another field was rejected.
-	}
-	item.Spec.LastAction = before.Spec.LastAction
-	result.Warnings = append(result.Warnings, "does not record your user name and note, because the installed CRD or admission "+
-		"policy is outdated; upgrade the operator")
-	return c.Patch(ctx, item, patch)
 }

@@ -21,7 +21,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 )
 
-// These are the controller-runtime defaults, which earlier versions of the manager use. All replicas must use the same
+// These are the controller-runtime defaults. All replicas must use the same
 // values, or there could be two leaders at once.
 const (
 	// leaseDuration is how long other replicas wait for a leader that stops renewing its lock.

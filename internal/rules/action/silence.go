@@ -127,8 +127,8 @@ func replaceSnooze(c *change, until *metav1.Time) {
 	deadline.SetSnooze(c.item, until)
 }
 
-// hasSnoozeAcknowledgement reports whether an item's acknowledgement only shows the note of its running snooze. Pages up to
-// release 6 stored it with the same end and note.
+// hasSnoozeAcknowledgement reports whether an item's acknowledgement only shows the note of its running snooze. The format
+// f88c4f5c stores it with the same end and note.
 func hasSnoozeAcknowledgement(item *v1alpha1.WorkItem, now time.Time) bool {
 	ack := item.Spec.Acknowledgement
 	if ack == nil || ack.Note == "" {

@@ -10,7 +10,7 @@ import (
 )
 
 // IsDigest reports whether an item is a summary that a schedule with spec.digest created, rather than a task. The label
-// alone is not proof: a user may add it to a task, and older planners copy it from the template.
+// alone is not proof: a user may add it to a task, and a stored item may have it from its template.
 func IsDigest(item metav1.Object) bool {
 	return item.GetLabels()[v1alpha1.LabelDigest] == "true" && item.GetAnnotations()[v1alpha1.AnnotationDigestTime] != ""
 }

@@ -15,7 +15,7 @@ import (
 )
 
 // FindTeamZone returns the time zone that most of a team's items have, or fallback if none has one. The zones of renewals and
-// imports count only if no item has spec.timeZone, because earlier versions of the board stored their own zone there.
+// imports count only if no item has spec.timeZone, because a stored one may be the board's zone instead of the team's.
 func FindTeamZone(items []*v1alpha1.WorkItem, fallback *time.Location) *time.Location {
 	explicit := map[string]int{}
 	implied := map[string]int{}

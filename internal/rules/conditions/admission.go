@@ -33,14 +33,14 @@ func IsPolicyDenial(message string) bool {
 
 // ExemptionHint returns the suffix for a message that quotes the API server's error for a resource. The suffix is empty
 // unless a policy has denied the request.
-func ExemptionHint(resource, apiError string) Message {
+func ExemptionHint(resource, apiError string) string {
 	if !IsPolicyDenial(apiError) {
-		return Message{""}
+		return ""
 	}
 	return askForExemption.With(resource)
 }
 
 // CutExemptionHint removes the ExemptionHint from a stored message.
 func CutExemptionHint(stored, resource string) string {
-	return strings.TrimSuffix(stored, askForExemption.With(resource).String())
+	return strings.TrimSuffix(stored, askForExemption.With(resource))
 }

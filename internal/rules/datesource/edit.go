@@ -27,7 +27,7 @@ func (s *Source) CheckEdit(items []*v1alpha1.WorkItem, objectOf func(*v1alpha1.W
 		}
 		applied, isRecorded := readLastApplied(item)
 		if !isRecorded {
-			continue // An earlier release wrote the item without a hash, so it is unknown whether the expression was edited.
+			continue // The item was stored without a hash, so it is unknown whether the expression was edited.
 		}
 		if applied.DateExpression == s.dateHash {
 			return nil // The current expression has produced this item's date, so the expression works.

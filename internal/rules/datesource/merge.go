@@ -25,8 +25,8 @@ type lastApplied struct {
 	Fields map[string]string `json:"fields"`
 }
 
-// readLastApplied decodes an item's AnnotationLastApplied. ok is false if the annotation is invalid or missing. Earlier releases
-// did not write the annotation.
+// readLastApplied decodes an item's AnnotationLastApplied. ok is false if the annotation is invalid, or missing
+// as in the format 0e26efe.
 func readLastApplied(item *v1alpha1.WorkItem) (applied lastApplied, ok bool) {
 	err := json.Unmarshal([]byte(item.Annotations[v1alpha1.AnnotationLastApplied]), &applied)
 	return applied, err == nil && applied.Fields != nil
@@ -80,7 +80,7 @@ func (s *Source) mergeFields(item *v1alpha1.WorkItem, task *Task, reapply bool) 
 		if isEditedByUser := currentHash != applied.Fields[path]; isEditedByUser {
 			continue
 		}
-		// An item from an earlier release has no recorded results, so every result seems new. Ignore these results, because an
+		// An item of the format 0e26efe has no recorded results, so every result seems new. Ignore these results, because an
 		// upgrade of the operator must not change the item's spec.
 		hasResultChanged := isRecorded && hasNewResult[path]
 		if reapply || hasResultChanged {
@@ -135,7 +135,7 @@ func hasEditedFields(item *v1alpha1.WorkItem) bool {
 }
 
 // NeedsManagedFields reports whether the caller must pass an item to PlanSteps with its managedFields, which the cache drops. An
-// item from an earlier release has no AnnotationLastApplied, so only managedFields can show which fields a user has edited.
+// item of the format 0e26efe has no AnnotationLastApplied, so only managedFields can show which fields a user has edited.
 func NeedsManagedFields(item *v1alpha1.WorkItem) bool {
 	if _, isRecorded := readLastApplied(item); isRecorded {
 		return false

@@ -12,10 +12,9 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/certificate"
 )
 
-// trackedExpiries is the value of AnnotationTrackedExpiries. It is not part of AnnotationLastApplied, because release 5 would keep
-// removing it from there.
+// trackedExpiries is the value of AnnotationTrackedExpiries.
 type trackedExpiries struct {
-	// Date shows whether the record is current. An earlier release moves the item without updating it.
+	// Date shows whether the record is current. A stored item may have moved since.
 	Date     string      `json:"date"`
 	Expiries []time.Time `json:"expiries"`
 }

@@ -82,8 +82,8 @@ func Compile(src *v1alpha1.WorkItemSource) (*Source, error) {
 // hashDateSettings returns a hash of the settings that determine where a source reads its dates.
 func hashDateSettings(spec *v1alpha1.WorkItemSourceSpec) string {
 	settings := []any{spec.Resource, spec.DueTimeExpression}
-	// Items store this hash, and earlier releases computed it without spec.certificates. Hashing a nil value too would change
-	// the hash of every source, and an upgrade would rewrite all items.
+	// Items store this hash, and that of a source without spec.certificates must not change. With a nil value in it, an
+	// upgrade would rewrite all items.
 	if spec.Certificates != nil {
 		settings = append(settings, spec.Certificates)
 	}

@@ -31,7 +31,7 @@ func (s *Source) updateItem(item *v1alpha1.WorkItem, o *Object, task *Task, now 
 	previousDate := getItemDate(item)
 	hasMoved := previousDate != getItemDate(updated)
 	// Record the previous date, because a user who now finishes the item may mean that date (see isFinishedForPreviousDate).
-	// It is empty if an earlier release withdrew the item without recording its date.
+	// It is empty if the item was stored as withdrawn without its date.
 	if hasMoved && previousDate != "" {
 		updated.Annotations[v1alpha1.AnnotationPreviousDate] = previousDate
 	}
@@ -76,7 +76,7 @@ func isFinishedForPreviousDate(item *v1alpha1.WorkItem) bool {
 
 	// The item is cancelled.
 	if _, hasLastApplied := readLastApplied(item); !hasLastApplied {
-		// The item is from an earlier release, in which a cancellation always applied to the current date. Keep that meaning.
+		// In the format 0e26efe, a cancellation always applies to the current date.
 		return false
 	}
 	// A cancellation applies to the previous date only if the user was notified before the date moved.

@@ -20,7 +20,7 @@ func withdrawItem(item *v1alpha1.WorkItem) *v1alpha1.WorkItem {
 }
 
 // isWithdrawn reports whether the source has cancelled an item because its date is gone. Unlike intent.IsWithdrawnBySource, it
-// includes items that an earlier release withdrew without setting AnnotationWithdrawnDate.
+// includes items that were stored as withdrawn without AnnotationWithdrawnDate.
 func isWithdrawn(item *v1alpha1.WorkItem) bool {
 	return item.Spec.State == v1alpha1.StateCancelled && !hasDate(item)
 }
@@ -31,7 +31,7 @@ func isFinishedByUser(item *v1alpha1.WorkItem) bool {
 }
 
 // wasWithdrawn reports whether the source has withdrawn an item. It stays true if a user reopens or completes the item afterwards.
-// The missing date identifies an item that an earlier release withdrew without setting AnnotationWithdrawnDate.
+// The missing date identifies an item that was stored as withdrawn without AnnotationWithdrawnDate.
 func wasWithdrawn(item *v1alpha1.WorkItem) bool {
 	return !hasDate(item) || item.Annotations[v1alpha1.AnnotationWithdrawnDate] != ""
 }
@@ -41,7 +41,7 @@ func wasWithdrawn(item *v1alpha1.WorkItem) bool {
 // AnnotationWithdrawnDate stays, so that the source does not withdraw the item a second time.
 func releaseToUser(item *v1alpha1.WorkItem) *v1alpha1.WorkItem {
 	released := item.DeepCopy()
-	// An item that an earlier version of the operator withdrew has neither annotation, so there is no date to restore.
+	// A withdrawn item may be stored with neither annotation, and then there is no date to restore.
 	if date := getItemDate(item); date != "" {
 		released.Annotations[v1alpha1.AnnotationObjectDate] = date
 	}

@@ -77,7 +77,7 @@ func kindOf(item *v1alpha1.WorkItem, d Deadline, observed v1alpha1.ObservedSpec,
 	if d.Due == nil {
 		return Move
 	}
-	overdueSince := cmp.Or(st.OccurrenceTime, st.OverdueTime) // Older versions do not record occurrenceTime.
+	overdueSince := cmp.Or(st.OccurrenceTime, st.OverdueTime) // Not every stored status has occurrenceTime.
 	if st.Phase == v1alpha1.PhaseOverdue && !overdueSince.Before(d.AlertTime) {
 		return Move // The new due time had passed too when the item became overdue, so its notifications are still needed.
 	}

@@ -21,7 +21,7 @@ const (
 	DueTimeDropped Warning = v1alpha1.ConditionDueTimeDropped
 	// NotRenewed means that an item with a renewal interval was completed without a next due time.
 	NotRenewed Warning = v1alpha1.ReasonNotRenewed
-	// CompletionOutdated means that an older kubectl plugin has completed a moved item for its former due time, which leaves
+	// CompletionOutdated means that a moved item was stored as completed for its former due time, which leaves
 	// the item active.
 	CompletionOutdated Warning = v1alpha1.ReasonCompletionOutdated
 	// DueTimeCompleted means that spec.dueTime has changed to a due time that is already completed, and is ignored.
@@ -112,7 +112,7 @@ func hasManifestMovedOn(item *v1alpha1.WorkItem) bool {
 	if meta.IsStatusConditionTrue(st.Conditions, v1alpha1.ConditionDueTimeDropped) {
 		return false
 	}
-	// Release 4 does not set that condition. A date near the one that the user replaced has not moved on in any case.
+	// The format 2d021a5c lacks that condition. A date near the one that the user replaced has not moved on in any case.
 	// Next year's date is not near it, although it is nearer to it than to a user's earlier date.
 	isNearerToReplaced := isNearer(item.Spec.DueTime, rescheduled.Replaces, rescheduled.DueTime)
 	isWithinMove := isNearer(rescheduled.Replaces, item.Spec.DueTime, rescheduled.DueTime)

@@ -45,7 +45,7 @@ var qualifiedName = regexp.MustCompile(`^[a-z0-9][a-z0-9-]*/[a-z0-9][a-z0-9.-]*$
 // maxRows is more than a description can hold. It bounds the work that an edited annotation can cause.
 const maxRows = 200
 
-// ListRowLinks returns the links for message.Event.WithRowLinks. A digest from an older planner has none.
+// ListRowLinks returns the links for message.Event.WithRowLinks. A digest that was stored without its rows has none.
 func ListRowLinks(item *v1alpha1.WorkItem, boardURL string) []message.Link {
 	var rows []Row
 	if err := json.Unmarshal([]byte(item.Annotations[annotationRows]), &rows); err != nil || len(rows) > maxRows {

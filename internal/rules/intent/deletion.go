@@ -98,8 +98,7 @@ func mayOpenIncident(item *v1alpha1.WorkItem, trigger *v1alpha1.Intent) bool {
 		return false // The item is a restored copy, and the incident belongs to the original.
 	}
 	if trigger.IncidentKey == "" {
-		// An older version wrote this intent. Such a version does not record ambiguous attempts, so the trigger may have
-		// arrived.
+		// A format without incident keys records no ambiguous attempts either, so the trigger may have arrived.
 		return true
 	}
 	// A trigger that was sent has opened the incident. An unsent trigger can still open it through a revival or a replay.

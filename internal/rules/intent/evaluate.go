@@ -78,8 +78,7 @@ type Facts struct {
 	Occurrence     int32
 	IsAcknowledged bool
 
-	// The remaining fields describe the delivery. Only the dispatcher sets them. With Provider set, the WorkItem controller
-	// would record suppression reasons that an older replica does not compute. That replica would keep removing them.
+	// The remaining fields describe the delivery. Only the dispatcher sets them.
 
 	Provider Capabilities
 	// IsReplayedEvent is true if a user has replayed a notification to a webhook, which gets it even if it is out of date.
@@ -267,8 +266,8 @@ func checkOccurrence(f Facts, in *v1alpha1.Intent) string {
 	if hasEnded && !f.IsReplayedEvent && wasCompletedAfter(f.Item, in) {
 		return v1alpha1.ReasonWorkItemCompleted
 	}
-	// Removing a provider from the spec suppresses only its notifications of the latest occurrence. If an older version of
-	// the operator started that occurrence, NotifyOccurrence does not match, and edits of the spec are ignored.
+	// Removing a provider from the spec suppresses only its notifications of the latest occurrence. In the format fcd4b56,
+	// NotifyOccurrence does not match, and edits of the spec are ignored.
 	followsSpecEdits := in.Occurrence == st.Occurrence && in.Occurrence == st.NotifyOccurrence
 	if followsSpecEdits && !IsTargeted(f.Item, in) {
 		return v1alpha1.ReasonNoLongerNotified

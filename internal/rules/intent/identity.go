@@ -23,8 +23,8 @@ func ReminderDetail(leadTime time.Duration, due time.Time) string {
 }
 
 // ResentReminderDetail returns the Identity.Detail of a reminder that is sent again, and so needs a new idempotency key.
-// Each resend adds a leading zero to ReminderDetail: the second resend has "003600-1796126400". Zeros are used because
-// older versions of the operator still parse the result, and would supersede a reminder in any other format.
+// Each resend adds a leading zero to ReminderDetail: the second resend has "003600-1796126400". Stored keys have
+// this format.
 func ResentReminderDetail(leadTime time.Duration, due time.Time, resend int) string {
 	return strings.Repeat("0", resend) + ReminderDetail(leadTime, due)
 }

@@ -21,7 +21,7 @@ func UIDOfKey(key string) types.UID {
 // StatusUID returns the UID that the item had when its status was written. A restore gives the item a new UID, so the two
 // then differ.
 //
-// Older versions of the operator did not record status.uid. For their statuses, the UID comes from the latest idempotency
+// The formats up to 0e26efe have no status.uid. For them, the UID comes from the latest idempotency
 // key, or else from the valid acknowledgement. If there is neither, the item is assumed not to be restored.
 func StatusUID(item *v1alpha1.WorkItem) types.UID {
 	st := &item.Status

@@ -91,7 +91,7 @@ func keepAcknowledgedPhase(d *Decision, item *v1alpha1.WorkItem) {
 
 // hasAcknowledgementEnded reports whether an acknowledgement ends with this decision while the item stays overdue.
 func hasAcknowledgementEnded(d *Decision, item *v1alpha1.WorkItem) bool {
-	if isFromOlderVersion(&item.Status) {
+	if lacksUID(&item.Status) {
 		return false // The acknowledgement may have expired long ago, and upgrading the operator must not send notifications.
 	}
 	if !intent.IsOngoing(&item.Status, d.Occurrence) {

@@ -13,7 +13,7 @@ import (
 )
 
 // applyCatchUp fires the reminder that deadline.CatchUpTime has planned, and removes the plan once no provider waits for it.
-// Only the write that records a move makes such a plan, so an upgrade releases no reminder that an older version skipped.
+// Only the write that records a move makes such a plan, so an upgrade sends no reminder that was skipped before it.
 func applyCatchUp(d *Decision, item *v1alpha1.WorkItem, providers Providers, now time.Time) {
 	if d.ReminderCatchUpTime == nil {
 		return

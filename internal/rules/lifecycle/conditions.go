@@ -25,7 +25,7 @@ const maxMessage = 1024
 type condition struct {
 	status  metav1.ConditionStatus
 	reason  string
-	message conditions.Message
+	message string
 }
 
 // absentCondition means that the status must not have the condition.
@@ -33,11 +33,11 @@ func absentCondition() condition { return condition{} }
 
 func (c condition) isAbsent() bool { return c.status == "" }
 
-func trueCondition(reason string, message conditions.Message) condition {
+func trueCondition(reason string, message string) condition {
 	return condition{metav1.ConditionTrue, reason, message}
 }
 
-func falseCondition(reason string, message conditions.Message) condition {
+func falseCondition(reason string, message string) condition {
 	return condition{metav1.ConditionFalse, reason, message}
 }
 
@@ -68,20 +68,19 @@ func setConditions(st *v1alpha1.WorkItemStatus, f Facts, isAcknowledged bool) {
 	setCondition(st, f, v1alpha1.ConditionAcknowledged, acknowledgement)
 	setCondition(st, f, v1alpha1.ConditionNotified, notifiedCondition(st, f.Item))
 	setCondition(st, f, v1alpha1.ConditionFinished, finishedCondition(st))
-	setCondition(st, f, v1alpha1.ConditionDegraded, degradedCondition(st, f))
+	setDegraded(st, f)
 }
 
 // setCondition adds, updates or removes one condition of a status.
 func setCondition(st *v1alpha1.WorkItemStatus, f Facts, conditionType string, desired condition) {
-	old := meta.FindStatusCondition(st.Conditions, conditionType)
 	if desired.isAbsent() {
-		if old != nil { // This check saves an allocation: RemoveStatusCondition copies the list even if it removes nothing.
+		// This check saves an allocation: RemoveStatusCondition copies the list even if it removes nothing.
+		if meta.FindStatusCondition(st.Conditions, conditionType) != nil {
 			meta.RemoveStatusCondition(&st.Conditions, conditionType)
 		}
 		return
 	}
-	// Choose keeps the stored text if it is an older wording of the same message, so that a rewording causes no write.
-	message := desired.message.Truncate(maxMessage).Choose(old, desired.reason, f.Item.Generation)
+	message := apiutil.Truncate(desired.message, maxMessage)
 	meta.SetStatusCondition(&st.Conditions, metav1.Condition{
 		Type: conditionType, Status: desired.status, Reason: desired.reason, Message: message,
 		ObservedGeneration: f.Item.Generation, LastTransitionTime: *apiutil.Timestamp(f.Now),
@@ -142,26 +141,23 @@ func providerMissingCondition(st *v1alpha1.WorkItemStatus, f Facts) condition {
 }
 
 func deletionResolveCondition(f Facts) condition {
-	// If the provider is missing, only Degraded reports the failure, because the previous release would keep removing this
-	// condition during a rolling update. Remove that exception once the previous release keeps the condition.
-	if f.DeletionResolveError == "" || f.DeletionResolvesLackProvider {
+	if f.DeletionResolveError == "" {
 		return absentCondition()
 	}
 	return trueCondition(v1alpha1.ReasonOutboxRefused, describeDenial(conditions.DeletionResolveMissing, f.DeletionResolveError))
 }
 
-func describeDenial(message conditions.Message, apiError string) conditions.Message {
-	return message.With(apiError).Append(conditions.ExemptionHint(conditions.Outboxes, apiError))
+func describeDenial(message conditions.Template, apiError string) string {
+	return message.With(apiError) + conditions.ExemptionHint(conditions.Outboxes, apiError)
 }
 
-func describeMissing(message conditions.Message, f Facts, providers []string) conditions.Message {
+func describeMissing(message conditions.Template, f Facts, providers []string) string {
 	hint := conditions.SharingHint(f.Item.Namespace, f.CannotReadNamespaces, providers...)
 	var namesakes []string
 	for _, name := range providers {
 		namesakes = append(namesakes, f.SharedNamesakes[name]...)
 	}
-	message = message.With(strings.Join(providers, ", ")).Append(hint)
-	return message.Append(conditions.NamesakeHint(namesakes))
+	return message.With(strings.Join(providers, ", ")) + hint + conditions.NamesakeHint(namesakes)
 }
 
 func overdueCondition(st *v1alpha1.WorkItemStatus, item *v1alpha1.WorkItem) condition {
@@ -198,7 +194,7 @@ func acknowledgedCondition(ack *v1alpha1.Acknowledgement) condition {
 		message = conditions.AcknowledgedBy.With(ack.By)
 	}
 	if ack.Until != nil {
-		message = message.Append(conditions.AcknowledgedUntil.With(apiutil.FormatTimestamp(ack.Until)))
+		message += conditions.AcknowledgedUntil.With(apiutil.FormatTimestamp(ack.Until))
 	}
 	return trueCondition(v1alpha1.ReasonTaken, message)
 }

@@ -180,24 +180,3 @@ func TestTransitionTimeMovesWithTheStatus(t *testing.T) {
 		t.Errorf("transitionTime moved to %s without a transition", plan.Status.TransitionTime)
 	}
 }
-
-// Earlier versions use another message for an up-to-date status. It is kept, so that an upgrade does not write every
-// item and replicas of both versions agree.
-func TestUpgradeKeepsMessageOfUpToDateStatus(t *testing.T) {
-	t.Parallel()
-	const released = "the status answers to the spec"
-	base := reconciled(t, item().Due(noon.Add(time.Hour)).Obj(), lifecycle.Facts{})
-	ready := meta.FindStatusCondition(base.Status.Conditions, v1alpha1.ConditionReady)
-	if ready.Message == released {
-		t.Errorf("a new item has the old message %q", ready.Message)
-	}
-	ready.Message = released
-	if plan := lifecycle.NextStatus(lifecycle.Facts{Item: base, Now: noon}, lifecycle.Evaluate(base, nil, noon)); plan.ShouldWrite {
-		t.Error("an item of a released version is written")
-	}
-	base.Generation++
-	plan := lifecycle.NextStatus(lifecycle.Facts{Item: base, Now: noon}, lifecycle.Evaluate(base, nil, noon))
-	if got := meta.FindStatusCondition(plan.Status.Conditions, v1alpha1.ConditionReady).Message; got == released {
-		t.Errorf("after a spec change the item still has the message %q", got)
-	}
-}

@@ -15,6 +15,5 @@
 //   - A trigger is a reminder, an overdue notification, an escalation or a repeat.
 //   - A follow-up is an Acknowledged or a Cleared notification, which updates earlier triggers.
 //   - To revive a superseded notification is to make it pending again.
-//   - Release 1, release 2 and so on are the older versions in docs/operations/upgrade.md#releases.
 //   - I2, I3 and so on are the guarantees in docs/concepts/guarantees.md.
 package lifecycle

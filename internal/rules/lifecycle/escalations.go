@@ -54,7 +54,7 @@ func applyEscalations(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
 
 		if mayBeRetimed && index < committedLevel {
 			// An edit has added this step, or some of its providers, among the steps that have fired.
-			added := omitOlderEdits(d, item, unnotified)
+			added := omitSkippedEdits(d, item, unnotified)
 			firings, _ := numberEscalations(d, item, d.Level+1, added)
 			d.Added = append(d.Added, firings...)
 			if len(firings) > 0 {
@@ -85,7 +85,7 @@ func applyEscalations(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
 // listObservedDelays returns the delays that the steps had when the status was committed.
 func listObservedDelays(item *v1alpha1.WorkItem) []v1alpha1.StepDelay {
 	if item.Status.ObservedEscalations == nil {
-		return listStepDelays(item) // Older versions list no steps, so they are assumed to be unchanged.
+		return listStepDelays(item) // The formats up to 3b38408 list no steps, so they are assumed to be unchanged.
 	}
 	return item.Status.ObservedEscalations
 }

@@ -71,7 +71,7 @@ type Decision struct {
 func (d *Decision) checkAgainAt(t time.Time) { d.NextCheck = apiutil.Earlier(d.NextCheck, t) }
 
 // followsSpecEdits reports whether edits of spec.notify and spec.escalations apply to the decision's occurrence. The result
-// is false only for an occurrence that an older operator version started, which did not set NotifyOccurrence.
+// is false only for an occurrence of the format fcd4b56, which has no NotifyOccurrence.
 func (d *Decision) followsSpecEdits() bool { return d.NotifyOccurrence == d.Occurrence }
 
 // notifies reports whether a transition that fires with the decision notifies a provider.

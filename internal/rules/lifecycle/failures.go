@@ -6,8 +6,6 @@ package lifecycle
 import (
 	"slices"
 
-	"k8s.io/apimachinery/pkg/api/meta"
-
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/conditions"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
@@ -34,7 +32,7 @@ func listUnattended(item *v1alpha1.WorkItem) []*v1alpha1.Intent {
 			continue
 		}
 		if in.Deadline != st.Deadline && !intent.Applies(item, in) {
-			continue // An older version recorded it without a number, for an earlier deadline.
+			continue // It was stored without a number, for an earlier deadline.
 		}
 		unattended = append(unattended, in)
 	}
@@ -54,11 +52,11 @@ func listFailed(item *v1alpha1.WorkItem) []*v1alpha1.Intent {
 }
 
 // listFailures returns a problem for each result of listFailed.
-func listFailures(item *v1alpha1.WorkItem, absentOutboxes map[string]bool) []Problem {
+func listFailures(item *v1alpha1.WorkItem) []Problem {
 	var problems []Problem
 	for _, in := range listFailed(item) {
 		problem := describeFailure(item, in)
-		if absentOutboxes[in.OutboxName] || isReportedAsDeleted(item, in) {
+		if in.OutboxDeleted {
 			problem.Message = describeDeletedOutbox(in)
 		}
 		problems = append(problems, problem)
@@ -69,23 +67,17 @@ func listFailures(item *v1alpha1.WorkItem, absentOutboxes map[string]bool) []Pro
 // FindReplayable returns the notifications that the Degraded condition may advise to replay. As for FindUnverified, the caller
 // sets Facts.AbsentOutboxes if they have no outbox, which changes the advice.
 func FindReplayable(item *v1alpha1.WorkItem) []*v1alpha1.Intent {
-	failed := listFailed(item)
-	if slices.ContainsFunc(failed, func(in *v1alpha1.Intent) bool { return isReportedAsDeleted(item, in) }) {
-		return nil // The condition shows only one problem.
-	}
-	return failed
+	return slices.DeleteFunc(listFailed(item), func(in *v1alpha1.Intent) bool { return in.OutboxDeleted })
 }
 
-// isReportedAsDeleted reports whether the Degraded condition shows that a failed notification has no outbox. That is final, even
-// if a replica's cache still has the outbox.
-func isReportedAsDeleted(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
-	c := meta.FindStatusCondition(item.Status.Conditions, v1alpha1.ConditionDegraded)
-	return c != nil && slices.Contains(describeDeletedOutbox(in), c.Message)
+// markDeletedOutbox records that a failed notification has no outbox. That is final, even if a replica's cache still has it.
+func markDeletedOutbox(in *v1alpha1.Intent, isOutboxAbsent bool) {
+	in.OutboxDeleted = intent.HasFailed(in) && (in.OutboxDeleted || isOutboxAbsent)
 }
 
-func describeDeletedOutbox(in *v1alpha1.Intent) conditions.Message {
+func describeDeletedOutbox(in *v1alpha1.Intent) string {
 	message := conditions.OutboxDeleted.With(in.ProviderName, string(in.Transition), in.Reason, in.OutboxName)
-	return message.Append(conditions.EndsWithDelivery)
+	return message + conditions.EndsWithDelivery
 }
 
 // isFailureOutdated reports whether the provider of a failed notification has a later result, or a user's decision.
@@ -126,7 +118,7 @@ func describeFailure(item *v1alpha1.WorkItem, in *v1alpha1.Intent) Problem {
 		abandon := decisionCommand(item, in, v1alpha1.DecisionAbandon)
 		problem.Message = conditions.FailedAndOutdated.With(in.ProviderName, transition, in.Reason, describe, abandon)
 	}
-	problem.Message = problem.Message.Append(conditions.EndsWithDelivery)
+	problem.Message += conditions.EndsWithDelivery
 	return problem
 }
 

@@ -94,7 +94,7 @@ func (v incidents) needsCleared(item *v1alpha1.WorkItem, d Decision, inc *incide
 		return false // A ticket follows its deadline, not its notifications; see reconcileTickets.
 	}
 	// A superseded Cleared counts as recorded: either it is revived when needed, or a user has abandoned it. The exception
-	// is a Cleared that an older operator version superseded by mistake.
+	// is a Cleared that was stored as superseded by mistake.
 	isRecorded := slices.ContainsFunc(inc.followUps, func(in *v1alpha1.Intent) bool {
 		return in.Transition == v1alpha1.TransitionCleared && !isDroppedClearing(in)
 	})

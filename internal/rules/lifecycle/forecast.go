@@ -68,7 +68,7 @@ func simulateReconcile(item *v1alpha1.WorkItem, providers Providers, now time.Ti
 
 	// The next simulated reconcile reads this status. It must record what starts or stops notifications, or that would happen
 	// again. A stale status is replaced too, or the rules for a new edit or an operator upgrade would apply at every step.
-	isStatusStale := item.Status.ObservedGeneration != item.Generation || isFromOlderVersion(&item.Status)
+	isStatusStale := item.Status.ObservedGeneration != item.Generation || lacksUID(&item.Status)
 	if d.IsUrgent(item) || isStatusStale || d.Edit.HasMoved {
 		observed := history.Of(item, now)
 		item.Status = buildStatus(Facts{Item: item, Now: now, Providers: providers}, d, withoutOutboxes)

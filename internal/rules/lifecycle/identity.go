@@ -35,7 +35,7 @@ func (d *Decision) advanceDeadline(previousDue *metav1.Time) {
 	}
 }
 
-// committedDeadline returns the number of the deadline that a status describes. An older version stores none.
+// committedDeadline returns the number of the deadline that a status describes. The formats up to 2d021a5c have none.
 func committedDeadline(st *v1alpha1.WorkItemStatus) int32 { return max(st.Deadline, 1) }
 
 func isFinished(phase v1alpha1.WorkItemPhase) bool {

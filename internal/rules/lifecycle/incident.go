@@ -143,7 +143,7 @@ func (inc *incident) replaces(earlier *incident) bool {
 		return false // The earlier incident stays open until the receiver has the new one.
 	}
 	if inc.trigger.IncidentKey == "" {
-		// The repeat is a plain message, or an older operator version recorded it without an incident key. In the second
+		// The repeat is a plain message, or it was stored without an incident key. In the second
 		// case, replacing the earlier incident would make an upgrade send a resolve.
 		return false
 	}
@@ -199,7 +199,7 @@ func (inc *incident) findDesiredState(f Facts, d Decision, later incidents) inci
 }
 
 // isWithdrawnBySnooze reports whether a new snooze ends the incident of a reminder (guarantee I14). resendReminders sends the
-// reminder again when the snooze ends. A snooze that an older version has observed is not new, so an upgrade sends nothing.
+// reminder again when the snooze ends. A snooze that the status has observed is not new, so an upgrade sends nothing.
 func (inc *incident) isWithdrawnBySnooze(f Facts, d Decision) bool {
 	if !d.Edit.HasNewSnooze || d.Phase != v1alpha1.PhaseOpen {
 		return false

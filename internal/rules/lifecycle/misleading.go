@@ -18,24 +18,24 @@ import (
 var monthLike = []string{"1m", "2m", "3m", "4m", "6m", "7m", "8m", "9m", "11m", "12m", "13m", "18m", "24m", "36m"}
 
 // CheckReminderUnits warns about the first reminder whose lead time is in minutes but was probably meant as months, such as
-// "3m" for "3mo". It returns nil if there is no such reminder. The parameter notice is how far ahead the due time
+// "3m" for "3mo". It returns "" if there is no such reminder. The parameter notice is how far ahead the due time
 // is known.
-func CheckReminderUnits(reminders []v1alpha1.Reminder, notice time.Duration) conditions.Message {
+func CheckReminderUnits(reminders []v1alpha1.Reminder, notice time.Duration) string {
 	const week = 7 * 24 * time.Hour
 	if notice < week {
-		return nil // A few minutes are plausible for a task of the same week.
+		return "" // A few minutes are plausible for a task of the same week.
 	}
 	i := slices.IndexFunc(reminders, func(r v1alpha1.Reminder) bool { return slices.Contains(monthLike, r.Before) })
 	if i < 0 {
-		return nil
+		return ""
 	}
 	return conditions.ReminderInMinutes.With(reminders[i].Before)
 }
 
 // CheckItemReminders is CheckReminderUnits for an active item that was created at the given time.
-func CheckItemReminders(item *v1alpha1.WorkItem, created time.Time) conditions.Message {
+func CheckItemReminders(item *v1alpha1.WorkItem, created time.Time) string {
 	if !deadline.Of(item).IsActive() {
-		return nil
+		return ""
 	}
 	// Without a due time, notice is negative, so there is no warning.
 	notice := apiutil.TimeOf(item.CurrentDueTime()).Sub(created)
@@ -59,7 +59,7 @@ func misleadingCondition(item *v1alpha1.WorkItem) condition {
 		return trueCondition(v1alpha1.ReasonDueTimeCompleted, conditions.DueTimeCompleted.With(ignored, due))
 	case deadline.DueTimeDropped, deadline.NoWarning:
 	}
-	if warning := CheckItemReminders(item, item.CreationTimestamp.Time); warning != nil {
+	if warning := CheckItemReminders(item, item.CreationTimestamp.Time); warning != "" {
 		return trueCondition(v1alpha1.ConditionMisleading, warning) // The condition's type also serves as the reason.
 	}
 	return absentCondition()
@@ -71,15 +71,15 @@ func dueTimeDroppedCondition(item *v1alpha1.WorkItem) condition {
 	if d.Warning != deadline.DueTimeDropped {
 		return absentCondition()
 	}
-	message := conditions.DueTimeDropped.With(apiutil.FormatTimestamp(d.Dropped)).Append(suggestRestoring(item, d))
+	message := conditions.DueTimeDropped.With(apiutil.FormatTimestamp(d.Dropped)) + suggestRestoring(item, d)
 	if d.IsActive() && d.Due != nil {
-		message = message.Append(conditions.ConfirmDueTime)
+		message += conditions.ConfirmDueTime
 	}
 	return trueCondition(v1alpha1.ReasonDueTimeChanged, message)
 }
 
 // suggestRestoring returns the advice that brings back a dropped due time.
-func suggestRestoring(item *v1alpha1.WorkItem, d deadline.Deadline) conditions.Message {
+func suggestRestoring(item *v1alpha1.WorkItem, d deadline.Deadline) string {
 	dropped := apiutil.FormatTimestamp(d.Dropped)
 	followsCompletion := d.IsCompleted() && d.Due.Before(d.Dropped)
 	if followsCompletion || deadline.FindDroppedRenewal(item) != nil {

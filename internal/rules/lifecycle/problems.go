@@ -21,9 +21,11 @@ type Problem struct {
 	// Reason is a reason of the Degraded condition.
 	Reason string
 	// Message gives the cause and a remedy. It does not change with time or with further attempts.
-	Message conditions.Message
+	Message string
 	// Provider is set if a notification to it has failed.
 	Provider string
+	// stalledOutbox is the outbox name of the notification that NotDelivered reports.
+	stalledOutbox string
 }
 
 // blockReasons are the results of listBlocks, which needs the item's providers and outboxes.
@@ -35,8 +37,7 @@ var blockReasons = []string{
 // observedReasons are the problems that only the Degraded condition may show.
 var observedReasons = slices.Concat(
 	blockReasons,
-	[]string{v1alpha1.ReasonOutboxRefused, v1alpha1.ConditionIncidentUnresolved, v1alpha1.ConditionDeletionResolveMissing},
-	[]string{v1alpha1.ReasonNotDelivered},
+	[]string{v1alpha1.ReasonOutboxRefused, v1alpha1.ConditionIncidentUnresolved, v1alpha1.ReasonNotDelivered},
 )
 
 // problemReasons ranks all problems, worst first. A block precedes a failure, because it would also stop a replay.
@@ -58,18 +59,16 @@ var problemReasons = slices.Concat(
 // seen yet. What only the controller can observe, such as a missing Secret, comes from the Degraded condition.
 func ListProblems(item *v1alpha1.WorkItem, now time.Time) []Problem {
 	var observed []Problem
-	// After a rollback, an older version leaves the condition as it is.
 	c := meta.FindStatusCondition(item.Status.Conditions, v1alpha1.ConditionDegraded)
-	isCurrent := c != nil && c.ObservedGeneration == item.Status.ObservedGeneration
-	if isCurrent && slices.Contains(observedReasons, c.Reason) {
-		observed = append(observed, Problem{Reason: c.Reason, Message: conditions.Message{c.Message}})
+	if c != nil && slices.Contains(observedReasons, c.Reason) {
+		observed = append(observed, Problem{Reason: c.Reason, Message: c.Message})
 	}
-	return rankProblems(item, observed, nil, now)
+	return rankProblems(item, observed, now)
 }
 
 // rankProblems returns the problems that the item shows and those that were observed in other objects, worst first.
-func rankProblems(item *v1alpha1.WorkItem, observed []Problem, absentOutboxes map[string]bool, now time.Time) []Problem {
-	problems := slices.Concat(listConditionProblems(item), observed, listFailures(item, absentOutboxes), ListWarnings(item, now))
+func rankProblems(item *v1alpha1.WorkItem, observed []Problem, now time.Time) []Problem {
+	problems := slices.Concat(listConditionProblems(item), observed, listFailures(item), ListWarnings(item, now))
 	slices.SortStableFunc(problems, func(a, b Problem) int {
 		return slices.Index(problemReasons, a.Reason) - slices.Index(problemReasons, b.Reason)
 	})
@@ -81,7 +80,7 @@ func listConditionProblems(item *v1alpha1.WorkItem) []Problem {
 	st := &item.Status
 	var problems []Problem
 	add := func(reason string, c *metav1.Condition) {
-		problems = append(problems, Problem{Reason: reason, Message: conditions.Message{c.Message}})
+		problems = append(problems, Problem{Reason: reason, Message: c.Message})
 	}
 	if c := meta.FindStatusCondition(st.Conditions, v1alpha1.ConditionProviderMissing); c != nil {
 		add(v1alpha1.ReasonProviderNotFound, c)
@@ -99,36 +98,45 @@ func listConditionProblems(item *v1alpha1.WorkItem) []Problem {
 }
 
 // describeUnresolved returns the message of the IncidentUnresolved condition, with a replay that works without the plugin.
-func describeUnresolved(item *v1alpha1.WorkItem, c *metav1.Condition) conditions.Message {
-	message := conditions.Message{c.Message}
+func describeUnresolved(item *v1alpha1.WorkItem, c *metav1.Condition) string {
+	message := c.Message
 	for _, in := range item.Status.Notifications {
 		if intent.IsFailedResolve(&in) && string(in.Phase) == c.Reason {
 			replay := decisionCommand(item, &in, v1alpha1.DecisionReplay)
-			return message.Append(conditions.ResolveWithoutPlugin.With(replay))
+			return message + conditions.ResolveWithoutPlugin.With(replay)
 		}
 	}
 	return message
 }
 
-// degradedCondition reports the worst problem of a status whose other conditions are already set.
-func degradedCondition(st *v1alpha1.WorkItemStatus, f Facts) condition {
+// setDegraded reports the worst problem of a status whose other conditions are already set.
+func setDegraded(st *v1alpha1.WorkItemStatus, f Facts) {
+	problem, isDegraded := findWorstProblem(st, f)
+	degraded := absentCondition()
+	if isDegraded {
+		degraded = trueCondition(problem.Reason, problem.Message)
+	}
+	setCondition(st, f, v1alpha1.ConditionDegraded, degraded)
+	for i := range st.Notifications {
+		in := &st.Notifications[i]
+		in.Stalled = in.OutboxName == problem.stalledOutbox
+	}
+}
+
+func findWorstProblem(st *v1alpha1.WorkItemStatus, f Facts) (worst Problem, isFound bool) {
 	item := *f.Item
 	item.Status = *st
 	observed := slices.Concat(listBlocks(&item, f), listUnclosedTickets(&item, f), listUndelivered(&item, f))
 	if f.StuckProvider != "" {
 		observed = append(observed, Problem{Reason: v1alpha1.ReasonOutboxRefused, Message: conditions.OutboxCreateFails.With(f.StuckProvider)})
 	}
-	if f.DeletionResolveError != "" {
-		message := describeDenial(conditions.DeletionResolveMissing, f.DeletionResolveError)
-		observed = append(observed, Problem{Reason: v1alpha1.ConditionDeletionResolveMissing, Message: message})
-	}
-	for _, problem := range rankProblems(&item, observed, f.AbsentOutboxes, problemTime(f)) {
+	for _, problem := range rankProblems(&item, observed, problemTime(f)) {
 		if problem.Reason == v1alpha1.ReasonProviderNotFound && len(f.ReportedMissing) == 0 {
 			continue // The user may be about to create the provider.
 		}
-		return trueCondition(problem.Reason, problem.Message)
+		return problem, true
 	}
-	return absentCondition()
+	return Problem{}, false
 }
 
 // problemTime returns the time for which the controller lists problems. MovedWhileSnoozed ends with time, and a replica whose

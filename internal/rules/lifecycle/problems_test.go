@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/google/go-cmp/cmp"
 	"k8s.io/apimachinery/pkg/api/meta"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -176,5 +177,67 @@ func TestUndeliveredNotificationOutranksANoteButNoProblemWithAnAlert(t *testing.
 		checkProblem(tc.want)
 		item.Status.Notifications[0].Phase = v1alpha1.NotificationSent
 		checkProblem(tc.before)
+	}
+}
+
+// stallSecondProvider returns an item whose notification to "chat" is reported, while an earlier one to "mail" waits too.
+func stallSecondProvider() lifecycle.Facts {
+	f := lifecycle.Facts{Item: wrappers.MakeWorkItem("x", "ops").Due(noon).Notify("mail", "chat").Obj(), Now: noon}
+	commitPlan(f)
+	commitPlan(lifecycle.Facts{Item: f.Item, Now: noon, StalledProviders: []string{"chat"}})
+	return f
+}
+
+func TestStallDoesNotDependOnTheWordingOfItsCondition(t *testing.T) {
+	t.Parallel()
+	f := stallSecondProvider()
+	meta.FindStatusCondition(f.Item.Status.Conditions, v1alpha1.ConditionDegraded).Message = "another wording"
+	commitPlan(f)
+	degraded := meta.FindStatusCondition(f.Item.Status.Conditions, v1alpha1.ConditionDegraded)
+	if degraded == nil || !strings.Contains(degraded.Message, "notification to chat") {
+		t.Fatalf("Degraded is %+v, want a new leader to keep reporting chat", degraded)
+	}
+
+	f.Item.Status.Notifications[1].Phase = v1alpha1.NotificationSent
+	commitPlan(f)
+	if degraded := meta.FindStatusCondition(f.Item.Status.Conditions, v1alpha1.ConditionDegraded); degraded != nil {
+		t.Errorf("Degraded is %+v, want it to end with the stalled notification", degraded)
+	}
+}
+
+func TestStoredStallWithoutItsMarkStaysUntilItIsObserved(t *testing.T) {
+	t.Parallel()
+	f := stallSecondProvider()
+	f.Item.Status.Notifications[1].Stalled = false
+	if commitPlan(f) {
+		t.Errorf("got %+v, want no write", f.Item.Status.Conditions)
+	}
+	f.StalledProviders = []string{"chat"}
+	commitPlan(f)
+	if !f.Item.Status.Notifications[1].Stalled {
+		t.Error("want the observed stall to be marked")
+	}
+}
+
+func TestStatusListsEveryMissingProviderWithItsNamesakes(t *testing.T) {
+	t.Parallel()
+	item := wrappers.MakeWorkItem("x", "ops").Due(noon).Notify("chat", "mail").Escalate(time.Hour, "platform/pager").Obj()
+	f := lifecycle.Facts{
+		Item: item, Now: noon, MissingProviders: map[string]bool{"chat": true, "platform/pager": true},
+		SharedNamesakes: map[string][]string{"chat": {"a/chat", "b/chat"}},
+	}
+	commitPlan(f)
+	want := []v1alpha1.MissingProvider{{Name: "chat", SharedNamesakes: []string{"a/chat", "b/chat"}}}
+	if diff := cmp.Diff(want, item.Status.MissingProviders); diff != "" {
+		t.Errorf("during the grace period (-want +got):\n%s", diff)
+	}
+	f.ReportedMissing = []string{"chat", "platform/pager"}
+	commitPlan(f)
+	if diff := cmp.Diff(append(want, v1alpha1.MissingProvider{Name: "platform/pager"}), item.Status.MissingProviders); diff != "" {
+		t.Errorf("after the grace period (-want +got):\n%s", diff)
+	}
+	commitPlan(lifecycle.Facts{Item: item, Now: noon})
+	if got := item.Status.MissingProviders; got != nil {
+		t.Errorf("got %v, want none once they exist", got)
 	}
 }

@@ -13,7 +13,7 @@ import (
 
 // isReassigned reports whether the assignee has changed since the status was committed.
 func isReassigned(item *v1alpha1.WorkItem) bool {
-	return !isFromOlderVersion(&item.Status) && !apiutil.IsSameAssignee(item.Status.Assignee, item.Spec.Assignee)
+	return !lacksUID(&item.Status) && !apiutil.IsSameAssignee(item.Status.Assignee, item.Spec.Assignee)
 }
 
 // findEndedAcknowledgement returns the hash of the item's acknowledgement if a reassignment has ended it, or "".

@@ -379,7 +379,7 @@ func findResendNumber(item *v1alpha1.WorkItem, d *Decision, r reminder, provider
 	}
 	if !isEdited(item) {
 		// Only the reconcile that first sees a change of the spec, such as the reopening, may resend. Otherwise an upgrade
-		// would send the resends that an older operator version has skipped.
+		// would send the resends that were skipped before it.
 		return 0, false
 	}
 	// Look at the reminders since the item was last overdue: they have the number of the upcoming occurrence. The new resend

@@ -55,7 +55,7 @@ func applyRepeats(d *Decision, item *v1alpha1.WorkItem, providers Providers, now
 	}
 	// An edit may have added back a provider that was removed during an acknowledgement. That provider got no repeat when
 	// the acknowledgement ended, so its incident is still acknowledged and alerts no one.
-	if isEdited(item) && !isFromOlderVersion(&item.Status) {
+	if isEdited(item) && !lacksUID(&item.Status) {
 		fireRepeat(d, item, v1alpha1.RepeatAcknowledgementEnded, addSilencedTargets(d, item, providers, nil))
 	}
 	// The reassignment may also concern a missing provider. It gets a repeat, and the dispatcher compares the recipients

@@ -64,22 +64,10 @@ func TestMissedAssigneeGetsNoAdviceThatPostponesAnEscalation(t *testing.T) {
 			if strings.Contains(got, "snooze") != tc.wantsSnooze {
 				t.Errorf("got %q, want advice to snooze: %t", got, tc.wantsSnooze)
 			}
+			if !tc.wantsSnooze && !strings.Contains(got, "notify the assignee yourself") {
+				t.Errorf("got %q, want another remedy", got)
+			}
 		})
-	}
-}
-
-func TestStoredAdviceToSnoozeIsReplacedByAWordingThatRelease7Keeps(t *testing.T) {
-	t.Parallel()
-	const (
-		cause = `the receiver of mail did not accept a notification for the assignee "ada", so it went to the default recipient; ` +
-			"fix spec.assignee, the provider's spec.recipients, or the mailbox or channel"
-		snooze = ", and then run `kubectl workitem -n ops snooze renew --for 1m`, or set spec.snoozedUntil a minute ahead, to send it again"
-		end    = "; a later delivery, or acknowledging the item, clears this condition"
-	)
-	s := missAssignee(stageWithProviders(makeItemDueIn(-time.Hour).Notify("mail").Escalate(48*time.Hour, "oncall")))
-	getDegraded(t, s, v1alpha1.ReasonAssigneeNotReached).Message = cause + snooze + end
-	if got := getDegraded(t, s.Reconcile(), v1alpha1.ReasonAssigneeNotReached).Message; got != cause+end {
-		t.Errorf("got %q, want %q", got, cause+end)
 	}
 }
 
@@ -101,13 +89,8 @@ func TestAdviceToSnoozeAfterAFailureNamesTheEscalation(t *testing.T) {
 				s.DeleteOutboxes().Reconcile()
 			}
 			stored := getDegraded(t, s, tc.problem)
-			before, after, isNamed := strings.Cut(stored.Message, " (escalation starts again)")
-			if !isNamed {
-				t.Fatalf("got %q, want it to say that escalation starts again", stored.Message)
-			}
-			stored.Message = before + after
-			if got := getDegraded(t, s.Reconcile(), tc.problem).Message; got != before+after {
-				t.Errorf("got %q, want the wording of release 7 to be kept", got)
+			if !strings.Contains(stored.Message, " (escalation starts again)") {
+				t.Errorf("got %q, want it to say that escalation starts again", stored.Message)
 			}
 		})
 	}

@@ -35,13 +35,13 @@ func (w *world) adopt(t *testing.T, uid types.UID, isCopy bool) {
 
 func TestRestore_RepeatsNothingAndKeepsAcknowledgement(t *testing.T) {
 	t.Parallel()
-	for _, isFromOlderVersion := range []bool{false, true} {
+	for _, lacksUID := range []bool{false, true} {
 		w := notifiedWorld(t, retitled, team, pager)
 		checkSent(t, w.runDay(t, 41, func(s *v1alpha1.WorkItemSpec) {
 			acknowledgeUntil(99)(s)
 			s.Acknowledgement.UID = w.item.UID
 		}), pager+": Acknowledged-1:1")
-		if isFromOlderVersion {
+		if lacksUID {
 			w.item.Status.UID = ""
 		}
 		for _, uid := range []types.UID{"second", "third"} {

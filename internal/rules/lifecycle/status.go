@@ -53,8 +53,6 @@ type Facts struct {
 	StalledProviders []string
 	// DeletionResolveError is why a deletion resolve could not be created, or "".
 	DeletionResolveError string
-	// DeletionResolvesLackProvider is true if the providers of all those resolves are missing or of another type.
-	DeletionResolvesLackProvider bool
 	// IsCopy is true if the item has a restored status whose incidents belong to another item; see Lineage.
 	IsCopy bool
 }
@@ -218,6 +216,7 @@ func buildStatus(f Facts, d Decision, syncOutboxes bool) v1alpha1.WorkItemStatus
 	if syncOutboxes {
 		st.History = history.Next(f.Item, f.Outboxes, f.Providers, f.Now)
 	}
+	st.MissingProviders = listMissingProviders(&st, f)
 	setConditions(&st, f, d.IsAcknowledged)
 	return st
 }
@@ -250,6 +249,7 @@ func buildIntents(f Facts, d Decision, syncOutboxes bool) []v1alpha1.Intent {
 		if ob := f.Outboxes[in.OutboxName]; syncOutboxes && ob != nil {
 			syncWithOutbox(f, d, in, ob)
 		}
+		markDeletedOutbox(in, f.AbsentOutboxes[in.OutboxName] && !intent.IsResolve(in)) // A failed resolve gets a new outbox.
 		if !intent.IsPending(in.Phase) && intent.IsReplaced(intents, in) {
 			// A later notification replaces this finished reminder or repeat, so it must not be revived. applySuppression
 			// could revive it by mistake, because that function does not see a replacement that this write adds.
@@ -275,7 +275,7 @@ func buildIntents(f Facts, d Decision, syncOutboxes bool) []v1alpha1.Intent {
 }
 
 // orderEndedDeadlineFirst moves the new follow-ups of an ended deadline before the new intents of the current one. Otherwise a
-// chat could get "Overdue" and then "Completed", and an older version would apply the Cleared to both deadlines.
+// chat could get "Overdue" and then "Completed".
 func orderEndedDeadlineFirst(d Decision, added []v1alpha1.Intent) {
 	var ended, current []v1alpha1.Intent
 	for _, in := range added {
@@ -361,7 +361,6 @@ func applySuppression(in *v1alpha1.Intent, item *v1alpha1.WorkItem, d Decision, 
 	if in.Reason != "" && isOutboxAbsent {
 		in.Phase = v1alpha1.NotificationSuperseded
 	}
-	hideOvertaken(in)
 }
 
 // findSuppressionReason returns why a pending notification must not be sent after a decision, or "".

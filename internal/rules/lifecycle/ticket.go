@@ -21,7 +21,7 @@ func listTickets(f Facts, intents []v1alpha1.Intent) []ticket {
 	for i := range intents {
 		in := &intents[i]
 		if in.Deadline == 0 {
-			continue // An older version recorded the intent for a deadline that has ended.
+			continue // The intent was stored without a number, for a deadline that has ended.
 		}
 		provider := findCapabilities(f, in)
 		if !provider.HasTickets && !provider.HasUnknownSettings {

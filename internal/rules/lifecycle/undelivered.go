@@ -26,25 +26,26 @@ func ListAwaited(item *v1alpha1.WorkItem, outboxes map[string]*v1alpha1.Notifica
 
 // listUndelivered returns the problem of one notification to a stalled provider, or none.
 //
-// A notification that the Degraded condition names keeps the problem until it is delivered or ends. Further attempts then cause
-// no write, and a replica that has not observed the wait does not remove the condition.
+// A stalled notification keeps the problem until it is delivered or ends. Further attempts then cause no write, and a replica
+// that has not observed the wait does not remove the condition.
 func listUndelivered(item *v1alpha1.WorkItem, f Facts) []Problem {
 	c := meta.FindStatusCondition(item.Status.Conditions, v1alpha1.ConditionDegraded)
 	isRaised := c != nil && c.Reason == v1alpha1.ReasonNotDelivered
 	if !isRaised && len(f.StalledProviders) == 0 {
 		return nil
 	}
-	var problems []Problem
-	for _, in := range ListAwaited(item, f.Outboxes) {
-		problem := describeUndelivered(item, in)
-		if isRaised && slices.Contains(problem.Message.Truncate(maxMessage), c.Message) {
-			return []Problem{problem}
-		}
-		if problems == nil && slices.Contains(f.StalledProviders, in.ProviderName) {
-			problems = []Problem{problem}
-		}
+	awaited := ListAwaited(item, f.Outboxes)
+	i := slices.IndexFunc(awaited, func(in *v1alpha1.Intent) bool { return in.Stalled })
+	if i < 0 {
+		i = slices.IndexFunc(awaited, func(in *v1alpha1.Intent) bool { return slices.Contains(f.StalledProviders, in.ProviderName) })
 	}
-	return problems
+	if i >= 0 {
+		return []Problem{describeUndelivered(item, awaited[i])}
+	}
+	if isRaised && len(awaited) > 0 && marksNoStall(&f.Item.Status) {
+		return []Problem{{Reason: c.Reason, Message: c.Message}}
+	}
+	return nil
 }
 
 func describeUndelivered(item *v1alpha1.WorkItem, in *v1alpha1.Intent) Problem {
@@ -52,5 +53,5 @@ func describeUndelivered(item *v1alpha1.WorkItem, in *v1alpha1.Intent) Problem {
 	describeProvider := "kubectl -n " + provider.Namespace + " describe notificationproviders.workitem.dev " + provider.Name
 	describeOutbox := outboxCommand("describe", item, in)
 	message := conditions.NotDelivered.With(in.ProviderName, string(in.Transition), describeOutbox, describeProvider)
-	return Problem{Reason: v1alpha1.ReasonNotDelivered, Message: message}
+	return Problem{Reason: v1alpha1.ReasonNotDelivered, Message: message, stalledOutbox: in.OutboxName}
 }

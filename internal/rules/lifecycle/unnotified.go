@@ -68,7 +68,7 @@ func HasUnnotifiedDueTime(item *v1alpha1.WorkItem) bool {
 // HasBeenOverdue reports whether an item has been overdue for its current due time. This is the case if the latest
 // occurrence started at or after that due time.
 func HasBeenOverdue(item *v1alpha1.WorkItem) bool {
-	// Older versions do not record occurrenceTime.
+	// Not every stored status has occurrenceTime.
 	started := cmp.Or(item.Status.OccurrenceTime, item.Status.OverdueTime)
 	due := item.CurrentDueTime()
 	if started == nil || due == nil {

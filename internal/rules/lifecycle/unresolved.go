@@ -105,7 +105,7 @@ func incidentUnresolvedCondition(st *v1alpha1.WorkItemStatus, f Facts) condition
 	}
 	worst := unresolved[0]
 	namespace := f.Item.Namespace
-	var remedy conditions.Message
+	var remedy string
 	switch worst.Reason {
 	case v1alpha1.ReasonDeadLettered, v1alpha1.ReasonHeld:
 		remedy = conditions.ResolveFailed.With(worst.Provider, apiutil.PluginCommand(namespace, "outbox replay "+worst.OutboxName))
@@ -115,9 +115,9 @@ func incidentUnresolvedCondition(st *v1alpha1.WorkItemStatus, f Facts) condition
 		remedy = conditions.ResolveDelayed.With(worst.Provider, apiutil.PluginCommand(namespace, "explain "+f.Item.Name))
 	}
 	alternative := conditions.AbandonResolve.With(AbandonCommand(namespace, worst.OutboxName))
-	message := conditions.IncidentOpen.With(worst.Key).Append(remedy).Append(alternative)
+	message := conditions.IncidentOpen.With(worst.Key) + remedy + alternative
 	if len(unresolved) > 1 {
-		message = message.Append(conditions.MoreIncidentsOpen.With(strconv.Itoa(len(unresolved) - 1)))
+		message += conditions.MoreIncidentsOpen.With(strconv.Itoa(len(unresolved) - 1))
 	}
 	return trueCondition(worst.Reason, message)
 }

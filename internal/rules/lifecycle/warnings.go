@@ -26,7 +26,7 @@ func ListWarnings(item *v1alpha1.WorkItem, now time.Time) []Problem {
 		state := strings.ToLower(string(d.StateAt(now)))
 		message := conditions.MovedWhileFinished.With(cmp.Or(apiutil.FormatTimestamp(finishedDue), "none"), state)
 		if d.IsCompleted() {
-			message = message.Append(conditions.ConfirmCompletion)
+			message += conditions.ConfirmCompletion
 		}
 		problems = append(problems, Problem{Reason: v1alpha1.ReasonMovedWhileFinished, Message: message})
 	}
@@ -45,7 +45,7 @@ func ListWarnings(item *v1alpha1.WorkItem, now time.Time) []Problem {
 		message := conditions.TimeZoneUnknown.With(zone.Field, zone.Name, datetime.SuggestZone(zone.Name))
 		problems = append(problems, Problem{Reason: v1alpha1.ReasonTimeZoneUnknown, Message: message})
 	}
-	if message := describeZoneMismatch(item); message != nil && d.IsActive() {
+	if message := describeZoneMismatch(item); message != "" && d.IsActive() {
 		problems = append(problems, Problem{Reason: v1alpha1.ReasonTimeZoneMismatch, Message: message})
 	}
 	return problems

@@ -9,10 +9,10 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 )
 
-// describeZoneMismatch returns the message for ReasonTimeZoneMismatch, or nil.
-func describeZoneMismatch(item *v1alpha1.WorkItem) conditions.Message {
+// describeZoneMismatch returns the message for ReasonTimeZoneMismatch, or "".
+func describeZoneMismatch(item *v1alpha1.WorkItem) string {
 	if deadline.CalendarOf(item).Zone == nil {
-		return nil
+		return ""
 	}
 	if shown, counted := deadline.RenewalDays(item); shown != counted {
 		return conditions.RenewalDayDiffers.With(counted, shown)
@@ -22,5 +22,5 @@ func describeZoneMismatch(item *v1alpha1.WorkItem) conditions.Message {
 			return conditions.ReminderDayDiffers.With(r.Before, late.SentDay, late.ExpectedDay, late.Replacement)
 		}
 	}
-	return nil
+	return ""
 }

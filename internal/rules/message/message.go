@@ -232,7 +232,7 @@ func applyTransition(e *Event, item *v1alpha1.WorkItem, notification *v1alpha1.I
 		}
 	case v1alpha1.TransitionCleared:
 		if notification.Cleared == nil {
-			return // Release 1 drops this field. The event then keeps TypeOverdue.
+			return // The format fcd4b56 lacks this field. The event then keeps TypeOverdue.
 		}
 		e.Type = TypeCleared
 		e.Data.Reason = string(notification.Cleared.Reason)

@@ -100,9 +100,9 @@ const seeEvents = "; for details, see the Events in the provider's namespace"
 
 // NotReadyMessage returns the message for an outbox whose provider is not Ready. Across namespaces it omits the
 // provider's own message, which can name a Secret.
-func NotReadyMessage(ob *v1alpha1.NotificationOutbox, reason, message string) conditions.Message {
+func NotReadyMessage(ob *v1alpha1.NotificationOutbox, reason, message string) string {
 	if !apiutil.IsCrossNamespace(ob.Namespace, ob.Spec.ProviderName) {
-		return conditions.Message{message}
+		return message
 	}
 	return conditions.ProviderNotReady.With(ob.Spec.ProviderName, reason)
 }

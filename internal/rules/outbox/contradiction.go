@@ -7,7 +7,6 @@ import (
 	"slices"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/conditions"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
@@ -22,7 +21,7 @@ func checkReplayedFollowUp(f Facts) (Decision, bool) {
 	if listed == nil && isTrueAgain(f.Item, f.Outbox) {
 		return Decision{}, false
 	}
-	message := conditions.Message{"the WorkItem has changed since this notification was recorded"}
+	message := "the WorkItem has changed since this notification was recorded"
 	return finishAs(v1alpha1.OutboxSuperseded, v1alpha1.ReasonOutdated).WithMessage(message), true
 }
 

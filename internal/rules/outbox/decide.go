@@ -88,7 +88,7 @@ type Decision struct {
 	Phase  v1alpha1.OutboxPhase
 	Reason string
 	// Message is set if it adds to the cause or the reason, and always for a blocking cause.
-	Message conditions.Message
+	Message string
 }
 
 // Decide returns the next step for an outbox. Notifications of the same item and provider are sent one after another, so an
@@ -230,7 +230,7 @@ func checkProvider(f Facts) (Decision, bool) {
 	name := f.Outbox.Spec.ProviderName
 	if provider == nil {
 		hint := conditions.SharingHint(f.Outbox.Namespace, f.CannotReadNamespaces, name)
-		return blockWith(CauseProviderNotFound, conditions.AwaitingProvider.With(name).Append(hint)), true
+		return blockWith(CauseProviderNotFound, conditions.AwaitingProvider.With(name)+hint), true
 	}
 	if provider.Spec.Suspend {
 		return blockWith(CauseProviderSuspended, conditions.ProviderSuspended.With(name)), true
@@ -327,7 +327,7 @@ func checkAttribution(f Facts) (Decision, bool) {
 		return Decision{}, false // The provider may be at fault, so the notification is retried.
 	}
 	// Keep the message that RecordOutcome wrote, which has the receiver's response and any advice.
-	rejection := conditions.Message{apiutil.DeliveredCondition(st).Message}
+	rejection := apiutil.DeliveredCondition(st).Message
 	return finishAs(v1alpha1.OutboxDeadLettered, st.LastAttempt.Reason).WithMessage(rejection), true
 }
 
@@ -406,7 +406,7 @@ func finishAs(phase v1alpha1.OutboxPhase, reason string) Decision {
 }
 
 // WithMessage returns the decision with a message for the Delivered condition.
-func (d Decision) WithMessage(message conditions.Message) Decision {
+func (d Decision) WithMessage(message string) Decision {
 	d.Message = message
 	return d
 }

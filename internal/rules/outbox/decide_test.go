@@ -344,7 +344,7 @@ func TestDecide(t *testing.T) {
 			if diff := cmp.Diff(tc.want, got, cmpopts.IgnoreFields(outbox.Decision{}, "Message")); diff != "" {
 				t.Errorf("decision (-want +got):\n%s", diff)
 			}
-			if got.Cause.IsBlocking() != (got.Message.String() != "") {
+			if got.Cause.IsBlocking() != (got.Message != "") {
 				t.Errorf("%+v: want a message if and only if the cause blocks", got)
 			}
 		})

@@ -7,6 +7,5 @@
 // Decide is the entry point. It never attempts a finished outbox. Except for Trim, exported functions do not modify their
 // arguments. A check function, such as checkProvider, returns a decision and true, or false to let the next check decide.
 //
-// Comments cite the invariants of docs/concepts/guarantees.md as I1 to I15. They name older versions by the
-// numbers in docs/operations/upgrade.md#releases.
+// Comments cite the invariants of docs/concepts/guarantees.md as I1 to I15.
 package outbox

@@ -8,7 +8,6 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
-	"github.com/workitem-operator/workitem-operator/internal/rules/conditions"
 )
 
 // GuaranteeNow returns the current guarantee of an outbox (I11). It is EffectivelyOnce only while the receiver would
@@ -79,7 +78,5 @@ func checkRestored(f Facts) (Decision, bool) {
 	if f.Outbox.Status.Decision != nil {
 		return Decision{}, false // A user has replayed the outbox, and so accepted the risk of a duplicate.
 	}
-	return finishAs(v1alpha1.OutboxHeld, v1alpha1.ReasonAmbiguousOutcome).WithMessage(conditions.Message{
-		"the WorkItem was restored from a backup, and the provider may already have accepted this notification with the key " + key,
-	}), true
+	return finishAs(v1alpha1.OutboxHeld, v1alpha1.ReasonAmbiguousOutcome).WithMessage("the WorkItem was restored from a backup, and the provider may already have accepted this notification with the key " + key), true
 }

@@ -13,7 +13,6 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
-	"github.com/workitem-operator/workitem-operator/internal/rules/conditions"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
@@ -226,7 +225,7 @@ func TestReplaySurvivesASuspendedProvider(t *testing.T) {
 	ob, start := startAttempts(provider, 1)
 	ob.Status = outbox.RecordOutcome(ob, provider, start, outcome.NoResponse(outcome.ReasonTimeout, "late"), noon, noon)
 	ob.Status = outbox.RecordDecision(ob, provider, nil, v1alpha1.Decision{Action: v1alpha1.DecisionReplay, Reason: "why", By: "me"}, noon)
-	ob.Status = outbox.RecordBlocked(ob, provider, outbox.Decision{Cause: outbox.CauseProviderSuspended, Message: conditions.Message{"suspended"}}, noon)
+	ob.Status = outbox.RecordBlocked(ob, provider, outbox.Decision{Cause: outbox.CauseProviderSuspended, Message: "suspended"}, noon)
 	later := noon.Add(48 * time.Hour)
 	if d := outbox.Decide(outbox.Facts{Outbox: ob, Item: item, Provider: provider, Now: later}); d.Action != outbox.Attempt {
 		t.Errorf("got %+v, want to send", d)

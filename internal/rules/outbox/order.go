@@ -164,7 +164,7 @@ func checkReplaced(f Facts) (Decision, bool) {
 	}
 	// A reassignment causes a repeat for the new assignee, whom an earlier sibling may already have reached.
 	if self.Cause == v1alpha1.RepeatReassigned && wasNewAssigneeNotified(f, self, siblings[:ownIndex]) {
-		message := conditions.Message{"the previous notification was already delivered to the recipient for the new assignee"}
+		message := "the previous notification was already delivered to the recipient for the new assignee"
 		return outdated.WithMessage(message), true
 	}
 	return Decision{}, false

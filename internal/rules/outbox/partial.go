@@ -6,7 +6,6 @@ package outbox
 import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
-	"github.com/workitem-operator/workitem-operator/internal/rules/conditions"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
@@ -82,7 +81,5 @@ func endAtDeadline(st *v1alpha1.NotificationOutboxStatus) Decision {
 	if !HasPartialDelivery(st) {
 		return finishAs(v1alpha1.OutboxDeadLettered, v1alpha1.ReasonDeadlineExceeded)
 	}
-	return finishAs(v1alpha1.OutboxDeadLettered, outcome.ReasonPartiallyDelivered).WithMessage(conditions.Message{
-		"the retry deadline passed before the server accepted all recipients; a replay sends the message only to the remaining ones",
-	})
+	return finishAs(v1alpha1.OutboxDeadLettered, outcome.ReasonPartiallyDelivered).WithMessage("the retry deadline passed before the server accepted all recipients; a replay sends the message only to the remaining ones")
 }

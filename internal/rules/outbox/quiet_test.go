@@ -321,7 +321,7 @@ func TestQuietHours_MessageShowsEndTime(t *testing.T) {
 		s := newFixture()
 		s.provider = makeProvider().With(tc.quiet).Obj()
 		d := s.decide()
-		if d.Cause != outbox.CauseQuietHours || !d.At.Equal(tc.until) || !strings.Contains(d.Message.String(), tc.message) {
+		if d.Cause != outbox.CauseQuietHours || !d.At.Equal(tc.until) || !strings.Contains(d.Message, tc.message) {
 			t.Errorf("%s: %+v", name, d)
 		}
 	}

@@ -49,7 +49,7 @@ func RecordFinish(
 ) v1alpha1.NotificationOutboxStatus {
 	st := RecordLostAttempt(ob, lost)
 	finish(&ob.Spec, &st, d.Phase, provider, now)
-	message := cmp.Or(d.Message.String(), finishMessages[d.Reason]) + decisionAdvice(ob, &st, d.Reason)
+	message := cmp.Or(d.Message, finishMessages[d.Reason]) + decisionAdvice(ob, &st, d.Reason)
 	setDelivered(&st, metav1.ConditionFalse, d.Reason, message, ob.Generation, now)
 	return st
 }

@@ -20,7 +20,6 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
-	"github.com/workitem-operator/workitem-operator/internal/rules/conditions"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
@@ -274,7 +273,7 @@ func TestI8_AttemptIsCountedBeforeTheRequest(t *testing.T) {
 func TestPauseBeforeFirstAttemptDoesNotExtendDeadline(t *testing.T) {
 	t.Parallel()
 	provider := makeProvider().Obj()
-	suspended := outbox.Decision{Action: outbox.Wait, Cause: outbox.CauseProviderSuspended, Message: conditions.Message{"suspended"}}
+	suspended := outbox.Decision{Action: outbox.Wait, Cause: outbox.CauseProviderSuspended, Message: "suspended"}
 	long := noon.Add(-30 * 24 * time.Hour)
 	claimed := noon.Add(-time.Minute)
 	lost := &outbox.LostAttempt{Holder: "b", Since: metaTime(claimed)}
@@ -313,7 +312,7 @@ func TestPauseBeforeFirstAttemptDoesNotExtendDeadline(t *testing.T) {
 func TestSuspendedAfterALostFirstAttempt(t *testing.T) {
 	t.Parallel()
 	provider := makeProvider().Obj()
-	suspended := outbox.Decision{Action: outbox.Wait, Cause: outbox.CauseProviderSuspended, Message: conditions.Message{"suspended"}}
+	suspended := outbox.Decision{Action: outbox.Wait, Cause: outbox.CauseProviderSuspended, Message: "suspended"}
 	for _, since := range []time.Duration{-time.Hour, time.Minute} {
 		item, _, ob := newItemAndOutbox(provider)
 		ob.Status = outbox.RecordBlocked(ob, provider, suspended, noon.Add(since))
@@ -337,8 +336,8 @@ func TestPausedTimeAccumulates(t *testing.T) {
 		t.Errorf("deadline paused for %d s since %s, want 600", ob.Status.ExcusedSeconds, ob.Status.ExcusedSince)
 	}
 	ob.Status = outbox.RecordOutcome(ob, provider, start, httpcall.FromStatus(503), at(12*time.Minute), at(12*time.Minute))
-	ob.Status = outbox.RecordBlocked(ob, nil, outbox.Decision{Cause: outbox.CauseProviderNotFound, Message: conditions.Message{"gone"}}, at(20*time.Minute))
-	ob.Status = outbox.RecordBlocked(ob, provider, outbox.Decision{Cause: outbox.CauseProviderSuspended, Message: conditions.Message{"suspended"}}, at(25*time.Minute))
+	ob.Status = outbox.RecordBlocked(ob, nil, outbox.Decision{Cause: outbox.CauseProviderNotFound, Message: "gone"}, at(20*time.Minute))
+	ob.Status = outbox.RecordBlocked(ob, provider, outbox.Decision{Cause: outbox.CauseProviderSuspended, Message: "suspended"}, at(25*time.Minute))
 	ob.Status, _ = outbox.BeginAttempt(ob, provider, nil, "a", at(30*time.Minute))
 	if ob.Status.ExcusedSeconds != 1200 {
 		t.Errorf("deadline paused for %d s, want 1200", ob.Status.ExcusedSeconds)
@@ -355,7 +354,7 @@ func TestI10_WaitingIsRecordedOnce(t *testing.T) {
 		v1alpha1.ReasonClaimRefused: false, v1alpha1.ReasonNotRequested: false,
 	} {
 		_, _, ob := newItemAndOutbox(provider)
-		d := outbox.Decision{Action: outbox.Wait, Cause: outbox.Cause(reason), Message: conditions.Message{"words"}}
+		d := outbox.Decision{Action: outbox.Wait, Cause: outbox.Cause(reason), Message: "words"}
 		ob.Status = outbox.RecordBlocked(ob, provider, d, noon)
 		if again := outbox.RecordBlocked(ob, provider, d, noon.Add(time.Minute)); !equality.Semantic.DeepEqual(again, ob.Status) {
 			t.Errorf("%s is recorded twice:\n%s", reason, cmp.Diff(ob.Status, again))

@@ -72,7 +72,7 @@ func DescribeStaleReplay(f Facts) string {
 	if d.Action != Finish {
 		return ""
 	}
-	return "out of date (" + d.Reason + "): " + cmp.Or(d.Message.String(), finishMessages[d.Reason])
+	return "out of date (" + d.Reason + "): " + cmp.Or(d.Message, finishMessages[d.Reason])
 }
 
 // SortForReplay reorders outboxes that are sorted oldest first. The triggers of one item to one provider swap places, so that

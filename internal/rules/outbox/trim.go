@@ -34,7 +34,7 @@ func Trim(ob *v1alpha1.NotificationOutbox) (isTrimmed bool) {
 // dropPayload removes the message from an outbox, without changing the results of TransitionTime and isWellFormed.
 func dropPayload(ob *v1alpha1.NotificationOutbox) {
 	if at, ok := TransitionTime(ob); ok && ob.Spec.TransitionTime == nil {
-		ob.Spec.TransitionTime = &metav1.Time{Time: at} // An older version stored it only in the body.
+		ob.Spec.TransitionTime = &metav1.Time{Time: at} // The format fcd4b56 has it only in the body.
 	}
 	// isWellFormed compares the body with its digest, so the digest must change with the body.
 	if hashPayload(&ob.Spec.Payload) == ob.Spec.PayloadDigest {

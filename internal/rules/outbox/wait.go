@@ -12,7 +12,6 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
-	"github.com/workitem-operator/workitem-operator/internal/rules/conditions"
 )
 
 // RecordWait returns the status of an outbox after the decision to wait. next is when to decide again, or zero if only a
@@ -88,11 +87,7 @@ func RecordBlocked(
 			resumeRetryDeadline(&st, now) // The deadline runs while a claim is denied, so end the pause of any earlier block.
 		}
 	}
-	// Another version of the operator may have stored the same message in other words. Choose keeps the stored text in that
-	// case, which avoids a write.
-	stored := meta.FindStatusCondition(st.Conditions, v1alpha1.ConditionDelivered)
-	message := d.Message.Choose(stored, string(d.Cause), ob.Generation)
-	setDelivered(&st, metav1.ConditionFalse, string(d.Cause), message, ob.Generation, now)
+	setDelivered(&st, metav1.ConditionFalse, string(d.Cause), d.Message, ob.Generation, now)
 	return st
 }
 
@@ -125,7 +120,7 @@ func MarkRateLimited(ob *v1alpha1.NotificationOutbox, now time.Time) v1alpha1.No
 func WaitFor(cause Cause, at time.Time) Decision { return Decision{Action: Wait, Cause: cause, At: at} }
 
 // blockWith returns the decision to wait until an object changes.
-func blockWith(cause Cause, message conditions.Message) Decision {
+func blockWith(cause Cause, message string) Decision {
 	return WaitFor(cause, time.Time{}).WithMessage(message)
 }
 

@@ -106,9 +106,6 @@ func Unsendable(message string) Result {
 // status, so the reason is checked too.
 func (r Result) HasResponse() bool { return r.HTTPStatus != 0 || !isNoResponseReason(r.Reason) }
 
-// ArchivedAdvice is part of the message for a tracker whose repository is read-only.
-const ArchivedAdvice = "the repository is archived: unarchive it, or give the provider the URL of another one"
-
 // StatusTooLarge is the HTTP status for a request that is too large.
 const StatusTooLarge = 413
 
@@ -116,7 +113,7 @@ const StatusTooLarge = 413
 func StatusMessage(status int) string { return "the receiver returned HTTP " + strconv.Itoa(status) }
 
 // StatusPrefix returns the words that state the HTTP status at the start of an attempt's message, so that a caller can
-// remove them. Older versions of the operator wrote "the provider answered 503" instead of StatusMessage.
+// remove them. A stored attempt can have "the provider answered 503" instead of StatusMessage.
 func StatusPrefix(message string, status int) string {
 	if previous := "the provider answered " + strconv.Itoa(status); strings.HasPrefix(message, previous) {
 		return previous

@@ -71,7 +71,7 @@ func appendAdvice(cause, advice string, provider *v1alpha1.NotificationProvider)
 		advice = "; " + advice
 	}
 	// PauseNextSteps is the first half of a sentence: ". Pending notifications are sent when ".
-	message := apiutil.Truncate(cause, maxCauseBytes) + advice + conditions.PauseNextSteps.String() +
+	message := apiutil.Truncate(cause, maxCauseBytes) + advice + conditions.PauseNextSteps +
 		"the provider or one of its Secrets changes. If you fixed only the receiver, run: " + retryNowCommand(provider)
 	return apiutil.Truncate(message, 2048) // The API server's limit for status.pause.message.
 }

@@ -49,8 +49,8 @@ func isChangedSince(provider *v1alpha1.NotificationProvider, observedChange, sta
 	if observedChange != nil {
 		return observedChange.Before(lastChange)
 	}
-	// observedChange is missing if a first attempt has no recorded result, or if release 1 or earlier wrote
-	// the status. Fall back to the start time, although it may come from the clock of another replica.
+	// observedChange is missing if a first attempt has no recorded result, and in the format
+	// fcd4b56. Fall back to the start time, although it may come from the clock of another replica.
 	return start == nil || start.Before(lastChange)
 }
 

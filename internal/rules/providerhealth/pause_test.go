@@ -13,7 +13,6 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
-	"github.com/workitem-operator/workitem-operator/internal/rules/conditions"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
@@ -120,21 +119,6 @@ func TestClearsPause(t *testing.T) {
 	} {
 		if got := providerhealth.ClearsPause(tc.pause, tc.start); got != tc.want {
 			t.Errorf("%s: %t, want %t", name, got, tc.want)
-		}
-	}
-}
-
-// A pause keeps its message across an upgrade, so both wordings of the advice occur.
-func TestEveryWordingOfTheAdviceIsCutFromAPause(t *testing.T) {
-	t.Parallel()
-	const cause = "401; fix the credentials"
-	for _, advice := range []string{
-		"",
-		". Pending notifications are sent when the provider or one of its Secrets changes. If you fixed only the receiver, run: kubectl",
-		". Waiting notifications are sent when the provider or one of its Secrets changes. If you corrected only the receiver, run: kubectl",
-	} {
-		if got := conditions.PauseNextSteps.CutFrom(cause + advice); got != cause {
-			t.Errorf("with the advice %q: got %q, want %q", advice, got, cause)
 		}
 	}
 }

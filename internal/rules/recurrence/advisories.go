@@ -20,8 +20,7 @@ func ListAllWarnings(spec *v1alpha1.WorkItemScheduleSpec, now time.Time) []strin
 
 // ListAdvisories describes settings that are valid but probably unintended, as ListWarnings does.
 //
-// The difference is that "validate --strict" fails on a warning, but not on an advisory. An earlier release did not report the
-// advisories, and a CI pipeline that passed with that release must still pass.
+// The difference is that "validate --strict" fails on a warning, but not on an advisory.
 func ListAdvisories(spec *v1alpha1.WorkItemScheduleSpec, now time.Time) []string {
 	rule, err := ParseSpec(spec)
 	if err != nil {
@@ -42,8 +41,8 @@ func ListAdvisories(spec *v1alpha1.WorkItemScheduleSpec, now time.Time) []string
 	// A reminder such as 3m is taken for a mistyped 3mo only if the due times are at least a week apart.
 	next := rule.Next(now)
 	timeBetweenItems := rule.Next(next).Sub(next)
-	if warning := lifecycle.CheckReminderUnits(spec.Template.Spec.Reminders, timeBetweenItems); warning != nil {
-		warnings = append(warnings, "spec.template.spec.reminders: "+warning.String())
+	if warning := lifecycle.CheckReminderUnits(spec.Template.Spec.Reminders, timeBetweenItems); warning != "" {
+		warnings = append(warnings, "spec.template.spec.reminders: "+warning)
 	}
 	return warnings
 }

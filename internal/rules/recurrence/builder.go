@@ -30,13 +30,12 @@ func buildPlan(s *v1alpha1.WorkItemSchedule, rule Rule, lead time.Duration, now 
 	p := &planBuilder{rule: rule, now: now, Plan: Plan{
 		ObservedSchedule:   formatObservedSchedule(&s.Spec),
 		ObservedRecurrence: s.Spec.Recurrence,
-		IsExtended:         rule.IsExtended(),
 		Last:               last,
 		lastIfNoneCreated:  last,
 	}}
 
 	// Find out when the rule took effect.
-	recordedStart := findStartTime(&s.Status)
+	recordedStart := apiutil.TimeOf(s.Status.StartTime) // It is zero if the schedule was suspended or invalid.
 	isNew := s.Status.ObservedGeneration <= 0
 	// The schedule is unchanged if it was active with the same rule when its status was last written.
 	isUnchanged := !recordedStart.IsZero() && s.Status.ObservedSchedule == p.ObservedSchedule

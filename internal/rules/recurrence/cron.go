@@ -62,8 +62,6 @@ type cronExpression struct {
 	*cron.SpecSchedule
 	// fields holds the five fields as written, or nothing for a macro.
 	fields []string
-	// isExtended is set if the expression uses syntax that a Kubernetes CronJob lacks.
-	isExtended bool
 }
 
 // isMacro reports whether the expression is a macro such as @daily, which has no fields.
@@ -99,7 +97,6 @@ func parseCronMacro(path, text string) (cronExpression, error) {
 	var e cronExpression
 	if text == "@quarterly" { // Neither the parser nor a CronJob has this macro.
 		text = "0 0 1 1,4,7,10 *"
-		e.isExtended = true
 	}
 	e.SpecSchedule = compileCron(text)
 	if e.SpecSchedule == nil {
@@ -136,18 +133,7 @@ func parseCronFields(path, text string) (cronExpression, error) {
 				"1-5 is a range and */2 is a step", path, field, cronFields[position].name, cronFields[position].allowed)
 		}
 	}
-	e.isExtended = e.hasExtendedSyntax()
 	return e, nil
-}
-
-// hasExtendedSyntax reports whether the fields use syntax that a Kubernetes CronJob lacks.
-func (e cronExpression) hasExtendedSyntax() bool {
-	if len(e.DomConstraints) > 0 || len(e.DowConstraints) > 0 {
-		return true // There is a day such as L, 15W or MON#1.
-	}
-	// The weekdays of a CronJob end with 6 for Saturday, so it has neither 5-7 nor FRI-MON.
-	passesSaturday := func(t cronTerm) bool { return t.high == 7 || t.isWrapped() }
-	return slices.ContainsFunc(e.listTerms(weekdayField), passesSaturday)
 }
 
 // compileCron runs the parser. It returns nil for invalid text, and for a delay such as @every 1h, which is not tied to the calendar.

@@ -54,7 +54,7 @@ func generateTerm(random *rand.Rand, field int) string {
 	return span
 }
 
-// Release 2 parses schedules with robfig/cron.
+// A Kubernetes CronJob parses its schedule with robfig/cron.
 func TestParse_AgreesWithRobfigOnStandardSyntax(t *testing.T) {
 	t.Parallel()
 	random := rand.New(rand.NewPCG(3, 4))
@@ -69,11 +69,11 @@ func TestParse_AgreesWithRobfigOnStandardSyntax(t *testing.T) {
 		old, oldErr := robfig.ParseStandard(schedule)
 		at := time.Date(2026, 1, 1, 0, random.IntN(4*365*24*60), 0, 0, time.UTC)
 		isValid := oldErr == nil && hasTimeOfDay(old) && !old.Next(at).IsZero()
-		if oldErr != nil && rule.IsExtended() {
-			continue // 15W, or days of the week that wrap around.
+		if oldErr != nil && err == nil && usesExtension(schedule) {
+			continue
 		}
-		if isValid != (err == nil) || rule.IsExtended() {
-			t.Fatalf("%q: got %v and extended %t; robfig/cron: valid %t, %v", schedule, err, rule.IsExtended(), isValid, oldErr)
+		if isValid != (err == nil) {
+			t.Fatalf("%q: got %v; robfig/cron: valid %t, %v", schedule, err, isValid, oldErr)
 		}
 		if !isValid {
 			continue
@@ -101,7 +101,7 @@ func hasTimeOfDay(schedule robfig.Schedule) bool {
 	return ok && spec.Minute != 0 && spec.Hour != 0
 }
 
-// An older operator must stall on an extension instead of interpreting it differently.
+// An extension must not give another meaning to a schedule that a CronJob accepts.
 func TestParse_ExtensionsAreRejectedByRobfig(t *testing.T) {
 	t.Parallel()
 	random := rand.New(rand.NewPCG(5, 6))
@@ -121,8 +121,8 @@ func TestParse_ExtensionsAreRejectedByRobfig(t *testing.T) {
 		schedules = append(schedules, strings.Join(fields, " "))
 	}
 	for _, schedule := range schedules {
-		if rule, err := recurrence.Parse(schedule, ""); err != nil || !rule.IsExtended() {
-			t.Fatalf("%q: got %v and extended %t", schedule, err, rule.IsExtended())
+		if _, err := recurrence.Parse(schedule, ""); err != nil {
+			t.Fatalf("%q: got %v, want it to be valid", schedule, err)
 		}
 		if _, err := robfig.ParseStandard(schedule); err == nil {
 			t.Fatalf("robfig/cron accepts %q", schedule)
@@ -195,4 +195,10 @@ func TestNext_ExtensionsMatchTheCalendar(t *testing.T) {
 			t.Errorf("%q: only %d due times were compared", schedule, count)
 		}
 	}
+}
+
+// usesExtension reports whether generated fields have 15W, or a range of weekdays, which may wrap around.
+func usesExtension(schedule string) bool {
+	fields := strings.Fields(schedule)
+	return len(fields) == 5 && (strings.Contains(fields[2], "W") || strings.Contains(fields[4], "-"))
 }

@@ -35,8 +35,6 @@ type Plan struct {
 	Last             time.Time
 	// ObservedRecurrence is the value of status.observedRecurrence that belongs to ObservedSchedule.
 	ObservedRecurrence *v1alpha1.Recurrence
-	// IsExtended is set if the schedule is active with a rule for which Rule.IsExtended is true.
-	IsExtended bool
 	// lastIfNoneCreated is the value of Last if none of the items is created.
 	lastIfNoneCreated time.Time
 	// Next is the following due time, or zero if there is none. RequeueAt is when to call Decide again, normally the time at

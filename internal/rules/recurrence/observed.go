@@ -40,7 +40,7 @@ func formatRecurrence(r *v1alpha1.Recurrence) string {
 
 // parseObservedRule returns the rule that was in effect when a status was written.
 //
-// It returns the zero Rule, which is never due, if the status records no rule, or if an older operator version has dropped
+// It returns the zero Rule, which is never due, if the status records no rule, or if it was stored without
 // status.observedRecurrence for a rule with an interval or exclusions. The planner then cannot know which due times already had
 // items, and may recreate an item that a user deleted.
 func parseObservedRule(status *v1alpha1.WorkItemScheduleStatus) Rule {

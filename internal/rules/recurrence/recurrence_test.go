@@ -43,8 +43,8 @@ func TestNext_FollowsIntervalsAndExclusions(t *testing.T) {
 		"long range":             {newCron("0 9 1 * *", "2027-02-01/2099-12-31"), "2027-01-01T09:00 2100-01-01T09:00"},
 	} {
 		rule, err := recurrence.ParseSpec(&v1alpha1.WorkItemScheduleSpec{Recurrence: c.recurrence, TimeZone: "Europe/Berlin"})
-		if err != nil || !rule.IsExtended() {
-			t.Errorf("%s: got %v and extended %t", name, err, rule.IsExtended())
+		if err != nil {
+			t.Errorf("%s: got %v, want it to be valid", name, err)
 			continue
 		}
 		berlin, err := time.LoadLocation("Europe/Berlin")

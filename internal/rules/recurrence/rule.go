@@ -39,7 +39,6 @@ type Rule struct {
 	pattern    pattern
 	exclusions []exclusion
 	zone       *time.Location
-	isExtended bool
 	// move is the step by which a due time on an excluded day moves: a day forward or back, or zero if it is skipped.
 	move time.Duration
 }
@@ -67,7 +66,7 @@ func Parse(schedule, timeZone string) (Rule, error) {
 	if err != nil {
 		return Rule{}, err
 	}
-	return Rule{pattern: expression, zone: zone, isExtended: expression.isExtended}, nil
+	return Rule{pattern: expression, zone: zone}, nil
 }
 
 // parseRecurrence returns the rule for spec.recurrence.
@@ -76,7 +75,7 @@ func parseRecurrence(spec *v1alpha1.Recurrence, timeZone string) (Rule, error) {
 	if err != nil {
 		return Rule{}, err
 	}
-	rule := Rule{zone: zone, isExtended: true, move: moves[spec.OnExcluded]}
+	rule := Rule{zone: zone, move: moves[spec.OnExcluded]}
 	rule.pattern, err = parsePattern(spec)
 	if err != nil {
 		return Rule{}, err
@@ -129,9 +128,6 @@ func loadZone(name string) (*time.Location, error) {
 	}
 	return zone, nil
 }
-
-// IsExtended reports whether the rule uses spec.recurrence or syntax beyond that of a Kubernetes CronJob.
-func (r Rule) IsExtended() bool { return r.isExtended }
 
 // shouldMove reports whether a due time on an excluded day moves to a working day instead of being skipped.
 func (r Rule) shouldMove() bool { return r.move != 0 }

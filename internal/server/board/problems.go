@@ -35,7 +35,7 @@ func describeProblem(item *v1alpha1.WorkItem, problem lifecycle.Problem) (proble
 		w.text = describeWarning(item)
 		return w, false
 	case v1alpha1.ConditionMisleading:
-		w.text = apiutil.Capitalize(problem.Message.String())
+		w.text = apiutil.Capitalize(problem.Message)
 		return w, false
 	case v1alpha1.ReasonProviderNotFound:
 		w.label = "Notification channel missing"
@@ -85,7 +85,7 @@ func listProblems(item *v1alpha1.WorkItem, now time.Time) []ui.Problem {
 	var problems []ui.Problem
 	for _, problem := range lifecycle.ListProblems(item, now) {
 		if wording, ok := describeProblem(item, problem); ok {
-			problems = append(problems, ui.Problem{Text: wording.text, Cause: problem.Message.String()})
+			problems = append(problems, ui.Problem{Text: wording.text, Cause: problem.Message})
 		}
 	}
 	hasTargets := len(item.Spec.Notify) > 0 || len(item.Spec.Escalations) > 0

@@ -130,3 +130,9 @@ func (who actor) describeRestart() string {
 func (who actor) canViewFinished(item *v1alpha1.WorkItem) bool {
 	return who.isUser() && who.hasGrantFor(item)
 }
+
+// signForUser signs a user's form. It encodes the user in the format of a link, which forms that are still open rely on.
+func signForUser(who actor, data string) string {
+	subject := signedlink.Grant{Namespace: who.key.Namespace, Name: who.key.Name, UID: string(who.uid), Provider: who.user.Name}
+	return subject.Seal(data, who.keys)
+}

@@ -36,18 +36,13 @@ func (s *Server) storeLogin(w http.ResponseWriter, pending login) error {
 // takeLogin returns the sign-in that a callback belongs to, and deletes it from the browser.
 func (s *Server) takeLogin(w http.ResponseWriter, req *http.Request) (login, error) {
 	state := req.URL.Query().Get("state")
-	var matches []login
-	for _, name := range []string{loginCookiePrefix + state, legacyLoginCookie} {
-		var pending login
-		if err := s.readCookie(req, name, &pending); err == nil && pending.State == state {
-			s.deleteCookie(w, name)
-			matches = append(matches, pending)
-		}
-	}
-	if len(matches) == 0 {
+	name := loginCookiePrefix + state
+	var pending login
+	if err := s.readCookie(req, name, &pending); err != nil || pending.State != state {
 		return login{}, errors.New("the browser sent no valid cookie for the callback's state")
 	}
-	return matches[0], nil
+	s.deleteCookie(w, name)
+	return pending, nil
 }
 
 // pruneLogins deletes the oldest unfinished sign-ins until the browser's cookies are within their limits. Otherwise abandoned

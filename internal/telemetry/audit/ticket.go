@@ -12,7 +12,7 @@ import (
 func listTickets(st *v1alpha1.WorkItemStatus, number int32) map[string]string {
 	tickets := map[string]string{}
 	if number == 0 {
-		return tickets // An older version wrote the status, so a receipt may be that of an earlier deadline.
+		return tickets // The status has no numbers, so a receipt may be that of an earlier deadline.
 	}
 	for _, in := range st.Notifications {
 		if in.Deadline == number {

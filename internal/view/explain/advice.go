@@ -155,7 +155,7 @@ func (e explainer) adviseOnDeadLetter(ob *v1alpha1.NotificationOutbox) (do, comm
 	p := e.Provider(name)
 	last := ob.Status.LastAttempt
 	reason, _ := readDeliveredCondition(ob)
-	reason = normalizeLegacyReason(reason, p)
+	reason = normalizeStoredReason(reason, p)
 	canRenotify := outbox.IsRenewedBySnooze(ob) && e.Item.Status.Phase == v1alpha1.PhaseOverdue
 	isContentRejected := reason == outcome.ReasonRefused && canRenotify
 	switch {

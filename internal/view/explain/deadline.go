@@ -79,7 +79,7 @@ func (e explainer) describePreviousDeadline() string {
 func (e explainer) describeWarnings() string {
 	var text strings.Builder
 	for _, warning := range lifecycle.ListWarnings(e.Item, e.Now) {
-		text.WriteString(" Warning: " + warning.Message.String() + ".")
+		text.WriteString(" Warning: " + warning.Message + ".")
 	}
 	if reverted := deadline.Of(e.Item).Reverted; reverted != nil {
 		user := cmp.Or(apiutil.DescribeUser(reverted.By, reverted.LinkUser), "an unknown user")

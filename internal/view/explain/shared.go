@@ -6,7 +6,7 @@ package explain
 import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
-	"github.com/workitem-operator/workitem-operator/internal/rules/conditions"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
@@ -20,7 +20,7 @@ func (e explainer) isProviderMissing(name string) bool {
 	if !e.isCrossNamespace(name) {
 		return e.Provider(name) == nil && e.UnreadCause(v1alpha1.KindNotificationProvider) == ""
 	}
-	return conditions.NamesMissingProvider(e.Item, name)
+	return lifecycle.FindMissingProvider(e.Item, name) != nil
 }
 
 // findUsableProvider is Provider, but includes a shared one unless the operator reports that it is not shared.
@@ -34,9 +34,12 @@ func (e explainer) findUsableProvider(name string) *v1alpha1.NotificationProvide
 // listSharedNamesakes returns the references to the shared providers that have the name of a missing one.
 func (e explainer) listSharedNamesakes(name string) []string {
 	if found := e.SharedNamesakes[name]; len(found) > 0 {
-		return found // The conditions may predate the sharing.
+		return found // The status may predate the sharing.
 	}
-	return conditions.ReadNamesakes(e.Item, name)
+	if missing := lifecycle.FindMissingProvider(e.Item, name); missing != nil {
+		return missing.SharedNamesakes
+	}
+	return nil
 }
 
 // explainNotShared returns the finding for a provider in another namespace that is not shared with the item's. The

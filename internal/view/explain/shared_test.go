@@ -8,8 +8,6 @@ import (
 	"testing"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
 	"github.com/workitem-operator/workitem-operator/internal/view/explain"
@@ -63,7 +61,7 @@ func TestRepeatsToSharedPagerDutyAreExplained(t *testing.T) {
 		item.Generation--
 	})
 	deleted := overdue().UpdateSpec(func(item *v1alpha1.WorkItem) {
-		item.Status.Conditions = append(item.Status.Conditions, metav1.Condition{Type: v1alpha1.ConditionProviderMissing, Message: "platform/pager"})
+		item.Status.MissingProviders = []v1alpha1.MissingProvider{{Name: "platform/pager"}}
 		item.Generation--
 	})
 	if got := getFinding(t, explain.Build(&deleted.Snapshot), ""); !strings.HasPrefix(got.Next, "The next repeat") {
@@ -132,7 +130,7 @@ func TestUnconfirmedBlockIsNotShownAsCertain(t *testing.T) {
 	recreated := newStage()
 	setReason(recreated, v1alpha1.ReasonProviderNotFound)
 	deleted := newStage()
-	deleted.Item.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionProviderMissing, Message: name}}
+	deleted.Item.Status.MissingProviders = []v1alpha1.MissingProvider{{Name: name}}
 	unreported := newStage() // The dispatcher finds a missing Secret before the provider's status reports it.
 	unreported.SharedProviders = map[string]*v1alpha1.NotificationProvider{name: wrappers.MakeProvider("pager", "platform").Obj()}
 	setReason(unreported, v1alpha1.ReasonSecretNotFound)

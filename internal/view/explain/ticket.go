@@ -4,8 +4,6 @@
 package explain
 
 import (
-	"strings"
-
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
@@ -40,7 +38,7 @@ func (e explainer) adviseOnLostTicket(ob *v1alpha1.NotificationOutbox) (do, comm
 const unsendableTicketAdvice = "If the repository was renamed, add its old URL to spec.ticket.previousURLs and replay the notification. " +
 	"Otherwise update or close the ticket by hand, and mark the notification as sent."
 
-// adviseOnPausedTracker returns advice for a repository that was renamed, archived or not found, and "" for any other pause.
+// adviseOnPausedTracker returns advice for a repository that was renamed, is read-only or was not found, and "" for any other pause.
 func adviseOnPausedTracker(p *v1alpha1.NotificationProvider, pause *v1alpha1.ProviderPause) string {
 	if !apiutil.TraitsOf(p.Spec.Type).HasTickets {
 		return ""
@@ -52,8 +50,9 @@ func adviseOnPausedTracker(p *v1alpha1.NotificationProvider, pause *v1alpha1.Pro
 	if pause.Reason == outcome.ReasonEndpointNotFound {
 		return "Give the token access to the repository and its issues, or set their API URL: " + locateAddress(p) + "."
 	}
-	if strings.Contains(pause.Message, outcome.ArchivedAdvice) {
-		return "Unarchive the repository, or choose another one: " + locateAddress(p) + "."
+	if pause.Reason == outcome.ReasonForbidden {
+		return "Fix the credential: " + locateCredentials(p) + ". If the repository is archived, unarchive it or choose another one: " +
+			locateAddress(p) + "."
 	}
 	return ""
 }

@@ -32,7 +32,7 @@ func TestPausedTrackerGetsAdviceForItsCause(t *testing.T) {
 	for want, pause := range map[string]*v1alpha1.ProviderPause{
 		"spec.ticket.previousURLs": {Reason: outcome.ReasonRedirected},
 		"Give the token access":    {Reason: outcome.ReasonEndpointNotFound},
-		"Unarchive":                {Reason: outcome.ReasonForbidden, Message: outcome.ArchivedAdvice},
+		"unarchive it":             {Reason: outcome.ReasonForbidden},
 		"Fix the credential":       {Reason: outcome.ReasonForbidden},
 	} {
 		p := makeWebhookProvider().Obj()

@@ -26,7 +26,7 @@ var csvHeader = []string{
 
 // WriteCSV writes one row per deadline.
 func (r *Report) WriteCSV(w io.Writer, separator rune) error {
-	// Without a byte order mark, Excel reads the file in a legacy encoding.
+	// Without a byte order mark, Excel reads the file in the system's code page.
 	if _, err := io.WriteString(w, "\ufeff"); err != nil {
 		return err
 	}

@@ -288,7 +288,7 @@ func (d *Deadline) decideAssignee(item *v1alpha1.WorkItem, actions []Action) {
 			lastAssignee = &a.Assignee
 			continue
 		}
-		// The first later assignment replaced the assignee who was responsible. Release 3 does not record whom it replaced.
+		// The first later assignment replaced the assignee who was responsible. The format 3b38408 does not record whom it replaced.
 		replaced := cmp.Or(a.previousAssignee, lastAssignee)
 		d.Assignee = ptr.Deref(replaced, "")
 		d.IsAssigneeUnknown = replaced == nil

@@ -5,21 +5,17 @@ package cli
 
 import (
 	"encoding/json"
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/internal/view/timeline"
-	"github.com/workitem-operator/workitem-operator/test/util/framework"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
@@ -89,45 +85,4 @@ func listTimelineNotes(term *terminal, name, user string) (notes []string) {
 		}
 	}
 	return notes
-}
-
-// denyLastAction stands in for the policy of release 2, which lets responders change only the fields that it knows.
-const denyLastAction = `
-apiVersion: admissionregistration.k8s.io/v1
-kind: ValidatingAdmissionPolicy
-metadata: {name: older}
-spec:
-  matchConstraints:
-    resourceRules: [{apiGroups: [workitem.dev], apiVersions: [v1alpha1], operations: [UPDATE], resources: [workitems]}]
-  validations: [{expression: "!has(object.spec.lastAction)"}]
----
-apiVersion: admissionregistration.k8s.io/v1
-kind: ValidatingAdmissionPolicyBinding
-metadata: {name: older}
-spec: {policyName: older, validationActions: [Deny]}
-`
-
-func TestActionsWorkIfTheClusterRejectsLastAction(t *testing.T) {
-	t.Parallel()
-	plane := framework.NewPlane(t)
-	term := openWithConfig(t, plane.New(t), plane.Plane.Config())
-	const warning = "does not record your user name and note"
-	item := term.Item("renew")
-	if output, err := term.Kubectl(denyLastAction, "apply", "-f", "-"); err != nil {
-		t.Fatalf("%v: %s", err, output)
-	}
-	term.Eventually("the policy is enforced", framework.Soon, func() error {
-		patch := client.RawPatch(types.MergePatchType, []byte(`{"spec":{"lastAction":{"type":"Snoozed"}}}`))
-		if err := term.Client.Patch(t.Context(), item.DeepCopy(), patch, client.DryRunAll); !apierrors.IsInvalid(err) {
-			return errors.Join(errors.New("it is not"), err)
-		}
-		return nil
-	})
-	term.expect("kubectl workitem snooze renew --for 1h", 0, warning)
-
-	term.RemoveSpecFields(v1alpha1.KindWorkItem, "lastAction")
-	term.expect("kubectl workitem cancel renew --yes", 0, warning)
-	if spec := term.GetItem("renew").Spec; spec.SnoozedUntil == nil || spec.State != v1alpha1.StateCancelled {
-		t.Errorf("got %+v, want a snoozed and cancelled item", spec)
-	}
 }

@@ -13,7 +13,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -91,26 +90,5 @@ func TestWritesFailAndNameAnOutdatedCRD(t *testing.T) {
 	}
 	if output, code := term.run("kubectl workitem cancel renew --yes"); code != 0 {
 		t.Errorf("a write that the CRD supports exits with %d:\n%s", code, output)
-	}
-}
-
-func TestRenewWorksIfTheCRDLacksItsTimeZone(t *testing.T) {
-	t.Parallel()
-	plane := framework.NewPlane(t)
-	term := openWithConfig(t, plane.New(t), plane.Plane.Config())
-	term.EditCRD("workitems", func(version map[string]any) {
-		renewal := []string{"schema", "openAPIV3Schema", "properties", "spec", "properties", "renewal"}
-		unstructured.RemoveNestedField(version, append(renewal, "properties", "timeZone")...)
-	})
-	term.RemoveSpecFields(v1alpha1.KindWorkItem, "acknowledgement") // This waits until the edited CRD is served.
-	const importRent = `printf 'Title,Due\nRent,2037-03-01\n' | kubectl workitem import - --import-name rent --yes --time-zone Asia/Tokyo`
-	for _, command := range []string{
-		"kubectl workitem create lease --due '2037-03-01 09:00 Asia/Tokyo' --renew 1y",
-		importRent + " --renew 1mo",
-		importRent + " --renew 3mo",
-	} {
-		if output, code := term.run(command); code != 0 || !strings.Contains(output, "does not define spec.renewal.timeZone") {
-			t.Errorf("%s exits with %d, want 0 and a warning:\n%s", command, code, output)
-		}
 	}
 }

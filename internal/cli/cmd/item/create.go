@@ -99,8 +99,8 @@ must name a provider.`,
 		if due := item.Spec.DueTime; action.IsFarAhead(due, now) {
 			fmt.Fprintln(f.MessageWriter(), "Warning: "+name+" "+describeFarAhead(formatDueTime(item, due, now)))
 		}
-		if warning := lifecycle.CheckItemReminders(item, now); warning != nil {
-			fmt.Fprintln(f.MessageWriter(), "Warning: "+warning.String())
+		if warning := lifecycle.CheckItemReminders(item, now); warning != "" {
+			fmt.Fprintln(f.MessageWriter(), "Warning: "+warning)
 		}
 		return createItem(cmd.Context(), f, item, dry, output)
 	}
@@ -135,10 +135,7 @@ func createItem(
 	}
 	item.Namespace = namespace
 	writer := client.WithFieldOwner(dry.WrapClient(c), cmdutil.DefinitionManager)
-	isZoneOmitted, err := writeWithOptionalZone(item, func() error { return writer.Create(ctx, item) })
-	if isZoneOmitted {
-		fmt.Fprintln(f.MessageWriter(), zoneOmittedWarning)
-	}
+	err = writer.Create(ctx, item)
 	if apierrors.IsAlreadyExists(err) {
 		return fmt.Errorf("work item %s already exists; choose another name, or inspect it with: %s", item.Name,
 			apiutil.PluginCommand(item.Namespace, "explain "+item.Name))

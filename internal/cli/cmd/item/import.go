@@ -9,7 +9,6 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"sync/atomic"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -42,8 +41,6 @@ type importOptions struct {
 	// client is nil in a client dry run.
 	client    client.Client
 	namespace string
-	// isZoneOmitted is set if an item was written without the time zone of its renewal interval.
-	isZoneOmitted atomic.Bool
 }
 
 // NewImportCommand returns the "import" command.

@@ -4,19 +4,15 @@
 package item_test
 
 import (
-	"context"
 	"strings"
 	"testing"
 	"time"
 
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/clitest"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
-	"github.com/workitem-operator/workitem-operator/internal/kube"
 )
 
 // auditSteps is a sequence of imports and commands for one item. A step with a comma is the due date and the status of its row.
@@ -189,42 +185,5 @@ func TestCreate_StoresTheTimeZoneWithTheInterval(t *testing.T) {
 		if got := s.GetItem("rent").Spec.Renewal.TimeZone; got != tc.want {
 			t.Errorf("%s in %s: got the zone %q, want %q", tc.due, tc.user, got, tc.want)
 		}
-	}
-}
-
-// rejectRenewalZone rejects writes as the plugin's client does if the CRD lacks spec.renewal.timeZone.
-func rejectRenewalZone() interceptor.Funcs {
-	check := func(obj client.Object) error {
-		if renewal := obj.(*v1alpha1.WorkItem).Spec.Renewal; renewal == nil || renewal.TimeZone == "" {
-			return nil
-		}
-		return kube.DetectOutdatedCRD(apierrors.NewBadRequest(`strict decoding error: unknown field "spec.renewal.timeZone"`), "workitems")
-	}
-	return interceptor.Funcs{
-		Create: func(ctx context.Context, c client.WithWatch, obj client.Object, opts ...client.CreateOption) error {
-			if err := check(obj); err != nil {
-				return err
-			}
-			return c.Create(ctx, obj, opts...)
-		},
-		Patch: func(ctx context.Context, c client.WithWatch, obj client.Object, patch client.Patch, opts ...client.PatchOption) error {
-			if err := check(obj); err != nil {
-				return err
-			}
-			return c.Patch(ctx, obj, patch, opts...)
-		},
-	}
-}
-
-func TestAnIntervalIsStoredIfTheCRDLacksItsTimeZone(t *testing.T) {
-	t.Parallel()
-	const warning = "does not define spec.renewal.timeZone"
-	s := clitest.NewShell(t, rejectRenewalZone())
-	runImport(t, s, "create a --due 2027-03-01 --renew 1mo", "", cmdutil.ExitOK, "a created", warning)
-	runImport(t, s, importRent+"--renew 1mo "+inSydney, rentSheet, cmdutil.ExitOK, "rent created", warning)
-	runImport(t, s, importRent+"--renew 1mo "+inSydney, rentSheet, cmdutil.ExitOK, "1 unchanged")
-	runImport(t, s, importRent+"--renew 3mo "+inSydney, rentSheet, cmdutil.ExitOK, "rent updated", warning)
-	if got := s.GetItem("rent").Spec.Renewal.Every; got != "3mo" {
-		t.Errorf("got the interval %s, want 3mo", got)
 	}
 }

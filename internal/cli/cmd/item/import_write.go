@@ -43,9 +43,6 @@ func (o *importOptions) applyPlan(ctx context.Context, im *importer.Import, plan
 		// This is no failure, because the items are written and notify as they should.
 		fmt.Fprintf(o.MessageWriter(), "Warning: %v; run the command again before you move the items to Git\n", err)
 	}
-	if o.isZoneOmitted.Load() {
-		fmt.Fprintln(o.MessageWriter(), zoneOmittedWarning)
-	}
 	printErr := o.printItems(done)
 	err = errors.Join(err, printErr)
 	hasChangedCluster := written.Load() > 0 && !o.dry.IsEnabled()
@@ -101,11 +98,7 @@ func (o *importOptions) writeChange(ctx context.Context, im *importer.Import, ch
 	}
 	var err error
 	for range resource.MaxWriteAttempts {
-		var isZoneOmitted bool
-		isZoneOmitted, err = writeWithOptionalZone(change.After, func() error { return sendChange(ctx, c, change) })
-		if isZoneOmitted {
-			o.isZoneOmitted.Store(true)
-		}
+		err = sendChange(ctx, c, change)
 		if !apierrors.IsConflict(err) && !apierrors.IsAlreadyExists(err) {
 			break
 		}

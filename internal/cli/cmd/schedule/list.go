@@ -123,7 +123,7 @@ func describeState(s *v1alpha1.WorkItemSchedule) (state, message string) {
 	return "Active", message
 }
 
-// upcomingDueTime falls back to nextDueTime, which is all that an older operator writes.
+// upcomingDueTime falls back to nextDueTime for a stored status that has no upcomingDueTime.
 func upcomingDueTime(s *v1alpha1.WorkItemSchedule) *metav1.Time {
 	return cmp.Or(s.Status.UpcomingDueTime, s.Status.NextDueTime)
 }

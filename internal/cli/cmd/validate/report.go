@@ -29,7 +29,7 @@ const (
 	checkSettings  = "settings"
 	checkReference = "reference"
 	checkDuplicate = "duplicate"
-	// checkAdvisory marks the warnings that --strict ignores, because an earlier release accepted the setting.
+	// checkAdvisory marks the warnings that --strict ignores, because the setting may be intended.
 	checkAdvisory = "advisory"
 )
 

@@ -18,7 +18,6 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider"
-	"github.com/workitem-operator/workitem-operator/internal/rules/conditions"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datesource"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
@@ -82,9 +81,9 @@ func (v *validator) checkItem(o object, item *v1alpha1.WorkItem) {
 	}
 }
 
-func (v *validator) checkReminderUnits(o object, path string, warning conditions.Message) {
-	if warning != nil {
-		v.addAdvisory(o.locate(path+".reminders"), warning.String())
+func (v *validator) checkReminderUnits(o object, path string, warning string) {
+	if warning != "" {
+		v.addAdvisory(o.locate(path+".reminders"), warning)
 	}
 }
 

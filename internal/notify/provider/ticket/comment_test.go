@@ -131,7 +131,7 @@ func TestRateLimitsAndArchivedRepositoriesDoNotBlameTheCredential(t *testing.T) 
 		for _, receipt := range []string{tr.msg.Thread, ""} {
 			tr.msg.Thread = receipt
 			got := tr.sender.Send(t.Context(), tr.msg)
-			if got.Reason != tc.reason || got.RetryAfter != tc.wait || strings.Contains(got.Message, outcome.ArchivedAdvice) != tc.isArchived {
+			if got.Reason != tc.reason || got.RetryAfter != tc.wait || strings.Contains(got.Message, "unarchive it") != tc.isArchived {
 				t.Errorf("got %+v, want %+v", got, tc)
 			}
 		}

@@ -32,7 +32,7 @@ func classifyStatus(response httpcall.Response) outcome.Result {
 	if response.Status == http.StatusLocked || (isForbidden && strings.Contains(text, "archived")) {
 		result.Follow = outcome.FollowPause
 		result.Reason = outcome.ReasonForbidden
-		result.Message += " (" + outcome.ArchivedAdvice + ")"
+		result.Message += " (the repository is archived: unarchive it, or give the provider the URL of another one)"
 		result.HasAdvice = true
 	}
 	if response.Status == http.StatusGone && strings.Contains(text, "disabled") {

@@ -12,9 +12,8 @@ import (
 
 // storedContentType returns the media type to store in the outbox, or "" to let the sender choose it on each attempt.
 //
-// Event types that release 1 does not know always get a media type. That version cannot render them and never sets one,
-// so the CRD rejects their outboxes if it is missing. Remove it once the CRD of the previous release lacks that
-// validation rule.
+// The CRD of a163f13e rejects the outboxes of these event types without a media type, so reminders would stop until the CRDs are
+// upgraded. Remove this file once a163f13e is no longer the previous release.
 func storedContentType(p *v1alpha1.NotificationProvider, event message.Event) string {
 	switch event.Type {
 	case message.TypeReminder, message.TypeRepeated, message.TypeAcknowledged, message.TypeCleared:

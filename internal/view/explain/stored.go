@@ -10,10 +10,9 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-// normalizeLegacyReason treats a key conflict as a plain rejection unless the provider has keys in the IETF dialect.
-// Releases up to 2 recorded every 422 as a key conflict, and releases up to 8 did so for every dialect. Remove it when objects
-// stored by release 8 are no longer supported.
-func normalizeLegacyReason(reason string, p *v1alpha1.NotificationProvider) string {
+// normalizeStoredReason treats a key conflict as a plain rejection unless the provider has keys in the IETF dialect.
+// The formats up to 0e26efe have every 422 as a key conflict, and those up to f88c4f5c can have it so for every dialect.
+func normalizeStoredReason(reason string, p *v1alpha1.NotificationProvider) string {
 	if reason != outcome.ReasonIdempotencyKeyConflict || p == nil {
 		return reason
 	}

@@ -14,20 +14,19 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
-// Release 1 does not know Acknowledged and Cleared notifications. In a cluster that was rolled back
-// to it, it has left incidents open, superseded a Cleared, and dropped the field that links a Cleared to its trigger. The next
-// three functions repair this damage. Remove them when objects stored by release 1 are no longer supported.
+// The format fcd4b56 has no Acknowledged and Cleared notifications. If that commit rewrote a newer status, it has left incidents
+// open, superseded a Cleared, and dropped the field that links a Cleared to its trigger. The next three functions repair this.
 
-// wasLeftOpen reports whether release 1 may have ended an occurrence without resolving its incident.
+// wasLeftOpen reports whether fcd4b56 may have ended an occurrence without resolving its incident.
 func wasLeftOpen(inc *incident) bool {
 	if inc.provider.OpensIncidents && inc.hasOutbox {
-		return true // Release 1 records no incident key, so only the provider and the outbox show that there is an incident.
+		return true // It records no incident key, so only the provider and the outbox show that there is an incident.
 	}
 	return slices.ContainsFunc(inc.followUps, isDroppedClearing)
 }
 
-// isDroppedClearing reports whether an intent is a Cleared that release 1 has superseded. The reason shows
-// this: only release 1 supersedes a Cleared because of the item's state, such as a completion.
+// isDroppedClearing reports whether an intent is a Cleared that fcd4b56 has superseded. The reason shows
+// this: only that commit supersedes a Cleared because of the item's state, such as a completion.
 func isDroppedClearing(in *v1alpha1.Intent) bool {
 	if in.Transition != v1alpha1.TransitionCleared {
 		return false
@@ -35,7 +34,7 @@ func isDroppedClearing(in *v1alpha1.Intent) bool {
 	return in.Phase == v1alpha1.NotificationSuperseded && intent.IsReversible(in.Reason)
 }
 
-// restoreClearings repairs the Cleared intents from which release 1 has dropped the field Cleared. That
+// restoreClearings repairs the Cleared intents from which fcd4b56 has dropped the field Cleared. That
 // field holds the reason for clearing and, in the resolve of an incident, the name of the trigger. The original name is
 // lost, so a resolve gets the first trigger of its provider and occurrence that no other resolve names.
 func restoreClearings(f Facts, d Decision, intents []v1alpha1.Intent) {
@@ -66,38 +65,25 @@ func restoreClearings(f Facts, d Decision, intents []v1alpha1.Intent) {
 	}
 }
 
-// hideOvertaken removes the reason Overtaken from a pending intent. The previous release does so too, so during a rolling
-// update it would remove the reason and this version would add it again, in a loop. Remove this function once the previous
-// release keeps a stored reason.
-func hideOvertaken(in *v1alpha1.Intent) {
-	if intent.IsPending(in.Phase) && in.Reason == v1alpha1.ReasonOvertaken {
-		in.Reason = ""
-	}
-}
-
-// matchesHash reports whether the status refers to the acknowledgement with this hash. Release 2 stored no
-// hash, so a status without a hash matches every acknowledgement. Remove that case when objects stored by release 2 are no
-// longer supported.
+// matchesHash reports whether the status refers to the acknowledgement with this hash. The format 0e26efe has no
+// hash, so a status without one matches every acknowledgement.
 func matchesHash(st *v1alpha1.WorkItemStatus, hash string) bool {
 	return st.AcknowledgementDigest == "" || st.AcknowledgementDigest == hash
 }
 
-// isFromOlderVersion reports whether release 2 or an earlier one wrote a status. Upgrading the operator must
+// lacksUID reports whether a status has the format fcd4b56 or 0e26efe. Upgrading the operator must
 // not send notifications, but three gaps in such a status look like reasons to notify:
 //   - The status has no assignee, so an assigned item seems to have been reassigned.
 //   - The status does not record that the expiry of an acknowledgement was handled, so the expiry seems new.
-//   - Those versions skipped repeats while an incident was unacknowledged, so a repeat seems to be due.
-//
-// Remove this function and the next two when objects stored by release 2 are no longer supported.
-func isFromOlderVersion(st *v1alpha1.WorkItemStatus) bool { return st.UID == "" }
+//   - Repeats were skipped while an incident was unacknowledged, so a repeat seems to be due.
+func lacksUID(st *v1alpha1.WorkItemStatus) bool { return st.UID == "" }
 
-// omitSkippedRepeats keeps an operator upgrade from sending the repeats that an older version skipped. Older versions sent
-// no repeat to a provider whose incident was still alerting. If such a version wrote the status, the result omits those
-// providers from the targets.
+// omitSkippedRepeats keeps an operator upgrade from sending the repeats that a status without a UID has skipped: those to
+// a provider whose incident is still alerting. The result omits these providers from the targets.
 func omitSkippedRepeats(
 	d *Decision, item *v1alpha1.WorkItem, providers Providers, targets []v1alpha1.NotifyTarget,
 ) []v1alpha1.NotifyTarget {
-	if !isFromOlderVersion(&item.Status) {
+	if !lacksUID(&item.Status) {
 		return targets
 	}
 	view := newIncidents(Facts{Item: item, Providers: providers}, *d, item.Status.Notifications)
@@ -108,49 +94,48 @@ func omitSkippedRepeats(
 
 // omitNewFields keeps an operator upgrade from rewriting every idle item only to add new status fields. It clears those
 // fields in the desired status, which NextStatus then compares with the committed status. The cleared status is never
-// written: the item gets the new fields with its next ordinary write. Remove each case when objects stored by its version
-// are no longer supported.
+// written: the item gets the new fields with its next ordinary write.
 func omitNewFields(desired *v1alpha1.WorkItemStatus, item *v1alpha1.WorkItem) {
 	wasFinished := meta.IsStatusConditionTrue(item.Status.Conditions, v1alpha1.ConditionFinished)
 	isFinished := meta.IsStatusConditionTrue(desired.Conditions, v1alpha1.ConditionFinished)
-	if isFinished && !wasFinished { // Releases up to 5 do not set this condition.
+	if isFinished && !wasFinished { // The formats up to 8bcdf6fc lack this condition.
 		meta.RemoveStatusCondition(&desired.Conditions, v1alpha1.ConditionFinished)
 	}
-	if item.Status.ObservedEscalations == nil { // Releases up to 3 do not store this field.
+	if item.Status.ObservedEscalations == nil { // The formats up to 3b38408 lack this field.
 		desired.ObservedEscalations = nil
 	}
-	if item.Status.Deadline == 0 { // Releases up to 4 do not store this field.
+	if item.Status.Deadline == 0 { // The formats up to 2d021a5c lack this field.
 		desired.Deadline = 0
 		for i := range desired.Notifications {
 			desired.Notifications[i].Deadline = 0
 		}
 	}
-	// Some items need status.uid at once. Without it, the status counts as that of an older version, and the controller
+	// Some items need status.uid at once. Without it, the controller
 	// ignores a reassignment and the end of an acknowledgement. That matters for an overdue or acknowledged item. A
 	// restored item adopts its status by writing its own UID.
 	needsNewFields := desired.Phase == v1alpha1.PhaseOverdue || intent.IsAcknowledged(item) || intent.IsRestored(item)
-	if isFromOlderVersion(&item.Status) && !needsNewFields {
+	if lacksUID(&item.Status) && !needsNewFields {
 		desired.UID = ""
 		desired.Assignee = ""
-		if item.Status.CompletedDueTime == nil { // Release 1 does not store this field.
+		if item.Status.CompletedDueTime == nil { // The format fcd4b56 lacks this field.
 			desired.CompletedDueTime = nil
 		}
 	}
 }
 
-// omitOlderEdits takes the providers that an edit has added to an escalation step that has already fired, and returns those
-// to notify now. It omits the providers that an older operator version saw and chose to skip, because upgrading the
-// operator must not send notifications. Remove this function when objects stored by release 3 are no longer supported.
-func omitOlderEdits(d *Decision, item *v1alpha1.WorkItem, targets []v1alpha1.NotifyTarget) []v1alpha1.NotifyTarget {
+// omitSkippedEdits takes the providers that an edit has added to an escalation step that has already fired, and returns those
+// to notify now. It omits the providers that a status of the formats up to 3b38408 has seen and skipped, because
+// upgrading the operator must not send notifications.
+func omitSkippedEdits(d *Decision, item *v1alpha1.WorkItem, targets []v1alpha1.NotifyTarget) []v1alpha1.NotifyTarget {
 	if !d.followsSpecEdits() {
-		return nil // Release 1 started the occurrence, and ignores all edits during an occurrence.
+		return nil // An occurrence of the format fcd4b56 ignores all edits.
 	}
 	// A restored item's generation shows no edit, but its delays can.
 	hasOtherDelays := !slices.Equal(listObservedDelays(item), listStepDelays(item))
 	if isEdited(item) || hasOtherDelays {
-		return targets // The edit is new, so no older version has seen it.
+		return targets // The edit is new, so the status has not seen it.
 	}
-	// Releases up to 3 skipped the providers that already had an escalation.
+	// Those formats skipped the providers that already had an escalation.
 	return omitNotified(d, item, targets, func(in *v1alpha1.Intent) bool {
 		return in.Transition == v1alpha1.TransitionEscalated
 	})
@@ -160,15 +145,13 @@ func omitOlderEdits(d *Decision, item *v1alpha1.WorkItem, targets []v1alpha1.Not
 // generation starts again at 1 and cannot be compared with status.observedGeneration.
 //
 // Upgrading the operator must not send notifications. Callers therefore wait for an edit before they send a notification
-// that release 3 wrongly skipped.
+// that the format 3b38408 wrongly skipped.
 func isEdited(item *v1alpha1.WorkItem) bool {
 	return item.Generation != item.Status.ObservedGeneration && !intent.IsRestored(item)
 }
 
-// adoptIntents numbers the intents in a status that release 4 or an earlier one has written. Those of the deadline that
+// adoptIntents numbers the intents in a status of the formats up to 2d021a5c. Those of the deadline that
 // the status describes get its number, so that its threads and tickets continue. The others stay without one.
-//
-// Remove this function and the next when objects stored by release 4 are no longer supported.
 func adoptIntents(item *v1alpha1.WorkItem, d Decision, intents []v1alpha1.Intent) {
 	if item.Status.Deadline != 0 {
 		return
@@ -210,4 +193,10 @@ func mayBeOfEarlierDeadline(item *v1alpha1.WorkItem, due *metav1.Time, trigger *
 		return reminded.Before(due.Time)
 	}
 	return due.Sub(reminded) > deadline.MaxPostponement
+}
+
+// marksNoStall reports whether no intent is marked as stalled, as in a status of a163f13e. Its NotDelivered condition stays as it
+// is until the new leader has observed the stall itself, instead of disappearing for that minute.
+func marksNoStall(st *v1alpha1.WorkItemStatus) bool {
+	return !slices.ContainsFunc(st.Notifications, func(in v1alpha1.Intent) bool { return in.Stalled })
 }

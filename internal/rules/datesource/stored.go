@@ -8,9 +8,8 @@ import (
 	"time"
 )
 
-// recoverTrackedExpiry corrects a result that has skipped the certificate of an open item from release 5 or earlier. Those releases
-// did not write AnnotationTrackedExpiries, so the skipped certificates have to be tried. The same reconcile adds the annotation.
-// Remove this function when objects stored by release 5 are no longer supported.
+// recoverTrackedExpiry corrects a result that has skipped the certificate of an open item of the formats up to 8bcdf6fc.
+// They lack AnnotationTrackedExpiries, so the skipped certificates have to be tried. The same reconcile adds the annotation.
 func (s *Source) recoverTrackedExpiry(o *Object, result dateResult) dateResult {
 	if result.err != nil && !errors.Is(result.err, ErrNoDate) {
 		return result // The item keeps its date.

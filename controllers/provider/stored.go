@@ -5,13 +5,9 @@ package provider
 
 import "github.com/workitem-operator/workitem-operator/api/v1alpha1"
 
-// recoverCorrection reconstructs the status.correction of a status written by release 1, which does not have the field,
-// so that an upgrade does not count as a configuration change. ok is false for a new provider. Remove it when objects
-// stored by release 1 are no longer supported.
+// recoverCorrection reconstructs the status.correction of a status of the format fcd4b56, which lacks the field,
+// so that an upgrade does not count as a configuration change. ok is false for a new provider.
 func recoverCorrection(f Facts) (correction v1alpha1.ProviderCorrection, ok bool) {
-	if f.Remembered != nil {
-		return *f.Remembered, true
-	}
 	if generation := f.Provider.Status.ObservedGeneration; generation > 0 {
 		return initialCorrection(f, generation), true
 	}

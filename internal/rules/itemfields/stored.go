@@ -13,15 +13,13 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 )
 
-// InferApplied reconstructs the hashes of what a template last set, by field path, for an item from an earlier release that
-// did not record them. creatorPath is a field that only the item's creator writes.
+// InferApplied reconstructs the hashes of what a template last set, by field path, for an item of the formats up to 2d021a5c
+// that lacks them. creatorPath is a field that only the item's creator writes.
 //
 // If no user has written a field, the item still has the template's value. If a user has, that value is lost, and the hash of
 // the desired value is used instead. That hash differs from the user's value, so the field counts as edited.
 //
 // managedFields do not show a removed field or list entry, and a restore with kubectl resets them. Such edits are not recognized.
-//
-// Remove this function when objects stored by release 4 are no longer supported.
 func InferApplied(item, desired *v1alpha1.WorkItem, creatorPath string) map[string]string {
 	applied := map[string]string{}
 	for path, field := range List(desired, nil) {

@@ -12,17 +12,15 @@ import (
 
 // wasGivenUp reports whether the item records a notification as GivenUp, which forbids a revival.
 //
-// The current version records GivenUp only if an attempt may have arrived, which forbids a revival anyway. Release 2
-// also recorded it for notifications that never arrived. Remove this check when objects stored by release 2 are no longer
-// supported.
+// Today GivenUp is recorded only if an attempt may have arrived, which forbids a revival anyway. The format 0e26efe
+// also has it for notifications that never arrived.
 func wasGivenUp(notification *v1alpha1.Intent) bool {
 	return notification.Reason == v1alpha1.ReasonGivenUp
 }
 
 // TransitionTime returns when the transition of an outbox was recorded in its item. ok is false if that time is unknown.
 //
-// Release 1 stored the time only in the body. Remove that fallback when objects stored by release 1 are no longer
-// supported.
+// The format fcd4b56 has the time only in the body.
 func TransitionTime(ob *v1alpha1.NotificationOutbox) (at time.Time, ok bool) {
 	if ob.Spec.TransitionTime != nil {
 		return ob.Spec.TransitionTime.Time, true

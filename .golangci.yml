@@ -267,7 +267,6 @@ linters:
             - "!${base-path}/cmd/devplane/**"
             - "!${base-path}/cmd/demo/**"
             - "!${base-path}/hack/pictures/**"
-            - "!${base-path}/internal/cli/clitest/**"
             - "!${base-path}/test/**"
           deny:
             - {pkg: github.com/workitem-operator/workitem-operator/test, desc: "not for production code"}
@@ -470,7 +469,7 @@ linters:
       - path: _test\.go$|^test/
         linters: [gosec]
       # The cases of the conformance suite are tests, only not in a file that is named so.
-      - path: ^internal/notify/provider/providertest/
+      - path: ^test/util/providertest/
         text: should start from t.Helper
         linters: [thelper]
       # A test's client for its own httptest server needs no context of its own.

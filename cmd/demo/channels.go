@@ -13,8 +13,8 @@ import (
 	"regexp"
 	"time"
 
-	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
 	"github.com/workitem-operator/workitem-operator/test/util/channels"
+	"github.com/workitem-operator/workitem-operator/test/util/deliverytest"
 )
 
 // message is a notification as its recipient receives it.

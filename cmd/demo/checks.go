@@ -9,7 +9,7 @@ import (
 	"slices"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
+	"github.com/workitem-operator/workitem-operator/test/util/deliverytest"
 )
 
 // checkRequests checks the requests that the receiver of the race has got so far.

@@ -13,7 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
-	"github.com/workitem-operator/workitem-operator/internal/cli/clitest"
+	"github.com/workitem-operator/workitem-operator/test/util/clitest"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
+	"github.com/workitem-operator/workitem-operator/test/util/deliverytest"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 	"github.com/workitem-operator/workitem-operator/test/util/wire"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"

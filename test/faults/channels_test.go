@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
 	"github.com/workitem-operator/workitem-operator/test/util/channels"
+	"github.com/workitem-operator/workitem-operator/test/util/deliverytest"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 

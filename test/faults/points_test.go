@@ -16,8 +16,8 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
 	"github.com/workitem-operator/workitem-operator/test/faults/points"
+	"github.com/workitem-operator/workitem-operator/test/util/deliverytest"
 )
 
 // pointsFile is where the points of all scenarios are listed.

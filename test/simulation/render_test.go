@@ -27,10 +27,10 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli"
-	"github.com/workitem-operator/workitem-operator/internal/cli/clitest"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/internal/server/answers"
 	"github.com/workitem-operator/workitem-operator/internal/server/signedlink"
+	"github.com/workitem-operator/workitem-operator/test/util/clitest"
 )
 
 // views is what users see of one item.

@@ -12,7 +12,7 @@ import (
 	"strconv"
 	"sync"
 
-	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
+	"github.com/workitem-operator/workitem-operator/test/util/deliverytest"
 )
 
 // issue is a ticket in the issueTracker.

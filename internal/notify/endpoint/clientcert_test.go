@@ -12,9 +12,9 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
-	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
 	"github.com/workitem-operator/workitem-operator/internal/notify/endpoint"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+	"github.com/workitem-operator/workitem-operator/test/util/deliverytest"
 )
 
 func newIdentity(t *testing.T) (cert, key string) {

@@ -4,7 +4,7 @@
 // Package ledger defines the request log that the in-cluster receiver returns to the suite.
 package ledger
 
-import "github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
+import "github.com/workitem-operator/workitem-operator/test/util/deliverytest"
 
 // CallerHeader holds the source IP address of a recorded request.
 const CallerHeader = "X-Caller-Address"

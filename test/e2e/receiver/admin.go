@@ -14,8 +14,8 @@ import (
 	"sync"
 	"time"
 
-	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
 	"github.com/workitem-operator/workitem-operator/test/e2e/ledger"
+	"github.com/workitem-operator/workitem-operator/test/util/deliverytest"
 )
 
 // endpoint is a receiver path with its own idempotency keys and request log.

@@ -17,8 +17,8 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
 	"github.com/workitem-operator/workitem-operator/test/e2e/ledger"
+	"github.com/workitem-operator/workitem-operator/test/util/deliverytest"
 )
 
 func main() {

@@ -12,10 +12,10 @@ import (
 	"sync/atomic"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
-	"github.com/workitem-operator/workitem-operator/internal/notify/provider/providertest"
 	mocks "github.com/workitem-operator/workitem-operator/test/util/channels"
+	"github.com/workitem-operator/workitem-operator/test/util/deliverytest"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
+	"github.com/workitem-operator/workitem-operator/test/util/providertest"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 

@@ -16,11 +16,11 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/notify/provider/providertest"
 	"github.com/workitem-operator/workitem-operator/internal/rules/diagnosis"
 	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
 	mocks "github.com/workitem-operator/workitem-operator/test/util/channels"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
+	"github.com/workitem-operator/workitem-operator/test/util/providertest"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 

@@ -19,9 +19,9 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
 	"github.com/workitem-operator/workitem-operator/test/controlplane"
 	"github.com/workitem-operator/workitem-operator/test/docs"
+	"github.com/workitem-operator/workitem-operator/test/util/deliverytest"
 	"github.com/workitem-operator/workitem-operator/test/util/flux"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 )

@@ -22,8 +22,8 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
-	"github.com/workitem-operator/workitem-operator/internal/notify/provider/providertest"
+	"github.com/workitem-operator/workitem-operator/test/util/deliverytest"
+	"github.com/workitem-operator/workitem-operator/test/util/providertest"
 )
 
 // The TLS modes of a MailServer, named as in the API.

@@ -17,7 +17,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
+	"github.com/workitem-operator/workitem-operator/test/util/deliverytest"
 )
 
 // Workspace is a mock Slack workspace. It implements the documented behaviour of chat.postMessage, chat.update,

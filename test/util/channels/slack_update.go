@@ -6,7 +6,7 @@ package channels
 import (
 	"fmt"
 
-	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
+	"github.com/workitem-operator/workitem-operator/test/util/deliverytest"
 )
 
 // Update implements the Web API method chat.update. It needs the ID of a channel, and keeps omitted attachments.

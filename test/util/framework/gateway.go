@@ -14,7 +14,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
+	"github.com/workitem-operator/workitem-operator/test/util/deliverytest"
 )
 
 // Gateway serves all scripted receivers of a test. It tracks connections by manager, so that a simulated crash aborts

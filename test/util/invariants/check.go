@@ -8,8 +8,8 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
 	"github.com/workitem-operator/workitem-operator/internal/server/signedlink"
+	"github.com/workitem-operator/workitem-operator/test/util/deliverytest"
 )
 
 // World is the input of a check: a namespace and the requests that its receivers got.

@@ -13,8 +13,8 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
 	"github.com/workitem-operator/workitem-operator/internal/server/signedlink"
+	"github.com/workitem-operator/workitem-operator/test/util/deliverytest"
 )
 
 // callsOf returns the requests with an outbox's idempotency key, in chronological order.

@@ -11,7 +11,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
+	"github.com/workitem-operator/workitem-operator/test/util/deliverytest"
 )
 
 // Incident is a fault that a test injected into a process.

@@ -6,8 +6,8 @@ package item_test
 import (
 	"testing"
 
-	"github.com/workitem-operator/workitem-operator/internal/cli/clitest"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+	"github.com/workitem-operator/workitem-operator/test/util/clitest"
 )
 
 func TestImport_WarnsAboutIgnoredColumnsThatChangeTheResult(t *testing.T) {

@@ -11,8 +11,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/workitem-operator/workitem-operator/internal/cli/clitest"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+	"github.com/workitem-operator/workitem-operator/test/util/clitest"
 )
 
 // staff returns the import of a sheet whose rows share a title, and whose IDs are its row numbers. Each row is an owner, which a

@@ -9,8 +9,8 @@ import (
 	"testing"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/cli/clitest"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+	"github.com/workitem-operator/workitem-operator/test/util/clitest"
 )
 
 func TestImport_PassesNoActionToAnotherRow(t *testing.T) {

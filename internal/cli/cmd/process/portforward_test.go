@@ -19,9 +19,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
-	"github.com/workitem-operator/workitem-operator/internal/cli/clitest"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/internal/server/trigger"
+	"github.com/workitem-operator/workitem-operator/test/util/clitest"
 )
 
 // startPortForwardServer starts a stub API server that forwards port 9443 of the pod "ready" to an address over SPDY.

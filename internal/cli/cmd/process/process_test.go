@@ -17,9 +17,9 @@ import (
 	"golang.org/x/text/transform"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
-	"github.com/workitem-operator/workitem-operator/internal/cli/clitest"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/internal/server/trigger"
+	"github.com/workitem-operator/workitem-operator/test/util/clitest"
 )
 
 // fakeTrigger is a trigger API with a fixed response. It records the requests.

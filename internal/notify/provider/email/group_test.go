@@ -11,10 +11,10 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/email"
-	"github.com/workitem-operator/workitem-operator/internal/notify/provider/providertest"
 	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/test/util/channels"
+	"github.com/workitem-operator/workitem-operator/test/util/providertest"
 )
 
 const groupKey = "group:3f9a1c2e"

@@ -20,9 +20,9 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"k8s.io/apimachinery/pkg/util/wait"
 
-	"github.com/workitem-operator/workitem-operator/internal/notify/provider/providertest"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/test/util/prerequisite"
+	"github.com/workitem-operator/workitem-operator/test/util/providertest"
 )
 
 // startMailpit starts Mailpit, an SMTP server whose API returns messages as a recipient sees them. It listens on Unix

@@ -15,9 +15,9 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/email"
-	"github.com/workitem-operator/workitem-operator/internal/notify/provider/providertest"
 	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 	"github.com/workitem-operator/workitem-operator/test/util/channels"
+	"github.com/workitem-operator/workitem-operator/test/util/providertest"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 

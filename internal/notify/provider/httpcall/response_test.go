@@ -9,8 +9,8 @@ import (
 	"testing"
 
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
-	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
+	"github.com/workitem-operator/workitem-operator/test/util/deliverytest"
 )
 
 // resultMessage returns the result message for a response, with the receiver's address replaced by {server}.

@@ -13,8 +13,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/pagerduty"
-	"github.com/workitem-operator/workitem-operator/internal/notify/provider/providertest"
 	"github.com/workitem-operator/workitem-operator/internal/rules/message"
+	"github.com/workitem-operator/workitem-operator/test/util/providertest"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 

@@ -9,9 +9,9 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
-	"github.com/workitem-operator/workitem-operator/internal/notify/provider/providertest"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/slack"
 	"github.com/workitem-operator/workitem-operator/test/util/channels"
+	"github.com/workitem-operator/workitem-operator/test/util/providertest"
 )
 
 func TestGoldenGroup(t *testing.T) {

@@ -12,10 +12,10 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/workitem-operator/workitem-operator/internal/notify/provider/providertest"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/slack"
 	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 	"github.com/workitem-operator/workitem-operator/test/util/channels"
+	"github.com/workitem-operator/workitem-operator/test/util/providertest"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 

@@ -11,10 +11,10 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
-	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/slack"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+	"github.com/workitem-operator/workitem-operator/test/util/deliverytest"
 )
 
 func newMessage() delivery.Message {

@@ -11,9 +11,9 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
-	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
-	"github.com/workitem-operator/workitem-operator/internal/notify/provider/providertest"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+	"github.com/workitem-operator/workitem-operator/test/util/deliverytest"
+	"github.com/workitem-operator/workitem-operator/test/util/providertest"
 )
 
 // tracker has the ticket 17, and msg is the next notification for it.

@@ -8,9 +8,9 @@ import (
 	"testing"
 
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
-	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
-	"github.com/workitem-operator/workitem-operator/internal/notify/provider/providertest"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+	"github.com/workitem-operator/workitem-operator/test/util/deliverytest"
+	"github.com/workitem-operator/workitem-operator/test/util/providertest"
 )
 
 const webPage = "\n<!DOCTYPE html><html></html>"

@@ -8,9 +8,9 @@ import (
 	"testing"
 
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
-	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
-	"github.com/workitem-operator/workitem-operator/internal/notify/provider/providertest"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/webhook"
+	"github.com/workitem-operator/workitem-operator/test/util/deliverytest"
+	"github.com/workitem-operator/workitem-operator/test/util/providertest"
 )
 
 // loopback allows the addresses that test servers listen on.

@@ -10,8 +10,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/webhook"
+	"github.com/workitem-operator/workitem-operator/test/util/deliverytest"
 )
 
 // preview returns the request line, headers and body of a preview.

@@ -10,9 +10,9 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
-	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/webhook"
 	"github.com/workitem-operator/workitem-operator/internal/rules/message"
+	"github.com/workitem-operator/workitem-operator/test/util/deliverytest"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 

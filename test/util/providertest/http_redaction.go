@@ -15,8 +15,8 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+	"github.com/workitem-operator/workitem-operator/test/util/deliverytest"
 )
 
 const (

@@ -18,7 +18,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
+	"github.com/workitem-operator/workitem-operator/test/util/deliverytest"
 )
 
 // reply is the response that a client sees. Status 0 means no response.

@@ -9,7 +9,7 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/workitem-operator/workitem-operator/internal/notify/delivery/deliverytest"
+	"github.com/workitem-operator/workitem-operator/test/util/deliverytest"
 )
 
 // httpReceivers returns a receiver for each HTTP transport. They differ in how connections are opened, reused and

@@ -15,10 +15,10 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
 )
 
-// Idle returns a collector that counts the cached schedules and sources that are not ready, for the controllers that
+// NewPlannerCollector returns a collector that counts the cached schedules and sources that are not ready, for the controllers that
 // this process runs. A source whose kind was never installed is not counted, because users apply all of config/sources
 // regardless of what is installed.
-func Idle(reader client.Reader, o options.Options) metrics.PlannerCollector {
+func NewPlannerCollector(reader client.Reader, o options.Options) metrics.PlannerCollector {
 	return metrics.PlannerCollector{Count: func() map[metrics.NotReadyLabels]int {
 		ctx, cancel := context.WithTimeout(context.Background(), metrics.ScrapeTimeout)
 		defer cancel()

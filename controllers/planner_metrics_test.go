@@ -51,7 +51,7 @@ func TestIdleCountsNotReadySchedulesAndSources(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			if diff := cmp.Diff(c.want, Idle(reader, options.Options{Controllers: c.controllers}).Count()); diff != "" {
+			if diff := cmp.Diff(c.want, NewPlannerCollector(reader, options.Options{Controllers: c.controllers}).Count()); diff != "" {
 				t.Errorf("-want +got:\n%s", diff)
 			}
 		})

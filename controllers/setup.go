@@ -45,6 +45,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/notify/providerstate"
 	"github.com/workitem-operator/workitem-operator/internal/notify/sharing"
 	"github.com/workitem-operator/workitem-operator/internal/options"
+	"github.com/workitem-operator/workitem-operator/internal/server/signedlink"
+	"github.com/workitem-operator/workitem-operator/internal/telemetry/audit"
 )
 
 // These permissions are for authenticating and authorizing callers of the metrics and trigger endpoints. The readiness
@@ -84,16 +86,24 @@ func Setup(ctx context.Context, mgr ctrl.Manager, s Settings) error {
 	if err != nil {
 		return err
 	}
+	api := undecodable.Reader{Reader: mgr.GetAPIReader()}
+	var auditLog *audit.Log
+	if s.AuditLog != nil {
+		auditLog = audit.NewLog(s.AuditLog, s.Options.ClusterName, signedlink.RedactAll)
+	}
 	if s.Options.Runs(options.WorkItem) {
-		events := kube.NewRecorder(mgr.GetEventRecorder("workitem-controller"))
-		r := workitem.New(mgr.GetClient(), undecodable.Reader{Reader: mgr.GetAPIReader()}, s.Clock, events, providers)
-		r.LinkTo(s.Options.AnswerURL)
-		r.SetBoardURL(s.Options.BoardURL)
-		r.SetClusterName(s.Options.ClusterName)
-		r.SetWatchNamespaces(s.Options.WatchNamespaces)
-		if s.AuditLog != nil {
-			r.EnableAuditLog(s.AuditLog)
-		}
+		r := workitem.New(workitem.Options{
+			Client:          mgr.GetClient(),
+			API:             api,
+			Clock:           s.Clock,
+			Events:          kube.NewRecorder(mgr.GetEventRecorder("workitem-controller")),
+			Providers:       providers,
+			AnswerURL:       s.Options.AnswerURL,
+			BoardURL:        s.Options.BoardURL,
+			ClusterName:     s.Options.ClusterName,
+			WatchNamespaces: s.Options.WatchNamespaces,
+			Audit:           auditLog,
+		})
 		// Only processes that run this controller join the election. Any other leader would commit nothing.
 		election, err := addElection(mgr, s)
 		if err != nil {
@@ -115,9 +125,8 @@ func Setup(ctx context.Context, mgr ctrl.Manager, s Settings) error {
 	if !s.Options.Runs(options.Dispatcher) {
 		return nil
 	}
-	resolver := endpoint.NewResolver(mgr.GetAPIReader(), s.Clock, s.Guard, s.UserAgent)
-	resolver.UseProxy(s.Options.Proxy.Parsed)
-	resolver.UseTransport(s.Transport)
+	network := delivery.Network{Guard: s.Guard, UserAgent: s.UserAgent, Proxy: s.Options.Proxy.Parsed, Transport: s.Transport}
+	resolver := endpoint.NewResolver(mgr.GetAPIReader(), s.Clock, network)
 	health := providerstate.NewStore()
 	providerReconciler := provider.New(mgr.GetClient(), providers, resolver, health, s.Clock)
 	if err := providerReconciler.SetupWithManager(mgr); err != nil {
@@ -125,25 +134,22 @@ func Setup(ctx context.Context, mgr ctrl.Manager, s Settings) error {
 	}
 	dispatcherOpts := dispatcher.Options{
 		Client:    mgr.GetClient(),
-		API:       undecodable.Reader{Reader: mgr.GetAPIReader()},
+		API:       api,
 		Clock:     s.Clock,
 		Events:    kube.NewRecorder(mgr.GetEventRecorder("workitem-dispatcher")),
 		Identity:  s.Identity,
 		Resolver:  resolver,
-		Pauses:    health,
+		Health:    health,
 		Providers: providers,
 		Grace:     s.Options.GracePeriod,
 		BoardURL:  s.Options.BoardURL,
+		Audit:     auditLog,
 		Jitter:    s.Jitter,
 	}
 	if s.Options.AnswerKeyDir != "" {
 		dispatcherOpts.LinkKeys = newLinkKeyLoader(s.Options)
 	}
-	d := dispatcher.New(dispatcherOpts)
-	if s.AuditLog != nil {
-		d.EnableAuditLog(s.AuditLog, s.Options.ClusterName)
-	}
-	if err := d.SetupWithManager(ctx, mgr); err != nil {
+	if err := dispatcher.New(dispatcherOpts).SetupWithManager(ctx, mgr); err != nil {
 		return fmt.Errorf("setting up the dispatcher: %w", err)
 	}
 	return nil
@@ -165,19 +171,28 @@ func addProviders(mgr ctrl.Manager, o options.Options) (*sharing.Providers, erro
 // addPlanner adds the schedule and source controllers. They need no leader election, because item names are derived
 // from their dates.
 func addPlanner(ctx context.Context, mgr ctrl.Manager, s Settings) error {
+	api := undecodable.Reader{Reader: mgr.GetAPIReader()}
 	if s.Options.Runs(options.Schedule) {
-		events := kube.NewRecorder(mgr.GetEventRecorder("workitem-schedules"))
-		r := schedule.New(mgr.GetClient(), undecodable.Reader{Reader: mgr.GetAPIReader()}, s.Clock, events)
-		r.SetDigestNamespaces(s.Options.DigestNamespaces)
-		if err := r.SetupWithManager(ctx, mgr, nil); err != nil {
+		r := schedule.New(schedule.Options{
+			Client:           mgr.GetClient(),
+			API:              api,
+			Clock:            s.Clock,
+			Events:           kube.NewRecorder(mgr.GetEventRecorder("workitem-schedules")),
+			DigestNamespaces: s.Options.DigestNamespaces,
+		})
+		if err := r.SetupWithManager(mgr); err != nil {
 			return fmt.Errorf("setting up the schedule controller: %w", err)
 		}
 	}
 	if s.Options.Runs(options.Source) {
-		events := kube.NewRecorder(mgr.GetEventRecorder("workitem-sources"))
-		r := source.New(mgr, s.Clock, events)
-		r.SetReadTLSSecrets(s.Options.ReadTLSSecrets)
-		if err := r.SetupWithManager(ctx, mgr, nil); err != nil {
+		r := source.New(source.Options{
+			Client:            mgr.GetClient(),
+			API:               api,
+			Clock:             s.Clock,
+			Events:            kube.NewRecorder(mgr.GetEventRecorder("workitem-sources")),
+			CanReadTLSSecrets: s.Options.ReadTLSSecrets,
+		})
+		if err := r.SetupWithManager(ctx, mgr); err != nil {
 			return fmt.Errorf("setting up the source controller: %w", err)
 		}
 	}

@@ -19,7 +19,7 @@ import (
 
 // addTrigger adds the HTTP trigger server if it is enabled.
 func addTrigger(mgr ctrl.Manager, r *workitem.Reconciler, s Settings) error {
-	if !s.Options.Triggers() {
+	if !s.Options.HasTriggerAPI() {
 		return nil
 	}
 	reviewer, err := auth.NewForConfig(mgr.GetConfig(), mgr.GetHTTPClient())
@@ -58,7 +58,7 @@ func (p dueProcessor) ProcessDue(ctx context.Context, namespace string, wait tim
 	}
 	if wait > 0 {
 		waitCtx, stop := context.WithTimeout(ctx, wait)
-		failed = append(failed, p.reconciler.AwaitEnds(waitCtx, processed.Committed)...)
+		failed = append(failed, p.reconciler.AwaitDeliveries(waitCtx, processed.Committed)...)
 		stop()
 		if err := ctx.Err(); err != nil {
 			return trigger.Result{}, fmt.Errorf("waiting for notifications: %w", context.Cause(ctx))

@@ -51,7 +51,7 @@ func addHealthChecks(ctx context.Context, mgr ctrl.Manager, o options.Options) e
 		return fmt.Errorf("loading the required permissions: %w", err)
 	}
 	var clusterWide []auth.Permission
-	if o.Triggers() || o.MetricsSecure {
+	if o.HasTriggerAPI() || o.MetricsSecure {
 		clusterWide, err = auth.RequiredPermissions(auth.ComponentCallers)
 		if err != nil {
 			return fmt.Errorf("loading the required permissions: %w", err)

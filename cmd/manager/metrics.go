@@ -27,9 +27,9 @@ func addMetrics(mgr ctrl.Manager, o options.Options) error {
 		return fmt.Errorf("registering metrics: %w", err)
 	}
 	metrics.SetControllers(o.Controllers)
-	collectors := []prometheus.Collector{controllers.Idle(mgr.GetClient(), o)}
+	collectors := []prometheus.Collector{controllers.NewPlannerCollector(mgr.GetClient(), o)}
 	if o.Runs(options.WorkItem) || o.Runs(options.Dispatcher) {
-		collectors = append(collectors, dispatcher.Outboxes(mgr.GetClient()), workitem.Untold(mgr.GetCache(), clock.RealClock{}))
+		collectors = append(collectors, dispatcher.NewOutboxCollector(mgr.GetClient()), workitem.NewUndeliveredCollector(mgr.GetCache(), clock.RealClock{}))
 	}
 	if o.Runs(options.Dispatcher) {
 		collectors = append(collectors, provider.NewCollector(mgr.GetClient()))

@@ -88,5 +88,5 @@ func newFakeReconciler(t *testing.T, clk *clocktesting.FakeClock, objects ...cli
 		t.Fatal(err)
 	}
 	api := fake.NewClientBuilder().WithScheme(scheme).WithObjects(objects...).Build()
-	return New(Options{Client: api, API: api, Clock: clk, Identity: "a", Pauses: providerstate.NewStore(), Providers: sharing.New(api, nil, nil)}), api
+	return New(Options{Client: api, API: api, Clock: clk, Identity: "a", Health: providerstate.NewStore(), Providers: sharing.New(api, nil, nil)}), api
 }

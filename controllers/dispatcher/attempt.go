@@ -46,7 +46,7 @@ func (r *Reconciler) admitRequest(ctx context.Context, f outbox.Facts, candidate
 	if problem, ok := errors.AsType[*endpoint.Problem](err); ok {
 		// The provider controller finds the same problem and writes it to the provider's status. Until then this
 		// outbox polls.
-		r.health.Enqueue(f.Provider)
+		r.Health.Enqueue(f.Provider)
 		d := outbox.WaitFor(outbox.Cause(problem.Reason), f.Now.Add(problemRetry))
 		return nil, r.wait(ctx, f, d.WithMessage(outbox.NotReadyMessage(f.Outbox, problem.Reason, problem.Message)))
 	}
@@ -54,7 +54,7 @@ func (r *Reconciler) admitRequest(ctx context.Context, f outbox.Facts, candidate
 		return nil, err
 	}
 	admitted := r.Clock.Now()
-	health := r.health.Admit(f.Provider)
+	health := r.Health.Admit(f.Provider)
 	admission := health.Admission(f.Provider, admitted)
 	slot, wait := r.limiter.Acquire(f.Provider, candidate, admission.Concurrency, admission.NotBefore)
 	if slot == nil {
@@ -325,7 +325,7 @@ func newCandidate(f outbox.Facts, rank int) flowcontrol.Candidate {
 func (r *Reconciler) resolveSender(ctx context.Context, req *providerRequest) {
 	ep, err := r.Resolver.Resolve(ctx, req.provider, endpoint.Recent)
 	if err != nil {
-		r.health.Enqueue(req.provider)
+		r.Health.Enqueue(req.provider)
 		logf.FromContext(ctx).V(1).Info("Provider became unusable after the claim was acquired", "cause", err.Error())
 		return
 	}

@@ -21,6 +21,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
+	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
 	"github.com/workitem-operator/workitem-operator/internal/notify/endpoint"
 	"github.com/workitem-operator/workitem-operator/internal/notify/flowcontrol"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
@@ -105,7 +106,7 @@ func (w *fakeCluster) Get(ctx context.Context, key client.ObjectKey, obj client.
 func (w *fakeCluster) newReplica(identity string) *Reconciler {
 	return New(Options{
 		Client: w.Client, API: w, Clock: clock.RealClock{}, Identity: identity, Events: kube.NewRecorder(&events.FakeRecorder{}),
-		Resolver: endpoint.NewResolver(w, clock.RealClock{}, nil, "test"), Pauses: providerstate.NewStore(), Providers: sharing.New(w, nil, nil),
+		Resolver: endpoint.NewResolver(w, clock.RealClock{}, delivery.Network{UserAgent: "test"}), Health: providerstate.NewStore(), Providers: sharing.New(w, nil, nil),
 	})
 }
 

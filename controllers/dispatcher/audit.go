@@ -5,27 +5,19 @@ package dispatcher
 
 import (
 	"context"
-	"io"
 
 	logf "sigs.k8s.io/controller-runtime/pkg/log"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
-	"github.com/workitem-operator/workitem-operator/internal/server/signedlink"
-	"github.com/workitem-operator/workitem-operator/internal/telemetry/audit"
 )
-
-// EnableAuditLog writes manual decisions to out. Call it before SetupWithManager.
-func (r *Reconciler) EnableAuditLog(out io.Writer, clusterName string) {
-	r.audit = audit.NewLog(out, clusterName, signedlink.RedactAll)
-}
 
 // auditDecision logs a decision that is about to be written. A broken audit log must not stop the decision.
 func (r *Reconciler) auditDecision(ctx context.Context, f outbox.Facts, decision v1alpha1.Decision) {
-	if r.audit == nil {
+	if r.Audit == nil {
 		return
 	}
-	if err := r.audit.RecordDecision(f.Item, f.Outbox, decision, f.Now); err != nil {
+	if err := r.Audit.RecordDecision(f.Item, f.Outbox, decision, f.Now); err != nil {
 		logf.FromContext(ctx).Error(err, "Failed to write an audit log entry")
 	}
 }

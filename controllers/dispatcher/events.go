@@ -147,8 +147,8 @@ func (r *Reconciler) emitDecisionRejected(ob *v1alpha1.NotificationOutbox, decis
 		"Decision %q by %s was rejected: %s", decision.Action, decision.By, why)
 }
 
-// Outboxes counts the outboxes that a cache shows, by provider and phase.
-func Outboxes(reader client.Reader) metrics.OutboxCollector {
+// NewOutboxCollector counts the outboxes that a cache shows, by provider and phase.
+func NewOutboxCollector(reader client.Reader) metrics.OutboxCollector {
 	return metrics.OutboxCollector{Count: func() map[metrics.OutboxLabels]int {
 		ctx, cancel := context.WithTimeout(context.Background(), metrics.ScrapeTimeout)
 		defer cancel()

@@ -42,7 +42,7 @@ func (r *Reconciler) gatherFacts(ctx context.Context, ob *v1alpha1.NotificationO
 		return f, nil
 	}
 	f.Provider = provider
-	health := r.health.Health(provider)
+	health := r.Health.Health(provider)
 	f.Pause = r.limiter.ObservePause(provider, health.Admission(provider, f.Now).Pause)
 	f.RejectsAll = health.RejectsAll()
 	f.Quiet = outbox.QuietHours(item, provider, func(name string) *v1alpha1.NotificationProvider {

@@ -67,7 +67,7 @@ func (r *Reconciler) findGroup(f outbox.Facts) groupKey {
 		return noGroup // A group decides from the cache, which does not show this item's intent yet.
 	}
 	grouper, isSupported := providertypes.GrouperOf(f.Provider)
-	health := r.health.Health(f.Provider)
+	health := r.Health.Health(f.Provider)
 	isProbe := health.Admission(f.Provider, f.Now).NeedsFix && !outbox.SkipsProbe(f, health.Pause)
 	if !isSupported || health.IsBreakerOpen() || isProbe {
 		return noGroup

@@ -29,7 +29,7 @@ func (r *Reconciler) observeResult(req *providerRequest, first *job, res outcome
 		Provider: req.provider, Secrets: req.secrets, Outbox: first.outbox, Attempt: first.start.Number, Result: res,
 		Prior: req.health.PriorRejection(first.previous, req.provider), Admitted: req.admitted, Started: first.start.At, Now: now,
 	}
-	r.health.Update(req.provider, func(health providerhealth.State) providerhealth.State {
+	r.Health.Update(req.provider, func(health providerhealth.State) providerhealth.State {
 		health, follow = providerhealth.Observe(health, observation)
 		return health
 	})
@@ -42,7 +42,7 @@ func (r *Reconciler) observePeerAttempt(f outbox.Facts) {
 	if f.Provider == nil || last == nil || last.Holder == r.Identity {
 		return
 	}
-	r.health.Update(f.Provider, func(health providerhealth.State) providerhealth.State {
+	r.Health.Update(f.Provider, func(health providerhealth.State) providerhealth.State {
 		isUnattributed := outbox.StateOf(f.Outbox) == outbox.StateAwaitingAttribution
 		return providerhealth.ObservePeer(health, f.Provider, f.Outbox, isUnattributed, f.Now)
 	})
@@ -73,7 +73,7 @@ type probe struct {
 // yieldToProbe returns how long an outbox has to wait while another one probes a paused provider. It returns 0 if the
 // provider needs no fix, if this outbox is the chosen one or is for another recipient, or if a user replayed it.
 func (r *Reconciler) yieldToProbe(ctx context.Context, f outbox.Facts) time.Duration {
-	health := r.health.Health(f.Provider)
+	health := r.Health.Health(f.Provider)
 	r.probes.mu.Lock()
 	defer r.probes.mu.Unlock()
 	if !health.Admission(f.Provider, f.Now).NeedsFix {
@@ -122,7 +122,7 @@ func (r *Reconciler) chooseProbe(ctx context.Context, f outbox.Facts, p *probe) 
 		waiting = append(waiting, list.Items...)
 	}
 	p.waiting = len(waiting)
-	pause := r.health.Health(f.Provider).Pause
+	pause := r.Health.Health(f.Provider).Pause
 	shouldSkip := func(ob *v1alpha1.NotificationOutbox) bool {
 		to, err := r.Providers.Find(ctx, ob.Namespace, ob.Spec.ProviderName)
 		if err != nil || to == nil {

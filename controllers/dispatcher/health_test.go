@@ -39,7 +39,7 @@ func TestUnusedSlotDoesNotAffectTheBreaker(t *testing.T) {
 		withoutSender.slot, _ = r.limiter.Acquire(f.Provider, flowcontrol.Candidate{Key: w.key}, 1, time.Time{})
 		sent, res := r.sendClaimed(t.Context(), withoutSender, []*job{j})
 		r.recordOutcomes(t.Context(), withoutSender, sent, res)
-		if a := r.health.Health(f.Provider).Admission(f.Provider, time.Now()); a.Concurrency != 1 || !a.NotBefore.IsZero() {
+		if a := r.Health.Health(f.Provider).Admission(f.Provider, time.Now()); a.Concurrency != 1 || !a.NotBefore.IsZero() {
 			t.Errorf("got %+v, want one probe", a)
 		}
 		if s, _ := r.limiter.Acquire(f.Provider, flowcontrol.Candidate{Key: w.key}, 1, time.Time{}); s == nil {

@@ -61,9 +61,10 @@ type Options struct {
 	Events kube.Recorder
 	// Identity names this process, unique per start.
 	Identity string
-	// Resolver creates the senders of providers. Pauses holds the health of providers.
+	// Resolver creates the senders of providers.
 	Resolver *endpoint.Resolver
-	Pauses   *providerstate.Store
+	// Health holds the health of providers.
+	Health *providerstate.Store
 	// Providers finds the providers that outboxes refer to.
 	Providers *sharing.Providers
 	// Grace is how long requests in flight may continue after a graceful shutdown has begun.
@@ -72,6 +73,8 @@ type Options struct {
 	BoardURL string
 	// LinkKeys reads the keys that sign links in messages; nil if these have none.
 	LinkKeys func() (signedlink.Keys, error)
+	// Audit receives manual decisions. It is nil if the audit log is disabled.
+	Audit *audit.Log
 	// Jitter replaces the random numbers in [0, 1) that spread rate-limited claims in a simulation. It is nil otherwise.
 	Jitter func() float64
 }
@@ -79,8 +82,6 @@ type Options struct {
 // Reconciler reconciles NotificationOutboxes.
 type Reconciler struct {
 	Options
-	// health is Options.Pauses, whose exported name predates the rest of what it holds.
-	health         *providerstate.Store
 	tracker        *tracker
 	claims         *claims
 	limiter        *flowcontrol.Limiter
@@ -91,8 +92,6 @@ type Reconciler struct {
 	rejectedWrites kube.RejectedWrites
 	// startTime is when the reconciler was added to its manager.
 	startTime time.Time
-	// audit is nil if the audit log is disabled.
-	audit *audit.Log
 }
 
 // New returns a Reconciler.
@@ -100,7 +99,6 @@ func New(o Options) *Reconciler {
 	known := newTracker()
 	r := &Reconciler{
 		Options: o,
-		health:  o.Pauses,
 		tracker: known,
 		claims:  &claims{client: o.Client, api: o.API, clock: o.Clock, self: o.Identity, tracker: known},
 		workers: newWorkerPool(o.Clock, o.Grace),
@@ -143,7 +141,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	ob := &v1alpha1.NotificationOutbox{}
 	if err := r.Client.Get(ctx, req.NamespacedName, ob); err != nil {
 		if apierrors.IsNotFound(err) {
-			r.health.SetRetrying(req.NamespacedName, nil)
+			r.Health.SetRetrying(req.NamespacedName, nil)
 			keptFor := r.tracker.forget(req.NamespacedName, r.Clock.Now())
 			return ctrl.Result{RequeueAfter: keptFor}, nil
 		}
@@ -162,7 +160,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	}
 	r.observePeerAttempt(facts)
 	if facts.Provider != nil {
-		r.health.RecordExpressionFailure(facts.Provider, ob)
+		r.Health.RecordExpressionFailure(facts.Provider, ob)
 	}
 	err = r.deliver(ctx, facts)
 	after, err := r.toRequeueDelay(ctx, ob, err)
@@ -269,7 +267,7 @@ func (r *Reconciler) trackRetry(f outbox.Facts, d outbox.Decision) {
 	if d.Cause.AwaitsOnlyAttempt() && f.Outbox.Status.LastAttempt != nil && endpoint.HasSecrets(f.Provider) {
 		provider = f.Provider
 	}
-	r.health.SetRetrying(client.ObjectKeyFromObject(f.Outbox), provider)
+	r.Health.SetRetrying(client.ObjectKeyFromObject(f.Outbox), provider)
 }
 
 // isStale reports whether the cache shows an older version of an outbox than this process has seen.

@@ -38,7 +38,7 @@ func TestRetryIsTrackedUntilTheOutboxIsDeleted(t *testing.T) {
 		t.Fatal(err)
 	}
 	store := providerstate.NewStore()
-	r := New(Options{Client: fake.NewClientBuilder().WithScheme(scheme).Build(), Clock: clock.RealClock{}, Pauses: store})
+	r := New(Options{Client: fake.NewClientBuilder().WithScheme(scheme).Build(), Clock: clock.RealClock{}, Health: store})
 	ob := wrappers.MakeOutbox("report", "ops").Obj()
 	ob.Status.LastAttempt = &v1alpha1.Attempt{Number: 1}
 	plain, signed := wrappers.MakeProvider("plain", "ops").Obj(), wrappers.MakeProvider("signed", "ops").Signed("s", "k").Obj()

@@ -85,7 +85,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager) err
 			builder.WithPredicates(kube.SkipInitialList, predicate.ResourceVersionChangedPredicate{})).
 		Watches(&v1alpha1.NotificationProvider{},
 			handler.EnqueueRequestsFromMapFunc(r.Providers.MapToReferrers(newOutboxes, indexProvider)),
-			builder.WithPredicates(r.health.ForgetRewound())).
+			builder.WithPredicates(r.Health.ForgetRewound())).
 		WatchesRawSource(r.Providers.WatchNamespaceLabels(newOutboxes, indexProvider)).
 		WatchesRawSource(source.Channel(r.workers.requeues, kube.EnqueueReserved[*v1alpha1.NotificationOutbox]())).
 		WithOptions(kube.WithoutLeaderElection(kube.ControllerOptions(maxConcurrentReconciles))).

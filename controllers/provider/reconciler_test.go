@@ -17,6 +17,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/controllers/provider"
+	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
 	"github.com/workitem-operator/workitem-operator/internal/notify/endpoint"
 	"github.com/workitem-operator/workitem-operator/internal/notify/providerstate"
 	"github.com/workitem-operator/workitem-operator/internal/notify/sharing"
@@ -34,7 +35,7 @@ func newReconciler(t *testing.T, hook *v1alpha1.NotificationProvider) (*provider
 	}
 	api := fake.NewClientBuilder().WithScheme(scheme).WithStatusSubresource(hook).WithObjects(hook.DeepCopy()).Build()
 	clk, pauses := clocktesting.NewFakeClock(noon), providerstate.NewStore()
-	return provider.New(api, sharing.New(api, nil, nil), endpoint.NewResolver(api, clk, nil, "test"), pauses, clk), api, pauses
+	return provider.New(api, sharing.New(api, nil, nil), endpoint.NewResolver(api, clk, delivery.Network{UserAgent: "test"}), pauses, clk), api, pauses
 }
 
 // A deleted provider's state, including its pause and its sender's credentials, is discarded even if the provider is

@@ -50,7 +50,7 @@ func (p *reconciliation) warnIfUncovered() {
 		return
 	}
 	if warning := p.snapshot.query.CheckCoverage(p.snapshot.work, p.now); warning != "" {
-		p.events.Eventf(p.schedule, nil, corev1.EventTypeWarning, reasonAssigneesOmitted, actionCreateItems,
+		p.Events.Eventf(p.schedule, nil, corev1.EventTypeWarning, reasonAssigneesOmitted, actionCreateItems,
 			"%s", apiutil.Capitalize(warning))
 	}
 }
@@ -81,7 +81,7 @@ func (p *reconciliation) cancelDigest(ctx context.Context, name string) error {
 	cancel := func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCancelled }
 	isPatched, err := p.patchDigest(ctx, name, "be cancelled", cancel)
 	if isPatched {
-		p.events.Eventf(p.schedule, p.items[name], corev1.EventTypeWarning, reasonDigestReplaced, actionFollow,
+		p.Events.Eventf(p.schedule, p.items[name], corev1.EventTypeWarning, reasonDigestReplaced, actionFollow,
 			"Cancelled the digest %s because it was not sent to every provider before the next one was due", name)
 	}
 	return err

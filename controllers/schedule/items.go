@@ -29,7 +29,7 @@ var errNameTaken = errors.New("an item of another schedule has this name; rename
 // listItems loads the schedule's items from the cache.
 func (p *reconciliation) listItems(ctx context.Context) error {
 	var list v1alpha1.WorkItemList
-	err := p.client.List(ctx, &list, client.InNamespace(p.schedule.Namespace),
+	err := p.Client.List(ctx, &list, client.InNamespace(p.schedule.Namespace),
 		client.MatchingLabels{v1alpha1.LabelSchedule: recurrence.LabelValue(p.schedule.Name)}, client.UnsafeDisableDeepCopy)
 	if err != nil {
 		return fmt.Errorf("listing WorkItems: %w", err)
@@ -58,7 +58,7 @@ func (p *reconciliation) createDueItems(ctx context.Context) error {
 		}
 		if len(created) > 0 {
 			message := formatCreatedMessage(created, due)
-			p.events.Eventf(p.schedule, created[0], corev1.EventTypeNormal, reasonItemsCreated, actionCreateItems, "%s", message)
+			p.Events.Eventf(p.schedule, created[0], corev1.EventTypeNormal, reasonItemsCreated, actionCreateItems, "%s", message)
 			p.warnIfUncovered()
 		}
 		if err != nil {
@@ -127,7 +127,7 @@ func (p *reconciliation) dropLostItems(ctx context.Context, names recurrence.Ite
 		if p.items[name] == nil {
 			continue
 		}
-		err := p.api.Get(ctx, client.ObjectKeyFromObject(p.items[name]), &v1alpha1.WorkItem{})
+		err := p.API.Get(ctx, client.ObjectKeyFromObject(p.items[name]), &v1alpha1.WorkItem{})
 		if kube.IsObjectNotFound(err) {
 			delete(p.items, name)
 			continue
@@ -160,7 +160,7 @@ func (p *reconciliation) createItem(ctx context.Context, item *v1alpha1.WorkItem
 		summary := p.snapshot.query.Summarize(entry, p.snapshot.work, p.now)
 		recurrence.FillDigest(item, summary, p.now)
 	}
-	err = p.client.Create(ctx, item)
+	err = p.Client.Create(ctx, item)
 	switch {
 	case err == nil:
 		logf.FromContext(ctx).Info("Created WorkItem", "workItem", klog.KObj(item), "dueTime", item.CurrentDueTime().Time)
@@ -195,7 +195,7 @@ func (p *reconciliation) prepareCreation(ctx context.Context, item *v1alpha1.Wor
 // errNameTaken if it belongs to another, and records a rejection otherwise.
 func (p *reconciliation) resolveNameConflict(ctx context.Context, item *v1alpha1.WorkItem) error {
 	live := &v1alpha1.WorkItem{}
-	err := p.api.Get(ctx, client.ObjectKeyFromObject(item), live)
+	err := p.API.Get(ctx, client.ObjectKeyFromObject(item), live)
 	if kube.IsObjectNotFound(err) { // It was created and has since been deleted.
 		p.items[item.Name] = item
 		return nil
@@ -237,7 +237,7 @@ func (p *reconciliation) patchItem(ctx context.Context, after *v1alpha1.WorkItem
 		return false, nil
 	}
 	patch := client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{})
-	err = p.client.Patch(ctx, after, patch)
+	err = p.Client.Patch(ctx, after, patch)
 	switch {
 	case err == nil:
 		p.items[after.Name] = after
@@ -270,7 +270,7 @@ func (p *reconciliation) deleteExpired(ctx context.Context) error {
 			continue
 		}
 		// The preconditions protect an item that a user has reopened in the meantime.
-		err := p.client.Delete(ctx, item.DeepCopy(), client.Preconditions{UID: &item.UID, ResourceVersion: &item.ResourceVersion})
+		err := p.Client.Delete(ctx, item.DeepCopy(), client.Preconditions{UID: &item.UID, ResourceVersion: &item.ResourceVersion})
 		switch {
 		case err == nil:
 			logf.FromContext(ctx).Info("Deleted finished WorkItem after its retention period",

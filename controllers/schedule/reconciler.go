@@ -35,41 +35,47 @@ const (
 	staleCacheDelay = kube.ConflictTTL
 )
 
+// Options are the dependencies and settings of a Reconciler.
+type Options struct {
+	// Client reads through the cache and writes. API reads from the API server, where a stale object would be unsafe.
+	Client client.Client
+	API    client.Reader
+	// Clock is the time of every decision.
+	Clock clock.WithTicker
+	// Events records the Events on schedules.
+	Events kube.Recorder
+	// DigestNamespaces lists the namespaces whose schedules may use spec.digest.namespaceSelector.
+	DigestNamespaces []string
+}
+
 // Reconciler reconciles WorkItemSchedules.
 type Reconciler struct {
-	client         client.Client
-	api            client.Reader
-	clock          clock.WithTicker
-	events         kube.Recorder
+	Options
 	versions       kube.Versions
 	rejections     kube.Rejections
 	messages       kube.MessageGuard
 	rejectedWrites kube.RejectedWrites
-	// digestNamespaces lists the namespaces whose digests may select other namespaces.
-	digestNamespaces []string
 }
 
-// New returns a Reconciler. It reads from the cache of c, and from api where a stale read would be unsafe.
-func New(c client.Client, api client.Reader, clk clock.WithTicker, recorder kube.Recorder) *Reconciler {
-	return &Reconciler{client: c, api: api, clock: clk, events: recorder}
-}
+// New returns a Reconciler.
+func New(o Options) *Reconciler { return &Reconciler{Options: o} }
 
 // Reconcile reconciles one schedule. See the package comment for the steps.
 func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
 	s := &v1alpha1.WorkItemSchedule{}
-	if err := r.client.Get(ctx, req.NamespacedName, s); err != nil {
+	if err := r.Client.Get(ctx, req.NamespacedName, s); err != nil {
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
 	if s.DeletionTimestamp != nil {
 		return ctrl.Result{}, nil
 	}
-	if r.versions.IsStale(s, r.clock.Now()) {
+	if r.versions.IsStale(s, r.Clock.Now()) {
 		return ctrl.Result{RequeueAfter: staleCacheDelay}, nil
 	}
-	if wait := r.events.AwaitRestore(s, s.Status.ObservedGeneration, r.clock.Now()); wait > 0 {
+	if wait := r.Events.AwaitRestore(s, s.Status.ObservedGeneration, r.Clock.Now()); wait > 0 {
 		return ctrl.Result{RequeueAfter: wait}, nil
 	}
-	p := &reconciliation{Reconciler: r, schedule: s, now: r.clock.Now(), uncommitted: map[string]bool{}}
+	p := &reconciliation{Reconciler: r, schedule: s, now: r.Clock.Now(), uncommitted: map[string]bool{}}
 	err := p.run(ctx)
 	switch {
 	case kube.IsObjectNotFound(err): // The schedule was deleted during the reconcile.
@@ -77,7 +83,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	case apierrors.IsConflict(err):
 		logf.FromContext(ctx).V(1).Info("WorkItemSchedule was modified concurrently, retrying")
 		metrics.RecordConflict(v1alpha1.KindWorkItemSchedule)
-		r.versions.RecordConflict(p.schedule, r.clock.Now())
+		r.versions.RecordConflict(p.schedule, r.Clock.Now())
 		return ctrl.Result{RequeueAfter: staleCacheDelay}, nil
 	case err != nil:
 		return ctrl.Result{}, fmt.Errorf("reconciling WorkItemSchedule: %w", err)
@@ -138,7 +144,7 @@ func (p *reconciliation) decideDueTimes(ctx context.Context) error {
 	}
 	// A stale cached status could recreate an item that a user has since deleted.
 	live := &v1alpha1.WorkItemSchedule{}
-	if err := p.api.Get(ctx, client.ObjectKeyFromObject(p.schedule), live); err != nil {
+	if err := p.API.Get(ctx, client.ObjectKeyFromObject(p.schedule), live); err != nil {
 		return err
 	}
 	p.versions.Observe(live, p.now)

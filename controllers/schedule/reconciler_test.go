@@ -72,7 +72,10 @@ func quota(n int) func(string, []string) bool {
 func (l *fixture) reconcile() {
 	l.Helper()
 	l.clock.Step(2 * time.Minute)
-	r := schedule.New(l.client, l.client, l.clock, kube.Recorder{Events: events.NewFakeRecorder(100)})
+	r := schedule.New(schedule.Options{
+		Client: l.client, API: l.client, Clock: l.clock,
+		Events: kube.Recorder{Events: events.NewFakeRecorder(100)},
+	})
 	if _, err := r.Reconcile(l.Context(), ctrl.Request{NamespacedName: client.ObjectKey{Namespace: "ops", Name: "review"}}); err != nil {
 		l.Fatal(err)
 	}

@@ -31,7 +31,10 @@ func TestItemLostInAnEtcdRestoreIsCreatedWhileTheCacheStillShowsIt(t *testing.T)
 		},
 	})
 
-	r := schedule.New(staleCache, l.client, l.clock, kube.Recorder{Events: events.NewFakeRecorder(100)})
+	r := schedule.New(schedule.Options{
+		Client: staleCache, API: l.client, Clock: l.clock,
+		Events: kube.Recorder{Events: events.NewFakeRecorder(100)},
+	})
 	if _, err := r.Reconcile(t.Context(), ctrl.Request{NamespacedName: client.ObjectKeyFromObject(l.schedule())}); err != nil {
 		t.Fatal(err)
 	}

@@ -19,7 +19,6 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
-	"github.com/workitem-operator/workitem-operator/internal/kube/leaderelection"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/recurrence"
 )
@@ -31,10 +30,9 @@ const (
 	debounceDelay = 2 * time.Second
 )
 
-// SetupWithManager registers the reconciler and its watches with a manager. If election is not nil, the reconciler runs
-// only while this replica is the leader.
-func (r *Reconciler) SetupWithManager(_ context.Context, mgr ctrl.Manager, election *leaderelection.Election) error {
-	controller := ctrl.NewControllerManagedBy(mgr).
+// SetupWithManager registers the reconciler and its watches with a manager.
+func (r *Reconciler) SetupWithManager(mgr ctrl.Manager) error {
+	return ctrl.NewControllerManagedBy(mgr).
 		Named("workitemschedule").
 		For(&v1alpha1.WorkItemSchedule{}, builder.WithPredicates(predicate.Or(planChanged, awaitedRestore))).
 		Watches(&v1alpha1.WorkItem{}, handler.Funcs{
@@ -44,11 +42,8 @@ func (r *Reconciler) SetupWithManager(_ context.Context, mgr ctrl.Manager, elect
 			},
 			DeleteFunc: func(ctx context.Context, e event.DeleteEvent, q requestQueue) { r.enqueueScheduleOf(ctx, e.Object, q) },
 		}).
-		WithOptions(kube.ControllerOptions(workers))
-	if election == nil {
-		return controller.Complete(r)
-	}
-	return controller.WatchesRawSource(election.ResyncSource(r.listAllRequests)).Complete(election.LeaderOnly(r))
+		WithOptions(kube.ControllerOptions(workers)).
+		Complete(r)
 }
 
 // planChanged accepts a change of the spec, and a schedule that an etcd restore has set back. The restore has lost the schedule's latest
@@ -87,15 +82,10 @@ func (r *Reconciler) enqueueScheduleOf(ctx context.Context, item client.Object, 
 		return
 	}
 	// The label of a schedule with a long name is shortened, so it cannot be used as the name.
-	requests := kube.ListRequests(ctx, r.client, &v1alpha1.WorkItemScheduleList{}, client.InNamespace(item.GetNamespace()))
+	requests := kube.ListRequests(ctx, r.Client, &v1alpha1.WorkItemScheduleList{}, client.InNamespace(item.GetNamespace()))
 	for _, req := range requests {
 		if recurrence.LabelValue(req.Name) == label {
 			q.AddAfter(req, debounceDelay)
 		}
 	}
-}
-
-// listAllRequests returns a request for every cached schedule.
-func (r *Reconciler) listAllRequests(ctx context.Context) []ctrl.Request {
-	return kube.ListRequests(ctx, r.client, &v1alpha1.WorkItemScheduleList{})
 }

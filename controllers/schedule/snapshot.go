@@ -36,16 +36,12 @@ type snapshot struct {
 	err   error
 }
 
-// SetDigestNamespaces names the namespaces whose schedules may use spec.digest.namespaceSelector. Call it before the
-// manager starts.
-func (r *Reconciler) SetDigestNamespaces(namespaces []string) { r.digestNamespaces = namespaces }
-
 // isDigestDenied reports whether the schedule selects namespaces without being allowed to. The planner can read all
 // namespaces, so the selector would show the schedule's author the items of other tenants.
 func (p *reconciliation) isDigestDenied() bool {
 	spec := p.schedule.Spec.Digest
 	selectsNamespaces := spec != nil && spec.NamespaceSelector != nil
-	return selectsNamespaces && !slices.Contains(p.digestNamespaces, p.schedule.Namespace)
+	return selectsNamespaces && !slices.Contains(p.DigestNamespaces, p.schedule.Namespace)
 }
 
 // loadSnapshot reads the work for the digests, once for all entries.
@@ -77,7 +73,7 @@ func (p *reconciliation) listMatchingWork(ctx context.Context, q *digest.Query) 
 	}
 	// List the schedules before the items. In the other order, an item that is created in between would be in neither list.
 	var schedules v1alpha1.WorkItemScheduleList
-	if err := p.api.List(ctx, &schedules, client.InNamespace(scope)); err != nil {
+	if err := p.API.List(ctx, &schedules, client.InNamespace(scope)); err != nil {
 		return work, fmt.Errorf("listing WorkItemSchedules for the digest: %w", err)
 	}
 	schedules.Items = slices.DeleteFunc(schedules.Items, func(s v1alpha1.WorkItemSchedule) bool { return !namespaces.Has(s.Namespace) })
@@ -86,7 +82,7 @@ func (p *reconciliation) listMatchingWork(ctx context.Context, q *digest.Query) 
 	for {
 		var page v1alpha1.WorkItemList
 		options := &client.ListOptions{Namespace: scope, LabelSelector: q.Selector, Limit: pageSize, Continue: token}
-		if err := p.api.List(ctx, &page, options); err != nil {
+		if err := p.API.List(ctx, &page, options); err != nil {
 			return work, fmt.Errorf("listing WorkItems for the digest: %w", err)
 		}
 		for i := range page.Items {
@@ -123,7 +119,7 @@ func trimForDigest(item *v1alpha1.WorkItem) v1alpha1.WorkItem {
 func (p *reconciliation) listNamespaces(ctx context.Context, selector labels.Selector) (sets.Set[string], error) {
 	var list metav1.PartialObjectMetadataList
 	list.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("NamespaceList"))
-	if err := p.api.List(ctx, &list, client.MatchingLabelsSelector{Selector: selector}); err != nil {
+	if err := p.API.List(ctx, &list, client.MatchingLabelsSelector{Selector: selector}); err != nil {
 		return nil, fmt.Errorf("digest.namespaceSelector requires the planner to list Namespaces: %w", err)
 	}
 	names := sets.New[string]()

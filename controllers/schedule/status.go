@@ -47,17 +47,17 @@ func (p *reconciliation) commitStatus(ctx context.Context) error {
 	if equality.Semantic.DeepEqual(before.Status, after.Status) {
 		return nil
 	}
-	if err := p.client.Status().Update(ctx, after); err != nil {
-		p.rejectedWrites.Report(p.events, before, err)
+	if err := p.Client.Status().Update(ctx, after); err != nil {
+		p.rejectedWrites.Report(p.Events, before, err)
 		return err
 	}
 	p.messages.RecordWrite(after.UID, before.Status.Conditions, after.Status.Conditions)
-	p.versions.Observe(after, p.clock.Now())
+	p.versions.Observe(after, p.Clock.Now())
 	if before.Status.ObservedSchedule != after.Status.ObservedSchedule {
 		p.warnAboutChangedDueTimes(after)
 	}
 	p.warnAboutOutdatedItems(before, after)
-	p.events.WarnIfNotRestored(after, before.Status.ObservedGeneration)
+	p.Events.WarnIfNotRestored(after, before.Status.ObservedGeneration)
 	logf.FromContext(ctx).V(1).Info("Updated status of WorkItemSchedule", "openItems", after.Status.OpenItems, "next", p.plan.Next)
 	for _, kind := range []string{v1alpha1.ConditionStalled, v1alpha1.ConditionMissedTimes, v1alpha1.ConditionMisleading} {
 		current := meta.FindStatusCondition(after.Status.Conditions, kind)
@@ -66,7 +66,7 @@ func (p *reconciliation) commitStatus(ctx context.Context) error {
 		}
 		previous := meta.FindStatusCondition(before.Status.Conditions, kind)
 		if previous == nil || previous.Message != current.Message {
-			p.events.Eventf(after, nil, corev1.EventTypeWarning, current.Reason, actionFollow, "%s", current.Message)
+			p.Events.Eventf(after, nil, corev1.EventTypeWarning, current.Reason, actionFollow, "%s", current.Message)
 		}
 	}
 	return nil
@@ -76,7 +76,7 @@ func (p *reconciliation) commitStatus(ctx context.Context) error {
 // may be working on them.
 func (p *reconciliation) warnAboutChangedDueTimes(s *v1alpha1.WorkItemSchedule) {
 	if names := recurrence.ListOutdatedItems(s, p.items, p.now); len(names) > 0 {
-		p.events.Eventf(s, p.items[names[0]], corev1.EventTypeWarning, reasonDueTimesChanged, actionFollow,
+		p.Events.Eventf(s, p.items[names[0]], corev1.EventTypeWarning, reasonDueTimesChanged, actionFollow,
 			"The schedule is no longer due at the time of %s, such as %s, and the new due times get their own items; "+
 				"cancel those that are not needed",
 			apiutil.Pluralize(len(names), "existing item", "existing items"), names[0])

@@ -38,7 +38,7 @@ func TestReconcile_ReportsAMisleadingScheduleOnce(t *testing.T) {
 	recorder := events.NewFakeRecorder(10)
 	versions := map[string]bool{}
 	for range 2 {
-		r := schedule.New(l.client, l.client, l.clock, kube.Recorder{Events: recorder})
+		r := schedule.New(schedule.Options{Client: l.client, API: l.client, Clock: l.clock, Events: kube.Recorder{Events: recorder}})
 		if _, err := r.Reconcile(l.Context(), ctrl.Request{NamespacedName: client.ObjectKeyFromObject(l.schedule())}); err != nil {
 			t.Fatal(err)
 		}

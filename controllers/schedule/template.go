@@ -46,7 +46,7 @@ func (p *reconciliation) mergeTemplate(ctx context.Context, cached *v1alpha1.Wor
 	}
 	// The cache drops managedFields and most annotations, which show what a user has edited.
 	live := &v1alpha1.WorkItem{}
-	if err := p.api.Get(ctx, client.ObjectKeyFromObject(cached), live); err != nil {
+	if err := p.API.Get(ctx, client.ObjectKeyFromObject(cached), live); err != nil {
 		return false, kube.IgnoreObjectNotFound(err)
 	}
 	if !recurrence.BelongsToSchedule(p.schedule, live) {
@@ -77,6 +77,6 @@ func (p *reconciliation) describeOutdatedItems() string {
 func (p *reconciliation) warnAboutOutdatedItems(before, after *v1alpha1.WorkItemSchedule) {
 	current := meta.FindStatusCondition(after.Status.Conditions, v1alpha1.ConditionItemsOutdated)
 	if current != nil && !meta.IsStatusConditionTrue(before.Status.Conditions, v1alpha1.ConditionItemsOutdated) {
-		p.events.Eventf(after, nil, corev1.EventTypeWarning, current.Reason, actionFollow, "%s", current.Message)
+		p.Events.Eventf(after, nil, corev1.EventTypeWarning, current.Reason, actionFollow, "%s", current.Message)
 	}
 }

@@ -25,9 +25,6 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/datesource"
 )
 
-// SetReadTLSSecrets allows sources to read the certificates in Secrets. Call it before the manager starts.
-func (r *Reconciler) SetReadTLSSecrets(isAllowed bool) { r.canReadTLSSecrets = isAllowed }
-
 // certificateClient reads Secrets or ConfigMaps. Nothing that it returns, errors included, can contain a private key.
 type certificateClient struct {
 	feedKey

@@ -183,7 +183,7 @@ func TestSecretDataIsReadOnlyWithTheFlag(t *testing.T) {
 	}{{"secrets", false, false}, {"secrets", true, true}, {"configmaps", false, true}} {
 		r := newFakeCluster(t).newReconciler()
 		r.feeds.toStart = make(chan *feed, 2)
-		r.SetReadTLSSecrets(tc.hasFlag)
+		r.CanReadTLSSecrets = tc.hasFlag
 		state := r.newState(&v1alpha1.WorkItemSource{Spec: v1alpha1.WorkItemSourceSpec{
 			Resource: v1alpha1.SourceResource{Resource: tc.resource}, Certificates: &v1alpha1.SourceCertificates{},
 			DueTimeExpression: "certificateExpiry(object.data['tls.crt'])",

@@ -178,7 +178,7 @@ func (c *fakeCluster) newReconciler() *Reconciler {
 	})
 	served := []*metav1.APIResourceList{{GroupVersion: "v1", APIResources: []metav1.APIResource{{Name: "configmaps"}}}}
 	return &Reconciler{
-		client: flaky, api: c.client, clock: clock.RealClock{}, events: kube.Recorder{Events: &events.FakeRecorder{}},
+		Options:  Options{Client: flaky, API: c.client, Clock: clock.RealClock{}, Events: kube.Recorder{Events: &events.FakeRecorder{}}},
 		warnings: newWarnings(), states: map[string]*sourceState{},
 		feeds: &feedRegistry{
 			dynamic: c.objects, metadata: metadatafake.NewSimpleMetadataClient(metadatafake.NewTestScheme()),

@@ -43,7 +43,7 @@ func (s *objectSync) createItem(ctx context.Context, task *datesource.Task) erro
 		if !fits {
 			return errLimitReached
 		}
-		err = s.client.Create(ctx, item)
+		err = s.Client.Create(ctx, item)
 		if err == nil {
 			return nil
 		}
@@ -53,7 +53,7 @@ func (s *objectSync) createItem(ctx context.Context, task *datesource.Task) erro
 			return fmt.Errorf("creating the WorkItem: %w%s%s", err, hint, s.quotaHint(ctx, err))
 		}
 		found := &v1alpha1.WorkItem{}
-		if err := s.api.Get(ctx, client.ObjectKeyFromObject(item), found); err != nil {
+		if err := s.API.Get(ctx, client.ObjectKeyFromObject(item), found); err != nil {
 			return s.classifyError(item, err)
 		}
 		if !s.isItemOfObject(found) {
@@ -84,7 +84,7 @@ func (s *objectSync) hasUncachedItem(ctx context.Context) (bool, error) {
 	}
 	for _, key := range s.state.listUncached(s.namespace, s.object.Name) {
 		item := &v1alpha1.WorkItem{}
-		if err := s.api.Get(ctx, key, item); kube.IgnoreObjectNotFound(err) != nil {
+		if err := s.API.Get(ctx, key, item); kube.IgnoreObjectNotFound(err) != nil {
 			return false, fmt.Errorf("reading WorkItem %s: %w", key.Name, err)
 		}
 		if s.isItemOfObject(item) {
@@ -102,7 +102,7 @@ func (s *objectSync) findUncachedItems(ctx context.Context) error {
 	s.state.mu.Unlock()
 	ns.listMu.Lock()
 	defer ns.listMu.Unlock()
-	now := s.clock.Now()
+	now := s.Clock.Now()
 	if !ns.lastList.IsZero() && now.Sub(ns.lastList) < relistInterval {
 		return nil
 	}
@@ -133,7 +133,7 @@ func (s *objectSync) listLiveItems(ctx context.Context) (map[types.NamespacedNam
 	for {
 		page := &metav1.PartialObjectMetadataList{}
 		page.SetGroupVersionKind(v1alpha1.GroupVersion.WithKind("WorkItemList"))
-		err := s.api.List(ctx, page, client.InNamespace(s.namespace), labelled, client.Limit(pageSize), client.Continue(next))
+		err := s.API.List(ctx, page, client.InNamespace(s.namespace), labelled, client.Limit(pageSize), client.Continue(next))
 		if err != nil {
 			return nil, fmt.Errorf("listing the WorkItems of the source: %w", err)
 		}

@@ -112,10 +112,10 @@ func (s *objectSync) warnAboutObject(req ctrl.Request, object *cachedObject) {
 		reason = v1alpha1.ConditionExpiryHidden
 		message = fmt.Sprintf("WorkItemSource %s tracks only the earliest expiry: %s. %s", source.Name, s.result.hidden, hiddenRemedy)
 	}
-	isDue, recheck := s.warnings.shouldEmit(req.NamespacedName, message, s.clock.Now())
+	isDue, recheck := s.warnings.shouldEmit(req.NamespacedName, message, s.Clock.Now())
 	s.requeueAfter = apiutil.Sooner(s.requeueAfter, recheck)
 	if isDue {
-		s.events.Eventf(object.Unstructured, source, corev1.EventTypeWarning, reason, actionReconcile, "%s", message)
+		s.Events.Eventf(object.Unstructured, source, corev1.EventTypeWarning, reason, actionReconcile, "%s", message)
 	}
 }
 
@@ -157,12 +157,12 @@ func (s *objectSync) syncItems(ctx context.Context) error {
 			continue
 		}
 		patch := client.MergeFromWithOptions(change.From, client.MergeFromWithOptimisticLock{})
-		if err := s.client.Patch(ctx, change.To, patch); err != nil {
+		if err := s.Client.Patch(ctx, change.To, patch); err != nil {
 			return s.classifyError(change.From, err)
 		}
-		s.versions.Observe(change.To, s.clock.Now())
+		s.versions.Observe(change.To, s.Clock.Now())
 		if isWithdrawal {
-			s.events.Eventf(change.To, nil, corev1.EventTypeNormal, reasonDateGone, actionCancel,
+			s.Events.Eventf(change.To, nil, corev1.EventTypeNormal, reasonDateGone, actionCancel,
 				"Cancelled because %s was deleted, is no longer selected or no longer has this date", s.object.Name)
 		}
 	}
@@ -189,18 +189,18 @@ func (s *objectSync) loadItems(ctx context.Context) error {
 	}
 	s.state.markCached(items)
 	s.items = slices.DeleteFunc(items, func(item *v1alpha1.WorkItem) bool { return item.DeletionTimestamp != nil })
-	if slices.ContainsFunc(s.items, func(item *v1alpha1.WorkItem) bool { return s.versions.IsStale(item, s.clock.Now()) }) {
+	if slices.ContainsFunc(s.items, func(item *v1alpha1.WorkItem) bool { return s.versions.IsStale(item, s.Clock.Now()) }) {
 		return errStaleCache
 	}
 	others, err := s.listItemsOfOtherSources(ctx)
-	s.object.SetItems(s.items, others, s.clock.Now())
+	s.object.SetItems(s.items, others, s.Clock.Now())
 	return err
 }
 
 // listItemsOfOtherSources returns the items that other sources of the same resource have for the object.
 func (s *objectSync) listItemsOfOtherSources(ctx context.Context) ([]*v1alpha1.WorkItem, error) {
 	var sources v1alpha1.WorkItemSourceList
-	if err := s.client.List(ctx, &sources, client.UnsafeDisableDeepCopy); err != nil {
+	if err := s.Client.List(ctx, &sources, client.UnsafeDisableDeepCopy); err != nil {
 		return nil, fmt.Errorf("listing WorkItemSources: %w", err)
 	}
 	var all []*v1alpha1.WorkItem
@@ -223,9 +223,9 @@ func (s *objectSync) listItemsOfOtherSources(ctx context.Context) ([]*v1alpha1.W
 // user's annotation that the template now sets too.
 func (s *objectSync) planSteps(ctx context.Context) (datesource.Steps, error) {
 	if s.task == nil && s.result.err != nil {
-		return s.state.rules.PlanFailedObject(s.object, s.items, s.clock.Now()), nil //nolint:nilerr // The status reports it.
+		return s.state.rules.PlanFailedObject(s.object, s.items, s.Clock.Now()), nil //nolint:nilerr // The status reports it.
 	}
-	steps := s.state.rules.PlanSteps(s.object, s.task, s.items, s.clock.Now())
+	steps := s.state.rules.PlanSteps(s.object, s.task, s.items, s.Clock.Now())
 	if s.task == nil {
 		return steps, nil // Without a date, no fields are merged.
 	}
@@ -239,7 +239,7 @@ func (s *objectSync) planSteps(ctx context.Context) (datesource.Steps, error) {
 	if err := s.loadStored(ctx, needsStored); err != nil {
 		return steps, err
 	}
-	return s.state.rules.PlanSteps(s.object, s.task, s.items, s.clock.Now()), nil
+	return s.state.rules.PlanSteps(s.object, s.task, s.items, s.Clock.Now()), nil
 }
 
 // loadStored replaces the selected items with those from the API server.
@@ -249,7 +249,7 @@ func (s *objectSync) loadStored(ctx context.Context, isSelected func(*v1alpha1.W
 			continue
 		}
 		s.items[i] = &v1alpha1.WorkItem{}
-		if err := s.api.Get(ctx, client.ObjectKeyFromObject(item), s.items[i]); err != nil {
+		if err := s.API.Get(ctx, client.ObjectKeyFromObject(item), s.items[i]); err != nil {
 			return s.classifyError(item, err)
 		}
 		if s.items[i].ResourceVersion != item.ResourceVersion {
@@ -266,7 +266,7 @@ func (s *objectSync) deleteItems(ctx context.Context, items []*v1alpha1.WorkItem
 	}
 	for _, item := range items {
 		unchanged := client.Preconditions{UID: &item.UID, ResourceVersion: &item.ResourceVersion}
-		if err := s.client.Delete(ctx, item, unchanged); err != nil {
+		if err := s.Client.Delete(ctx, item, unchanged); err != nil {
 			return s.classifyError(item, err)
 		}
 	}
@@ -278,7 +278,7 @@ func (s *objectSync) classifyError(item *v1alpha1.WorkItem, err error) error {
 	switch {
 	case apierrors.IsConflict(err):
 		metrics.RecordConflict(v1alpha1.KindWorkItem)
-		s.versions.RecordConflict(item, s.clock.Now())
+		s.versions.RecordConflict(item, s.Clock.Now())
 		return errStaleCache
 	case kube.IsObjectNotFound(err):
 		return errStaleCache

@@ -36,10 +36,10 @@ func (r *Reconciler) warnIfOrphaned(ctx context.Context, req ctrl.Request, sourc
 	}
 	message := fmt.Sprintf("WorkItemSource %s does not exist, so this item is no longer updated and keeps its current due time; "+
 		"restore the source, set the label %s to its new name, or cancel the item", source, v1alpha1.LabelSource)
-	isDue, recheck := r.warnings.shouldEmit(req.NamespacedName, message, r.clock.Now())
+	isDue, recheck := r.warnings.shouldEmit(req.NamespacedName, message, r.Clock.Now())
 	if isDue {
 		for _, item := range items {
-			r.events.Eventf(item, nil, corev1.EventTypeWarning, reasonSourceNotFound, actionReconcile, "%s", message)
+			r.Events.Eventf(item, nil, corev1.EventTypeWarning, reasonSourceNotFound, actionReconcile, "%s", message)
 		}
 	}
 	return ctrl.Result{RequeueAfter: recheck}, nil

@@ -24,7 +24,7 @@ func (s *objectSync) quotaHint(ctx context.Context, rejection error) string {
 	}
 	var items v1alpha1.WorkItemList
 	fromSources := client.HasLabels{v1alpha1.LabelSource}
-	if err := s.client.List(ctx, &items, client.InNamespace(s.namespace), fromSources, client.UnsafeDisableDeepCopy); err != nil {
+	if err := s.Client.List(ctx, &items, client.InNamespace(s.namespace), fromSources, client.UnsafeDisableDeepCopy); err != nil {
 		return ""
 	}
 	counts := map[string]int{}

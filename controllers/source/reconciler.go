@@ -27,7 +27,6 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
-	"github.com/workitem-operator/workitem-operator/internal/kube/undecodable"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datesource"
 )
 
@@ -48,20 +47,28 @@ const (
 	rejectionBackoff = time.Minute
 )
 
+// Options are the dependencies and settings of a Reconciler.
+type Options struct {
+	// Client reads through the cache and writes. API reads from the API server, where a stale object would be unsafe.
+	Client client.Client
+	API    client.Reader
+	// Clock is the time of every decision.
+	Clock clock.WithTicker
+	// Events records the Events on sources and their objects.
+	Events kube.Recorder
+	// CanReadTLSSecrets allows sources to read the certificates in Secrets.
+	CanReadTLSSecrets bool
+}
+
 // Reconciler reconciles WorkItemSources.
 type Reconciler struct {
-	client         client.Client
-	api            client.Reader
-	clock          clock.WithTicker
-	events         kube.Recorder
+	Options
 	feeds          *feedRegistry
 	queue          workqueue.TypedRateLimitingInterface[ctrl.Request]
 	versions       kube.Versions
 	messages       kube.MessageGuard
 	warnings       *warnings
 	rejectedWrites kube.RejectedWrites
-	// canReadTLSSecrets is the value of --read-tls-secrets.
-	canReadTLSSecrets bool
 
 	mu sync.Mutex
 	// states holds the state of each known source, by name.
@@ -69,15 +76,8 @@ type Reconciler struct {
 }
 
 // New returns a Reconciler.
-func New(mgr ctrl.Manager, clk clock.WithTicker, recorder kube.Recorder) *Reconciler {
-	return &Reconciler{
-		client:   mgr.GetClient(),
-		api:      undecodable.Reader{Reader: mgr.GetAPIReader()},
-		clock:    clk,
-		events:   recorder,
-		warnings: newWarnings(),
-		states:   map[string]*sourceState{},
-	}
+func New(o Options) *Reconciler {
+	return &Reconciler{Options: o, warnings: newWarnings(), states: map[string]*sourceState{}}
 }
 
 // Reconcile reconciles a source, or the items of one of its objects.
@@ -107,7 +107,7 @@ func (r *Reconciler) getState(source string) *sourceState {
 // getSource returns nil if the source does not exist or is being deleted.
 func (r *Reconciler) getSource(ctx context.Context, name string) (*v1alpha1.WorkItemSource, error) {
 	src := &v1alpha1.WorkItemSource{}
-	err := r.client.Get(ctx, client.ObjectKey{Name: name}, src)
+	err := r.Client.Get(ctx, client.ObjectKey{Name: name}, src)
 	if apierrors.IsNotFound(err) || src.DeletionTimestamp != nil {
 		return nil, nil
 	}
@@ -164,7 +164,7 @@ func (r *Reconciler) newState(src *v1alpha1.WorkItemSource) *sourceState {
 		key.kind.Version = cmp.Or(key.kind.Version, "v1") // The core group has no other version.
 	}
 	readsSecretData := key.readsCertificates && key.isSecrets()
-	if readsSecretData && !r.canReadTLSSecrets {
+	if readsSecretData && !r.CanReadTLSSecrets {
 		state.isSecretDataDenied = true
 		return state
 	}
@@ -278,7 +278,7 @@ func (r *Reconciler) listItemRequests(ctx context.Context, source string) (map[t
 func (r *Reconciler) listCachedItems(ctx context.Context, key string, options ...client.ListOption) ([]v1alpha1.WorkItem, error) {
 	var list v1alpha1.WorkItemList
 	options = append(options, client.MatchingFields{indexSource: key}, client.UnsafeDisableDeepCopy)
-	if err := r.client.List(ctx, &list, options...); err != nil {
+	if err := r.Client.List(ctx, &list, options...); err != nil {
 		return nil, fmt.Errorf("listing WorkItems: %w", err)
 	}
 	return list.Items, nil

@@ -20,14 +20,12 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
-	logf "sigs.k8s.io/controller-runtime/pkg/log"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 	crsource "sigs.k8s.io/controller-runtime/pkg/source"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
-	"github.com/workitem-operator/workitem-operator/internal/kube/leaderelection"
 )
 
 const (
@@ -37,9 +35,8 @@ const (
 	workers = 8
 )
 
-// SetupWithManager registers the reconciler, its index and its watches with a manager. If election is not nil, the
-// reconciler runs only while this replica is the leader.
-func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, election *leaderelection.Election) error {
+// SetupWithManager registers the reconciler, its index and its watches with a manager.
+func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager) error {
 	httpClient := kube.WithoutRetries(mgr.GetHTTPClient())
 	dynamicClient, err := dynamic.NewForConfigAndClient(mgr.GetConfig(), httpClient)
 	if err != nil {
@@ -60,21 +57,18 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, ele
 		dynamic:   dynamicClient,
 		metadata:  metadataClient,
 		discovery: discoveryClient,
-		clock:     r.clock,
+		clock:     r.Clock,
 		toStart:   make(chan *feed),
 		byKey:     map[feedKey]*feed{},
 	}
-	controller := ctrl.NewControllerManagedBy(mgr).
+	return ctrl.NewControllerManagedBy(mgr).
 		Named("workitemsource").
 		// Status changes count too: a reconcile that compared with a stale status must be repeated.
 		For(&v1alpha1.WorkItemSource{}).
 		Watches(&v1alpha1.WorkItem{}, handler.EnqueueRequestsFromMapFunc(mapItemToObject), builder.WithPredicates(relevantItemChanges)).
 		WatchesRawSource(crsource.Func(r.startFeeds)).
-		WithOptions(kube.ControllerOptions(workers))
-	if election == nil {
-		return controller.Complete(r)
-	}
-	return controller.WatchesRawSource(election.ResyncSource(r.resyncSources)).Complete(election.LeaderOnly(r))
+		WithOptions(kube.ControllerOptions(workers)).
+		Complete(r)
 }
 
 // startFeeds connects the feeds to the controller's queue and starts them.
@@ -104,24 +98,6 @@ func (r *Reconciler) enqueueAffectedObjects(source string, kind schema.GroupVers
 			kube.EnqueueLowestPriority(r.queue, state.objectRequest(member))
 		}
 	}
-}
-
-// resyncSources returns a request for every source when this replica becomes the leader. It also marks their objects
-// for a resync, because requests were dropped while it was not leading.
-func (r *Reconciler) resyncSources(ctx context.Context) []ctrl.Request {
-	var list v1alpha1.WorkItemSourceList
-	if err := r.client.List(ctx, &list, client.UnsafeDisableDeepCopy); err != nil { // A started cache serves lists from memory.
-		logf.FromContext(ctx).Error(err, "Failed to list WorkItemSources after becoming leader")
-		return nil
-	}
-	out := make([]ctrl.Request, 0, len(list.Items))
-	for i := range list.Items {
-		if state := r.getState(list.Items[i].Name); state != nil {
-			state.requestResync()
-		}
-		out = append(out, newSourceRequest(list.Items[i].Name))
-	}
-	return out
 }
 
 func newSourceRequest(source string) ctrl.Request {

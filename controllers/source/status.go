@@ -46,7 +46,7 @@ func (r *Reconciler) updateStatus(ctx context.Context, src *v1alpha1.WorkItemSou
 	if err != nil {
 		return ctrl.Result{}, err
 	}
-	now := r.clock.Now()
+	now := r.Clock.Now()
 	sum := state.summarizeResults(items)
 	for _, request := range sum.retryable {
 		r.queue.Add(ctrl.Request{NamespacedName: request})
@@ -84,13 +84,13 @@ func (r *Reconciler) updateStatus(ctx context.Context, src *v1alpha1.WorkItemSou
 	if wait := state.lastStatusWrite.Add(interval).Sub(now); wait > 0 {
 		return ctrl.Result{RequeueAfter: wait}, nil
 	}
-	err = r.client.Status().Update(ctx, updated)
+	err = r.Client.Status().Update(ctx, updated)
 	if apierrors.IsConflict(err) {
 		metrics.RecordConflict(v1alpha1.KindWorkItemSource)
 		return ctrl.Result{RequeueAfter: staleCacheDelay}, nil
 	}
 	if err != nil {
-		r.rejectedWrites.Report(r.events, src, err)
+		r.rejectedWrites.Report(r.Events, src, err)
 		return ctrl.Result{}, kube.IgnoreObjectNotFound(err)
 	}
 	state.lastStatusWrite = now
@@ -114,7 +114,7 @@ func (r *Reconciler) warnAboutNewProblems(before, after *v1alpha1.WorkItemSource
 	for _, c := range after.Status.Conditions {
 		if !skip[c.Reason] {
 			skip[c.Reason] = true
-			r.events.Eventf(after, nil, corev1.EventTypeWarning, c.Reason, actionReconcile, "%s", c.Message)
+			r.Events.Eventf(after, nil, corev1.EventTypeWarning, c.Reason, actionReconcile, "%s", c.Message)
 		}
 	}
 }

@@ -74,7 +74,7 @@ func (r *Reconciler) newActivityHandler() handler.EventHandler {
 			before, beforeOK := e.ObjectOld.(*v1alpha1.NotificationOutbox)
 			after, afterOK := e.ObjectNew.(*v1alpha1.NotificationOutbox)
 			if beforeOK && afterOK {
-				r.activity.observe(before, after, r.clock.Now())
+				r.activity.observe(before, after, r.Clock.Now())
 			}
 		},
 		DeleteFunc: func(_ context.Context, e event.DeleteEvent, _ requestQueue) {

@@ -5,7 +5,6 @@ package workitem
 
 import (
 	"context"
-	"io"
 
 	"k8s.io/klog/v2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -13,31 +12,24 @@ import (
 	logf "sigs.k8s.io/controller-runtime/pkg/log"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/server/signedlink"
-	"github.com/workitem-operator/workitem-operator/internal/telemetry/audit"
 )
-
-// EnableAuditLog writes the audit log to out. Call it after SetClusterName and before SetupWithManager.
-func (r *Reconciler) EnableAuditLog(out io.Writer) {
-	r.audit = audit.NewLog(out, r.clusterName, signedlink.RedactAll)
-}
 
 // auditStatus logs what is new in a status that is about to be written.
 func (p *reconciliation) auditStatus(ctx context.Context, next *v1alpha1.WorkItemStatus) {
-	if p.audit == nil {
+	if p.Audit == nil {
 		return
 	}
-	err := p.audit.RecordStatus(p.item, next, p.facts.Outboxes, p.now)
+	err := p.Audit.RecordStatus(p.item, next, p.facts.Outboxes, p.now)
 	reportAuditError(ctx, p.item, err)
 }
 
 // auditDeletion runs in every replica, so that a change of leader loses no line.
 func (r *Reconciler) auditDeletion(ctx context.Context, deleted client.Object) {
 	item, ok := deleted.(*v1alpha1.WorkItem)
-	if !ok || r.audit == nil {
+	if !ok || r.Audit == nil {
 		return
 	}
-	err := r.audit.RecordDeletion(item, r.clock.Now())
+	err := r.Audit.RecordDeletion(item, r.Clock.Now())
 	reportAuditError(ctx, item, err)
 }
 

@@ -35,12 +35,12 @@ func (p *reconciliation) commitStatus(ctx context.Context, plan lifecycle.Plan) 
 	item := before.DeepCopy()
 	item.Status = plan.Status
 	p.auditStatus(ctx, &plan.Status)
-	requestedAt := p.clock.Now()
-	if err := p.client.Status().Update(ctx, item); err != nil {
-		p.rejectedWrites.Report(p.events, before, err)
+	requestedAt := p.Clock.Now()
+	if err := p.Client.Status().Update(ctx, item); err != nil {
+		p.rejectedWrites.Report(p.Events, before, err)
 		return err
 	}
-	p.versions.Observe(item, p.clock.Now())
+	p.versions.Observe(item, p.Clock.Now())
 	p.item = item
 	p.committed = true
 	if len(p.decision.Fired) > 0 {
@@ -69,7 +69,7 @@ func (r *Reconciler) recordLostRace(ctx context.Context, item *v1alpha1.WorkItem
 	logf.FromContext(ctx).V(1).Info("WorkItem was modified concurrently, retrying", "cause", err.Error())
 	if apierrors.IsConflict(err) {
 		metrics.RecordConflict(v1alpha1.KindWorkItem)
-		r.versions.RecordConflict(item, r.clock.Now())
+		r.versions.RecordConflict(item, r.Clock.Now())
 	}
 }
 
@@ -160,7 +160,7 @@ func (p *reconciliation) createOutbox(ctx context.Context, in v1alpha1.Intent) e
 	ob := outbox.New(source, &in, payload)
 	isCommittedHere := slices.ContainsFunc(p.fired, func(fired v1alpha1.Intent) bool { return fired.OutboxName == in.OutboxName })
 	recordSpan := tracing.StartOutbox(ctx, ob, isCommittedHere)
-	err = p.client.Create(ctx, ob)
+	err = p.Client.Create(ctx, ob)
 	switch {
 	case err == nil:
 		recordSpan()
@@ -169,7 +169,7 @@ func (p *reconciliation) createOutbox(ctx context.Context, in v1alpha1.Intent) e
 		logf.FromContext(ctx).Info("Created NotificationOutbox", "notificationOutbox", klog.KObj(ob), "provider", in.ProviderName)
 		return nil
 	case apierrors.IsAlreadyExists(err):
-		return p.observeOutbox(ctx, p.api, &in)
+		return p.observeOutbox(ctx, p.API, &in)
 	case kube.IsRejection(err):
 		until := p.now.Add(kube.ChooseRetryDelay(err, rejectedRetry))
 		p.facts.CreateErrors[in.OutboxName] = p.rejections.Record(key, err, until)
@@ -188,7 +188,7 @@ func (p *reconciliation) getCurrentItem(ctx context.Context, in v1alpha1.Intent)
 		return p.item, nil
 	}
 	live := &v1alpha1.WorkItem{}
-	if err := p.api.Get(ctx, client.ObjectKeyFromObject(p.item), live); err != nil {
+	if err := p.API.Get(ctx, client.ObjectKeyFromObject(p.item), live); err != nil {
 		return nil, kube.IgnoreObjectNotFound(err)
 	}
 	if live.UID != p.item.UID {
@@ -230,7 +230,7 @@ func (p *reconciliation) reportCommit(ctx context.Context, before *v1alpha1.Work
 	p.recordSnoozedDueTimeEvent(before, after)
 	p.recordStepRescheduledEvent(before, after)
 	p.recordRestoredEvent(before, after)
-	p.events.WarnIfNotRestored(after, before.Status.ObservedGeneration)
+	p.Events.WarnIfNotRestored(after, before.Status.ObservedGeneration)
 }
 
 // reportTransitions emits the metrics and Events for the committed transitions.

@@ -76,7 +76,7 @@ func (p *reconciliation) findMissingDeletionResolves(ctx context.Context) (missi
 		if !intent.FindIncident(p.item, incidentKey).NeedsDeletionResolve {
 			continue
 		}
-		target, err := p.providers.Find(ctx, p.item.Namespace, in.ProviderName)
+		target, err := p.Providers.Find(ctx, p.item.Namespace, in.ProviderName)
 		if err != nil {
 			continue // observeProviders has requeued the item.
 		}
@@ -98,7 +98,7 @@ func (p *reconciliation) renderDeletionResolve(
 // hasDeletionResolve reports whether the outbox is in the cache, or is expected there.
 func (p *reconciliation) hasDeletionResolve(ctx context.Context, id intent.Identity) bool {
 	key := client.ObjectKey{Namespace: p.item.Namespace, Name: id.Name()}
-	if err := p.client.Get(ctx, key, &v1alpha1.NotificationOutbox{}); err == nil {
+	if err := p.Client.Get(ctx, key, &v1alpha1.NotificationOutbox{}); err == nil {
 		p.created.Delete(key)
 		return true
 	}
@@ -119,7 +119,7 @@ func (p *reconciliation) wasDeletionResolveSent(ctx context.Context, providerNam
 		id := intent.DeletionIdentity(p.item.Name, intent.IncidentKey(&in), in.Occurrence, providerName)
 		key := client.ObjectKey{Namespace: p.item.Namespace, Name: id.Name()}
 		ob := &v1alpha1.NotificationOutbox{}
-		if err := p.client.Get(ctx, key, ob); err != nil {
+		if err := p.Client.Get(ctx, key, ob); err != nil {
 			return false
 		}
 		return apiutil.MayHaveArrived(ob)
@@ -134,7 +134,7 @@ func (p *reconciliation) submitDeletionResolves(ctx context.Context, missing []*
 	current := p.item
 	if !p.committed {
 		current = &v1alpha1.WorkItem{}
-		if err := p.api.Get(ctx, client.ObjectKeyFromObject(p.item), current); kube.IgnoreObjectNotFound(err) != nil {
+		if err := p.API.Get(ctx, client.ObjectKeyFromObject(p.item), current); kube.IgnoreObjectNotFound(err) != nil {
 			return fmt.Errorf("reading the WorkItem: %w", err)
 		}
 	}
@@ -144,7 +144,7 @@ func (p *reconciliation) submitDeletionResolves(ctx context.Context, missing []*
 		if stillExists && !intent.FindIncident(current, provider.ParseResolve(ob)).NeedsDeletionResolve {
 			continue
 		}
-		err := p.client.Create(ctx, ob)
+		err := p.Client.Create(ctx, ob)
 		switch {
 		case err == nil:
 			logf.FromContext(ctx).Info("Created dormant NotificationOutbox",
@@ -164,6 +164,6 @@ func (p *reconciliation) recordDeletionResolveEvent(before, after *v1alpha1.Work
 	const kind = v1alpha1.ConditionDeletionResolveMissing
 	c := meta.FindStatusCondition(after.Status.Conditions, kind)
 	if c != nil && !meta.IsStatusConditionTrue(before.Status.Conditions, kind) {
-		p.events.Eventf(after, nil, corev1.EventTypeWarning, kind, actionRecord, "%s", c.Message)
+		p.Events.Eventf(after, nil, corev1.EventTypeWarning, kind, actionRecord, "%s", c.Message)
 	}
 }

@@ -17,7 +17,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/kube"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider"
 	"github.com/workitem-operator/workitem-operator/internal/notify/sharing"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
@@ -86,7 +85,7 @@ func TestOpenIncidentGetsADeletionResolveWithoutItsProvider(t *testing.T) {
 				UID: item.UID, Phase: v1alpha1.PhaseOverdue, Occurrence: 1, Notifications: []v1alpha1.Intent{trigger},
 			}
 			cluster := &restoredCluster{providerType: tc.providerType, createErr: tc.createErr}
-			r := New(cluster, cluster, clk, kube.Recorder{}, sharing.New(cluster, nil, nil))
+			r := New(Options{Client: cluster, API: cluster, Clock: clk, Providers: sharing.New(cluster, nil, nil)})
 			p := &reconciliation{Reconciler: r, item: item, now: clk.Now(), committed: true}
 			if err := p.gatherFacts(t.Context()); err != nil {
 				t.Fatal(err)

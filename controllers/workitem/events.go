@@ -47,7 +47,7 @@ func (p *reconciliation) recordTransitionEvents(item *v1alpha1.WorkItem, fired [
 	for _, f := range fired {
 		switch f.Transition {
 		case v1alpha1.TransitionOverdue:
-			p.events.Eventf(item, nil, corev1.EventTypeNormal, string(f.Transition), actionTransition,
+			p.Events.Eventf(item, nil, corev1.EventTypeNormal, string(f.Transition), actionTransition,
 				"Became overdue (occurrence %d): due at %s, recorded %s later; providers to notify: %d",
 				item.Status.Occurrence, item.Status.OverdueTime.UTC().Format(time.RFC3339), transitionDelay(item), len(f.Notify))
 		case v1alpha1.TransitionEscalated:
@@ -60,7 +60,7 @@ func (p *reconciliation) recordTransitionEvents(item *v1alpha1.WorkItem, fired [
 		}
 	}
 	if len(steps) > 0 {
-		p.events.Eventf(item, nil, corev1.EventTypeNormal, string(v1alpha1.TransitionEscalated), actionTransition,
+		p.Events.Eventf(item, nil, corev1.EventTypeNormal, string(v1alpha1.TransitionEscalated), actionTransition,
 			"Escalated to %s; providers to notify: %d", formatSteps(steps), toNotify)
 	}
 }
@@ -79,7 +79,7 @@ func (p *reconciliation) recordReminderOrRepeatEvent(item *v1alpha1.WorkItem, f 
 		prefix = repeatPrefixes[f.Cause] + ": due at"
 		due = item.Status.OverdueTime
 	}
-	p.events.Eventf(item, nil, corev1.EventTypeNormal, string(f.Transition), actionTransition,
+	p.Events.Eventf(item, nil, corev1.EventTypeNormal, string(f.Transition), actionTransition,
 		"%s %s; providers to notify: %d", prefix, due.UTC().Format(time.RFC3339), len(f.Notify))
 }
 
@@ -92,9 +92,9 @@ func (p *reconciliation) recordAcknowledgementEvent(before, after *v1alpha1.Work
 	case isAcknowledged && !wasAcknowledged:
 		metrics.RecordTransition(string(v1alpha1.TransitionAcknowledged))
 		c := meta.FindStatusCondition(after.Status.Conditions, v1alpha1.ConditionAcknowledged)
-		p.events.Eventf(after, nil, corev1.EventTypeNormal, v1alpha1.ConditionAcknowledged, actionTransition, "%s", c.Message)
+		p.Events.Eventf(after, nil, corev1.EventTypeNormal, v1alpha1.ConditionAcknowledged, actionTransition, "%s", c.Message)
 	case wasAcknowledged && !isAcknowledged && deadline.Of(after).IsActive():
-		p.events.Eventf(after, nil, corev1.EventTypeNormal, reasonReleased, actionTransition,
+		p.Events.Eventf(after, nil, corev1.EventTypeNormal, reasonReleased, actionTransition,
 			"The acknowledgement expired or no longer applies")
 	}
 }
@@ -125,7 +125,7 @@ func (p *reconciliation) recordMissingProviderEvent(ctx context.Context, before,
 		logf.FromContext(ctx).Info("Cannot send notification because the NotificationProvider does not exist",
 			"providers", p.facts.ReportedMissing)
 	}
-	p.events.Eventf(after, nil, eventType, current.Reason, actionRecord, "%s", current.Message)
+	p.Events.Eventf(after, nil, eventType, current.Reason, actionRecord, "%s", current.Message)
 }
 
 // recordWarningEvents emits a warning when one of these conditions appears or changes.
@@ -134,7 +134,7 @@ func (p *reconciliation) recordWarningEvents(before, after *v1alpha1.WorkItem, c
 		current := meta.FindStatusCondition(after.Status.Conditions, kind)
 		previous := meta.FindStatusCondition(before.Status.Conditions, kind)
 		if current != nil && (previous == nil || previous.Message != current.Message) {
-			p.events.Eventf(after, nil, corev1.EventTypeWarning, current.Type, actionRecord, "%s", current.Message)
+			p.Events.Eventf(after, nil, corev1.EventTypeWarning, current.Type, actionRecord, "%s", current.Message)
 		}
 	}
 }
@@ -148,7 +148,7 @@ func (p *reconciliation) recordProviderAddedEvent(item *v1alpha1.WorkItem, added
 		}
 	}
 	if len(names) > 0 {
-		p.events.Eventf(item, nil, corev1.EventTypeNormal, reasonAdded, actionRecord,
+		p.Events.Eventf(item, nil, corev1.EventTypeNormal, reasonAdded, actionRecord,
 			"Notifying providers that were added to this overdue item: %s", strings.Join(names, ", "))
 	}
 }
@@ -185,7 +185,7 @@ func (p *reconciliation) recordDueTimeMovedEvent(before, after *v1alpha1.WorkIte
 	if current.Before(previous) && !current.After(p.now) {
 		return // It moved back to a time that has passed, so no upcoming deadline is silenced.
 	}
-	p.events.Eventf(after, nil, corev1.EventTypeWarning, reasonDueMoved, actionTransition,
+	p.Events.Eventf(after, nil, corev1.EventTypeWarning, reasonDueMoved, actionTransition,
 		"dueTime changed from %s to %s, but the item is %s, so no notifications will be sent. To reopen it, set spec.state to Active",
 		cmp.Or(apiutil.FormatTimestamp(previous), "none"), apiutil.FormatTimestamp(current), after.Status.Phase)
 }
@@ -197,7 +197,7 @@ func (p *reconciliation) recordSnoozedDueTimeEvent(before, after *v1alpha1.WorkI
 	if !isSilenced || !deadline.Classify(before, p.now).HasMoved {
 		return
 	}
-	p.events.Eventf(after, nil, corev1.EventTypeWarning, reasonDueMoved, actionTransition,
+	p.Events.Eventf(after, nil, corev1.EventTypeWarning, reasonDueMoved, actionTransition,
 		"dueTime changed to %s, but the item is snoozed and sends no notifications until %s. "+
 			"To end the snooze and any acknowledgement, run `%s`",
 		apiutil.FormatTimestamp(d.Due), apiutil.FormatTimestamp(d.SnoozeEnd), apiutil.PluginCommand(after.Namespace, "reopen "+after.Name))
@@ -212,7 +212,7 @@ func (p *reconciliation) recordStepRescheduledEvent(before, after *v1alpha1.Work
 		return
 	}
 	if repeats := listRepeatedSteps(after); len(repeats) > 0 {
-		p.events.Eventf(after, nil, corev1.EventTypeWarning, reasonStepRescheduled, actionTransition,
+		p.Events.Eventf(after, nil, corev1.EventTypeWarning, reasonStepRescheduled, actionTransition,
 			"A step was postponed or removed after it fired. These providers will be notified again unless the item is acknowledged: %s",
 			strings.Join(repeats, ", "))
 	}
@@ -246,20 +246,20 @@ func (p *reconciliation) recordRestoredEvent(before, after *v1alpha1.WorkItem) {
 		return
 	}
 	if p.facts.IsCopy {
-		p.events.Eventf(after, nil, corev1.EventTypeWarning, v1alpha1.ReasonCopied, actionRecord,
+		p.Events.Eventf(after, nil, corev1.EventTypeWarning, v1alpha1.ReasonCopied, actionRecord,
 			"The WorkItem with UID %s, or another restore of it, still exists and keeps its incidents; "+
 				"this copy does not acknowledge or resolve them",
 			intent.StatusUID(before))
 		return
 	}
-	p.events.Eventf(after, nil, corev1.EventTypeNormal, reasonRestored, actionRecord,
+	p.Events.Eventf(after, nil, corev1.EventTypeNormal, reasonRestored, actionRecord,
 		"Adopted the status of the WorkItem with UID %s; notifications that it records as sent are not sent again",
 		intent.StatusUID(before))
 }
 
 // recordPhaseEvent emits an Event for a phase change that a user caused.
 func (p *reconciliation) recordPhaseEvent(item *v1alpha1.WorkItem) {
-	p.events.Eventf(item, nil, corev1.EventTypeNormal, string(item.Status.Phase), actionTransition,
+	p.Events.Eventf(item, nil, corev1.EventTypeNormal, string(item.Status.Phase), actionTransition,
 		"Phase changed to %s%s", item.Status.Phase, describeCompletion(item))
 }
 
@@ -292,5 +292,5 @@ func (p *reconciliation) recordStalledEvent(before, after *v1alpha1.WorkItem) {
 	if previous != nil && previous.Reason == current.Reason {
 		return
 	}
-	p.events.Eventf(after, nil, corev1.EventTypeWarning, current.Reason, actionRecord, "%s", current.Message)
+	p.Events.Eventf(after, nil, corev1.EventTypeWarning, current.Reason, actionRecord, "%s", current.Message)
 }

@@ -55,7 +55,7 @@ func (p *reconciliation) gatherFacts(ctx context.Context) error {
 		if p.facts.Outboxes[in.OutboxName] != nil {
 			continue
 		}
-		if err := p.observeOutbox(ctx, p.api, in); err != nil {
+		if err := p.observeOutbox(ctx, p.API, in); err != nil {
 			return err
 		}
 		// An unrelated object with the same name also proves that the outbox does not exist.
@@ -67,7 +67,7 @@ func (p *reconciliation) gatherFacts(ctx context.Context) error {
 // observeIntent reads an intent's outbox from the cache. A cached outbox may predate the result in the item's status.
 // It must not reopen the intent, or the outbox would be recreated and sent again after its deletion (I9, I10).
 func (p *reconciliation) observeIntent(ctx context.Context, in *v1alpha1.Intent) error {
-	if err := p.observeOutbox(ctx, p.client, in); err != nil {
+	if err := p.observeOutbox(ctx, p.Client, in); err != nil {
 		return err
 	}
 	cached := p.facts.Outboxes[in.OutboxName]
@@ -75,7 +75,7 @@ func (p *reconciliation) observeIntent(ctx context.Context, in *v1alpha1.Intent)
 		return nil
 	}
 	delete(p.facts.Outboxes, in.OutboxName)
-	return p.observeOutbox(ctx, p.api, in)
+	return p.observeOutbox(ctx, p.API, in)
 }
 
 // dropsWantedNotification reports whether an outbox would end a notification that the item still wants, without a delivery.

@@ -59,7 +59,7 @@ func (r *Reconciler) newItemHandler() handler.EventHandler {
 
 // enqueueAll enqueues every cached item as at startup, when this replica has become the leader.
 func (r *Reconciler) enqueueAll(ctx context.Context, q requestQueue) {
-	items, err := kube.ListItems(ctx, r.client)
+	items, err := kube.ListItems(ctx, r.Client)
 	if err != nil { // Not expected: a started cache makes no API requests.
 		logf.FromContext(ctx).Error(err, "Failed to list WorkItems after becoming leader")
 		return
@@ -75,7 +75,7 @@ func (r *Reconciler) enqueueAll(ctx context.Context, q requestQueue) {
 // enqueueAtStartup enqueues the first reconcile of an item. Due items come first, but after new changes. Idle items are
 // staggered.
 func (r *Reconciler) enqueueAtStartup(ctx context.Context, q requestQueue, item *v1alpha1.WorkItem, stagger *kube.Stagger) {
-	now := r.clock.Now()
+	now := r.Clock.Now()
 	decision := lifecycle.Evaluate(item, r.findReminderProviders(ctx, item), now)
 	if len(decision.Fired) > 0 {
 		kube.EnqueueWithPriority(q, item, handler.LowPriority+1)
@@ -99,7 +99,7 @@ func (r *Reconciler) findReminderProviders(ctx context.Context, item *v1alpha1.W
 		return nil
 	}
 	return lifecycle.NewProviders(lifecycle.ProviderNames(item), func(name string) *v1alpha1.NotificationProvider {
-		found, _ := r.providers.FindIgnoringSharing(ctx, item.Namespace, name) // The reconcile reports the error.
+		found, _ := r.Providers.FindIgnoringSharing(ctx, item.Namespace, name) // The reconcile reports the error.
 		return found
 	})
 }

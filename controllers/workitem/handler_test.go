@@ -51,7 +51,7 @@ func TestOnlyIdleItemsWaitAtStartup(t *testing.T) {
 		defer queue.ShutDown()
 		start := time.Now() // Midnight in UTC.
 		chat := wrappers.DraftProvider("chat", "ops", "https://chat.example.com", wrappers.Quiet("00:01", "08:00"))
-		r := &Reconciler{clock: clock.RealClock{}, providers: sharing.New(oneProvider{provider: chat}, nil, nil)}
+		r := New(Options{Clock: clock.RealClock{}, Providers: sharing.New(oneProvider{provider: chat}, nil, nil)})
 		beforeQuiet := newReconciledItem("before-quiet", 7*time.Hour)
 		beforeQuiet.Spec.Reminders = []v1alpha1.Reminder{{Before: "1h"}}
 		edited := newReconciledItem("edited", time.Hour)

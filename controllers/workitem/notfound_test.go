@@ -14,7 +14,6 @@ import (
 	clocktesting "k8s.io/utils/clock/testing"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/kube"
 	"github.com/workitem-operator/workitem-operator/internal/notify/sharing"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
@@ -27,7 +26,7 @@ func TestOutboxCreationIsRetriedAfterAPlain404(t *testing.T) {
 	item := wrappers.MakeWorkItem("renew", "ops").Notify("pager").Due(clk.Now()).Obj()
 	id := intent.Identity{WorkItemUID: item.UID, Transition: v1alpha1.TransitionOverdue, Occurrence: 1, Provider: "pager"}
 	cluster := &restoredCluster{providerType: v1alpha1.ProviderPagerDuty, createErr: unserved}
-	r := New(cluster, cluster, clk, kube.Recorder{}, sharing.New(cluster, nil, nil))
+	r := New(Options{Client: cluster, API: cluster, Clock: clk, Providers: sharing.New(cluster, nil, nil)})
 	p := &reconciliation{Reconciler: r, item: item, now: clk.Now(), committed: true}
 
 	err := p.createOutbox(t.Context(), intent.New(id, clk.Now()))

@@ -58,12 +58,12 @@ func (p *reconciliation) observeOriginal(ctx context.Context) error {
 // listByIncidentUID returns the items that may act on the incidents of a UID. A cache of all namespaces has a single,
 // ordered watch: if it has the copy, it has the original, which is older. Any other cache may lack the original.
 func (p *reconciliation) listByIncidentUID(ctx context.Context, uid types.UID) ([]lifecycle.Lineage, error) {
-	if len(p.watchNamespaces) > 0 {
+	if len(p.WatchNamespaces) > 0 {
 		index, err := p.getLiveIndex(ctx)
 		return index[uid], err
 	}
 	var list v1alpha1.WorkItemList
-	err := p.client.List(ctx, &list, client.MatchingFields{indexIncidentUID: string(uid)}, client.UnsafeDisableDeepCopy)
+	err := p.Client.List(ctx, &list, client.MatchingFields{indexIncidentUID: string(uid)}, client.UnsafeDisableDeepCopy)
 	index := lineageIndex{}
 	index.add(list.Items)
 	return index[uid], err
@@ -123,10 +123,10 @@ func (p *reconciliation) finishLiveIndex(ctx context.Context) error {
 	for len(live.namespaces) > 0 {
 		var page v1alpha1.WorkItemList
 		namespace := live.namespaces[0]
-		err := p.api.List(ctx, &page, client.InNamespace(namespace), client.Limit(pageSize), client.Continue(live.token))
+		err := p.API.List(ctx, &page, client.InNamespace(namespace), client.Limit(pageSize), client.Continue(live.token))
 		switch {
 		case apierrors.IsForbidden(err) && namespace == metav1.NamespaceAll:
-			live.namespaces = p.watchNamespaces
+			live.namespaces = p.WatchNamespaces
 			live.token = ""
 			continue
 		case apierrors.IsResourceExpired(err):
@@ -137,7 +137,7 @@ func (p *reconciliation) finishLiveIndex(ctx context.Context) error {
 		}
 		live.index.add(page.Items)
 		live.token = page.Continue
-		live.expires = p.clock.Now().Add(liveIndexTTL)
+		live.expires = p.Clock.Now().Add(liveIndexTTL)
 		if live.token == "" {
 			live.namespaces = live.namespaces[1:]
 		}

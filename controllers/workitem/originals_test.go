@@ -60,7 +60,7 @@ func TestSearchForTheOriginalContinuesInTheNextReconcile(t *testing.T) {
 			restored := original.DeepCopy()
 			restored.UID = "copy"
 			api := &pagedReader{items: []v1alpha1.WorkItem{*original, *restored}, err: tc.err}
-			r := &Reconciler{api: api, clock: clk, watchNamespaces: []string{"ops"}}
+			r := New(Options{API: api, Clock: clk, WatchNamespaces: []string{"ops"}})
 			observe := func(pages int) (isCopy bool, err error) {
 				api.pagesLeft = pages
 				p := &reconciliation{Reconciler: r, item: restored, now: clk.Now()}

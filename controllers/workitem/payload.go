@@ -18,7 +18,7 @@ import (
 // findRenderingProvider returns the provider for which an intent is rendered, or nil if the intent must wait for it. A
 // resolve does not wait: its outbox shows that the incident is still open, and lets a user abandon it.
 func (p *reconciliation) findRenderingProvider(ctx context.Context, in *v1alpha1.Intent) (*v1alpha1.NotificationProvider, error) {
-	found, err := p.providers.Find(ctx, p.item.Namespace, in.ProviderName)
+	found, err := p.Providers.Find(ctx, p.item.Namespace, in.ProviderName)
 	if err != nil || !intent.IsResolve(in) {
 		return found, err
 	}
@@ -33,13 +33,13 @@ func (p *reconciliation) renderPayload(
 	item *v1alpha1.WorkItem, in *v1alpha1.Intent, target *v1alpha1.NotificationProvider,
 ) (v1alpha1.Payload, error) {
 	event := message.NewEvent(item, in)
-	event.Data.Cluster = p.clusterName
-	event = addBoardLinks(event, item, p.boardURL)
+	event.Data.Cluster = p.ClusterName
+	event = addBoardLinks(event, item, p.BoardURL)
 	earlier := p.findEarlierMessages(item, in)
 	replyTo, recipient := p.findThread(earlier, intent.CapabilitiesOf(target).UpdatesInPlace)
 	event.ReplacesMessage = event.IsFollowUp() && provider.CanEdit(target, replyTo)
-	if grant, ok := signedlink.GrantForIntent(item, in); ok && needsLink(event) && p.answerURL != "" {
-		event.Data.AnswerURL = grant.UnsignedURL(p.answerURL)
+	if grant, ok := signedlink.GrantForIntent(item, in); ok && needsLink(event) && p.AnswerURL != "" {
+		event.Data.AnswerURL = grant.UnsignedURL(p.AnswerURL)
 	}
 	if in.Transition == v1alpha1.TransitionAcknowledged && len(earlier) > 0 {
 		event.Data.Acknowledges = earlier[0].IdempotencyKey

@@ -28,15 +28,15 @@ func (p *reconciliation) observeProviders(ctx context.Context) error {
 		isNeeded[in.ProviderName] = isNeeded[in.ProviderName] || needsOutbox
 	}
 	for name := range isNeeded {
-		found, err := p.providers.Find(ctx, p.item.Namespace, name)
+		found, err := p.Providers.Find(ctx, p.item.Namespace, name)
 		switch {
 		case errors.Is(err, sharing.ErrNotSynced):
 			p.requeueBy(p.now.Add(sharingRetry)) // The other providers are notified in the meantime.
 			found, err = p.findFormerlyShared(ctx, name)
 		case err == nil && found == nil && isNeeded[name]:
 			p.facts.MissingProviders[name] = true
-			p.facts.SharedNamesakes[name] = p.providers.ListNamesakes(ctx, p.item.Namespace, name)
-			if apiutil.IsCrossNamespace(p.item.Namespace, name) && p.providers.IsUnreadable(p.item.Namespace) {
+			p.facts.SharedNamesakes[name] = p.Providers.ListNamesakes(ctx, p.item.Namespace, name)
+			if apiutil.IsCrossNamespace(p.item.Namespace, name) && p.Providers.IsUnreadable(p.item.Namespace) {
 				p.facts.CannotReadNamespaces = true
 			}
 		}
@@ -80,7 +80,7 @@ func (p *reconciliation) findFormerlyShared(ctx context.Context, name string) (*
 	for _, in := range p.item.Status.Notifications {
 		isOnlyRecorded := in.Phase == v1alpha1.NotificationRecorded && p.facts.Outboxes[in.OutboxName] == nil
 		if in.ProviderName == name && !isOnlyRecorded {
-			return p.providers.FindIgnoringSharing(ctx, p.item.Namespace, name)
+			return p.Providers.FindIgnoringSharing(ctx, p.item.Namespace, name)
 		}
 	}
 	return nil, nil

@@ -13,7 +13,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/kube"
 	"github.com/workitem-operator/workitem-operator/internal/notify/sharing"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
@@ -49,7 +48,10 @@ func TestOutboxLostInAnEtcdRestoreDoesNotSupersedeItsNotification(t *testing.T) 
 	cluster := &restoredCluster{providerType: v1alpha1.ProviderWebhook}
 	cache := clientWithOutbox{Client: cluster, outbox: superseded}
 	nextIntent := func(api client.Reader) v1alpha1.Intent {
-		r := New(cache, api, clocktesting.NewFakeClock(now), kube.Recorder{}, sharing.New(cluster, nil, nil))
+		r := New(Options{
+			Client: cache, API: api, Clock: clocktesting.NewFakeClock(now),
+			Providers: sharing.New(cluster, nil, nil),
+		})
 		p := &reconciliation{Reconciler: r, item: restored, now: now}
 		if err := p.gatherFacts(t.Context()); err != nil {
 			t.Fatal(err)
@@ -68,7 +70,10 @@ func TestOutboxLostInAnEtcdRestoreDoesNotSupersedeItsNotification(t *testing.T) 
 // planStatus returns the plan for the item of a stage, given what the cache and the API server show.
 func planStatus(t *testing.T, s *stage.Stage, cache client.Client, api client.Reader) lifecycle.Plan {
 	t.Helper()
-	r := New(cache, api, clocktesting.NewFakeClock(s.Now), kube.Recorder{}, sharing.New(cache, nil, nil))
+	r := New(Options{
+		Client: cache, API: api, Clock: clocktesting.NewFakeClock(s.Now),
+		Providers: sharing.New(cache, nil, nil),
+	})
 	p := &reconciliation{Reconciler: r, item: s.Item, now: s.Now}
 	if err := p.gatherFacts(t.Context()); err != nil {
 		t.Fatal(err)

@@ -57,11 +57,11 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, ele
 		Watches(&v1alpha1.NotificationOutbox{}, kube.WithLowestPriority(handler.EnqueueRequestsFromMapFunc(r.mapOutboxToItems)),
 			builder.WithPredicates(kube.SkipInitialList, outboxPhaseChanged)).
 		Watches(&v1alpha1.NotificationProvider{},
-			handler.EnqueueRequestsFromMapFunc(r.providers.MapToReferrers(newItemList, indexProviderName)),
+			handler.EnqueueRequestsFromMapFunc(r.Providers.MapToReferrers(newItemList, indexProviderName)),
 			builder.WithPredicates(kube.SkipInitialList, providerAvailabilityChanged)).
 		Watches(&v1alpha1.NotificationOutbox{}, r.newActivityHandler()).
 		Watches(&v1alpha1.NotificationProvider{}, r.newActivityHandler()).
-		WatchesRawSource(r.providers.WatchNamespaceLabels(newItemList, indexProviderName)).
+		WatchesRawSource(r.Providers.WatchNamespaceLabels(newItemList, indexProviderName)).
 		WatchesRawSource(source.Func(r.reports.setQueue)).
 		WithOptions(kube.ControllerOptions(workers)).
 		WithLogConstructor(kube.NewLogConstructor(mgr.GetLogger(), "workitem", v1alpha1.KindWorkItem))
@@ -126,7 +126,7 @@ var outboxPhaseChanged = predicate.Funcs{
 
 // mapOutboxToItems maps an outbox to the item that it names, and to those with a pending intent for its name.
 func (r *Reconciler) mapOutboxToItems(ctx context.Context, obj client.Object) []ctrl.Request {
-	items := kube.MapByIndex(r.client, newItemList, indexOutboxName)(ctx, obj)
+	items := kube.MapByIndex(r.Client, newItemList, indexOutboxName)(ctx, obj)
 	if ob, ok := obj.(*v1alpha1.NotificationOutbox); ok {
 		key := client.ObjectKey{Namespace: ob.Namespace, Name: ob.Spec.WorkItemRef.Name}
 		items = append(items, ctrl.Request{NamespacedName: key})

@@ -95,10 +95,10 @@ func (r *Reconciler) ProcessDue(ctx context.Context, namespace string) (Pass, er
 // listDueItems returns the items that have a transition to commit, the longest overdue first.
 func (r *Reconciler) listDueItems(ctx context.Context, namespace string) ([]types.NamespacedName, error) {
 	var list v1alpha1.WorkItemList
-	if err := r.client.List(ctx, &list, client.InNamespace(namespace), client.UnsafeDisableDeepCopy); err != nil {
+	if err := r.Client.List(ctx, &list, client.InNamespace(namespace), client.UnsafeDisableDeepCopy); err != nil {
 		return nil, fmt.Errorf("listing WorkItems: %w", err)
 	}
-	now := r.clock.Now()
+	now := r.Clock.Now()
 	var due []*v1alpha1.WorkItem
 	for i := range list.Items {
 		item := &list.Items[i]
@@ -131,14 +131,14 @@ func (r *Reconciler) processDueItem(ctx context.Context, key types.NamespacedNam
 	ctx, stop := context.WithTimeout(ctx, kube.ReconcileTimeout)
 	defer stop()
 	item := &v1alpha1.WorkItem{}
-	if err := r.client.Get(ctx, key, item); err != nil {
+	if err := r.Client.Get(ctx, key, item); err != nil {
 		return nil, client.IgnoreNotFound(err)
 	}
-	if r.versions.IsStale(item, r.clock.Now()) {
+	if r.versions.IsStale(item, r.Clock.Now()) {
 		return nil, nil // This process has just written it, or lost a race for it.
 	}
 	for attempt := 1; ; attempt++ {
-		now := r.clock.Now()
+		now := r.Clock.Now()
 		if !isDue(item, now) {
 			return nil, nil
 		}
@@ -154,7 +154,7 @@ func (r *Reconciler) processDueItem(ctx context.Context, key types.NamespacedNam
 		if attempt == maxCommitAttempts {
 			return nil, err
 		}
-		if err := r.api.Get(ctx, key, item); err != nil {
+		if err := r.API.Get(ctx, key, item); err != nil {
 			return nil, kube.IgnoreObjectNotFound(err)
 		}
 	}
@@ -177,12 +177,12 @@ func (p *reconciliation) committedResult(ctx context.Context, err error) *Commit
 	return out
 }
 
-// awaitPollInterval is how often AwaitEnds checks the cache.
+// awaitPollInterval is how often AwaitDeliveries checks the cache.
 const awaitPollInterval = 50 * time.Millisecond
 
-// AwaitEnds waits until all notifications of the given transitions have finished or ctx is done. It returns the items
+// AwaitDeliveries waits until all notifications of the given transitions have finished or ctx is done. It returns the items
 // with at least one notification that was not sent.
-func (r *Reconciler) AwaitEnds(ctx context.Context, committed []Committed) []types.NamespacedName {
+func (r *Reconciler) AwaitDeliveries(ctx context.Context, committed []Committed) []types.NamespacedName {
 	pending := slices.Clone(committed)
 	var failed []types.NamespacedName
 	for {
@@ -196,7 +196,7 @@ func (r *Reconciler) AwaitEnds(ctx context.Context, committed []Committed) []typ
 		if len(pending) == 0 {
 			break
 		}
-		if hasSlept := kube.Sleep(r.clock, awaitPollInterval, ctx.Done()); !hasSlept {
+		if hasSlept := kube.Sleep(r.Clock, awaitPollInterval, ctx.Done()); !hasSlept {
 			break
 		}
 	}
@@ -211,7 +211,7 @@ func (r *Reconciler) AwaitEnds(ctx context.Context, committed []Committed) []typ
 // were sent.
 func (r *Reconciler) checkFinished(ctx context.Context, c Committed) (finished, sent bool) {
 	item := &v1alpha1.WorkItem{}
-	if err := r.client.Get(ctx, c.Key, item); err != nil {
+	if err := r.Client.Get(ctx, c.Key, item); err != nil {
 		isDeleted := apierrors.IsNotFound(err)
 		return isDeleted, false
 	}
@@ -239,7 +239,7 @@ func (r *Reconciler) notificationPhase(ctx context.Context, item *v1alpha1.WorkI
 		return v1alpha1.NotificationRecorded // The cache does not have the transition yet.
 	}
 	ob := &v1alpha1.NotificationOutbox{}
-	if err := r.client.Get(ctx, types.NamespacedName{Namespace: item.Namespace, Name: name}, ob); err != nil {
+	if err := r.Client.Get(ctx, types.NamespacedName{Namespace: item.Namespace, Name: name}, ob); err != nil {
 		return in.Phase
 	}
 	return lifecycle.PhaseOf(in, ob)

@@ -21,10 +21,10 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
 )
 
-// Untold returns the collector for the metrics on undelivered notifications and on how long notifications have been
+// NewUndeliveredCollector returns the collector for the metrics on undelivered notifications and on how long notifications have been
 // waiting. It reads from the cache on every replica, so the metrics are available even when there is no leader.
-func Untold(reader client.Reader, clk clock.PassiveClock) metrics.UndeliveredCollector {
-	return metrics.UndeliveredCollector{Look: func() metrics.UndeliveredStats {
+func NewUndeliveredCollector(reader client.Reader, clk clock.PassiveClock) metrics.UndeliveredCollector {
+	return metrics.UndeliveredCollector{ReadStats: func() metrics.UndeliveredStats {
 		ctx, cancel := context.WithTimeout(context.Background(), metrics.ScrapeTimeout)
 		defer cancel()
 		items, err := kube.ListItems(ctx, reader)

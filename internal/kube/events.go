@@ -28,18 +28,18 @@ const (
 type Recorder struct {
 	// Events is the underlying recorder.
 	Events events.EventRecorder
-	// Pace rate-limits Normal Events; excess ones are dropped. Warnings are never dropped. Nil means no limit.
-	Pace *rate.Limiter
+	// Limiter rate-limits Normal Events; excess ones are dropped. Warnings are never dropped. Nil means no limit.
+	Limiter *rate.Limiter
 }
 
 // NewRecorder returns a Recorder that limits the rate of Normal Events.
 func NewRecorder(recorder events.EventRecorder) Recorder {
-	return Recorder{Events: recorder, Pace: rate.NewLimiter(normalEventRate, normalEventBurst)}
+	return Recorder{Events: recorder, Limiter: rate.NewLimiter(normalEventRate, normalEventBurst)}
 }
 
 // Eventf records an Event; see events.EventRecorder.
 func (r Recorder) Eventf(regarding, related runtime.Object, eventtype, reason, action, note string, args ...any) {
-	if eventtype == corev1.EventTypeNormal && r.Pace != nil && !r.Pace.Allow() {
+	if eventtype == corev1.EventTypeNormal && r.Limiter != nil && !r.Limiter.Allow() {
 		return
 	}
 	text := apiutil.ShortenBytes(fmt.Sprintf(note, args...), maxNoteBytes)

@@ -210,8 +210,8 @@ func (o *Options) Runs(controller string) bool {
 	return slices.Contains(o.Controllers, controller)
 }
 
-// Triggers reports whether the trigger API is enabled.
-func (o *Options) Triggers() bool { return o.TriggerAddress != "0" && o.TriggerAddress != "" }
+// HasTriggerAPI reports whether the trigger API is enabled.
+func (o *Options) HasTriggerAPI() bool { return o.TriggerAddress != "0" && o.TriggerAddress != "" }
 
 // Normalize removes an empty query or fragment from the URLs of links, because it would swallow the path that a link appends.
 func (o *Options) Normalize() {
@@ -221,10 +221,10 @@ func (o *Options) Normalize() {
 
 // Validate checks flags that depend on each other.
 func (o *Options) Validate() error {
-	if o.Triggers() && !o.Runs(WorkItem) {
+	if o.HasTriggerAPI() && !o.Runs(WorkItem) {
 		return errors.New("--trigger-bind-address requires the workitem controller: add it to --controllers, or set the address to 0")
 	}
-	if o.TriggerCertDir != "" && !o.Triggers() {
+	if o.TriggerCertDir != "" && !o.HasTriggerAPI() {
 		return errors.New("--trigger-cert-dir requires --trigger-bind-address")
 	}
 	if o.MetricsCertDir != "" && !o.MetricsSecure {

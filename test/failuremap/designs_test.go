@@ -100,7 +100,10 @@ func product() design {
 		},
 		staleReadRequest: wire.Is("get", "notificationoutboxes"), // The read that follows the claim.
 		entrant: func(m *framework.Manager) reconcile.Reconciler {
-			return workitem.New(m.Client(), m.APIReader(), clock.RealClock{}, kube.Recorder{Events: events.NewFakeRecorder(eventBufferSize)}, sharing.New(m.Client(), nil, nil))
+			return workitem.New(workitem.Options{
+				Client: m.Client(), API: m.APIReader(), Clock: clock.RealClock{},
+				Events: kube.Recorder{Events: events.NewFakeRecorder(eventBufferSize)}, Providers: sharing.New(m.Client(), nil, nil),
+			})
 		},
 		trigger: func(env *framework.Env, m *framework.Manager) (url, token string) {
 			token = env.Token("caller")

@@ -74,7 +74,10 @@ func awaitWatchCache(env *framework.Env) {
 func createOverdueItem(env *framework.Env) *v1alpha1.NotificationOutbox {
 	env.T.Helper()
 	item := env.Item(report, wrappers.Notify(ops))
-	entrant := workitem.New(env.Client, env.Client, clock.RealClock{}, kube.Recorder{Events: events.NewFakeRecorder(eventBufferSize)}, sharing.New(env.Client, nil, nil))
+	entrant := workitem.New(workitem.Options{
+		Client: env.Client, API: env.Client, Clock: clock.RealClock{},
+		Events: kube.Recorder{Events: events.NewFakeRecorder(eventBufferSize)}, Providers: sharing.New(env.Client, nil, nil),
+	})
 	if _, err := entrant.Reconcile(env.T.Context(), ctrl.Request{NamespacedName: client.ObjectKeyFromObject(item)}); err != nil {
 		env.T.Fatal("recording the outbox:", err)
 	}

@@ -14,20 +14,20 @@ mutations:
     change: a conflicting status update is retried with the latest resourceVersion and overwrites the other write
     file: controllers/workitem/commit.go
     old: |-
-      if err := p.client.Status().Update(ctx, item); err != nil {
-      		p.rejectedWrites.Report(p.events, before, err)
+      if err := p.Client.Status().Update(ctx, item); err != nil {
+      		p.rejectedWrites.Report(p.Events, before, err)
       		return err
       	}
     new: |-
-      err := p.client.Status().Update(ctx, item)
+      err := p.Client.Status().Update(ctx, item)
       	if apierrors.IsConflict(err) {
       		live := &v1alpha1.WorkItem{}
-      		if err := p.api.Get(ctx, client.ObjectKeyFromObject(item), live); err != nil {
+      		if err := p.API.Get(ctx, client.ObjectKeyFromObject(item), live); err != nil {
       			return err
       		}
       		item.ResourceVersion = live.ResourceVersion
       		item.Status = plan.Status
-      		err = p.client.Status().Update(ctx, item)
+      		err = p.Client.Status().Update(ctx, item)
       	}
       	if err != nil {
       		return err
@@ -906,7 +906,7 @@ mutations:
     protects: [I9]
     mechanism: the acknowledged phase in the status is tied to one acknowledgement by its digest
     change: a new acknowledgement inherits the phase of one made before the due time and is ignored
-    file: internal/rules/lifecycle/compat.go
+    file: internal/rules/lifecycle/stored.go
     old: 'st.AcknowledgementDigest == "" || st.AcknowledgementDigest == hash'
     new: 'hash != ""'
     package: ./internal/rules/lifecycle
@@ -1224,8 +1224,8 @@ mutations:
     mechanism: a manager that watches only some namespaces asks the API server for the original
     change: an original in another namespace is overlooked
     file: controllers/workitem/originals.go
-    old: 'if len(p.watchNamespaces) > 0 {'
-    new: 'if len(p.watchNamespaces) > 1 {'
+    old: 'if len(p.WatchNamespaces) > 0 {'
+    new: 'if len(p.WatchNamespaces) > 1 {'
     package: ./test/integration/delivery
     tests: ^TestI15_CopyLeavesTheIncidentOfItsOriginalAlone$
 
@@ -1254,8 +1254,8 @@ mutations:
     mechanism: a schedule that a restore has created waits for its status
     change: the controller writes the first status, and skips the due times since the backup
     file: controllers/schedule/reconciler.go
-    old: 'r.clock.Now()); wait > 0 {'
-    new: 'r.clock.Now()); wait < 0 {'
+    old: 'r.Clock.Now()); wait > 0 {'
+    new: 'r.Clock.Now()); wait < 0 {'
     package: ./test/integration/dates
     tests: ^TestSchedule_MarkedScheduleWaitsForItsStatus$
 
@@ -1354,7 +1354,7 @@ mutations:
     mechanism: the planner reads TLS Secrets only with --read-tls-secrets
     change: the field of a source is enough
     file: controllers/source/reconciler.go
-    old: '&& !r.canReadTLSSecrets'
+    old: '&& !r.CanReadTLSSecrets'
     new: '&& false'
     package: ./controllers/source
     tests: ^TestSecretDataIsReadOnlyWithTheFlag$

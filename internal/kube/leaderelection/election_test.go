@@ -20,6 +20,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/tools/leaderelection/resourcelock"
+	"k8s.io/client-go/util/workqueue"
 	"sigs.k8s.io/controller-runtime/pkg/controller/priorityqueue"
 	crmetrics "sigs.k8s.io/controller-runtime/pkg/metrics"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
@@ -274,7 +275,10 @@ func TestEachTermEnqueuesAllObjects(t *testing.T) {
 			return reconcile.Request{NamespacedName: types.NamespacedName{Namespace: "ops", Name: name}}
 		}
 		all := []reconcile.Request{request("a"), request("b")}
-		if err := leader.ResyncSource(func(context.Context) []reconcile.Request { return all }).Start(t.Context(), queue); err != nil {
+		enqueueAll := func(context.Context, workqueue.TypedRateLimitingInterface[reconcile.Request]) {
+			queue.AddWithOpts(priorityqueue.AddOpts{}, all...)
+		}
+		if err := leader.TermSource(enqueueAll).Start(t.Context(), queue); err != nil {
 			t.Fatal(err)
 		}
 		var done []string

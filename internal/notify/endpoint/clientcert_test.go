@@ -85,7 +85,7 @@ func TestRenewedClientCertificateIsUsedImmediately(t *testing.T) {
 	receiver := server.Endpoint("/hook", deliverytest.None, nil)
 	cert, key := newIdentity(t)
 	a := newAPI(secret("client", map[string]string{"tls.crt": cert, "tls.key": key}), secret("ca", map[string]string{"ca.crt": string(server.CABundle())}))
-	r := endpoint.NewResolver(a, a.clock, delivery.NewGuard([]netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")}, nil), "test")
+	r := endpoint.NewResolver(a, a.clock, delivery.Network{Guard: delivery.NewGuard([]netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")}, nil), UserAgent: "test"})
 	provider := providerWithClientCert("client", "tls.crt")
 	provider.Spec.Webhook.URL = receiver.URL()
 	provider.Spec.Webhook.TLS.CASecretRef = v1alpha1.SecretKeyReference{Name: "ca", Key: "ca.crt"}

@@ -62,21 +62,14 @@ type cachedSender struct {
 	sender  delivery.Sender
 }
 
-// NewResolver returns a Resolver that reads Secrets from api. Its senders connect only to addresses that guard
-// allows.
-func NewResolver(api client.Reader, clk clock.PassiveClock, guard *delivery.Guard, userAgent string) *Resolver {
+// NewResolver returns a Resolver that reads Secrets from api. Its senders connect through network.
+func NewResolver(api client.Reader, clk clock.PassiveClock, network delivery.Network) *Resolver {
 	return &Resolver{
 		secrets: secretCache{api: api, clock: clk},
-		network: delivery.Network{Guard: guard, UserAgent: userAgent},
+		network: network,
 		senders: map[types.UID]cachedSender{},
 	}
 }
-
-// UseProxy sets the HTTP proxy for providers that do not opt out; nil disables it. Call it before the first Resolve.
-func (r *Resolver) UseProxy(proxy delivery.Proxy) { r.network.Proxy = proxy }
-
-// UseTransport sets delivery.Network.Transport. Call it before the first Resolve.
-func (r *Resolver) UseTransport(transport delivery.Transport) { r.network.Transport = transport }
 
 // Freshness selects whether a cached Secret may be used.
 type Freshness int

@@ -22,6 +22,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
 	"github.com/workitem-operator/workitem-operator/internal/notify/endpoint"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
@@ -64,7 +65,7 @@ func (a *api) setError(err error) {
 }
 
 func (a *api) resolver() *endpoint.Resolver {
-	return endpoint.NewResolver(a, a.clock, nil, "test")
+	return endpoint.NewResolver(a, a.clock, delivery.Network{UserAgent: "test"})
 }
 
 func (a *api) set(t *testing.T, name string, data map[string]string) {

@@ -12,8 +12,8 @@ import (
 // UndeliveredCollector collects metrics about undelivered notifications. It computes them at scrape time, so a series exists only
 // while it applies and deleted items leave no stale series.
 type UndeliveredCollector struct {
-	// Look returns the current statistics, or the zero value if they are unavailable.
-	Look func() UndeliveredStats
+	// ReadStats returns the current statistics, or the zero value if they are unavailable.
+	ReadStats func() UndeliveredStats
 }
 
 // UndeliveredStats holds statistics about undelivered notifications.
@@ -76,7 +76,7 @@ func (u UndeliveredCollector) Describe(ch chan<- *prometheus.Desc) {
 
 // Collect implements prometheus.Collector.
 func (u UndeliveredCollector) Collect(ch chan<- prometheus.Metric) {
-	stats := u.Look()
+	stats := u.ReadStats()
 	for k, n := range stats.Degraded {
 		ch <- prometheus.MustNewConstMetric(degradedItemsDesc, prometheus.GaugeValue, float64(n), k.Namespace, k.Reason)
 	}

@@ -75,8 +75,9 @@ func createStartedSchedule(env *framework.Env, s *v1alpha1.WorkItemSchedule, sta
 // reconcileAt runs one reconcile of a newly started planner, and returns the schedule's conditions.
 func (p *steppedPlanner) reconcileAt(now time.Time) []metav1.Condition {
 	p.env.T.Helper()
-	r := schedule.New(p.client, p.client, clocktesting.NewFakeClock(now), kube.Recorder{Events: p.events})
-	r.SetDigestNamespaces(p.allowed)
+	r := schedule.New(schedule.Options{
+		Client: p.client, API: p.client, Clock: clocktesting.NewFakeClock(now), Events: kube.Recorder{Events: p.events}, DigestNamespaces: p.allowed,
+	})
 	key, s := client.ObjectKey{Namespace: p.env.Namespace, Name: "review"}, &v1alpha1.WorkItemSchedule{}
 	if _, err := r.Reconcile(p.env.T.Context(), ctrl.Request{NamespacedName: key}); err != nil {
 		p.env.T.Fatal(err)

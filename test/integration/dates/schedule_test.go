@@ -4,7 +4,6 @@
 package dates
 
 import (
-	"context"
 	"fmt"
 	"slices"
 	"strings"
@@ -60,7 +59,7 @@ func startPlanner(env *framework.Env, clk clock.WithTicker, opts ...framework.Ma
 	env.T.Helper()
 	return env.StartCustomManager(func(mgr ctrl.Manager, _ string) error {
 		recorder := kube.NewRecorder(mgr.GetEventRecorder("workitem-planner"))
-		return schedule.New(mgr.GetClient(), mgr.GetAPIReader(), clk, recorder).SetupWithManager(context.Background(), mgr, nil)
+		return schedule.New(schedule.Options{Client: mgr.GetClient(), API: mgr.GetAPIReader(), Clock: clk, Events: recorder}).SetupWithManager(mgr)
 	}, opts...)
 }
 
@@ -327,7 +326,7 @@ func TestSchedule_TwoYearsWithDSTAndDowntime(t *testing.T) {
 	env.Create(newSchedule(env, "review", "30 2 * * 0", func(spec *v1alpha1.WorkItemScheduleSpec) { spec.TimeZone = "Europe/Berlin" }))
 	clk := &offsetClock{}
 	recorder := kube.Recorder{Events: events.NewFakeRecorder(1000)}
-	r := schedule.New(env.Client, env.Client, clk, recorder)
+	r := schedule.New(schedule.Options{Client: env.Client, API: env.Client, Clock: clk, Events: recorder})
 	key := client.ObjectKey{Namespace: env.Namespace, Name: "review"}
 	start := time.Now()
 	missed, reconciles := "", 0

@@ -24,6 +24,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/controllers/source"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
+	"github.com/workitem-operator/workitem-operator/internal/kube/undecodable"
 	"github.com/workitem-operator/workitem-operator/test/util/deliverytest"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 	"github.com/workitem-operator/workitem-operator/test/util/wire"
@@ -46,9 +47,10 @@ func startSourcesLater(env *framework.Env, offset time.Duration, opts ...framewo
 	env.T.Cleanup(func() { deleteSourceItems(env) })
 	return env.StartCustomManager(func(mgr ctrl.Manager, _ string) error {
 		recorder := kube.NewRecorder(mgr.GetEventRecorder("workitem-source"))
-		r := source.New(mgr, framework.OffsetClock{Offset: offset}, recorder)
-		r.SetReadTLSSecrets(true)
-		return r.SetupWithManager(env.T.Context(), mgr, nil)
+		return source.New(source.Options{
+			Client: mgr.GetClient(), API: undecodable.Reader{Reader: mgr.GetAPIReader()}, Clock: framework.OffsetClock{Offset: offset},
+			Events: recorder, CanReadTLSSecrets: true,
+		}).SetupWithManager(env.T.Context(), mgr)
 	}, append(opts, framework.WatchAllNamespaces)...)
 }
 

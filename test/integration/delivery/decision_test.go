@@ -64,7 +64,7 @@ func TestADeadLetterIsCountedAndReplayed(t *testing.T) {
 	provider, ob := createDeadLetter(env)
 	dead := metrics.OutboxLabels{Namespace: env.Namespace, Provider: "ops", Phase: string(v1alpha1.OutboxDeadLettered)}
 	// Listing the outboxes of all tests can take longer than the gauge waits.
-	if n := dispatcher.Outboxes(client.NewNamespacedClient(env.Client, env.Namespace)).Count()[dead]; n != 1 {
+	if n := dispatcher.NewOutboxCollector(client.NewNamespacedClient(env.Client, env.Namespace)).Count()[dead]; n != 1 {
 		t.Errorf("the gauge counts %d dead letters, want 1", n)
 	}
 	env.Decide(ob.Name, v1alpha1.DecisionReplay, "the endpoint is repaired", "jo")

@@ -381,7 +381,7 @@ func TestDeletion_DormantResolveIsNotCountedAsPending(t *testing.T) {
 	d := newDeletionTest(framework.New(t))
 	d.StartManager()
 	d.openIncident("renew")
-	for labels, n := range dispatcher.Outboxes(client.NewNamespacedClient(d.Client, d.Namespace)).Count() {
+	for labels, n := range dispatcher.NewOutboxCollector(client.NewNamespacedClient(d.Client, d.Namespace)).Count() {
 		if labels.Phase != string(v1alpha1.OutboxSent) {
 			t.Errorf("the metric counts %d outboxes with %+v", n, labels)
 		}

@@ -190,7 +190,10 @@ func TestAStaleCacheOfItemsWritesNothing(t *testing.T) {
 	var r *workitem.Reconciler
 	for n := range 10 {
 		if n <= 5 {
-			r = workitem.New(stale.Client(), stale.APIReader(), clock.RealClock{}, recorder, sharing.New(stale.Client(), nil, nil))
+			r = workitem.New(workitem.Options{
+				Client: stale.Client(), API: stale.APIReader(), Clock: clock.RealClock{},
+				Events: recorder, Providers: sharing.New(stale.Client(), nil, nil),
+			})
 		}
 		result, err := r.Reconcile(t.Context(), request)
 		if err != nil || result.RequeueAfter <= 0 {

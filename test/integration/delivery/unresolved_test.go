@@ -36,7 +36,7 @@ func respondToResolves(status int) deliverytest.Script {
 func awaitUnresolvedMetric(env *framework.Env, m *framework.Manager, reasons ...string) {
 	env.T.Helper()
 	registry := prometheus.NewPedanticRegistry()
-	registry.MustRegister(workitem.Untold(m.Client(), clock.RealClock{}))
+	registry.MustRegister(workitem.NewUndeliveredCollector(m.Client(), clock.RealClock{}))
 	var want []string
 	for _, reason := range reasons {
 		want = append(want, env.Namespace+" pager "+reason+" 1")

@@ -53,7 +53,7 @@ func TestKubectl_ShowsFailedRemindersUntilTheyAreFixed(t *testing.T) {
 			want[metrics.DegradedLabels{Namespace: env.Namespace, Reason: reason}]++
 		}
 		env.Eventually("the metric counts the problems", framework.Later, func() error {
-			if got := workitem.Untold(manager.Client(), clock.RealClock{}).Look().Degraded; !maps.Equal(got, want) {
+			if got := workitem.NewUndeliveredCollector(manager.Client(), clock.RealClock{}).ReadStats().Degraded; !maps.Equal(got, want) {
 				return fmt.Errorf("got %v, want %v", got, want)
 			}
 			return nil

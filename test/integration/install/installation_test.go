@@ -76,7 +76,7 @@ func (i *installation) run(account string, o options.Options, args []string) *in
 	local := []string{
 		"--metrics-bind-address=" + in.metrics, "--health-probe-bind-address=" + in.health, "--leader-election-namespace=" + i.managerNamespace,
 	}
-	if o.Triggers() {
+	if o.HasTriggerAPI() {
 		local = append(local, framework.TriggerFlag)
 	}
 	process, err := i.LaunchProcess(launch.Options{

@@ -18,7 +18,7 @@ func TestPodsThatServeRequestsWaitBeforeStopping(t *testing.T) {
 		for _, d := range decodeAll[appsv1.Deployment](t, manifests, "Deployment") {
 			container := d.Spec.Template.Spec.Containers[0]
 			o := parseFlags(t, container.Args)
-			serves := o.Triggers() || o.Runs(options.Answers)
+			serves := o.HasTriggerAPI() || o.Runs(options.Answers)
 			waits := container.Lifecycle != nil && container.Lifecycle.PreStop.Sleep.Seconds > 0
 			if waits != serves {
 				t.Errorf("%s, %s: serves requests: %t, has a preStop sleep: %t", name, d.Name, serves, waits)

@@ -274,9 +274,9 @@ func (m *Manager) Client() client.Client { return m.manager.GetClient() }
 // from the caches, which may lag behind what the test has observed.
 func (m *Manager) EventuallyUnnotified(what string, expected func(metrics.UndeliveredStats) bool) {
 	m.env.T.Helper()
-	collector := workitem.Untold(m.manager.GetCache(), clock.RealClock{})
+	collector := workitem.NewUndeliveredCollector(m.manager.GetCache(), clock.RealClock{})
 	m.env.Eventually(what, Soon, func() error {
-		if now := collector.Look(); !expected(now) {
+		if now := collector.ReadStats(); !expected(now) {
 			return fmt.Errorf("the metrics report %+v", now)
 		}
 		return nil

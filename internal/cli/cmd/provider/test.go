@@ -182,7 +182,7 @@ func (t *testOptions) resolveEndpoint(
 	}
 	provider.ApplyDefaults(p)
 	reader := &secretReader{Reader: c}
-	resolver := endpoint.NewResolver(reader, t.factory.Clock, guard, "workitem-operator/"+version.Get().Version)
+	resolver := endpoint.NewResolver(reader, t.factory.Clock, delivery.Network{Guard: guard, UserAgent: "workitem-operator/" + version.Get().Version})
 	ep, err := resolver.Resolve(ctx, p, endpoint.Now)
 	if reader.denied != nil {
 		return nil, ep, reader.denied

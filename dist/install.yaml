@@ -3227,7 +3227,7 @@ spec:
                 description: |-
                   allDay means that the work is on time until the day of dueTime ends. That day is shown without
                   a time, and is the one in timeZone, or else in renewal.timeZone or UTC. The item still notifies
-                  and enters the Overdue phase at dueTime.
+                  and enters the Overdue phase at dueTime, and notifies once more if the day ends unfinished.
                 type: boolean
               assignee:
                 description: |-
@@ -3791,7 +3791,8 @@ spec:
                 description: |-
                   snoozedUntil snoozes the item until the given time, in RFC 3339 format with whole seconds. The
                   item becomes overdue at the later of dueTime and snoozedUntil, and notifications are suppressed
-                  during the snooze. Omit it from manifests in Git so that reapplying them does not overwrite it.
+                  during the snooze. The snooze lapses if the item gets another deadline. Omit it from manifests in
+                  Git so that reapplying them does not overwrite it.
                 maxLength: 64
                 type: string
                 x-kubernetes-validations:
@@ -3826,8 +3827,8 @@ spec:
                 default: Active
                 description: |-
                   state is the desired state: Active, Completed or Cancelled. Defaults to Active. Completing or
-                  cancelling an item stops its undelivered notifications. To reopen the item, set state to Active,
-                  or set dueTime to a time after completion.dueTime.
+                  cancelling an item stops its undelivered notifications. It holds for the current deadline: to
+                  reopen the item, set state to Active, or give it another dueTime that is later or still ahead.
                 enum:
                 - Active
                 - Completed
@@ -3978,6 +3979,15 @@ spec:
                 - message: lastTransitionTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
                   rule: self.all(c, c.lastTransitionTime.getFullYear() >= 1970 &&
                     c.lastTransitionTime.getFullYear() <= 9999)
+              dayEndTime:
+                description: |-
+                  dayEndTime is when the day of an overdue all-day item ends, and a repeat says that it was missed. It
+                  is omitted once that has happened.
+                format: date-time
+                type: string
+                x-kubernetes-validations:
+                - message: dayEndTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
+                  rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
               deadline:
                 description: |-
                   deadline distinguishes the item's current deadline from earlier ones, so that each gets its own
@@ -4295,6 +4305,74 @@ spec:
                 maxItems: 256
                 type: array
                 x-kubernetes-list-type: atomic
+              movedActions:
+                description: |-
+                  movedActions lists the user actions in the spec that were taken before the due time last changed,
+                  each with the due time for which it holds.
+                items:
+                  description: |-
+                    MovedAction is a completion, cancellation, snooze or acknowledgement that is still in the spec,
+                    although the due time has changed since.
+                  properties:
+                    dueTime:
+                      description: dueTime is the due time for which the action holds.
+                        It is omitted if the item had none.
+                      format: date-time
+                      type: string
+                      x-kubernetes-validations:
+                      - message: dueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
+                        rule: self.getFullYear() >= 1970 && self.getFullYear() <=
+                          9999
+                    lapsed:
+                      description: |-
+                        lapsed is true if the item is now due for another deadline, and so ignores the action. It is
+                        false if the due time was only corrected, or has returned.
+                      type: boolean
+                    record:
+                      description: |-
+                        record identifies the completion, acknowledgement or lastAction that describes the action, if
+                        there is one. Another record is another action.
+                      maxLength: 71
+                      minLength: 1
+                      type: string
+                    reopenTime:
+                      description: |-
+                        reopenTime is when an upgrade of the operator reopened the item, if its due time had passed by
+                        then. Escalations are measured from it.
+                      format: date-time
+                      type: string
+                      x-kubernetes-validations:
+                      - message: reopenTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
+                        rule: self.getFullYear() >= 1970 && self.getFullYear() <=
+                          9999
+                    type:
+                      description: type is Completed, Cancelled, Snoozed or Acknowledged.
+                      enum:
+                      - Acknowledged
+                      - Completed
+                      - Cancelled
+                      - Snoozed
+                      - Reopened
+                      - Assigned
+                      - Rescheduled
+                      type: string
+                    until:
+                      description: until is the value of spec.snoozedUntil. It is
+                        set only for Snoozed.
+                      format: date-time
+                      type: string
+                      x-kubernetes-validations:
+                      - message: until must be an RFC 3339 time such as 2026-12-01T09:00:00Z
+                        rule: self.getFullYear() >= 1970 && self.getFullYear() <=
+                          9999
+                  required:
+                  - type
+                  type: object
+                maxItems: 4
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
               notifications:
                 description: |-
                   notifications contains one entry for each notification of the latest occurrence. Entries from
@@ -4326,9 +4404,11 @@ spec:
                         cause:
                           description: |-
                             cause is Reassigned if the notification only announces a new assignee in a ticket. The reason
-                            is then Rescheduled.
+                            is then Rescheduled. It is NotRenewed if the notification announces that a completion has ended
+                            an item's renewals.
                           enum:
                           - Reassigned
+                          - NotRenewed
                           type: string
                         outboxName:
                           description: |-
@@ -7616,11 +7696,15 @@ spec:
   - expression: '[oldObject.spec.?dueTime, oldObject.spec.?rescheduled.?dueTime].filter(t,
       t.hasValue()).map(t, timestamp(t.value()))'
     name: oldDueTimes
+  - expression: oldObject.?status.?movedActions.orValue([]).exists(a, a.type == 'Completed'
+      && a.?lapsed.orValue(false)) && !oldObject.spec.?completion.?dueTime.optMap(t,
+      timestamp(t) in variables.oldDueTimes).orValue(false)
+    name: hasCompletionLapsed
   - expression: variables.completed && object.spec.?completion.?by.orValue('').startsWith('link:')
-      && (oldObject.spec.?state.orValue('') != 'Completed' || (oldObject.?status.?observedGeneration.orValue(0)
-      != oldObject.metadata.generation || oldObject.?status.?phase.orValue('') !=
-      'Completed') && oldObject.spec.?completion.?dueTime.hasValue() && variables.oldDueTimes.exists(t,
-      t > timestamp(oldObject.spec.completion.dueTime)))
+      && (oldObject.spec.?state.orValue('') != 'Completed' || variables.hasCompletionLapsed
+      || (oldObject.?status.?observedGeneration.orValue(0) != oldObject.metadata.generation
+      || oldObject.?status.?phase.orValue('') != 'Completed') && oldObject.spec.?completion.?dueTime.hasValue()
+      && variables.oldDueTimes.exists(t, t > timestamp(oldObject.spec.completion.dueTime)))
     name: completes
   - expression: variables.completes && object.spec.state == 'Completed' && has(object.spec.completion.dueTime)
       && timestamp(object.spec.completion.dueTime) in variables.oldDueTimes && (!has(object.spec.rescheduled)
@@ -7862,22 +7946,12 @@ spec:
       items can be due on the day '' + (variables.shiftedDays[0][0] < 15 ? ''before''
       : ''after'') + '' in '' + variables.dayZones[0] + ''; set spec.timeZone to ''
       + variables.dayZones[0]'
-  - expression: '!(variables.isNewDeadline && variables.isFinished)'
-    message: the item is finished, so its new dueTime will not notify; to reopen it,
-      set spec.state to Active
-    messageExpression: object.metadata.name + ' is ' + string(variables.spec.state)
-      + ', so its new dueTime will not notify; to reopen it, set spec.state to Active'
   - expression: '!(variables.leavesCompletedTime && variables.hasCompletedDay)'
     message: the item is completed for that day, so this later hour reopens it; set
       spec.completion.dueTime to the same time
     messageExpression: object.metadata.name + ' is completed for ' + string(variables.spec.completion.dueTime)
       + ', so this later hour reopens it and drops any renewal; to keep it completed,
       set spec.completion.dueTime to ' + string(variables.spec.dueTime)
-  - expression: '!(variables.movesUnderSnooze && (variables.movesIntoSnooze || variables.replacesMissedDeadline))'
-    message: the item is snoozed, which also silences its new dueTime; remove or change
-      spec.snoozedUntil
-    messageExpression: object.metadata.name + ' is snoozed until ' + string(variables.spec.snoozedUntil)
-      + ', which also silences its new dueTime; remove or change spec.snoozedUntil'
   - expression: '!variables.changesCompletedTime || variables.dueTimeToComplete ==
       '''' || variables.completesKnownTime || variables.recordsEarlierWork'
     message: the item has no record of the due time in spec.completion.dueTime; set
@@ -7911,8 +7985,7 @@ spec:
   - expression: '''1900-01-01T00:00:00Z'''
     name: unset
   - expression: 'variables.specs.map(s, { ''manifest'': timestamp(s.?dueTime.orValue(variables.unset)),
-      ''snoozeEnd'': timestamp(s.?snoozedUntil.orValue(variables.unset)), ''completed'':
-      timestamp(s.?completion.?dueTime.orValue(variables.unset)), ''rescheduled'':
+      ''completed'': timestamp(s.?completion.?dueTime.orValue(variables.unset)), ''rescheduled'':
       timestamp(s.?rescheduled.?dueTime.orValue(variables.unset)), ''replaced'': timestamp(s.?rescheduled.?replaces.orValue(variables.unset))})'
     name: times
   - expression: variables.times[0]
@@ -7978,39 +8051,17 @@ spec:
   - expression: variables.spec.?completion.?dueTime.hasValue() && (variables.after.completed
       < variables.after.manifest || variables.keepsRenewal)
     name: hasLaterDeadline
-  - expression: variables.isItem && (variables.spec.state == 'Cancelled' || (variables.spec.state
-      == 'Completed' && !variables.hasLaterDeadline))
+  - expression: variables.isItem && !dyn(object).?status.?movedActions.orValue([]).exists(a,
+      a.type == variables.spec.state && a.?lapsed.orValue(false)) && (variables.spec.state
+      == 'Cancelled' || (variables.spec.state == 'Completed' && !variables.hasLaterDeadline))
     name: isFinished
-  - expression: (dyn(object.metadata).?managedFields.orValue([]).filter(f, has(f.time)).map(f,
-      timestamp(f.time)) + [timestamp(variables.unset)]).max()
-    name: now
-  - expression: variables.oldDue == timestamp(variables.unset)
-    name: wasUndated
-  - expression: variables.spec.?allDay.orValue(false) && variables.after.manifest
-      < variables.oldDue + duration('25h') && variables.oldDue < variables.after.manifest
-      + duration('25h') && variables.after.manifest.getDate(variables.dayZones[0])
-      == variables.oldDue.getDate(variables.dayZones[0])
-    name: keepsDay
-  - expression: variables.moves && variables.spec.state == 'Completed' && !variables.isFinished
+  - expression: variables.moves && variables.spec.state == 'Completed' && variables.hasLaterDeadline
       && variables.before.manifest <= variables.after.completed && variables.after.manifest
       < variables.after.completed + duration('25h')
     name: leavesCompletedTime
   - expression: variables.spec.?allDay.orValue(false) && (string(variables.oldSpec.?dueTime.orValue('')).startsWith(string(variables.spec.dueTime).substring(0,
       10)) || variables.after.manifest.getDate(variables.dayZones[0]) == variables.after.completed.getDate(variables.dayZones[0]))
     name: hasCompletedDay
-  - expression: variables.moves && variables.after.manifest != variables.after.completed
-      && !variables.keepsDay && (variables.after.manifest > variables.now || (!variables.wasUndated
-      && variables.after.manifest > variables.oldDue))
-    name: isNewDeadline
-  - expression: variables.moves && !variables.isFinished && variables.after.manifest
-      < variables.after.snoozeEnd && variables.after.snoozeEnd == variables.before.snoozeEnd
-      && variables.after.snoozeEnd > variables.now
-    name: movesUnderSnooze
-  - expression: variables.wasUndated || variables.after.snoozeEnd <= variables.oldDue
-    name: movesIntoSnooze
-  - expression: '!variables.wasUndated && variables.oldDue <= variables.now && variables.now
-      < variables.after.manifest'
-    name: replacesMissedDeadline
   - expression: variables.isItem && !variables.creates && variables.spec.?completion.?dueTime.hasValue()
       && variables.after.completed != variables.before.completed
     name: changesCompletedTime

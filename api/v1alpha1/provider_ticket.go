@@ -140,10 +140,3 @@ const (
 	// TicketReopen announces that the end of the deadline was undone.
 	TicketReopen TicketChange = "Reopen"
 )
-
-// TicketCause is why a ticket is updated although its deadline is unchanged.
-// +kubebuilder:validation:Enum=Reassigned
-type TicketCause string
-
-// TicketReassigned means that the assignee was changed or removed.
-const TicketReassigned TicketCause = "Reassigned"

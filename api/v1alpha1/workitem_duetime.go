@@ -31,21 +31,40 @@ func (w *WorkItem) CurrentDueTime() *metav1.Time {
 	return w.Spec.DueTime
 }
 
-// DueAt returns when the item becomes overdue: the later of CurrentDueTime and snoozedUntil. It returns nil if there is no due
-// time, regardless of snoozedUntil. Escalations are relative to it.
+// SnoozeEnd returns spec.snoozedUntil, or nil if the snooze has lapsed.
+func (w *WorkItem) SnoozeEnd() *metav1.Time {
+	if w.HasLapsed(ActionSnoozed) {
+		return nil
+	}
+	return w.Spec.SnoozedUntil
+}
+
+// DueAt returns when the item becomes overdue: the later of CurrentDueTime and SnoozeEnd. It returns nil if there is no due time,
+// regardless of a snooze.
 func (w *WorkItem) DueAt() *metav1.Time {
 	due := w.CurrentDueTime()
-	if due.Before(w.Spec.SnoozedUntil) {
-		return w.Spec.SnoozedUntil
+	if end := w.SnoozeEnd(); due.Before(end) {
+		return end
 	}
 	return due
 }
 
-// Wanted returns the effective desired state. This is spec.state, except that an item that was completed for an earlier due time
-// than the current one is Active again.
+// EscalationStart returns the time from which escalations are measured: DueAt, or a later reopenTime in status.movedActions.
+func (w *WorkItem) EscalationStart() *metav1.Time {
+	start := w.DueAt()
+	for _, moved := range w.Status.MovedActions {
+		if start.Before(moved.ReopenTime) {
+			start = moved.ReopenTime
+		}
+	}
+	return start
+}
+
+// Wanted returns the effective desired state. This is spec.state, except that an item that was completed or cancelled for
+// another deadline is Active again.
 func (w *WorkItem) Wanted() WorkItemState {
 	s := &w.Spec
-	if s.State == "" {
+	if s.State == "" || w.HasLapsed(ActionType(s.State)) { // The finished states are named after their actions.
 		return StateActive
 	}
 	hasCompletion := s.State == StateCompleted && s.Completion != nil

@@ -67,8 +67,8 @@ const (
 	TransitionEscalated Transition = "Escalated"
 	// TransitionReminder means that a reminder fired: the item is due soon.
 	TransitionReminder Transition = "Reminder"
-	// TransitionRepeated means that the item is still overdue after another repeatEvery interval, after its acknowledgement ended or
-	// after it was reassigned.
+	// TransitionRepeated means that the item is still overdue after another repeatEvery interval, after its acknowledgement or
+	// its due day ended, or after it was reassigned.
 	TransitionRepeated Transition = "Repeated"
 	// TransitionAcknowledged means that a user acknowledged the item. It is sent only to providers with spec.onAcknowledge: Notify.
 	TransitionAcknowledged Transition = "Acknowledged"
@@ -93,6 +93,18 @@ const (
 	ClearSnoozed ClearReason = "Snoozed"
 	// ClearReplaced means that a repeat opened a new incident in place of an acknowledged one. The item is still overdue.
 	ClearReplaced ClearReason = "Replaced"
+)
+
+// ClearCause is what a Cleared notification announces, if it withdraws no earlier one.
+// +kubebuilder:validation:Enum=Reassigned;NotRenewed
+type ClearCause string
+
+// Causes of a Cleared notification.
+const (
+	// TicketReassigned means that the assignee was changed or removed.
+	TicketReassigned ClearCause = "Reassigned"
+	// ClearNotRenewed means that an edit has completed an item with spec.renewal without a next due time.
+	ClearNotRenewed ClearCause = "NotRenewed"
 )
 
 // RepeatCause is the reason for a Repeated notification that repeatEvery did not cause.
@@ -127,9 +139,10 @@ type Clearing struct {
 	Ticket TicketChange `json:"ticket,omitempty"`
 
 	// cause is Reassigned if the notification only announces a new assignee in a ticket. The reason
-	// is then Rescheduled.
+	// is then Rescheduled. It is NotRenewed if the notification announces that a completion has ended
+	// an item's renewals.
 	// +optional
-	Cause TicketCause `json:"cause,omitempty"`
+	Cause ClearCause `json:"cause,omitempty"`
 }
 
 // NotificationPhase is the delivery phase of a notification, as reported in the WorkItem status.
@@ -384,7 +397,7 @@ type WorkItemSpec struct {
 
 	// allDay means that the work is on time until the day of dueTime ends. That day is shown without
 	// a time, and is the one in timeZone, or else in renewal.timeZone or UTC. The item still notifies
-	// and enters the Overdue phase at dueTime.
+	// and enters the Overdue phase at dueTime, and notifies once more if the day ends unfinished.
 	// +optional
 	AllDay bool `json:"allDay,omitempty"`
 
@@ -419,8 +432,8 @@ type WorkItemSpec struct {
 	Priority WorkItemPriority `json:"priority,omitempty"`
 
 	// state is the desired state: Active, Completed or Cancelled. Defaults to Active. Completing or
-	// cancelling an item stops its undelivered notifications. To reopen the item, set state to Active,
-	// or set dueTime to a time after completion.dueTime.
+	// cancelling an item stops its undelivered notifications. It holds for the current deadline: to
+	// reopen the item, set state to Active, or give it another dueTime that is later or still ahead.
 	// +optional
 	// +kubebuilder:default=Active
 	State WorkItemState `json:"state,omitempty"`
@@ -433,7 +446,8 @@ type WorkItemSpec struct {
 
 	// snoozedUntil snoozes the item until the given time, in RFC 3339 format with whole seconds. The
 	// item becomes overdue at the later of dueTime and snoozedUntil, and notifications are suppressed
-	// during the snooze. Omit it from manifests in Git so that reapplying them does not overwrite it.
+	// during the snooze. The snooze lapses if the item gets another deadline. Omit it from manifests in
+	// Git so that reapplying them does not overwrite it.
 	// +optional
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:Schemaless
@@ -702,6 +716,12 @@ type WorkItemStatus struct {
 	// +kubebuilder:validation:XValidation:rule="self.getFullYear() >= 1970 && self.getFullYear() <= 9999",message="repeatTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z"
 	RepeatTime *metav1.Time `json:"repeatTime,omitempty"`
 
+	// dayEndTime is when the day of an overdue all-day item ends, and a repeat says that it was missed. It
+	// is omitted once that has happened.
+	// +optional
+	// +kubebuilder:validation:XValidation:rule="self.getFullYear() >= 1970 && self.getFullYear() <= 9999",message="dayEndTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z"
+	DayEndTime *metav1.Time `json:"dayEndTime,omitempty"`
+
 	// deadline distinguishes the item's current deadline from earlier ones, so that each gets its own
 	// thread and ticket. It increases when the next deadline begins, for example with a renewal. An
 	// omitted value means 1.
@@ -753,6 +773,14 @@ type WorkItemStatus struct {
 	// it. It keeps a revert of that change from applying it again.
 	// +optional
 	OverriddenReschedule *Rescheduled `json:"overriddenReschedule,omitempty"`
+
+	// movedActions lists the user actions in the spec that were taken before the due time last changed,
+	// each with the due time for which it holds.
+	// +optional
+	// +listType=map
+	// +listMapKey=type
+	// +kubebuilder:validation:MaxItems=4
+	MovedActions []MovedAction `json:"movedActions,omitempty"`
 
 	// completedDueTime is the item's due time when the operator last observed the item as
 	// completed. It is omitted unless the item is completed.

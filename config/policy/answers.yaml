@@ -222,10 +222,15 @@ spec:
   - name: oldDueTimes
     expression: >-
       [oldObject.spec.?dueTime, oldObject.spec.?rescheduled.?dueTime].filter(t, t.hasValue()).map(t, timestamp(t.value()))
+  # The status is stale if a user has just completed the current due time.
+  - name: hasCompletionLapsed
+    expression: >-
+      oldObject.?status.?movedActions.orValue([]).exists(a, a.type == 'Completed' && a.?lapsed.orValue(false)) &&
+      !oldObject.spec.?completion.?dueTime.optMap(t, timestamp(t) in variables.oldDueTimes).orValue(false)
   - name: completes
     expression: >-
       variables.completed && object.spec.?completion.?by.orValue('').startsWith('link:') &&
-      (oldObject.spec.?state.orValue('') != 'Completed' ||
+      (oldObject.spec.?state.orValue('') != 'Completed' || variables.hasCompletionLapsed ||
       (oldObject.?status.?observedGeneration.orValue(0) != oldObject.metadata.generation ||
       oldObject.?status.?phase.orValue('') != 'Completed') && oldObject.spec.?completion.?dueTime.hasValue() &&
       variables.oldDueTimes.exists(t, t > timestamp(oldObject.spec.completion.dueTime)))

@@ -66,7 +66,6 @@ spec:
     expression: >-
       variables.specs.map(s, {
       'manifest': timestamp(s.?dueTime.orValue(variables.unset)),
-      'snoozeEnd': timestamp(s.?snoozedUntil.orValue(variables.unset)),
       'completed': timestamp(s.?completion.?dueTime.orValue(variables.unset)),
       'rescheduled': timestamp(s.?rescheduled.?dueTime.orValue(variables.unset)),
       'replaced': timestamp(s.?rescheduled.?replaces.orValue(variables.unset))})
@@ -149,7 +148,7 @@ spec:
     expression: >-
       variables.isItem && !variables.creates && has(variables.spec.dueTime) && !variables.keepsRenewal &&
       variables.after.manifest != variables.before.manifest && variables.after.manifest != variables.oldDue
-  # A completion of an earlier due time leaves the item active, as in WorkItem.Wanted.
+  # A completion of an earlier due time leaves the item active, as in WorkItem.Wanted. So does an action that has lapsed.
   - name: hasLaterDeadline
     expression: >-
       variables.spec.?completion.?dueTime.hasValue() &&
@@ -157,24 +156,12 @@ spec:
   - name: isFinished
     expression: >-
       variables.isItem &&
+      !dyn(object).?status.?movedActions.orValue([]).exists(a, a.type == variables.spec.state && a.?lapsed.orValue(false)) &&
       (variables.spec.state == 'Cancelled' || (variables.spec.state == 'Completed' && !variables.hasLaterDeadline))
-  # CEL has no clock, but the API server has already recorded the time of this request in the managed fields.
-  - name: now
-    expression: >-
-      (dyn(object.metadata).?managedFields.orValue([]).filter(f, has(f.time)).map(f, timestamp(f.time)) +
-      [timestamp(variables.unset)]).max()
-  - name: wasUndated
-    expression: variables.oldDue == timestamp(variables.unset)
-  # The distance comes first, because an unknown zone is an error, which would suppress the warning for any other move.
-  - name: keepsDay
-    expression: >-
-      variables.spec.?allDay.orValue(false) &&
-      variables.after.manifest < variables.oldDue + duration('25h') && variables.oldDue < variables.after.manifest + duration('25h') &&
-      variables.after.manifest.getDate(variables.dayZones[0]) == variables.oldDue.getDate(variables.dayZones[0])
   # A completion names an instant, so any later one is the next deadline.
   - name: leavesCompletedTime
     expression: >-
-      variables.moves && variables.spec.state == 'Completed' && !variables.isFinished &&
+      variables.moves && variables.spec.state == 'Completed' && variables.hasLaterDeadline &&
       variables.before.manifest <= variables.after.completed && variables.after.manifest < variables.after.completed + duration('25h')
   # The typed day also counts, because a corrected offset can change the day in the zone.
   - name: hasCompletedDay
@@ -182,20 +169,6 @@ spec:
       variables.spec.?allDay.orValue(false) &&
       (string(variables.oldSpec.?dueTime.orValue('')).startsWith(string(variables.spec.dueTime).substring(0, 10)) ||
       variables.after.manifest.getDate(variables.dayZones[0]) == variables.after.completed.getDate(variables.dayZones[0]))
-  # Any other move corrects the record of past work, as in history.FindMoveAfterFinishing.
-  - name: isNewDeadline
-    expression: >-
-      variables.moves && variables.after.manifest != variables.after.completed && !variables.keepsDay &&
-      (variables.after.manifest > variables.now || (!variables.wasUndated && variables.after.manifest > variables.oldDue))
-  - name: movesUnderSnooze
-    expression: >-
-      variables.moves && !variables.isFinished && variables.after.manifest < variables.after.snoozeEnd &&
-      variables.after.snoozeEnd == variables.before.snoozeEnd && variables.after.snoozeEnd > variables.now
-  # These are the two cases of Deadline.SnoozeHidesMove.
-  - name: movesIntoSnooze
-    expression: variables.wasUndated || variables.after.snoozeEnd <= variables.oldDue
-  - name: replacesMissedDeadline
-    expression: "!variables.wasUndated && variables.oldDue <= variables.now && variables.now < variables.after.manifest"
   - name: changesCompletedTime
     expression: >-
       variables.isItem && !variables.creates && variables.spec.?completion.?dueTime.hasValue() &&
@@ -251,22 +224,12 @@ spec:
       object.metadata.name + ' calculates due times in UTC, so items can be due on the day ' +
       (variables.shiftedDays[0][0] < 15 ? 'before' : 'after') + ' in ' + variables.dayZones[0] +
       '; set spec.timeZone to ' + variables.dayZones[0]
-  - expression: "!(variables.isNewDeadline && variables.isFinished)"
-    message: the item is finished, so its new dueTime will not notify; to reopen it, set spec.state to Active
-    messageExpression: >-
-      object.metadata.name + ' is ' + string(variables.spec.state) +
-      ', so its new dueTime will not notify; to reopen it, set spec.state to Active'
   - expression: "!(variables.leavesCompletedTime && variables.hasCompletedDay)"
     message: the item is completed for that day, so this later hour reopens it; set spec.completion.dueTime to the same time
     messageExpression: >-
       object.metadata.name + ' is completed for ' + string(variables.spec.completion.dueTime) +
       ', so this later hour reopens it and drops any renewal; to keep it completed, set spec.completion.dueTime to ' +
       string(variables.spec.dueTime)
-  - expression: "!(variables.movesUnderSnooze && (variables.movesIntoSnooze || variables.replacesMissedDeadline))"
-    message: the item is snoozed, which also silences its new dueTime; remove or change spec.snoozedUntil
-    messageExpression: >-
-      object.metadata.name + ' is snoozed until ' + string(variables.spec.snoozedUntil) +
-      ', which also silences its new dueTime; remove or change spec.snoozedUntil'
   - expression: >-
       !variables.changesCompletedTime || variables.dueTimeToComplete == '' ||
       variables.completesKnownTime || variables.recordsEarlierWork

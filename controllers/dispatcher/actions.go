@@ -165,6 +165,12 @@ func (r *Reconciler) revive(ctx context.Context, f outbox.Facts) error {
 	if outbox.Decide(f).Action != outbox.Revive {
 		return requeueError{staleRetry}
 	}
+	if outbox.IsRevivalContested(item) {
+		if _, err := r.acquireClaim(ctx, f, nil); err != nil {
+			return err
+		}
+		defer r.workers.unlock(f.Outbox.UID)
+	}
 	if _, err := r.updateStatus(ctx, f.Outbox, outbox.RecordRevival(f.Outbox, f.Now)); err != nil {
 		return err
 	}

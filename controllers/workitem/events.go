@@ -34,6 +34,7 @@ const (
 const (
 	reasonAdded           = "ProviderAdded"
 	reasonDueMoved        = "DueTimeMoved"
+	reasonLapsed          = "ActionLapsed"
 	reasonReleased        = "AcknowledgementEnded"
 	reasonStepRescheduled = "EscalationRescheduled"
 	reasonRestored        = "Restored"
@@ -153,54 +154,33 @@ func (p *reconciliation) recordProviderAddedEvent(item *v1alpha1.WorkItem, added
 	}
 }
 
-// recordDueTimeMovedEvent warns that a finished item has a new due time, for which no notification will be sent. The
-// due time may have moved after the item finished, or before a completion that was meant for the previous one.
-func (p *reconciliation) recordDueTimeMovedEvent(before, after *v1alpha1.WorkItem) {
-	current := cmp.Or(after.Status.CompletedDueTime, after.Status.CancelledDueTime)
-	if current == nil {
-		return // The item is active, or has no due time.
-	}
-	previous := cmp.Or(before.Status.CompletedDueTime, before.Status.CancelledDueTime)
-	hasPhaseChanged := before.Status.Phase != after.Status.Phase
-	if hasPhaseChanged && after.Status.Phase == v1alpha1.PhaseCompleted {
-		previous = cmp.Or(previous, lifecycle.FindUncompletedDueTime(after))
-	}
-	if history := before.Status.History; history != nil {
-		previous = cmp.Or(previous, history.Observed.DueTime) // Both edits may have been made while no controller was running.
-	}
-	if current.Equal(previous) {
-		return
-	}
-	if previous == nil {
-		// Warn only if an edit has added a due time to an item that was already finished. A status without a UID proves
-		// nothing, because its format has neither completedDueTime nor cancelledDueTime.
-		isEdited := before.Status.ObservedGeneration != after.Generation
-		if !isEdited || hasPhaseChanged || before.Status.UID == "" {
-			return
+// recordLapseEvent explains why an item ignores actions that its spec still has.
+func (p *reconciliation) recordLapseEvent(before, after *v1alpha1.WorkItem) {
+	var lapsed []string
+	for _, action := range after.Status.MovedActions {
+		if action.Lapsed && !before.HasLapsed(action.Type) {
+			lapsed = append(lapsed, string(action.Type)+" for "+cmp.Or(apiutil.FormatTimestamp(action.DueTime), "no due time"))
 		}
 	}
-	if previous != nil && deadline.CalendarOf(after).IsSameDay(previous.Time, current.Time) {
-		return
+	if len(lapsed) > 0 {
+		p.Events.Eventf(after, nil, corev1.EventTypeNormal, reasonLapsed, actionTransition,
+			"Now due at %s, so this no longer applies: %s", apiutil.FormatTimestamp(after.CurrentDueTime()), strings.Join(lapsed, ", "))
 	}
-	if current.Before(previous) && !current.After(p.now) {
-		return // It moved back to a time that has passed, so no upcoming deadline is silenced.
-	}
-	p.Events.Eventf(after, nil, corev1.EventTypeWarning, reasonDueMoved, actionTransition,
-		"dueTime changed from %s to %s, but the item is %s, so no notifications will be sent. To reopen it, set spec.state to Active",
-		cmp.Or(apiutil.FormatTimestamp(previous), "none"), apiutil.FormatTimestamp(current), after.Status.Phase)
 }
 
-// recordSnoozedDueTimeEvent warns that the snooze of an earlier due time silences a new one.
-func (p *reconciliation) recordSnoozedDueTimeEvent(before, after *v1alpha1.WorkItem) {
-	d := deadline.Of(after)
-	isSilenced := d.IsSnoozedAt(p.now) && d.IsSnoozedPastDue()
-	if !isSilenced || !deadline.Classify(before, p.now).HasMoved {
+// recordUnnamedCompletionEvent warns that a completion without a due time may have been meant for the previous one.
+func (p *reconciliation) recordUnnamedCompletionEvent(before, after *v1alpha1.WorkItem) {
+	isNew := before.Status.Phase != after.Status.Phase && after.Status.Phase == v1alpha1.PhaseCompleted
+	if completion := after.Spec.Completion; !isNew || (completion != nil && completion.DueTime != nil) {
 		return
 	}
-	p.Events.Eventf(after, nil, corev1.EventTypeWarning, reasonDueMoved, actionTransition,
-		"dueTime changed to %s, but the item is snoozed and sends no notifications until %s. "+
-			"To end the snooze and any acknowledgement, run `%s`",
-		apiutil.FormatTimestamp(d.Due), apiutil.FormatTimestamp(d.SnoozeEnd), apiutil.PluginCommand(after.Namespace, "reopen "+after.Name))
+	uncompleted := before.DeepCopy()
+	uncompleted.Spec.State = v1alpha1.StateActive
+	if previous := lifecycle.FindUnfinishedDueTime(uncompleted, p.now); previous != nil && !before.HasLapsed(v1alpha1.ActionCompleted) {
+		p.Events.Eventf(after, nil, corev1.EventTypeWarning, reasonDueMoved, actionTransition,
+			"Completed for %s, which no notification has named. If you meant %s, set spec.completion.dueTime to that time",
+			apiutil.FormatTimestamp(after.CurrentDueTime()), apiutil.FormatTimestamp(previous))
+	}
 }
 
 // recordStepRescheduledEvent warns about the steps that an edit repeats.
@@ -232,7 +212,7 @@ func listRepeatedSteps(item *v1alpha1.WorkItem) (repeats []string) {
 		for _, target := range step.Notify {
 			if name := target.ProviderName; surplus[name] > 0 {
 				delete(surplus, name)
-				at := apiutil.TimeOf(item.DueAt()).Add(step.After.Duration)
+				at := apiutil.TimeOf(item.EscalationStart()).Add(step.After.Duration)
 				repeats = append(repeats, name+" at "+at.UTC().Format(time.RFC3339))
 			}
 		}

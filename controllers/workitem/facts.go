@@ -48,7 +48,7 @@ func (p *reconciliation) gatherFacts(ctx context.Context) error {
 	}
 	p.evaluate()
 	p.reportMissingProviders()
-	if history.SnoozeHidesDueTime(p.item, p.now) {
+	if _, isSilenced := history.FindMoveAfterSnoozing(p.item, p.now); isSilenced {
 		p.requeueBy(deadline.Of(p.item).SnoozeEnd.Time) // The problem ends then, even if no transition is due.
 	}
 	for _, in := range slices.Concat(lifecycle.FindUnverified(p.item, p.decision), lifecycle.FindReplayable(p.item)) {

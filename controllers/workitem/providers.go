@@ -19,7 +19,7 @@ func (p *reconciliation) observeProviders(ctx context.Context) error {
 	// The keys are all providers to look up. One is needed, and reported if it is missing, if the spec of an active item
 	// names it or a notification needs it for its outbox.
 	isNeeded := map[string]bool{}
-	for _, name := range lifecycle.ProviderNames(p.item) {
+	for _, name := range lifecycle.ProviderNames(lifecycle.WithMovedActions(p.item, p.now)) {
 		isNeeded[name] = true
 	}
 	for i := range p.item.Status.Notifications {

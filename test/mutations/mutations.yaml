@@ -1120,10 +1120,20 @@ mutations:
     mechanism: the end of an acknowledgement causes a notification
     change: an item stays silent after its acknowledgement has expired or was removed
     file: internal/rules/lifecycle/repeats.go
-    old: 'fireRepeat(d, item, v1alpha1.RepeatAcknowledgementEnded, addSilencedTargets(d, item, providers, targets))'
+    old: 'fireRepeat(d, item, v1alpha1.RepeatAcknowledgementEnded, addSilencedTargets(d, item, providers, listAnswerable(d, item)))'
     new: 'fireRepeat(d, item, v1alpha1.RepeatAcknowledgementEnded, nil)'
     package: ./test/integration/delivery
     tests: ^TestI13_EndOfAnAcknowledgementNotifiesOnce$
+
+  - name: action-silences-next-deadline
+    protects: [I13]
+    mechanism: an action lapses when its item gets another deadline
+    change: an item that was cancelled or snoozed stays silent for next year's date
+    file: internal/rules/deadline/moved.go
+    old: moved.Lapsed = hasLapsed(item, action, now)
+    new: moved.Lapsed = false
+    package: ./internal/cli/cmd/item
+    tests: ^Test(Finishing|Silencing)_HoldsForItsDate$
 
   - name: acknowledgement-survives-reassignment
     protects: [I13]

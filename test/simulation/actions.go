@@ -11,6 +11,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/test/simulation/oracle"
 )
 
@@ -63,21 +64,35 @@ func (w *world) applyToItem(ctx context.Context, s step, name string) error {
 		if s.isVariant {
 			a.Time = time.Now().Add(-s.offset)
 		}
+		item = withWholeDay(w.withTracker(newItem(a)))
+		a.IsAllDay = item.Spec.AllDay
 		w.record(a)
-		return w.store.create(withWholeDay(w.withTracker(newItem(a))))
+		return w.store.create(item)
 	case s.kind == oracle.Delete:
 		w.record(a)
 		w.store.remove(item)
 	case s.kind == oracle.ResolveByHand:
 		w.record(a)
 	default:
-		item = item.DeepCopy()
-		if w.editItem(ctx, item, s, &a) {
-			w.record(a)
-			return w.store.update(w.withTracker(item), false)
-		}
+		return w.applyEdit(ctx, item, s, a)
 	}
 	return nil
+}
+
+func (w *world) applyEdit(ctx context.Context, stored *v1alpha1.WorkItem, s step, a oracle.Action) error {
+	item := stored.DeepCopy()
+	if !w.editItem(ctx, item, s, &a) {
+		return nil
+	}
+	isUrgent := a.Kind == oracle.Reschedule && dependsOnDelay(stored, item.CurrentDueTime())
+	if isUrgent && !(w.isResponsive() && isObserved(stored)) {
+		return nil
+	}
+	w.record(a)
+	if err := w.store.update(w.withTracker(item), false); err != nil || !isUrgent {
+		return err
+	}
+	return w.runUntil(ctx, time.Now().Add(time.Second), func() bool { return isObserved(w.store.objects.findItem(item.Name)) })
 }
 
 // defaultUser runs the commands of a short sequence.
@@ -111,18 +126,18 @@ func (w *world) editItem(ctx context.Context, item *v1alpha1.WorkItem, s step, a
 		return wasAcknowledged
 	case oracle.Snooze:
 		a.Time = time.Now().Add(s.offset)
-		if toTimestamp(a.Time).Before(spec.SnoozedUntil) {
+		if toTimestamp(a.Time).Before(item.SnoozeEnd()) {
 			return false // Shortening a snooze could bring back an earlier deadline.
 		}
 		return w.runCommand(ctx, item, defaultUser, "snooze", "--until", formatTimestamp(a.Time))
 	case oracle.Unsnooze:
-		isSnoozedEarly := toTimestamp(time.Now()).Before(spec.SnoozedUntil) && spec.SnoozedUntil.Before(item.CurrentDueTime())
+		isSnoozedEarly := toTimestamp(time.Now()).Before(item.SnoozeEnd()) && item.SnoozeEnd().Before(item.CurrentDueTime())
 		return isSnoozedEarly && w.runCommand(ctx, item, defaultUser, "reopen")
 	case oracle.Complete:
 		// Without "--next none", the item would return to a renewal that a manifest has dropped.
 		return w.runKeepingSnooze(ctx, item, "complete", "--due", formatTimestamp(item.CurrentDueTime().Time), "--next", "none")
 	case oracle.Cancel:
-		return w.runKeepingSnooze(ctx, item, "cancel")
+		return w.runKeepingSnooze(ctx, item, "cancel", "--due", formatTimestamp(item.CurrentDueTime().Time))
 	case oracle.Reapply:
 		spec.State = v1alpha1.StateActive
 	case oracle.Prioritize:
@@ -138,7 +153,9 @@ func (w *world) editItem(ctx context.Context, item *v1alpha1.WorkItem, s step, a
 	return true
 }
 
-func isActive(item *v1alpha1.WorkItem) bool { return item.Wanted() == v1alpha1.StateActive }
+func isActive(item *v1alpha1.WorkItem) bool {
+	return lifecycle.WithMovedActions(item, time.Now()).Wanted() == v1alpha1.StateActive
+}
 
 func (w *world) acknowledge(ctx context.Context, item *v1alpha1.WorkItem, s step, a *oracle.Action) bool {
 	args := []string{"ack", "--take-over"}
@@ -168,7 +185,7 @@ func (w *world) runCommand(ctx context.Context, item *v1alpha1.WorkItem, by stri
 // runKeepingSnooze is runCommand, but leaves a snooze in place, as an edit of spec.state does. The oracle assumes that no
 // action moves a deadline into the past.
 func (w *world) runKeepingSnooze(ctx context.Context, item *v1alpha1.WorkItem, args ...string) bool {
-	snoozedUntil := item.Spec.SnoozedUntil
+	snoozedUntil := item.SnoozeEnd()
 	hasChanged := w.runCommand(ctx, item, defaultUser, args...)
 	item.Spec.SnoozedUntil = snoozedUntil
 	return hasChanged

@@ -8,6 +8,8 @@ import (
 	"slices"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/test/simulation/oracle"
@@ -79,6 +81,26 @@ func (w *world) editManifestDate(item *v1alpha1.WorkItem, s step, a *oracle.Acti
 func canReturnToDueTime(item *v1alpha1.WorkItem) bool {
 	return isObserved(item) && item.Status.Phase != v1alpha1.PhaseOverdue && item.CurrentDueTime().After(time.Now()) &&
 		item.Spec.SnoozedUntil == nil
+}
+
+// dependsOnDelay reports whether the effect of a new due time depends on how soon the manager sees it, which the oracle cannot know.
+// For example, a date that has passed by then only corrects the one that a user has snoozed.
+func dependsOnDelay(item *v1alpha1.WorkItem, due *metav1.Time) bool {
+	if due.Equal(item.CurrentDueTime()) {
+		return false
+	}
+	isSnoozed := toTimestamp(time.Now()).Before(item.Spec.SnoozedUntil)
+	precedesCompletion := item.Spec.Completion != nil && due.Before(item.Spec.Completion.DueTime)
+	return isSnoozed || precedesCompletion || (!isActive(item) && due.Before(item.CurrentDueTime()))
+}
+
+// isResponsive reports whether a manager runs, and no step has arranged for it to crash.
+func (w *world) isResponsive() bool {
+	willCrash := slices.ContainsFunc(w.processes, func(p *process) bool { return p.writesLeft > 0 })
+	for _, r := range w.receivers {
+		willCrash = willCrash || slices.Contains(r.mishaps, crashSender)
+	}
+	return len(w.processes) > 0 && !willCrash && len(w.inFlight) == 0
 }
 
 func isObserved(item *v1alpha1.WorkItem) bool {

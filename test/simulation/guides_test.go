@@ -34,7 +34,7 @@ var guidedFollowers = map[oracle.Kind][]oracle.Kind{
 	awaitMessage:     {awaitMessage, oracle.Snooze, oracle.Complete},
 	oracle.Complete:  {commitRealExpiry},
 	oracle.Snooze:    {commitNextYear, oracle.Reopen},
-	oracle.Cancel:    {oracle.Reopen},
+	oracle.Cancel:    {oracle.Reopen, commitNextYear},
 	commitRealExpiry: {awaitMessage, patchCompletion, oracle.Snooze},
 	patchCompletion:  {commitNextYear},
 }
@@ -112,7 +112,7 @@ func (l *longRun) applyGuided(ctx context.Context, s longStep) error {
 func (l *longRun) commitRealExpiry(ctx context.Context, shift time.Duration) error {
 	state := describeItem(l.readItem())
 	expiry := state.Due.Add(shift)
-	if state.State != oracle.Active || expiry.Before(state.SnoozedUntil) {
+	if state.State != oracle.Active {
 		return nil
 	}
 	for _, e := range slices.Backward(l.journal.Entries) {
@@ -132,17 +132,10 @@ func (l *longRun) commitRealExpiry(ctx context.Context, shift time.Duration) err
 func (l *longRun) commitNextYear(ctx context.Context) error {
 	item := l.readItem()
 	state := describeItem(item)
-	if state.State == oracle.Cancelled {
-		return nil
-	}
 	if state.State == oracle.Active && item.IsRescheduled() {
 		return nil // The commit would drop a user's date.
 	}
-	next := state.Due.AddDate(1, 0, 0)
-	if next.Before(state.SnoozedUntil) {
-		return nil
-	}
-	return l.syncManifest(ctx, next)
+	return l.syncManifest(ctx, state.Due.AddDate(1, 0, 0))
 }
 
 func (l *longRun) patchCompletion(ctx context.Context) error {

@@ -24,6 +24,8 @@ const snoozeNote = "Waiting for a quote"
 const (
 	// repeatCompletion repeats the latest completion, as a retry or a colleague would.
 	repeatCompletion oracle.Kind = "repeat"
+	// patchState only sets spec.state, and so names no due time.
+	patchState oracle.Kind = "patch the state"
 	// correctManifest changes the date in the manifest by longStep.shift.
 	correctManifest oracle.Kind = "correct manifest"
 	// awaitMessage waits for the next reminder or overdue notification.
@@ -102,7 +104,7 @@ var longKinds = []oracle.Kind{
 	oracle.Complete, oracle.Complete, oracle.Complete, oracle.Complete, oracle.Complete, repeatCompletion,
 	awaitMessage, awaitMessage, awaitMessage, awaitMessage, oracle.Move, oracle.Move, oracle.Move,
 	correctManifest, correctManifest, syncRenewed, oracle.Reschedule,
-	oracle.Snooze, oracle.Snooze, oracle.Acknowledge, oracle.Reopen, oracle.Reopen, oracle.Cancel, oracle.Look,
+	oracle.Snooze, oracle.Snooze, oracle.Acknowledge, oracle.Reopen, oracle.Reopen, oracle.Cancel, oracle.Look, patchState,
 }
 
 // followedBy has the steps that interact with a step. Most of the time, the next step is one of them.
@@ -110,7 +112,7 @@ var followedBy = map[oracle.Kind][]oracle.Kind{
 	awaitMessage:    {oracle.Complete, oracle.Move, oracle.Move, oracle.Snooze},
 	oracle.Complete: {oracle.Complete, repeatCompletion, correctManifest, correctManifest},
 	oracle.Move:     {oracle.Complete, oracle.Complete, oracle.Complete, correctManifest},
-	oracle.Snooze:   {oracle.Complete, oracle.Reopen, oracle.Look, oracle.Snooze},
+	oracle.Snooze:   {oracle.Complete, oracle.Reopen, oracle.Look, oracle.Snooze, correctManifest},
 	correctManifest: {oracle.Complete, oracle.Complete, awaitMessage},
 }
 
@@ -206,8 +208,12 @@ func generateLongPlan(seed uint64) []longStep {
 		}
 		plan = append(plan, s)
 		// Otherwise most runs would spend their time with a finished item.
-		if s.kind == oracle.Cancel || (s.kind == oracle.Complete && s.next == noDate) {
-			plan = append(plan, generateLongStep(r, oracle.Reopen))
+		if s.kind == oracle.Cancel || s.kind == patchState || (s.kind == oracle.Complete && s.next == noDate) {
+			next := pick(r, oracle.Reopen, oracle.Reopen, oracle.Reschedule, correctManifest)
+			plan = append(plan, generateLongStep(r, next))
+			if next != oracle.Reopen {
+				kinds = []oracle.Kind{awaitMessage, awaitMessage, oracle.Cancel, oracle.Complete, oracle.Look} // The next deadline.
+			}
 		}
 	}
 	plan = append(plan, generateLongStep(r, oracle.Look))

@@ -16,6 +16,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/server/signedlink"
 	"github.com/workitem-operator/workitem-operator/test/simulation/oracle"
 )
@@ -162,6 +163,8 @@ func (l *longRun) applyLong(ctx context.Context, s longStep) error {
 		return l.syncManifest(ctx, item.CurrentDueTime().Time)
 	case oracle.Reschedule:
 		return l.syncManifest(ctx, item.Spec.DueTime.Add(s.period))
+	case patchState:
+		return l.patchState(ctx, item)
 	case awaitMessage:
 		return l.pass(ctx, l.findNextEvent(time.Now().AddDate(2, 0, 0)))
 	case approachDueTime:
@@ -190,6 +193,15 @@ func (l *longRun) syncManifest(ctx context.Context, due time.Time) error {
 	return l.commit(ctx, oracle.Entry{Command: command, Text: "sync manifest with dueTime " + formatTimestamp(due)}, item)
 }
 
+func (l *longRun) patchState(ctx context.Context, item *v1alpha1.WorkItem) error {
+	if !isActive(item) {
+		return nil
+	}
+	item.Spec.State = v1alpha1.StateCompleted
+	command := oracle.Command{Kind: oracle.Complete, Via: oracle.Patch, IsFinal: true}
+	return l.commit(ctx, oracle.Entry{Command: command, Text: "patch state: Completed"}, item)
+}
+
 // commit stores the spec of edited, lets the manager react, and adds the entry to the journal.
 func (l *longRun) commit(ctx context.Context, e oracle.Entry, edited *v1alpha1.WorkItem) error {
 	e.At = time.Now().Truncate(time.Second)
@@ -206,7 +218,7 @@ func (l *longRun) readItem() *v1alpha1.WorkItem { return l.store.objects.findIte
 
 func describeItem(item *v1alpha1.WorkItem) oracle.ItemState {
 	s := oracle.ItemState{Due: item.CurrentDueTime().UTC(), State: string(item.Wanted())}
-	if until := item.Spec.SnoozedUntil; until != nil {
+	if until := item.SnoozeEnd(); until != nil {
 		s.SnoozedUntil = until.UTC()
 	}
 	for _, c := range item.Status.Conditions {
@@ -252,6 +264,9 @@ func (l *longRun) findNextEvent(limit time.Time) time.Time {
 	if planned := item.Status.ReminderCatchUpTime; planned != nil {
 		times = append(times, planned.Time) // A reopening can plan one too.
 	}
+	if planned := item.Status.DayEndTime; planned != nil {
+		times = append(times, planned.Time)
+	}
 	if ack := item.Spec.Acknowledgement; ack != nil && ack.Until != nil {
 		times = append(times, ack.Until.Time)
 	}
@@ -270,7 +285,7 @@ func (l *longRun) settle(ctx context.Context) error {
 	item := l.readItem()
 	for _, in := range item.Status.Notifications {
 		grant, hasLink := signedlink.GrantForIntent(item, &in)
-		if hasLink && in.ProviderName == oracle.Hook && !in.TransitionTime.Time.Before(start) {
+		if hasLink && !intent.IsFollowUp(in.Transition) && in.ProviderName == oracle.Hook && !in.TransitionTime.Time.Before(start) {
 			link := grant.Sign([]byte(grant.UnsignedURL("http://answers.invalid")), linkKeys)
 			l.messages = append(l.messages, message{link: string(link), due: item.CurrentDueTime().UTC()})
 		}

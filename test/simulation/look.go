@@ -76,7 +76,7 @@ var (
 	timestampPattern = regexp.MustCompile(`\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:Z|[+-]\d\d:\d\d)`)
 	eventPattern     = regexp.MustCompile(`DTSTART:(\w+)`)
 	dayEventPattern  = regexp.MustCompile(`DTSTART;VALUE=DATE:(\d{4})(\d\d)(\d\d)`)
-	finishedPattern  = regexp.MustCompile(`(?m)^\S+ +(?:(Completed|Cancelled)|Reopened|Done) `)
+	finishedPattern  = regexp.MustCompile(`(?m)^\S+ +(?:(Completed|Cancelled)|Reopened|Done) (.*for the due time)?`)
 	statePattern     = regexp.MustCompile(`<p class="state[^>]*>([^<]*)`)
 	duePattern       = regexp.MustCompile(`Due <time datetime="([^"]*)"`)
 	upcomingPattern  = regexp.MustCompile(`(?s)<h2>Upcoming notifications</h2>(.*?)</section>`)
@@ -132,6 +132,9 @@ func (v *viewReader) readTimeline(ctx context.Context) {
 	view := oracle.ItemView{Name: "timeline", Text: text}
 	for _, line := range finishedPattern.FindAllStringSubmatch(text, -1) {
 		view.State = line[1] // The last line counts, and a reopening or a completion replaces a cancellation.
+		if namesOtherDueTime := line[2] != ""; namesOtherDueTime {
+			view.State = ""
+		}
 	}
 	if view.State == "" { // As with explain, a finished item need not have a date.
 		view.Dates = listTimestamps(text)

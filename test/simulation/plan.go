@@ -57,7 +57,7 @@ type step struct {
 	offset time.Duration
 	// duration is the value of a provider's setting.
 	duration time.Duration
-	// isVariant selects an acknowledgement without expiry, an item that is already late, a restore into the same
+	// isVariant selects an acknowledgement with the default expiry, an item that is already late, a restore into the same
 	// cluster, or only one of the replicas.
 	isVariant bool
 	count     int

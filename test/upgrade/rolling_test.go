@@ -152,7 +152,6 @@ func (r *rollout) storeFeatures() {
 	r.recordRememberedColumns()
 	r.recordWholeDays()
 	r.recordHalfwayReminder()
-	r.recordHiddenMoves()
 	r.recordTicketsAndEdits()
 	r.recordComments()
 	r.recordWithdrawnItems()

@@ -207,6 +207,9 @@ func checkItemsUnchanged(t *testing.T, before, after map[string]v1alpha1.WorkIte
 			was.Generation++
 			was.Status.Phase, was.Status.TransitionTime = v1alpha1.PhaseCompleted, is.TransitionTime
 		}
+		if problem := problemOf(&was); problem == v1alpha1.ReasonMovedWhileFinished || problem == v1alpha1.ReasonMovedWhileSnoozed {
+			checkReopened(t, &was, &item)
+		}
 		checkUserState(t, &was, &item)
 		checkDueTimeKept(t, &was, &item)
 		checkDeadlineNumbersKept(t, &was, &item)
@@ -233,6 +236,15 @@ func checkItemsUnchanged(t *testing.T, before, after map[string]v1alpha1.WorkIte
 			t.Errorf("the notifications of WorkItem %s are %v, want %v", name, got, want)
 		}
 	}
+}
+
+// checkReopened fails the test unless an item that an action had silenced is open for its upcoming due time. It then updates was.
+func checkReopened(t *testing.T, was, is *v1alpha1.WorkItem) {
+	t.Helper()
+	if is.Status.Phase != v1alpha1.PhaseOpen || !is.DueAt().Equal(is.CurrentDueTime()) || problemOf(is) != "" {
+		t.Errorf("WorkItem %s is still silenced: %+v", is.Name, is.Status)
+	}
+	was.Status.Phase, was.Status.TransitionTime = is.Status.Phase, is.Status.TransitionTime
 }
 
 // checkUserState fails the test if an item was recreated, its spec was written, or it lost a
@@ -298,8 +310,7 @@ func checkDeadlineNumbersKept(t *testing.T, was, is *v1alpha1.WorkItem) {
 // checkProblemKept fails the test if an item no longer reports a problem that only a user can end.
 func checkProblemKept(t *testing.T, was, is *v1alpha1.WorkItem) {
 	t.Helper()
-	lasting := []string{v1alpha1.ReasonMovedWhileFinished, v1alpha1.ReasonMovedWhileSnoozed, v1alpha1.ReasonAssigneeNotReached}
-	if want := problemOf(was); slices.Contains(lasting, want) && problemOf(is) != want {
+	if want := problemOf(was); want == v1alpha1.ReasonAssigneeNotReached && problemOf(is) != want {
 		t.Errorf("WorkItem %s has the problem %q, want %s", was.Name, problemOf(is), want)
 	}
 }

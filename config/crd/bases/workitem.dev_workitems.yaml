@@ -213,7 +213,7 @@ spec:
                 description: |-
                   allDay means that the work is on time until the day of dueTime ends. That day is shown without
                   a time, and is the one in timeZone, or else in renewal.timeZone or UTC. The item still notifies
-                  and enters the Overdue phase at dueTime.
+                  and enters the Overdue phase at dueTime, and notifies once more if the day ends unfinished.
                 type: boolean
               assignee:
                 description: |-
@@ -777,7 +777,8 @@ spec:
                 description: |-
                   snoozedUntil snoozes the item until the given time, in RFC 3339 format with whole seconds. The
                   item becomes overdue at the later of dueTime and snoozedUntil, and notifications are suppressed
-                  during the snooze. Omit it from manifests in Git so that reapplying them does not overwrite it.
+                  during the snooze. The snooze lapses if the item gets another deadline. Omit it from manifests in
+                  Git so that reapplying them does not overwrite it.
                 maxLength: 64
                 type: string
                 x-kubernetes-validations:
@@ -812,8 +813,8 @@ spec:
                 default: Active
                 description: |-
                   state is the desired state: Active, Completed or Cancelled. Defaults to Active. Completing or
-                  cancelling an item stops its undelivered notifications. To reopen the item, set state to Active,
-                  or set dueTime to a time after completion.dueTime.
+                  cancelling an item stops its undelivered notifications. It holds for the current deadline: to
+                  reopen the item, set state to Active, or give it another dueTime that is later or still ahead.
                 enum:
                 - Active
                 - Completed
@@ -964,6 +965,15 @@ spec:
                 - message: lastTransitionTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
                   rule: self.all(c, c.lastTransitionTime.getFullYear() >= 1970 &&
                     c.lastTransitionTime.getFullYear() <= 9999)
+              dayEndTime:
+                description: |-
+                  dayEndTime is when the day of an overdue all-day item ends, and a repeat says that it was missed. It
+                  is omitted once that has happened.
+                format: date-time
+                type: string
+                x-kubernetes-validations:
+                - message: dayEndTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
+                  rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
               deadline:
                 description: |-
                   deadline distinguishes the item's current deadline from earlier ones, so that each gets its own
@@ -1281,6 +1291,74 @@ spec:
                 maxItems: 256
                 type: array
                 x-kubernetes-list-type: atomic
+              movedActions:
+                description: |-
+                  movedActions lists the user actions in the spec that were taken before the due time last changed,
+                  each with the due time for which it holds.
+                items:
+                  description: |-
+                    MovedAction is a completion, cancellation, snooze or acknowledgement that is still in the spec,
+                    although the due time has changed since.
+                  properties:
+                    dueTime:
+                      description: dueTime is the due time for which the action holds.
+                        It is omitted if the item had none.
+                      format: date-time
+                      type: string
+                      x-kubernetes-validations:
+                      - message: dueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
+                        rule: self.getFullYear() >= 1970 && self.getFullYear() <=
+                          9999
+                    lapsed:
+                      description: |-
+                        lapsed is true if the item is now due for another deadline, and so ignores the action. It is
+                        false if the due time was only corrected, or has returned.
+                      type: boolean
+                    record:
+                      description: |-
+                        record identifies the completion, acknowledgement or lastAction that describes the action, if
+                        there is one. Another record is another action.
+                      maxLength: 71
+                      minLength: 1
+                      type: string
+                    reopenTime:
+                      description: |-
+                        reopenTime is when an upgrade of the operator reopened the item, if its due time had passed by
+                        then. Escalations are measured from it.
+                      format: date-time
+                      type: string
+                      x-kubernetes-validations:
+                      - message: reopenTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
+                        rule: self.getFullYear() >= 1970 && self.getFullYear() <=
+                          9999
+                    type:
+                      description: type is Completed, Cancelled, Snoozed or Acknowledged.
+                      enum:
+                      - Acknowledged
+                      - Completed
+                      - Cancelled
+                      - Snoozed
+                      - Reopened
+                      - Assigned
+                      - Rescheduled
+                      type: string
+                    until:
+                      description: until is the value of spec.snoozedUntil. It is
+                        set only for Snoozed.
+                      format: date-time
+                      type: string
+                      x-kubernetes-validations:
+                      - message: until must be an RFC 3339 time such as 2026-12-01T09:00:00Z
+                        rule: self.getFullYear() >= 1970 && self.getFullYear() <=
+                          9999
+                  required:
+                  - type
+                  type: object
+                maxItems: 4
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
               notifications:
                 description: |-
                   notifications contains one entry for each notification of the latest occurrence. Entries from
@@ -1312,9 +1390,11 @@ spec:
                         cause:
                           description: |-
                             cause is Reassigned if the notification only announces a new assignee in a ticket. The reason
-                            is then Rescheduled.
+                            is then Rescheduled. It is NotRenewed if the notification announces that a completion has ended
+                            an item's renewals.
                           enum:
                           - Reassigned
+                          - NotRenewed
                           type: string
                         outboxName:
                           description: |-

@@ -205,11 +205,15 @@ spec:
   - expression: '[oldObject.spec.?dueTime, oldObject.spec.?rescheduled.?dueTime].filter(t,
       t.hasValue()).map(t, timestamp(t.value()))'
     name: oldDueTimes
+  - expression: oldObject.?status.?movedActions.orValue([]).exists(a, a.type == 'Completed'
+      && a.?lapsed.orValue(false)) && !oldObject.spec.?completion.?dueTime.optMap(t,
+      timestamp(t) in variables.oldDueTimes).orValue(false)
+    name: hasCompletionLapsed
   - expression: variables.completed && object.spec.?completion.?by.orValue('').startsWith('link:')
-      && (oldObject.spec.?state.orValue('') != 'Completed' || (oldObject.?status.?observedGeneration.orValue(0)
-      != oldObject.metadata.generation || oldObject.?status.?phase.orValue('') !=
-      'Completed') && oldObject.spec.?completion.?dueTime.hasValue() && variables.oldDueTimes.exists(t,
-      t > timestamp(oldObject.spec.completion.dueTime)))
+      && (oldObject.spec.?state.orValue('') != 'Completed' || variables.hasCompletionLapsed
+      || (oldObject.?status.?observedGeneration.orValue(0) != oldObject.metadata.generation
+      || oldObject.?status.?phase.orValue('') != 'Completed') && oldObject.spec.?completion.?dueTime.hasValue()
+      && variables.oldDueTimes.exists(t, t > timestamp(oldObject.spec.completion.dueTime)))
     name: completes
   - expression: variables.completes && object.spec.state == 'Completed' && has(object.spec.completion.dueTime)
       && timestamp(object.spec.completion.dueTime) in variables.oldDueTimes && (!has(object.spec.rescheduled)
@@ -451,22 +455,12 @@ spec:
       items can be due on the day '' + (variables.shiftedDays[0][0] < 15 ? ''before''
       : ''after'') + '' in '' + variables.dayZones[0] + ''; set spec.timeZone to ''
       + variables.dayZones[0]'
-  - expression: '!(variables.isNewDeadline && variables.isFinished)'
-    message: the item is finished, so its new dueTime will not notify; to reopen it,
-      set spec.state to Active
-    messageExpression: object.metadata.name + ' is ' + string(variables.spec.state)
-      + ', so its new dueTime will not notify; to reopen it, set spec.state to Active'
   - expression: '!(variables.leavesCompletedTime && variables.hasCompletedDay)'
     message: the item is completed for that day, so this later hour reopens it; set
       spec.completion.dueTime to the same time
     messageExpression: object.metadata.name + ' is completed for ' + string(variables.spec.completion.dueTime)
       + ', so this later hour reopens it and drops any renewal; to keep it completed,
       set spec.completion.dueTime to ' + string(variables.spec.dueTime)
-  - expression: '!(variables.movesUnderSnooze && (variables.movesIntoSnooze || variables.replacesMissedDeadline))'
-    message: the item is snoozed, which also silences its new dueTime; remove or change
-      spec.snoozedUntil
-    messageExpression: object.metadata.name + ' is snoozed until ' + string(variables.spec.snoozedUntil)
-      + ', which also silences its new dueTime; remove or change spec.snoozedUntil'
   - expression: '!variables.changesCompletedTime || variables.dueTimeToComplete ==
       '''' || variables.completesKnownTime || variables.recordsEarlierWork'
     message: the item has no record of the due time in spec.completion.dueTime; set
@@ -500,8 +494,7 @@ spec:
   - expression: '''1900-01-01T00:00:00Z'''
     name: unset
   - expression: 'variables.specs.map(s, { ''manifest'': timestamp(s.?dueTime.orValue(variables.unset)),
-      ''snoozeEnd'': timestamp(s.?snoozedUntil.orValue(variables.unset)), ''completed'':
-      timestamp(s.?completion.?dueTime.orValue(variables.unset)), ''rescheduled'':
+      ''completed'': timestamp(s.?completion.?dueTime.orValue(variables.unset)), ''rescheduled'':
       timestamp(s.?rescheduled.?dueTime.orValue(variables.unset)), ''replaced'': timestamp(s.?rescheduled.?replaces.orValue(variables.unset))})'
     name: times
   - expression: variables.times[0]
@@ -567,39 +560,17 @@ spec:
   - expression: variables.spec.?completion.?dueTime.hasValue() && (variables.after.completed
       < variables.after.manifest || variables.keepsRenewal)
     name: hasLaterDeadline
-  - expression: variables.isItem && (variables.spec.state == 'Cancelled' || (variables.spec.state
-      == 'Completed' && !variables.hasLaterDeadline))
+  - expression: variables.isItem && !dyn(object).?status.?movedActions.orValue([]).exists(a,
+      a.type == variables.spec.state && a.?lapsed.orValue(false)) && (variables.spec.state
+      == 'Cancelled' || (variables.spec.state == 'Completed' && !variables.hasLaterDeadline))
     name: isFinished
-  - expression: (dyn(object.metadata).?managedFields.orValue([]).filter(f, has(f.time)).map(f,
-      timestamp(f.time)) + [timestamp(variables.unset)]).max()
-    name: now
-  - expression: variables.oldDue == timestamp(variables.unset)
-    name: wasUndated
-  - expression: variables.spec.?allDay.orValue(false) && variables.after.manifest
-      < variables.oldDue + duration('25h') && variables.oldDue < variables.after.manifest
-      + duration('25h') && variables.after.manifest.getDate(variables.dayZones[0])
-      == variables.oldDue.getDate(variables.dayZones[0])
-    name: keepsDay
-  - expression: variables.moves && variables.spec.state == 'Completed' && !variables.isFinished
+  - expression: variables.moves && variables.spec.state == 'Completed' && variables.hasLaterDeadline
       && variables.before.manifest <= variables.after.completed && variables.after.manifest
       < variables.after.completed + duration('25h')
     name: leavesCompletedTime
   - expression: variables.spec.?allDay.orValue(false) && (string(variables.oldSpec.?dueTime.orValue('')).startsWith(string(variables.spec.dueTime).substring(0,
       10)) || variables.after.manifest.getDate(variables.dayZones[0]) == variables.after.completed.getDate(variables.dayZones[0]))
     name: hasCompletedDay
-  - expression: variables.moves && variables.after.manifest != variables.after.completed
-      && !variables.keepsDay && (variables.after.manifest > variables.now || (!variables.wasUndated
-      && variables.after.manifest > variables.oldDue))
-    name: isNewDeadline
-  - expression: variables.moves && !variables.isFinished && variables.after.manifest
-      < variables.after.snoozeEnd && variables.after.snoozeEnd == variables.before.snoozeEnd
-      && variables.after.snoozeEnd > variables.now
-    name: movesUnderSnooze
-  - expression: variables.wasUndated || variables.after.snoozeEnd <= variables.oldDue
-    name: movesIntoSnooze
-  - expression: '!variables.wasUndated && variables.oldDue <= variables.now && variables.now
-      < variables.after.manifest'
-    name: replacesMissedDeadline
   - expression: variables.isItem && !variables.creates && variables.spec.?completion.?dueTime.hasValue()
       && variables.after.completed != variables.before.completed
     name: changesCompletedTime

@@ -147,7 +147,7 @@ func setState(item, row *v1alpha1.WorkItem) {
 		return // A completed item is not changed to cancelled, nor the reverse.
 	}
 	if row.Spec.State == v1alpha1.StateCancelled {
-		item.Spec.State = v1alpha1.StateCancelled
+		deadline.Cancel(item)
 		return
 	}
 	// If a user has completed the row's deadline and renewed the item, "done" must not complete the next deadline too.

@@ -14,6 +14,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
 // Operation is what an import does to an item.
@@ -93,11 +94,12 @@ func (im *Import) NewPlan() (*Plan, []error) {
 // PlanChange returns the effect of a row on its item. existing is nil if the row has no item yet, which plans a creation. entry
 // is nil if the item has no row any more, which plans a cancellation.
 func (im *Import) PlanChange(entry *Entry, existing *v1alpha1.WorkItem) (Change, error) {
-	if entry == nil {
-		return im.planCancellation(existing), nil
-	}
 	if existing == nil {
 		return im.planCreation(entry), nil
+	}
+	existing = lifecycle.WithMovedActions(existing, im.Now)
+	if entry == nil {
+		return im.planCancellation(existing), nil
 	}
 	return im.planUpdate(entry, existing)
 }
@@ -118,10 +120,12 @@ func (im *Import) planUpdate(entry *Entry, existing *v1alpha1.WorkItem) (Change,
 	}
 	after := existing.DeepCopy()
 	kept := im.merge(after, entry)
+	im.recordCancellation(existing, after)
 	change := Change{Entry: entry, Operation: Updated, Before: existing, After: after, Kept: kept, now: metav1.NewTime(im.Now)}
 	if err := im.checkRenumbering(&change); err != nil {
 		return Change{}, err
 	}
+	change.After = lifecycle.WithMovedActions(after, im.Now)
 	if equality.Semantic.DeepEqual(existing, after) {
 		change.Operation = Unchanged
 	}
@@ -137,11 +141,22 @@ func (im *Import) planCancellation(item *v1alpha1.WorkItem) Change {
 		return Change{Operation: Unchanged, Before: item, After: item}
 	}
 	after := item.DeepCopy()
-	after.Spec.State = v1alpha1.StateCancelled
+	deadline.Cancel(after)
+	im.recordCancellation(item, after)
 	lastImport := readRecord(item)
 	lastImport.IsMissing = true
 	lastImport.writeTo(after)
 	return Change{Operation: Cancelled, Before: item, After: after}
+}
+
+// recordCancellation names the due time that a change cancels, if spec.state alone would stand for an earlier one.
+func (im *Import) recordCancellation(before, after *v1alpha1.WorkItem) {
+	if !deadline.Of(before).IsActive() || !deadline.Of(after).IsCancelled() {
+		return
+	}
+	if before.Spec.State == v1alpha1.StateCancelled || !before.CurrentDueTime().Equal(after.CurrentDueTime()) {
+		deadline.Attribute(after, v1alpha1.ActionCancelled, deadline.Author{Time: im.Now})
+	}
 }
 
 // checkOwner returns an error if the import may not update an item. The message has no subject, because the caller puts "work

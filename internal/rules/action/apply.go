@@ -14,6 +14,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
 // Request is what a user asks for.
@@ -21,7 +22,7 @@ type Request struct {
 	Action Action
 	Actor  Actor
 	// SeenDue is the due time that the actor saw, or nil if the request names none. Assign, Reschedule, Reopen and Undo
-	// ignore it.
+	// only check that the item has had it.
 	SeenDue *metav1.Time
 	Note    string
 	// Time is the current time in the actor's time zone.
@@ -71,8 +72,13 @@ func (d Date) isDayOf(due *metav1.Time, item *v1alpha1.WorkItem, userZone *time.
 
 // Apply decides what a request does to an item. It does not modify the item.
 func Apply(item *v1alpha1.WorkItem, request Request) Result {
+	item = lifecycle.WithMovedActions(item, request.Time)
 	c := &change{Request: request, before: item, item: item.DeepCopy()}
 	c.result = Result{Target: TargetCurrent, OldDue: item.CurrentDueTime()}
+	if request.SeenDue != nil && !hasHadDueTime(item, request.SeenDue, request.Time) {
+		c.result.Refusal = UnknownDueTime
+		return c.result
+	}
 	c.result.Refusal = request.Action.apply(c)
 	if c.result.Refusal != NotRefused || !c.isChanged() {
 		c.result.Warnings = nil
@@ -103,9 +109,11 @@ func (c *change) author() deadline.Author {
 	return deadline.Author{By: c.Actor.RecordedName(), LinkUser: c.Actor.linkUser(), Note: c.Note, Time: c.Time}
 }
 
-// attribute records the actor in spec.lastAction, unless the action has changed nothing.
+// attribute records the actor in spec.lastAction, unless the action has changed nothing. If it repeats one that has lapsed, that
+// record is the only change of the spec.
 func (c *change) attribute(actionType v1alpha1.ActionType) {
-	if c.isChanged() {
+	repeatsLapsed := len(c.item.Status.MovedActions) < len(c.before.Status.MovedActions)
+	if c.isChanged() || repeatsLapsed {
 		deadline.Attribute(c.item, actionType, c.author())
 	}
 }

@@ -5,6 +5,7 @@ package action
 
 import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
@@ -18,6 +19,9 @@ func (Cancel) apply(c *change) Refusal {
 	if refusal := c.checkSeenDue(); refusal != NotRefused {
 		return refusal
 	}
+	if c.isAmbiguous() {
+		return AmbiguousDeadline
+	}
 	if hasStateFromManifest(c.before) {
 		c.warn(ManifestSetsState)
 	}
@@ -27,7 +31,7 @@ func (Cancel) apply(c *change) Refusal {
 	} else {
 		c.warnIfMoved()
 	}
-	c.item.Spec.State = v1alpha1.StateCancelled
+	deadline.Cancel(c.item)
 	c.attribute(v1alpha1.ActionCancelled)
 	return NotRefused
 }

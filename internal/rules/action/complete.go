@@ -23,6 +23,7 @@ import (
 //
 //	The request names                                   Target   Result
 //	no due time, right after a renewal                  Renewed  nothing changes
+//	no due time, after a manifest left one unfinished   Current  refused
 //	no due time, or the current one                     Current  completed, and renewed to Next or FindDefaultNext
 //	a time that the item had before its latest renewal  Renewed  nothing changes
 //	a missed time since corrected, without a source     Current  as for the current one, if no new occurrence has begun
@@ -41,6 +42,9 @@ type Complete struct {
 
 func (a Complete) apply(c *change) Refusal {
 	c.result.Target = a.findTarget(c)
+	if c.result.Target == TargetCurrent && c.isAmbiguous() {
+		return AmbiguousDeadline
+	}
 	if a.Next != nil {
 		return a.renewToEnteredDate(c)
 	}
@@ -288,16 +292,7 @@ func warnIfCompletionMoved(c *change) {
 		c.warn(MovedBySource)
 		return
 	}
-	if c.SeenDue != nil {
-		return // The user has named the deadline.
-	}
-	if lifecycle.HasMovedSinceNotification(c.before) {
-		c.warnIfMoved()
-		return
-	}
-	if lifecycle.FindUncompletedDueTime(c.before) != nil {
-		c.warn(MovedBeforeCompletion)
-	}
+	c.warnIfMoved()
 }
 
 // warnIfRenewalIsEarly warns if the current due time is probably the next deadline already. For example, a colleague has

@@ -25,6 +25,8 @@ type Result struct {
 	OldDue *metav1.Time
 	// NewDue is the due time that a renewal or a rescheduling sets, or would have set if it is refused. Otherwise it is nil.
 	NewDue *metav1.Time
+	// OtherDue is the due time that the user may mean instead of OldDue. It is set for the refusal AmbiguousDeadline.
+	OtherDue *metav1.Time
 	// Undone is what Reopen or Undo has undone.
 	Undone history.Undone
 }
@@ -63,6 +65,12 @@ const (
 	NotRefused Refusal = ""
 	// OtherDeadline means that Request.SeenDue is not the item's deadline.
 	OtherDeadline Refusal = "OtherDeadline"
+	// UnknownDueTime means that the item has no record of Request.SeenDue, which is probably mistyped.
+	UnknownDueTime Refusal = "UnknownDueTime"
+	// AmbiguousDeadline means that the request names no due time, and may be about Result.OtherDue.
+	AmbiguousDeadline Refusal = "AmbiguousDeadline"
+	// TooFarAhead means that a snooze or an acknowledgement would last for more than MaxYearsAhead years.
+	TooFarAhead Refusal = "TooFarAhead"
 	// UnnotifiedSourceDate means that the request names no due time, and that the user probably means the date that the item
 	// had before its source moved it.
 	UnnotifiedSourceDate Refusal = "UnnotifiedSourceDate"
@@ -106,8 +114,6 @@ const (
 	MovedSinceNotification WarningKind = "MovedSinceNotification"
 	// RenewedSinceNotification is MovedSinceNotification for a due time that a renewal has set.
 	RenewedSinceNotification WarningKind = "RenewedSinceNotification"
-	// MovedBeforeCompletion means that the previous due time was postponed without being completed.
-	MovedBeforeCompletion WarningKind = "MovedBeforeCompletion"
 	// MovedBySource means that the item's source applies the action to the previous date, and creates a new item.
 	MovedBySource WarningKind = "MovedBySource"
 	// NotDueYet means that a completion ends an item before its due time.
@@ -122,7 +128,7 @@ const (
 	SkipsDueTimes WarningKind = "SkipsDueTimes"
 	// DiscardsDropped names a due time that a manifest has replaced, and of which the action removes the last trace.
 	DiscardsDropped WarningKind = "DiscardsDropped"
-	// FarAhead names a time that is more than MaxYearsAhead years away.
+	// FarAhead names a due time that is more than MaxYearsAhead years away.
 	FarAhead WarningKind = "FarAhead"
 	// ShiftsSeries names the due time that would have followed without a rescheduling, and the one that follows now.
 	ShiftsSeries WarningKind = "ShiftsSeries"
@@ -134,7 +140,7 @@ const (
 	ManifestSetsState WarningKind = "ManifestSetsState"
 )
 
-// MaxYearsAhead is how far ahead a time can be without a warning. A mistyped year would silence the item.
+// MaxYearsAhead is how far ahead a time is plausible. A mistyped year would silence the item.
 const MaxYearsAhead = 10
 
 // IsFarAhead reports whether a time is more than MaxYearsAhead years after now. It is false for nil.

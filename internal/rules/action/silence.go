@@ -11,15 +11,17 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
-	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
+
+// DefaultAcknowledgeFor is how long the acknowledgement of an overdue item lasts, unless the user gives an end.
+const DefaultAcknowledgeFor = 24 * time.Hour
 
 // Acknowledge shows that the actor is working on an item, and pauses its reminders, repeats and escalations.
 type Acknowledge struct {
 	// Period is the period in which the actor saw the item.
 	Period lifecycle.Period
-	// Until is nil if the acknowledgement does not expire.
+	// Until is nil for the default: DefaultAcknowledgeFor if the item is overdue, and otherwise until it is.
 	Until *metav1.Time
 	// TakeOver replaces another user's acknowledgement.
 	TakeOver bool
@@ -29,18 +31,29 @@ func (a Acknowledge) apply(c *change) Refusal {
 	if refusal := c.checkCanSilence(); refusal != NotRefused {
 		return refusal
 	}
+	if IsFarAhead(a.Until, c.Time) {
+		return TooFarAhead
+	}
+	until := a.Until
+	if until == nil && a.Period.Phase == v1alpha1.PhaseOverdue {
+		until = apiutil.Timestamp(c.Time.Add(DefaultAcknowledgeFor))
+	}
 	if lifecycle.Evaluate(c.before, nil, c.Time).IsAcknowledged {
-		isOwn := c.before.Spec.Acknowledgement.By == c.Actor.RecordedName()
+		old := c.before.Spec.Acknowledgement
+		isOwn := old.By == c.Actor.RecordedName()
 		if isOwn && a.Until == nil && c.Note == "" {
 			return NotRefused // The request is already applied.
 		}
 		if !isOwn && !a.TakeOver {
 			return DoneByAnotherUser
 		}
+		if isOwn && a.Until == nil && until.Before(old.Until) {
+			until = old.Until // Adding a note does not shorten the pause.
+		}
 	}
 	author := c.author()
 	c.item.Spec.Acknowledgement = &v1alpha1.Acknowledgement{
-		By: author.By, LinkUser: author.LinkUser, Note: author.Note, Time: apiutil.Timestamp(c.Time), Until: a.Until,
+		By: author.By, LinkUser: author.LinkUser, Note: author.Note, Time: apiutil.Timestamp(c.Time), Until: until,
 		UID: c.item.UID, Occurrence: a.Period.Occurrence, Phase: a.Period.Phase, DueTime: c.item.CurrentDueTime(),
 	}
 	c.warnIfMoved()
@@ -62,9 +75,10 @@ func (a Snooze) apply(c *change) Refusal {
 		return refusal
 	}
 	c.warnIfMoved()
-	if c.isChanged() || a.confirmsHiddenDate(c) || hasNewSnoozeNote(c) {
+	if hasNewSnoozeNote(c) {
 		deadline.Attribute(c.item, v1alpha1.ActionSnoozed, c.author())
 	}
+	c.attribute(v1alpha1.ActionSnoozed)
 	return NotRefused
 }
 
@@ -76,21 +90,17 @@ func hasNewSnoozeNote(c *change) bool {
 	return recorded == nil || recorded.Note != c.Note
 }
 
-// confirmsHiddenDate reports whether the snooze replaces one that was set for another due time. It is then recorded even if it has
-// the same end, because it shows that a user has seen the current due time.
-func (a Snooze) confirmsHiddenDate(c *change) bool {
-	return a.Until.After(c.Time) && history.SnoozeHidesDueTime(c.before, c.Time)
-}
-
 // snooze sets the end of the snooze, provided that it delays a notification or corrects a running snooze.
 func (a Snooze) snooze(c *change) Refusal {
+	if IsFarAhead(a.Until, c.Time) {
+		return TooFarAhead
+	}
 	due := c.item.CurrentDueTime()
 	if due == nil {
 		if !a.SetsMissingDueTime {
 			return NoDueTime
 		}
 		c.item.Spec.DueTime = a.Until
-		c.warnIfFarAhead(a.Until)
 		return NotRefused
 	}
 
@@ -103,7 +113,6 @@ func (a Snooze) snooze(c *change) Refusal {
 	if postponesDueTime(deadline.CalendarOf(c.item), due.Time, a.Until.Time, c.Time) {
 		c.warn(PostponesDueTime, a.Until.Time)
 	}
-	c.warnIfFarAhead(a.Until)
 	replaceSnooze(c, a.Until)
 	return NotRefused
 }

@@ -4,9 +4,44 @@
 package action
 
 import (
+	"slices"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
+	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
+
+// hasHadDueTime reports whether a message or a view may have shown a time as the item's due time.
+func hasHadDueTime(item *v1alpha1.WorkItem, at *metav1.Time, now time.Time) bool {
+	st := &item.Status
+	if st.History == nil {
+		return true // Nothing shows which due times the item has had.
+	}
+	known := []*metav1.Time{item.Spec.DueTime, item.CurrentDueTime(), st.OverdueTime, st.PreviousDueTime, deadline.Of(item).Dropped}
+	if completion := deadline.LastCompletion(item); completion != nil {
+		known = append(known, completion.DueTime)
+	}
+	h := history.Of(item, now)
+	for _, record := range h.Actions {
+		known = append(known, record.DueTime, record.NewDueTime, record.Until) // The message after a snooze can name its end.
+	}
+	for _, record := range h.Deliveries {
+		known = append(known, record.DueTime)
+	}
+	return slices.ContainsFunc(known, at.Equal)
+}
+
+// isAmbiguous reports whether a request that finishes the item names no due time, and may be about a former one.
+func (c *change) isAmbiguous() bool {
+	if c.SeenDue == nil && deadline.Of(c.before).IsActive() {
+		c.result.OtherDue = lifecycle.FindUnfinishedDueTime(c.before, c.Time)
+	}
+	return c.result.OtherDue != nil
+}
 
 // checkSeenDue refuses a request that names a deadline that the item no longer has.
 func (c *change) checkSeenDue() Refusal {

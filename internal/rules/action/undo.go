@@ -94,6 +94,9 @@ func (a Reopen) apply(c *change) Refusal {
 	if isLink(c.Actor) {
 		return NotPermitted
 	}
+	if IsFarAhead(a.SnoozeUntil, c.Time) {
+		return TooFarAhead
+	}
 	what := FindUndoable(c.before, c.Time)
 	// A later due time in the manifest has made the item active. Its completion can still be undone, but the due time stays.
 	isActiveAgain := c.before.Spec.State == v1alpha1.StateCompleted && deadline.Of(c.before).Origin != deadline.Renewed

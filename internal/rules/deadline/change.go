@@ -81,7 +81,7 @@ func kindOf(item *v1alpha1.WorkItem, d Deadline, observed v1alpha1.ObservedSpec,
 	if st.Phase == v1alpha1.PhaseOverdue && !overdueSince.Before(d.AlertTime) {
 		return Move // The new due time had passed too when the item became overdue, so its notifications are still needed.
 	}
-	if d.Previous != nil && !slices.Contains(observed.Recorded, Digest(d.Previous)) {
+	if d.Previous != nil && !slices.Contains(observed.Recorded, v1alpha1.DigestOf(d.Previous)) {
 		return Renewal
 	}
 	if isRollover(item, d, observed, now) {
@@ -98,12 +98,12 @@ func isRollover(item *v1alpha1.WorkItem, d Deadline, observed v1alpha1.ObservedS
 	if !observed.DueTime.Before(d.Due) {
 		return false
 	}
+	if st.Phase == v1alpha1.PhaseCompleted || st.Phase == v1alpha1.PhaseCancelled {
+		return !isSameDate(item, observed.DueTime, d.Due) // For example, Git gets next year's date after a completion.
+	}
 	wasNotified := slices.ContainsFunc(st.Notifications, func(in v1alpha1.Intent) bool { return in.Deadline == st.Deadline })
 	if !wasNotified {
 		return false // There is no thread or ticket to end. For example, next year's date is corrected by an hour.
-	}
-	if st.Phase == v1alpha1.PhaseCompleted || st.Phase == v1alpha1.PhaseCancelled {
-		return true // For example, Git gets next year's date after a completion.
 	}
 	if HasSource(item) {
 		return true // For example, the certificate was renewed.
@@ -124,7 +124,7 @@ func isRescheduledByUser(item *v1alpha1.WorkItem, d Deadline, observed v1alpha1.
 	}
 	// A move back to the manifest's due time leaves no spec.rescheduled.
 	last := item.Spec.LastAction
-	if last == nil || slices.Contains(observed.Recorded, Digest(last)) {
+	if last == nil || slices.Contains(observed.Recorded, v1alpha1.DigestOf(last)) {
 		return false
 	}
 	return last.Type == v1alpha1.ActionRescheduled && last.DueTime.Equal(d.Due)

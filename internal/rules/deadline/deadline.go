@@ -44,7 +44,7 @@ type Deadline struct {
 	Due *metav1.Time
 	// AlertTime is when the item becomes overdue: Due, or SnoozeEnd if that is later. It is nil if Due is.
 	AlertTime *metav1.Time
-	// SnoozeEnd is the end of the latest snooze, or nil. It may have passed; see IsSnoozedAt.
+	// SnoozeEnd is the end of this deadline's latest snooze, or nil. It may have passed; see IsSnoozedAt.
 	SnoozeEnd *metav1.Time
 	Origin    Origin
 	// Completion is the record of this deadline's completion. It is nil unless the deadline is completed, and also if a
@@ -72,7 +72,7 @@ func Of(item *v1alpha1.WorkItem) Deadline {
 	d := Deadline{
 		Due:       item.CurrentDueTime(),
 		AlertTime: item.DueAt(),
-		SnoozeEnd: item.Spec.SnoozedUntil,
+		SnoozeEnd: item.SnoozeEnd(),
 		Origin:    findOrigin(item),
 		Dropped:   findDropped(item),
 		wanted:    item.Wanted(),
@@ -83,7 +83,7 @@ func Of(item *v1alpha1.WorkItem) Deadline {
 			d.Previous = completion
 		case d.IsCompleted():
 			d.Completion = completion
-		case d.IsActive():
+		case d.IsActive() && !item.HasLapsed(v1alpha1.ActionType(item.Spec.State)):
 			d.Reverted = completion
 		}
 	}

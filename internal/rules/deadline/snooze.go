@@ -16,7 +16,7 @@ import (
 // has, if it has the same end.
 func SnoozeAction(item *v1alpha1.WorkItem) *v1alpha1.LastAction {
 	last := item.Spec.LastAction
-	if last == nil || last.Until == nil || !last.Until.Equal(item.Spec.SnoozedUntil) {
+	if last == nil || last.Until == nil || !last.Until.Equal(item.SnoozeEnd()) {
 		return nil
 	}
 	return last
@@ -32,8 +32,10 @@ func (d Deadline) SnoozeHidesMove(former *metav1.Time, at time.Time) bool {
 	if wasMissed {
 		return d.Due.After(at) // The user has snoozed late work, and this is a date that can still be met.
 	}
-	wasSnoozedPastDue := former.Before(d.SnoozeEnd)
-	return d.IsSnoozedPastDue() && !wasSnoozedPastDue
+	if wasSnoozedPastDue := former.Before(d.SnoozeEnd); wasSnoozedPastDue {
+		return former.Sub(d.Due.Time) > MaxPostponement // The user has accepted a delay, but a much shorter one.
+	}
+	return d.IsSnoozedPastDue()
 }
 
 // EndHidingSnooze removes an item's snooze if it hides the change of the due time from former that the caller has just made.

@@ -5,10 +5,8 @@ package deadline
 
 import (
 	"cmp"
-	"encoding/json"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 )
 
 // RecordReschedule updates the fields of an item's next status that describe spec.rescheduled.
@@ -41,17 +39,10 @@ func findObserved(item *v1alpha1.WorkItem) v1alpha1.ObservedSpec {
 	if st.History != nil {
 		return st.History.Observed
 	}
-	// Releases up to 2 store no history. They do not know spec.rescheduled either, so that is new.
+	// The formats fcd4b56 and 0e26efe have no history. They lack spec.rescheduled too, so that is new.
 	observed := v1alpha1.ObservedSpec{DueTime: cmp.Or(st.RescheduledDueTime, item.Spec.DueTime)}
 	if st.ObservedGeneration == item.Generation {
 		observed.SnoozedUntil = item.Spec.SnoozedUntil
 	}
 	return observed
-}
-
-// Digest returns a short hash of a user action in the spec. status.history.observed stores it to recognize the action.
-func Digest[T v1alpha1.Acknowledgement | v1alpha1.Completion | v1alpha1.LastAction](field *T) v1alpha1.ActionDigest {
-	const length = len("sha256:") + 16
-	encoded, _ := json.Marshal(field) // Marshaling these types cannot fail.
-	return v1alpha1.ActionDigest(apiutil.Hash(string(encoded))[:length])
 }

@@ -41,7 +41,7 @@ func findWarning(item *v1alpha1.WorkItem, d Deadline) Warning {
 		}
 		return NoWarning
 	}
-	if d.Origin == Moved && item.Spec.State == v1alpha1.StateCompleted {
+	if d.Origin == Moved && d.Previous != nil && item.Spec.State == v1alpha1.StateCompleted {
 		return CompletionOutdated
 	}
 	if d.Origin != FromManifest && isOverridden(item) && !hasOnlyHourChanged(item) {
@@ -71,6 +71,9 @@ func findDropped(item *v1alpha1.WorkItem) *metav1.Time {
 	}
 	if isCompletedAfterMove(rescheduled, item.Spec.Completion) {
 		return nil
+	}
+	if finish := item.FindMovedAction(v1alpha1.ActionType(item.Spec.State)); finish != nil && rescheduled.DueTime.Equal(finish.DueTime) {
+		return nil // For example, a user has moved this year's date and then cancelled it.
 	}
 	if isReplacementCompleted(rescheduled, item.Spec.Completion) {
 		return nil

@@ -132,7 +132,16 @@ func activate(item *v1alpha1.WorkItem, due *metav1.Time, now time.Time) {
 }
 
 // SetSnooze snoozes an item until the given time. nil removes the snooze.
-func SetSnooze(item *v1alpha1.WorkItem, until *metav1.Time) { item.Spec.SnoozedUntil = until }
+func SetSnooze(item *v1alpha1.WorkItem, until *metav1.Time) {
+	item.Spec.SnoozedUntil = until
+	takeAgain(item, v1alpha1.ActionSnoozed)
+}
+
+// Cancel cancels an item's current deadline.
+func Cancel(item *v1alpha1.WorkItem) {
+	item.Spec.State = v1alpha1.StateCancelled
+	takeAgain(item, v1alpha1.ActionCancelled)
+}
 
 // Attribute records who cancelled, snoozed, reopened, assigned or rescheduled an item. Call it after making that change.
 func Attribute(item *v1alpha1.WorkItem, actionType v1alpha1.ActionType, a Author) {
@@ -141,7 +150,7 @@ func Attribute(item *v1alpha1.WorkItem, actionType v1alpha1.ActionType, a Author
 		Time: apiutil.Timestamp(a.Time), DueTime: item.CurrentDueTime(),
 	}
 	if actionType == v1alpha1.ActionSnoozed || actionType == v1alpha1.ActionReopened {
-		last.Until = item.Spec.SnoozedUntil // One action can reopen an item and snooze it.
+		last.Until = item.SnoozeEnd() // One action can reopen an item and snooze it.
 	}
 	if actionType == v1alpha1.ActionAssigned {
 		last.Assignee = item.Spec.Assignee

@@ -32,8 +32,8 @@ type declaration struct {
 // recordActions adds the user actions since the last status write to a history. It finds them by comparing the spec with
 // h.Observed, and then updates h.Observed for the next comparison.
 func recordActions(h *v1alpha1.History, item *v1alpha1.WorkItem, now time.Time) {
-	current := deadline.Of(item)
-	nextObserved := v1alpha1.ObservedSpec{DueTime: current.Due, SnoozedUntil: current.SnoozeEnd}
+	// The snooze is read from the spec, because no user acts when it lapses or applies again.
+	nextObserved := v1alpha1.ObservedSpec{DueTime: item.CurrentDueTime(), SnoozedUntil: item.Spec.SnoozedUntil}
 	// First add the declarations: the actions that spec.acknowledgement, spec.completion and spec.lastAction describe.
 	var added []v1alpha1.ActionRecord
 	for _, declared := range listDeclarations(item, &h.Observed) {
@@ -50,7 +50,7 @@ func recordActions(h *v1alpha1.History, item *v1alpha1.WorkItem, now time.Time) 
 		}
 		added = append(added, splitReassignment(declared.action, item)...)
 	}
-	if current.SnoozeEnd == nil && slices.ContainsFunc(added, canEndSnooze) {
+	if item.Spec.SnoozedUntil == nil && slices.ContainsFunc(added, canEndSnooze) {
 		h.Observed.SnoozedUntil = nil // The snooze has ended as part of that action, and no one has reopened the item.
 	}
 	// Then add the changes that no new declaration describes, such as a due time edited in a manifest. Their user is
@@ -148,7 +148,7 @@ func listDeclarations(item *v1alpha1.WorkItem, observed *v1alpha1.ObservedSpec) 
 			Type: v1alpha1.ActionAcknowledged, By: ack.By, LinkUser: ack.LinkUser, Note: ack.Note, Time: ack.Time,
 			DueTime: cmp.Or(ack.DueTime, due), Until: ack.Until,
 		}
-		declarations = append(declarations, declaration{id: deadline.Digest(ack), isApplied: !isCopied, action: record})
+		declarations = append(declarations, declaration{id: v1alpha1.DigestOf(ack), isApplied: !isCopied, action: record})
 	}
 	if completion := deadline.LastCompletion(item); completion != nil {
 		// A completion of an earlier due time counts in any state: the user did complete the item for that date.
@@ -157,7 +157,7 @@ func listDeclarations(item *v1alpha1.WorkItem, observed *v1alpha1.ObservedSpec) 
 			Type: v1alpha1.ActionCompleted, By: completion.By, LinkUser: completion.LinkUser, Note: completion.Note,
 			Time: completion.Time, DueTime: cmp.Or(completion.DueTime, due),
 		}
-		declarations = append(declarations, declaration{id: deadline.Digest(completion), isApplied: isApplied, action: record})
+		declarations = append(declarations, declaration{id: v1alpha1.DigestOf(completion), isApplied: isApplied, action: record})
 	}
 	if spec.LastAction != nil {
 		declarations = append(declarations, declareLastAction(item, observed))
@@ -198,7 +198,7 @@ func declareLastAction(item *v1alpha1.WorkItem, observed *v1alpha1.ObservedSpec)
 	case v1alpha1.ActionAcknowledged, v1alpha1.ActionCompleted:
 		// listDeclarations reads these from spec.acknowledgement and spec.completion instead.
 	}
-	return declaration{id: deadline.Digest(last), isApplied: isApplied, action: record}
+	return declaration{id: v1alpha1.DigestOf(last), isApplied: isApplied, action: record}
 }
 
 // listChanges returns a record, without a user, for each difference between the spec and what the operator last observed.
@@ -215,9 +215,9 @@ func listChanges(item *v1alpha1.WorkItem, observed *v1alpha1.ObservedSpec, now t
 		changes = append(changes, v1alpha1.ActionRecord{Type: v1alpha1.ActionAssigned, DueTime: due, Assignee: spec.Assignee})
 	}
 	if actionType := findStateChange(item, observed.SnoozedUntil, now); actionType != "" {
-		changes = append(changes, v1alpha1.ActionRecord{Type: actionType, DueTime: due})
+		changes = append(changes, v1alpha1.ActionRecord{Type: actionType, DueTime: deadline.FindFinishedDueTime(item, now)})
 	}
-	if until := deadline.Of(item).SnoozeEnd; until != nil && !until.Equal(observed.SnoozedUntil) {
+	if until := spec.SnoozedUntil; until != nil && !until.Equal(observed.SnoozedUntil) {
 		changes = append(changes, v1alpha1.ActionRecord{Type: v1alpha1.ActionSnoozed, DueTime: due, Until: until})
 	}
 	return changes
@@ -240,7 +240,7 @@ func findStateChange(item *v1alpha1.WorkItem, wasSnoozedUntil *metav1.Time, now 
 		// Completed, and that is not a reopening.
 		return ""
 	}
-	isSnoozeRemoved := deadline.Of(item).SnoozeEnd == nil && apiutil.TimeOf(wasSnoozedUntil).After(now)
+	isSnoozeRemoved := item.Spec.SnoozedUntil == nil && apiutil.TimeOf(wasSnoozedUntil).After(now)
 	if wasCompleted || wasCancelled || isSnoozeRemoved {
 		return v1alpha1.ActionReopened
 	}

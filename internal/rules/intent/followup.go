@@ -30,6 +30,12 @@ func IsFollowUp(t v1alpha1.Transition) bool {
 	return t == v1alpha1.TransitionCleared || t == v1alpha1.TransitionAcknowledged
 }
 
+// IsSeriesEnd reports whether a notification announces that an item's renewals have ended. It is a Cleared without triggers, so
+// that it arrives as a message of its own.
+func IsSeriesEnd(in *v1alpha1.Intent) bool {
+	return in.Cleared != nil && in.Cleared.Cause == v1alpha1.ClearNotRenewed
+}
+
 // ReferencedBy returns the triggers that a notification refers to, oldest first. A retrigger is a trigger, such as a
 // repeat, that reuses the incident of an earlier trigger.
 //   - A follow-up refers to the triggers that it names (see RefersTo), and to their retriggers.

@@ -142,7 +142,7 @@ func IsOngoing(st *v1alpha1.WorkItemStatus, occurrence int32) bool {
 	return st.Phase == v1alpha1.PhaseOverdue && st.Occurrence == occurrence
 }
 
-// IsSnoozed reports whether the latest occurrence was snoozed, which means that spec.snoozedUntil is later than the start
+// IsSnoozed reports whether the latest occurrence was snoozed, which means that the snooze ends after the start
 // of the occurrence. The current time is not used, so all replicas agree. The result therefore stays true after the snooze
 // has ended, until the controller starts the next occurrence.
 func IsSnoozed(item *v1alpha1.WorkItem) bool {
@@ -204,7 +204,7 @@ func CoversStep(item *v1alpha1.WorkItem, in *v1alpha1.Intent, index int) bool {
 		return false
 	}
 	committed := apiutil.TimeOf(in.TransitionTime)
-	due := apiutil.TimeOf(item.DueAt())
+	due := apiutil.TimeOf(item.EscalationStart())
 	if hasStepLevel := int(in.EscalationLevel) == index+1; !hasStepLevel { // Levels are counted from 1.
 		return !committed.Before(due.Add(step.After.Duration))
 	}

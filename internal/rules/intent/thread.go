@@ -8,6 +8,9 @@ import "github.com/workitem-operator/workitem-operator/api/v1alpha1"
 // IsSameThread reports whether two notifications belong to one thread. Each deadline has its own, even if it
 // shares the number of an occurrence with the next: an item that is renewed early never becomes overdue.
 func IsSameThread(a, b *v1alpha1.Intent) bool {
+	if IsSeriesEnd(a) || IsSeriesEnd(b) {
+		return false
+	}
 	return a.ProviderName == b.ProviderName && a.Occurrence == b.Occurrence && a.Deadline == b.Deadline
 }
 

@@ -18,7 +18,7 @@ import (
 // the item is reassigned. An end that no reconcile has handled yet is reported in d.UnhandledExpiry.
 func applyAcknowledgement(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
 	ack := item.Spec.Acknowledgement
-	if ack == nil || !isForOccurrence(d, item, ack) {
+	if ack == nil || !isForOccurrence(d, item, ack) || item.HasLapsed(v1alpha1.ActionAcknowledged) {
 		return
 	}
 	isEndedByReassignment := d.EndedAcknowledgementDigest != ""

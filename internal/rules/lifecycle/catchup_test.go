@@ -90,7 +90,7 @@ func TestCatchUp_ALaterDayIsAnnouncedHalfway(t *testing.T) {
 			"day:10 renew:17 day:14 day:16":                1,
 			"day:11 sync:15 day:14":                        1,
 			"day:3 sync:2 sync:10 day:7":                   2,
-			"day:3 snooze:6 sync:5 day:6 move:10 day:9":    2,
+			"day:3 snooze:6 sync:5 day:6 move:10 day:9":    3, // The new date ends the snooze, and is reminded of at once.
 		})
 	}
 	checkReminderCounts(t, chatCapabilities, map[string]int{"day:9 move:15 day:13 complete reopen": 3})

@@ -11,7 +11,6 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
-	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
@@ -24,7 +23,7 @@ func (s *story) drift(t *testing.T, by time.Duration) {
 	s.item.Spec.DueTime = metaTime(former.Add(by))
 	deadline.EndHidingSnooze(s.item, former, s.now)
 	s.runUntil(t, s.now.Add(time.Minute))
-	if history.SnoozeHidesDueTime(s.item, s.now) || deadline.Of(s.item).IsSnoozedPastDue() {
+	if s.item.HasLapsed(v1alpha1.ActionSnoozed) || deadline.Of(s.item).IsSnoozedPastDue() {
 		t.Errorf("the snooze until %v hides the due time %v", s.item.Spec.SnoozedUntil, s.item.Spec.DueTime)
 	}
 }

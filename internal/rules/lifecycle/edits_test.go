@@ -207,7 +207,7 @@ func TestStepsEditedDuringAnAcknowledgement_AreSentAtItsEnd(t *testing.T) {
 	checkSent(t, w.runDay(t, 41, retitled), "team: Escalated-1:1")
 	checkSent(t, w.runDay(t, 42, acknowledgeUntil(46)))
 	checkSent(t, w.runDay(t, 45, setSteps(stepOn(43, boss), stepOn(44, boss))))
-	checkSent(t, w.runDay(t, 46, retitled), "boss: Escalated-1:1", "boss: Escalated-2:1")
+	checkSent(t, w.runDay(t, 46, retitled), "boss: Escalated-1:1", "boss: Escalated-2:1", "team: Repeated-1:1")
 }
 
 // The attempt may not have arrived, so it needs its retry. It may have, so the retry needs the same key.

@@ -33,7 +33,7 @@ func applyEscalations(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
 
 	d.Level = 0
 	for index, step := range item.Spec.Escalations {
-		at := item.DueAt().Add(step.After.Duration)
+		at := item.EscalationStart().Add(step.After.Duration)
 		delay := v1alpha1.StepDelay(step.After.Duration.String())
 		unnotified := omitNotified(d, item, step.Notify, func(in *v1alpha1.Intent) bool {
 			if in.Reason == v1alpha1.ReasonGivenUp && !slices.Contains(fired, delay) {

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -41,6 +42,8 @@ type Decision struct {
 	PreviousDueTime *metav1.Time
 	// Edit is the change of the deadline that the decision responds to.
 	Edit deadline.Edit
+	// MovedActions is the desired status.movedActions.
+	MovedActions []v1alpha1.MovedAction
 	// OverdueTime is the due time that started the latest occurrence, or nil if there was none.
 	OverdueTime *metav1.Time
 	// IsAcknowledged is true if the item has a valid acknowledgement.
@@ -50,7 +53,7 @@ type Decision struct {
 	AcknowledgementDigest, EndedAcknowledgementDigest string
 	ReminderDueTime, ReminderStartTime, RepeatTime    *metav1.Time
 	ReminderPreviousDueTime, ReminderResumeTime       *metav1.Time
-	ReminderCatchUpTime                               *metav1.Time
+	ReminderCatchUpTime, DayEndTime                   *metav1.Time
 	// NotifyOccurrence is the latest occurrence to which changes of spec.notify and spec.escalations apply.
 	NotifyOccurrence int32
 	// Fired lists the transitions to commit, in order.
@@ -94,7 +97,7 @@ func (d *Decision) IsUrgent(item *v1alpha1.WorkItem) bool {
 	if len(d.Fired) > 0 || len(d.Added) > 0 {
 		return true
 	}
-	if d.IsAcknowledged != intent.IsAcknowledged(item) {
+	if d.IsAcknowledged != intent.IsAcknowledged(item) || !equality.Semantic.DeepEqual(d.MovedActions, item.Status.MovedActions) {
 		return true
 	}
 	return intent.IsRestored(item) // The pending notifications of a restored item get no outboxes until they have new keys.
@@ -103,9 +106,11 @@ func (d *Decision) IsUrgent(item *v1alpha1.WorkItem) bool {
 // Evaluate decides which phase an item should have and which transitions fire. The providers affect only repeats and
 // reminders, so a caller that needs neither can pass nil.
 func Evaluate(item *v1alpha1.WorkItem, providers Providers, now time.Time) Decision {
+	item = WithMovedActions(item, now)
 	st := &item.Status
 	current := deadline.Of(item)
 	d := Decision{
+		MovedActions:               st.MovedActions,
 		Occurrence:                 st.Occurrence,
 		Level:                      st.EscalationLevel,
 		OverdueTime:                st.OverdueTime,
@@ -161,6 +166,7 @@ func becomeOverdue(d *Decision, item *v1alpha1.WorkItem, providers Providers, no
 		applyRepeats(d, item, providers, now)
 		retriggerResolved(d, item, providers)
 	}
+	applyDayEnd(d, item, now)
 }
 
 // startOccurrence discards the progress of the previous occurrence, and fires the Overdue transition of the next one.
@@ -194,6 +200,7 @@ func isOverdueAgain(item *v1alpha1.WorkItem) bool {
 // UnrecordedSince reports whether an item is overdue without its status showing that, and since when. An item that was
 // created after its due time counts from its creation.
 func UnrecordedSince(item *v1alpha1.WorkItem, now time.Time) (since time.Time, late bool) {
+	item = WithMovedActions(item, now)
 	due := item.DueAt()
 	isPastDue := due != nil && !now.Before(due.Time)
 	if !isPastDue || !deadline.Of(item).IsActive() {
@@ -203,13 +210,13 @@ func UnrecordedSince(item *v1alpha1.WorkItem, now time.Time) (since time.Time, l
 	if isRecorded {
 		return time.Time{}, false
 	}
-	return intent.DueSince(item, due.Time), true
+	return intent.DueSince(item, item.EscalationStart().Time), true
 }
 
 // ProviderNames returns the distinct providers in an item's notify, reminders and escalations, or nil if the item is
-// not active.
+// finished and has nothing left to announce.
 func ProviderNames(item *v1alpha1.WorkItem) []string {
-	if !deadline.Of(item).IsActive() {
+	if !deadline.Of(item).IsActive() && !endsSeries(item) {
 		return nil
 	}
 	var names []string

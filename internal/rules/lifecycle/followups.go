@@ -21,7 +21,7 @@ func reconcileFollowUps(f Facts, d Decision, intents []v1alpha1.Intent) []v1alph
 	for i := range intents {
 		in := &intents[i]
 		hasOutbox := f.Outboxes[in.OutboxName] != nil // A follow-up that has an outbox is left to the dispatcher.
-		if intent.IsFollowUp(in.Transition) && !intent.IsTicketChange(in) && !hasOutbox {
+		if intent.IsFollowUp(in.Transition) && !intent.IsTicketChange(in) && !intent.IsSeriesEnd(in) && !hasOutbox {
 			updateFollowUp(in, view, clearReason(f.Item, d))
 		}
 	}
@@ -291,7 +291,7 @@ func clearReason(item *v1alpha1.WorkItem, d Decision) v1alpha1.ClearReason {
 // have arrived, because the receiver then has nothing to update. An outdated change of a ticket is blocked until it is
 // superseded.
 func IsBlockedByTrigger(f Facts, in *v1alpha1.Intent) bool {
-	if !intent.IsFollowUp(in.Transition) {
+	if !intent.IsFollowUp(in.Transition) || intent.IsSeriesEnd(in) {
 		return false
 	}
 	triggers := sumDeliveries(f, intent.ReferencedBy(f.Item.Status.Notifications, in))

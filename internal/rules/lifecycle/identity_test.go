@@ -250,7 +250,7 @@ func TestSnoozeBeforeTheDueTimeIsAnnouncedButClosesNoTicket(t *testing.T) {
 		"day:3 snooze:5 day:5 complete":                        "Reminder#1, Snoozed#1, Reminder#1, Completed#1",
 		"day:3 snooze:5 move:9":                                "Reminder#1, Snoozed#1, Rescheduled#1, Reminder#1",
 		"day:3 snooze:5 move:11":                               "Reminder#1, Snoozed#1, Rescheduled#1",
-		"day:3 snooze:15 sync:11":                              "Reminder#1, Snoozed#1",
+		"day:3 snooze:15 sync:11":                              "Reminder#1, Snoozed#1, Rescheduled#1",
 		"day:3 snooze:5 complete":                              "Reminder#1, Snoozed#1, Completed#1",
 		"day:3 manager-down snooze:5 day:6 manager-up":         "Reminder#1, Reminder#1",
 		"day:3 manager-down restore snooze:5 day:6 manager-up": "Reminder#1, Reminder#1",

@@ -138,14 +138,3 @@ func findWorstProblem(st *v1alpha1.WorkItemStatus, f Facts) (worst Problem, isFo
 	}
 	return Problem{}, false
 }
-
-// problemTime returns the time for which the controller lists problems. MovedWhileSnoozed ends with time, and a replica whose
-// clock is behind must not keep restoring it. Only an edit therefore raises it in the last minute of a snooze.
-func problemTime(f Facts) time.Time {
-	c := meta.FindStatusCondition(f.Item.Status.Conditions, v1alpha1.ConditionDegraded)
-	isRaised := c != nil && c.Reason == v1alpha1.ReasonMovedWhileSnoozed
-	if isRaised || isEdited(f.Item) {
-		return f.Now
-	}
-	return f.Now.Add(time.Minute)
-}

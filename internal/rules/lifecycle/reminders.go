@@ -19,7 +19,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/quiethours"
 )
 
-// Reminders follow four rules. They are frozen: read docs/development/scope.md before you change one.
+// Reminders follow four rules:
 //
 //  1. A provider gets the closest reminder whose time has come; findDueReminders selects it. Each reminder fires once for a
 //     due time, so a provider that is added later gets none that has passed; see wasReminded.
@@ -29,8 +29,8 @@ import (
 //  3. A reminder that did not arrive (hasArrived) or was withdrawn (isWithdrawn) does not count, unless a user abandoned it.
 //     isAwaitingReminder and wasRemindedOfSimilarTime apply this to a move, and findResendNumber to a date that returns or an
 //     item that is reopened. If nothing changes, only a replay sends a reminder that has failed.
-//  4. A snooze that ends before the due time, or a new recipient, repeats the latest reminder for the current due time;
-//     resendReminders sends it.
+//  4. A snooze that ends before the due time repeats the latest reminder for the current due time. A new recipient gets the
+//     latest one of the deadline, even if that has moved. resendReminders sends both.
 
 // quietMargin is how long before the start of quiet hours a reminder is sent, if waiting for their end would miss the due
 // time.
@@ -104,6 +104,9 @@ func formerReminderDueTime(d *Decision, item *v1alpha1.WorkItem) *metav1.Time {
 func findDueReminders(d *Decision, item *v1alpha1.WorkItem, providers Providers, now time.Time) (fired []Firing) {
 	facts := intent.Facts{Item: item, Now: now, Deadline: d.Deadline, Occurrence: d.Occurrence, IsAcknowledged: d.IsAcknowledged}
 	notBefore := findEarliestReminderTime(d, item)
+	if isReassigned(item) {
+		notBefore = time.Time{} // The reminder of the new recipient cannot wait, and would later count for the other providers.
+	}
 	hasDueReminder := map[string]bool{} // By provider.
 	for _, r := range listReminders(item, d.ReminderDueTime.Time) {
 		firing := Firing{Transition: v1alpha1.TransitionReminder}
@@ -151,9 +154,8 @@ func findDueReminders(d *Decision, item *v1alpha1.WorkItem, providers Providers,
 // findEarliestReminderTime returns the time before which no reminder may fire, or zero if there is no such limit.
 //
 // For example, a chat was reminded of Friday, and a user moves the item to Tuesday. The status write that records the move
-// may add a Cleared, which applies to all of the chat's reminders that precede it in status.notifications. A reminder of
-// Tuesday in the same write would precede it too, because follow-ups are appended last. That reminder therefore waits for a
-// later write. It waits one second, because the time of the move is stored in whole seconds.
+// may add a Cleared, which can make a reminder of Tuesday needless. That reminder therefore waits for a later write. It waits
+// one second, because the time of the move is stored in whole seconds.
 func findEarliestReminderTime(d *Decision, item *v1alpha1.WorkItem) time.Time {
 	remindedDue, latest := intent.LatestReminders(item.Status.Notifications)
 	wasRemindedOfPrevious := len(latest) > 0 && remindedDue.Equal(apiutil.TimeOf(d.ReminderPreviousDueTime))

@@ -178,7 +178,7 @@ func TestReminder_IsNotClearedByTheMoveThatCausedIt(t *testing.T) {
 	w := remindedWorld(t, "team")
 	w.capabilities = lifecycle.Providers{"team": chatCapabilities}
 	checkSent(t, w.runDay(t, 13, due(15)), "team: Cleared-1:1", "team: Reminder-43200:1")
-	checkSent(t, w.runDay(t, 13, state(v1alpha1.StateCompleted)), "team: Cleared-2:1")
+	checkSent(t, w.runDay(t, 14, state(v1alpha1.StateCompleted)), "team: Cleared-2:1")
 }
 
 // Older versions do not record the previous due time.

@@ -22,7 +22,7 @@ const ordinaryRepeat v1alpha1.RepeatCause = ""
 //   - An acknowledgement has ended.
 //   - The period spec.repeatEvery has passed.
 //
-// The last two causes notify the providers of the latest step; see findLatestTargets.
+// The last two causes notify the providers of the latest step. The end of an acknowledgement also goes to spec.notify.
 func applyRepeats(d *Decision, item *v1alpha1.WorkItem, providers Providers, now time.Time) {
 	targets := findLatestTargets(d, item)
 	isDue := false
@@ -40,7 +40,7 @@ func applyRepeats(d *Decision, item *v1alpha1.WorkItem, providers Providers, now
 	switch {
 	case hasAcknowledgementEnded(d, item):
 		d.RepeatTime = apiutil.Timestamp(now)
-		fireRepeat(d, item, v1alpha1.RepeatAcknowledgementEnded, addSilencedTargets(d, item, providers, targets))
+		fireRepeat(d, item, v1alpha1.RepeatAcknowledgementEnded, addSilencedTargets(d, item, providers, listAnswerable(d, item)))
 	case isDue:
 		d.RepeatTime = apiutil.Timestamp(now)
 		fireRepeat(d, item, ordinaryRepeat, omitSkippedRepeats(d, item, providers, targets))
@@ -70,6 +70,12 @@ func findLatestTargets(d *Decision, item *v1alpha1.WorkItem) []v1alpha1.NotifyTa
 		return item.Spec.Notify
 	}
 	return item.Spec.Escalations[d.Level-1].Notify
+}
+
+// listAnswerable returns the providers of the latest step, and those of spec.notify, whose recipients do the work.
+func listAnswerable(d *Decision, item *v1alpha1.WorkItem) []v1alpha1.NotifyTarget {
+	latest := findLatestTargets(d, item)
+	return slices.Concat(latest, omitTargets(item.Spec.Notify, latest))
 }
 
 // addSilencedTargets returns the targets plus the providers whose incidents the operator has acknowledged. An acknowledged

@@ -373,7 +373,7 @@ func TestAcknowledgementEnd_AlertsTheIncidentsOfEarlierSteps(t *testing.T) {
 		w := notifiedWorld(t, setSteps(stepOn(stepDay, team)), pager, boss)
 		w.runDay(t, 41, retitled)
 		checkSent(t, w.runDay(t, 42, acknowledgeUntil(44)), "pager: Acknowledged-1:1")
-		checkSent(t, w.runDay(t, 44, retitled), "pager: Cleared-1:1", "pager: Repeated-1:1", want)
+		checkSent(t, w.runDay(t, 44, retitled), "boss: Repeated-1:1", "pager: Cleared-1:1", "pager: Repeated-1:1", want)
 		checkSent(t, w.runDay(t, 45, repeatDaily), "team: Repeated-2:1")
 	}
 }

@@ -61,6 +61,46 @@ func resendReminders(d *Decision, item *v1alpha1.WorkItem, current deadline.Dead
 			Notify:     []v1alpha1.NotifyTarget{{ProviderName: in.ProviderName}},
 		})
 	}
+	if isReassigned(item) && resendNumber <= maxRequestedResends {
+		remindOfMovedDate(d, item, providers, resendNumber, now)
+	}
+}
+
+// remindOfMovedDate sends a new recipient the reminder that their provider has had for a former due time of this deadline. The
+// move has skipped or delayed that reminder, because the previous recipient knew of the deadline.
+func remindOfMovedDate(d *Decision, item *v1alpha1.WorkItem, providers Providers, resendNumber int, now time.Time) {
+	due := d.ReminderDueTime.Time
+	for _, r := range listReminders(item, due) {
+		if r.at.After(now) {
+			continue
+		}
+		firing := Firing{Transition: v1alpha1.TransitionReminder, Detail: intent.ResentReminderDetail(r.before, due, resendNumber)}
+		for _, target := range r.targets {
+			name := target.ProviderName
+			provider := providers[name]
+			isNeeded := mayBeRerouted(item, &provider) && wasRemindedOnlyOfFormerDate(d, item, name)
+			if isNeeded && !d.notifies(name) && !slices.Contains(firing.Notify, target) {
+				firing.Notify = append(firing.Notify, target)
+			}
+		}
+		if len(firing.Notify) > 0 {
+			d.Fired = append(d.Fired, firing)
+		}
+	}
+}
+
+func wasRemindedOnlyOfFormerDate(d *Decision, item *v1alpha1.WorkItem, provider string) (wasReminded bool) {
+	for _, in := range item.Status.Notifications {
+		_, due, isReminder := intent.ParseReminder(&in)
+		if !isReminder || in.ProviderName != provider || in.Occurrence <= d.Occurrence {
+			continue
+		}
+		if due.Equal(d.ReminderDueTime.Time) {
+			return false
+		}
+		wasReminded = wasReminded || !intent.HasDeadlineEnded(item, d.Deadline, &in)
+	}
+	return wasReminded
 }
 
 // wasRemindedAfterSnooze reports whether the provider of a reminder has got one since the item's snooze ended. That one may

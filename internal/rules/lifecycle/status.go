@@ -167,6 +167,8 @@ const (
 // buildStatus returns the status that follows from a decision. If syncOutboxes is true, it also updates the intents
 // from their outboxes, prunes them and updates the history.
 func buildStatus(f Facts, d Decision, syncOutboxes bool) v1alpha1.WorkItemStatus {
+	committed := f.Item
+	f.Item = replaceMovedActions(committed, d.MovedActions)
 	st := *f.Item.Status.DeepCopy()
 	st.ObservedGeneration = f.Item.Generation
 	st.Assignee = f.Item.Spec.Assignee
@@ -182,6 +184,7 @@ func buildStatus(f Facts, d Decision, syncOutboxes bool) v1alpha1.WorkItemStatus
 	st.OverdueTime = d.OverdueTime
 	st.NotifyOccurrence = d.NotifyOccurrence
 	st.RepeatTime = d.RepeatTime
+	st.DayEndTime = d.DayEndTime
 	st.ReminderDueTime = d.ReminderDueTime
 	st.ReminderStartTime = d.ReminderStartTime
 	st.ReminderPreviousDueTime = d.ReminderPreviousDueTime
@@ -213,8 +216,11 @@ func buildStatus(f Facts, d Decision, syncOutboxes bool) v1alpha1.WorkItemStatus
 		}
 	}
 	st.Notifications = buildIntents(f, d, syncOutboxes)
+	if endsSeries(committed) && d.Phase == v1alpha1.PhaseCompleted {
+		st.Notifications = appendSeriesEnd(f, d, st.Notifications)
+	}
 	if syncOutboxes {
-		st.History = history.Next(f.Item, f.Outboxes, f.Providers, f.Now)
+		st.History = history.Next(committed, f.Outboxes, f.Providers, f.Now) // An action that applies again is not a new one.
 	}
 	st.MissingProviders = listMissingProviders(&st, f)
 	setConditions(&st, f, d.IsAcknowledged)
@@ -261,7 +267,7 @@ func buildIntents(f Facts, d Decision, syncOutboxes bool) []v1alpha1.Intent {
 
 	intents = reconcileFollowUps(f, d, intents)
 	intents = reconcileTickets(f, d, intents)
-	orderEndedDeadlineFirst(d, intents[firstNew:])
+	orderNewIntents(d, intents[firstNew:])
 	markWithdrawn(intents)
 
 	// An intent that was revived above may still have its key from before a restore, and may have no incident key.
@@ -274,18 +280,21 @@ func buildIntents(f Facts, d Decision, syncOutboxes bool) []v1alpha1.Intent {
 	return intents
 }
 
-// orderEndedDeadlineFirst moves the new follow-ups of an ended deadline before the new intents of the current one. Otherwise a
-// chat could get "Overdue" and then "Completed".
-func orderEndedDeadlineFirst(d Decision, added []v1alpha1.Intent) {
-	var ended, current []v1alpha1.Intent
+// orderNewIntents moves the new follow-ups of an ended deadline before the new intents of the current one. Otherwise a chat could
+// get "Overdue" and then "Completed". Reminders come last, because a Cleared withdraws those that precede it.
+func orderNewIntents(d Decision, added []v1alpha1.Intent) {
+	var ended, current, reminders []v1alpha1.Intent
 	for _, in := range added {
-		if in.Deadline == d.Deadline {
-			current = append(current, in)
-		} else {
+		switch {
+		case in.Deadline != d.Deadline:
 			ended = append(ended, in)
+		case in.Transition == v1alpha1.TransitionReminder && d.Edit.HasMoved:
+			reminders = append(reminders, in)
+		default:
+			current = append(current, in)
 		}
 	}
-	copy(added, slices.Concat(ended, current))
+	copy(added, slices.Concat(ended, current, reminders))
 }
 
 // appendFired appends an intent for each provider of each transition that fires now.
@@ -437,6 +446,7 @@ func copyPhase(in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox) {
 // FindUnverified returns the intents that NextStatus would supersede or revive if it knew that they have no outbox. A cache
 // cannot prove that an outbox is absent, so the caller asks the API server and sets Facts.AbsentOutboxes.
 func FindUnverified(item *v1alpha1.WorkItem, d Decision) []*v1alpha1.Intent {
+	item = replaceMovedActions(item, d.MovedActions)
 	var unverified []*v1alpha1.Intent
 	const isOutboxAbsent = true
 	for i := range item.Status.Notifications {

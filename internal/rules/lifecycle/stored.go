@@ -4,13 +4,19 @@
 package lifecycle
 
 import (
+	"cmp"
 	"slices"
+	"strings"
+	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/conditions"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
+	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
@@ -199,4 +205,63 @@ func mayBeOfEarlierDeadline(item *v1alpha1.WorkItem, due *metav1.Time, trigger *
 // is until the new leader has observed the stall itself, instead of disappearing for that minute.
 func marksNoStall(st *v1alpha1.WorkItemStatus) bool {
 	return !slices.ContainsFunc(st.Notifications, func(in v1alpha1.Intent) bool { return in.Stalled })
+}
+
+// maxReopenedAge is how long ago a silenced due time may have passed for an upgrade to reopen its item. An older one has
+// probably been dealt with.
+const maxReopenedAge = 30 * 24 * time.Hour
+
+// reopenSilenced adds the actions that silence another deadline in a status without movedActions.
+func reopenSilenced(item *v1alpha1.WorkItem, now time.Time) *v1alpha1.WorkItem {
+	due := item.CurrentDueTime()
+	if due == nil || now.Sub(due.Time) > maxReopenedAge {
+		return item
+	}
+	lapse := func(actionType v1alpha1.ActionType, actionDue *metav1.Time) {
+		action := item.Spec.FindAction(actionType)
+		action.DueTime = actionDue
+		action.Lapsed = true
+		if !due.After(now) {
+			action.ReopenTime = apiutil.Timestamp(now) // Otherwise every escalation step could fire at once.
+		}
+		actions := append(slices.Clone(item.Status.MovedActions), *action)
+		slices.SortFunc(actions, func(a, b v1alpha1.MovedAction) int { return cmp.Compare(a.Type, b.Type) })
+		item = replaceMovedActions(item, actions)
+	}
+	if finishedDue, hasMoved := history.FindMoveAfterFinishing(item, now); hasMoved {
+		lapse(v1alpha1.ActionType(item.Spec.State), finishedDue)
+	}
+	if snoozedDue, hasMoved := history.FindMoveAfterSnoozing(item, now); hasMoved {
+		lapse(v1alpha1.ActionSnoozed, snoozedDue)
+	}
+	return item
+}
+
+// listSilenced returns the problems of an item that reopenSilenced leaves silent.
+func listSilenced(item *v1alpha1.WorkItem, now time.Time) []Problem {
+	d := deadline.Of(item)
+	// A dropped date is the same change, and its remedy also restores that date.
+	if finishedDue, hasMoved := history.FindMoveAfterFinishing(item, now); hasMoved && !d.HasDroppedDay() {
+		state := strings.ToLower(string(d.StateAt(now)))
+		message := conditions.MovedWhileFinished.With(cmp.Or(apiutil.FormatTimestamp(finishedDue), "none"), state)
+		if d.IsCompleted() {
+			message += conditions.ConfirmCompletion
+		}
+		return []Problem{{Reason: v1alpha1.ReasonMovedWhileFinished, Message: message}}
+	}
+	if _, hasMoved := history.FindMoveAfterSnoozing(item, now); hasMoved {
+		return []Problem{{Reason: v1alpha1.ReasonMovedWhileSnoozed, Message: conditions.MovedWhileSnoozed}}
+	}
+	return nil
+}
+
+// problemTime returns the time for which the controller lists problems. MovedWhileSnoozed ends with time, and a replica whose
+// clock is behind must not keep restoring it. Only an edit therefore raises it in the last minute of a snooze.
+func problemTime(f Facts) time.Time {
+	c := meta.FindStatusCondition(f.Item.Status.Conditions, v1alpha1.ConditionDegraded)
+	isRaised := c != nil && c.Reason == v1alpha1.ReasonMovedWhileSnoozed
+	if isRaised || isEdited(f.Item) {
+		return f.Now
+	}
+	return f.Now.Add(time.Minute)
 }

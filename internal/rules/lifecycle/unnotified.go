@@ -6,16 +6,20 @@ package lifecycle
 import (
 	"cmp"
 	"slices"
+	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
+	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
 // HasMovedSinceNotification reports whether an item has notifications, but none for its current due time.
 func HasMovedSinceNotification(item *v1alpha1.WorkItem) bool {
-	return len(item.Status.Notifications) > 0 && HasUnnotifiedDueTime(item)
+	hasNotified := slices.ContainsFunc(item.Status.Notifications, func(in v1alpha1.Intent) bool { return !intent.IsSeriesEnd(&in) })
+	return hasNotified && HasUnnotifiedDueTime(item)
 }
 
 // HasUnnotifiedSourceDate reports whether a WorkItemSource has moved an item to a date that no notification has named yet.
@@ -25,32 +29,43 @@ func HasUnnotifiedSourceDate(item *v1alpha1.WorkItem) bool {
 	return item.Annotations[v1alpha1.AnnotationPreviousDate] != "" && HasUnnotifiedDueTime(item)
 }
 
-// FindUncompletedDueTime returns the previous due time of an item that was postponed without being completed. For example,
-// it returns January for an item that was moved from January to July. A user who completes the item now may still mean
-// January. The result is nil if there is no such due time, or once a notification has named July.
-func FindUncompletedDueTime(item *v1alpha1.WorkItem) *metav1.Time {
-	if item.Status.History == nil || !HasUnnotifiedDueTime(item) {
+// FindUnfinishedDueTime returns the due time that a user probably means by finishing an item without naming one, or nil if that
+// is the current one. For example, a user renews a contract that was due in January, enters July in Git, and then completes the
+// item. That would silence July, which no notification has named.
+func FindUnfinishedDueTime(item *v1alpha1.WorkItem, now time.Time) *metav1.Time {
+	if deadline.HasSource(item) || !HasUnnotifiedDueTime(item) {
+		return nil // A source applies the action to the previous date by itself.
+	}
+	due := item.CurrentDueTime()
+	left := findLeftDueTime(history.Of(item, now).Actions)
+	if !left.Before(due) || deadline.CalendarOf(item).IsSameDay(left.Time, due.Time) {
 		return nil
 	}
-	if HasUnnotifiedSourceDate(item) {
-		return nil // The source applies a completion to the previous date by itself.
-	}
-	var previous *metav1.Time // The due time before the latest move.
-	var completed []*metav1.Time
-	for _, action := range item.Status.History.Actions {
-		if action.Type == v1alpha1.ActionRescheduled {
-			previous = action.DueTime // The record of a move has the old due time here, and the new one in NewDueTime.
-		}
-		if action.Type == v1alpha1.ActionCompleted {
-			completed = append(completed, action.DueTime)
-		}
-	}
-	wasPostponed := previous.Before(item.CurrentDueTime()) // This is false if previous is nil.
-	wasCompleted := slices.ContainsFunc(completed, previous.Equal)
-	if !wasPostponed || wasCompleted {
+	hasPassed := !left.After(now)
+	looksLikeNextDeadline := due.Sub(now) > deadline.MaxPostponement && due.Sub(left.Time) > left.Sub(now)
+	if !hasPassed && !looksLikeNextDeadline {
 		return nil
 	}
-	return previous
+	return left
+}
+
+// findLeftDueTime returns the due time that a manifest or a sheet has replaced before anyone finished it, or nil. Of several, it
+// is the last that was missed, or else the first.
+func findLeftDueTime(actions []v1alpha1.ActionRecord) (left *metav1.Time) {
+	var finished *metav1.Time
+	for _, action := range actions {
+		switch {
+		case action.Type == v1alpha1.ActionCompleted || action.Type == v1alpha1.ActionCancelled:
+			finished = action.DueTime
+			left = nil
+		case action.Type != v1alpha1.ActionRescheduled:
+		case action.Time != nil || action.DueTime.Equal(finished):
+			left = nil // A user has moved the same deadline, or the next one has begun.
+		case left == nil || action.DueTime.Before(action.RecordedTime):
+			left = action.DueTime
+		}
+	}
+	return left
 }
 
 // HasUnnotifiedDueTime reports whether an item has a due time that neither an overdue notification nor a reminder has

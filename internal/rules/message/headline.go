@@ -47,6 +47,9 @@ func (e Event) describeState() string {
 	case TypeTest:
 		return "Test"
 	case TypeCleared:
+		if e.isSeriesEnd() {
+			return "Not renewed"
+		}
 		if e.Data.Cause != "" {
 			return e.describeCause()
 		}

@@ -129,7 +129,8 @@ type Data struct {
 	CompletedBy    string `json:"completedBy,omitempty"`
 	CompletionNote string `json:"completionNote,omitempty"`
 	// Cause is AcknowledgementEnded or Reassigned for a TypeRepeated event that repeatEvery did not cause. It is also
-	// Reassigned for a TypeCleared event that only announces a new assignee in a ticket.
+	// Reassigned for a TypeCleared event that only announces a new assignee in a ticket, and NotRenewed for one that announces
+	// the end of an item's renewals.
 	Cause string `json:"cause,omitempty"`
 	// AcknowledgedBy, AcknowledgedUntil and AcknowledgementNote are from the item's spec.acknowledgement. They are set
 	// only for TypeAcknowledged. AcknowledgedUntil is in RFC 3339.
@@ -239,6 +240,9 @@ func applyTransition(e *Event, item *v1alpha1.WorkItem, notification *v1alpha1.I
 		e.Data.Cause = string(notification.Cleared.Cause)
 		e.Data.DeadlineEnded = hasDeadlineEnded(item, notification)
 		e.ticket = newTicketDetails(item, notification)
+		if e.isSeriesEnd() {
+			e.Data.Description = describeSeriesEnd(item, apiutil.TimeOf(notification.TransitionTime))
+		}
 		completion := findCurrentCompletion(item)
 		if notification.Cleared.Reason == v1alpha1.ClearCompleted && completion != nil {
 			e.Data.CompletedBy = toValidUTF8(completion.By)
@@ -247,6 +251,13 @@ func applyTransition(e *Event, item *v1alpha1.WorkItem, notification *v1alpha1.I
 		}
 	case v1alpha1.TransitionOverdue:
 	}
+}
+
+// describeSeriesEnd replaces the item's description, so that a webhook's recipients also learn how to continue the series.
+func describeSeriesEnd(item *v1alpha1.WorkItem, now time.Time) string {
+	next := cmp.Or(apiutil.FormatTimestamp(deadline.DefaultNextDueTime(item, now)), "TIME")
+	return "This item is renewed regularly, but was completed without a next due time, so it sends no more notifications. " +
+		"To continue the series, set a later spec.dueTime, or run: " + apiutil.PluginCommand(item.Namespace, "complete "+item.Name+" --next "+next)
 }
 
 // isRecordedWithHandover reports whether the status write that added a notification also recorded the item's assignee as new.
@@ -301,6 +312,8 @@ func findCurrentCompletion(item *v1alpha1.WorkItem) *v1alpha1.Completion {
 
 // IsFollowUp reports whether the event only updates earlier ones and needs no action.
 func (e Event) IsFollowUp() bool { return e.Type == TypeCleared || e.Type == TypeAcknowledged }
+
+func (e Event) isSeriesEnd() bool { return e.Data.Cause == string(v1alpha1.ClearNotRenewed) }
 
 // In returns the event with its default headline, and with human-readable times in zone. nil selects the item's, or else UTC.
 func (e Event) In(zone *time.Location) Event {

@@ -165,6 +165,9 @@ func (e Event) newFollowUpNotice() Notice {
 	if note := strings.TrimSpace(cmp.Or(e.Data.CompletionNote, e.Data.AcknowledgementNote)); note != "" {
 		n.Description = "Note: " + note
 	}
+	if e.isSeriesEnd() {
+		n.Description = e.Data.Description
+	}
 	isRescheduled := e.Data.Reason == string(v1alpha1.ClearRescheduled)
 	repeatsDueTime := e.ReplacesMessage && !e.isRenewed // A renewed item shows its due time as "Next due" instead.
 	if isRescheduled || repeatsDueTime {

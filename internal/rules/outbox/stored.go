@@ -4,6 +4,7 @@
 package outbox
 
 import (
+	"slices"
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -26,4 +27,10 @@ func TransitionTime(ob *v1alpha1.NotificationOutbox) (at time.Time, ok bool) {
 		return ob.Spec.TransitionTime.Time, true
 	}
 	return message.ParseEventTime(ob.Spec.Payload.Body)
+}
+
+// IsRevivalContested reports whether a dispatcher of a163f13e, which sees an item with a lapsed action as finished or snoozed,
+// would supersede its outboxes again during a rolling upgrade. Holding the claim keeps it from doing so before the next attempt.
+func IsRevivalContested(item *v1alpha1.WorkItem) bool {
+	return slices.ContainsFunc(item.Status.MovedActions, func(action v1alpha1.MovedAction) bool { return action.Lapsed })
 }

@@ -59,9 +59,13 @@ func TestItemPageNamesDeliveryProblems(t *testing.T) {
 
 func TestRowAndItemPageShowTheSameProblem(t *testing.T) {
 	t.Parallel()
-	moved := makeContract("x", day(2))
-	edit(moved, day(1), func(deadline.Author) { moved.Spec.State = v1alpha1.StateCompleted })
-	edit(moved, day(3), func(deadline.Author) { moved.Spec.DueTime = clitest.MetaTime(day(90)) })
+	moved := makeContract("x", day(-80))
+	edit(moved, day(-79), func(deadline.Author) { moved.Spec.State = v1alpha1.StateCompleted })
+	completed := moved.Status
+	edit(moved, day(-78), func(deadline.Author) { moved.Spec.DueTime = clitest.MetaTime(day(-60)) })
+	completed.History, completed.ObservedGeneration = moved.Status.History, moved.Generation
+	moved.Status = completed // As a163f13e has left it.
+	edit(moved, day(29), func(deadline.Author) {})
 	unseen := makeContract("x", day(90))
 	unseen.Status = v1alpha1.WorkItemStatus{ObservedGeneration: -1}
 	for _, tc := range []struct {

@@ -62,7 +62,7 @@ func (a submission) isDateRefused(applied action.Result) bool {
 	if a.kind == actionReschedule {
 		return applied.Refusal != action.NotRefused
 	}
-	return a.kind == actionComplete && !applied.IsChanged()
+	return applied.Refusal == action.TooFarAhead || (a.kind == actionComplete && !applied.IsChanged())
 }
 
 // isMoveIntoThePast reports whether the user corrects the due time to one that has passed.
@@ -75,6 +75,8 @@ func (a submission) describeDateRefusal(item *v1alpha1.WorkItem, refused action.
 	zone := deadline.DayZone(item, a.zone)
 	formatDay := func(at *metav1.Time) string { return at.In(zone).Format("2 January 2006") }
 	switch refused.Refusal { //nolint:exhaustive // The other refusals are not about the date.
+	case action.TooFarAhead:
+		return fmt.Errorf("it is more than %d years away", action.MaxYearsAhead)
 	case action.NoDueTime:
 		return errors.New("this deadline has no due date to renew")
 	case action.GeneratedDueTime:

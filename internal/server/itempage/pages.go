@@ -14,11 +14,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/action"
 	"github.com/workitem-operator/workitem-operator/internal/server/signedlink"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 )
-
-const defaultAcknowledgeFor = 24 * time.Hour
 
 // Options configures Pages.
 type Options struct {
@@ -51,7 +50,7 @@ func New(options Options) *Pages {
 		limiter:        newLimiter(options.Clock),
 		clusterName:    options.ClusterName,
 		boardURL:       options.BoardURL,
-		acknowledgeFor: cmp.Or(options.AcknowledgeFor, defaultAcknowledgeFor),
+		acknowledgeFor: cmp.Or(options.AcknowledgeFor, action.DefaultAcknowledgeFor),
 	}
 }
 

@@ -156,10 +156,11 @@ func isLinkedRenewal(item *v1alpha1.WorkItem, link *signedlink.Grant) bool {
 	// A completed item is active again if it has a due time after the completed one. It does not matter here whether a user
 	// renewed the item or a manifest moved spec.dueTime.
 	isActiveAgain := item.Spec.State == v1alpha1.StateCompleted && deadline.Of(item).IsActive()
-	if !isActiveAgain {
+	previous := deadline.Of(item).Previous
+	if !isActiveAgain || previous == nil {
 		return false
 	}
-	completedDue := deadline.Of(item).Previous.DueTime.Time
+	completedDue := previous.DueTime.Time
 
 	overdueSince := item.Status.OccurrenceTime
 	isOfLatestOccurrence := link.Occurrence == item.Status.Occurrence && overdueSince != nil

@@ -17,16 +17,14 @@ import (
 )
 
 // listUpcoming lists the notifications that follow if no user acts. A repeat is listed only if it comes next. A last entry
-// gives the interval of the repeats, or warns that a whole day can be missed without a notification.
+// gives the interval of the repeats.
 func listUpcoming(item *v1alpha1.WorkItem, now time.Time) []ui.Event {
 	var events []ui.Event
-	var last time.Time
 	for upcoming := range lifecycle.Forecast(item, nil, now) {
 		isNext := len(events) == 0
 		if isNext || upcoming.Transition != v1alpha1.TransitionRepeated {
 			events = append(events, describeUpcoming(item, upcoming))
 		}
-		last = upcoming.At
 	}
 	if len(events) == 0 {
 		return nil
@@ -34,9 +32,6 @@ func listUpcoming(item *v1alpha1.WorkItem, now time.Time) []ui.Event {
 	if repeatEvery, err := datetime.ParsePeriod(item.Spec.RepeatEvery); err == nil {
 		interval := strings.TrimPrefix(datetime.DescribePeriod(repeatEvery), "1 ") // "every day", not "every 1 day".
 		return append(events, ui.Event{Description: "The latest notification repeats every " + interval + "."})
-	}
-	if isDueToday(item, last) {
-		return append(events, ui.Event{Description: "No notification follows if the day is missed."})
 	}
 	return events
 }

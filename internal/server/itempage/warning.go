@@ -52,7 +52,7 @@ func describeWarning(calendar deadline.Calendar, warning action.Warning, due *me
 		}
 	case action.ShiftsSeries:
 		sentence = ui.DueSentence(calendar, "Later due dates move too. The next renewal will lead to", warning.Times[1], ".")
-	case action.MovedSinceNotification, action.RenewedSinceNotification, action.MovedBeforeCompletion:
+	case action.MovedSinceNotification, action.RenewedSinceNotification:
 		return nil // A page always names the due time.
 	}
 	return []ui.Sentence{sentence}

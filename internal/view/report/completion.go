@@ -9,14 +9,19 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/history"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
-// hasOutlivedCompletion reports whether an item stays completed although no user has completed its due time. For example, a
-// user sets only spec.state, and Git then sets next year's date.
+// hasOutlivedCompletion reports whether an item is completed although no user has completed its due time. The controller has
+// not seen the new date yet, or that had passed long before the upgrade that would have reopened the item.
 func hasOutlivedCompletion(item *v1alpha1.WorkItem, now time.Time) bool {
 	present := deadline.Of(item)
 	if !present.IsCompleted() {
 		return false
+	}
+	item = lifecycle.WithMovedActions(item, now)
+	if item.HasLapsed(v1alpha1.ActionCompleted) {
+		return true
 	}
 	if present.Completion != nil && present.Due.Before(present.Completion.DueTime) {
 		return false // For example, 11 May was completed, and was then corrected to 3 May and to 4 May.

@@ -203,7 +203,8 @@ func (d *Deadline) decideCurrent(item *v1alpha1.WorkItem, actions []Action, now 
 		followsCompletion := slices.ContainsFunc(actions, func(a Action) bool {
 			return a.Type == v1alpha1.ActionCompleted && a.dueTime.Before(last.dueTime)
 		})
-		if !followsCompletion {
+		hasReturned := item.FindMovedAction(last.Type) != nil && !last.RecordedTime.IsZero()
+		if !followsCompletion && !hasReturned {
 			last.RecordedTime = cmp.Or(toUTC(item.Status.TransitionTime), last.RecordedTime)
 		}
 		if item.Status.Occurrence == 0 && d.Calendar.IsLate(d.DueTime, item.CreationTimestamp.Time) && !d.DueTime.IsZero() {

@@ -39,7 +39,7 @@ func TestAnotherHourOfAFinishedDayAddsNoRow(t *testing.T) {
 		"a later hour reopens": {
 			completed().move("2026-02-02", "2026-03-01 17:00").cancel("2026-02-03", "bob"), []string{done, "03-01 Cancelled bob"},
 		},
-		"the day before": {completed().move("2026-02-02", "2026-02-28 23:00"), []string{"02-28 CompletedOnTime ada", done}},
+		"the day before reopens": {completed().move("2026-02-02", "2026-02-28 23:00"), []string{"02-28 Overdue +320d", done}},
 	} {
 		if diff := cmp.Diff(tt.want, summarizeDeadlines(newReport(t, "", tt.story))); diff != "" {
 			t.Errorf("%s (-want +got):\n%s", name, diff)

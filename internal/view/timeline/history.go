@@ -39,9 +39,10 @@ func (t *builder) addHistory() {
 		}
 		if a.Type == v1alpha1.ActionCompleted {
 			f.What = Done
-			if a.DueTime.Before(t.deadline.Due) {
-				f.Detail = joinDetails("for the due time "+formatTime(a.DueTime.Time), f.Detail)
-			}
+		}
+		canLapse := a.Type == v1alpha1.ActionCompleted || a.Type == v1alpha1.ActionCancelled || a.Type == v1alpha1.ActionSnoozed
+		if canLapse && a.DueTime != nil && !a.DueTime.Equal(t.deadline.Due) {
+			f.Detail = joinDetails("for the due time "+formatTime(a.DueTime.Time), f.Detail)
 		}
 		if a.Until != nil {
 			until := "until " + formatTime(a.Until.Time)

@@ -80,8 +80,7 @@ func TestNothingIsSentDuringASnooze(t *testing.T) {
 	}
 }
 
-// A completion does not cover a later due time, so the item reopens. An item with only spec.state stays completed, and
-// an Event reports that.
+// A completion does not cover a later due time, so the item reopens, even if it has only spec.state.
 func TestCompletionDoesNotApplyToALaterDueTime(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
@@ -99,8 +98,8 @@ func TestCompletionDoesNotApplyToALaterDueTime(t *testing.T) {
 		env.ChangeItem(name, func(it *v1alpha1.WorkItem) { it.Spec.DueTime = wrappers.DueTime(time.Now().Add(-time.Minute)) })
 	}
 	env.AwaitReported("evidence", v1alpha1.NotificationSent, 1)
-	env.EventuallyEvent(v1alpha1.KindWorkItem, "state-alone", "DueTimeMoved")
-	if it := env.GetItem("state-alone"); it.Status.Phase != v1alpha1.PhaseCompleted || len(a.Calls()) != 1 {
-		t.Errorf("the item with only spec.state is %s, %d requests", it.Status.Phase, len(a.Calls()))
+	env.AwaitReported("state-alone", v1alpha1.NotificationSent, 1)
+	if got := len(a.Calls()); got != 2 {
+		t.Errorf("got %d requests, want one for each item", got)
 	}
 }

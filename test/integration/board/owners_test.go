@@ -193,7 +193,7 @@ func (s *ownersStory) handOver() {
 	s.advanceTo(s.at(ada, time.January, 9, 10))
 	handOver("tax")
 	firstDay := s.at(s.sam, time.February, 1, 9).Format("Monday, 2 January 2006")
-	ada.inspect("handed-over-early", "The next notification is on "+firstDay, "No notification follows if the day is missed.")
+	ada.inspect("handed-over-early", "The next notification is on "+firstDay)
 	s.awaitRecorded("tax")
 
 	handOver("licence")

@@ -67,14 +67,14 @@ func TestBareAckLeavesTheNextDateOfASourceItemActive(t *testing.T) {
 	}
 }
 
-func TestIndefiniteAcknowledgementIsVisible(t *testing.T) {
+func TestAcknowledgementExpiresByDefault(t *testing.T) {
 	t.Parallel()
 	term := openTerminal(t)
 	term.StartManager()
 	term.Item("renew")
 	term.awaitObserved("renew")
-	term.expect("kubectl workitem ack renew", 0, "does not expire", "--for", "workitem.workitem.dev/renew acknowledged\n")
-	if output, _ := term.run("kubectl workitem list"); !regexp.MustCompile(`ACK EXPIRES .*\n.* never `).MatchString(output) {
-		t.Errorf("list does not show that the acknowledgement never expires:\n%s", output)
+	term.expect("kubectl workitem ack renew", 0, "workitem.workitem.dev/renew acknowledged until ")
+	if output, _ := term.run("kubectl workitem list"); !regexp.MustCompile(`ACK EXPIRES .*\n.* in 2[34]h `).MatchString(output) {
+		t.Errorf("list does not show that the acknowledgement expires in a day:\n%s", output)
 	}
 }

@@ -4,6 +4,7 @@
 package delivery
 
 import (
+	"net/http"
 	"strings"
 	"testing"
 	"time"
@@ -12,8 +13,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
+	"github.com/workitem-operator/workitem-operator/test/util/deliverytest"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
@@ -44,63 +45,81 @@ func TestCompletion_OfASnoozedItemEndsTheThread(t *testing.T) {
 	wantIncidentEvents(t, endpoints["pager"], "trigger 1", "resolve 1")
 }
 
-func TestCancellation_LaterDueTimeCausesAWarning(t *testing.T) {
+func TestAction_LapsesWhenTheItemGetsAnotherDeadline(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
+	owner := env.Provider("owner", deliverytest.AlwaysStatus(http.StatusOK))
 	env.StartManager()
-	for name, change := range map[string]wrappers.ItemChange{
-		"dated":   wrappers.DueIn(time.Hour),
-		"undated": func(it *v1alpha1.WorkItem) { it.Spec.DueTime = nil },
-	} {
-		env.Item(name, change, func(it *v1alpha1.WorkItem) { it.Spec.State = v1alpha1.StateCancelled })
-		awaitIntents(env, name)
-
-		env.ChangeItem(name, wrappers.DueIn(365*24*time.Hour))
-		event := env.EventuallyEvent(v1alpha1.KindWorkItem, name, "DueTimeMoved")
-		if event.Type != corev1.EventTypeWarning || !strings.Contains(event.Note, "Cancelled") {
-			t.Errorf("the Event of the %s item is %s: %s", name, event.Type, event.Note)
-		}
+	cancel := func(it *v1alpha1.WorkItem) { it.Spec.State = v1alpha1.StateCancelled }
+	actions := map[string]wrappers.ItemChange{
+		"cancelled": cancel,
+		"patched":   markCompleted,
+		"completed": wrappers.Complete(deadline.Author{By: "ada", Time: time.Now()}),
+		"snoozed": func(it *v1alpha1.WorkItem) {
+			it.Spec.SnoozedUntil = wrappers.DueTime(time.Now().Add(56 * 24 * time.Hour))
+		},
+		"undated": func(it *v1alpha1.WorkItem) { it.Spec.State, it.Spec.DueTime = v1alpha1.StateCancelled, nil },
 	}
-}
-
-func TestCompletion_ThatSilencesAnotherDueTimeCausesAWarning(t *testing.T) {
-	t.Parallel()
-	env := framework.New(t)
-	env.StartManager()
-	complete := wrappers.Complete(deadline.Author{By: "ada", Time: time.Now()})
-	for name, changes := range map[string][]wrappers.ItemChange{
-		"moved-earlier": {complete, wrappers.DueIn(time.Hour)},
-		"moved-first":   {wrappers.DueIn(365 * 24 * time.Hour), complete},
-		// The controller sees this if both edits are made while it is down.
-		"cancelled-and-moved": {func(it *v1alpha1.WorkItem) {
-			it.Spec.State, it.Spec.DueTime = v1alpha1.StateCancelled, wrappers.DueTime(time.Now().Add(48*time.Hour))
-		}},
-	} {
-		env.Item(name, wrappers.DueIn(24*time.Hour))
-		for _, change := range changes {
+	due := time.Now().Add(time.Hour)
+	for name, action := range actions {
+		env.Item(name, wrappers.DueIn(24*time.Hour), wrappers.Notify("owner"))
+		for _, change := range []wrappers.ItemChange{action, wrappers.Due(due)} {
 			awaitIntents(env, name)
 			env.ChangeItem(name, change)
 		}
-		due := env.GetItem(name).Spec.DueTime.UTC().Format(time.RFC3339)
-		event := env.EventuallyEvent(v1alpha1.KindWorkItem, name, "DueTimeMoved")
-		if event.Type != corev1.EventTypeWarning || !strings.Contains(event.Note, "to "+due) {
+		if event := env.EventuallyEvent(v1alpha1.KindWorkItem, name, "ActionLapsed"); event.Type != corev1.EventTypeNormal {
 			t.Errorf("the Event of %s is %s: %s", name, event.Type, event.Note)
 		}
 	}
+
+	env.SkipUntil(due)
+	for name := range actions {
+		env.ChangeItem(name, func(it *v1alpha1.WorkItem) { it.Spec.Description = "Reconcile" })
+		awaitIntents(env, name, "Overdue owner")
+	}
+	if got := len(owner.Calls()); got != len(actions) {
+		t.Errorf("got %d messages, want one for each of %d items", got, len(actions))
+	}
 }
 
-func TestSnooze_ThatOutlastsANewDueTimeCausesAWarning(t *testing.T) {
+func TestCompletion_WithoutADueTimeAfterAMoveCausesAWarning(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	env.StartManager()
-	until := apiutil.Timestamp(time.Now().Add(7 * 24 * time.Hour))
-	env.Item("renew", wrappers.DueIn(time.Hour), func(it *v1alpha1.WorkItem) { it.Spec.SnoozedUntil = until })
+	env.Item("renew", wrappers.DueIn(24*time.Hour))
+	awaitIntents(env, "renew")
+	env.ChangeItem("renew", wrappers.DueIn(365*24*time.Hour))
 	awaitIntents(env, "renew")
 
-	env.ChangeItem("renew", wrappers.DueIn(48*time.Hour))
-	due := env.GetItem("renew").Spec.DueTime.UTC().Format(time.RFC3339)
+	env.Skip(time.Minute) // Within one second, the order of the edits is unknown.
+	env.ChangeItem("renew", markCompleted)
 	event := env.EventuallyEvent(v1alpha1.KindWorkItem, "renew", "DueTimeMoved")
-	if event.Type != corev1.EventTypeWarning || !strings.Contains(event.Note, "to "+due) || !strings.Contains(event.Note, "reopen renew") {
+	if event.Type != corev1.EventTypeWarning || !strings.Contains(event.Note, "spec.completion.dueTime") {
 		t.Errorf("the Event is %s: %s", event.Type, event.Note)
 	}
+}
+
+func TestCompletion_ThatEndsASeriesIsAnnouncedOnce(t *testing.T) {
+	t.Parallel()
+	env := framework.New(t)
+	endpoints := createChannels(env, acceptPost)
+	owner := env.Provider("owner", deliverytest.AlwaysStatus(http.StatusOK))
+	env.StartManager()
+	env.Item("renew", wrappers.DueIn(24*time.Hour), wrappers.Notify("owner", "slack", "pager"), func(it *v1alpha1.WorkItem) {
+		it.Spec.Title = "renew"
+		it.Spec.Renewal = &v1alpha1.Renewal{Every: "1y"}
+	})
+	awaitIntents(env, "renew")
+
+	for _, change := range []wrappers.ItemChange{markCompleted, func(it *v1alpha1.WorkItem) { it.Spec.Description = "Edited" }} {
+		env.ChangeItem("renew", change)
+		awaitIntents(env, "renew", "Cleared/Completed owner", "Cleared/Completed slack")
+	}
+	for _, receiver := range []*deliverytest.Endpoint{owner, endpoints["slack"]} {
+		calls := receiver.Calls()
+		if len(calls) != 1 || !strings.Contains(string(calls[0].Body), "complete renew --next ") {
+			t.Errorf("got %+v, want one message with the command that continues the series", calls)
+		}
+	}
+	wantIncidentEvents(t, endpoints["pager"])
 }

@@ -13,7 +13,6 @@ func TestAnotherHourOfAFinishedDayWarnsOnlyIfItReopens(t *testing.T) {
 	env := newEnvWithWarnings(t)
 	const (
 		reopens   = "so this later hour reopens it"
-		silenced  = "so its new dueTime will not notify"
 		completed = "state: Completed, completion: {dueTime: @2090}"
 		renewed   = completed + ", rescheduled: {dueTime: @2091, replaces: @2090, time: @2021}"
 		newYork   = ", allDay: true, timeZone: America/New_York"
@@ -26,10 +25,8 @@ func TestAnotherHourOfAFinishedDayWarnsOnlyIfItReopens(t *testing.T) {
 		{"no zone", completed, "2090-01-01T17:00:00Z", ", allDay: true", reopens},
 		{"the old time was on the eve", completed, "2090-01-01T09:00:00-10:00", honolulu, reopens},
 		{"the same day, written in UTC", completed, "2090-01-01T14:00:00Z", newYork, reopens},
-		{"the day before", completed, "2089-12-31T09:00:00-05:00", newYork, silenced},
-		{"the day after a cancellation", "state: Cancelled", "2090-01-02T09:00:00-05:00", newYork, silenced},
-		{"an earlier hour without whole days", completed, "2090-01-01T08:00:00Z", "", silenced},
 
+		{"the day before", completed, "2089-12-31T09:00:00-05:00", newYork, ""},
 		{"an earlier hour", completed, "2090-01-01T09:00:00+11:00", sydney, ""},
 		{"an earlier hour of a renewed item", renewed, "2090-01-01T09:00:00+11:00", sydney, ""},
 		{"the same instant", completed, "2090-01-01T04:00:00-05:00", newYork, ""},

@@ -129,40 +129,13 @@ func TestUpdateWarnsOnlyAboutWhatItSilences(t *testing.T) {
 	t.Parallel()
 	env := newEnvWithWarnings(t)
 	const (
-		completed  = "is Completed, so its new dueTime will not notify"
-		snoozed    = "is snoozed until 2091-01-01T09:00:00Z"
 		noProvider = "has no provider"
 		snooze     = "snoozedUntil: @2091"
-		moved      = "rescheduled: {dueTime: @2092, replaces: @2021, time: @2021}"
-		completion = "state: Completed, completion: {dueTime: @2021}"
 	)
 	for i, tt := range []struct{ name, common, before, after, want string }{
-		{"next year after a bare completion", "state: Completed", "dueTime: @2020", "dueTime: @2090", completed},
-		{"a later date that has passed", "state: Completed", "dueTime: @2020", "dueTime: @2021", completed},
-		{"a completion with only a note", "state: Completed, completion: {note: done}", "dueTime: @2020", "dueTime: @2090", completed},
-		{"the first date of a completed item", "state: Completed", "", "dueTime: @2090", completed},
-		{"completed and moved at once", "priority: Low", "dueTime: @2020", "dueTime: @2090, state: Completed", completed},
-		{"next year after a cancellation", "state: Cancelled", "dueTime: @2020", "dueTime: @2090", "is Cancelled"},
-		{"next year after a dated completion", completion, "dueTime: @2021", "dueTime: @2090", ""},
-		{"a finished date is corrected", "state: Completed", "dueTime: @2021", "dueTime: @2020", ""},
-		{"past work gets its date", "state: Completed", "", "dueTime: @2020", ""},
-		{"a finished date is removed", "state: Completed", "dueTime: @2021", "", ""},
-		{"another offset", "state: Completed", "dueTime: @2090", "dueTime: '2090-01-01T10:00:00+01:00'", ""},
-		{"reopened and moved at once", "priority: Low", "dueTime: @2020, state: Completed", "dueTime: @2090", ""},
-		{"Git adopts a user's date", "state: Cancelled, " + moved, "dueTime: @2021", "dueTime: @2092", ""},
-
-		{"into a snooze", snooze, "dueTime: @2092", "dueTime: @2090", snoozed},
-		{"into a snooze until the due time", snooze, "dueTime: @2091", "dueTime: @2020", snoozed},
-		{"from a user's date into a snooze", snooze + ", " + moved, "dueTime: @2021", "dueTime: @2020", snoozed},
-		{"the first date is in a snooze", snooze, "", "dueTime: @2090", snoozed},
-		{"a missed deadline gets a date in the snooze", snooze, "dueTime: @2020", "dueTime: @2090", snoozed},
-		{"a missed deadline gets the snooze's end", snooze, "dueTime: @2020", "dueTime: @2091", ""},
-		{"a missed deadline gets a date after the snooze", snooze, "dueTime: @2020", "dueTime: @2092", ""},
-		{"a missed deadline is corrected", snooze, "dueTime: @2020", "dueTime: @2021", ""},
-		{"out of a snooze", snooze, "dueTime: @2090", "dueTime: @2092", ""},
-		{"the snooze has ended", "snoozedUntil: @2022", "dueTime: @2020", "dueTime: @2090", ""},
-		{"snoozed and moved at once", "priority: Low", "dueTime: @2092", "dueTime: @2090, " + snooze, ""},
-		{"a renewal ignores the change", snooze + ", " + moved + ", " + completion, "dueTime: @2021", "dueTime: @2020", ""},
+		{"next year after a bare completion", "state: Completed", "dueTime: @2020", "dueTime: @2090", ""},
+		{"next year after a cancellation", "state: Cancelled", "dueTime: @2020", "dueTime: @2090", ""},
+		{"into a snooze", snooze, "dueTime: @2092", "dueTime: @2090", ""},
 
 		{"the provider is removed", reminderWithoutProvider, "notify: [{providerName: ops}]", "", noProvider},
 		{"the first date", "repeatEvery: 1d", "", "dueTime: @2090", noProvider},
@@ -173,12 +146,6 @@ func TestUpdateWarnsOnlyAboutWhatItSilences(t *testing.T) {
 	} {
 		name := "item-" + strconv.Itoa(i)
 		application{spec: tt.common + ", " + tt.before}.send(env, name)
-		if item := env.GetItem(name); item.IsRescheduled() {
-			item.Status.RescheduledDueTime = item.CurrentDueTime()
-			if err := env.As(operatorUser).Status().Update(t.Context(), item); err != nil {
-				t.Fatal(err)
-			}
-		}
 		update := application{spec: tt.common + ", " + tt.after}
 		checkWarning(t, tt.name, update.send(env, name), tt.want)
 		checkWarning(t, tt.name+", applied again", update.send(env, name), "")

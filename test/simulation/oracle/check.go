@@ -18,7 +18,7 @@ const (
 	OverdueNotified     Check = "an overdue item is notified for its current deadline"
 	SnoozeEnds          Check = "a snooze ends with a notification"
 	AcknowledgementEnds Check = "an acknowledgement ends with a notification"
-	AllAlertedAgain     Check = "every provider of the last step is notified when an acknowledgement ends"
+	AllAlertedAgain     Check = "the owner and the last step are notified when an acknowledgement ends"
 	StepNotified        Check = "a due escalation step is notified"
 	RepeatNotified      Check = "a due repeat is notified"
 	ReminderNotified    Check = "a due reminder is notified"

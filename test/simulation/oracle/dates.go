@@ -35,18 +35,35 @@ func (j *journalJudge) checkNotified(e Entry, following []Entry) {
 	if e.After.State != Active || !e.After.Due.After(e.At) {
 		return
 	}
+	j.expectOverdue(DateNotified, e.After.Due, later(e.After.Due, e.After.SnoozedUntil), following)
+}
+
+// checkAnnounced is checkNotified without trusting the item's state: only the commands up to the entry can excuse a silence.
+func (j *journalJudge) checkAnnounced(e Entry, entries, following []Entry) {
+	due := e.After.Due
+	isDue := func(t time.Time) bool { return t.Equal(due) || j.isSameDay(t, due) }
+	wasActedOn := slices.ContainsFunc(entries, func(o Entry) bool {
+		canSilence := o.Kind == Complete || o.Kind == Cancel || o.Kind == Snooze
+		return canSilence && (isDue(o.Before.Due) || isDue(o.Named))
+	})
+	if due.After(e.At) && !wasActedOn {
+		j.expectOverdue(DeadlineAnnounced, due, due, following)
+	}
+}
+
+// expectOverdue requires an overdue notification at a time, unless another entry precedes that.
+func (j *journalJudge) expectOverdue(check Check, due, at time.Time, following []Entry) {
 	until := j.End
 	if len(following) > 0 {
 		until = following[0].At
 	}
-	alertTime := later(e.After.Due, e.After.SnoozedUntil)
-	if !alertTime.Before(until) {
+	if !at.Before(until) {
 		return
 	}
 	isNotified := slices.ContainsFunc(j.messages, func(m *message) bool {
-		return m.kind == overdue && m.due.Equal(e.After.Due) && span{alertTime, alertTime.Add(Grace)}.has(m.At)
+		return m.kind == overdue && m.due.Equal(due) && span{at, at.Add(Grace)}.has(m.At)
 	})
-	j.record(DateNotified, alertTime, isNotified, "no overdue notification names %s", formatDate(e.After.Due))
+	j.record(check, at, isNotified, "no overdue notification names %s", formatDate(due))
 }
 
 func (j *journalJudge) checkEnteredDate(e Entry) {

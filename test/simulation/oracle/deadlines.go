@@ -159,7 +159,7 @@ func (j *journalJudge) listStages() stages {
 	var out stages
 	for _, e := range j.Entries {
 		how := sameWork
-		isLaterAfterEnd := e.Before.State != Active && e.After.Due.After(e.Before.Due)
+		isLaterAfterEnd := e.Before.State != Active && e.After.Due.After(e.Before.Due) && !j.isSameDay(e.Before.Due, e.After.Due)
 		if e.isRenewal() || j.isPostponement(e) || isLaterAfterEnd {
 			how = nextWork
 		}

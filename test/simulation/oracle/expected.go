@@ -185,7 +185,7 @@ func (j *judge) expectAcknowledgementEnds(t *term) {
 	}
 }
 
-// expectRepeatAfter requires an alert for each provider that gets repeats, unless a step may take its place.
+// expectRepeatAfter requires an alert for each provider that gets repeats or is in Notify, unless a step may take its place.
 func (j *judge) expectRepeatAfter(t *term, ack acknowledgement, needed spans) {
 	hasRecentStep := slices.ContainsFunc(t.triggers, func(m *message) bool {
 		return m.kind == escalated && !m.committed.After(ack.possible.to.Add(Lag)) && m.At.After(ack.possible.from.Add(-Lag))
@@ -194,7 +194,7 @@ func (j *judge) expectRepeatAfter(t *term, ack acknowledgement, needed spans) {
 		return
 	}
 	targets, nextStep := t.targetsAt(ack.possible.from)
-	for _, p := range targets {
+	for _, p := range slices.Concat(targets, t.policy.Notify) {
 		j.expect(AllAlertedAgain, t, needed.within(span{to: nextStep}), []string{p}, func(m *message) bool {
 			return isAlertSince(t, t.deadline)(m) && !m.At.Before(ack.certain.to)
 		})

@@ -138,6 +138,8 @@ type Action struct {
 	Duration time.Duration
 	// IsCritical is set for Prioritize.
 	IsCritical bool
+	// IsAllDay is true if Create makes an all-day item. All times of a short sequence are on the same day.
+	IsAllDay bool
 	// Assignee is set for Create and Reassign. For Acknowledge, it is the user who acts.
 	Assignee string
 	// Policy is set for Create, EditSteps and EditReminders.

@@ -27,6 +27,7 @@ const (
 	Plugin Frontend = "the plugin"
 	Link   Frontend = "a link"
 	Board  Frontend = "the board"
+	Patch  Frontend = "a patch"
 )
 
 // Journal is a long sequence: what users did with one item over months or years, and what they saw. The manager reacts
@@ -170,6 +171,7 @@ func formatDate(t time.Time) string { return t.UTC().Format(time.RFC3339) }
 // What must happen to dates.
 const (
 	DateNotified       Check = "a due time that passes is notified"
+	DeadlineAnnounced  Check = "an item's current deadline is announced, unless a user has acted on that deadline"
 	DateApplied        Check = "a date that is entered applies, or causes a warning"
 	DroppedWithWarning Check = "a manifest replaces a user's date only with a warning that names it"
 	RenewalRestored    Check = "the completion after a correction returns to the dropped renewal"
@@ -186,7 +188,7 @@ const (
 	SnoozeHidesNoDate  Check = "a snooze hides no date that its user never saw"
 	RemindersResume    Check = "reminders resume when a snooze ends, also after it was shortened"
 	SnoozeShortened    Check = "a user can shorten a snooze"
-	HiddenDateShown    Check = "an item is Degraded while a snooze hides the date in its manifest"
+	SnoozeKept         Check = "a snooze continues if a manifest only corrects its date"
 )
 
 // What must distinguish deadlines.
@@ -209,9 +211,9 @@ const (
 
 // JournalChecks lists the checks of JudgeJournal.
 var JournalChecks = append([]Check{
-	DateNotified, DateApplied, DroppedWithWarning, RenewalRestored, OldMessageHarmless, RepeatHarmless, IntervalRenews,
+	DateNotified, DeadlineAnnounced, DateApplied, DroppedWithWarning, RenewalRestored, OldMessageHarmless, RepeatHarmless, IntervalRenews,
 	OldDateRenews, NewThread, PostponedThread, MovedThread, ReusedDateThread, UniqueKeys,
-	EarlierDayReminded, HalfwayReminded, SnoozeHidesNoDate, HiddenDateShown, NoneWhileSilenced, RemindersResume, SnoozeShortened,
+	EarlierDayReminded, HalfwayReminded, SnoozeHidesNoDate, SnoozeKept, NoneWhileSilenced, RemindersResume, SnoozeShortened,
 	ViewsAgree, SnoozeIsSeparate, ReportComplete, DownloadComplete, NextAsShown, FrontendsAgree,
 }, ticketChecks...)
 
@@ -245,6 +247,7 @@ func JudgeJournal(journal Journal) (Report, error) {
 		earlier := j.Entries[:i]
 		j.checkDates(e, earlier)
 		j.checkNotified(e, j.Entries[i+1:])
+		j.checkAnnounced(e, j.Entries[:i+1], j.Entries[i+1:])
 		j.checkMove(e, j.Entries[i+1:])
 		j.checkSnoozedMove(e, earlier)
 		j.checkSnoozeIsSilent(e, j.Entries[i+1:])

@@ -91,20 +91,10 @@ func (j *journalJudge) lastDueWithReminders(e Entry) time.Time {
 	return e.Before.Due
 }
 
-// checkSnoozedMove checks a due time that the user of a snooze never saw. A user's move must end the snooze. After a manifest's,
-// the item must show a problem.
+// checkSnoozedMove checks that a new due time ends a snooze whose user never saw it, and that a correction does not.
 func (j *journalJudge) checkSnoozedMove(e Entry, earlier []Entry) {
-	const problem = "MovedWhileSnoozed"
-	isSnoozedAnew := !e.After.SnoozedUntil.Equal(e.Before.SnoozedUntil)
-	if e.Before.Problem == problem && (isSnoozedAnew || !e.After.SnoozedUntil.After(e.At)) {
-		j.record(HiddenDateShown, e.At, e.After.Problem != problem, "the problem outlasts its snooze")
-	}
-
 	end := e.Before.SnoozedUntil
-	if e.After.State != Active || !end.After(e.At.Add(Grace)) {
-		return
-	}
-	if e.After.Due.Equal(e.Before.Due) {
+	if e.After.State != Active || !end.After(e.At.Add(Grace)) || e.After.Due.Equal(e.Before.Due) {
 		return
 	}
 	if e.Kind != Reschedule {
@@ -113,23 +103,24 @@ func (j *journalJudge) checkSnoozedMove(e Entry, earlier []Entry) {
 		}
 		return
 	}
-	if e.After.Problem == "ProviderNotFound" {
-		return // The item is Degraded, and the condition names only its worst problem.
+	seen := findSnoozedDueTime(earlier, end)
+	isMissedDateCorrected := !seen.After(e.At) && !e.After.Due.After(e.At)
+	switch {
+	case seen.Equal(e.After.Due), j.isSameDay(seen, e.After.Due), isMissedDateCorrected:
+		j.record(SnoozeKept, e.At, e.After.SnoozedUntil.Equal(end), "the snooze for %s has ended", formatDate(seen))
+	case e.After.Due.Before(end):
+		j.record(SnoozeHidesNoDate, e.At, e.After.SnoozedUntil.IsZero(), "the snooze for %s continues", formatDate(seen))
 	}
-	if !e.After.Due.Before(end) {
-		j.record(HiddenDateShown, e.At, e.After.Problem != problem, "the snooze ends by the due time, and hides nothing")
-		return
-	}
-	for _, o := range slices.Backward(earlier) {
-		beginsSnooze := !o.Before.SnoozedUntil.Equal(end)
-		if (beginsSnooze || o.Kind == Snooze) && !e.hidesDateFrom(o.After.Due) {
-			return // For example, the date is back at the one that the user saw.
+}
+
+// findSnoozedDueTime returns the due time that the item had when a user snoozed it until a time.
+func findSnoozedDueTime(entries []Entry, end time.Time) time.Time {
+	for _, e := range slices.Backward(entries) {
+		if e.Kind != Reschedule && e.After.SnoozedUntil.Equal(end) && !e.Before.SnoozedUntil.Equal(end) {
+			return e.After.Due
 		}
-		if beginsSnooze {
-			break
-		}
 	}
-	j.record(HiddenDateShown, e.At, e.After.Problem == problem, "the item has the problem %q, want %s", e.After.Problem, problem)
+	return time.Time{}
 }
 
 // hidesDateFrom reports whether the snooze from before an entry would hide the new due time from a user who has seen another.

@@ -14,17 +14,20 @@ type spec struct {
 	span
 
 	// cause is the action that starts the period.
-	cause               Action
-	policy              Policy
-	exists, isCancelled bool
-	created, snoozed    time.Time
+	cause            Action
+	policy           Policy
+	exists           bool
+	created, snoozed time.Time
 	dueTimes
-	// completedFor is the due time for which the item was completed, or zero.
-	completedFor time.Time
-	// snoozedFor is the due time that the item had when it was snoozed.
-	snoozedFor time.Time
-	assignee   string
-	isCritical bool
+	// completedFor and cancelledFor are the due time for which the item was finished, or zero.
+	completedFor, cancelledFor time.Time
+	// hasFinishLapsed is true while a manifest has given a finished item another deadline.
+	hasFinishLapsed bool
+	// snoozedFor is the due time that the item had when it was snoozed. isSnoozeLastAction is false once the item has forgotten that.
+	snoozedFor           time.Time
+	isSnoozeLastAction   bool
+	assignee             string
+	isCritical, isAllDay bool
 }
 
 // dueTimes decides between the due time in the manifest and the one that a user has set.
@@ -74,8 +77,37 @@ func (d *dueTimes) complete(due time.Time) {
 
 func (s spec) deadline() time.Time { return later(s.due, s.snoozed) }
 
-// isActive reports whether the item has a deadline to meet. A completion does not apply to a later due time.
-func (s spec) isActive() bool { return s.exists && !s.isCancelled && s.due.After(s.completedFor) }
+// isActive reports whether the item has a deadline to meet.
+func (s spec) isActive() bool { return s.exists && (!s.isFinished() || s.hasFinishLapsed) }
+
+// isFinished reports whether a user has cancelled the item, or has completed its due time or a later one.
+func (s spec) isFinished() bool { return !s.cancelledFor.IsZero() || !s.due.After(s.completedFor) }
+
+// syncManifest applies a manifest's due time. An action holds for its date, and applies again if that returns.
+func (s spec) syncManifest(a Action) spec {
+	former := s.due
+	s.sync(a.Time)
+	if s.due.Equal(former) || s.isAllDay {
+		return s
+	}
+	isAhead := s.due.After(a.At)
+	finishedFor := cmp.Or(s.cancelledFor, s.completedFor)
+	if s.due.Equal(finishedFor) {
+		s.hasFinishLapsed = false
+	} else if s.isFinished() {
+		s.hasFinishLapsed = s.hasFinishLapsed || isAhead || s.due.After(finishedFor)
+	}
+	replacesMissedDate := !s.snoozedFor.After(a.At)
+	if s.snoozed.After(a.At) && isAhead && (replacesMissedDate || s.due.Before(s.snoozed)) {
+		s.snoozed = time.Time{}
+	}
+	return s
+}
+
+// unfinish removes a completion or cancellation.
+func (s *spec) unfinish() {
+	s.completedFor, s.cancelledFor, s.hasFinishLapsed = time.Time{}, time.Time{}, false
+}
 
 func (s spec) channel() string { return cmp.Or(Channels[normalizeName(s.assignee)], DefaultChannel) }
 
@@ -88,31 +120,37 @@ func (s spec) apply(a Action) spec {
 	switch a.Kind { //nolint:exhaustive // The other actions change none of these fields.
 	case Create:
 		s = spec{policy: a.Policy, exists: true, created: a.At, dueTimes: dueTimes{due: a.Time, manifest: a.Time}, assignee: a.Assignee}
+		s.isAllDay = a.IsAllDay
 	case Delete:
 		s.exists = false
 	case Reschedule:
-		s.sync(a.Time)
+		s = s.syncManifest(a)
 	case Reapply:
-		s.completedFor = time.Time{}
+		s.unfinish()
 	case Move:
-		s.completedFor, s.snoozed = time.Time{}, time.Time{}
+		s.unfinish()
+		s.snoozed = time.Time{}
 		if s.isCorrection() {
 			s.done = time.Time{} // The work has to be completed again.
 		}
 		s.move(a.Time)
 	case Renew:
+		s.unfinish()
 		s.completedFor, s.snoozed = s.due, time.Time{}
 		s.complete(s.due)
 		s.move(a.Time)
 	case UndoRenewal:
 		s.move(s.done)
-		s.completedFor, s.done, s.snoozed = time.Time{}, time.Time{}, time.Time{}
+		s.unfinish()
+		s.done, s.snoozed = time.Time{}, time.Time{}
 	case Snooze:
 		s.snoozed, s.snoozedFor = a.Time, s.due
+		s.isSnoozeLastAction = true
 	case CompletePrevious:
 		s.complete(a.Time)
+		s.unfinish()
 		s.completedFor = a.Time
-		if !s.snoozedFor.After(a.Time) {
+		if !s.isSnoozeLastAction || !s.snoozedFor.After(a.Time) {
 			s.snoozed = time.Time{}
 		}
 	case EditSteps, EditReminders:
@@ -120,13 +158,14 @@ func (s spec) apply(a Action) spec {
 	case Prioritize:
 		s.isCritical = a.IsCritical
 	case Complete:
-		s.isCancelled, s.completedFor = false, s.due
+		s.unfinish()
+		s.completedFor = s.due
 		s.complete(s.due)
 	case Cancel:
-		s.isCancelled = true
+		s.cancelledFor, s.hasFinishLapsed = s.due, false
 	case Reopen, Unsnooze:
-		s.isCancelled, s.completedFor = false, (time.Time{})
-		s.snoozedFor = time.Time{} // The item records only its last action.
+		s.unfinish()
+		s.isSnoozeLastAction = false
 		if a.Kind == Unsnooze {
 			s.snoozed = a.At
 		}

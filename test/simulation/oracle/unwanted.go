@@ -263,7 +263,8 @@ func (j *judge) isRepeatDue(t *term, m *message, before []*message) bool {
 	// If a repeat has been due, the dispatcher cannot tell whether a handover stands in for it, and sends the handover.
 	getsRepeats := slices.Contains(targets, m.Provider) || j.isHandoverToMissingChat(m, previous)
 	if isUndeleted || !getsRepeats {
-		return isUndeleted || isNewRecipient || (m.Provider == Pager && hasSilenceEnded && t.isNotifiedBy(Pager, m.committed))
+		learnsOfEnd := slices.Contains(t.policy.Notify, m.Provider) || (m.Provider == Pager && t.isNotifiedBy(Pager, m.committed))
+		return isUndeleted || isNewRecipient || (learnsOfEnd && hasSilenceEnded)
 	}
 	return isNewRecipient || hasSilenceEnded || isPeriodic
 }

@@ -91,10 +91,18 @@ func isStateWord(word string, item ItemState, now time.Time) bool {
 // anyOutcome stands for a deadline that must be in a report, but whose outcome the journal does not decide.
 const anyOutcome = ""
 
+// wasLeftFinished reports whether a manifest has reopened the item by moving it from a finished due time to an earlier one.
+func (j *journalJudge) wasLeftFinished(due time.Time) bool {
+	return slices.ContainsFunc(j.Entries, func(e Entry) bool {
+		return e.Kind == Reschedule && e.Before.State != Active && e.Before.Due.Equal(due) && e.After.Due.Before(due)
+	})
+}
+
 // listOutcomes returns the due times that a report must have at the time of an entry, with the start of their outcomes.
 func (j *journalJudge) listOutcomes(look Entry, earlier []Entry) map[time.Time]string {
 	outcomes := map[time.Time]string{}
 	var lastCompleted time.Time
+	isCompletedAgain := false
 	for _, e := range earlier[1:] { // The first entry creates the item.
 		staysFinished := e.Before.State != Active && e.After.State != Active
 		if staysFinished && e.Before.State != e.After.State {
@@ -102,9 +110,10 @@ func (j *journalJudge) listOutcomes(look Entry, earlier []Entry) map[time.Time]s
 		}
 		if _, isKnown := outcomes[e.Named]; isKnown && e.Kind == Complete && e.keepsDeadline() {
 			lastCompleted = e.Named // A user has completed an earlier due time again.
+			isCompletedAgain = e.Named.Before(e.Before.Due) && j.wasLeftFinished(e.Named)
 		}
-		if e.Kind == Reopen && e.IsWarned && e.keepsDeadline() {
-			delete(outcomes, lastCompleted) // The completion is undone, and the user is told that the manifest's due time stays.
+		if e.Kind == Reopen && (e.IsWarned || isCompletedAgain) && e.keepsDeadline() {
+			delete(outcomes, lastCompleted) // The completion is undone, and the due time stays.
 		}
 		if e.keepsDeadline() {
 			continue

@@ -31,9 +31,9 @@ func NewAckCommand(f *cmdutil.Factory) *cobra.Command {
 		Long: `Acknowledge work items to show that you are working on them. While an item is acknowledged, the operator sends
 no reminders, repeats or escalations for it.
 
-Use --for or --until to make the acknowledgement expire. Otherwise, the acknowledgement of an overdue item does
-not expire. If the item is not due yet, the acknowledgement expires at the due time at the latest, and the
-overdue notification is sent as usual.
+The acknowledgement of an overdue item expires after 24 hours, unless you use --for or --until. If the item is
+not due yet, the acknowledgement expires at the due time at the latest, and the overdue notification is sent
+as usual.
 
 To remove an acknowledgement, use "reopen".`,
 		Example: `  # Acknowledge an item for four hours
@@ -82,6 +82,9 @@ func (a *ackOptions) acknowledge(item *v1alpha1.WorkItem, until *metav1.Time) (r
 	old := item.Spec.Acknowledgement
 	observed := lifecycle.PeriodOf(item.Status.Phase, item.Status.Occurrence)
 	result := a.apply(item, action.Acknowledge{Period: observed, Until: until, TakeOver: a.takeOver})
+	if err := a.findInputError(item, result); err != nil {
+		return resource.ChangeResult{}, err
+	}
 	if result.Target == action.TargetOther {
 		return a.due.skipOtherDeadline(item, result.Refusal), nil
 	}
@@ -101,7 +104,7 @@ func (a *ackOptions) acknowledge(item *v1alpha1.WorkItem, until *metav1.Time) (r
 	}
 
 	output := a.report(item, result, "acknowledged")
-	end, note := a.findEnd(item, observed.Phase, until)
+	end, note := a.findEnd(item, observed.Phase)
 	if end != nil {
 		output.Operation += " until " + formatDueTime(item, end, now)
 	}
@@ -112,14 +115,11 @@ func (a *ackOptions) acknowledge(item *v1alpha1.WorkItem, until *metav1.Time) (r
 }
 
 // findEnd returns when the item's new acknowledgement ends, and a note if the user may not expect that.
-func (a *ackOptions) findEnd(item *v1alpha1.WorkItem, phase v1alpha1.WorkItemPhase, until *metav1.Time) (end *metav1.Time, note string) {
+func (a *ackOptions) findEnd(item *v1alpha1.WorkItem, phase v1alpha1.WorkItemPhase) (end *metav1.Time, note string) {
+	until := item.Spec.Acknowledgement.Until
 	now := a.Clock.Now()
 	alertTime := deadline.Of(item).AlertTime
 	if phase == v1alpha1.PhaseOverdue || alertTime == nil {
-		if until == nil {
-			return nil, "has an acknowledgement that does not expire, so its notifications stay paused; to set an expiry, " +
-				"run the command again with --for or --until"
-		}
 		return until, ""
 	}
 	if !alertTime.After(now) { // The operator's clock decides when the item is overdue, not ours.

@@ -24,14 +24,14 @@ func TestAck_RecordsObservedPhaseAndOccurrence(t *testing.T) {
 		operation, note string
 		ack             v1alpha1.Acknowledgement
 	}{
-		"ack late":              {"acknowledged", "does not expire", v1alpha1.Acknowledgement{Occurrence: 2, Phase: v1alpha1.PhaseOverdue}},
+		"ack late":              {"acknowledged until 2026-12-02T09:00:00Z", "", v1alpha1.Acknowledgement{Occurrence: 2, Phase: v1alpha1.PhaseOverdue, Until: clitest.MetaTime(clitest.Now.Add(24 * time.Hour))}},
 		"ack late 4h --note CA": {"acknowledged until 2026-12-01T13:00:00Z", "", v1alpha1.Acknowledgement{Occurrence: 2, Phase: v1alpha1.PhaseOverdue, Until: clitest.MetaTime(clitest.Now.Add(4 * time.Hour)), Note: "CA"}},
 		"ack late --until 2d":   {"acknowledged until 2026-12-03T09:00:00Z", "", v1alpha1.Acknowledgement{Occurrence: 2, Phase: v1alpha1.PhaseOverdue, Until: clitest.MetaTime(clitest.Now.Add(48 * time.Hour))}},
 		"acknowledge soon":      {"acknowledged until 2026-12-01T11:00:00Z", "soon is due 2026-12-01T11:00:00Z; the overdue notification", v1alpha1.Acknowledgement{Occurrence: 3, Phase: v1alpha1.PhaseOpen}},
 		"ack soon --for 1h":     {"acknowledged until 2026-12-01T10:00:00Z", "", v1alpha1.Acknowledgement{Occurrence: 3, Phase: v1alpha1.PhaseOpen, Until: clitest.MetaTime(clitest.Now.Add(time.Hour))}},
 		"ack soon --until 1w":   {"acknowledged until 2026-12-01T11:00:00Z", "soon is due 2026-12-01T11:00:00Z; the overdue notification", v1alpha1.Acknowledgement{Occurrence: 3, Phase: v1alpha1.PhaseOpen, Until: clitest.MetaTime(clitest.Now.Add(7 * 24 * time.Hour))}},
 		"ack unseen":            {"acknowledged", "acknowledge it again once it is", v1alpha1.Acknowledgement{Occurrence: 1, Phase: v1alpha1.PhaseOpen}},
-		"ack never":             {"acknowledged", "does not expire", v1alpha1.Acknowledgement{Occurrence: 1, Phase: v1alpha1.PhaseOpen}},
+		"ack never":             {"acknowledged", "", v1alpha1.Acknowledgement{Occurrence: 1, Phase: v1alpha1.PhaseOpen}},
 	} {
 		s := clitest.NewShell(t, clitest.FakeOperator(nil), clitest.MakeOverdueItem("late").Obj(), soon.Obj(), wrappers.MakeWorkItem("never", "ops").UID("uid-1").Obj(),
 			wrappers.MakeWorkItem("unseen", "ops").UID("uid-1").Due(clitest.Now.Add(-time.Second)).Obj())
@@ -52,20 +52,20 @@ func TestAck_ReportsResult(t *testing.T) {
 	unchanged := func(*v1alpha1.Acknowledgement) {}
 	done := clitest.MakeOverdueItem("x").State(v1alpha1.StateCompleted).Obj()
 	done.Spec.Completion = &v1alpha1.Completion{By: "ada", Time: clitest.MetaTime(clitest.Now.Add(-time.Minute)), Note: "serial"}
-	const acknowledged = "workitem.workitem.dev/x acknowledged\n"
+	const acknowledged = "workitem.workitem.dev/x acknowledged until 2026-12-02T09:00:00Z\n"
 	for name, tc := range map[string]struct {
 		item         *v1alpha1.WorkItem
 		command      string
 		out, wantErr string
 	}{
 		"acknowledged by another user":  {clitest.MakeAcknowledgedItem("ada", unchanged), "ack x", "", "work item x was already acknowledged by ada 5m ago (waiting); use --take-over to replace the acknowledgement"},
-		"with --take-over":              {clitest.MakeAcknowledgedItem("ada", unchanged), "ack x --take-over", acknowledged, "does not expire"},
+		"with --take-over":              {clitest.MakeAcknowledgedItem("ada", unchanged), "ack x --take-over", acknowledged, ""},
 		"acknowledged by the same user": {clitest.MakeAcknowledgedItem("anna", unchanged), "ack x", "workitem.workitem.dev/x unchanged\n", "x was already acknowledged by you 5m ago (waiting)"},
 		"same user, new end time":       {clitest.MakeAcknowledgedItem("anna", unchanged), "ack x --for 1h", "workitem.workitem.dev/x acknowledged until 2026-12-01T10:00:00Z\n", ""},
-		"expired acknowledgement":       {clitest.MakeAcknowledgedItem("ada", func(a *v1alpha1.Acknowledgement) { a.Until = clitest.MetaTime(clitest.Now) }), "ack x", acknowledged, "does not expire"},
-		"earlier occurrence":            {clitest.MakeAcknowledgedItem("ada", func(a *v1alpha1.Acknowledgement) { a.Occurrence = 1 }), "ack x", acknowledged, "does not expire"},
-		"acknowledged before due time":  {clitest.MakeAcknowledgedItem("ada", func(a *v1alpha1.Acknowledgement) { a.Phase = v1alpha1.PhaseOpen }), "ack x", acknowledged, "does not expire"},
-		"copied from another item":      {clitest.MakeAcknowledgedItem("ada", func(a *v1alpha1.Acknowledgement) { a.UID = "uid-2" }), "ack x", acknowledged, "does not expire"},
+		"expired acknowledgement":       {clitest.MakeAcknowledgedItem("ada", func(a *v1alpha1.Acknowledgement) { a.Until = clitest.MetaTime(clitest.Now) }), "ack x", acknowledged, ""},
+		"earlier occurrence":            {clitest.MakeAcknowledgedItem("ada", func(a *v1alpha1.Acknowledgement) { a.Occurrence = 1 }), "ack x", acknowledged, ""},
+		"acknowledged before due time":  {clitest.MakeAcknowledgedItem("ada", func(a *v1alpha1.Acknowledgement) { a.Phase = v1alpha1.PhaseOpen }), "ack x", acknowledged, ""},
+		"copied from another item":      {clitest.MakeAcknowledgedItem("ada", func(a *v1alpha1.Acknowledgement) { a.UID = "uid-2" }), "ack x", acknowledged, ""},
 		"completed":                     {done, "ack x", "", "work item x was completed by ada 60s ago (serial), so it cannot be acknowledged"},
 		"cancelled":                     {clitest.MakeOverdueItem("x").State(v1alpha1.StateCancelled).Obj(), "ack x", "", "work item x is Cancelled, so it cannot be acknowledged"},
 		"undone by reopen":              {clitest.MakeAcknowledgedItem("anna", unchanged), "reopen x", "workitem.workitem.dev/x reopened\n", "x is no longer acknowledged"},

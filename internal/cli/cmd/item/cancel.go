@@ -58,6 +58,9 @@ those notifications, for example before you delete the item.`,
 func (r *requester) cancel(item *v1alpha1.WorkItem) (resource.ChangeResult, error) {
 	const withdrawn = "was withdrawn by its source and reopens if the date returns within 24 hours of that; if so, cancel it again"
 	result := r.apply(item, action.Cancel{})
+	if err := r.findInputError(item, result); err != nil {
+		return resource.ChangeResult{}, err
+	}
 	if result.Target == action.TargetOther {
 		return r.due.skipOtherDeadline(item, result.Refusal), nil
 	}

@@ -6,11 +6,9 @@ package item
 import (
 	"errors"
 	"fmt"
-	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
@@ -37,11 +35,12 @@ before you delete the item.
 
 The item records who completed it first, the time and the note. The completion applies to the current due time,
 so setting a later due time reopens the item. With --due, it applies to that due time, and an item that has
-already moved to a later one stays active.
+already moved to a later one stays active. --due is required if a manifest or an import has replaced an
+unfinished due time, and no notification has named the new one.
 
 With --next, or if the item has spec.renewal, the item is renewed: it stays active for the next due time.
 Applying its manifest or importing its row again does not revert that. A date keeps the item's time of day, and
-a duration counts from now.
+a duration counts from now. If the item is late, so that a duration would shift its day, give a date instead.
 
 To undo a completion or a renewal, use "reopen".`,
 		Example: `  # Complete an item and leave a note
@@ -116,6 +115,9 @@ func (o *completeOptions) complete(item *v1alpha1.WorkItem) (resource.ChangeResu
 		request.Next = new(inItemZone(*request.Next, o.nextText, item, o.Clock.Now()))
 	}
 	result := o.apply(item, request)
+	if err := o.findInputError(item, result); err != nil {
+		return resource.ChangeResult{}, err
+	}
 	if result.Refusal == action.OtherDeadline && o.action.Next == nil {
 		return o.due.skipOtherDeadline(item, result.Refusal), nil
 	}
@@ -126,6 +128,9 @@ func (o *completeOptions) complete(item *v1alpha1.WorkItem) (resource.ChangeResu
 		return resource.ChangeResult{SkipReason: o.describeApplied(item, result.Target)}, nil
 	}
 	if result.NewDue != nil {
+		if err := o.checkPeriod(item, result); err != nil {
+			return resource.ChangeResult{}, err
+		}
 		o.WarnAboutMinutes(o.nextText, item)
 	}
 	return o.describeChange(item, result), nil
@@ -139,9 +144,6 @@ func (o *completeOptions) describeChange(item *v1alpha1.WorkItem, result action.
 	if result.Target == action.TargetEarlier {
 		output.Operation += " for " + printers.Timestamp(seen)
 		output.Notes = []string{"is due " + printers.Timestamp(due) + o.due.suggestCurrent(item)}
-		if isUnknownDueTime(item, seen) {
-			output.Warnings = append(output.Warnings, "has no record of the due time "+printers.Timestamp(seen)+"; check --due for a typo")
-		}
 		return output
 	}
 
@@ -155,26 +157,11 @@ func (o *completeOptions) describeChange(item *v1alpha1.WorkItem, result action.
 		output.Notes = []string{"is completed for the due time " + printers.Timestamp(due)}
 	}
 	if isRenewed {
-		output.Warnings = append(output.Warnings, o.describeLatePeriod(item, result)...)
 		output.Operation += ", next due " + formatDueTime(item, result.NewDue, now)
 		output.Notes = append(output.Notes, describePassedReminders(item, now)...)
 		output.Notes = append(output.Notes, describeTimeOfDay(item, o.nextText)...)
 	}
 	return output
-}
-
-// isUnknownDueTime reports whether an item has a history, and neither that nor its spec shows that it had a due time.
-func isUnknownDueTime(item *v1alpha1.WorkItem, due *metav1.Time) bool {
-	h := item.Status.History
-	if h == nil || due.Equal(item.Spec.DueTime) || due.Equal(h.Observed.DueTime) {
-		return false
-	}
-	return !slices.ContainsFunc(h.Actions, func(record v1alpha1.ActionRecord) bool {
-		if record.Type == v1alpha1.ActionRescheduled {
-			return due.Equal(record.DueTime)
-		}
-		return due.Equal(record.Until) // The message that follows a snooze can name its end.
-	})
 }
 
 // describeApplied explains why there is nothing to complete. It returns "" if the user has only repeated the command.

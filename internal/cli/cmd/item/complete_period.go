@@ -4,21 +4,19 @@
 package item
 
 import (
+	"fmt"
 	"strings"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/action"
-	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 )
 
-// describeLatePeriod warns if --next is a period, and a late renewal has thus shifted the item's day. For example, a contract
+// checkPeriod refuses a period in --next if a late renewal would shift the item's day. For example, a contract
 // that ran until 15 November is renewed by 1y in January, but ends next November.
-func (o *completeOptions) describeLatePeriod(item *v1alpha1.WorkItem, result action.Result) []string {
+func (o *completeOptions) checkPeriod(item *v1alpha1.WorkItem, result action.Result) error {
 	text := strings.TrimSpace(o.nextText)
 	every, isPeriod := parseCalendarPeriod(text)
 	if !isPeriod {
@@ -37,12 +35,13 @@ func (o *completeOptions) describeLatePeriod(item *v1alpha1.WorkItem, result act
 	if !fromDue.Before(datetime.StartOfDay(result.NewDue.In(zone), zone)) {
 		return nil
 	}
-	other := formatDueTime(item, &metav1.Time{Time: fromDue}, now)
-	command := apiutil.PluginCommand(item.Namespace, "reschedule "+item.Name+" --to "+fromDue.UTC().Format(time.RFC3339))
-	return []string{
-		"was due " + formatDueTime(item, result.OldDue, now) + ", but --next " + text + " counts from today. Counted from that " +
-			"due time, it is next due " + other + ". If you meant that, run: " + command,
-	}
+	return fmt.Errorf("was due %s, so --next %s is ambiguous. Use --next %s to count from that due time, or --next %s to count from today",
+		formatDueTime(item, result.OldDue, now), text, formatNextDay(item, fromDue, now), formatNextDay(item, result.NewDue.Time, now))
+}
+
+// formatNextDay returns the day of a due time as --next reads it.
+func formatNextDay(item *v1alpha1.WorkItem, due, now time.Time) string {
+	return due.In(deadline.DayZone(item, now.Location())).Format(time.DateOnly)
 }
 
 // parseCalendarPeriod parses a period of whole days or months, such as 90d or 1y6mo.

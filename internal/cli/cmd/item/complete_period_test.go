@@ -3,17 +3,22 @@
 
 package item_test
 
-import "testing"
+import (
+	"testing"
 
-func TestComplete_WarnsIfALateRenewalCountsFromToday(t *testing.T) {
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+)
+
+func TestComplete_RefusesAPeriodThatWouldShiftALateItem(t *testing.T) {
 	t.Parallel()
 	const late, complete = "sync 2026-10-15T06:00:00Z; ", "complete x --next "
-	const remedy, quiet = "reschedule x --to 2027-10-15T06:00:00Z", "!from today"
+	const remedy, quiet = "--next 2027-10-15 to count from that due time, or --next 2027-12-01", "!from today"
+	const unchanged, refused = "Active 2026-10-15", cmdutil.ExitFailed
 	runStories(t, map[string]story{
-		"late":                {steps: late + complete + "1y", state: "Active 2027-12-01", output: remedy},
-		"without an interval": {steps: "every none; " + late + complete + "365d", state: "Active 2027-12-01", output: remedy},
-		"remedy":              {steps: late + complete + "1y; " + remedy, state: "Active 2027-10-15"},
-		"a period has passed": {steps: late + complete + "1mo", state: "Active 2027-01-01", output: "--to 2026-12-15T06:00:00Z"},
+		"late":                {steps: late + complete + "1y", state: unchanged, output: remedy, code: refused},
+		"without an interval": {steps: "every none; " + late + complete + "365d", state: unchanged, output: remedy, code: refused},
+		"remedy":              {steps: late + complete + "2027-10-15", state: "Active 2027-10-15"},
+		"a period has passed": {steps: late + complete + "1mo", state: unchanged, output: "--next 2026-12-15", code: refused},
 		"on the day":          {steps: "sync 2026-12-01T06:00:00Z; " + complete + "1y", state: "Active 2027-12-01", output: quiet},
 		"early":               {steps: complete + "1y", state: "Active 2027-12-01", output: quiet},
 		"a date":              {steps: late + complete + "2027-12-01", state: "Active 2027-12-01", output: quiet},

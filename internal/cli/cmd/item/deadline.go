@@ -4,6 +4,7 @@
 package item
 
 import (
+	"fmt"
 	"strings"
 	"time"
 
@@ -51,6 +52,25 @@ func (d *deadlineFlag) parse(now time.Time) error {
 	}
 	d.seen = apiutil.Timestamp(at)
 	return nil
+}
+
+func (d *deadlineFlag) unknownError(item *v1alpha1.WorkItem) error {
+	current := "it has no due time"
+	if due := item.CurrentDueTime(); due != nil {
+		current = "it is due " + printers.Timestamp(due)
+	}
+	return fmt.Errorf("has no record of the due time %s; %s. Check --due for a typo", printers.Timestamp(d.seen), current)
+}
+
+// ambiguityError asks which deadline the user means. Only "complete" can act on the former one, which has already ended.
+func (d *deadlineFlag) ambiguityError(item *v1alpha1.WorkItem, former *metav1.Time) error {
+	from, to := printers.Timestamp(former), printers.Timestamp(item.CurrentDueTime())
+	choice := "The former due time sends no more notifications"
+	if d.verb == "complete" {
+		choice = "To complete the former and stay notified of the new one, use --due " + from
+	}
+	return fmt.Errorf("was moved from %s to %s, which no notification has named yet. %s. To %s the new one, use --due %s",
+		from, to, choice, d.verb, to)
 }
 
 // skipOtherDeadline explains why an action that is not about the item's deadline changes nothing.

@@ -62,7 +62,8 @@ func TestDue_ActsOnlyOnTheDeadlineThatTheUserSaw(t *testing.T) {
 		}
 	}
 	for _, command := range commands { // A reminder named the due time, which then moved earlier.
-		s := clitest.NewShell(t, clitest.FakeOperator(nil), makeMovedItem(time.Hour))
+		moved := stage.New(clitest.Now, makeMovedItem(23*24*time.Hour)).UpdateSpec(wrappers.Due(clitest.Now.Add(time.Hour))).Reconcile()
+		s := clitest.NewShell(t, clitest.FakeOperator(nil), moved.Item)
 		if out, errOut, _ := s.Run(command + " --due 2026-12-24T09:00:00Z"); !strings.HasSuffix(out, " unchanged\n") {
 			t.Errorf("%s:\n%s%s", command, out, errOut)
 		}
@@ -109,7 +110,7 @@ func TestDue_KeepsTheOutcomeOfALaterDeadline(t *testing.T) {
 		"cancelled":                  func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCancelled },
 	} {
 		for _, command := range []string{"complete x --take-over --note mine", "cancel x --yes"} {
-			item := makeMovedItem(time.Hour, change)
+			item := stage.New(clitest.Now.Add(time.Second), makeMovedItem(time.Hour)).UpdateSpec(change).Reconcile().Item
 			s := clitest.NewShell(t, clitest.FakeOperator(nil), item.DeepCopy())
 			_, errOut, code := s.Run(command + notifiedDue)
 			if diff := cmp.Diff(item.Spec, s.GetItem("x").Spec); diff != "" || code != cmdutil.ExitOK || errOut == "" {
@@ -123,7 +124,7 @@ func TestActions_WarnIfTheDueTimeMovedSinceTheNotification(t *testing.T) {
 	t.Parallel()
 	const warning = "Warning: x was moved to 2026-12-01T10:00:00Z after its last notification, and this action applies to the new " +
 		"due time. To undo it, run: kubectl workitem -n ops reopen x\n"
-	for _, command := range []string{"complete x", "cancel x --yes", "ack x", "snooze x --for 1w"} {
+	for _, command := range []string{"ack x", "snooze x --for 1w"} {
 		for offset, shouldWarn := range map[time.Duration]bool{time.Hour: true, -3 * time.Hour: false, -time.Hour: false} {
 			out, errOut, code := clitest.NewShell(t, clitest.FakeOperator(nil), makeMovedItem(offset)).Run(command)
 			if code != cmdutil.ExitOK || strings.Contains(errOut, "Warning") != shouldWarn || strings.HasSuffix(errOut, warning) != shouldWarn {
@@ -195,7 +196,7 @@ func TestComplete_LeavesNothingThatSilencesTheNextDeadline(t *testing.T) {
 	}
 }
 
-func TestComplete_WarnsIfThePreviousDueTimeWasNotCompleted(t *testing.T) {
+func TestComplete_AsksForTheDueTimeIfThePreviousDueTimeWasNotCompleted(t *testing.T) {
 	t.Parallel()
 	for _, wasCompleted := range []bool{false, true} {
 		s := stage.New(clitest.Now, wrappers.MakeWorkItem("x", "ops").Due(clitest.Now.Add(time.Hour)).Obj()).Reconcile()
@@ -204,7 +205,7 @@ func TestComplete_WarnsIfThePreviousDueTimeWasNotCompleted(t *testing.T) {
 		}
 		item := s.UpdateSpec(wrappers.Due(clitest.Now.AddDate(1, 0, 0))).Reconcile().Item
 		_, errOut, code := clitest.NewShell(t, clitest.FakeOperator(nil), item).Run("complete x")
-		if code != cmdutil.ExitOK || strings.Contains(errOut, "Warning: x was moved to 2027-12-01T09:00:00Z") == wasCompleted {
+		if (code == cmdutil.ExitOK) != wasCompleted || strings.Contains(errOut, "use --due 2027-12-01T09:00:00Z") == wasCompleted {
 			t.Errorf("completed before: %t, exit code %d\n%s", wasCompleted, code, errOut)
 		}
 	}

@@ -82,8 +82,8 @@ func TestImport_DoneRefersToThePreviousDeadlineOfARenewal(t *testing.T) {
 
 func TestImport_WarnsIfASnoozeHidesAChangedDate(t *testing.T) {
 	t.Parallel()
-	for _, date := range []string{"2026-11-20", "2027-06-15"} {
-		runSteps(t, "Status", []string{"2027-06-01,open", "snooze a --until 2027-07-01", date + ",open"}, "Warning: row 2: the item is snoozed")
+	for date, want := range map[string]string{"2026-11-20": "the changed date ends the item's snooze", "2027-06-15": "the item is snoozed"} {
+		runSteps(t, "Status", []string{"2027-06-01,open", "snooze a --until 2027-07-01", date + ",open"}, "Warning: row 2: "+want)
 	}
 }
 

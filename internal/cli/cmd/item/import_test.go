@@ -187,7 +187,7 @@ func TestImport_RerunAppliesChangedCells(t *testing.T) {
 	runImport(t, s, importInZone, header+"a,A,2028-01-01,ada,\nb,B,2028-01-01,ada,\nc,New,,eve,\nd,D,2027-01-01,,\n"+
 		"e,E,2028-01-01,ada,x\nf,F,2027-01-01,ada,yes\n", cmdutil.ExitOK,
 		`a (row 2): dueTime "2027-01-01T09:00:00Z" -> "2028-01-01T09:00:00Z", state "Completed" -> "Active"`,
-		"Warning: row 3: the item stays completed or cancelled",
+		`b (row 3): dueTime "2027-01-01T09:00:00Z" -> "2028-01-01T09:00:00Z", state "Cancelled" -> "Active"`,
 		`c (row 4): title "C" -> "New", assignee "bob" -> "eve"`+"\n", "Warning: row 4: no due date in the file",
 		`d (row 5): assignee "ada" -> <none>, state "Completed" -> "Active"`, "Note: row 6: the date moved later",
 		`f (row 7): state "Active" -> "Completed"`, "no longer in the file, but still active: g;")

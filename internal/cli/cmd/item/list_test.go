@@ -112,8 +112,8 @@ func TestList_ShowsWhenAnAcknowledgementExpires(t *testing.T) {
 		due        time.Duration
 		flag, want string
 	}{
-		{-3 * time.Hour, "", "never"},
-		{-3 * time.Hour, "--for 24h", "in 24h"},
+		{-3 * time.Hour, "", "in 24h"},
+		{-3 * time.Hour, "--for 4h", "in 4h"},
 		{5 * time.Hour, "", "in 5h"},
 		{5 * time.Hour, "--for 24h", "in 5h"},
 		{5 * time.Hour, "--for 4h", "in 4h"},

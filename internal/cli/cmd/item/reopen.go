@@ -60,21 +60,29 @@ the item as you reopen it. Before the due time, a reminder that an onEnd follow-
 			if err != nil {
 				return resource.ChangeResult{}, err
 			}
-			return r.reopen(item, until), nil
+			return r.reopen(item, until)
 		})
 	}
 	return cmd
 }
 
 // reopen reopens an item, and snoozes it if until is set.
-func (r *requester) reopen(item *v1alpha1.WorkItem, until *metav1.Time) resource.ChangeResult {
-	now := r.Clock.Now()
+func (r *requester) reopen(item *v1alpha1.WorkItem, until *metav1.Time) (resource.ChangeResult, error) {
 	wasActive := deadline.Of(item).IsActive()
 	result := r.apply(item, action.Reopen{SnoozeUntil: until})
-	if result.IsAlreadyApplied() {
-		return r.skipApplied("reopened")
+	if err := r.findInputError(item, result); err != nil {
+		return resource.ChangeResult{}, err
 	}
+	if result.IsAlreadyApplied() {
+		return r.skipApplied("reopened"), nil
+	}
+	return r.describeReopening(item, result, until, wasActive), nil
+}
 
+func (r *requester) describeReopening(
+	item *v1alpha1.WorkItem, result action.Result, until *metav1.Time, wasActive bool,
+) resource.ChangeResult {
+	now := r.Clock.Now()
 	d := deadline.Of(item)
 	output := r.report(item, result, "reopened")
 	output.Notes = describeUndone(item, result, now)
@@ -151,9 +159,10 @@ func describeEscalation(item *v1alpha1.WorkItem, now time.Time) string {
 	if d.Level > 0 {
 		text += ". " + apiutil.Pluralize(int(d.Level), "escalation step fires", "escalation steps fire") + " immediately"
 	}
-	if !d.NextCheck.IsZero() {
-		next := providerNames(item.Spec.Escalations[d.Level].Notify)
-		text += ". The next step, " + display.RelativeTime(&metav1.Time{Time: d.NextCheck}, now) + ", notifies " + strings.Join(next, ", ")
+	if int(d.Level) < len(item.Spec.Escalations) {
+		next := item.Spec.Escalations[d.Level]
+		at := metav1.NewTime(fresh.EscalationStart().Add(next.After.Duration))
+		text += ". The next step, " + display.RelativeTime(&at, now) + ", notifies " + strings.Join(providerNames(next.Notify), ", ")
 	}
 	return text
 }

@@ -4,6 +4,7 @@
 package item
 
 import (
+	"fmt"
 	"strings"
 	"time"
 
@@ -52,6 +53,19 @@ func (r *requester) apply(item *v1alpha1.WorkItem, a action.Action) action.Resul
 		item.Spec = *result.Spec
 	}
 	return result
+}
+
+// findInputError returns the error for a refusal that several commands share, or nil.
+func (r *requester) findInputError(item *v1alpha1.WorkItem, result action.Result) error {
+	switch result.Refusal { //nolint:exhaustive // Each command describes the other refusals.
+	case action.UnknownDueTime:
+		return r.due.unknownError(item)
+	case action.AmbiguousDeadline:
+		return r.due.ambiguityError(item, result.OtherDue)
+	case action.TooFarAhead:
+		return fmt.Errorf(`would be silent for more than %d years; check the year, or use "cancel"`, action.MaxYearsAhead)
+	}
+	return nil
 }
 
 // report returns the output for an action that has changed an item. operation is its summary, such as "completed".

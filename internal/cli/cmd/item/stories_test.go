@@ -132,7 +132,7 @@ func TestComplete_AppliesToAnOverdueDateThatWasCorrected(t *testing.T) {
 		"after a snooze":   {steps: overdue + "snooze x --for 1h; wait 2h; " + sync + complete, state: "Active 2027-11-22"},
 		"corrected twice":  {steps: "sync 2026-11-18T06:00:00Z; " + completed, state: "Active 2027-11-22"},
 		"by an hour":       {steps: "wait 240h; sync 2026-12-11T07:00:00Z; complete x --due 2026-12-11T06:00:00Z", state: "Active 2027-12-11"},
-		"never its date":   {steps: sync + complete, state: "Active 2026-11-22", output: "stays active"},
+		"never its date":   {steps: sync + complete, state: "Active 2026-11-22", output: "typo", code: cmdutil.ExitFailed},
 		"still ahead":      {steps: overdue + "sync 2026-12-02T06:00:00Z; " + complete, state: "Active 2026-12-02", output: "stays active"},
 		"notified again":   {steps: overdue + "wait 48h; sync 2026-12-02T06:00:00Z; " + complete, state: "Active 2026-12-02", output: "stays active"},
 	})
@@ -216,11 +216,11 @@ func TestComplete_RenewsAnItemThatWasCompletedForALaterDueTime(t *testing.T) {
 func TestActions_WarnOfLikelyMistakes(t *testing.T) {
 	t.Parallel()
 	runStories(t, map[string]story{
-		"next year's date": {steps: "sync 2027-12-11T06:00:00Z; complete x", state: "Active 2028-12-11", output: "more than half of its renewal interval"},
+		"next year's date": {steps: "cancel x --yes; sync 2027-12-11T06:00:00Z; complete x", state: "Active 2028-12-11", output: "more than half of its renewal interval"},
 		"reminded":         {steps: "every 1w; complete x", state: "Active 2026-12-18", output: "!more than half"},
 		"distant renewal":  {steps: "complete x --next 2207-12-11", state: "Active 2207-12-11", output: "more than 10 years away"},
 		"distant move":     {steps: "reschedule x --to 2207-12-11", state: "Active 2207-12-11", output: "more than 10 years away"},
-		"distant snooze":   {steps: "wait 300h; snooze x --until 2207-12-11", state: "Active 2026-12-11", output: "more than 10 years away"},
+		"distant snooze":   {steps: "wait 300h; snooze x --until 2207-12-11", state: "Active 2026-12-11", output: "more than 10 years", code: cmdutil.ExitFailed},
 		"long interval":    {steps: "every 20y; complete x", state: "Active 2046-12-11", output: "!years away"},
 		"skipped":          {steps: "every 1mo; wait 1800h; complete x", state: "Active 2027-03-11", output: "2027-01-11T06:00:00Z, 2027-02-11T06:00:00Z"},
 		"series shifted":   {steps: "every 1mo; reschedule x --to 2026-12-20", state: "Active 2026-12-20", output: "complete x --next 2027-01-11T06:00:00Z"},
@@ -303,12 +303,13 @@ func TestReschedule_AdvisesACommandThatKeepsTheSeries(t *testing.T) {
 func TestActions_ReadDaysInTheItemsTimeZone(t *testing.T) {
 	t.Parallel()
 	const sydney = "every 1mo; zone Australia/Sydney; sync 2027-02-28T22:00:00Z; "
+	const complete = sydney + "complete x --due 2027-02-28T22:00:00Z --next "
 	runStories(t, map[string]story{
 		"misspelled":  {steps: "zone Australia/Sidney; complete x", state: "Active 2027-12-11", output: `"Australia/Sidney"`},
-		"renewed":     {steps: sydney + "complete x --next 2027-04-01", state: "Active 2027-03-31", output: "due 2027-03-31T22:00:00Z"},
+		"renewed":     {steps: complete + "2027-04-01", state: "Active 2027-03-31", output: "due 2027-03-31T22:00:00Z"},
 		"rescheduled": {steps: sydney + "reschedule x --to 2027-03-10", state: "Active 2027-03-09", output: "to 2027-03-09T22:00:00Z"},
-		"default day": {steps: sydney + "complete x --next 2027-03-31", state: "Active 2027-03-31", output: "!time zone"},
-		"exact time":  {steps: sydney + "complete x --next 2027-04-01T22:00:00Z", state: "Active 2027-04-01", output: "!time zone"},
+		"default day": {steps: complete + "2027-03-31", state: "Active 2027-03-31", output: "!time zone"},
+		"exact time":  {steps: complete + "2027-04-01T22:00:00Z", state: "Active 2027-04-01", output: "!time zone"},
 		"no zone":     {steps: "sync 2027-02-28T22:00:00Z; reschedule x --to 2027-03-10", state: "Active 2027-03-10", output: "!time zone"},
 	})
 }
@@ -338,7 +339,7 @@ func TestComplete_SaysOnceHowToUndoIt(t *testing.T) {
 	reconcile(t, s)
 	runStep(t, s, "sync 2027-12-11T06:00:00Z")
 	reconcile(t, s)
-	output, _ := runStep(t, s, "complete x")
+	output, _ := runStep(t, s, "complete x --due 2027-12-11T06:00:00Z --next 2207-12-11")
 	if strings.Count(output, "Warning") != 2 || strings.Count(output, "To undo it") != 1 {
 		t.Errorf("want two warnings and one way to undo the action:\n%s", output)
 	}

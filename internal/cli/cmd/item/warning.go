@@ -33,9 +33,6 @@ func describeWarning(item *v1alpha1.WorkItem, due *metav1.Time, warning action.W
 	case action.RenewedSinceNotification:
 		return "was renewed to " + printers.Timestamp(due) + " after its last notification, and this action applies to the new " +
 			"due time" + undo
-	case action.MovedBeforeCompletion:
-		return "was moved to " + printers.Timestamp(due) + " before it was completed, and this action applies to the new " +
-			"due time" + undo
 	case action.MovedBySource:
 		return "was moved to " + printers.Timestamp(due) + " by its source, which applies this action to the previous date and " +
 			"creates a new item for the new one"

@@ -10,14 +10,18 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 )
+
+// The formats up to f88c4f5c have no status.movedActions, so only their history shows that an action silences another deadline.
+// The functions in this file find such actions, and ignore those that the field lists.
 
 // FindMoveAfterFinishing reports whether a completed or cancelled item has a due time that its user never saw, and that sends
 // no notification. finishedDue is the due time for which the item was finished, or nil if it had none.
 func FindMoveAfterFinishing(item *v1alpha1.WorkItem, now time.Time) (finishedDue *metav1.Time, hasMoved bool) {
 	d := deadline.Of(item)
-	if d.IsActive() || d.Due == nil {
+	if d.IsActive() || d.Due == nil || item.FindMovedAction(v1alpha1.ActionType(item.Spec.State)) != nil {
 		return nil, false
 	}
 	if d.Completion != nil && d.Due.Equal(d.Completion.DueTime) {
@@ -65,4 +69,43 @@ func mayFollow(move, finish *v1alpha1.ActionRecord) bool {
 		return false
 	}
 	return move.RecordedTime.Equal(finish.RecordedTime) && move.RecordedTime.Before(move.NewDueTime)
+}
+
+// FindMoveAfterSnoozing reports whether an item's snooze outlasts a due time that was set after it. snoozedDue is the due time
+// for which the item was snoozed, or nil if it had none.
+func FindMoveAfterSnoozing(item *v1alpha1.WorkItem, now time.Time) (snoozedDue *metav1.Time, hasMoved bool) {
+	d := deadline.Of(item)
+	if !d.IsSnoozedAt(now) || item.FindMovedAction(v1alpha1.ActionSnoozed) != nil {
+		return nil, false
+	}
+	if !d.IsSnoozedPastDue() {
+		return nil, false // For example, late work is snoozed for a week, and Git gets next year's date.
+	}
+	snoozedDue, moveTimes := movesSinceSnooze(item, now)
+	return snoozedDue, slices.ContainsFunc(moveTimes, func(at time.Time) bool { return d.SnoozeHidesMove(snoozedDue, at) })
+}
+
+// movesSinceSnooze returns the due time that a snoozed item had when it was snoozed, and when it has changed since.
+func movesSinceSnooze(item *v1alpha1.WorkItem, now time.Time) (seen *metav1.Time, moveTimes []time.Time) {
+	end := deadline.Of(item).SnoozeEnd
+	for _, action := range slices.Backward(Of(item, now).Actions) {
+		if action.Type == v1alpha1.ActionRescheduled {
+			seen = action.DueTime // This is the best guess if the history has dropped the snooze.
+			moveTimes = append(moveTimes, apiutil.TimeOf(action.RecordedTime))
+			continue
+		}
+		setsSnooze := action.Type == v1alpha1.ActionSnoozed || action.Type == v1alpha1.ActionReopened
+		if !setsSnooze || !action.Until.Equal(end) {
+			continue
+		}
+		if len(moveTimes) == 0 {
+			// After a restore without the status, only spec.lastAction is left. Any move came between then and now.
+			moveTimes = []time.Time{apiutil.TimeOf(TimeOf(&action)), now}
+		}
+		return action.DueTime, moveTimes
+	}
+	if last := item.Spec.LastAction; last != nil && last.DueTime != nil && last.Until.Equal(end) {
+		seen = last.DueTime
+	}
+	return seen, moveTimes
 }

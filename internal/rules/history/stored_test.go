@@ -40,7 +40,7 @@ func TestSnoozeHidesOnlyADueTimeThatItsUserNeverSaw(t *testing.T) {
 			item := &v1alpha1.WorkItem{Spec: v1alpha1.WorkItemSpec{State: v1alpha1.StateActive, DueTime: january(tc.due)}}
 			expect := func(when string, day int, want bool) {
 				t.Helper()
-				if got := history.SnoozeHidesDueTime(item, january(day).Time); got != want {
+				if _, got := history.FindMoveAfterSnoozing(item, january(day).Time); got != want {
 					t.Errorf("%s: got %t, want %t", when, got, want)
 				}
 			}

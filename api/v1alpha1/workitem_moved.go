@@ -1,0 +1,102 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package v1alpha1
+
+import (
+	"crypto/sha256"
+	"encoding/hex"
+	"encoding/json"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+)
+
+// MovedAction is a completion, cancellation, snooze or acknowledgement that is still in the spec,
+// although the due time has changed since.
+type MovedAction struct {
+	// type is Completed, Cancelled, Snoozed or Acknowledged.
+	// +required
+	Type ActionType `json:"type,omitempty"`
+
+	// dueTime is the due time for which the action holds. It is omitted if the item had none.
+	// +optional
+	// +kubebuilder:validation:XValidation:rule="self.getFullYear() >= 1970 && self.getFullYear() <= 9999",message="dueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z"
+	DueTime *metav1.Time `json:"dueTime,omitempty"`
+
+	// until is the value of spec.snoozedUntil. It is set only for Snoozed.
+	// +optional
+	// +kubebuilder:validation:XValidation:rule="self.getFullYear() >= 1970 && self.getFullYear() <= 9999",message="until must be an RFC 3339 time such as 2026-12-01T09:00:00Z"
+	Until *metav1.Time `json:"until,omitempty"`
+
+	// record identifies the completion, acknowledgement or lastAction that describes the action, if
+	// there is one. Another record is another action.
+	// +optional
+	Record ActionDigest `json:"record,omitempty"`
+
+	// lapsed is true if the item is now due for another deadline, and so ignores the action. It is
+	// false if the due time was only corrected, or has returned.
+	// +optional
+	Lapsed bool `json:"lapsed,omitempty"`
+
+	// reopenTime is when an upgrade of the operator reopened the item, if its due time had passed by
+	// then. Escalations are measured from it.
+	// +optional
+	// +kubebuilder:validation:XValidation:rule="self.getFullYear() >= 1970 && self.getFullYear() <= 9999",message="reopenTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z"
+	ReopenTime *metav1.Time `json:"reopenTime,omitempty"`
+}
+
+// DigestOf returns a short hash of the record of a user action.
+func DigestOf[T Acknowledgement | Completion | LastAction](record *T) ActionDigest {
+	encoded, _ := json.Marshal(record) // Marshaling these types cannot fail.
+	sum := sha256.Sum256(encoded)
+	return ActionDigest("sha256:" + hex.EncodeToString(sum[:8]))
+}
+
+// FindAction returns the completion, cancellation, snooze or acknowledgement in the spec, or nil. Its DueTime is the one that its
+// record names, if any.
+func (s *WorkItemSpec) FindAction(actionType ActionType) *MovedAction {
+	action := MovedAction{Type: actionType}
+	last := s.LastAction
+	switch {
+	case actionType == ActionCompleted && s.State == StateCompleted:
+		if s.Completion != nil {
+			action.DueTime, action.Record = s.Completion.DueTime, DigestOf(s.Completion)
+		}
+	case actionType == ActionCancelled && s.State == StateCancelled:
+		if last != nil && last.Type == ActionCancelled {
+			action.DueTime, action.Record = last.DueTime, DigestOf(last)
+		}
+	case actionType == ActionSnoozed && s.SnoozedUntil != nil:
+		action.Until = s.SnoozedUntil
+		if last != nil && last.Until.Equal(s.SnoozedUntil) {
+			action.DueTime, action.Record = last.DueTime, DigestOf(last)
+		}
+	case actionType == ActionAcknowledged && s.Acknowledgement != nil:
+		action.DueTime, action.Record = s.Acknowledgement.DueTime, DigestOf(s.Acknowledgement)
+	default:
+		return nil
+	}
+	return new(action)
+}
+
+// FindMovedAction returns the entry of status.movedActions for an action that is still in the spec, or nil.
+func (w *WorkItem) FindMovedAction(actionType ActionType) *MovedAction {
+	for i := range w.Status.MovedActions {
+		moved := &w.Status.MovedActions[i]
+		if moved.Type != actionType {
+			continue
+		}
+		// An action loses its record when lastAction describes another one, such as an assignment.
+		action := w.Spec.FindAction(actionType)
+		if action != nil && action.Until.Equal(moved.Until) && (action.Record == "" || action.Record == moved.Record) {
+			return moved
+		}
+	}
+	return nil
+}
+
+// HasLapsed reports whether the item ignores an action in its spec, because that belongs to another deadline.
+func (w *WorkItem) HasLapsed(actionType ActionType) bool {
+	moved := w.FindMovedAction(actionType)
+	return moved != nil && moved.Lapsed
+}

@@ -1,0 +1,170 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package deadline
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+)
+
+// An action holds for its date. A manifest that sets the next due time leaves the action in the spec, where the operator cannot
+// remove it without fighting GitOps tools. So status.movedActions records the date, and whether the action has lapsed.
+
+// movableActions is in the order of status.movedActions.
+var movableActions = []v1alpha1.ActionType{
+	v1alpha1.ActionAcknowledged, v1alpha1.ActionCancelled, v1alpha1.ActionCompleted, v1alpha1.ActionSnoozed,
+}
+
+// ListMovedActions returns the next value of status.movedActions. An item that has that value gives the same result.
+func ListMovedActions(item *v1alpha1.WorkItem, now time.Time) []v1alpha1.MovedAction {
+	due := item.CurrentDueTime()
+	hasMoved := item.Status.Phase != "" && !due.Equal(findObserved(item).DueTime)
+	mayBeRestored := item.Status.Phase == ""
+	var list []v1alpha1.MovedAction
+	for _, actionType := range movableActions {
+		action := item.FindMovedAction(actionType)
+		if action != nil && !hasMoved {
+			list = append(list, *action)
+			continue
+		}
+		if action == nil && (hasMoved || mayBeRestored) {
+			action = findMovableAction(item, actionType, now)
+		}
+		if action == nil || (!hasMoved && action.DueTime.Equal(due)) {
+			continue
+		}
+		moved := *action
+		moved.Lapsed = hasLapsed(item, action, now)
+		list = append(list, moved)
+	}
+	return list
+}
+
+// findMovableAction returns an action in the spec that could silence another deadline, with the due time for which it holds.
+func findMovableAction(item *v1alpha1.WorkItem, actionType v1alpha1.ActionType, now time.Time) *v1alpha1.MovedAction {
+	action := item.Spec.FindAction(actionType)
+	if action == nil || !canSilenceNextDeadline(item, action, now) {
+		return nil
+	}
+	action.DueTime = findDueTimeOf(item, action, now)
+	return action
+}
+
+func canSilenceNextDeadline(item *v1alpha1.WorkItem, action *v1alpha1.MovedAction, now time.Time) bool {
+	if action.Type == v1alpha1.ActionSnoozed {
+		return action.Until.After(now)
+	}
+	if HasSource(item) {
+		return false // The source creates another item for the next date.
+	}
+	if action.Type == v1alpha1.ActionAcknowledged {
+		// Any other acknowledgement is bound to the date that it names, or ends with its occurrence.
+		return action.DueTime == nil && item.Spec.Acknowledgement.Occurrence > item.Status.Occurrence
+	}
+	return item.Wanted() != v1alpha1.StateActive
+}
+
+// FindFinishedDueTime returns the due time for which an item was completed or cancelled since the last status write.
+func FindFinishedDueTime(item *v1alpha1.WorkItem, now time.Time) *metav1.Time {
+	if action := findMovableAction(item, v1alpha1.ActionType(item.Spec.State), now); action != nil {
+		return action.DueTime
+	}
+	return item.CurrentDueTime()
+}
+
+// findDueTimeOf returns the due time for which an action holds. action.DueTime is the one that its record names.
+func findDueTimeOf(item *v1alpha1.WorkItem, action *v1alpha1.MovedAction, now time.Time) *metav1.Time {
+	due := item.CurrentDueTime()
+	named := action.DueTime
+	if item.Status.Phase == "" {
+		return cmp.Or(named, due) // For example, a backup without the status is restored next to the new date from Git.
+	}
+	observed := findObserved(item)
+	former := observed.DueTime
+	if due.Equal(former) {
+		return due
+	}
+	// An old lastAction may describe an earlier action of the same type. A later date than the item had is a typo.
+	isCurrentRecord := action.Type == v1alpha1.ActionCompleted || !slices.Contains(observed.Recorded, action.Record)
+	if named != nil && isCurrentRecord && (named.Equal(due) || !former.Before(named)) {
+		return named
+	}
+	if isTakenWithMove(item, action, observed, now) {
+		return due
+	}
+	return former // If the order of the edits is unknown, the new date notifies.
+}
+
+// isTakenWithMove reports whether a single edit has both changed the due time and taken an action for the new one.
+func isTakenWithMove(item *v1alpha1.WorkItem, action *v1alpha1.MovedAction, observed v1alpha1.ObservedSpec, now time.Time) bool {
+	if item.Generation != item.Status.ObservedGeneration+1 {
+		return false
+	}
+	switch action.Type { //nolint:exhaustive // The default is an acknowledgement.
+	case v1alpha1.ActionCompleted:
+		// With a date that is still ahead, the edit probably means "done, and next due then".
+		return item.Status.Phase != v1alpha1.PhaseCompleted && !isAhead(item.CurrentDueTime(), now)
+	case v1alpha1.ActionCancelled:
+		return item.Status.Phase != v1alpha1.PhaseCancelled
+	case v1alpha1.ActionSnoozed:
+		return !action.Until.Equal(observed.SnoozedUntil)
+	default:
+		return !slices.Contains(observed.Recorded, action.Record)
+	}
+}
+
+// hasLapsed reports whether the due time to which an item has just moved is another deadline than that of an action.
+func hasLapsed(item *v1alpha1.WorkItem, action *v1alpha1.MovedAction, now time.Time) bool {
+	due := item.CurrentDueTime()
+	switch {
+	case due == nil:
+		return action.Lapsed
+	case isSameDate(item, action.DueTime, due):
+		return false
+	case action.Type == v1alpha1.ActionCompleted && item.Spec.Completion != nil && due.Equal(item.Spec.Completion.DueTime):
+		return false
+	case action.Lapsed, action.Type == v1alpha1.ActionAcknowledged:
+		return true
+	case action.Type == v1alpha1.ActionSnoozed:
+		return hasSnoozeLapsed(item, action, now)
+	}
+	// An earlier date that has passed only corrects the record of finished work.
+	return isAhead(due, now) || action.DueTime.Before(due)
+}
+
+func hasSnoozeLapsed(item *v1alpha1.WorkItem, snooze *v1alpha1.MovedAction, now time.Time) bool {
+	d := Deadline{Due: item.CurrentDueTime(), SnoozeEnd: snooze.Until, wanted: v1alpha1.StateActive}
+	if d.SnoozeHidesMove(snooze.DueTime, now) {
+		return true
+	}
+	if !d.IsSnoozedAt(now) || HasSource(item) || item.Labels[v1alpha1.LabelImport] != "" {
+		return false // The dates of sources and sheets drift; see EndHidingSnooze.
+	}
+	if !d.IsSnoozedPastDue() {
+		return Classify(item, now).Kind == Rollover
+	}
+	isMissedDateCorrected := snooze.DueTime != nil && !isAhead(snooze.DueTime, now) && !isAhead(d.Due, now)
+	return !isMissedDateCorrected
+}
+
+// isSameDate reports whether two due times are equal, or are on the same day of an all-day item.
+func isSameDate(item *v1alpha1.WorkItem, a, b *metav1.Time) bool {
+	return a.Equal(b) || (a != nil && b != nil && CalendarOf(item).IsSameDay(a.Time, b.Time))
+}
+
+func isAhead(t *metav1.Time, now time.Time) bool { return t != nil && t.After(now) }
+
+// takeAgain makes an action apply to the current deadline although its value in the spec does not change. The caller must then
+// write a new record with Attribute, because the status is not written.
+func takeAgain(item *v1alpha1.WorkItem, actionType v1alpha1.ActionType) {
+	if item.HasLapsed(actionType) {
+		isOfType := func(moved v1alpha1.MovedAction) bool { return moved.Type == actionType }
+		item.Status.MovedActions = slices.DeleteFunc(slices.Clone(item.Status.MovedActions), isOfType)
+	}
+}

@@ -751,6 +751,16 @@ spec:
                 x-kubernetes-validations:
                 - message: sentTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
                   rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
+              serverErrorsSince:
+                description: |-
+                  serverErrorsSince is when the receiver began to respond with server errors that may each hide a
+                  delivery, such as HTTP 500. It is omitted if history has none. After a day, such errors are
+                  retried once a day.
+                format: date-time
+                type: string
+                x-kubernetes-validations:
+                - message: serverErrorsSince must be an RFC 3339 time such as 2026-12-01T09:00:00Z
+                  rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
             type: object
             x-kubernetes-map-type: atomic
         required:
@@ -1590,18 +1600,18 @@ spec:
                   rule: self.all(a, a.size() >= 1 && a.size() <= 253)
               retry:
                 default:
-                  deadline: 24h
+                  deadline: 8760h
                   initialBackoff: 1s
                   maxBackoff: 10m
                 description: retry configures the backoff and the deadline for retrying
                   failed deliveries.
                 properties:
                   deadline:
-                    default: 24h
+                    default: 8760h
                     description: |-
-                      deadline is how long the operator retries a notification, measured from the first delivery
-                      attempt. The deadline is paused while the provider is suspended, missing, not Ready or missing
-                      its Secret. Defaults to 24h. It must be between 1s and 87600h.
+                      deadline is how long the operator retries a notification that still applies, measured from the
+                      first delivery attempt. The deadline is paused while the provider is suspended, missing, not Ready
+                      or missing its Secret. Defaults to 8760h, which is a year. It must be between 1s and 87600h.
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
@@ -1625,9 +1635,10 @@ spec:
                   maxBackoff:
                     default: 10m
                     description: |-
-                      maxBackoff is the maximum delay between two delivery attempts. It also caps the receiver's
-                      Retry-After value. Defaults to 10m. It must be between 100ms and 87600h and must not exceed
-                      deadline, so set it if deadline is shorter than 10m.
+                      maxBackoff is the maximum delay between two delivery attempts, except after a day of server errors
+                      that may each hide a delivery. It also caps the receiver's Retry-After value. Defaults to 10m. It
+                      must be between 100ms and 87600h and must not exceed deadline, so set it if deadline is shorter
+                      than 10m.
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:

@@ -372,6 +372,13 @@ type NotificationOutboxStatus struct {
 	// +kubebuilder:validation:XValidation:rule="self.getFullYear() >= 1970 && self.getFullYear() <= 9999",message="retryStartTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z"
 	RetryStartTime *metav1.Time `json:"retryStartTime,omitempty"`
 
+	// serverErrorsSince is when the receiver began to respond with server errors that may each hide a
+	// delivery, such as HTTP 500. It is omitted if history has none. After a day, such errors are
+	// retried once a day.
+	// +optional
+	// +kubebuilder:validation:XValidation:rule="self.getFullYear() >= 1970 && self.getFullYear() <= 9999",message="serverErrorsSince must be an RFC 3339 time such as 2026-12-01T09:00:00Z"
+	ServerErrorsSince *metav1.Time `json:"serverErrorsSince,omitempty"`
+
 	// nextAttemptTime is the earliest time for the next attempt.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="self.getFullYear() >= 1970 && self.getFullYear() <= 9999",message="nextAttemptTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z"

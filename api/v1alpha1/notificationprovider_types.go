@@ -242,11 +242,11 @@ type Idempotency struct {
 // +kubebuilder:validation:XValidation:rule="![self.initialBackoff, self.maxBackoff].all(d, d.matches('^([0-9.]+(ms|s|m|h))+$')) || duration(self.initialBackoff) <= duration(self.maxBackoff)",message="initialBackoff must not be longer than maxBackoff; shorten initialBackoff or set a longer maxBackoff"
 // +kubebuilder:validation:XValidation:rule="![self.maxBackoff, self.deadline].all(d, d.matches('^([0-9.]+(ms|s|m|h))+$')) || duration(self.maxBackoff) <= duration(self.deadline)",message="maxBackoff must not be longer than deadline; set a shorter maxBackoff (its default is 10m) or a longer deadline"
 type RetryPolicy struct {
-	// deadline is how long the operator retries a notification, measured from the first delivery
-	// attempt. The deadline is paused while the provider is suspended, missing, not Ready or missing
-	// its Secret. Defaults to 24h. It must be between 1s and 87600h.
+	// deadline is how long the operator retries a notification that still applies, measured from the
+	// first delivery attempt. The deadline is paused while the provider is suspended, missing, not Ready
+	// or missing its Secret. Defaults to 8760h, which is a year. It must be between 1s and 87600h.
 	// +optional
-	// +kubebuilder:default="24h"
+	// +kubebuilder:default="8760h"
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:MaxLength=32
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^([0-9]+(\\.[0-9]+)?(ms|s|m|h))+$') && duration(self) >= duration('1s') && duration(self) <= duration('87600h')`,message="deadline must be a duration such as 24h, between 1s and 87600h"
@@ -262,9 +262,10 @@ type RetryPolicy struct {
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^([0-9]+(\\.[0-9]+)?(ms|s|m|h))+$') && duration(self) >= duration('100ms') && duration(self) <= duration('87600h')`,message="initialBackoff must be a duration such as 1s, between 100ms and 87600h"
 	InitialBackoff metav1.Duration `json:"initialBackoff,omitzero"`
 
-	// maxBackoff is the maximum delay between two delivery attempts. It also caps the receiver's
-	// Retry-After value. Defaults to 10m. It must be between 100ms and 87600h and must not exceed
-	// deadline, so set it if deadline is shorter than 10m.
+	// maxBackoff is the maximum delay between two delivery attempts, except after a day of server errors
+	// that may each hide a delivery. It also caps the receiver's Retry-After value. Defaults to 10m. It
+	// must be between 100ms and 87600h and must not exceed deadline, so set it if deadline is shorter
+	// than 10m.
 	// +optional
 	// +kubebuilder:default="10m"
 	// +kubebuilder:validation:Type=string
@@ -455,7 +456,7 @@ type NotificationProviderSpec struct {
 
 	// retry configures the backoff and the deadline for retrying failed deliveries.
 	// +optional
-	// +kubebuilder:default={deadline: "24h", initialBackoff: "1s", maxBackoff: "10m"}
+	// +kubebuilder:default={deadline: "8760h", initialBackoff: "1s", maxBackoff: "10m"}
 	Retry RetryPolicy `json:"retry,omitzero"`
 
 	// maxInFlight is the maximum number of concurrent requests to this provider per replica. Defaults

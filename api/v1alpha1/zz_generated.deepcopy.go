@@ -8,7 +8,7 @@
 package v1alpha1
 
 import (
-	v1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/types"
 )
@@ -650,6 +650,10 @@ func (in *NotificationOutboxStatus) DeepCopyInto(out *NotificationOutboxStatus) 
 	}
 	if in.RetryStartTime != nil {
 		in, out := &in.RetryStartTime, &out.RetryStartTime
+		*out = (*in).DeepCopy()
+	}
+	if in.ServerErrorsSince != nil {
+		in, out := &in.ServerErrorsSince, &out.ServerErrorsSince
 		*out = (*in).DeepCopy()
 	}
 	if in.NextAttemptTime != nil {

@@ -22,6 +22,3 @@ spec:
     # Set Keyed only if the receiver's documentation guarantees deduplication.
     mode: Keyed
     window: 24h
-  # Stop retrying when the idempotency window ends.
-  retry:
-    deadline: 24h

@@ -25,7 +25,6 @@ spec:
         tier: product
   onAmbiguous: Hold
   timeout: 5s
-  # Stop retrying after an hour. maxBackoff must not be longer than deadline.
+  # Retry at least once a minute while the service cannot be reached.
   retry:
-    deadline: 1h
     maxBackoff: 1m

@@ -6,6 +6,7 @@ package dispatcher
 import (
 	"cmp"
 	"context"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -53,6 +54,11 @@ func (r *Reconciler) reportOutcome(j *job, ob *v1alpha1.NotificationOutbox, res 
 	if res.IsComplete() && isUpdate && providertypes.HasSilentUpdates(j.provider) {
 		r.Events.Eventf(j.provider, nil, corev1.EventTypeWarning, v1alpha1.ConditionUpdatesSilent, actionDispatch,
 			"%s", providertypes.SilentUpdatesWarning)
+	}
+	if outbox.BeginsDayOfFailures(&ob.Status) { // The item reports NotDelivered only once, and Events expire.
+		r.Events.Eventf(ob, relatedObject(j.item), corev1.EventTypeWarning, "StillFailing", actionDispatch,
+			"Delivery to %s has been failing since %s (attempts: %d): %s", ob.Spec.ProviderName,
+			ob.Status.RetryStartTime.UTC().Format(time.RFC3339), ob.Status.Attempts, apiutil.DeliveredCondition(&ob.Status).Message)
 	}
 	r.reportFinished(ob, j.item)
 }

@@ -650,6 +650,36 @@ mutations:
     package: ./internal/rules/outbox
     tests: ^TestDecide$
 
+  - name: server-errors-cause-endless-copies
+    protects: [I9]
+    mechanism: after a day of server errors, a provider without idempotency keys gets one attempt a day
+    change: a receiver that posts and then fails gets a copy every few minutes for a year
+    file: internal/rules/outbox/retry.go
+    old: delay = max(delay, longOutage)
+    new: delay = max(delay, 0)
+    package: ./internal/rules/outbox
+    tests: ^TestDayOfServerErrorsIsRetriedDaily$
+
+  - name: escalation-waits-for-a-daily-retry
+    protects: [I9]
+    mechanism: a newer notification does not wait for a daily retry
+    change: an escalation is delayed by up to a day
+    file: internal/rules/outbox/order.go
+    old: '!isNewer && awaitsDailyRetry(f, ahead)'
+    new: isNewer && awaitsDailyRetry(f, ahead)
+    package: ./internal/rules/outbox
+    tests: ^TestLaterNotificationDoesNotWaitForADailyRetry$
+
+  - name: obsolete-event-after-an-outage
+    protects: [I9]
+    mechanism: a webhook event that has failed for a day is sent only while its occurrence lasts
+    change: a webhook is told that an item is overdue long after the item was rescheduled
+    file: internal/rules/outbox/decide.go
+    old: '|| hasFailedForADay(&f.Outbox.Status)'
+    new: '|| false'
+    package: ./internal/rules/outbox
+    tests: ^TestWebhookGetsNoObsoleteEventAfterADayOfFailures$
+
   - name: downtime-dead-letters
     protects: [I9, W5]
     mechanism: a retry that was due before the retry deadline is made, however late

@@ -750,6 +750,16 @@ spec:
                 x-kubernetes-validations:
                 - message: sentTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
                   rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
+              serverErrorsSince:
+                description: |-
+                  serverErrorsSince is when the receiver began to respond with server errors that may each hide a
+                  delivery, such as HTTP 500. It is omitted if history has none. After a day, such errors are
+                  retried once a day.
+                format: date-time
+                type: string
+                x-kubernetes-validations:
+                - message: serverErrorsSince must be an RFC 3339 time such as 2026-12-01T09:00:00Z
+                  rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
             type: object
             x-kubernetes-map-type: atomic
         required:

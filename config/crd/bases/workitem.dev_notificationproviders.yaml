@@ -823,18 +823,18 @@ spec:
                   rule: self.all(a, a.size() >= 1 && a.size() <= 253)
               retry:
                 default:
-                  deadline: 24h
+                  deadline: 8760h
                   initialBackoff: 1s
                   maxBackoff: 10m
                 description: retry configures the backoff and the deadline for retrying
                   failed deliveries.
                 properties:
                   deadline:
-                    default: 24h
+                    default: 8760h
                     description: |-
-                      deadline is how long the operator retries a notification, measured from the first delivery
-                      attempt. The deadline is paused while the provider is suspended, missing, not Ready or missing
-                      its Secret. Defaults to 24h. It must be between 1s and 87600h.
+                      deadline is how long the operator retries a notification that still applies, measured from the
+                      first delivery attempt. The deadline is paused while the provider is suspended, missing, not Ready
+                      or missing its Secret. Defaults to 8760h, which is a year. It must be between 1s and 87600h.
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
@@ -858,9 +858,10 @@ spec:
                   maxBackoff:
                     default: 10m
                     description: |-
-                      maxBackoff is the maximum delay between two delivery attempts. It also caps the receiver's
-                      Retry-After value. Defaults to 10m. It must be between 100ms and 87600h and must not exceed
-                      deadline, so set it if deadline is shorter than 10m.
+                      maxBackoff is the maximum delay between two delivery attempts, except after a day of server errors
+                      that may each hide a delivery. It also caps the receiver's Retry-After value. Defaults to 10m. It
+                      must be between 100ms and 87600h and must not exceed deadline, so set it if deadline is shorter
+                      than 10m.
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:

@@ -148,6 +148,7 @@ func RecordOutcome(
 	// the receiver after the idempotency window has ended, when the receiver has forgotten the key.
 	st.Guarantee = GuaranteeNow(&ob.Spec, &st, provider, now)
 	appendHistory(&st, attemptOf(start, res, now))
+	trackServerErrors(&st, now)
 
 	message := apiutil.Truncate(res.Message, 1024)
 	if res.IsComplete() {
@@ -194,6 +195,9 @@ func RecordOutcome(
 		scheduleReroute(&st, provider.Spec.Retry, now)
 		if providerhealth.IsTimeout(res) && !isCrossNamespace {
 			message += timeoutAdvice(provider)
+		}
+		if hasDailyRetry(&st) {
+			message += dailyRetryAdvice
 		}
 	}
 	setDelivered(&st, metav1.ConditionFalse, reason, message+decisionAdvice(ob, &st, reason), ob.Generation, now)

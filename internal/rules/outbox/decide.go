@@ -206,7 +206,7 @@ func checkSuppression(f Facts) (Decision, bool) {
 	facts.Provider.SendsResolved = sendsResolved(f.Provider)
 	isEvent := apiutil.TraitsOf(f.Outbox.Spec.Payload.Format).WantsEveryEvent
 	facts.IsReplayedEvent = isEvent && isReplayed(f.Outbox)
-	facts.MustBeCurrent = !isEvent || wasDelayedByQuietHours(f.Outbox)
+	facts.MustBeCurrent = !isEvent || wasDelayedByQuietHours(f.Outbox) || hasFailedForADay(&f.Outbox.Status)
 	switch result := intent.Evaluate(facts, notification); result.Action {
 	case intent.Suppress:
 		// NoLongerNotified can be wrong just after an edit. If a user inserts an escalation step, step 1 becomes step 2,

@@ -250,6 +250,9 @@ func checkOrder(f Facts) (Decision, bool) {
 			break // The remaining siblings are behind the outbox.
 		}
 		isNewer := slices.Index(siblings, ahead) > ownIndex
+		if !isNewer && awaitsDailyRetry(f, ahead) {
+			continue // An escalation must not wait for up to a day.
+		}
 		if until, isAwaited := shouldWaitFor(f, ahead); isAwaited {
 			cause := classifySiblingWait(f, ahead, isNewer)
 			return WaitFor(cause, until).WithMessage(conditions.AwaitingOtherOutbox.With(ahead.OutboxName)), true

@@ -45,6 +45,8 @@ func scheduleRetry(
 	case res.Follow == outcome.FollowDisable:
 		st.ExcusedSince = apiutil.Timestamp(now)
 		return // No attempt is scheduled until the provider's configuration changes.
+	case !res.IsIdempotent && needsDailyRetry(st, provider, now):
+		delay = max(delay, longOutage)
 	case res.RetryAfter > 0 && res.Class == outcome.Rejected:
 		delay = max(delay, ratelimit.RetryAfter(policy, res.RetryAfter)) // RetryAfter caps the requested delay at maxBackoff.
 	}
@@ -98,13 +100,19 @@ func RetryDeadline(st *v1alpha1.NotificationOutboxStatus, policy v1alpha1.RetryP
 	if st.RetryStartTime == nil {
 		return time.Time{}, false
 	}
+	excused := pausedFor(st, now)
+	return st.RetryStartTime.Add(policy.Deadline.Duration + excused), true
+}
+
+// pausedFor returns how long the retry deadline has been paused in total.
+func pausedFor(st *v1alpha1.NotificationOutboxStatus, now time.Time) time.Duration {
 	// ExcusedSeconds is the sum of the pauses that have ended. ExcusedSince is the start of the current pause.
 	seconds := min(max(st.ExcusedSeconds, 0), maxPausedSeconds)
-	excused := time.Duration(seconds) * time.Second
+	paused := time.Duration(seconds) * time.Second
 	if st.ExcusedSince != nil {
-		excused += max(now.Sub(st.ExcusedSince.Time), 0) // A replica whose clock is ahead may have written ExcusedSince.
+		paused += max(now.Sub(st.ExcusedSince.Time), 0) // A replica whose clock is ahead may have written ExcusedSince.
 	}
-	return st.RetryStartTime.Add(policy.Deadline.Duration + excused), true
+	return paused
 }
 
 // runRetryDeadline ensures that the retry deadline is running when an attempt begins. It resumes a paused deadline, and
@@ -132,7 +140,7 @@ func resumeRetryDeadline(st *v1alpha1.NotificationOutboxStatus, now time.Time) {
 
 // duplicateLimits caps the ambiguous attempts per reason at a provider without idempotency keys. With these
 // reasons the receiver got the request and reported no error, so each attempt may well be another copy.
-// Server errors are not listed: they usually mean an outage, which retries must outlast.
+// Server errors are not listed: they usually mean an outage, which retries must outlast; see needsDailyRetry.
 var duplicateLimits = map[string]int{
 	outcome.ReasonUnclearAnswer:     3,
 	outcome.ReasonTimeout:           5,

@@ -209,6 +209,8 @@ const (
 	// rankRequeued is for an outbox that is revived or replayed. It yields to a pending one, which may be in its first attempt
 	// although no status shows that.
 	rankRequeued
+	// rankDaily is for an outbox that is retried once a day, which must not delay the others for so long.
+	rankDaily
 	// rankFollowUp is last, because a follow-up needs the ticket that another notification creates.
 	rankFollowUp
 )
@@ -223,6 +225,8 @@ func rankCreator(ob *v1alpha1.NotificationOutbox) int {
 		return rankFollowUp
 	case state == StateRequeued, state == StateReplayed, state == StateFinished:
 		return rankRequeued
+	case hasDailyRetry(&ob.Status):
+		return rankDaily
 	}
 	return rankPending
 }

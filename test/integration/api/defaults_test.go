@@ -89,7 +89,7 @@ idempotency: {mode: None, dialect: IETF, window: 24h}
 onAmbiguous: Retry
 timeout: 10s
 leaseDuration: 60s
-retry: {deadline: 24h, initialBackoff: 1s, maxBackoff: 10m}
+retry: {deadline: 8760h, initialBackoff: 1s, maxBackoff: 10m}
 maxInFlight: 16
 ttlAfterFinished: 168h
 `

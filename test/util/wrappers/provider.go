@@ -14,7 +14,7 @@ import (
 // Provider builds a NotificationProvider.
 type Provider struct{ provider v1alpha1.NotificationProvider }
 
-// MakeProvider returns a builder for a webhook provider with all API defaults.
+// MakeProvider returns a builder for a webhook provider with the API defaults, except that its retry deadline is a day.
 func MakeProvider(name, namespace string) *Provider {
 	return &Provider{provider: v1alpha1.NotificationProvider{
 		ObjectMeta: metav1.ObjectMeta{

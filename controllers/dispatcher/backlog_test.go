@@ -1,0 +1,228 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package dispatcher
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"net"
+	"net/http"
+	"net/http/httptrace"
+	"reflect"
+	"strings"
+	"sync"
+	"syscall"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/client-go/tools/events"
+	"k8s.io/client-go/util/workqueue"
+	"k8s.io/utils/clock"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/kube"
+	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
+	"github.com/workitem-operator/workitem-operator/internal/notify/endpoint"
+	"github.com/workitem-operator/workitem-operator/internal/notify/providerstate"
+	"github.com/workitem-operator/workitem-operator/internal/notify/sharing"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
+)
+
+// backlog is an API server and a receiver that count what one dispatcher asks of them. It is used in a synctest bubble.
+// The fake client would be too slow for the reconciles of so many outboxes.
+type backlog struct {
+	client.Client
+	outboxes []client.ObjectKey
+
+	mu      sync.Mutex
+	objects map[storedKey]client.Object
+	version int
+	// status is the receiver's response, or 0 if it refuses connections.
+	status   int
+	accepted map[string]int
+	cost     cost
+}
+
+type storedKey struct {
+	kind reflect.Type
+	name string
+}
+
+// cost counts the requests to the receiver, and the reads from and writes to the API server.
+type cost struct{ requests, reads, writes int }
+
+func newBacklog(size, status int) *backlog {
+	b := &backlog{objects: map[storedKey]client.Object{}, status: status, accepted: map[string]int{}}
+	provider := wrappers.MakeProvider("ops", "ops").URL("http://receiver.invalid").Retry(8760*time.Hour, time.Second, 10*time.Minute).Obj()
+	b.write(provider)
+	for n := range size {
+		item := wrappers.MakeWorkItem(fmt.Sprintf("item-%d", n), "ops").Due(time.Now()).Notify("ops").
+			Phase(v1alpha1.PhaseOverdue).Occurrence(1).Obj()
+		in := intent.New(intent.Identity{
+			WorkItemName: item.Name, WorkItemUID: item.UID, Transition: v1alpha1.TransitionOverdue, Occurrence: 1, Provider: "ops",
+		}, time.Now())
+		item.Status.Notifications = []v1alpha1.Intent{in}
+		ob := wrappers.OutboxFrom(wrappers.Desired(item, &in, provider)).Obj()
+		b.write(item)
+		b.write(ob)
+		b.outboxes = append(b.outboxes, client.ObjectKeyFromObject(ob))
+	}
+	return b
+}
+
+func (b *backlog) write(obj client.Object) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	b.cost.writes++
+	b.version++
+	obj.SetResourceVersion(fmt.Sprint(b.version))
+	b.objects[storedKey{reflect.TypeOf(obj), obj.GetName()}] = obj.DeepCopyObject().(client.Object)
+}
+
+// Get reads from the cache, which is never stale.
+func (b *backlog) Get(_ context.Context, key client.ObjectKey, obj client.Object, _ ...client.GetOption) error {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	stored := b.objects[storedKey{reflect.TypeOf(obj), key.Name}]
+	if stored == nil {
+		return apierrors.NewNotFound(schema.GroupResource{}, key.Name)
+	}
+	reflect.ValueOf(obj).Elem().Set(reflect.ValueOf(stored.DeepCopyObject()).Elem())
+	return nil
+}
+
+func (b *backlog) Create(_ context.Context, obj client.Object, _ ...client.CreateOption) error {
+	b.write(obj)
+	return nil
+}
+
+func (b *backlog) Update(_ context.Context, obj client.Object, _ ...client.UpdateOption) error {
+	b.write(obj)
+	return nil
+}
+
+func (b *backlog) Status() client.SubResourceWriter { return backlogStatus{backlog: b} }
+
+type backlogStatus struct {
+	client.SubResourceWriter
+	backlog *backlog
+}
+
+func (s backlogStatus) Update(_ context.Context, obj client.Object, _ ...client.SubResourceUpdateOption) error {
+	s.backlog.write(obj)
+	return nil
+}
+
+// backlogAPI reads past the cache.
+type backlogAPI struct{ *backlog }
+
+func (b backlogAPI) Get(ctx context.Context, key client.ObjectKey, obj client.Object, _ ...client.GetOption) error {
+	b.mu.Lock()
+	b.cost.reads++
+	b.mu.Unlock()
+	return b.backlog.Get(ctx, key, obj)
+}
+
+// RoundTrip is the receiver.
+func (b *backlog) RoundTrip(req *http.Request) (*http.Response, error) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	b.cost.requests++
+	if b.status == 0 {
+		return nil, &net.OpError{Op: "dial", Err: syscall.ECONNREFUSED}
+	}
+	httptrace.ContextClientTrace(req.Context()).GotConn(httptrace.GotConnInfo{})
+	if b.status == http.StatusOK {
+		b.accepted[req.Header.Get("Webhook-Id")]++
+	}
+	return &http.Response{StatusCode: b.status, Header: http.Header{}, Body: io.NopCloser(strings.NewReader(""))}, nil
+}
+
+func (b *backlog) newDispatcher() *Reconciler {
+	api := backlogAPI{b}
+	return New(Options{
+		Client: b, API: api, Clock: clock.RealClock{}, Identity: "only", Events: kube.NewRecorder(&events.FakeRecorder{}),
+		Resolver: endpoint.NewResolver(api, clock.RealClock{}, delivery.Network{UserAgent: "test", Transport: b}),
+		Health:   providerstate.NewStore(), Providers: sharing.New(b, nil, nil),
+	})
+}
+
+// dispatch reconciles the outboxes for a while as a controller does, and returns the cost.
+func (b *backlog) dispatch(t *testing.T, r *Reconciler, d time.Duration) cost {
+	t.Helper()
+	b.cost = cost{}
+	queue := workqueue.NewTypedDelayingQueue[client.ObjectKey]()
+	for _, key := range b.outboxes {
+		queue.Add(key)
+	}
+	go func() {
+		defer queue.ShutDown()
+		end := time.After(d)
+		for {
+			select {
+			case requested := <-r.workers.requeues:
+				queue.Add(client.ObjectKeyFromObject(requested.Object))
+			case <-end:
+				return
+			}
+		}
+	}()
+	for {
+		key, isShutDown := queue.Get()
+		if isShutDown {
+			synctest.Wait()
+			return b.cost
+		}
+		result, err := r.Reconcile(t.Context(), ctrl.Request{NamespacedName: key})
+		if err != nil {
+			t.Error(err)
+		}
+		if result.RequeueAfter > 0 {
+			queue.AddAfter(key, result.RequeueAfter)
+		}
+		queue.Done(key)
+	}
+}
+
+// The cost of an outage depends on its length, and not on the number of outboxes that wait.
+func TestRetriesStayCheapWithAThousandOutboxes(t *testing.T) {
+	t.Parallel()
+	const size = 1000
+	const sample = 10 * time.Minute
+	// The circuit breaker allows a request every 15 seconds. Each one writes the Lease, its start and its outcome.
+	const probes = int(sample/(15*time.Second)) + 1
+	// These requests open the circuit breaker, or are in flight by then.
+	const opening = 10 + 16
+	for name, status := range map[string]int{"no connection": 0, "500": 500, "503": 503} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			synctest.Test(t, func(t *testing.T) {
+				b := newBacklog(size, status)
+				r := b.newDispatcher()
+				wantAtMost := func(when string, got cost, requests int) {
+					t.Logf("%s: %+v", when, got)
+					if got.requests == 0 || got.requests > requests || got.reads > got.requests || got.writes > 3*got.requests {
+						t.Errorf("%s cost %+v, want 1 to %d requests, each with at most 1 read and 3 writes", when, got, requests)
+					}
+				}
+				wantAtMost("the first ten minutes", b.dispatch(t, r, sample), opening+probes)
+				time.Sleep(7 * 24 * time.Hour)
+				wantAtMost("ten minutes after a week", b.dispatch(t, r, sample), probes)
+
+				b.status = http.StatusOK
+				wantAtMost("the recovery", b.dispatch(t, r, sample+time.Minute), size)
+				if len(b.accepted) != size {
+					t.Errorf("the receiver got %d notifications, want %d", len(b.accepted), size)
+				}
+			})
+		})
+	}
+}

@@ -6,17 +6,22 @@ package delivery
 import (
 	"fmt"
 	"net/http"
+	"regexp"
 	"slices"
+	"strings"
 	"sync"
 	"testing"
 	"time"
 
+	"github.com/go-logr/logr/funcr"
+	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/test/util/deliverytest"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
+	"github.com/workitem-operator/workitem-operator/test/util/wire"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
@@ -114,7 +119,9 @@ func TestRequestRateAdaptsToARateLimitedReceiver(t *testing.T) {
 func TestBacklogIsSentFirstAfterARestart(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
-	provider := env.Provider("ops", ok, wrappers.MaxInFlight(1), wrappers.Suspended)
+	firstResponse := wire.NewGate()
+	t.Cleanup(firstResponse.Open)
+	provider := env.Provider("ops", holdResponses(firstResponse), wrappers.MaxInFlight(1), wrappers.Suspended)
 	manager := env.StartManager()
 	items := itemsByKey{}
 	wait := func(name string, p v1alpha1.WorkItemPriority) {
@@ -130,20 +137,66 @@ func TestBacklogIsSentFirstAfterARestart(t *testing.T) {
 	wait("d-critical", v1alpha1.PriorityCritical)
 	manager.Stop()
 	env.ChangeProvider("ops", func(p *v1alpha1.NotificationProvider) { p.Spec.Suspend = false })
+	env.Clock.Step(time.Second) // Transition times are whole seconds, and the new notification must not tie with the backlog.
 	items.add(env.Item("a-new", wrappers.Notify("ops")), "ops")
-	env.StartManager()
+
+	// A free slot goes to the first outbox that asks, so only the backlog may compete for it. Otherwise a dispatcher that starts
+	// slowly finds the new outbox among the others, or the provider's status enqueues them all with one priority.
+	statusWrites := wire.NewGate()
+	t.Cleanup(statusWrites.Open)
+	holdStatusWrites := framework.OnWire(func(w *wire.Wire) {
+		w.Inject(commitItem, 0, wire.HoldUntil(statusWrites))
+		w.Inject(wire.Is("update", "notificationproviders/status"), 0, wire.HoldUntil(statusWrites))
+	})
+	var reconciled sync.Map
+	env.StartManager(holdStatusWrites, recordReconciledOutboxes(env, &reconciled))
+	env.AwaitCalls(provider, 1)
+	// On a busy machine, a worker can stall for longer than several deliveries take.
+	awaitReconciled(env, &reconciled)
+	statusWrites.Open()
+	env.OutboxOf("a-new", "ops")
+	awaitReconciled(env, &reconciled)
+	firstResponse.Open()
+
 	for _, name := range items {
 		env.AwaitReported(name, v1alpha1.NotificationSent, 1)
 	}
 	got := items.acceptedItems(provider.Calls())
-	place := func(name string) int { return slices.Index(got, name) }
 	// Workers reconcile several outboxes concurrently, and the first of them gets the only slot.
-	if place("d-critical") > 1 || place("c-high") > 2 {
+	urgent := slices.DeleteFunc([]string{"d-critical", "c-high"}, func(name string) bool { return name == got[0] })
+	if !slices.Equal(got[1:1+len(urgent)], urgent) {
 		t.Errorf("high-priority items were not sent first: %v", got)
 	}
-	if place("a-new") < len(got)-3 || place("b-low") < len(got)-2 {
+	if slices.Index(got, "a-new") < len(got)-2 || slices.Index(got, "b-low") < len(got)-2 {
 		t.Errorf("new and low-priority items were not sent last: %v", got)
 	}
+}
+
+var outboxInLog = regexp.MustCompile(`"NotificationOutbox"=\{"name"="([^"]+)"`)
+
+// recordReconciledOutboxes stores the name of each outbox whose reconcile has ended. A wait for a slot shows only in the log.
+func recordReconciledOutboxes(env *framework.Env, names *sync.Map) framework.ManagerOption {
+	record := func(_, line string) {
+		env.Journal.Add("%s", line)
+		hasEnded := strings.Contains(line, `"Reconcile done`) || strings.Contains(line, `"Reconcile successful`)
+		if match := outboxInLog.FindStringSubmatch(line); hasEnded && match != nil {
+			names.Store(match[1], true)
+		}
+	}
+	return framework.Adjust(func(o *ctrl.Options) { o.Logger = funcr.New(record, funcr.Options{Verbosity: 5}) })
+}
+
+// awaitReconciled waits until names has every outbox.
+func awaitReconciled(env *framework.Env, names *sync.Map) {
+	env.T.Helper()
+	env.Eventually("every outbox is reconciled", framework.Soon, func() error {
+		for _, ob := range env.Outboxes() {
+			if _, isReconciled := names.Load(ob.Name); !isReconciled {
+				return fmt.Errorf("%s is not", ob.Name)
+			}
+		}
+		return nil
+	})
 }
 
 // The receiver rejects one notification in ten once, with Retry-After. That delays the rejected ones briefly, and the

@@ -196,7 +196,7 @@ func RecordOutcome(
 		if providerhealth.IsTimeout(res) && !isCrossNamespace {
 			message += timeoutAdvice(provider)
 		}
-		if hasDailyRetry(&st) {
+		if !res.IsIdempotent && needsDailyRetry(&st, provider, now) {
 			message += dailyRetryAdvice
 		}
 	}

@@ -4,6 +4,7 @@
 package outbox_test
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -91,6 +92,10 @@ func TestDayOfServerErrorsIsRetriedDaily(t *testing.T) {
 			n := s.failFor(t, ob, 6*fullDay, tc.results...)
 			if tc.isDaily && (n < 6 || n > 9) {
 				t.Errorf("%d attempts in the next six days, want one server error a day", n)
+			}
+			message := apiutil.DeliveredCondition(&ob.Status).Message
+			if got := strings.Contains(message, "one attempt a day"); got != tc.isDaily {
+				t.Errorf("the message %q reports daily retries: %t, want %t", message, got, tc.isDaily)
 			}
 			if !tc.isDaily && n < 6*leastPerDay {
 				t.Errorf("%d attempts in the next six days, want at least %d", n, 6*leastPerDay)

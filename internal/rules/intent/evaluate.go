@@ -84,7 +84,7 @@ type Facts struct {
 	// IsReplayedEvent is true if a user has replayed a notification to a webhook, which gets it even if it is out of date.
 	IsReplayedEvent bool
 	// MustBeCurrent is true if the notification is sent only while its occurrence lasts. It is false for a webhook, which
-	// may get it later, unless quiet hours have delayed it.
+	// may get it later, unless quiet hours have delayed it or it has failed for a day.
 	MustBeCurrent bool
 }
 

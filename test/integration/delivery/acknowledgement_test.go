@@ -17,10 +17,11 @@ import (
 // follows.
 func TestI13_EndOfAnAcknowledgementNotifiesOnce(t *testing.T) {
 	t.Parallel()
-	const repeat, step = "Repeated/AcknowledgementEnded team", "Escalated boss"
+	repeat := []string{"Overdue team", "Repeated/AcknowledgementEnded team"}
+	step := append([]string{"Escalated boss"}, repeat...)
 	items := map[string]struct {
 		changes []wrappers.ItemChange
-		want    string
+		want    []string
 	}{
 		"no-steps":      {nil, repeat},
 		"later-step":    {[]wrappers.ItemChange{wrappers.Escalate(24*time.Hour, "boss")}, repeat},
@@ -57,12 +58,12 @@ func TestI13_EndOfAnAcknowledgementNotifiesOnce(t *testing.T) {
 				item := env.EventuallyItem(name, "is reconciled", framework.Soon, func(it *v1alpha1.WorkItem) bool {
 					return it.Status.ObservedGeneration == it.Generation
 				})
-				if len(item.Status.Notifications) < 2 { // awaitIntents would fail only after its timeout.
-					t.Fatalf("%s has only %q, want %q too", name, summarizeIntents(item), tc.want)
+				if len(item.Status.Notifications) < len(tc.want) { // awaitIntents would fail only after its timeout.
+					t.Fatalf("%s has only %q, want %q", name, summarizeIntents(item), tc.want)
 				}
-				awaitIntents(env, name, "Overdue team", tc.want)
+				awaitIntents(env, name, tc.want...)
 			}
-			wantCalls(t, team, 8, 8)
+			wantCalls(t, team, 10, 10)
 			wantCalls(t, boss, 2, 2)
 		})
 	}

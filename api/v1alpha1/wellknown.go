@@ -67,6 +67,9 @@ const (
 	// AnnotationObjectDeletionTime contains when the source noticed that the item's object was deleted, in RFC 3339. It is removed when
 	// another object with the same name takes over the item.
 	AnnotationObjectDeletionTime = GroupName + "/object-deletion-time"
+	// AnnotationDateReplaced marks a finished item whose object has other dates instead of the item's. It contains a digest of the
+	// settings with which the source read them.
+	AnnotationDateReplaced = GroupName + "/object-date-replaced"
 	// AnnotationCertificate names the certificate that an item tracks, if its object can have several.
 	AnnotationCertificate = GroupName + "/certificate"
 	// AnnotationTrackedExpiries records the results of certificateExpiry on an item whose date differs from them, for example by 30 days.

@@ -47,7 +47,7 @@ var reservedKeys = []string{
 	v1alpha1.LabelSource, v1alpha1.LabelObjectUID, v1alpha1.AnnotationObject, v1alpha1.AnnotationObjectDate,
 	v1alpha1.AnnotationPreviousDate, v1alpha1.AnnotationWithdrawnDate, v1alpha1.AnnotationLastApplied,
 	v1alpha1.AnnotationReapplyTemplate, v1alpha1.AnnotationResumedOccurrences, v1alpha1.AnnotationCertificate, v1alpha1.LabelDigest,
-	v1alpha1.AnnotationObjectDeletionTime, v1alpha1.AnnotationTrackedExpiries,
+	v1alpha1.AnnotationObjectDeletionTime, v1alpha1.AnnotationTrackedExpiries, v1alpha1.AnnotationDateReplaced,
 }
 
 // renderTemplate returns an item with the fields that the template and the expressions set.

@@ -51,10 +51,11 @@ func (s *Source) PlanSteps(o *Object, task *Task, items []*v1alpha1.WorkItem, no
 			usable = append(usable, item)
 		}
 	}
-	var tasks []*Task
+	var allTasks, tasks []*Task
 	if task != nil {
+		allTasks = append([]*Task{task}, task.others...)
 		var untilNextTask time.Duration
-		tasks, untilNextTask = selectTasks(append([]*Task{task}, task.others...), usable, now)
+		tasks, untilNextTask = selectTasks(allTasks, usable, now)
 		steps.requeueWithin(untilNextTask)
 		steps.requeueWithin(task.recheckTime.Sub(now))
 	}
@@ -77,6 +78,9 @@ func (s *Source) PlanSteps(o *Object, task *Task, items []*v1alpha1.WorkItem, no
 			continue
 		}
 		s.planObsoleteItem(&steps, o, item, now)
+	}
+	if task != nil {
+		s.markReplacedDates(&steps, allTasks, usable)
 	}
 	return steps
 }
@@ -109,24 +113,29 @@ func (steps *Steps) keepItem(o *Object, item *v1alpha1.WorkItem, now time.Time) 
 // task's current item and is updated. If none is suitable, a new item is created. The other items are kept or withdrawn.
 func (s *Source) planTask(steps *Steps, o *Object, task *Task, items []*v1alpha1.WorkItem, now time.Time) {
 	current := findCurrentItem(task, items)
-	if current == nil {
-		steps.Create = append(steps.Create, task)
-	}
+	isReturning := current != nil && s.wasDateReplaced(current)
 	for _, item := range items {
 		if item == current {
-			updated, isOutdated := s.updateItem(item, o, task, now)
-			steps.addChange(item, updated)
-			steps.IsOutdated = steps.IsOutdated || isOutdated
 			continue
 		}
 		// Keep the item of an earlier date. If that item is open, a user may have reopened it on purpose.
 		isForEarlierDate := current != nil && isDueLater(current, item)
-		if isForEarlierDate && !wasWithdrawn(item) {
+		// An item without the mark was not finished, so it belongs to the date that came between.
+		cameBetween := isReturning && item.Annotations[v1alpha1.AnnotationDateReplaced] == ""
+		if isForEarlierDate && !cameBetween && !wasWithdrawn(item) {
 			steps.keepItem(o, item, now)
 			continue
 		}
 		s.planObsoleteItem(steps, o, item, now)
 	}
+	if current == nil {
+		steps.Create = append(steps.Create, task)
+		return
+	}
+	// This change comes last, because isReturning must still hold for the next reconcile if one of the others fails.
+	updated, isOutdated := s.updateItem(current, o, task, now)
+	steps.addChange(current, updated)
+	steps.IsOutdated = steps.IsOutdated || isOutdated
 }
 
 // planObsoleteItem adds the next step for an item that no date of the object needs any more. The source first withdraws the item,
@@ -163,6 +172,17 @@ func (steps *Steps) addChange(item, desired *v1alpha1.WorkItem) {
 	if !equality.Semantic.DeepEqual(item, desired) {
 		steps.Change = append(steps.Change, Change{From: item, To: desired})
 	}
+}
+
+// amendChange edits the desired state of an item, so that the item still has at most one change.
+func (steps *Steps) amendChange(item *v1alpha1.WorkItem, edit func(desired *v1alpha1.WorkItem)) {
+	if i := slices.IndexFunc(steps.Change, func(c Change) bool { return c.From == item }); i >= 0 {
+		edit(steps.Change[i].To)
+		return
+	}
+	desired := item.DeepCopy()
+	edit(desired)
+	steps.addChange(item, desired)
 }
 
 // planDeletion adds a withdrawn item to steps.Delete if its retention has expired. Otherwise it makes sure that the object is

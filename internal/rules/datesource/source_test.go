@@ -288,7 +288,7 @@ func TestPlanSteps(t *testing.T) {
 		"a completed item":                            {first, []*v1alpha1.WorkItem{newItem(t, s, first, withState(v1alpha1.StateCompleted))}, []string{"-"}},
 		"an item that a user cancelled":               {first, []*v1alpha1.WorkItem{newItem(t, s, first, withState(v1alpha1.StateCancelled))}, []string{"-"}},
 		"a date that moves":                           {second, []*v1alpha1.WorkItem{newItem(t, s, first)}, []string{"Active " + second}},
-		"a date that moves after completion":          {second, []*v1alpha1.WorkItem{newItem(t, s, first, withState(v1alpha1.StateCompleted))}, []string{"-", "new"}},
+		"a date that moves after completion":          {second, []*v1alpha1.WorkItem{newItem(t, s, first, withState(v1alpha1.StateCompleted))}, []string{"Completed " + first, "new"}},
 		"a completion for an earlier date":            {second, []*v1alpha1.WorkItem{newItem(t, s, first, reopened)}, []string{"Completed " + second}},
 		"the latest open item moves":                  {third, []*v1alpha1.WorkItem{newItem(t, s, first), newItem(t, s, second)}, []string{"-", "Active " + third}},
 		"a date that returns to a completed item":     {first, []*v1alpha1.WorkItem{newItem(t, s, first, withState(v1alpha1.StateCompleted)), newItem(t, s, second)}, []string{"-", "Cancelled "}},

@@ -16,14 +16,16 @@ import (
 )
 
 // updateItem returns a copy of a task's current item with the task's date and values. A user's actions and edits are kept. The
-// exceptions are spec.dueTime, which is always overwritten on an open item, and a snooze that would hide the new date.
+// exceptions are spec.dueTime, which is always overwritten on an open item, a snooze that would hide the new date, and the actions
+// on a finished date that returns after another.
 //
 // isOutdated is true if the item still has values from an earlier version of the template.
 func (s *Source) updateItem(item *v1alpha1.WorkItem, o *Object, task *Task, now time.Time) (updated *v1alpha1.WorkItem, isOutdated bool) {
 	updated = takeOver(item, o)
 	setDate(updated, task.Date.String())
 	setCertificate(updated, task)
-	if isFinishedByUser(item) {
+	delete(updated.Annotations, v1alpha1.AnnotationDateReplaced)
+	if isFinishedByUser(item) && !s.wasDateReplaced(item) {
 		return updated, false // The spec of a finished item is the record of the work, and does not change.
 	}
 
@@ -39,6 +41,10 @@ func (s *Source) updateItem(item *v1alpha1.WorkItem, o *Object, task *Task, now 
 	updated.Spec.DueTime = &metav1.Time{Time: task.Due}
 	if isWithdrawn(item) {
 		updated.Spec.State = v1alpha1.StateActive
+	}
+	// This includes an item that a user completed for March while it was due in June, and that now returns to March.
+	if !isActive(updated) {
+		reopen(updated, now)
 	}
 	deadline.EndHidingSnooze(updated, item.CurrentDueTime(), now)
 

@@ -204,8 +204,11 @@ func TestRenewalReschedulesTheItem(t *testing.T) {
 
 	// The object returns to a date that is already completed.
 	renewCertificate(env, web, day(10))
-	awaitItems(env, "no item is active", 2, func(item *v1alpha1.WorkItem) bool {
-		return done(item) || item.Spec.State == v1alpha1.StateCancelled
+	awaitItems(env, "the completed item reopens, and the other is withdrawn", 2, func(item *v1alpha1.WorkItem) bool {
+		if item.Name == first.Name {
+			return item.Spec.State == v1alpha1.StateActive && isDueAt(nine(10))(item)
+		}
+		return item.Spec.State == v1alpha1.StateCancelled
 	})
 }
 

@@ -28,7 +28,7 @@ var cachedAnnotations = []string{
 	v1alpha1.AnnotationObjectDeletionTime, v1alpha1.AnnotationOptionalResource, v1alpha1.AnnotationPreviousDate,
 	v1alpha1.AnnotationReapplyTemplate, v1alpha1.AnnotationReservation, v1alpha1.AnnotationResumedOccurrences,
 	v1alpha1.AnnotationRetryNow, v1alpha1.AnnotationTraceParent, v1alpha1.AnnotationTrackedExpiries, v1alpha1.AnnotationWithdrawnDate,
-	v1alpha1.AnnotationDateReplaced,
+	v1alpha1.AnnotationDateReplaced, v1alpha1.AnnotationValidity,
 }
 
 // claimLabels is shared by the cached Leases that have exactly these labels.

@@ -74,6 +74,8 @@ const (
 	AnnotationCertificate = GroupName + "/certificate"
 	// AnnotationTrackedExpiries records the results of certificateExpiry on an item whose date differs from them, for example by 30 days.
 	AnnotationTrackedExpiries = GroupName + "/tracked-expiries"
+	// AnnotationValidity records the validity of the object's certificate, to recognize a renewal that does not extend it.
+	AnnotationValidity = GroupName + "/certificate-validity"
 	// AnnotationLastApplied contains digests of what the source or schedule last wrote, to recognize fields that a user changed.
 	AnnotationLastApplied = GroupName + "/last-applied"
 	// AnnotationReapplyTemplate, set by a user, makes the source or schedule reapply its template immediately, and is

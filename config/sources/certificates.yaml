@@ -10,6 +10,9 @@
 # renewal to expiry if that is shorter. If no renewal is scheduled before expiry, the source expects one after
 # two thirds of the lifetime.
 #
+# An issuer can cut certificates to its CA's end. The item is overdue as soon as a renewal leaves the expiry
+# unchanged, and until one extends it.
+#
 # The two sources differ only in the certificate lifetime that they select: more than 100 days, or up to 100
 # days. If you rename one, change its name in the expression of the other.
 apiVersion: rbac.authorization.k8s.io/v1
@@ -63,18 +66,23 @@ spec:
       ? [renewal, since[0]].min() : since[0],
     // The lifetime is not reliable while the certificate is missing, temporary or about to be replaced early.
     cel.bind(isSelected, since.exists(t, !isIssued || t < renewal) && (has(item.date) || 'short-certificates' in otherSources)
-      ? has(item.date) : lifetime > 100 * 86400,
+      ? has(item.date) : item.?unextended.lifetime.optMap(d, d.getSeconds()).orValue(lifetime) > 100 * 86400,
       !isSelected ? dyn(null) :
+      has(item.unextended) ? item.unextended.since :
       timestamp(current.filter(t, since.exists(s, t <= [now, s + 7200].max())).first().orValue(start + grace))
     ))))))))))))))))
   titleExpression: |-
     !object.?status.notAfter.hasValue() ? 'Issuance of certificate ' + object.metadata.name + ', which is missing' :
+    has(item.unextended)
+    ? 'Renewal did not extend certificate ' + object.metadata.name + ', which expires at ' + object.status.notAfter :
     object.?spec.renewal.policy.orValue('') == 'Disabled'
     ? 'Manual renewal of certificate ' + object.metadata.name + ', which expires at ' + object.status.notAfter
     : 'Renewal of certificate ' + object.metadata.name + ', which expires at ' + object.status.notAfter
   descriptionExpression: |-
     'DNS names: ' + object.spec.?dnsNames.orValue(['none']).join(', ') + '. ' + (
       !object.?status.notAfter.hasValue() ? 'Its Secret has no certificate. If this item is overdue, none was issued in time.' :
+      has(item.unextended)
+      ? 'The issuer probably cuts certificates to the end of its CA. Renew that CA, then run cmctl renew.' :
       object.?spec.renewal.policy.orValue('') == 'Disabled'
       ? 'Automatic renewal is disabled by spec.renewal.policy. Renew it with cmctl renew, or enable renewal.'
       : 'If this item is overdue, cert-manager has not renewed it in time.'
@@ -127,18 +135,23 @@ spec:
       ? [renewal, since[0]].min() : since[0],
     // The lifetime is not reliable while the certificate is missing, temporary or about to be replaced early.
     cel.bind(isSelected, since.exists(t, !isIssued || t < renewal) && (has(item.date) || 'certificates' in otherSources)
-      ? has(item.date) : lifetime <= 100 * 86400,
+      ? has(item.date) : item.?unextended.lifetime.optMap(d, d.getSeconds()).orValue(lifetime) <= 100 * 86400,
       !isSelected ? dyn(null) :
+      has(item.unextended) ? item.unextended.since :
       timestamp(current.filter(t, since.exists(s, t <= [now, s + 7200].max())).first().orValue(start + grace))
     ))))))))))))))))
   titleExpression: |-
     !object.?status.notAfter.hasValue() ? 'Issuance of certificate ' + object.metadata.name + ', which is missing' :
+    has(item.unextended)
+    ? 'Renewal did not extend certificate ' + object.metadata.name + ', which expires at ' + object.status.notAfter :
     object.?spec.renewal.policy.orValue('') == 'Disabled'
     ? 'Manual renewal of certificate ' + object.metadata.name + ', which expires at ' + object.status.notAfter
     : 'Renewal of certificate ' + object.metadata.name + ', which expires at ' + object.status.notAfter
   descriptionExpression: |-
     'DNS names: ' + object.spec.?dnsNames.orValue(['none']).join(', ') + '. ' + (
       !object.?status.notAfter.hasValue() ? 'Its Secret has no certificate. If this item is overdue, none was issued in time.' :
+      has(item.unextended)
+      ? 'The issuer probably cuts certificates to the end of its CA. Renew that CA, then run cmctl renew.' :
       object.?spec.renewal.policy.orValue('') == 'Disabled'
       ? 'Automatic renewal is disabled by spec.renewal.policy. Renew it with cmctl renew, or enable renewal.'
       : 'If this item is overdue, cert-manager has not renewed it in time.'

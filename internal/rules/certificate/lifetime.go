@@ -5,12 +5,24 @@ package certificate
 
 import "time"
 
-// Lifetime returns how long the server's own certificate in a PEM chain is valid, from its start to its expiry.
-func Lifetime(data []byte) (time.Duration, error) {
+// Validity is the period in which a certificate is valid.
+type Validity struct {
+	Start  time.Time `json:"start"`
+	Expiry time.Time `json:"expiry"`
+}
+
+// ReadValidity returns the validity of the server's own certificate in a PEM chain.
+func ReadValidity(data []byte) (Validity, error) {
 	chain, err := readBundle(data)
 	if err != nil {
-		return 0, err
+		return Validity{}, err
 	}
 	own := findEndOfChain(chain)
-	return own.expiry.Sub(own.start), nil
+	return Validity{Start: own.start, Expiry: own.expiry}, nil
+}
+
+// Lifetime returns how long the server's own certificate in a PEM chain is valid, from its start to its expiry.
+func Lifetime(data []byte) (time.Duration, error) {
+	validity, err := ReadValidity(data)
+	return validity.Expiry.Sub(validity.Start), err
 }

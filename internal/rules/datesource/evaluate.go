@@ -37,6 +37,8 @@ type Task struct {
 	others      []*Task
 	// shiftedExpiries has the results of certificateExpiry, if Date is none of them.
 	shiftedExpiries []time.Time
+	// validity is nil unless the expression reads item.unextended.
+	validity *validityRecord
 	// isIncomplete is set if an error hides some of the dates, whose items must then stay as they are.
 	isIncomplete bool
 	// recheckTime is when the unchanged object may have another date or a hidden one, or zero.
@@ -57,6 +59,11 @@ var ErrMissingField = fmt.Errorf("%w because of a missing field", ErrNoDate)
 // if one of several certificates is corrupt, or if titleExpression failed. The task is then still usable. Of several errors, only
 // the last is returned.
 func (s *Source) Evaluate(o *Object) (*Task, error) {
+	var validity *validityRecord
+	if s.readsUnextended {
+		validity = o.trackValidity()
+		o = o.withUnextended(validity)
+	}
 	dates := s.evaluateDueTime(o)
 	reader := dates.reader
 	var lastErr error
@@ -73,6 +80,7 @@ func (s *Source) Evaluate(o *Object) (*Task, error) {
 		if err := s.evaluateTexts(o, o.newReader(reader.Tracked), task); err != nil {
 			lastErr = err
 		}
+		task.validity = validity
 		tasks = append(tasks, task)
 	}
 	if len(tasks) == 0 {

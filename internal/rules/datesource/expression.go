@@ -48,6 +48,15 @@ func (e *expression) hasVariable(name string) bool {
 	return len(celast.MatchDescendants(root, isVariable)) > 0
 }
 
+// hasField reports whether any part of the expression names a field, as in a.name, a.?name or a['name'].
+func (e *expression) hasField(name string) bool {
+	root := celast.NavigateAST(e.ast.NativeRep())
+	isField := func(node celast.NavigableExpr) bool {
+		return node.AsSelect().FieldName() == name || node.AsLiteral() == types.String(name)
+	}
+	return len(celast.MatchDescendants(root, isField)) > 0
+}
+
 // namespaceVariable replaces the variable namespace, which is a reserved word in CEL. It has the same length, so
 // positions in error messages stay correct.
 const namespaceVariable = "nameSpace"

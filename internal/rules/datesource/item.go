@@ -35,6 +35,7 @@ func (s *Source) NewItem(o *Object, task *Task, namespace string, isTaken func(n
 	item.Annotations[v1alpha1.AnnotationObject] = o.Name
 	item.Annotations[v1alpha1.AnnotationObjectDate] = task.Date.String()
 	setCertificate(item, task)
+	writeValidity(item, task.validity)
 	writeTrackedExpiries(item, task)
 	item.Spec.DueTime = &metav1.Time{Time: task.Due}
 	s.mergeFields(item, task, true) // The fields are already set, so this call only writes AnnotationLastApplied.
@@ -47,7 +48,7 @@ var reservedKeys = []string{
 	v1alpha1.LabelSource, v1alpha1.LabelObjectUID, v1alpha1.AnnotationObject, v1alpha1.AnnotationObjectDate,
 	v1alpha1.AnnotationPreviousDate, v1alpha1.AnnotationWithdrawnDate, v1alpha1.AnnotationLastApplied,
 	v1alpha1.AnnotationReapplyTemplate, v1alpha1.AnnotationResumedOccurrences, v1alpha1.AnnotationCertificate, v1alpha1.LabelDigest,
-	v1alpha1.AnnotationObjectDeletionTime, v1alpha1.AnnotationTrackedExpiries, v1alpha1.AnnotationDateReplaced,
+	v1alpha1.AnnotationObjectDeletionTime, v1alpha1.AnnotationTrackedExpiries, v1alpha1.AnnotationDateReplaced, v1alpha1.AnnotationValidity,
 }
 
 // renderTemplate returns an item with the fields that the template and the expressions set.

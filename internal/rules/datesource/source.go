@@ -28,6 +28,8 @@ type Source struct {
 	assignee    *expression
 	// dateHash and textHash are the values for lastApplied.DateExpression and TextExpressions, which reveal an edit of the source.
 	dateHash, textHash string
+	// readsUnextended is set if the items must remember the validity of their certificate.
+	readsUnextended bool
 }
 
 // Compile validates a WorkItemSource and compiles its selectors and expressions. An error names the invalid field.
@@ -61,6 +63,7 @@ func Compile(src *v1alpha1.WorkItemSource) (*Source, error) {
 			return nil, errors.New("spec.dueTimeExpression: " + invalid.message)
 		}
 	}
+	s.readsUnextended = s.date != nil && s.date.hasField(unextendedField)
 	s.title, err = compileField(spec, spec.TitleExpression, resultText)
 	if err != nil {
 		return nil, fmt.Errorf("spec.titleExpression: %w", err)
@@ -134,6 +137,9 @@ type Object struct {
 	// now is the time of the reconcile, and openItem is nil if no item is open. SetItems sets them too.
 	now      time.Time
 	openItem *v1alpha1.WorkItem
+	// latestItem is the item of the variable item. ownItems and otherItems are the arguments of SetItems.
+	latestItem           *v1alpha1.WorkItem
+	ownItems, otherItems []*v1alpha1.WorkItem
 	// hasFinishedItem is set if a user has completed or cancelled one of the items.
 	hasFinishedItem bool
 }

@@ -24,6 +24,7 @@ func (s *Source) updateItem(item *v1alpha1.WorkItem, o *Object, task *Task, now 
 	updated = takeOver(item, o)
 	setDate(updated, task.Date.String())
 	setCertificate(updated, task)
+	writeValidity(updated, task.validity)
 	delete(updated.Annotations, v1alpha1.AnnotationDateReplaced)
 	if isFinishedByUser(item) && !s.wasDateReplaced(item) {
 		return updated, false // The spec of a finished item is the record of the work, and does not change.

@@ -23,7 +23,10 @@ func (o *Object) SetItems(ownItems, otherItems []*v1alpha1.WorkItem, now time.Ti
 	o.now = now
 	o.openItem = nil
 	o.hasFinishedItem = slices.ContainsFunc(ownItems, isFinishedByUser)
-	if item := o.findLatestItem(ownItems, now); item != nil {
+	o.ownItems = ownItems
+	o.otherItems = otherItems
+	o.latestItem = o.findLatestItem(ownItems, now)
+	if item := o.latestItem; item != nil {
 		o.item = map[string]any{"date": getItemDate(item), "reconcileTime": now}
 		if isActive(item) {
 			o.openItem = item

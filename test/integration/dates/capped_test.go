@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	rules "github.com/workitem-operator/workitem-operator/internal/rules/datesource"
 	"github.com/workitem-operator/workitem-operator/test/util/pemtest"
@@ -45,6 +46,8 @@ func TestPresetRecognizesACertificateThatIsCutToItsCAsEnd(t *testing.T) {
 		twin        = newCA(pemtest.Request{CommonName: "twin", Start: now})
 		younger     = newCA(pemtest.Request{CommonName: "younger", Start: now.Add(time.Hour)})
 		secondLater = newCA(pemtest.Request{CommonName: "root", Expiry: caEnd.Add(time.Second)})
+		minuteLater = newCA(pemtest.Request{CommonName: "root", Expiry: caEnd.Add(time.Minute)})
+		tooLate     = newCA(pemtest.Request{CommonName: "root", Expiry: caEnd.Add(time.Minute + time.Second)})
 		leaf        = newLeaf(root)
 		selfSigned  = newLeaf(nil)
 	)
@@ -71,18 +74,22 @@ func TestPresetRecognizesACertificateThatIsCutToItsCAsEnd(t *testing.T) {
 		"cross-signed root":               {leaf + crossSigned.Certificate, lasting.Certificate + root.Certificate, cutText, week},
 		"CAs that signed each other":      {leaf, crossSigned.Certificate + signedBack.Certificate, cutText, week},
 		"root expires a second earlier":   {newLeaf(justLater) + justLater.Certificate, earlierRoot.Certificate, earlierText, week + time.Second},
+		"issuer expires a second earlier": {newLeaf(earlierRoot), earlierRoot.Certificate, earlierText, week + time.Second},
+		"root expires a second later":     {newLeaf(secondLater), secondLater.Certificate, cutText, week - time.Second},
+		"root expires a minute later":     {newLeaf(minuteLater), minuteLater.Certificate, cutText, week - time.Minute},
+		"chain in the wrong order":        {secondLater.Certificate + newLeaf(secondLater), absent, cutText, week - time.Second},
 		"short-lived CA":                  {newLeaf(monthly), monthly.Certificate, cutText, 3 * oneDay},
 		"short-lived CA and another root": {newLeaf(monthly), root.Certificate + monthly.Certificate, cutText, 3 * oneDay},
 
-		"no CA in the Secret":          {leaf, absent, ordinaryText, oneDay},
-		"only the renewed root":        {leaf, extended.Certificate, ordinaryText, oneDay},
-		"leaf of the new root":         {newLeaf(rotated), root.Certificate + rotated.Certificate, ordinaryText, oneDay},
-		"unrelated root":               {newLeaf(lasting), root.Certificate + lasting.Certificate, ordinaryText, oneDay},
-		"root expires a second later":  {newLeaf(secondLater), secondLater.Certificate, ordinaryText, oneDay},
-		"issued together with its CA":  {newLeaf(twin), twin.Certificate, ordinaryText, oneDay},
-		"backdated to before its CA":   {newLeaf(younger), younger.Certificate, ordinaryText, oneDay},
-		"self-signed":                  {selfSigned, selfSigned, ordinaryText, oneDay},
-		"self-signed CA as the server": {monthly.Certificate, monthly.Certificate, ordinaryText, 3 * oneDay},
+		"no CA in the Secret":           {leaf, absent, ordinaryText, oneDay},
+		"only the renewed root":         {leaf, extended.Certificate, ordinaryText, oneDay},
+		"leaf of the new root":          {newLeaf(rotated), root.Certificate + rotated.Certificate, ordinaryText, oneDay},
+		"unrelated root":                {newLeaf(lasting), root.Certificate + lasting.Certificate, ordinaryText, oneDay},
+		"root expires 61 seconds later": {newLeaf(tooLate), tooLate.Certificate, ordinaryText, oneDay},
+		"issued together with its CA":   {newLeaf(twin), twin.Certificate, ordinaryText, oneDay},
+		"backdated to before its CA":    {newLeaf(younger), younger.Certificate, ordinaryText, oneDay},
+		"self-signed":                   {selfSigned, selfSigned, ordinaryText, oneDay},
+		"self-signed CA as the server":  {monthly.Certificate, monthly.Certificate, ordinaryText, 3 * oneDay},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -152,7 +159,8 @@ func TestCertificateThatIsRenewedUntilItsCAEndsNotifiesOnceAndInTime(t *testing.
 		// These notify as soon as a certificate is cut.
 		"6 days":              {timeline{lifetime: 6 * oneDay, firstIssue: 13 * oneDay}, 5 * oneDay},
 		"24 hours, at best":   {timeline{lifetime: oneDay, firstIssue: 56 * time.Hour}, oneDay},
-		"24 hours, at worst":  {timeline{lifetime: oneDay, firstIssue: 56*time.Hour + time.Second}, 8*time.Hour + time.Second},
+		"24 hours, a second":  {timeline{lifetime: oneDay, firstIssue: 56*time.Hour + time.Second}, oneDay + time.Second},
+		"24 hours, at worst":  {timeline{lifetime: oneDay, firstIssue: 56*time.Hour + 61*time.Second}, 8*time.Hour + 61*time.Second},
 		"24 hours, backdated": {timeline{lifetime: oneDay, backdating: 30 * time.Second, firstIssue: 44 * time.Hour}, 12*time.Hour + 20*time.Second},
 		"an hour":             {timeline{lifetime: time.Hour, firstIssue: 2 * time.Hour}, 40 * time.Minute},
 	} {
@@ -179,5 +187,24 @@ func TestCAThatIsReplacedInTimeNotifiesNoOne(t *testing.T) {
 				t.Errorf("the item became overdue %v before the old CA's end, want never", got)
 			}
 		})
+	}
+}
+
+// A new date would give a finished item a successor, and the planner of a163f13e would move an open item back.
+func TestFieldOfStoredPresetsKeepsItsResult(t *testing.T) {
+	t.Parallel()
+	source, err := rules.Compile(&v1alpha1.WorkItemSource{Spec: v1alpha1.WorkItemSourceSpec{DueTimeExpression: `
+		certificateExpiry(object.data['tls.crt']) -
+		certificateExpiries(object.data['tls.crt'], object.data['ca.crt']).?cappingLifetime.orValue(duration('0s'))`}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	ca := pemtest.IssueWithOpenSSL(t, pemtest.Request{CommonName: "root", IsCA: true, Start: caEnd.Add(-week), Expiry: caEnd})
+	for expiry, want := range map[time.Time]time.Duration{caEnd: week, caEnd.Add(-time.Second): 0} {
+		leaf := pemtest.IssueWithOpenSSL(t, pemtest.Request{CommonName: "web", Start: caEnd.Add(-oneDay), Expiry: expiry, Issuer: ca})
+		task := evaluateManagedSecret(t, source, leaf.Certificate, ca.Certificate, caEnd.Add(-oneDay))
+		if got := expiry.Sub(task.Due); got != want {
+			t.Errorf("got the lifetime %s for the expiry %s, want %s", got, expiry, want)
+		}
 	}
 }

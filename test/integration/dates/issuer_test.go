@@ -146,7 +146,9 @@ func TestExpiringRootNotifiesUntilTheCertificateIsIssuedAgain(t *testing.T) {
 	env.StartManager()
 	startSources(env)
 	applyPreset(env, "cert-manager-secrets")
-	awaitItems(env, "the item is due a week before the root expires", 1, isDueAt(rootExpiry.Add(-7*oneDay)))
+	awaitItems(env, "the items are due a week before the root and the certificate expire", 2, func(item *v1alpha1.WorkItem) bool {
+		return isDueAt(rootExpiry.Add(-week))(item) || isDueAt(day(89).Add(-week))(item)
+	})
 	want := "whose CA expires at " + rootExpiry.UTC().Format(time.RFC3339)
 	if body := string(env.AwaitCalls(chat, 1)[0].Body); !strings.Contains(body, want) {
 		t.Errorf("got %s, want %q in it", body, want)
@@ -156,7 +158,33 @@ func TestExpiringRootNotifiesUntilTheCertificateIsIssuedAgain(t *testing.T) {
 	if err := env.Client.Update(t.Context(), secret); err != nil {
 		t.Fatal(err)
 	}
-	awaitItems(env, "the item is open, and names the certificate's own expiry", 1, func(item *v1alpha1.WorkItem) bool {
+	awaitItems(env, "one item is open, and names the certificate's own expiry", 2, func(item *v1alpha1.WorkItem) bool {
+		if item.Labels[v1alpha1.LabelSource] != "cert-manager-secrets" {
+			return item.Status.Phase == v1alpha1.PhaseCancelled
+		}
 		return item.Status.Phase == v1alpha1.PhaseOpen && strings.Contains(item.Spec.Title, "which expires at")
+	})
+}
+
+func TestCertificateThatOutlastsItsCAHasAnItemOfItsOwn(t *testing.T) {
+	env := framework.New(t)
+	root := pemtest.IssueWithOpenSSL(t, pemtest.Request{CommonName: "root", IsCA: true, Expiry: day(3)})
+	leaf := pemtest.IssueWithOpenSSL(t, pemtest.Request{CommonName: "web", Start: day(-1), Expiry: day(89), Issuer: root})
+	applyManagedSecret(env, "separate", leaf.Certificate, root.Certificate)
+	applyManagedSecret(env, "chain", leaf.Certificate+root.Certificate, absent)
+	applyManagedSecret(env, "reversed", root.Certificate+leaf.Certificate, absent)
+	startSources(env)
+	applyPreset(env, "cert-manager-secrets")
+	isForCA := isDueAt(day(3).Add(-week))
+	isForCertificate := func(item *v1alpha1.WorkItem) bool {
+		return isDueAt(day(89).Add(-week))(item) && strings.HasSuffix(item.Spec.Title, "which expires at "+day(89).Format(time.RFC3339))
+	}
+	for _, item := range awaitItems(env, "each Secret has two items", 6, nil) {
+		if isForCA(&item) {
+			env.ChangeItem(item.Name, func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted })
+		}
+	}
+	awaitItems(env, "the items of the certificates stay open", 6, func(item *v1alpha1.WorkItem) bool {
+		return isForCA(item) || (isForCertificate(item) && item.Spec.State == v1alpha1.StateActive)
 	})
 }

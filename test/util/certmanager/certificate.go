@@ -23,6 +23,8 @@ type Certificate struct {
 	Now time.Time
 	// Lifetime is the lifetime of the certificates that the issuer signs.
 	Lifetime time.Duration
+	// CAEnd, unless it is zero, is the time to which the issuer cuts a certificate that would last longer.
+	CAEnd time.Time
 	// IsReadinessFirst decides which controller reacts first to a change. In a cluster, they race.
 	IsReadinessFirst bool
 	// OnWrite is called after each write to the Certificate.
@@ -76,7 +78,7 @@ func (c *Certificate) RenewalTime() time.Time {
 	if !c.suggested.IsZero() {
 		return c.suggested
 	}
-	return c.secret.notAfter.Add(-cmp.Or(c.renewBefore, c.secret.notAfter.Sub(c.secret.notBefore)/3))
+	return c.secret.notAfter.Add(-cmp.Or(c.renewBefore, c.secret.notAfter.Sub(c.secret.notBefore)/3)).Truncate(time.Second)
 }
 
 // Sync runs the readiness and trigger controllers. The caller waits for the backoff after a failure.
@@ -95,7 +97,11 @@ func (c *Certificate) Fail() {
 
 // Issue completes the current attempt. The issuing controller writes the Secret before the status.
 func (c *Certificate) Issue() {
-	c.secret, c.suggested = &secret{c.Now, c.Now.Add(c.Lifetime), c.dnsName}, time.Time{}
+	expiry := c.Now.Add(c.Lifetime)
+	if !c.CAEnd.IsZero() && c.CAEnd.Before(expiry) {
+		expiry = c.CAEnd
+	}
+	c.secret, c.suggested = &secret{c.Now, expiry, c.dnsName}, time.Time{}
 	c.race(func() {
 		revision, _ := c.status["revision"].(int64)
 		c.status["revision"] = revision + 1

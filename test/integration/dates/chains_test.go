@@ -79,7 +79,7 @@ func TestSourceReadsTheTypeAndKeysThatItNames(t *testing.T) {
 	editSource(env, src.Name, func(s *v1alpha1.WorkItemSourceSpec) {
 		s.DueTimeExpression = "certificateExpiry(object.data['server.pem'])"
 	})
-	if ready := awaitReason(env, src.Name, v1alpha1.ReasonExpressionInvalid); !strings.Contains(ready.Message, "need certificateExpiries") {
-		t.Errorf("got %q, want the remedy", ready.Message)
-	}
+	awaitSource(env, src.Name, "reads the same key with certificateExpiry", func(s *v1alpha1.WorkItemSource) bool {
+		return s.Status.ObservedGeneration == 2 && isReady(s) && s.Status.OpenItems == 1
+	})
 }

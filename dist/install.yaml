@@ -4304,6 +4304,8 @@ spec:
                         sharedNamesakes lists up to 3 providers with this name that other namespaces share with the item's, as
                         NAMESPACE/NAME.
                       items:
+                        description: SharedProviderName refers to a provider of another
+                          namespace, as NAMESPACE/NAME.
                         maxLength: 317
                         minLength: 1
                         type: string

@@ -639,10 +639,13 @@ type MissingProvider struct {
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=3
-	// +kubebuilder:validation:items:MinLength=1
-	// +kubebuilder:validation:items:MaxLength=317
-	SharedNamesakes []string `json:"sharedNamesakes,omitempty"`
+	SharedNamesakes []SharedProviderName `json:"sharedNamesakes,omitempty"`
 }
+
+// SharedProviderName refers to a provider of another namespace, as NAMESPACE/NAME.
+// +kubebuilder:validation:MinLength=1
+// +kubebuilder:validation:MaxLength=317
+type SharedProviderName string
 
 // StepDelay is the after value of an escalation step, such as 1h30m0s.
 // +kubebuilder:validation:MinLength=1

@@ -512,7 +512,7 @@ func (in *MissingProvider) DeepCopyInto(out *MissingProvider) {
 	*out = *in
 	if in.SharedNamesakes != nil {
 		in, out := &in.SharedNamesakes, &out.SharedNamesakes
-		*out = make([]string, len(*in))
+		*out = make([]SharedProviderName, len(*in))
 		copy(*out, *in)
 	}
 }

@@ -21,7 +21,7 @@ func TestSharedProviderIsMissingOnlyIfTheStatusListsIt(t *testing.T) {
 	}
 	for name, wantMissing := range map[string]bool{"platform/pager": true, "platform/pager-2": false, "old-platform/pager": false} {
 		item := wrappers.MakeWorkItem("renew", "ops").Obj()
-		item.Status.MissingProviders = []v1alpha1.MissingProvider{{Name: "chat", SharedNamesakes: []string{"platform/pager"}}, {Name: name}}
+		item.Status.MissingProviders = []v1alpha1.MissingProvider{{Name: "chat", SharedNamesakes: []v1alpha1.SharedProviderName{"platform/pager"}}, {Name: name}}
 		if isMissing := related.lookupFor(t.Context(), item).Provider("platform/pager") == nil; isMissing != wantMissing {
 			t.Errorf("with %s missing: platform/pager counts as missing: %t, want %t", name, isMissing, wantMissing)
 		}

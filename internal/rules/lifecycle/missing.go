@@ -24,7 +24,11 @@ func listMissingProviders(st *v1alpha1.WorkItemStatus, f Facts) []v1alpha1.Missi
 	names = slices.Compact(names)
 	var missing []v1alpha1.MissingProvider
 	for _, name := range names[:min(len(names), maxMissingProviders)] {
-		missing = append(missing, v1alpha1.MissingProvider{Name: name, SharedNamesakes: f.SharedNamesakes[name]})
+		provider := v1alpha1.MissingProvider{Name: name}
+		for _, namesake := range f.SharedNamesakes[name] {
+			provider.SharedNamesakes = append(provider.SharedNamesakes, v1alpha1.SharedProviderName(namesake))
+		}
+		missing = append(missing, provider)
 	}
 	return missing
 }

@@ -227,7 +227,7 @@ func TestStatusListsEveryMissingProviderWithItsNamesakes(t *testing.T) {
 		SharedNamesakes: map[string][]string{"chat": {"a/chat", "b/chat"}},
 	}
 	commitPlan(f)
-	want := []v1alpha1.MissingProvider{{Name: "chat", SharedNamesakes: []string{"a/chat", "b/chat"}}}
+	want := []v1alpha1.MissingProvider{{Name: "chat", SharedNamesakes: []v1alpha1.SharedProviderName{"a/chat", "b/chat"}}}
 	if diff := cmp.Diff(want, item.Status.MissingProviders); diff != "" {
 		t.Errorf("during the grace period (-want +got):\n%s", diff)
 	}

@@ -36,10 +36,13 @@ func (e explainer) listSharedNamesakes(name string) []string {
 	if found := e.SharedNamesakes[name]; len(found) > 0 {
 		return found // The status may predate the sharing.
 	}
+	var reported []string
 	if missing := lifecycle.FindMissingProvider(e.Item, name); missing != nil {
-		return missing.SharedNamesakes
+		for _, namesake := range missing.SharedNamesakes {
+			reported = append(reported, string(namesake))
+		}
 	}
-	return nil
+	return reported
 }
 
 // explainNotShared returns the finding for a provider in another namespace that is not shared with the item's. The

@@ -33,7 +33,7 @@ func TestActionPageReportsAnOutdatedCRD(t *testing.T) {
 	for _, button := range buttons {
 		form := url.Values{"seal": {extractSeal(t, page)}, "answer": {button[1]}}
 		if button[1] == "snooze" {
-			form.Set("until", "2090-01-01")
+			form.Set("until", time.Now().AddDate(1, 0, 0).Format(time.DateOnly))
 		}
 		status, text := requestPage(t, address, form)
 		if status != http.StatusServiceUnavailable || !strings.Contains(text, "workitems.workitem.dev is outdated") {

@@ -39,7 +39,8 @@ func TestLinkCompletesASnoozedItemOnlyForItsDueTime(t *testing.T) {
 	form := fillForm(v.request(nil, http.StatusOK, `value="done"`), "done")
 	env.ChangeItem("renew", wrappers.DueIn(day))
 	v.request(form, http.StatusConflict, "Your action was not saved")
-	v.request(nil, http.StatusGone, "snoozed until")
+	env.EventuallyItem("renew", "ignores the snooze", framework.Soon, func(it *v1alpha1.WorkItem) bool { return it.SnoozeEnd() == nil })
+	v.request(nil, http.StatusGone, "Notifications continue for that due date")
 }
 
 // remindEarly creates an item that is due in 89 days, and returns a visitor with the link in its 90-day reminder.

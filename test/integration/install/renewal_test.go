@@ -67,7 +67,7 @@ func TestPoliciesAllowRenewalsAndNoMore(t *testing.T) {
 	undo := func(a deadline.Author, it *v1alpha1.WorkItem) {
 		apply(a, it, action.Undo{What: action.FindUndoable(it, a.Time)})
 	}
-	snooze := func(a deadline.Author, it *v1alpha1.WorkItem) { apply(a, it, action.Snooze{Until: inYears(20)}) }
+	snooze := func(a deadline.Author, it *v1alpha1.WorkItem) { apply(a, it, action.Snooze{Until: inYears(8)}) }
 	complete := func(a deadline.Author, it *v1alpha1.WorkItem) { apply(a, it, action.Complete{IsFinal: true}) }
 	const link = "link:mail"
 	runAttempts(t, []attempt{

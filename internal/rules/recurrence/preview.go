@@ -30,7 +30,7 @@ func (r Rule) ListUpcoming(after time.Time, count int) []PreviewEntry {
 		var due, movedFrom time.Time
 		if r.shouldMove() {
 			var match time.Time
-			due, match = r.findNextMoved(after)
+			due, match = r.findNextMoved(after, addSkippedDay)
 			if _, isExcluded := findExclusion(r.exclusions, match); isExcluded {
 				movedFrom = match
 			}

@@ -84,12 +84,10 @@ func parseRecurrence(spec *v1alpha1.Recurrence, timeZone string) (Rule, error) {
 	if err != nil {
 		return Rule{}, err
 	}
-	if rule.shouldMove() {
-		err = rule.checkWorkingDays()
-	} else {
-		err = rule.checkNotAllSkipped()
+	if err := rule.checkWeekend(); err != nil {
+		return Rule{}, err
 	}
-	if err != nil {
+	if err := rule.checkNotAllSkipped(); err != nil {
 		return Rule{}, err
 	}
 	return rule, nil
@@ -135,15 +133,20 @@ func (r Rule) shouldMove() bool { return r.move != 0 }
 // Next returns the first due time after the given time, or zero if there is none.
 func (r Rule) Next(after time.Time) time.Time {
 	if r.shouldMove() {
-		due, _ := r.findNextMoved(after)
+		due, _ := r.findNextMoved(after, ignoreSkip)
 		return due
 	}
-	return r.findNext(after, func(time.Time, exclusion) {})
+	return r.findNext(after, ignoreSkip)
 }
+
+// skipFunc receives a day that a search skips.
+type skipFunc func(skipped time.Time, excludedBy exclusion)
+
+func ignoreSkip(time.Time, exclusion) {}
 
 // findNext returns the first due time after the given time for a rule that skips excluded days, or zero if there is none. It
 // calls onSkip once for each day that it skips, with the first skipped time of the day.
-func (r Rule) findNext(after time.Time, onSkip func(skipped time.Time, excludedBy exclusion)) time.Time {
+func (r Rule) findNext(after time.Time, onSkip skipFunc) time.Time {
 	if r.pattern == nil {
 		return time.Time{} // The zero Rule is never due.
 	}

@@ -5,7 +5,6 @@ package recurrence
 
 import (
 	"errors"
-	"fmt"
 	"slices"
 	"time"
 
@@ -15,42 +14,50 @@ import (
 
 const (
 	dayLength = 24 * time.Hour
-	// maxMoveDays bounds the search for a working day.
-	maxMoveDays = 92
+	// maxMove is how far a due time can move to reach a working day.
+	maxMove = 92 * dayLength
+	// maxSearchDays bounds the search for a working day. It exceeds the longest range that the API accepts, from 2000 to 2099.
+	maxSearchDays = 101 * 366
 	// minMonthlyGap is the shortest time between the due times of a monthly rule such as LW.
 	minMonthlyGap = 24 * dayLength
 )
+
+// lastDay is the latest date that recurrence.exclude accepts.
+var lastDay = time.Date(2099, 12, 31, 0, 0, 0, 0, time.UTC)
 
 // moves has the value of Rule.move for each policy that moves due times.
 var moves = map[v1alpha1.ExclusionPolicy]time.Duration{
 	v1alpha1.ExclusionNextWorkingDay: dayLength, v1alpha1.ExclusionPreviousWorkingDay: -dayLength,
 }
 
-// checkWorkingDays validates the exclusions of a rule that moves due times to working days. The exclusions must contain a day of
-// the week, and must not cover more than about maxMoveDays days in a row.
-func (r Rule) checkWorkingDays() error {
-	// The operator does not assume which days are the weekend.
-	if !slices.ContainsFunc(r.exclusions, func(e exclusion) bool { return e.weekdays != 0 }) {
+// checkWeekend returns an error if a rule moves due times to working days, but its exclusions contain no day of the week. The
+// operator does not assume which days are the weekend.
+func (r Rule) checkWeekend() error {
+	hasWeekend := slices.ContainsFunc(r.exclusions, func(e exclusion) bool { return e.weekdays != 0 })
+	if r.shouldMove() && !hasWeekend {
 		return errors.New("recurrence.exclude must contain a day of the week if onExcluded is set: add an entry such as SAT-SUN")
-	}
-	// Sample one day in every maxMoveDays, and measure the run of excluded days around it. Any longer run contains a sample.
-	// The years 2000 to 2100 are enough: the API accepts no other dates, and a yearly day such as 12-25 falls on every weekday by then.
-	for day := searchStart; day.Year() <= searchStart.Year()+100; day = day.Add(maxMoveDays * dayLength) {
-		next := r.findWorkingDay(day, dayLength)
-		previous := r.findWorkingDay(day, -dayLength)
-		if next.Sub(previous) > maxMoveDays*dayLength {
-			return fmt.Errorf("recurrence.exclude has no working day for more than %d days around %s: "+
-				"shorten the range, or remove onExcluded", maxMoveDays, day.Format(time.DateOnly))
-		}
 	}
 	return nil
 }
 
+// hasEnded reports whether a wall-clock time is in or after an exclusion that lasts until lastDay, which is how users end a schedule.
+// Such a time is not moved. PreviousWorkingDay would otherwise add a deadline on the last day before the end.
+func (r Rule) hasEnded(wall time.Time) bool {
+	return slices.ContainsFunc(r.exclusions, func(e exclusion) bool { return e.last.Equal(lastDay) && !wall.Before(e.first) })
+}
+
+// workingDays are the nearest working days on both sides of a day. Both are the day itself unless it is excluded.
+type workingDays struct{ previous, next time.Time }
+
+// findWorkingDays returns the working days around a day, which is given as midnight.
+func (r Rule) findWorkingDays(day time.Time) workingDays {
+	return workingDays{previous: r.findWorkingDay(day, -dayLength), next: r.findWorkingDay(day, dayLength)}
+}
+
 // findWorkingDay returns the first day that is not excluded, starting with day itself. step is dayLength to search forward, or
-// -dayLength to search backward. The result has the same time of day. After maxMoveDays steps, the search stops and returns the
-// day that it has reached.
+// -dayLength to search backward. After maxSearchDays steps, the search stops and returns the day that it has reached.
 func (r Rule) findWorkingDay(day time.Time, step time.Duration) time.Time {
-	for range maxMoveDays {
+	for range maxSearchDays {
 		if _, isExcluded := findExclusion(r.exclusions, day); !isExcluded {
 			break
 		}
@@ -59,26 +66,56 @@ func (r Rule) findWorkingDay(day time.Time, step time.Duration) time.Time {
 	return day
 }
 
+// computeShift returns how far the due times of a day move to reach one of the working days around it. ok is false if they are
+// skipped, because that working day is too far away.
+func (r Rule) computeShift(day time.Time, around workingDays) (shift time.Duration, ok bool) {
+	if r.move > 0 {
+		shift = around.next.Sub(day)
+	} else if r.move < 0 {
+		shift = around.previous.Sub(day)
+	}
+	return shift, shift.Abs() <= maxMove
+}
+
 // findNextMoved returns the first due time after the given time for a rule that moves due times to working days. match is the
-// wall-clock time that the pattern yielded before the move, such as Saturday 09:00 for a due time on Monday at 09:00.
+// wall-clock time that the pattern yielded before the move, such as Saturday 09:00 for a due time on Monday at 09:00. onSkip is
+// called as in findNext.
 //
 // The search can stop at the first match whose moved time is late enough, because no later match yields an earlier due time.
 // Moving keeps the days in order, and a pattern has the same times on each of its days. So if Saturday and Sunday both move to
 // Monday, Sunday only repeats the due times of Saturday.
-func (r Rule) findNextMoved(after time.Time) (due, match time.Time) {
+func (r Rule) findNextMoved(after time.Time, onSkip skipFunc) (due, match time.Time) {
 	afterWall := r.toWallClock(after)
+	if r.hasEnded(afterWall) {
+		return time.Time{}, time.Time{}
+	}
 	firstDay := afterWall.Truncate(dayLength)
 	if movesForward := r.move > 0; movesForward {
 		// On Monday at 08:00, a match from Saturday that moves to Monday at 09:00 is still ahead. So start the search with the
 		// excluded days that directly precede firstDay.
 		dayBefore := firstDay.Add(-dayLength)
 		lastWorkingDay := r.findWorkingDay(dayBefore, -dayLength)
-		firstDay = lastWorkingDay.Add(dayLength)
+		firstDay = datetime.Later(lastWorkingDay.Add(dayLength), firstDay.Add(-maxMove))
 	}
+	var around workingDays
 	match = r.pattern.Next(firstDay.Add(-time.Second)) // Start a second early, to include a match at midnight.
-	for !match.IsZero() {
+	for !match.IsZero() && !r.hasEnded(match) {
 		day := match.Truncate(dayLength)
-		shift := r.findWorkingDay(day, r.move).Sub(day)
+		if !day.Before(around.next) { // The days of one excluded range, which can span years, have the same working days around them.
+			around = r.findWorkingDays(day)
+		}
+		shift, isInReach := r.computeShift(day, around)
+		if !isInReach {
+			if day.After(lastDay) {
+				break // Only yearly and weekly exclusions are left, and they may never leave a working day in reach.
+			}
+			if skipped := r.resolveLocalTime(match); skipped.After(after) {
+				excludedBy, _ := findExclusion(r.exclusions, match)
+				onSkip(skipped, excludedBy)
+			}
+			match = r.pattern.Next(computeEndOfDay(day))
+			continue
+		}
 		due = r.resolveLocalTime(match.Add(shift))
 		if due.After(after) {
 			return due, match
@@ -109,7 +146,7 @@ func (r Rule) findMovedToPast(previous Rule, now time.Time) time.Time {
 	}
 	var match time.Time // The wall-clock time of the deadline before any move.
 	if previous.shouldMove() {
-		_, match = previous.findNextMoved(now)
+		_, match = previous.findNextMoved(now, ignoreSkip)
 	} else {
 		match = previous.toWallClock(next)
 	}
@@ -117,7 +154,12 @@ func (r Rule) findMovedToPast(previous Rule, now time.Time) time.Time {
 	if !newRuleMatch.Equal(match) {
 		return time.Time{} // The edit has removed the deadline, not moved it.
 	}
-	moved := r.resolveLocalTime(r.findWorkingDay(match, r.move))
+	day := match.Truncate(dayLength)
+	shift, isInReach := r.computeShift(day, r.findWorkingDays(day))
+	if !isInReach || r.hasEnded(match) {
+		return time.Time{} // The new rule skips the deadline.
+	}
+	moved := r.resolveLocalTime(match.Add(shift))
 	if moved.After(now) {
 		return time.Time{} // The deadline is still ahead, and gets its items in the usual way.
 	}

@@ -25,11 +25,11 @@ func TestNext_MovedDueTimesMatchBruteForce(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	exclude := []v1alpha1.ExcludedDate{"FRI-SAT", "12-24/01-01", "05-01", "2031-03-20/2031-05-10"}
+	exclude := []v1alpha1.ExcludedDate{"FRI-SAT", "12-24/01-01", "05-01", "2031-03-20/2031-05-10", "2040-01-01/2041-06-30"}
 	isDayOff := func(day time.Time) bool {
 		date := day.Format(time.DateOnly)
 		return day.Weekday() >= time.Friday || date[5:] >= "12-24" || date[5:] == "01-01" || date[5:] == "05-01" ||
-			(date >= "2031-03-20" && date <= "2031-05-10")
+			(date >= "2031-03-20" && date <= "2031-05-10") || (date >= "2040-01-01" && date <= "2041-06-30")
 	}
 	first := time.Date(2026, 6, 1, 0, 0, 0, 0, time.UTC)
 	for name, c := range map[string]struct {
@@ -50,7 +50,7 @@ func TestNext_MovedDueTimesMatchBruteForce(t *testing.T) {
 					moved = moved.AddDate(0, 0, step)
 				}
 				for _, hour := range c.hours {
-					if c.isDue(day) {
+					if c.isDue(day) && moved.Sub(day).Abs() <= 92*24*time.Hour {
 						want = append(want, time.Date(moved.Year(), moved.Month(), moved.Day(), hour, 0, 0, 0, berlin))
 					}
 				}
@@ -79,15 +79,62 @@ func TestNext_MovedDueTimesMatchBruteForce(t *testing.T) {
 func TestParseSpec_NeedsWorkingDaysToMoveTo(t *testing.T) {
 	t.Parallel()
 	for want, exclude := range map[string][]v1alpha1.ExcludedDate{
-		"add an entry such as SAT-SUN":    {"01-01"},
-		"no working day for more than 92": {"SUN", "2040-01-01/2040-04-15"},
-		"around 2000-01-01":               {"MON-SUN"},
+		"add an entry such as SAT-SUN": {"01-01"},
+		"excludes every due time":      {"MON-SUN"},
 	} {
 		spec := &v1alpha1.WorkItemScheduleSpec{Recurrence: withPolicy(newCron("0 9 1 * *", exclude...), v1alpha1.ExclusionNextWorkingDay)}
 		if _, err := recurrence.ParseSpec(spec); !strings.Contains(fmt.Sprint(err), want) {
 			t.Errorf("%v: got %v, want %q", exclude, err, want)
 		}
 	}
+}
+
+func TestListUpcoming_SkipsWhatHasNoWorkingDayInReach(t *testing.T) {
+	t.Parallel()
+	const back, forward = v1alpha1.ExclusionPreviousWorkingDay, v1alpha1.ExclusionNextWorkingDay
+	for name, c := range map[string]struct {
+		cron    string
+		policy  v1alpha1.ExclusionPolicy
+		exclude v1alpha1.ExcludedDate
+		// want has the next three due times after 1 June 2027, with the skipped days in parentheses.
+		want string
+	}{
+		"end, forward":         {"0 9 20 * *", forward, "2027-07-01/2099-12-31", "27-06-21"},
+		"end, back":            {"0 9 20 * *", back, "2027-07-01/2099-12-31", "27-06-18"},
+		"end on a due day":     {"0 9 1 * *", back, "2027-08-01/2099-12-31", "27-07-01"},
+		"last weekend, back":   {"0 9 L * *", back, "2027-08-01/2099-12-31", "27-06-30 27-07-30"},
+		"last weekend, onward": {"0 9 L * *", forward, "2027-08-01/2099-12-31", "27-06-30 (27-07-31)"},
+		"break, forward":       {"0 9 20 * *", forward, "2027-07-01/2027-11-30", "27-06-21 (27-07-20) (27-08-20) 27-12-01 27-12-20"},
+		"break, back":          {"0 9 20 * *", back, "2027-07-01/2027-11-30", "27-06-18 27-06-30 (27-10-20) (27-11-20) 27-12-20"},
+		"yearly break":         {"0 9 20 6,12 *", forward, "06-01/09-30", "(27-06-20) 27-12-20 (28-06-20) 28-12-20 (29-06-20) 29-12-20"},
+	} {
+		rule, err := recurrence.ParseSpec(&v1alpha1.WorkItemScheduleSpec{Recurrence: withPolicy(newCron(c.cron, "SAT-SUN", c.exclude), c.policy)})
+		if err != nil {
+			t.Errorf("%s: got %v, want it to be valid", name, err)
+			continue
+		}
+		var days []string
+		for _, entry := range rule.ListUpcoming(mustParseTime(t, "2027-06-01T12:00:00Z"), 3) {
+			day := entry.Time.Format("06-01-02")
+			if entry.ExcludedBy != "" {
+				day = "(" + day + ")"
+			}
+			days = append(days, day)
+		}
+		if got := strings.Join(days, " "); got != c.want {
+			t.Errorf("%s: got %s, want %s", name, got, c.want)
+		}
+	}
+}
+
+func TestDecide_EndingAScheduleMovesNoDeadlineIntoThePast(t *testing.T) {
+	t.Parallel()
+	f := newSimulation(t, "2027-01-01T12:00:00Z", "")
+	f.Spec.Recurrence = withPolicy(newCron("0 9 20 * *", "SAT-SUN"), v1alpha1.ExclusionPreviousWorkingDay)
+	f.run("2027-01-01T12:00:00Z", "2027-01-04T12:00:00Z")
+	f.Spec.Recurrence.Exclude = append(f.Spec.Recurrence.Exclude, "2027-01-05/2099-12-31")
+	f.run("2027-01-04T12:00:00Z", "2027-12-31T12:00:00Z")
+	f.expect("", "")
 }
 
 // The holidays are edited at noon on Monday, 4 January.

@@ -75,6 +75,20 @@ func TestSchedule(t *testing.T) {
 	}
 }
 
+func TestRunNowRefusesAScheduleThatHasEnded(t *testing.T) {
+	t.Parallel()
+	term := openTerminal(t)
+	createReconciledSchedule(term, "ended", func(s *v1alpha1.WorkItemSchedule) {
+		s.Spec.Schedule, s.Spec.Recurrence = "", &v1alpha1.Recurrence{
+			Cron: s.Spec.Schedule, Exclude: []v1alpha1.ExcludedDate{"SAT-SUN", "2021-07-01/2099-12-31"}, OnExcluded: v1alpha1.ExclusionNextWorkingDay,
+		}
+	})
+	term.expect("kubectl workitem schedule run-now ended", 1, "has no more due times")
+	if items := term.Items(); len(items) > 0 {
+		t.Errorf("got %d items, want none", len(items))
+	}
+}
+
 func TestDigestPreview(t *testing.T) {
 	t.Parallel()
 	term := openTerminal(t)

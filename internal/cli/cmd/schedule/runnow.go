@@ -63,6 +63,9 @@ func createNextItems(
 	if err != nil {
 		return fmt.Errorf("schedule %s cannot create items: %w", s.Name, err)
 	}
+	if due.IsZero() {
+		return fmt.Errorf("schedule %s has no more due times; to continue it, shorten spec.recurrence.exclude", s.Name)
+	}
 	labelOf := func(name string) string {
 		var item v1alpha1.WorkItem
 		// The error is ignored, because the user may be allowed only to create items.

@@ -181,7 +181,8 @@ type WorkItemScheduleSpec struct {
 	KeepFinished string `json:"keepFinished,omitempty"`
 
 	// each lists up to 200 entries, such as teams, that get a separate item at each due time. If
-	// omitted, the schedule creates one item per due time.
+	// omitted, the schedule creates one item per due time. A new entry also gets an item for each
+	// future due time that already has items.
 	// +optional
 	// +listType=map
 	// +listMapKey=name
@@ -249,12 +250,27 @@ type WorkItemScheduleStatus struct {
 	// +optional
 	ObservedRecurrence *Recurrence `json:"observedRecurrence,omitempty"`
 
+	// observedEntries has the names in spec.each that lastDueTime and startedDueTimes apply to, or one
+	// empty name if there is no each. Any other entry still needs the items that are due in the future.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=200
+	// +kubebuilder:validation:items:MinLength=0
+	// +kubebuilder:validation:items:MaxLength=40
+	ObservedEntries []string `json:"observedEntries,omitempty"`
+
 	// startTime is when observedSchedule took effect: when the schedule was created, changed or
 	// resumed. No items are created for earlier due times. It is omitted while the schedule is
 	// suspended or invalid.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="self.getFullYear() >= 1970 && self.getFullYear() <= 9999",message="startTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z"
 	StartTime *metav1.Time `json:"startTime,omitempty"`
+
+	// interruptionTime is since when an invalid spec has kept the schedule from creating items. Once
+	// the spec is fixed, the latest due time after it gets its items. A suspension clears it.
+	// +optional
+	// +kubebuilder:validation:XValidation:rule="self.getFullYear() >= 1970 && self.getFullYear() <= 9999",message="interruptionTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z"
+	InterruptionTime *metav1.Time `json:"interruptionTime,omitempty"`
 
 	// lastDueTime is the latest due time for which items were created. It can be in the future.
 	// Deleted items are not recreated.

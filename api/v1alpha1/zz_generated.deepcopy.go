@@ -1805,8 +1805,17 @@ func (in *WorkItemScheduleStatus) DeepCopyInto(out *WorkItemScheduleStatus) {
 		*out = new(Recurrence)
 		(*in).DeepCopyInto(*out)
 	}
+	if in.ObservedEntries != nil {
+		in, out := &in.ObservedEntries, &out.ObservedEntries
+		*out = make([]string, len(*in))
+		copy(*out, *in)
+	}
 	if in.StartTime != nil {
 		in, out := &in.StartTime, &out.StartTime
+		*out = (*in).DeepCopy()
+	}
+	if in.InterruptionTime != nil {
+		in, out := &in.InterruptionTime, &out.InterruptionTime
 		*out = (*in).DeepCopy()
 	}
 	if in.LastDueTime != nil {

@@ -72,7 +72,7 @@ func (p *reconciliation) createDueItems(ctx context.Context) error {
 func (p *reconciliation) createItemsForDueTime(
 	ctx context.Context, due time.Time,
 ) (created []*v1alpha1.WorkItem, missing []v1alpha1.EntryName, err error) {
-	for _, pending := range recurrence.PendingEntries(p.schedule, due) {
+	for _, pending := range p.plan.PendingEntries(due) {
 		entries, isComplete := p.expandEntry(ctx, pending, due)
 		for _, entry := range entries {
 			item, isNew, err := p.ensureItem(ctx, entry, due)

@@ -87,11 +87,16 @@ func (p *reconciliation) warnAboutChangedDueTimes(s *v1alpha1.WorkItemSchedule) 
 func (p *reconciliation) computeStatus() v1alpha1.WorkItemScheduleStatus {
 	st := *p.schedule.Status.DeepCopy()
 	st.ObservedGeneration = p.schedule.Generation
+	st.InterruptionTime = toAPITime(p.plan.Interrupted)
 	if last, ok := p.plan.LastDueTimeAfter(p.reached); ok {
 		st.StartTime = toAPITime(p.plan.Start)
 		st.LastDueTime = toAPITime(last)
 		st.ObservedSchedule = p.plan.ObservedSchedule
 		st.ObservedRecurrence = p.plan.ObservedRecurrence.DeepCopy()
+		st.ObservedEntries = p.plan.ObservedEntries
+		if st.StartTime != nil {
+			st.InterruptionTime = nil // The schedule has caught up.
+		}
 	}
 	st.StartedDueTimes = p.startedDueTimes()
 	st.NextDueTime = toAPITime(p.plan.Next)
@@ -119,15 +124,16 @@ func (p *reconciliation) computeStatus() v1alpha1.WorkItemScheduleStatus {
 }
 
 // startedDueTimes returns the started due times of this reconcile, plus recorded ones that may be needed again after
-// the schedule was suspended or edited.
+// the schedule was suspended, invalid or edited.
 func (p *reconciliation) startedDueTimes() []v1alpha1.StartedDueTime {
 	all := p.started
-	for _, previous := range p.schedule.Status.StartedDueTimes {
+	for _, previous := range p.plan.Started {
 		isSame := previous.DueTime.Time.Equal
 		if slices.ContainsFunc(p.plan.Due, isSame) {
 			continue // This reconcile has a newer result for it.
 		}
-		if previous.DueTime.After(p.now) || slices.ContainsFunc(p.plan.Missed, isSame) {
+		awaitsFix := p.invalid != nil && !p.plan.Interrupted.IsZero()
+		if awaitsFix || previous.DueTime.After(p.now) || slices.ContainsFunc(p.plan.Missed, isSame) {
 			all = append(all, previous)
 		}
 	}
@@ -196,7 +202,7 @@ func (p *reconciliation) describeMissedTimes() string {
 		lacksItem := func(entry v1alpha1.ScheduledFor) bool {
 			return !p.hasItem(recurrence.NewItemNames(p.schedule.Name, entry.Name, due))
 		}
-		if slices.ContainsFunc(recurrence.PendingEntries(p.schedule, due), lacksItem) {
+		if slices.ContainsFunc(p.plan.PendingEntries(due), lacksItem) {
 			times = append(times, due.UTC().Format(time.RFC3339))
 		}
 	}
@@ -207,7 +213,8 @@ func (p *reconciliation) describeMissedTimes() string {
 	if p.plan.MoreMissed {
 		text += " and later due times"
 	}
-	return text + " because the operator was down or the items were rejected. Items are created only for the most recent missed due time"
+	return text + " because the operator was down, the schedule was invalid or the items were rejected. " +
+		"Items are created only for the most recent missed due time"
 }
 
 // toAPITime converts t to the form the API stores: UTC in whole seconds, or nil for the zero time.

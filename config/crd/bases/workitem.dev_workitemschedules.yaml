@@ -212,7 +212,8 @@ spec:
               each:
                 description: |-
                   each lists up to 200 entries, such as teams, that get a separate item at each due time. If
-                  omitted, the schedule creates one item per due time.
+                  omitted, the schedule creates one item per due time. A new entry also gets an item for each
+                  future due time that already has items.
                 items:
                   description: |-
                     ScheduledFor is an entry, such as a team, for which a schedule creates a separate item at each
@@ -811,6 +812,15 @@ spec:
                 - message: lastTransitionTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
                   rule: self.all(c, c.lastTransitionTime.getFullYear() >= 1970 &&
                     c.lastTransitionTime.getFullYear() <= 9999)
+              interruptionTime:
+                description: |-
+                  interruptionTime is since when an invalid spec has kept the schedule from creating items. Once
+                  the spec is fixed, the latest due time after it gets its items. A suspension clears it.
+                format: date-time
+                type: string
+                x-kubernetes-validations:
+                - message: interruptionTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
+                  rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
               lastDueTime:
                 description: |-
                   lastDueTime is the latest due time for which items were created. It can be in the future.
@@ -827,6 +837,17 @@ spec:
                 x-kubernetes-validations:
                 - message: nextDueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
                   rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
+              observedEntries:
+                description: |-
+                  observedEntries has the names in spec.each that lastDueTime and startedDueTimes apply to, or one
+                  empty name if there is no each. Any other entry still needs the items that are due in the future.
+                items:
+                  maxLength: 40
+                  minLength: 0
+                  type: string
+                maxItems: 200
+                type: array
+                x-kubernetes-list-type: atomic
               observedGeneration:
                 description: observedGeneration is the last metadata.generation that
                   the operator reconciled.

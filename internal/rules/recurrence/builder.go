@@ -17,44 +17,56 @@ type planBuilder struct {
 	Plan
 	rule Rule
 	now  time.Time
-	// isRestarted is set if the schedule was changed or resumed since its status was written. previous is then the rule
-	// that the status records, or zero if that is unknown.
+	// isRestarted is set if the schedule was changed or resumed since its status was written.
 	isRestarted bool
+	// previous is the rule that the status records, or zero if that is unknown. Its due times up to lastCreated have got their items.
 	previous    Rule
+	lastCreated time.Time
+	// added names the entries that have got none of those items.
+	added []v1alpha1.EntryName
 }
 
 // buildPlan returns the plan of a schedule that is valid and not suspended. lead is how long before its due time an item is
 // created.
 func buildPlan(s *v1alpha1.WorkItemSchedule, rule Rule, lead time.Duration, now time.Time) Plan {
 	last := apiutil.TimeOf(s.Status.LastDueTime)
-	p := &planBuilder{rule: rule, now: now, Plan: Plan{
+	p := &planBuilder{rule: rule, now: now, previous: rule, lastCreated: last, Plan: Plan{
 		ObservedSchedule:   formatObservedSchedule(&s.Spec),
 		ObservedRecurrence: s.Spec.Recurrence,
+		ObservedEntries:    entryNames(s),
+		Interrupted:        interruptionTime(&s.Status),
+		Started:            slices.Clone(s.Status.StartedDueTimes),
+		entries:            Entries(s),
 		Last:               last,
 		lastIfNoneCreated:  last,
 	}}
+	if s.Spec.Digest == nil { // A digest that is created in advance would be out of date.
+		p.added = addedEntries(s)
+	}
+	p.addEntriesToStarted()
 
 	// Find out when the rule took effect.
-	recordedStart := apiutil.TimeOf(s.Status.StartTime) // It is zero if the schedule was suspended or invalid.
+	recordedStart := datetime.Later(apiutil.TimeOf(s.Status.StartTime), p.Interrupted) // It is zero if the schedule was suspended.
 	isNew := s.Status.ObservedGeneration <= 0
-	// The schedule is unchanged if it was active with the same rule when its status was last written.
+	wasNeverValid := s.Status.ObservedSchedule == "" && !p.Interrupted.IsZero()
+	// The schedule is unchanged if it was not suspended, and had the same rule when it was last valid.
 	isUnchanged := !recordedStart.IsZero() && s.Status.ObservedSchedule == p.ObservedSchedule
 	switch {
 	case isNew:
 		p.startAtCreation(s.CreationTimestamp.Time)
+	case wasNeverValid:
+		p.startAtCreation(p.Interrupted)
 	case isUnchanged:
 		p.Start = recordedStart
 	default:
 		p.restart(&s.Status, recordedStart)
 	}
 
-	// Add the latest due time that has passed without items, and then the future due times that are at most lead away.
-	handledUntil := p.Start
-	if !p.isRestarted { // After an edit, Last is a due time of the old rule and does not show the progress of the new rule.
-		handledUntil = datetime.Later(p.Start, p.Last)
+	// Add the latest due time that has passed without items, and then the future due times that need items now.
+	if !p.isRestarted {
+		p.catchUp(rule, datetime.Later(p.Start, p.Last))
 	}
-	p.catchUp(rule, handledUntil)
-	p.addUpcoming(datetime.Later(handledUntil, now), lead)
+	p.addUpcoming(lead)
 	return p.Plan
 }
 
@@ -81,13 +93,20 @@ func (p *planBuilder) startAtCreation(created time.Time) {
 // restart sets the start of an edited or resumed schedule to now, so that the past due times of the new rule get no items. After
 // an edit, it also adds the deadlines of the previous rule that the edit would otherwise lose.
 //
-// previousStart is when the previous rule took effect, or zero if the schedule was suspended or invalid.
+// previousStart is when the previous rule took effect or was interrupted, or zero if the schedule was suspended.
 func (p *planBuilder) restart(status *v1alpha1.WorkItemScheduleStatus, previousStart time.Time) {
 	p.Start = p.now
 	p.isRestarted = status.ObservedSchedule != "" // A schedule that has never been active has no previous rule.
 	p.previous = parseObservedRule(status)
 	if previousStart.IsZero() {
-		return // The due times that passed while the schedule was suspended or invalid are skipped.
+		return // The due times that passed while the schedule was suspended are skipped.
+	}
+	// If the edit fixes an invalid spec, such as a mistyped time zone, the user has meant the new rule since that mistake.
+	if isFix := !p.Interrupted.IsZero(); isFix && !p.rule.Latest(p.Interrupted, p.now).IsZero() {
+		p.catchUp(p.rule, p.Interrupted)
+		p.Due = slices.DeleteFunc(p.Due, p.isCreated)
+		p.Missed = slices.DeleteFunc(p.Missed, p.isCreated)
+		return
 	}
 	// Catch up on the previous rule. For example, a due time passed while the planner was down, and a user then edited the schedule.
 	outstanding := p.previous
@@ -119,38 +138,54 @@ func (p *planBuilder) catchUp(rule Rule, since time.Time) {
 	if latest.IsZero() {
 		return
 	}
-	for due := rule.Next(since); due.Before(latest); due = rule.Next(due) {
-		if len(p.Missed) == maxMissed {
-			p.MoreMissed = true
-			break
-		}
-		p.Missed = append(p.Missed, due)
-	}
+	p.addMissed(rule, since, latest.Add(-time.Second))
 	p.Due = append(p.Due, latest)
 	p.Last = latest
 }
 
-// addUpcoming adds the future due times that are at most lead away to p.Due, starting after the given time. It stores the first
-// due time that is further away in p.Next.
-func (p *planBuilder) addUpcoming(after time.Time, lead time.Duration) {
-	lastCreated := p.Last
-	if p.isRestarted && lastCreated.After(p.now) {
-		// Last means that all due times up to Last have their items, which an edit can make untrue. For example, the previous rule
-		// created the items for the 20th in advance, and the new rule is due on the 18th.
-		p.Last = time.Time{}
-		p.lastIfNoneCreated = time.Time{}
+// addMissed lists the due times in (since, until] in p.Missed.
+func (p *Plan) addMissed(rule Rule, since, until time.Time) {
+	for due := rule.Next(since); !due.IsZero() && !due.After(until); due = rule.Next(due) {
+		if len(p.Missed) == maxMissed {
+			p.MoreMissed = true
+			return
+		}
+		p.Missed = append(p.Missed, due)
 	}
-	for due := p.rule.Next(after); !due.IsZero(); due = p.rule.Next(due) {
-		if creationTime := due.Add(-lead); creationTime.After(p.now) {
+}
+
+// isCreated reports whether the status records that a due time has got its items.
+func (p *planBuilder) isCreated(due time.Time) bool {
+	return !due.After(p.lastCreated) && p.previous.isDueTime(due)
+}
+
+// addUpcoming adds the future due times that are at most lead away to p.Due, and those whose items were created without the added
+// entries. It stores the first other due time in p.Next.
+func (p *planBuilder) addUpcoming(lead time.Duration) {
+	// Last means that all due times up to Last have their items, which an edit can make untrue. For example, the items for the
+	// 20th were created in advance, and the new rule is due on the 18th, or there is another entry.
+	isEdited := p.isRestarted || len(p.added) > 0
+	if isEdited && p.lastCreated.After(p.now) {
+		p.Last = p.rule.Latest(p.Start, p.now)
+		p.lastIfNoneCreated = p.Last
+	}
+	handledUntil := datetime.Later(p.Start, p.Last)
+	for due := p.rule.Next(datetime.Later(handledUntil, p.now)); !due.IsZero(); due = p.rule.Next(due) {
+		isCreated := p.isCreated(due)
+		if creationTime := due.Add(-lead); !isCreated && creationTime.After(p.now) {
 			p.Next = due
 			p.RequeueAt = creationTime
 			return
 		}
-		// Skip a due time for which the previous rule has already created items. Otherwise an item that a user deleted would return.
-		isCreatedByPreviousRule := !due.After(lastCreated) && p.previous.isDueTime(due)
-		if !isCreatedByPreviousRule {
-			p.Due = append(p.Due, due)
-		}
 		p.Last = due
+		if !isCreated {
+			p.Due = append(p.Due, due)
+			continue
+		}
+		// Only the added entries get items. Otherwise an item that a user deleted would return.
+		if len(p.added) > 0 {
+			p.Due = append(p.Due, due)
+			p.markMissing(due, p.added)
+		}
 	}
 }

@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/digest"
 )
@@ -35,6 +34,14 @@ type Plan struct {
 	Last             time.Time
 	// ObservedRecurrence is the value of status.observedRecurrence that belongs to ObservedSchedule.
 	ObservedRecurrence *v1alpha1.Recurrence
+	// ObservedEntries is the value of status.observedEntries once the items have been created.
+	ObservedEntries []string
+	// Interrupted is since when an invalid spec has kept the schedule from creating items, or zero if none has. The status keeps
+	// it until it records a Start.
+	Interrupted time.Time
+	// Started is status.startedDueTimes before any item is created, plus the due times at which added entries lack their items.
+	Started []v1alpha1.StartedDueTime
+	entries []v1alpha1.ScheduledFor
 	// lastIfNoneCreated is the value of Last if none of the items is created.
 	lastIfNoneCreated time.Time
 	// Next is the following due time, or zero if there is none. RequeueAt is when to call Decide again, normally the time at
@@ -43,39 +50,40 @@ type Plan struct {
 }
 
 // Decide computes which items a schedule needs at now. The error is meant for the schedule's author. The plan is
-// valid even with an error: an invalid schedule is treated as suspended.
+// valid even with an error: an invalid schedule creates no items, and catches up once it is fixed.
 func Decide(s *v1alpha1.WorkItemSchedule, now time.Time) (Plan, error) {
-	last := apiutil.TimeOf(s.Status.LastDueTime)
-	// idle is the plan of a suspended or invalid schedule, and creates no items. Its Start is zero, which removes status.startTime.
-	// A later reconcile recognizes from the missing field that the schedule was suspended.
-	idle := Plan{
-		ObservedSchedule:   s.Status.ObservedSchedule,
-		ObservedRecurrence: s.Status.ObservedRecurrence,
-		Last:               last,
-		lastIfNoneCreated:  last,
-	}
-	rule, err := ParseSpec(&s.Spec)
-	if err != nil {
-		return idle, err
-	}
-	lead, err := LeadTime(&s.Spec.Template.Spec)
-	if err != nil {
-		return idle, err
-	}
-	if s.Spec.Digest != nil {
-		if _, err := digest.NewQuery(s); err != nil { // This only validates spec.digest.
-			return idle, err
-		}
-	}
+	rule, lead, err := parseSchedule(s)
 	if s.Spec.Suspend {
-		return idle, nil
+		return suspendedPlan(s, now), err
+	}
+	if err != nil {
+		return interruptedPlan(s, now), err
 	}
 	if hasTooManyDueTimes(rule, now, now.Add(lead)) {
-		idle.RequeueAt = now.Add(time.Hour) // There may be fewer due times later in the year.
-		return idle, fmt.Errorf("more than %d due times fall within the longest reminder period: "+
+		plan := interruptedPlan(s, now)
+		plan.RequeueAt = now.Add(time.Hour) // There may be fewer due times later in the year.
+		return plan, fmt.Errorf("more than %d due times fall within the longest reminder period: "+
 			"shorten the reminders or make the schedule less frequent", maxAhead)
 	}
 	return buildPlan(s, rule, lead, now), nil
+}
+
+// parseSchedule validates a schedule, and returns its rule and its LeadTime.
+func parseSchedule(s *v1alpha1.WorkItemSchedule) (rule Rule, lead time.Duration, err error) {
+	rule, err = ParseSpec(&s.Spec)
+	if err != nil {
+		return Rule{}, 0, err
+	}
+	lead, err = LeadTime(&s.Spec.Template.Spec)
+	if err != nil {
+		return Rule{}, 0, err
+	}
+	if s.Spec.Digest != nil {
+		if _, err := digest.NewQuery(s); err != nil {
+			return Rule{}, 0, err
+		}
+	}
+	return rule, lead, nil
 }
 
 // LastDueTimeAfter returns the value for status.lastDueTime once the planner has created the items for p.Due[:count]. count is

@@ -52,6 +52,11 @@ func (f *simulation) reconcile(now time.Time) time.Time {
 	}
 	f.Status.ObservedGeneration, f.Status.ObservedSchedule = f.Generation, d.ObservedSchedule
 	f.Status.ObservedRecurrence = d.ObservedRecurrence.DeepCopy()
+	f.Status.ObservedEntries = d.ObservedEntries
+	f.Status.InterruptionTime = nil
+	if d.Start.IsZero() {
+		f.Status.InterruptionTime = toAPITime(d.Interrupted)
+	}
 	f.Status.StartTime, f.Status.LastDueTime = toAPITime(d.Start), toAPITime(d.Last)
 	return d.RequeueAt
 }
@@ -167,13 +172,13 @@ func TestDecide_CatchesUpOnThePreviousSchedule(t *testing.T) {
 	f.expect("2026-12-05T08:00:00Z 2027-01-05T09:00:00Z", "")
 }
 
-func TestDecide_TreatsInvalidScheduleAsSuspended(t *testing.T) {
+func TestDecide_CatchesUpOnceAnInvalidScheduleIsFixed(t *testing.T) {
 	t.Parallel()
 	f := newSimulation(t, "2026-12-01T00:00:00Z", "0 9 31 2 *")
 	f.reconcile(mustParseTime(t, "2026-12-01T00:00:00Z"))
 	f.Spec.Schedule = "0 9 * * *"
 	f.run("2026-12-05T12:00:00Z", "2026-12-06T12:00:00Z")
-	f.expect("2026-12-06T08:00:00Z", "")
+	f.expect("2026-12-05T08:00:00Z 2026-12-06T08:00:00Z", "2026-12-01T08:00:00Z 2026-12-02T08:00:00Z 2026-12-03T08:00:00Z 2026-12-04T08:00:00Z")
 }
 
 func TestDecide_RejectsTooManyFutureDueTimes(t *testing.T) {

@@ -82,7 +82,7 @@ func ForecastWork(s *v1alpha1.WorkItemSchedule, window Window, now time.Time) (F
 	isNext := true
 	for _, due := range plan.Due {
 		if window.includes(due, isNext) {
-			forecast.addWork(s, templates, due, window.Limit)
+			forecast.addWork(s, plan, templates, due, window.Limit)
 		}
 	}
 
@@ -93,7 +93,7 @@ func ForecastWork(s *v1alpha1.WorkItemSchedule, window Window, now time.Time) (F
 		due = rule.Next(window.From.Add(-time.Nanosecond)) // Skip to the first due time at or after From.
 	}
 	for !due.IsZero() && window.includes(due, isNext) {
-		forecast.addWork(s, templates, due, window.Limit)
+		forecast.addWork(s, plan, templates, due, window.Limit)
 		if isFull := !forecast.OmittedFrom.IsZero(); isFull {
 			break
 		}
@@ -126,12 +126,12 @@ func listTemplates(s *v1alpha1.WorkItemSchedule, selector labels.Selector) map[s
 
 // addWork adds the items that are still to be created for a due time. If the forecast already has limit items, it records the due
 // time in OmittedFrom instead.
-func (f *Forecast) addWork(s *v1alpha1.WorkItemSchedule, templates map[string]*v1alpha1.WorkItem, due time.Time, limit int) {
+func (f *Forecast) addWork(s *v1alpha1.WorkItemSchedule, plan Plan, templates map[string]*v1alpha1.WorkItem, due time.Time, limit int) {
 	if len(f.Work) >= limit {
 		f.OmittedFrom = apiutil.Earlier(f.OmittedFrom, due) // Earlier returns due if OmittedFrom is still zero.
 		return
 	}
-	for _, entry := range PendingEntries(s, due) {
+	for _, entry := range plan.PendingEntries(due) {
 		if template, isSelected := templates[entry.Name]; isSelected {
 			f.Work = append(f.Work, Work{Template: template, Names: NewItemNames(s.Name, entry.Name, due), Due: due})
 		}

@@ -101,30 +101,6 @@ func hashSuffix(name string) string {
 	return "-" + hex.EncodeToString(sum[:4])
 }
 
-// Entries returns spec.each, or a single unnamed entry if that is empty.
-func Entries(s *v1alpha1.WorkItemSchedule) []v1alpha1.ScheduledFor {
-	if len(s.Spec.Each) == 0 {
-		return []v1alpha1.ScheduledFor{{}}
-	}
-	return s.Spec.Each
-}
-
-// PendingEntries returns the entries of spec.each for which the status records no item at a due time. The item of a returned
-// entry can still exist, if the planner stopped between creating the item and writing the status.
-func PendingEntries(s *v1alpha1.WorkItemSchedule, due time.Time) []v1alpha1.ScheduledFor {
-	for _, started := range s.Status.StartedDueTimes {
-		if !started.DueTime.Time.Equal(due) {
-			continue
-		}
-		// The planner has begun to create the items of this due time, and has recorded which are missing.
-		isNotMissing := func(entry v1alpha1.ScheduledFor) bool {
-			return !slices.Contains(started.Missing, v1alpha1.EntryName(entry.Name))
-		}
-		return slices.DeleteFunc(slices.Clone(Entries(s)), isNotMissing)
-	}
-	return Entries(s)
-}
-
 // NewItem builds a schedule's item for a due time and an entry of spec.each. The item has no owner reference, because it must
 // remain as a record of the work after the schedule is deleted. Argo CD would prune such an item, so annotations protect it.
 func NewItem(s *v1alpha1.WorkItemSchedule, entry v1alpha1.ScheduledFor, due time.Time) *v1alpha1.WorkItem {

@@ -37,7 +37,11 @@ func NewPlannerCollector(reader client.Reader, o options.Options) metrics.Planne
 		counts := map[metrics.NotReadyLabels]int{}
 		for i := range schedules.Items {
 			schedule := &schedules.Items[i]
-			if reason := notReadyReason(schedule.Status.Conditions); reason != "" {
+			reason := notReadyReason(schedule.Status.Conditions)
+			if reason == "" && meta.IsStatusConditionTrue(schedule.Status.Conditions, v1alpha1.ConditionProviderMissing) {
+				reason = v1alpha1.ReasonProviderNotFound // Ready stays True, so that Flux does not wait for the provider.
+			}
+			if reason != "" {
 				counts[metrics.NotReadyLabels{Kind: v1alpha1.KindWorkItemSchedule, Namespace: schedule.Namespace, Reason: reason}]++
 			}
 		}

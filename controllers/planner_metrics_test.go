@@ -35,18 +35,21 @@ func TestIdleCountsNotReadySchedulesAndSources(t *testing.T) {
 		schedule("ops", "is-new", nil),
 		schedule("ops", "a", ready(metav1.ConditionFalse, v1alpha1.ReasonItemRefused)),
 		schedule("ops", "b", ready(metav1.ConditionFalse, v1alpha1.ReasonItemRefused)),
+		schedule("ops", "c", append(ready(metav1.ConditionTrue, v1alpha1.ReasonReconciled),
+			metav1.Condition{Type: v1alpha1.ConditionProviderMissing, Status: metav1.ConditionTrue})),
 		source("works", 4, ready(metav1.ConditionTrue, v1alpha1.ReasonReconciled)),
 		source("forbidden", 0, ready(metav1.ConditionFalse, v1alpha1.ReasonKindForbidden)),
 		source("never-installed", 0, ready(metav1.ConditionFalse, v1alpha1.ReasonKindNotInstalled)),
 		source("gone", 4, ready(metav1.ConditionFalse, v1alpha1.ReasonKindNotInstalled)),
 	).Build()
 	rejected := metrics.NotReadyLabels{Kind: "WorkItemSchedule", Namespace: "ops", Reason: "ItemRefused"}
+	lacksProvider := metrics.NotReadyLabels{Kind: "WorkItemSchedule", Namespace: "ops", Reason: "ProviderNotFound"}
 	for name, c := range map[string]struct {
 		controllers []string
 		want        map[metrics.NotReadyLabels]int
 	}{
-		"a planner":      {[]string{options.Schedule, options.Source}, map[metrics.NotReadyLabels]int{rejected: 2, {Kind: "WorkItemSource", Reason: "KindForbidden"}: 1, {Kind: "WorkItemSource", Reason: "KindNotInstalled"}: 1}},
-		"schedules only": {[]string{options.Schedule}, map[metrics.NotReadyLabels]int{rejected: 2}},
+		"a planner":      {[]string{options.Schedule, options.Source}, map[metrics.NotReadyLabels]int{rejected: 2, lacksProvider: 1, {Kind: "WorkItemSource", Reason: "KindForbidden"}: 1, {Kind: "WorkItemSource", Reason: "KindNotInstalled"}: 1}},
+		"schedules only": {[]string{options.Schedule}, map[metrics.NotReadyLabels]int{rejected: 2, lacksProvider: 1}},
 		"no planner":     {[]string{options.WorkItem, options.Dispatcher}, map[metrics.NotReadyLabels]int{}},
 	} {
 		t.Run(name, func(t *testing.T) {

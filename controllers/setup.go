@@ -116,7 +116,7 @@ func Setup(ctx context.Context, mgr ctrl.Manager, s Settings) error {
 			return err
 		}
 	}
-	if err := addPlanner(ctx, mgr, s); err != nil {
+	if err := addPlanner(ctx, mgr, providers, s); err != nil {
 		return err
 	}
 	if err := addAnswers(mgr, s); err != nil {
@@ -170,7 +170,7 @@ func addProviders(mgr ctrl.Manager, o options.Options) (*sharing.Providers, erro
 
 // addPlanner adds the schedule and source controllers. They need no leader election, because item names are derived
 // from their dates.
-func addPlanner(ctx context.Context, mgr ctrl.Manager, s Settings) error {
+func addPlanner(ctx context.Context, mgr ctrl.Manager, providers *sharing.Providers, s Settings) error {
 	api := undecodable.Reader{Reader: mgr.GetAPIReader()}
 	if s.Options.Runs(options.Schedule) {
 		r := schedule.New(schedule.Options{
@@ -178,9 +178,10 @@ func addPlanner(ctx context.Context, mgr ctrl.Manager, s Settings) error {
 			API:              api,
 			Clock:            s.Clock,
 			Events:           kube.NewRecorder(mgr.GetEventRecorder("workitem-schedules")),
+			Providers:        providers,
 			DigestNamespaces: s.Options.DigestNamespaces,
 		})
-		if err := r.SetupWithManager(mgr); err != nil {
+		if err := r.SetupWithManager(ctx, mgr); err != nil {
 			return fmt.Errorf("setting up the schedule controller: %w", err)
 		}
 	}

@@ -11,7 +11,8 @@ const ConditionMissedTimes = "MissedTimes"
 // absent otherwise, and does not affect Ready.
 const ConditionMisleading = "Misleading"
 
-// The reasons of a WorkItemSchedule's conditions, besides ReasonReconciled, ReasonSuspended and ReasonNobodyToNotify.
+// The reasons of a WorkItemSchedule's conditions, besides ReasonReconciled, ReasonSuspended, ReasonNobodyToNotify and
+// ReasonProviderNotFound.
 const (
 	// ReasonScheduleInvalid means that the schedule is invalid. The message suggests a fix.
 	ReasonScheduleInvalid = "ScheduleInvalid"

@@ -223,10 +223,10 @@ type StartedDueTime struct {
 
 // WorkItemScheduleStatus is the observed state of a WorkItemSchedule.
 type WorkItemScheduleStatus struct {
-	// conditions contains the Ready condition. Stalled, MissedTimes, Misleading and ItemsOutdated
-	// are present only while they are True. MissedTimes means that due times passed without items being
-	// created, for example because the operator was down. It is removed when the next items are created
-	// on time.
+	// conditions contains the Ready condition. Stalled, MissedTimes, ProviderMissing, Misleading and
+	// ItemsOutdated are present only while they are True. MissedTimes means that due times passed without
+	// items being created, for example because the operator was down. It is removed when the next items
+	// are created on time.
 	// +optional
 	// +listType=map
 	// +listMapKey=type

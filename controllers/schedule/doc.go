@@ -13,7 +13,8 @@
 //  3. Complete the digests that were sent, and cancel those that step 2 has replaced. Protect existing items from
 //     pruning by Argo CD. Compare open items with the template, and reapply it to those that a user has annotated.
 //  4. Delete finished items whose retention has expired, unless step 2 would recreate them.
-//  5. Record in the status which due times are done and which items were rejected; only the latter are retried. The
+//  5. Look up the template's providers, to report a missing one before an item needs it.
+//  6. Record in the status which due times are done and which items were rejected; only the latter are retried. The
 //     write uses the resourceVersion that was read.
 //
 // Only this package writes WorkItemSchedule.status.

@@ -16,6 +16,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
+	"github.com/workitem-operator/workitem-operator/internal/notify/sharing"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/recurrence"
 	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
@@ -44,6 +45,8 @@ type Options struct {
 	Clock clock.WithTicker
 	// Events records the Events on schedules.
 	Events kube.Recorder
+	// Providers looks up the providers that a template references.
+	Providers *sharing.Providers
 	// DigestNamespaces lists the namespaces whose schedules may use spec.digest.namespaceSelector.
 	DigestNamespaces []string
 }
@@ -116,6 +119,8 @@ type reconciliation struct {
 	failedDigests []string
 	// outdated names the open items that have values from an earlier template.
 	outdated []string
+	// missingProviders is the message of ProviderMissing, or empty if the condition is absent.
+	missingProviders string
 	// requeueAt is the time of the next reconcile; zero means none.
 	requeueAt time.Time
 }
@@ -128,6 +133,7 @@ func (p *reconciliation) requeueBy(t time.Time) {
 func (p *reconciliation) run(ctx context.Context) error {
 	steps := []func(context.Context) error{
 		p.decideDueTimes, p.listItems, p.createDueItems, p.finishDigests, p.protectItems, p.mergeTemplates, p.deleteExpired,
+		p.checkProviders,
 	}
 	for _, step := range steps {
 		if err := step(ctx); err != nil {

@@ -5,6 +5,7 @@ package schedule
 
 import (
 	"context"
+	"fmt"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/equality"
@@ -30,8 +31,12 @@ const (
 	debounceDelay = 2 * time.Second
 )
 
-// SetupWithManager registers the reconciler and its watches with a manager.
-func (r *Reconciler) SetupWithManager(mgr ctrl.Manager) error {
+// SetupWithManager registers the reconciler, its index and its watches with a manager.
+func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager) error {
+	err := mgr.GetFieldIndexer().IndexField(ctx, &v1alpha1.WorkItemSchedule{}, indexProviderName, providerIndexValues)
+	if err != nil {
+		return fmt.Errorf("indexing WorkItemSchedules by provider: %w", err)
+	}
 	return ctrl.NewControllerManagedBy(mgr).
 		Named("workitemschedule").
 		For(&v1alpha1.WorkItemSchedule{}, builder.WithPredicates(predicate.Or(planChanged, awaitedRestore))).
@@ -42,6 +47,10 @@ func (r *Reconciler) SetupWithManager(mgr ctrl.Manager) error {
 			},
 			DeleteFunc: func(ctx context.Context, e event.DeleteEvent, q requestQueue) { r.enqueueScheduleOf(ctx, e.Object, q) },
 		}).
+		Watches(&v1alpha1.NotificationProvider{},
+			handler.EnqueueRequestsFromMapFunc(r.Providers.MapToReferrers(newScheduleList, indexProviderName)),
+			builder.WithPredicates(kube.SkipInitialList, sharingChanged)).
+		WatchesRawSource(r.Providers.WatchNamespaceLabels(newScheduleList, indexProviderName)).
 		WithOptions(kube.ControllerOptions(workers)).
 		Complete(r)
 }
@@ -70,6 +79,15 @@ var awaitedRestore = predicate.Funcs{
 	UpdateFunc: func(e event.UpdateEvent) bool {
 		old, ok := e.ObjectOld.(*v1alpha1.WorkItemSchedule)
 		return ok && !apiutil.RestoreDeadline(old, old.Status.ObservedGeneration).IsZero()
+	},
+}
+
+// sharingChanged accepts the creation and deletion of a provider, and a change of spec.sharedWith.
+var sharingChanged = predicate.Funcs{
+	UpdateFunc: func(e event.UpdateEvent) bool {
+		before := e.ObjectOld.(*v1alpha1.NotificationProvider)
+		after := e.ObjectNew.(*v1alpha1.NotificationProvider)
+		return !equality.Semantic.DeepEqual(before.Spec.SharedWith, after.Spec.SharedWith)
 	},
 }
 

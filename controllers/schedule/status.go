@@ -59,7 +59,10 @@ func (p *reconciliation) commitStatus(ctx context.Context) error {
 	p.warnAboutOutdatedItems(before, after)
 	p.Events.WarnIfNotRestored(after, before.Status.ObservedGeneration)
 	logf.FromContext(ctx).V(1).Info("Updated status of WorkItemSchedule", "openItems", after.Status.OpenItems, "next", p.plan.Next)
-	for _, kind := range []string{v1alpha1.ConditionStalled, v1alpha1.ConditionMissedTimes, v1alpha1.ConditionMisleading} {
+	problems := []string{
+		v1alpha1.ConditionStalled, v1alpha1.ConditionMissedTimes, v1alpha1.ConditionProviderMissing, v1alpha1.ConditionMisleading,
+	}
+	for _, kind := range problems {
 		current := meta.FindStatusCondition(after.Status.Conditions, kind)
 		if current == nil {
 			continue
@@ -158,6 +161,11 @@ func (p *reconciliation) setConditions(st *v1alpha1.WorkItemScheduleStatus) {
 		set(v1alpha1.ConditionMissedTimes, metav1.ConditionTrue, v1alpha1.ConditionMissedTimes, missed)
 	} else if len(p.plan.Due) > 0 {
 		meta.RemoveStatusCondition(&st.Conditions, v1alpha1.ConditionMissedTimes)
+	}
+	if p.missingProviders != "" {
+		set(v1alpha1.ConditionProviderMissing, metav1.ConditionTrue, v1alpha1.ReasonProviderNotFound, p.missingProviders)
+	} else {
+		meta.RemoveStatusCondition(&st.Conditions, v1alpha1.ConditionProviderMissing)
 	}
 	if len(p.outdated) > 0 {
 		set(v1alpha1.ConditionItemsOutdated, metav1.ConditionTrue, v1alpha1.ConditionItemsOutdated, p.describeOutdatedItems())

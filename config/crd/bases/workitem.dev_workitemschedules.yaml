@@ -745,10 +745,10 @@ spec:
             properties:
               conditions:
                 description: |-
-                  conditions contains the Ready condition. Stalled, MissedTimes, Misleading and ItemsOutdated
-                  are present only while they are True. MissedTimes means that due times passed without items being
-                  created, for example because the operator was down. It is removed when the next items are created
-                  on time.
+                  conditions contains the Ready condition. Stalled, MissedTimes, ProviderMissing, Misleading and
+                  ItemsOutdated are present only while they are True. MissedTimes means that due times passed without
+                  items being created, for example because the operator was down. It is removed when the next items
+                  are created on time.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.

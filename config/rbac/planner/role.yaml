@@ -27,6 +27,13 @@ rules:
 - apiGroups:
   - workitem.dev
   resources:
+  - notificationproviders
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - workitem.dev
+  resources:
   - workitems
   verbs:
   - create

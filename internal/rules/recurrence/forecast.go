@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"time"
 
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/types"
@@ -115,8 +116,12 @@ func listTemplates(s *v1alpha1.WorkItemSchedule, selector labels.Selector) map[s
 	if s.Spec.Digest != nil {
 		return templates // A digest is a summary of other items, and does not count as work.
 	}
+	providerMissing := meta.FindStatusCondition(s.Status.Conditions, v1alpha1.ConditionProviderMissing)
 	for _, entry := range Entries(s) {
 		item := renderItem(s, entry, time.Time{}) // The labels do not depend on the due time.
+		if providerMissing != nil {
+			item.Status.Conditions = []metav1.Condition{*providerMissing} // The views show it as they will for the real item.
+		}
 		if selector.Matches(labels.Set(item.Labels)) {
 			templates[entry.Name] = item
 		}

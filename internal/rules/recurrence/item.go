@@ -143,6 +143,11 @@ func renderItem(s *v1alpha1.WorkItemSchedule, entry v1alpha1.ScheduledFor, due t
 	})
 }
 
+// ProviderNames returns the providers that a schedule's items will notify.
+func ProviderNames(s *v1alpha1.WorkItemSchedule) []string {
+	return lifecycle.ProviderNames(renderItem(s, v1alpha1.ScheduledFor{}, time.Time{}))
+}
+
 // BelongsToSchedule reports whether an item has a schedule's label, and a name that ItemName could return for that schedule.
 func BelongsToSchedule(s *v1alpha1.WorkItemSchedule, item *v1alpha1.WorkItem) bool {
 	if item.Namespace != s.Namespace || item.Labels[v1alpha1.LabelSchedule] != LabelValue(s.Name) {

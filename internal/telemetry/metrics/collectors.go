@@ -64,7 +64,8 @@ type PlannerCollector struct {
 }
 
 var plannerNotReadyDesc = prometheus.NewDesc("workitem_planner_not_ready",
-	"Number of WorkItemSchedules and WorkItemSources that are not Ready, by reason. Excludes sources whose kind was never installed.",
+	"Number of WorkItemSchedules and WorkItemSources that are not Ready or lack a provider, by reason. "+
+		"Excludes sources whose kind was never installed.",
 	[]string{"kind", "namespace", "reason"}, nil)
 
 // Describe implements prometheus.Collector.

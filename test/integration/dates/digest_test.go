@@ -23,6 +23,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/controllers/schedule"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
+	"github.com/workitem-operator/workitem-operator/internal/notify/sharing"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/recurrence"
 	"github.com/workitem-operator/workitem-operator/test/util/deliverytest"
@@ -77,6 +78,7 @@ func (p *steppedPlanner) reconcileAt(now time.Time) []metav1.Condition {
 	p.env.T.Helper()
 	r := schedule.New(schedule.Options{
 		Client: p.client, API: p.client, Clock: clocktesting.NewFakeClock(now), Events: kube.Recorder{Events: p.events}, DigestNamespaces: p.allowed,
+		Providers: sharing.New(p.client, nil, nil),
 	})
 	key, s := client.ObjectKey{Namespace: p.env.Namespace, Name: "review"}, &v1alpha1.WorkItemSchedule{}
 	if _, err := r.Reconcile(p.env.T.Context(), ctrl.Request{NamespacedName: key}); err != nil {

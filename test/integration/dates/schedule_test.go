@@ -13,6 +13,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/client-go/metadata"
 	"k8s.io/client-go/tools/events"
 	"k8s.io/utils/clock"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -21,6 +22,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/controllers/schedule"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
+	"github.com/workitem-operator/workitem-operator/internal/notify/sharing"
 	"github.com/workitem-operator/workitem-operator/internal/options"
 	"github.com/workitem-operator/workitem-operator/internal/rules/recurrence"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
@@ -59,7 +61,13 @@ func startPlanner(env *framework.Env, clk clock.WithTicker, opts ...framework.Ma
 	env.T.Helper()
 	return env.StartCustomManager(func(mgr ctrl.Manager, _ string) error {
 		recorder := kube.NewRecorder(mgr.GetEventRecorder("workitem-planner"))
-		return schedule.New(schedule.Options{Client: mgr.GetClient(), API: mgr.GetAPIReader(), Clock: clk, Events: recorder}).SetupWithManager(mgr)
+		namespaces := sharing.NewNamespaces(metadata.NewForConfigOrDie(mgr.GetConfig()))
+		if err := mgr.Add(namespaces); err != nil {
+			return err
+		}
+		return schedule.New(schedule.Options{
+			Client: mgr.GetClient(), API: mgr.GetAPIReader(), Clock: clk, Events: recorder, Providers: sharing.New(mgr.GetClient(), namespaces, nil),
+		}).SetupWithManager(env.T.Context(), mgr)
 	}, opts...)
 }
 
@@ -326,7 +334,7 @@ func TestSchedule_TwoYearsWithDSTAndDowntime(t *testing.T) {
 	env.Create(newSchedule(env, "review", "30 2 * * 0", func(spec *v1alpha1.WorkItemScheduleSpec) { spec.TimeZone = "Europe/Berlin" }))
 	clk := &offsetClock{}
 	recorder := kube.Recorder{Events: events.NewFakeRecorder(1000)}
-	r := schedule.New(schedule.Options{Client: env.Client, API: env.Client, Clock: clk, Events: recorder})
+	r := schedule.New(schedule.Options{Client: env.Client, API: env.Client, Clock: clk, Events: recorder, Providers: sharing.New(env.Client, nil, nil)})
 	key := client.ObjectKey{Namespace: env.Namespace, Name: "review"}
 	start := time.Now()
 	missed, reconciles := "", 0

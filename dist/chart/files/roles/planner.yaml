@@ -28,6 +28,13 @@ rules:
 - apiGroups:
   - workitem.dev
   resources:
+  - notificationproviders
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - workitem.dev
+  resources:
   - workitems
   verbs:
   - create

@@ -31,8 +31,8 @@ func newListCommand(f *cmdutil.Factory) *cobra.Command {
 
 SCHEDULE shows the cron expression or the interval. -o wide adds the start of an interval and the excluded dates.
 
-STATE shows Active, Suspended or the reason why the schedule creates no items. Use -o wide to see the full
-message.
+STATE shows Active, Suspended or the reason why the schedule creates no items. ProviderNotFound means that
+its items cannot notify a provider. Use -o wide to see the full message.
 
 DIGEST shows how far ahead a schedule with spec.digest looks, such as 30d.`,
 		Example: `  # List the schedules in all namespaces with their status messages
@@ -101,7 +101,7 @@ func describeRule(spec *v1alpha1.WorkItemScheduleSpec) (rule, start, exclude str
 }
 
 // describeState returns the STATE and MESSAGE cells of a schedule. The message gives the reason why no items are
-// created, or reports missed due times, outdated items or a misleading setting.
+// created, or reports a missing provider, missed due times, outdated items or a misleading setting.
 func describeState(s *v1alpha1.WorkItemSchedule) (state, message string) {
 	ready := meta.FindStatusCondition(s.Status.Conditions, v1alpha1.ConditionReady)
 	notice := cmp.Or(
@@ -112,6 +112,7 @@ func describeState(s *v1alpha1.WorkItemSchedule) (state, message string) {
 	if notice != nil {
 		message = notice.Message
 	}
+	providerMissing := meta.FindStatusCondition(s.Status.Conditions, v1alpha1.ConditionProviderMissing)
 	switch {
 	case s.Spec.Suspend:
 		return v1alpha1.ReasonSuspended, message
@@ -119,6 +120,8 @@ func describeState(s *v1alpha1.WorkItemSchedule) (state, message string) {
 		return display.None, "the operator has not reconciled the schedule yet"
 	case ready.Status != metav1.ConditionTrue:
 		return ready.Reason, ready.Message
+	case providerMissing != nil:
+		return providerMissing.Reason, providerMissing.Message
 	}
 	return "Active", message
 }

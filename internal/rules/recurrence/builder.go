@@ -116,6 +116,31 @@ func (p *planBuilder) restart(status *v1alpha1.WorkItemScheduleStatus, previousS
 	}
 	p.catchUp(outstanding, datetime.Later(previousStart, p.Last))
 	p.addMovedToPast(p.previous, p.now)
+	p.addMovedWithinDay(previousStart)
+}
+
+// addMovedWithinDay adds the next deadline of the previous rule if the edit moves it to an hour of its day that has passed.
+//
+// For example, a monthly deadline is at 17:00 today. At noon, a user changes the hour to 09:00, or the time zone to one in which
+// it is evening. The month would otherwise have no deadline.
+func (p *planBuilder) addMovedWithinDay(previousStart time.Time) {
+	next := p.previous.Next(p.now)
+	if next.IsZero() {
+		return
+	}
+	day := p.previous.toWallClock(next).Truncate(dayLength)
+	if !p.Last.IsZero() && !p.previous.toWallClock(p.Last).Before(day) {
+		return // That day has items already.
+	}
+	beforeDay := p.rule.resolveLocalTime(day).Add(-time.Second)
+	moved := p.rule.Latest(beforeDay, p.rule.resolveLocalTime(computeEndOfDay(day)))
+	if moved.After(p.now) {
+		return // The deadline is still ahead, and gets its items in the usual way.
+	}
+	if moved.After(datetime.Later(previousStart, p.Last)) { // moved is zero if the edit has removed that day.
+		p.Due = append(p.Due, moved)
+		p.Last = moved
+	}
 }
 
 // addMovedToPast adds a deadline that was still ahead under the previous rule, but that the current rule moves into the past.

@@ -172,6 +172,29 @@ func TestDecide_CatchesUpOnThePreviousSchedule(t *testing.T) {
 	f.expect("2026-12-05T08:00:00Z 2027-01-05T09:00:00Z", "")
 }
 
+func TestDecide_KeepsADeadlineThatAnEditMovesToAnEarlierHour(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct{ before, reminder, after, zone, want string }{
+		"another hour":       {"0 17 5 * *", "1m", "0 9 5 * *", "Europe/Berlin", "2027-01-05T08:00:00Z"},
+		"another zone":       {"0 17 5 * *", "1m", "0 17 5 * *", "Asia/Tokyo", "2027-01-05T08:00:00Z"},
+		"the day before":     {"0 3 6 * *", "1m", "0 0 6 * *", "Pacific/Auckland", "2027-01-05T11:00:00Z"},
+		"still ahead":        {"0 17 5 * *", "1m", "0 9,15 5 * *", "Europe/Berlin", "2027-01-05T14:00:00Z"},
+		"another day":        {"0 17 5 * *", "1m", "0 9 4 * *", "Europe/Berlin", ""},
+		"created in advance": {"0 17 5 * *", "1d", "0 9 5 * *", "Europe/Berlin", "2027-01-05T16:00:00Z"},
+		"due earlier today":  {"0 8,17 5 * *", "1m", "0 9 5 * *", "Europe/Berlin", "2027-01-05T07:00:00Z"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			f := newSimulation(t, "2027-01-01T00:00:00Z", c.before, c.reminder)
+			f.run("2027-01-01T00:00:00Z", "2027-01-05T12:00:00Z")
+			f.Spec.Schedule = c.after
+			f.Spec.TimeZone = c.zone
+			f.run("2027-01-05T12:00:00Z", "2027-01-20T00:00:00Z")
+			f.expect(c.want, "")
+		})
+	}
+}
+
 func TestDecide_CatchesUpOnceAnInvalidScheduleIsFixed(t *testing.T) {
 	t.Parallel()
 	f := newSimulation(t, "2026-12-01T00:00:00Z", "0 9 31 2 *")

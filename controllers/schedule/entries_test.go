@@ -84,6 +84,26 @@ func TestAddedEntry_GetsNoPastDueTime(t *testing.T) {
 	l.expectItems("after the edit", billing5, billing10, "review-billing-20270315t0900", shop10, "review-shop-20270315t0900")
 }
 
+func TestAddedEntry_CatchesUpAfterARepair(t *testing.T) {
+	t.Parallel()
+	for _, cron := range []string{"0 9 5,10,15 * *", "0 9 5,10,25 * *"} {
+		l := newFixtureWithEntries(t, "billing")
+		l.deleteItem(billing10)
+		l.apply(mistypeZone, setEntries("billing", "shop"))
+		l.editSpec(func(spec *v1alpha1.WorkItemScheduleSpec) {
+			spec.Schedule = cron
+			spec.TimeZone = ""
+			spec.Template.Spec.Reminders = nil
+		})
+		l.accepts = quota(0)
+		l.reconcileAt(march(11))
+		l.accepts = quota(100)
+		l.expectMissed("2027-03-05T09:00:00Z")
+		l.reconcile()
+		l.expectItems("after the repair to "+cron, billing5, shop10)
+	}
+}
+
 func TestAddedEntry_CanBeTheFirstOrNone(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct{ before, after []string }{{nil, []string{"shop"}}, {[]string{"shop"}, nil}} {

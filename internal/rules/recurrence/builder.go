@@ -43,7 +43,6 @@ func buildPlan(s *v1alpha1.WorkItemSchedule, rule Rule, lead time.Duration, now 
 	if s.Spec.Digest == nil { // A digest that is created in advance would be out of date.
 		p.added = addedEntries(s)
 	}
-	p.addEntriesToStarted()
 
 	// Find out when the rule took effect.
 	recordedStart := datetime.Later(apiutil.TimeOf(s.Status.StartTime), p.Interrupted) // It is zero if the schedule was suspended.
@@ -61,9 +60,13 @@ func buildPlan(s *v1alpha1.WorkItemSchedule, rule Rule, lead time.Duration, now 
 	default:
 		p.restart(&s.Status, recordedStart)
 	}
+	p.markAddedEntries()
 
 	// Add the latest due time that has passed without items, and then the future due times that need items now.
 	if !p.isRestarted {
+		if len(p.added) > 0 && p.Last.After(p.addedTime()) {
+			p.rewind(rule.Latest(p.Start, p.addedTime()))
+		}
 		p.catchUp(rule, datetime.Later(p.Start, p.Last))
 	}
 	p.addUpcoming(lead)
@@ -104,8 +107,8 @@ func (p *planBuilder) restart(status *v1alpha1.WorkItemScheduleStatus, previousS
 	// If the edit fixes an invalid spec, such as a mistyped time zone, the user has meant the new rule since that mistake.
 	if isFix := !p.Interrupted.IsZero(); isFix && !p.rule.Latest(p.Interrupted, p.now).IsZero() {
 		p.catchUp(p.rule, p.Interrupted)
-		p.Due = slices.DeleteFunc(p.Due, p.isCreated)
-		p.Missed = slices.DeleteFunc(p.Missed, p.isCreated)
+		p.Due = slices.DeleteFunc(p.Due, p.isDone)
+		p.Missed = slices.DeleteFunc(p.Missed, p.isDone)
 		return
 	}
 	// Catch up on the previous rule. For example, a due time passed while the planner was down, and a user then edited the schedule.
@@ -184,33 +187,32 @@ func (p *planBuilder) isCreated(due time.Time) bool {
 	return !due.After(p.lastCreated) && p.previous.isDueTime(due)
 }
 
+// isDone reports whether a due time needs no more items. Creating them again would restore one that a user deleted.
+func (p *planBuilder) isDone(due time.Time) bool { return len(p.added) == 0 && p.isCreated(due) }
+
+// rewind sets Last back. It means that all due times up to Last have their items, which an edit can make untrue. For example, the
+// items for the 20th were created in advance, and the new rule is due on the 18th, or there is another entry.
+func (p *planBuilder) rewind(last time.Time) {
+	p.Last = last
+	p.lastIfNoneCreated = last
+}
+
 // addUpcoming adds the future due times that are at most lead away to p.Due, and those whose items were created without the added
 // entries. It stores the first other due time in p.Next.
 func (p *planBuilder) addUpcoming(lead time.Duration) {
-	// Last means that all due times up to Last have their items, which an edit can make untrue. For example, the items for the
-	// 20th were created in advance, and the new rule is due on the 18th, or there is another entry.
-	isEdited := p.isRestarted || len(p.added) > 0
-	if isEdited && p.lastCreated.After(p.now) {
-		p.Last = p.rule.Latest(p.Start, p.now)
-		p.lastIfNoneCreated = p.Last
+	if p.isRestarted && p.lastCreated.After(p.now) {
+		p.rewind(time.Time{})
 	}
 	handledUntil := datetime.Later(p.Start, p.Last)
 	for due := p.rule.Next(datetime.Later(handledUntil, p.now)); !due.IsZero(); due = p.rule.Next(due) {
-		isCreated := p.isCreated(due)
-		if creationTime := due.Add(-lead); !isCreated && creationTime.After(p.now) {
+		if creationTime := due.Add(-lead); creationTime.After(p.now) && !p.isCreated(due) {
 			p.Next = due
 			p.RequeueAt = creationTime
 			return
 		}
+		if !p.isDone(due) {
+			p.Due = append(p.Due, due)
+		}
 		p.Last = due
-		if !isCreated {
-			p.Due = append(p.Due, due)
-			continue
-		}
-		// Only the added entries get items. Otherwise an item that a user deleted would return.
-		if len(p.added) > 0 {
-			p.Due = append(p.Due, due)
-			p.markMissing(due, p.added)
-		}
 	}
 }

@@ -57,18 +57,27 @@ func (p Plan) indexStarted(due time.Time) int {
 	return slices.IndexFunc(p.Started, func(started v1alpha1.StartedDueTime) bool { return started.DueTime.Time.Equal(due) })
 }
 
-// addEntriesToStarted marks the added entries as missing at each started due time that is still ahead.
-func (p *planBuilder) addEntriesToStarted() {
+// addedTime returns the time after which the added entries get items. They may have been added at any time while the schedule was
+// invalid.
+func (p *planBuilder) addedTime() time.Time { return apiutil.Earlier(p.Interrupted, p.now) }
+
+// markAddedEntries marks the added entries as missing at each due time after addedTime that has other items.
+func (p *planBuilder) markAddedEntries() {
 	if len(p.added) == 0 {
 		return
 	}
 	recorded := p.Started
 	p.Started = nil
 	for _, started := range recorded {
-		if started.DueTime.After(p.now) {
+		if started.DueTime.After(p.addedTime()) {
 			p.markMissing(started.DueTime.Time, slices.Concat(started.Missing, p.added))
 		} else {
 			p.Started = append(p.Started, started)
+		}
+	}
+	for due := p.rule.Next(p.addedTime()); !due.IsZero() && !due.After(p.lastCreated); due = p.rule.Next(due) {
+		if p.isCreated(due) && p.indexStarted(due) < 0 {
+			p.markMissing(due, p.added)
 		}
 	}
 }

@@ -9,8 +9,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
-// IncidentKey returns the key of the incident that a trigger opens or repeats, if its provider has incidents. Older
-// versions of the operator record no incident key, and use the idempotency key instead. A restore changes the idempotency
+// IncidentKey returns the key of the incident that a trigger opens or repeats, if its provider has incidents. The formats
+// up to 0e26efe record no incident key, and use the idempotency key instead. A restore changes the idempotency
 // key, but the incident keeps the original one, which is then in PreviousKey.
 func IncidentKey(trigger *v1alpha1.Intent) string {
 	return cmp.Or(trigger.IncidentKey, trigger.PreviousKey, trigger.IdempotencyKey)

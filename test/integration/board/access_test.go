@@ -9,6 +9,7 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+	"time"
 
 	rbacv1 "k8s.io/api/rbac/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -131,6 +132,7 @@ func TestEveryActionWorksOnEveryKindOfItem(t *testing.T) {
 	s.Item("late")
 	s.start(map[string]idp.Account{})
 	v := s.signIn("editor")
+	inAYear := time.Now().AddDate(1, 0, 0)
 	for _, step := range [][]string{
 		{"undated", "Acknowledged.", "have"},
 		{"undated", "Marked as done.", "done"},
@@ -144,8 +146,8 @@ func TestEveryActionWorksOnEveryKindOfItem(t *testing.T) {
 		{"late", "next due on", "done", "next", "2090-01-01"},
 		{"late", "next due on", "done", "next", "2091-01-01"},
 		{"late", "2090", "undo"},
-		{"late", "is now due on", "reschedule", "due", "2089-01-01"},
-		{"late", "Snoozed until", "snooze", "until", "2089-02-01"},
+		{"late", "is now due on", "reschedule", "due", inAYear.Format(time.DateOnly)},
+		{"late", "Snoozed until", "snooze", "until", inAYear.AddDate(0, 1, 0).Format(time.DateOnly)},
 		{"late", "Cancelled.", "cancel"},
 	} {
 		page := s.itemURL(step[0])

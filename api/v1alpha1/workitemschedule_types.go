@@ -206,6 +206,11 @@ type WorkItemScheduleSpec struct {
 // +kubebuilder:validation:MaxLength=40
 type EntryName string
 
+// ObservedEntry is the name of an entry in a schedule's spec.each, or empty for a schedule without each.
+// +kubebuilder:validation:MinLength=0
+// +kubebuilder:validation:MaxLength=40
+type ObservedEntry string
+
 // StartedDueTime is a due time for which a schedule has created some or all of its items.
 type StartedDueTime struct {
 	// dueTime is the due time of the items.
@@ -255,9 +260,7 @@ type WorkItemScheduleStatus struct {
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=200
-	// +kubebuilder:validation:items:MinLength=0
-	// +kubebuilder:validation:items:MaxLength=40
-	ObservedEntries []string `json:"observedEntries,omitempty"`
+	ObservedEntries []ObservedEntry `json:"observedEntries,omitempty"`
 
 	// startTime is when observedSchedule took effect: when the schedule was created, changed or
 	// resumed. No items are created for earlier due times. It is omitted while the schedule is

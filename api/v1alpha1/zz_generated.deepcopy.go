@@ -1807,7 +1807,7 @@ func (in *WorkItemScheduleStatus) DeepCopyInto(out *WorkItemScheduleStatus) {
 	}
 	if in.ObservedEntries != nil {
 		in, out := &in.ObservedEntries, &out.ObservedEntries
-		*out = make([]string, len(*in))
+		*out = make([]ObservedEntry, len(*in))
 		copy(*out, *in)
 	}
 	if in.StartTime != nil {

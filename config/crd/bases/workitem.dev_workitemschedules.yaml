@@ -842,6 +842,8 @@ spec:
                   observedEntries has the names in spec.each that lastDueTime and startedDueTimes apply to, or one
                   empty name if there is no each. Any other entry still needs the items that are due in the future.
                 items:
+                  description: ObservedEntry is the name of an entry in a schedule's
+                    spec.each, or empty for a schedule without each.
                   maxLength: 40
                   minLength: 0
                   type: string

@@ -35,7 +35,7 @@ type Plan struct {
 	// ObservedRecurrence is the value of status.observedRecurrence that belongs to ObservedSchedule.
 	ObservedRecurrence *v1alpha1.Recurrence
 	// ObservedEntries is the value of status.observedEntries once the items have been created.
-	ObservedEntries []string
+	ObservedEntries []v1alpha1.ObservedEntry
 	// Interrupted is since when an invalid spec has kept the schedule from creating items, or zero if none has. The status keeps
 	// it until it records a Start.
 	Interrupted time.Time

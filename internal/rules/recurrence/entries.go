@@ -19,10 +19,10 @@ func Entries(s *v1alpha1.WorkItemSchedule) []v1alpha1.ScheduledFor {
 	return s.Spec.Each
 }
 
-func entryNames(s *v1alpha1.WorkItemSchedule) []string {
-	var names []string
+func entryNames(s *v1alpha1.WorkItemSchedule) []v1alpha1.ObservedEntry {
+	var names []v1alpha1.ObservedEntry
 	for _, entry := range Entries(s) {
-		names = append(names, entry.Name)
+		names = append(names, v1alpha1.ObservedEntry(entry.Name))
 	}
 	return names
 }

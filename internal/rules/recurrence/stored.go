@@ -26,7 +26,7 @@ func inferApplied(item, desired *v1alpha1.WorkItem) map[string]string {
 
 // observedEntries returns status.observedEntries. The formats up to a163f13e lack it, and a replica of that release drops it. The
 // current entries then count as observed, because an item that a user deleted looks like one that was never created.
-func observedEntries(s *v1alpha1.WorkItemSchedule) []string {
+func observedEntries(s *v1alpha1.WorkItemSchedule) []v1alpha1.ObservedEntry {
 	if len(s.Status.ObservedEntries) == 0 {
 		return entryNames(s)
 	}

@@ -192,6 +192,7 @@ func TestListsOfObjectsAreKeyedOrAtomic(t *testing.T) {
 		"workitemschedules.spec.digest.namespaceSelector.matchExpressions[].values": "atomic",
 		"workitemschedules.spec.each":                                               "name",
 		"workitemschedules.spec.recurrence.exclude":                                 "atomic",
+		"workitemschedules.status.observedEntries":                                  "atomic",
 		"workitemschedules.status.observedRecurrence.exclude":                       "atomic",
 		"workitemschedules.status.startedDueTimes":                                  "atomic",
 		"workitemschedules.status.startedDueTimes[].missing":                        "atomic",

@@ -4348,16 +4348,6 @@ spec:
                       maxLength: 71
                       minLength: 1
                       type: string
-                    reopenTime:
-                      description: |-
-                        reopenTime is when an upgrade of the operator reopened the item, if its due time had passed by
-                        then. Escalations are measured from it.
-                      format: date-time
-                      type: string
-                      x-kubernetes-validations:
-                      - message: reopenTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
-                        rule: self.getFullYear() >= 1970 && self.getFullYear() <=
-                          9999
                     type:
                       description: type is Completed, Cancelled, Snoozed or Acknowledged.
                       enum:
@@ -4770,6 +4760,15 @@ spec:
                 type: string
                 x-kubernetes-validations:
                 - message: reminderStartTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
+                  rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
+              reopenTime:
+                description: |-
+                  reopenTime is when an upgrade of the operator reopened the item, if its due time had passed by
+                  then. Escalations are measured from it. It is removed when the item gets a later due time.
+                format: date-time
+                type: string
+                x-kubernetes-validations:
+                - message: reopenTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
                   rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
               repeatTime:
                 description: repeatTime is when a repeat was last due or an acknowledgement

@@ -49,15 +49,13 @@ func (w *WorkItem) DueAt() *metav1.Time {
 	return due
 }
 
-// EscalationStart returns the time from which escalations are measured: DueAt, or a later reopenTime in status.movedActions.
+// EscalationStart returns the time from which escalations are measured: DueAt, or a later status.reopenTime.
 func (w *WorkItem) EscalationStart() *metav1.Time {
-	start := w.DueAt()
-	for _, moved := range w.Status.MovedActions {
-		if start.Before(moved.ReopenTime) {
-			start = moved.ReopenTime
-		}
+	due := w.DueAt()
+	if due.Before(w.Status.ReopenTime) {
+		return w.Status.ReopenTime
 	}
-	return start
+	return due
 }
 
 // Wanted returns the effective desired state. This is spec.state, except that an item that was completed or cancelled for

@@ -37,12 +37,6 @@ type MovedAction struct {
 	// false if the due time was only corrected, or has returned.
 	// +optional
 	Lapsed bool `json:"lapsed,omitempty"`
-
-	// reopenTime is when an upgrade of the operator reopened the item, if its due time had passed by
-	// then. Escalations are measured from it.
-	// +optional
-	// +kubebuilder:validation:XValidation:rule="self.getFullYear() >= 1970 && self.getFullYear() <= 9999",message="reopenTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z"
-	ReopenTime *metav1.Time `json:"reopenTime,omitempty"`
 }
 
 // DigestOf returns a short hash of the record of a user action.
@@ -60,19 +54,23 @@ func (s *WorkItemSpec) FindAction(actionType ActionType) *MovedAction {
 	switch {
 	case actionType == ActionCompleted && s.State == StateCompleted:
 		if s.Completion != nil {
-			action.DueTime, action.Record = s.Completion.DueTime, DigestOf(s.Completion)
+			action.DueTime = s.Completion.DueTime
+			action.Record = DigestOf(s.Completion)
 		}
 	case actionType == ActionCancelled && s.State == StateCancelled:
 		if last != nil && last.Type == ActionCancelled {
-			action.DueTime, action.Record = last.DueTime, DigestOf(last)
+			action.DueTime = last.DueTime
+			action.Record = DigestOf(last)
 		}
 	case actionType == ActionSnoozed && s.SnoozedUntil != nil:
 		action.Until = s.SnoozedUntil
 		if last != nil && last.Until.Equal(s.SnoozedUntil) {
-			action.DueTime, action.Record = last.DueTime, DigestOf(last)
+			action.DueTime = last.DueTime
+			action.Record = DigestOf(last)
 		}
 	case actionType == ActionAcknowledged && s.Acknowledgement != nil:
-		action.DueTime, action.Record = s.Acknowledgement.DueTime, DigestOf(s.Acknowledgement)
+		action.DueTime = s.Acknowledgement.DueTime
+		action.Record = DigestOf(s.Acknowledgement)
 	default:
 		return nil
 	}

@@ -107,7 +107,7 @@ const (
 	ClearNotRenewed ClearCause = "NotRenewed"
 )
 
-// RepeatCause is the reason for a Repeated notification that repeatEvery did not cause.
+// RepeatCause is the reason for a Repeated notification that neither repeatEvery nor the end of a day caused.
 // +kubebuilder:validation:Enum=AcknowledgementEnded;Reassigned
 type RepeatCause string
 
@@ -784,6 +784,12 @@ type WorkItemStatus struct {
 	// +listMapKey=type
 	// +kubebuilder:validation:MaxItems=4
 	MovedActions []MovedAction `json:"movedActions,omitempty"`
+
+	// reopenTime is when an upgrade of the operator reopened the item, if its due time had passed by
+	// then. Escalations are measured from it. It is removed when the item gets a later due time.
+	// +optional
+	// +kubebuilder:validation:XValidation:rule="self.getFullYear() >= 1970 && self.getFullYear() <= 9999",message="reopenTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z"
+	ReopenTime *metav1.Time `json:"reopenTime,omitempty"`
 
 	// completedDueTime is the item's due time when the operator last observed the item as
 	// completed. It is omitted unless the item is completed.

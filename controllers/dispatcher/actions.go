@@ -154,8 +154,8 @@ func (r *Reconciler) finishClaimed(ctx context.Context, f outbox.Facts, held *he
 }
 
 // revive requeues a superseded outbox because the reason for superseding it no longer applies. The cached item may
-// predate that reason, so it is read from the API server first. No claim is needed: the outbox's resourceVersion
-// admits one writer, and the next attempt claims the outbox and is counted as usual.
+// predate that reason, so it is read from the API server first. The write needs no claim: the outbox's resourceVersion
+// admits one writer, and the next attempt claims the outbox and is counted as usual. A contested revival takes that claim early.
 func (r *Reconciler) revive(ctx context.Context, f outbox.Facts) error {
 	item, err := r.getItem(ctx, r.API, f.Outbox)
 	if err != nil {

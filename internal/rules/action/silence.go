@@ -47,8 +47,8 @@ func (a Acknowledge) apply(c *change) Refusal {
 		if !isOwn && !a.TakeOver {
 			return DoneByAnotherUser
 		}
-		if isOwn && a.Until == nil && until.Before(old.Until) {
-			until = old.Until // Adding a note does not shorten the pause.
+		if isOwn && a.Until == nil {
+			until = old.Until // Adding a note does not change the pause.
 		}
 	}
 	author := c.author()

@@ -122,16 +122,20 @@ func isTakenWithMove(item *v1alpha1.WorkItem, action *v1alpha1.MovedAction, obse
 // hasLapsed reports whether the due time to which an item has just moved is another deadline than that of an action.
 func hasLapsed(item *v1alpha1.WorkItem, action *v1alpha1.MovedAction, now time.Time) bool {
 	due := item.CurrentDueTime()
-	switch {
-	case due == nil:
+	if due == nil {
 		return action.Lapsed
-	case isSameDate(item, action.DueTime, due):
+	}
+	if isSameDate(item, action.DueTime, due) {
 		return false
-	case action.Type == v1alpha1.ActionCompleted && item.Spec.Completion != nil && due.Equal(item.Spec.Completion.DueTime):
-		return false
-	case action.Lapsed, action.Type == v1alpha1.ActionAcknowledged:
+	}
+	completion := item.Spec.Completion
+	if action.Type == v1alpha1.ActionCompleted && completion != nil && due.Equal(completion.DueTime) {
+		return false // The completion was made in advance for this date.
+	}
+	if action.Lapsed || action.Type == v1alpha1.ActionAcknowledged {
 		return true
-	case action.Type == v1alpha1.ActionSnoozed:
+	}
+	if action.Type == v1alpha1.ActionSnoozed {
 		return hasSnoozeLapsed(item, action, now)
 	}
 	// An earlier date that has passed only corrects the record of finished work.
@@ -140,11 +144,19 @@ func hasLapsed(item *v1alpha1.WorkItem, action *v1alpha1.MovedAction, now time.T
 
 func hasSnoozeLapsed(item *v1alpha1.WorkItem, snooze *v1alpha1.MovedAction, now time.Time) bool {
 	d := Deadline{Due: item.CurrentDueTime(), SnoozeEnd: snooze.Until, wanted: v1alpha1.StateActive}
+	if drifts := HasSource(item) || item.Labels[v1alpha1.LabelImport] != ""; drifts {
+		// Only the last move counts, as in EndHidingSnooze. An item that was restored without its status does not know it.
+		former := snooze.DueTime
+		if item.Status.Phase != "" {
+			former = findObserved(item).DueTime
+		}
+		return d.SnoozeHidesMove(former, now)
+	}
+	if !d.IsSnoozedAt(now) {
+		return false
+	}
 	if d.SnoozeHidesMove(snooze.DueTime, now) {
 		return true
-	}
-	if !d.IsSnoozedAt(now) || HasSource(item) || item.Labels[v1alpha1.LabelImport] != "" {
-		return false // The dates of sources and sheets drift; see EndHidingSnooze.
 	}
 	if !d.IsSnoozedPastDue() {
 		return Classify(item, now).Kind == Rollover

@@ -27,12 +27,15 @@ func applyDayEnd(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
 	targets = omitNotified(d, item, targets, func(in *v1alpha1.Intent) bool {
 		return intent.IsAboutOverdue(in, d.Occurrence) && !apiutil.TimeOf(in.TransitionTime).Before(nextDay)
 	})
-	switch {
-	case len(targets) == 0:
-	case now.Before(nextDay):
+	if len(targets) == 0 {
+		return
+	}
+	if now.Before(nextDay) {
 		d.DayEndTime = apiutil.Timestamp(nextDay)
 		d.checkAgainAt(nextDay)
-	case item.Status.DayEndTime != nil && !d.IsAcknowledged: // The end of an acknowledgement has its own repeat.
+		return
+	}
+	if item.Status.DayEndTime != nil && !d.IsAcknowledged { // The end of an acknowledgement has its own repeat.
 		fireRepeat(d, item, ordinaryRepeat, targets)
 	}
 }

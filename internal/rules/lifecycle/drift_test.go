@@ -99,3 +99,20 @@ func TestShorterSnoozeEndsWhenTheDateDriftsIntoIt(t *testing.T) {
 		t.Errorf("got a snooze until %v, want none", got)
 	}
 }
+
+func TestSnoozeOutlastsDriftsPastTheDateThatItsUserSaw(t *testing.T) {
+	t.Parallel()
+	s := runStory(t, intent.Capabilities{}, "source day:3 snooze:20")
+	for _, today := range []int{4, 11} {
+		s.runUntil(t, minute(today*day))
+		former := s.item.Spec.DueTime
+		s.item = s.item.DeepCopy()
+		s.item.Generation++
+		s.item.Spec.DueTime = metaTime(former.AddDate(0, 0, 3))
+		deadline.EndHidingSnooze(s.item, former, s.now)
+	}
+	s.runUntil(t, minute(12*day))
+	if got := s.item.DueAt(); !got.Equal(metaTime(minute(20 * day))) {
+		t.Errorf("the item becomes overdue at %v, want day 20", got)
+	}
+}

@@ -44,6 +44,8 @@ type Decision struct {
 	Edit deadline.Edit
 	// MovedActions is the desired status.movedActions.
 	MovedActions []v1alpha1.MovedAction
+	// ReopenTime is the desired status.reopenTime.
+	ReopenTime *metav1.Time
 	// OverdueTime is the due time that started the latest occurrence, or nil if there was none.
 	OverdueTime *metav1.Time
 	// IsAcknowledged is true if the item has a valid acknowledgement.
@@ -111,6 +113,7 @@ func Evaluate(item *v1alpha1.WorkItem, providers Providers, now time.Time) Decis
 	current := deadline.Of(item)
 	d := Decision{
 		MovedActions:               st.MovedActions,
+		ReopenTime:                 st.ReopenTime,
 		Occurrence:                 st.Occurrence,
 		Level:                      st.EscalationLevel,
 		OverdueTime:                st.OverdueTime,

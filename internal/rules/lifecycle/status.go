@@ -168,7 +168,7 @@ const (
 // from their outboxes, prunes them and updates the history.
 func buildStatus(f Facts, d Decision, syncOutboxes bool) v1alpha1.WorkItemStatus {
 	committed := f.Item
-	f.Item = replaceMovedActions(committed, d.MovedActions)
+	f.Item = replaceMovedActions(committed, d.MovedActions, d.ReopenTime)
 	st := *f.Item.Status.DeepCopy()
 	st.ObservedGeneration = f.Item.Generation
 	st.Assignee = f.Item.Spec.Assignee
@@ -446,7 +446,7 @@ func copyPhase(in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox) {
 // FindUnverified returns the intents that NextStatus would supersede or revive if it knew that they have no outbox. A cache
 // cannot prove that an outbox is absent, so the caller asks the API server and sets Facts.AbsentOutboxes.
 func FindUnverified(item *v1alpha1.WorkItem, d Decision) []*v1alpha1.Intent {
-	item = replaceMovedActions(item, d.MovedActions)
+	item = replaceMovedActions(item, d.MovedActions, d.ReopenTime)
 	var unverified []*v1alpha1.Intent
 	const isOutboxAbsent = true
 	for i := range item.Status.Notifications {

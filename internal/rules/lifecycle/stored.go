@@ -211,7 +211,8 @@ func marksNoStall(st *v1alpha1.WorkItemStatus) bool {
 // probably been dealt with.
 const maxReopenedAge = 30 * 24 * time.Hour
 
-// reopenSilenced adds the actions that silence another deadline in a status without movedActions.
+// reopenSilenced adds the actions that silence another deadline in a status of the formats up to f88c4f5c. In a later
+// status, it finds none, because movedActions lists them.
 func reopenSilenced(item *v1alpha1.WorkItem, now time.Time) *v1alpha1.WorkItem {
 	due := item.CurrentDueTime()
 	if due == nil || now.Sub(due.Time) > maxReopenedAge {
@@ -221,12 +222,10 @@ func reopenSilenced(item *v1alpha1.WorkItem, now time.Time) *v1alpha1.WorkItem {
 		action := item.Spec.FindAction(actionType)
 		action.DueTime = actionDue
 		action.Lapsed = true
-		if !due.After(now) {
-			action.ReopenTime = apiutil.Timestamp(now) // Otherwise every escalation step could fire at once.
-		}
 		actions := append(slices.Clone(item.Status.MovedActions), *action)
 		slices.SortFunc(actions, func(a, b v1alpha1.MovedAction) int { return cmp.Compare(a.Type, b.Type) })
-		item = replaceMovedActions(item, actions)
+		// Without a reopenTime, every escalation step could fire at once.
+		item = replaceMovedActions(item, actions, apiutil.Timestamp(now))
 	}
 	if finishedDue, hasMoved := history.FindMoveAfterFinishing(item, now); hasMoved {
 		lapse(v1alpha1.ActionType(item.Spec.State), finishedDue)

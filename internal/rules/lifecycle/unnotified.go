@@ -54,14 +54,16 @@ func FindUnfinishedDueTime(item *v1alpha1.WorkItem, now time.Time) *metav1.Time 
 func findLeftDueTime(actions []v1alpha1.ActionRecord) (left *metav1.Time) {
 	var finished *metav1.Time
 	for _, action := range actions {
-		switch {
-		case action.Type == v1alpha1.ActionCompleted || action.Type == v1alpha1.ActionCancelled:
+		if action.Type == v1alpha1.ActionCompleted || action.Type == v1alpha1.ActionCancelled {
 			finished = action.DueTime
 			left = nil
-		case action.Type != v1alpha1.ActionRescheduled:
-		case action.Time != nil || action.DueTime.Equal(finished):
+		}
+		if action.Type != v1alpha1.ActionRescheduled {
+			continue
+		}
+		if action.Time != nil || action.DueTime.Equal(finished) {
 			left = nil // A user has moved the same deadline, or the next one has begun.
-		case left == nil || action.DueTime.Before(action.RecordedTime):
+		} else if left == nil || action.DueTime.Before(action.RecordedTime) {
 			left = action.DueTime
 		}
 	}

@@ -31,6 +31,7 @@ func TransitionTime(ob *v1alpha1.NotificationOutbox) (at time.Time, ok bool) {
 
 // IsRevivalContested reports whether a dispatcher of a163f13e, which sees an item with a lapsed action as finished or snoozed,
 // would supersede its outboxes again during a rolling upgrade. Holding the claim keeps it from doing so before the next attempt.
+// Remove it once a163f13e is no longer the previous release.
 func IsRevivalContested(item *v1alpha1.WorkItem) bool {
 	return slices.ContainsFunc(item.Status.MovedActions, func(action v1alpha1.MovedAction) bool { return action.Lapsed })
 }

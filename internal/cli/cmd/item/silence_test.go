@@ -249,6 +249,7 @@ func TestUpgrade_ReopensSilencedItems(t *testing.T) {
 	runTales(t, map[string]tale{
 		"ahead":              {finished + "until 2027-01-11", "2027-01-10 owner Overdue, Overdue"},
 		"passed":             {finished + "unseen until 2027-02-01; until 2027-02-04", reopened},
+		"tidied":             {finished + `unseen until 2027-02-01; until 2027-02-02; {"state":"Active"}; until 2027-02-04`, reopened},
 		"long ago":           {finished + "unseen until 2027-02-10; until 2027-03-01", "Completed MovedWhileFinished"},
 		"long ago, new date": {finished + "unseen until 2027-02-10; due 2027-03-01; until 2027-03-02", "2027-03-01 owner Overdue, Overdue"},
 		"reverted":           {finished + "until 2026-12-05; due 2026-11-30", "Completed"},
@@ -318,6 +319,7 @@ func TestDefaults_KeepNotifying(t *testing.T) {
 		"acknowledgement ends": {missed + "ack; until 2026-12-09", "2026-12-02 owner Repeated, Overdue"},
 		"also for the owner":   {escalates + missed + "ack; until 2026-12-09", "2026-12-02 boss Repeated, 2026-12-02 owner Repeated, Overdue"},
 		"a note keeps the end": {missed + "ack --for 72h; ack --note waiting; until 2026-12-09", "2026-12-04 owner Repeated, Overdue"},
+		"a note sets no end":   {escalates + missed + "unseen ack; " + `{"acknowledgement":{"until":null}}; ack --note waiting; until 2026-12-09`, "Overdue"},
 		"ack before the due time": {
 			`{"reminders":[{"before":"2d"}]}; due 2026-12-10; ack; until 2026-12-11`, "2026-12-10 owner Overdue, Overdue",
 		},

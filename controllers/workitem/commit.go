@@ -227,7 +227,7 @@ func (p *reconciliation) reportCommit(ctx context.Context, before *v1alpha1.Work
 	p.recordMissingProviderEvent(ctx, before, after)
 	p.recordProviderAddedEvent(after, d.Added)
 	p.recordLapseEvent(before, after)
-	p.recordUnnamedCompletionEvent(before, after)
+	p.recordUnnamedFinishEvent(before, after)
 	p.recordStepRescheduledEvent(before, after)
 	p.recordRestoredEvent(before, after)
 	p.Events.WarnIfNotRestored(after, before.Status.ObservedGeneration)

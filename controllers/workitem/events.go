@@ -168,19 +168,29 @@ func (p *reconciliation) recordLapseEvent(before, after *v1alpha1.WorkItem) {
 	}
 }
 
-// recordUnnamedCompletionEvent warns that a completion without a due time may have been meant for the previous one.
-func (p *reconciliation) recordUnnamedCompletionEvent(before, after *v1alpha1.WorkItem) {
-	isNew := before.Status.Phase != after.Status.Phase && after.Status.Phase == v1alpha1.PhaseCompleted
-	if completion := after.Spec.Completion; !isNew || (completion != nil && completion.DueTime != nil) {
+// recordUnnamedFinishEvent warns that a completion or cancellation without a due time may have been meant for the previous one.
+func (p *reconciliation) recordUnnamedFinishEvent(before, after *v1alpha1.WorkItem) {
+	finished := after.Wanted()
+	if finished == v1alpha1.StateActive || before.Status.Phase == after.Status.Phase {
 		return
 	}
-	uncompleted := before.DeepCopy()
-	uncompleted.Spec.State = v1alpha1.StateActive
-	if previous := lifecycle.FindUnfinishedDueTime(uncompleted, p.now); previous != nil && !before.HasLapsed(v1alpha1.ActionCompleted) {
-		p.Events.Eventf(after, nil, corev1.EventTypeWarning, reasonDueMoved, actionTransition,
-			"Completed for %s, which no notification has named. If you meant %s, set spec.completion.dueTime to that time",
-			apiutil.FormatTimestamp(after.CurrentDueTime()), apiutil.FormatTimestamp(previous))
+	actionType := v1alpha1.ActionType(finished)
+	if after.Spec.FindAction(actionType).DueTime != nil || before.HasLapsed(actionType) {
+		return
 	}
+	unfinished := before.DeepCopy()
+	unfinished.Spec.State = v1alpha1.StateActive
+	previous := lifecycle.FindUnfinishedDueTime(unfinished, p.now)
+	if previous == nil {
+		return
+	}
+	remedy := "set spec.completion.dueTime to that time"
+	if finished == v1alpha1.StateCancelled {
+		remedy = "set spec.state to Active"
+	}
+	p.Events.Eventf(after, nil, corev1.EventTypeWarning, reasonDueMoved, actionTransition,
+		"%s for %s, which no notification has named. If you meant %s, %s",
+		finished, apiutil.FormatTimestamp(after.CurrentDueTime()), apiutil.FormatTimestamp(previous), remedy)
 }
 
 // recordStepRescheduledEvent warns about the steps that an edit repeats.

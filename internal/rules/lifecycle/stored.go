@@ -211,27 +211,34 @@ func marksNoStall(st *v1alpha1.WorkItemStatus) bool {
 // probably been dealt with.
 const maxReopenedAge = 30 * 24 * time.Hour
 
-// reopenSilenced adds the actions that silence another deadline in a status of the formats up to f88c4f5c. In a later
-// status, it finds none, because movedActions lists them.
+// reopenSilenced adds the actions that silence another deadline in a status of the formats up to f88c4f5c, which have no
+// movedActions.
 func reopenSilenced(item *v1alpha1.WorkItem, now time.Time) *v1alpha1.WorkItem {
 	due := item.CurrentDueTime()
 	if due == nil || now.Sub(due.Time) > maxReopenedAge {
 		return item
 	}
-	lapse := func(actionType v1alpha1.ActionType, actionDue *metav1.Time) {
+	bind := func(actionType v1alpha1.ActionType, actionDue *metav1.Time) {
 		action := item.Spec.FindAction(actionType)
 		action.DueTime = actionDue
-		action.Lapsed = true
+		action.Lapsed = !actionDue.Equal(due)
 		actions := append(slices.Clone(item.Status.MovedActions), *action)
 		slices.SortFunc(actions, func(a, b v1alpha1.MovedAction) int { return cmp.Compare(a.Type, b.Type) })
-		// Without a reopenTime, every escalation step could fire at once.
-		item = replaceMovedActions(item, actions, apiutil.Timestamp(now))
+		reopenTime := item.Status.ReopenTime
+		if action.Lapsed {
+			reopenTime = apiutil.Timestamp(now) // Otherwise every escalation step could fire at once.
+		}
+		item = replaceMovedActions(item, actions, reopenTime)
 	}
 	if finishedDue, hasMoved := history.FindMoveAfterFinishing(item, now); hasMoved {
-		lapse(v1alpha1.ActionType(item.Spec.State), finishedDue)
+		if !isFinished(item.Status.Phase) {
+			// The status has the move but not the action, so the action came later. The history cannot order one second's edits.
+			finishedDue = due
+		}
+		bind(v1alpha1.ActionType(item.Spec.State), finishedDue)
 	}
 	if snoozedDue, hasMoved := history.FindMoveAfterSnoozing(item, now); hasMoved {
-		lapse(v1alpha1.ActionSnoozed, snoozedDue)
+		bind(v1alpha1.ActionSnoozed, snoozedDue)
 	}
 	return item
 }

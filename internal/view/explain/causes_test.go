@@ -38,6 +38,7 @@ func TestExplainAndTimelineGiveTheCauses(t *testing.T) {
 		s.Item.UID = "restored"
 		return s.DeleteOutboxes()
 	}
+	allDay := newIncidentStage().UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.AllDay = true }).Reconcile()
 	repeating := func() *stage.Stage {
 		return newIncidentStage().UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.RepeatEvery = "1h" }).Reconcile()
 	}
@@ -46,6 +47,7 @@ func TestExplainAndTimelineGiveTheCauses(t *testing.T) {
 		explain, timeline string
 	}{
 		"upcoming retrigger":     {repeating(), "in 60m, then every 1h; hook will be notified.", ""},
+		"end of the day":         {allDay, "The next repeat is at 2026-12-02T00:00:00Z, in 12h; hook will be notified.", ""},
 		"retrigger":              {repeating().AdvanceTime(time.Hour).Reconcile(), "It triggers the incident work-item:", "triggers the incident work-item:"},
 		"upcoming expiry":        {acknowledged(), "The acknowledgement expires at 2026-12-01T13:00:00Z, in 60m; hook will be notified.", ""},
 		"expiry":                 {acknowledged().AdvanceTime(time.Hour).Reconcile(), "because the acknowledgement ended", "repeat 1, because the acknowledgement ended"},

@@ -268,7 +268,10 @@ func (e explainer) describeUpcoming(upcoming []lifecycle.Upcoming) string {
 }
 
 func (e explainer) describeRepeat(next lifecycle.Upcoming) string {
-	when := "The next repeat is at " + e.formatTime(next.At) + ", then every " + e.Item.Spec.RepeatEvery
+	when := "The next repeat is at " + e.formatTime(next.At)
+	if every := e.Item.Spec.RepeatEvery; every != "" {
+		when += ", then every " + every
+	}
 	if next.Cause == v1alpha1.RepeatAcknowledgementEnded {
 		when = "The acknowledgement expires at " + e.formatTime(next.At)
 	}

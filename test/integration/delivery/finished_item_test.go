@@ -82,20 +82,23 @@ func TestAction_LapsesWhenTheItemGetsAnotherDeadline(t *testing.T) {
 	}
 }
 
-func TestCompletion_WithoutADueTimeAfterAMoveCausesAWarning(t *testing.T) {
+func TestFinishing_WithoutADueTimeAfterAMoveCausesAWarning(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	env.StartManager()
-	env.Item("renew", wrappers.DueIn(24*time.Hour))
-	awaitIntents(env, "renew")
-	env.ChangeItem("renew", wrappers.DueIn(365*24*time.Hour))
-	awaitIntents(env, "renew")
+	remedies := map[v1alpha1.WorkItemState]string{v1alpha1.StateCompleted: "spec.completion.dueTime", v1alpha1.StateCancelled: "spec.state"}
+	for state, remedy := range remedies {
+		name := strings.ToLower(string(state))
+		env.Item(name, wrappers.DueIn(24*time.Hour))
+		awaitIntents(env, name)
+		env.ChangeItem(name, wrappers.DueIn(365*24*time.Hour))
+		awaitIntents(env, name)
 
-	env.Skip(time.Minute) // Within one second, the order of the edits is unknown.
-	env.ChangeItem("renew", markCompleted)
-	event := env.EventuallyEvent(v1alpha1.KindWorkItem, "renew", "DueTimeMoved")
-	if event.Type != corev1.EventTypeWarning || !strings.Contains(event.Note, "spec.completion.dueTime") {
-		t.Errorf("the Event is %s: %s", event.Type, event.Note)
+		env.ChangeItem(name, func(it *v1alpha1.WorkItem) { it.Spec.State = state })
+		event := env.EventuallyEvent(v1alpha1.KindWorkItem, name, "DueTimeMoved")
+		if event.Type != corev1.EventTypeWarning || !strings.Contains(event.Note, remedy) {
+			t.Errorf("the Event is %s: %s, want a warning that names %s", event.Type, event.Note, remedy)
+		}
 	}
 }
 

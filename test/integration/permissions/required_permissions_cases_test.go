@@ -145,23 +145,17 @@ func (s *scenario) checkProviderStatus() {
 	})
 }
 
-// checkStatusPatch checks that the status of a trimmed object is patched. Without the permission, each write takes two
-// more requests.
+// checkStatusPatch checks that the status of a trimmed object is written.
 func (s *scenario) checkStatusPatch() {
 	note := map[string]string{"example.com/note": "foreign"}
-	for _, name := range []string{"ops", "other"} {
-		s.Provider(name, deliverytest.AlwaysStatus(http.StatusBadRequest), func(p *v1alpha1.NotificationProvider) { p.Annotations = note })
+	s.Provider("ops", deliverytest.AlwaysStatus(http.StatusBadRequest), func(p *v1alpha1.NotificationProvider) { p.Annotations = note })
+	s.Item("report", wrappers.Notify("ops"), func(item *v1alpha1.WorkItem) { item.Annotations = note })
+	if s.resource == "notificationoutboxes.workitem.dev/status" { // An outbox is trimmed only once it is finished.
+		failed := s.AwaitReported("report", v1alpha1.NotificationDeadLettered, 1).Status.Notifications
+		s.Decide(failed[0].OutboxName, v1alpha1.DecisionMarkSent, "it arrived", "anna")
 	}
-	s.Item("report", wrappers.Notify("ops", "other"), func(item *v1alpha1.WorkItem) { item.Annotations = note })
-	failed := s.AwaitReported("report", v1alpha1.NotificationDeadLettered, 2).Status.Notifications
-	s.Decide(failed[0].OutboxName, v1alpha1.DecisionMarkSent, "it arrived", "anna")
-	isPatched := func() bool {
+	s.expectPermissionRequired(func() bool {
 		return len(s.manager.Wire.Requests(s.matchVerb("patch").And(func(r *wire.Request) bool { return r.Code == http.StatusOK }))) > 0
-	}
-	s.expectPermissionRequired(isPatched, func() {
-		s.Decide(failed[1].OutboxName, v1alpha1.DecisionMarkSent, "it arrived", "anna")
-		s.ChangeProvider("ops", wrappers.MaxInFlight(7))
-		s.ChangeItem("report", func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted })
 	})
 }
 

@@ -24,13 +24,14 @@ import (
 
 // tale is what happens to the item x, which notifies the provider owner, from 1 December 2026 on. A step is a command, or one of:
 //
-//	{JSON}      a merge patch of the spec; the first one creates the item
-//	due TIME    a patch of spec.dueTime, at 09:00 if TIME is a day
-//	until TIME  time passes
-//	unseen STEP the controller does not run after the step
-//	stored STEP the controller of a163f13e records the step, which leaves the item's phase as it is
-//	restore     the item is created again without its status
-//	|           earlier messages are ignored
+//	{JSON}         a merge patch of the spec; the first one creates the item
+//	due TIME       a patch of spec.dueTime, at 09:00 if TIME is a day
+//	until TIME     time passes
+//	unseen STEP    the controller does not run after the step
+//	instantly STEP the next step follows within the same second
+//	stored STEP    the controller of a163f13e records the step, which leaves the item's phase as it is
+//	restore        the item is created again without its status
+//	|              earlier messages are ignored
 type tale struct {
 	steps string
 	// want lists the messages, and then the item's phase and problem. An error of the last command replaces both.
@@ -82,6 +83,10 @@ func (s *teller) run(step string) {
 		s.edit(rest)
 		s.Item.Status.History = history.Of(s.Item, s.Now)
 		s.Item.Status.ObservedGeneration = s.Item.Generation
+	case "instantly":
+		s.edit(rest)
+		s.passTime(s.Now)
+		s.AdvanceTime(-time.Second)
 	case "until":
 		s.passTime(s.parseTime(rest))
 	default:
@@ -189,6 +194,8 @@ func TestFinishing_HoldsForItsDate(t *testing.T) {
 		"done and next due":         {missed + `{"state":"Completed","dueTime":"2027-11-16T09:00:00Z"}; until 2027-11-17`, notified},
 		"cancelled with a date":     {missed + `{"state":"Cancelled","dueTime":"2027-11-16T09:00:00Z"}; until 2027-11-17`, "Cancelled"},
 		"new date, controller down": {missed + "unseen due 2027-11-16; cancel --yes --due 2027-11-16T09:00:00Z", "Cancelled"},
+		"done for the new date":     {missed + "instantly due 2027-11-16; " + completed + "until 2027-11-17", "Completed"},
+		"and then moved again":      {missed + "instantly due 2027-10-16; " + completed + nextYear, notified},
 		"corrected":                 {missed + completed + "due 2026-11-10", "Completed"},
 		"correction reverted":       {missed + completed + "due 2026-11-10; due 2026-11-16", "Completed"},
 		"another hour of the day":   {`{"allDay":true}; due 2027-01-20; cancel --yes; due 2027-01-20T17:00; until 2027-02-01`, "Cancelled"},

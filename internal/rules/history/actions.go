@@ -61,8 +61,29 @@ func recordActions(h *v1alpha1.History, item *v1alpha1.WorkItem, now time.Time) 
 			added = append(added, change)
 		}
 	}
+	if move := findReturnToCancelled(h, added); move != nil && item.Spec.State == v1alpha1.StateActive {
+		// For example, a user has rescheduled the item, which removes the lapsed cancellation.
+		added = append(added, v1alpha1.ActionRecord{Type: v1alpha1.ActionReopened, By: move.By, Time: move.Time, DueTime: move.NewDueTime})
+	}
 	appendActions(h, added, item, now)
 	h.Observed = nextObserved
+}
+
+// findReturnToCancelled returns the added action that moves an item back to a due time whose cancellation still stands, or nil.
+func findReturnToCancelled(h *v1alpha1.History, added []v1alpha1.ActionRecord) *v1alpha1.ActionRecord {
+	i := slices.IndexFunc(added, func(action v1alpha1.ActionRecord) bool { return action.Type == v1alpha1.ActionRescheduled })
+	if i < 0 {
+		return nil
+	}
+	for _, action := range slices.Backward(slices.Concat(h.Actions, added)) {
+		if action.Type == v1alpha1.ActionCancelled && action.DueTime.Equal(added[i].NewDueTime) {
+			return &added[i]
+		}
+		if action.Type == v1alpha1.ActionReopened || action.Type == v1alpha1.ActionCompleted {
+			break
+		}
+	}
+	return nil
 }
 
 func canEndSnooze(action v1alpha1.ActionRecord) bool {

@@ -84,3 +84,21 @@ func TestReopenedActionsNameWhatTheyUndid(t *testing.T) {
 		})
 	}
 }
+
+func TestReschedulingToACancelledDueTimeUndoesTheCancellation(t *testing.T) {
+	day := func(n int) *metav1.Time { return new(metav1.Date(2026, time.December, n, 9, 0, 0, 0, time.UTC)) }
+	item := &v1alpha1.WorkItem{Spec: v1alpha1.WorkItemSpec{
+		State: v1alpha1.StateActive, DueTime: day(10),
+		LastAction: &v1alpha1.LastAction{Type: v1alpha1.ActionRescheduled, By: "ada", Time: day(3), DueTime: day(10)},
+	}}
+	item.Status.Phase = v1alpha1.PhaseOpen
+	item.Status.History = &v1alpha1.History{Observed: v1alpha1.ObservedSpec{DueTime: day(20)}, Actions: []v1alpha1.ActionRecord{
+		{Type: v1alpha1.ActionCancelled, Time: day(1), RecordedTime: day(1), DueTime: day(10)},
+		{Type: v1alpha1.ActionRescheduled, RecordedTime: day(2), DueTime: day(10), NewDueTime: day(20)},
+	}}
+	actions := history.Of(item, day(3).Time).Actions
+	last := len(actions) - 1
+	if history.FindUndone(actions, last) != history.UndoneCancellation || actions[last].By != "ada" {
+		t.Errorf("the last action is %+v, want that ada undid the cancellation", actions[last])
+	}
+}

@@ -17,6 +17,9 @@ func TestAnotherHourOfAFinishedDayAddsNoRow(t *testing.T) {
 		return newStory("x", "2026-03-01").edit("2026-01-02", func(item *v1alpha1.WorkItem) { item.Spec.AllDay = true })
 	}
 	completed := func() story { return allDay().complete("2026-02-01", "ada", "") }
+	nextYear := func() story {
+		return allDay().setState("2026-02-01", v1alpha1.StateCompleted).move("2026-02-02", "2026-03-01 17:00").move("2026-02-03", "2027-09-01")
+	}
 	const done = "03-01 CompletedOnTime ada"
 	for name, tt := range map[string]struct {
 		story story
@@ -34,6 +37,10 @@ func TestAnotherHourOfAFinishedDayAddsNoRow(t *testing.T) {
 		},
 		"a later hour with only the state": {
 			allDay().setState("2026-02-01", v1alpha1.StateCompleted).move("2026-02-02", "2026-03-01 17:00"), []string{"03-01 CompletedOnTime"},
+		},
+		"only the state, a later hour and the next date": {nextYear(), []string{"03-01 CompletedOnTime", "09-01 Open"}},
+		"and then its completion": {
+			nextYear().complete("2026-02-04", "ada", ""), []string{"03-01 CompletedOnTime", "09-01 CompletedOnTime ada"},
 		},
 
 		"a later hour reopens": {

@@ -6,6 +6,7 @@ package simulation
 import (
 	"context"
 	"errors"
+	"slices"
 	"time"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -50,6 +51,7 @@ func (w *world) apply(ctx context.Context, s step) (err error) {
 		for _, name := range s.items {
 			err = errors.Join(err, w.applyToItem(ctx, s, name))
 		}
+		err = errors.Join(err, w.awaitUrgentEdits(ctx))
 	}
 	return err
 }
@@ -89,10 +91,22 @@ func (w *world) applyEdit(ctx context.Context, stored *v1alpha1.WorkItem, s step
 		return nil
 	}
 	w.record(a)
-	if err := w.store.update(w.withTracker(item), false); err != nil || !isUrgent {
-		return err
+	if isUrgent {
+		w.urgentEdits = append(w.urgentEdits, item.Name)
 	}
-	return w.runUntil(ctx, time.Now().Add(time.Second), func() bool { return isObserved(w.store.objects.findItem(item.Name)) })
+	return w.store.update(w.withTracker(item), false)
+}
+
+// awaitUrgentEdits runs the managers until they have seen the edits that depend on the delay. It follows all edits of a step,
+// because the oracle takes those as simultaneous.
+func (w *world) awaitUrgentEdits(ctx context.Context) error {
+	names := w.urgentEdits
+	w.urgentEdits = nil
+	if len(names) == 0 {
+		return nil
+	}
+	isUnseen := func(name string) bool { return !isObserved(w.store.objects.findItem(name)) }
+	return w.runUntil(ctx, time.Now().Add(time.Second), func() bool { return !slices.ContainsFunc(names, isUnseen) })
 }
 
 // defaultUser runs the commands of a short sequence.

@@ -54,6 +54,8 @@ type world struct {
 	receivers  map[string]*receiver
 	repository repository
 	inFlight   []*exchange
+	// urgentEdits names the items whose edit in the current step depends on how soon a manager sees it.
+	urgentEdits []string
 	// backup is nil until a backup is taken.
 	backup []client.Object
 	// freezes is the number of consecutive seconds for which the manager has not caught up.

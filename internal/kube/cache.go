@@ -20,7 +20,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/kube/fastclient"
 	"github.com/workitem-operator/workitem-operator/internal/kube/undecodable"
 )
 
@@ -46,10 +45,6 @@ func NewCache(cfg *rest.Config, o crcache.Options) (crcache.Cache, error) {
 		o.HTTPClient = httpClient
 	}
 	o.HTTPClient = withPageTimerRestarts(o.HTTPClient)
-	fastListWatches, err := fastclient.NewListWatches(cfg, o)
-	if err != nil {
-		return nil, err
-	}
 	api, err := client.New(cfg, client.Options{HTTPClient: o.HTTPClient, Scheme: o.Scheme, Mapper: o.Mapper})
 	if err != nil {
 		return nil, err
@@ -65,9 +60,6 @@ func NewCache(cfg *rest.Config, o crcache.Options) (crcache.Cache, error) {
 		lw cache.ListerWatcher, example runtime.Object, resync time.Duration, indexers cache.Indexers,
 	) cache.SharedIndexInformer {
 		kind := reflect.TypeOf(example)
-		if fast, ok := fastListWatches[kind]; ok {
-			lw = fast
-		}
 		lw = nameUndecodable(lw, example, api, namespaces)
 		informer := newInformer(limitLists(lw, slots), example, resync, indexers)
 		c.mu.Lock()

@@ -13,13 +13,11 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-
-	"github.com/workitem-operator/workitem-operator/internal/kube/fastclient"
 )
 
 // NewClient returns the manager's client. Its updates keep what the cache has dropped from an object; see IsTrimmed.
 func NewClient(cfg *rest.Config, o client.Options) (client.Client, error) {
-	cached, err := fastclient.New(cfg, o)
+	cached, err := client.New(cfg, o)
 	if err != nil {
 		return nil, err
 	}

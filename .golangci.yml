@@ -285,6 +285,7 @@ linters:
             - "!${base-path}/internal/cli/**"
             - "!${base-path}/cmd/kubectl-workitem/**"
             - "!${base-path}/test/simulation/**"
+            - "!${base-path}/test/util/clitest/**"
             - "!${base-path}/test/util/stage/**"
           deny:
             - {pkg: github.com/spf13/cobra, desc: "for the kubectl plugin only"}

@@ -4326,17 +4326,20 @@ spec:
                       - message: dueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
                         rule: self.getFullYear() >= 1970 && self.getFullYear() <=
                           9999
-                    lapsed:
-                      description: |-
-                        lapsed is true if the item is now due for another deadline, and so ignores the action. It is
-                        false if the due time was only corrected, or has returned.
-                      type: boolean
                     record:
                       description: |-
                         record identifies the completion, acknowledgement or lastAction that describes the action, if
                         there is one. Another record is another action.
                       maxLength: 71
                       minLength: 1
+                      type: string
+                    state:
+                      description: |-
+                        state is Lapsed if the item is now due for another deadline, and so ignores the action. It is
+                        Holding if the due time was only corrected, or has returned.
+                      enum:
+                      - Holding
+                      - Lapsed
                       type: string
                     type:
                       description: type is Completed, Cancelled, Snoozed or Acknowledged.
@@ -4359,6 +4362,7 @@ spec:
                         rule: self.getFullYear() >= 1970 && self.getFullYear() <=
                           9999
                   required:
+                  - state
                   - type
                   type: object
                 maxItems: 4
@@ -4480,11 +4484,6 @@ spec:
                       - Tell
                       - Ignore
                       type: string
-                    outboxDeleted:
-                      description: |-
-                        outboxDeleted is true if the notification has failed and its NotificationOutbox no longer exists, so
-                        that it cannot be replayed.
-                      type: boolean
                     outboxName:
                       description: outboxName is the name of the NotificationOutbox
                         that delivers the notification.
@@ -4519,6 +4518,15 @@ spec:
                       maxLength: 255
                       minLength: 1
                       type: string
+                    problem:
+                      description: |-
+                        problem is Stalled while the item's Degraded condition reports this notification as NotDelivered.
+                        It is OutboxDeleted if the notification has failed and its NotificationOutbox no longer exists, so
+                        that it cannot be replayed.
+                      enum:
+                      - Stalled
+                      - OutboxDeleted
+                      type: string
                     providerName:
                       description: providerName is the NotificationProvider to notify,
                         as referenced in the item's spec.
@@ -4539,10 +4547,6 @@ spec:
                       maxLength: 1024
                       minLength: 1
                       type: string
-                    stalled:
-                      description: stalled is true while the item's Degraded condition
-                        reports this notification as NotDelivered.
-                      type: boolean
                     transition:
                       description: |-
                         transition is the event that triggered the notification: Overdue, Escalated, Reminder, Repeated,

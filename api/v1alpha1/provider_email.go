@@ -56,7 +56,7 @@ type EmailAuth struct {
 
 	// passwordFrom reads the password from a Secret.
 	// +optional
-	PasswordFrom SecretSource `json:"passwordFrom,omitzero"` //nolint:kubeapilinter // A pointer would break the released Go API; omitzero omits the struct.
+	PasswordFrom SecretSource `json:"passwordFrom,omitzero"` //nolint:kubeapilinter // omitzero omits the struct, so it needs no pointer.
 
 	// oauth2 authenticates with an access token (XOAUTH2) instead of a password.
 	// +optional

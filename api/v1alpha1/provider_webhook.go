@@ -82,7 +82,7 @@ type WebhookTLS struct {
 	// caSecretRef references a PEM-encoded CA bundle for verifying the receiver's certificate.
 	// Defaults to the system CAs.
 	// +optional
-	CASecretRef SecretKeyReference `json:"caSecretRef,omitzero"` //nolint:kubeapilinter // A pointer would break the released Go API.
+	CASecretRef SecretKeyReference `json:"caSecretRef,omitzero"` //nolint:kubeapilinter // omitzero omits the struct, so it needs no pointer.
 
 	// clientCertSecretRef references a client certificate for mutual TLS. The value contains the
 	// PEM-encoded certificate, any intermediate certificates and the private key. If the key name ends

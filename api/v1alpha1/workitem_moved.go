@@ -33,11 +33,24 @@ type MovedAction struct {
 	// +optional
 	Record ActionDigest `json:"record,omitempty"`
 
-	// lapsed is true if the item is now due for another deadline, and so ignores the action. It is
-	// false if the due time was only corrected, or has returned.
-	// +optional
-	Lapsed bool `json:"lapsed,omitempty"`
+	// state is Lapsed if the item is now due for another deadline, and so ignores the action. It is
+	// Holding if the due time was only corrected, or has returned.
+	// +required
+	State MovedActionState `json:"state,omitempty"`
 }
+
+// MovedActionState shows whether an action applies to the item's current due time.
+// +kubebuilder:validation:Enum=Holding;Lapsed
+type MovedActionState string
+
+// The values of MovedAction.State.
+const (
+	MovedActionHolding MovedActionState = "Holding"
+	MovedActionLapsed  MovedActionState = "Lapsed"
+)
+
+// IsLapsed reports whether the item ignores the action.
+func (a *MovedAction) IsLapsed() bool { return a.State == MovedActionLapsed }
 
 // DigestOf returns a short hash of the record of a user action.
 func DigestOf[T Acknowledgement | Completion | LastAction](record *T) ActionDigest {
@@ -96,5 +109,5 @@ func (w *WorkItem) FindMovedAction(actionType ActionType) *MovedAction {
 // HasLapsed reports whether the item ignores an action in its spec, because that belongs to another deadline.
 func (w *WorkItem) HasLapsed(actionType ActionType) bool {
 	moved := w.FindMovedAction(actionType)
-	return moved != nil && moved.Lapsed
+	return moved != nil && moved.IsLapsed()
 }

@@ -616,15 +616,22 @@ type Intent struct {
 	// +kubebuilder:validation:MaxLength=128
 	Reason string `json:"reason,omitempty"`
 
-	// stalled is true while the item's Degraded condition reports this notification as NotDelivered.
-	// +optional
-	Stalled bool `json:"stalled,omitempty"`
-
-	// outboxDeleted is true if the notification has failed and its NotificationOutbox no longer exists, so
+	// problem is Stalled while the item's Degraded condition reports this notification as NotDelivered.
+	// It is OutboxDeleted if the notification has failed and its NotificationOutbox no longer exists, so
 	// that it cannot be replayed.
 	// +optional
-	OutboxDeleted bool `json:"outboxDeleted,omitempty"`
+	Problem IntentProblem `json:"problem,omitempty"`
 }
+
+// IntentProblem is what the operator has observed about a notification, and its phase does not show.
+// +kubebuilder:validation:Enum=Stalled;OutboxDeleted
+type IntentProblem string
+
+// The values of Intent.Problem.
+const (
+	IntentStalled       IntentProblem = "Stalled"
+	IntentOutboxDeleted IntentProblem = "OutboxDeleted"
+)
 
 // MissingProvider is a provider that an item needs, and that does not exist or is not shared with its namespace.
 type MissingProvider struct {

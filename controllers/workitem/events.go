@@ -158,7 +158,7 @@ func (p *reconciliation) recordProviderAddedEvent(item *v1alpha1.WorkItem, added
 func (p *reconciliation) recordLapseEvent(before, after *v1alpha1.WorkItem) {
 	var lapsed []string
 	for _, action := range after.Status.MovedActions {
-		if action.Lapsed && !before.HasLapsed(action.Type) {
+		if action.IsLapsed() && !before.HasLapsed(action.Type) {
 			lapsed = append(lapsed, string(action.Type)+" for "+cmp.Or(apiutil.FormatTimestamp(action.DueTime), "no due time"))
 		}
 	}

@@ -87,7 +87,8 @@ func (w *world) applyEdit(ctx context.Context, stored *v1alpha1.WorkItem, s step
 		return nil
 	}
 	isUrgent := a.Kind == oracle.Reschedule && dependsOnDelay(stored, item.CurrentDueTime())
-	if isUrgent && !(w.isResponsive() && isObserved(stored)) {
+	isSeenAtOnce := w.isResponsive() && isObserved(stored)
+	if isUrgent && !isSeenAtOnce {
 		return nil
 	}
 	w.record(a)

@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"net/http"
 	"net/url"
@@ -100,6 +101,8 @@ func (l *longRun) try(ctx context.Context, r request) (oracle.Entry, *v1alpha1.W
 		err = r.submit(s.browseLinks(ctx), r.link, &e)
 	case oracle.Board:
 		err = s.visitBoard(ctx, func(b browser) error { return r.submit(b, boardItemPath, &e) })
+	case oracle.Patch:
+		err = errors.New("a patch is no request to the plugin or a page")
 	}
 	e.Text = fmt.Sprintf("%s (%s) via %s: %s", r.user.name, r.user.zone, r.Via, e.Text)
 	return e, s.store.objects.findItem(longItemName), err

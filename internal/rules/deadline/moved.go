@@ -40,7 +40,10 @@ func ListMovedActions(item *v1alpha1.WorkItem, now time.Time) []v1alpha1.MovedAc
 			continue
 		}
 		moved := *action
-		moved.Lapsed = hasLapsed(item, action, now)
+		moved.State = v1alpha1.MovedActionHolding
+		if hasLapsed(item, action, now) {
+			moved.State = v1alpha1.MovedActionLapsed
+		}
 		list = append(list, moved)
 	}
 	return list
@@ -123,7 +126,7 @@ func isTakenWithMove(item *v1alpha1.WorkItem, action *v1alpha1.MovedAction, obse
 func hasLapsed(item *v1alpha1.WorkItem, action *v1alpha1.MovedAction, now time.Time) bool {
 	due := item.CurrentDueTime()
 	if due == nil {
-		return action.Lapsed
+		return action.IsLapsed()
 	}
 	if isSameDate(item, action.DueTime, due) {
 		return false
@@ -132,7 +135,7 @@ func hasLapsed(item *v1alpha1.WorkItem, action *v1alpha1.MovedAction, now time.T
 	if action.Type == v1alpha1.ActionCompleted && completion != nil && due.Equal(completion.DueTime) {
 		return false // The completion was made in advance for this date.
 	}
-	if action.Lapsed || action.Type == v1alpha1.ActionAcknowledged {
+	if action.IsLapsed() || action.Type == v1alpha1.ActionAcknowledged {
 		return true
 	}
 	if action.Type == v1alpha1.ActionSnoozed {

@@ -22,6 +22,10 @@ func SnoozeAction(item *v1alpha1.WorkItem) *v1alpha1.LastAction {
 	return last
 }
 
+// RequestedSnoozeEnd returns spec.snoozedUntil, even if the snooze has lapsed. It is for recording what users did. To find
+// whether an item is snoozed, use Deadline.
+func RequestedSnoozeEnd(item *v1alpha1.WorkItem) *metav1.Time { return item.Spec.SnoozedUntil }
+
 // SnoozeHidesMove reports whether the snooze silences a due time that its user never saw. The due time has changed from
 // former, which may be nil, at the given time.
 func (d Deadline) SnoozeHidesMove(former *metav1.Time, at time.Time) bool {

@@ -33,7 +33,7 @@ type declaration struct {
 // h.Observed, and then updates h.Observed for the next comparison.
 func recordActions(h *v1alpha1.History, item *v1alpha1.WorkItem, now time.Time) {
 	// The snooze is read from the spec, because no user acts when it lapses or applies again.
-	nextObserved := v1alpha1.ObservedSpec{DueTime: item.CurrentDueTime(), SnoozedUntil: item.Spec.SnoozedUntil}
+	nextObserved := v1alpha1.ObservedSpec{DueTime: item.CurrentDueTime(), SnoozedUntil: deadline.RequestedSnoozeEnd(item)}
 	// First add the declarations: the actions that spec.acknowledgement, spec.completion and spec.lastAction describe.
 	var added []v1alpha1.ActionRecord
 	for _, declared := range listDeclarations(item, &h.Observed) {
@@ -50,7 +50,7 @@ func recordActions(h *v1alpha1.History, item *v1alpha1.WorkItem, now time.Time) 
 		}
 		added = append(added, splitReassignment(declared.action, item)...)
 	}
-	if item.Spec.SnoozedUntil == nil && slices.ContainsFunc(added, canEndSnooze) {
+	if deadline.RequestedSnoozeEnd(item) == nil && slices.ContainsFunc(added, canEndSnooze) {
 		h.Observed.SnoozedUntil = nil // The snooze has ended as part of that action, and no one has reopened the item.
 	}
 	// Then add the changes that no new declaration describes, such as a due time edited in a manifest. Their user is
@@ -238,7 +238,7 @@ func listChanges(item *v1alpha1.WorkItem, observed *v1alpha1.ObservedSpec, now t
 	if actionType := findStateChange(item, observed.SnoozedUntil, now); actionType != "" {
 		changes = append(changes, v1alpha1.ActionRecord{Type: actionType, DueTime: deadline.FindFinishedDueTime(item, now)})
 	}
-	if until := spec.SnoozedUntil; until != nil && !until.Equal(observed.SnoozedUntil) {
+	if until := deadline.RequestedSnoozeEnd(item); until != nil && !until.Equal(observed.SnoozedUntil) {
 		changes = append(changes, v1alpha1.ActionRecord{Type: v1alpha1.ActionSnoozed, DueTime: due, Until: until})
 	}
 	return changes
@@ -261,7 +261,7 @@ func findStateChange(item *v1alpha1.WorkItem, wasSnoozedUntil *metav1.Time, now 
 		// Completed, and that is not a reopening.
 		return ""
 	}
-	isSnoozeRemoved := item.Spec.SnoozedUntil == nil && apiutil.TimeOf(wasSnoozedUntil).After(now)
+	isSnoozeRemoved := deadline.RequestedSnoozeEnd(item) == nil && apiutil.TimeOf(wasSnoozedUntil).After(now)
 	if wasCompleted || wasCancelled || isSnoozeRemoved {
 		return v1alpha1.ActionReopened
 	}

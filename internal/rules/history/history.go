@@ -16,6 +16,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
@@ -32,7 +33,7 @@ func Of(item *v1alpha1.WorkItem, now time.Time) *v1alpha1.History {
 	if h == nil {
 		h = &v1alpha1.History{StartTime: apiutil.Timestamp(now), Observed: v1alpha1.ObservedSpec{DueTime: item.CurrentDueTime()}}
 		// Mark an expired snooze as already observed. recordActions would otherwise record it as a new snooze.
-		if until := item.Spec.SnoozedUntil; apiutil.TimeOf(until).Before(now) {
+		if until := deadline.RequestedSnoozeEnd(item); apiutil.TimeOf(until).Before(now) {
 			h.Observed.SnoozedUntil = until
 		}
 	}

@@ -56,7 +56,7 @@ func listFailures(item *v1alpha1.WorkItem) []Problem {
 	var problems []Problem
 	for _, in := range listFailed(item) {
 		problem := describeFailure(item, in)
-		if in.OutboxDeleted {
+		if in.Problem == v1alpha1.IntentOutboxDeleted {
 			problem.Message = describeDeletedOutbox(in)
 		}
 		problems = append(problems, problem)
@@ -67,12 +67,22 @@ func listFailures(item *v1alpha1.WorkItem) []Problem {
 // FindReplayable returns the notifications that the Degraded condition may advise to replay. As for FindUnverified, the caller
 // sets Facts.AbsentOutboxes if they have no outbox, which changes the advice.
 func FindReplayable(item *v1alpha1.WorkItem) []*v1alpha1.Intent {
-	return slices.DeleteFunc(listFailed(item), func(in *v1alpha1.Intent) bool { return in.OutboxDeleted })
+	return slices.DeleteFunc(listFailed(item), func(in *v1alpha1.Intent) bool { return in.Problem == v1alpha1.IntentOutboxDeleted })
 }
 
 // markDeletedOutbox records that a failed notification has no outbox. That is final, even if a replica's cache still has it.
 func markDeletedOutbox(in *v1alpha1.Intent, isOutboxAbsent bool) {
-	in.OutboxDeleted = intent.HasFailed(in) && (in.OutboxDeleted || isOutboxAbsent)
+	isDeleted := isOutboxAbsent || in.Problem == v1alpha1.IntentOutboxDeleted
+	markProblem(in, v1alpha1.IntentOutboxDeleted, intent.HasFailed(in) && isDeleted)
+}
+
+// markProblem sets or clears one problem of an intent. Only a pending one stalls, so it cannot have both.
+func markProblem(in *v1alpha1.Intent, problem v1alpha1.IntentProblem, isPresent bool) {
+	if isPresent {
+		in.Problem = problem
+	} else if in.Problem == problem {
+		in.Problem = ""
+	}
 }
 
 func describeDeletedOutbox(in *v1alpha1.Intent) string {

@@ -228,28 +228,35 @@ func (p *model) escalateAndRepeat(now, dueAt int, hasFired bool) {
 	if p.wasAcked {
 		return
 	}
+	var notified []string
+	if hasFired {
+		notified = p.notify
+	}
 	for p.fired < len(p.steps) && now >= dueAt+p.steps[p.fired].after {
 		p.fired++
 		p.last, hasFired = now, true
 		p.send(now, fmt.Sprintf("Escalated-%d", p.fired), p.steps[p.fired-1].notify, 0)
+		notified = slices.Concat(notified, p.steps[p.fired-1].notify)
 	}
 	isDue := p.every != 0 && (now-dueAt)/p.every != (p.last-dueAt)/p.every
-	alertsPager := hasAckEnded && p.isLastIncidentAcked()
-	if !alertsPager && (hasFired || (!isDue && !hasAckEnded)) {
-		return
+	var to []string
+	if !hasFired && (isDue || hasAckEnded) {
+		to = p.notify
+		if p.fired > 0 {
+			to = p.steps[p.fired-1].notify
+		}
 	}
-	p.last = now
-	to := p.notify
-	if p.fired > 0 {
-		to = p.steps[p.fired-1].notify
+	if hasAckEnded {
+		isNotified := func(name string) bool { return slices.Contains(to, name) || slices.Contains(notified, name) }
+		to = slices.Concat(to, slices.DeleteFunc(slices.Clone(p.notify), isNotified))
+		if p.isLastIncidentAcked() && !slices.Contains(to, pager) {
+			to = append(to, pager)
+		}
 	}
-	if hasFired {
-		to = nil
+	if len(to) > 0 {
+		p.last = now
+		p.repeat(now, to)
 	}
-	if alertsPager && !slices.Contains(to, pager) {
-		to = append(slices.Clone(to), pager)
-	}
-	p.repeat(now, to)
 }
 
 // repeat sends a repeat. The pager keeps an unacknowledged incident, and replaces acknowledged ones with a new one.

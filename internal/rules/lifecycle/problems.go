@@ -119,7 +119,7 @@ func setDegraded(st *v1alpha1.WorkItemStatus, f Facts) {
 	setCondition(st, f, v1alpha1.ConditionDegraded, degraded)
 	for i := range st.Notifications {
 		in := &st.Notifications[i]
-		in.Stalled = in.OutboxName == problem.stalledOutbox
+		markProblem(in, v1alpha1.IntentStalled, in.OutboxName == problem.stalledOutbox)
 	}
 }
 

@@ -208,13 +208,13 @@ func TestStallDoesNotDependOnTheWordingOfItsCondition(t *testing.T) {
 func TestStoredStallWithoutItsMarkStaysUntilItIsObserved(t *testing.T) {
 	t.Parallel()
 	f := stallSecondProvider()
-	f.Item.Status.Notifications[1].Stalled = false
+	f.Item.Status.Notifications[1].Problem = ""
 	if commitPlan(f) {
 		t.Errorf("got %+v, want no write", f.Item.Status.Conditions)
 	}
 	f.StalledProviders = []string{"chat"}
 	commitPlan(f)
-	if !f.Item.Status.Notifications[1].Stalled {
+	if f.Item.Status.Notifications[1].Problem != v1alpha1.IntentStalled {
 		t.Error("want the observed stall to be marked")
 	}
 }

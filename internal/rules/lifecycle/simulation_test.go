@@ -161,17 +161,24 @@ func randomActionTimes(rnd *rand.Rand) []int {
 
 // applyRandomAction applies a random user action. usual is a due time that the item may return to.
 func applyRandomAction(rnd *rand.Rand, p *model, now, usual int) {
+	move := func(due int) {
+		if due != p.due && p.snoozed > now {
+			p.snoozed = 0 // As the plugin does. test/simulation covers the snoozes that a manifest leaves in the spec.
+		}
+		p.done = false
+		p.due = due
+	}
 	switch rnd.IntN(9) {
 	case 0:
 		p.done = true
 	case 1, 2:
-		p.done, p.due = false, max(1, now+rnd.IntN(90*1440)-5*1440)
+		move(max(1, now+rnd.IntN(90*1440)-5*1440))
 	case 3:
 		p.snoozed = now + rnd.IntN(10*1440)
 	case 4:
 		p.snoozed = 0
 	case 5:
-		p.done, p.due = false, usual
+		move(usual)
 	case 6:
 		p.done = !p.done
 	default:
@@ -197,7 +204,9 @@ func applySpec(item *v1alpha1.WorkItem, w *modelSpec) {
 	}
 	item.Spec.DueTime, item.Spec.SnoozedUntil = at(w.due), at(w.snoozed)
 	if w.done {
+		// The completion names its date. A bare one would lapse if the item was reopened, moved and completed during an outage.
 		item.Spec.State = v1alpha1.StateCompleted
+		item.Spec.Completion = &v1alpha1.Completion{DueTime: item.Spec.DueTime}
 	}
 	if w.every > 0 {
 		item.Spec.RepeatEvery = fmt.Sprintf("%dm", w.every)

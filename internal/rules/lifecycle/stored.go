@@ -204,7 +204,7 @@ func mayBeOfEarlierDeadline(item *v1alpha1.WorkItem, due *metav1.Time, trigger *
 // marksNoStall reports whether no intent is marked as stalled, as in a status of a163f13e. Its NotDelivered condition stays as it
 // is until the new leader has observed the stall itself, instead of disappearing for that minute.
 func marksNoStall(st *v1alpha1.WorkItemStatus) bool {
-	return !slices.ContainsFunc(st.Notifications, func(in v1alpha1.Intent) bool { return in.Stalled })
+	return !slices.ContainsFunc(st.Notifications, func(in v1alpha1.Intent) bool { return in.Problem == v1alpha1.IntentStalled })
 }
 
 // maxReopenedAge is how long ago a silenced due time may have passed for an upgrade to reopen its item. An older one has
@@ -221,13 +221,14 @@ func reopenSilenced(item *v1alpha1.WorkItem, now time.Time) *v1alpha1.WorkItem {
 	bind := func(actionType v1alpha1.ActionType, actionDue *metav1.Time) {
 		action := item.Spec.FindAction(actionType)
 		action.DueTime = actionDue
-		action.Lapsed = !actionDue.Equal(due)
-		actions := append(slices.Clone(item.Status.MovedActions), *action)
-		slices.SortFunc(actions, func(a, b v1alpha1.MovedAction) int { return cmp.Compare(a.Type, b.Type) })
+		action.State = v1alpha1.MovedActionHolding
 		reopenTime := item.Status.ReopenTime
-		if action.Lapsed {
+		if !actionDue.Equal(due) {
+			action.State = v1alpha1.MovedActionLapsed
 			reopenTime = apiutil.Timestamp(now) // Otherwise every escalation step could fire at once.
 		}
+		actions := append(slices.Clone(item.Status.MovedActions), *action)
+		slices.SortFunc(actions, func(a, b v1alpha1.MovedAction) int { return cmp.Compare(a.Type, b.Type) })
 		item = replaceMovedActions(item, actions, reopenTime)
 	}
 	if finishedDue, hasMoved := history.FindMoveAfterFinishing(item, now); hasMoved {

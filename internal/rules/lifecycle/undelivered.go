@@ -35,7 +35,7 @@ func listUndelivered(item *v1alpha1.WorkItem, f Facts) []Problem {
 		return nil
 	}
 	awaited := ListAwaited(item, f.Outboxes)
-	i := slices.IndexFunc(awaited, func(in *v1alpha1.Intent) bool { return in.Stalled })
+	i := slices.IndexFunc(awaited, func(in *v1alpha1.Intent) bool { return in.Problem == v1alpha1.IntentStalled })
 	if i < 0 {
 		i = slices.IndexFunc(awaited, func(in *v1alpha1.Intent) bool { return slices.Contains(f.StalledProviders, in.ProviderName) })
 	}

@@ -5,7 +5,6 @@ package outbox
 
 import (
 	"cmp"
-	"net/http"
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -32,7 +31,8 @@ const dailyRetryAdvice = "; the receiver has failed for a day and may post a cop
 // isServerError reports whether the receiver itself failed, possibly after it had posted the message. 502, 503 and 504
 // usually mean that the request did not reach it.
 func isServerError(attempt *v1alpha1.Attempt) bool {
-	isFromGateway := attempt.HTTPStatus == http.StatusBadGateway || attempt.HTTPStatus == http.StatusGatewayTimeout
+	const badGateway, gatewayTimeout = 502, 504
+	isFromGateway := attempt.HTTPStatus == badGateway || attempt.HTTPStatus == gatewayTimeout
 	return attempt.Reason == outcome.ReasonServerError && !isFromGateway
 }
 

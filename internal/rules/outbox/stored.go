@@ -33,5 +33,5 @@ func TransitionTime(ob *v1alpha1.NotificationOutbox) (at time.Time, ok bool) {
 // would supersede its outboxes again during a rolling upgrade. Holding the claim keeps it from doing so before the next attempt.
 // Remove it once a163f13e is no longer the previous release.
 func IsRevivalContested(item *v1alpha1.WorkItem) bool {
-	return slices.ContainsFunc(item.Status.MovedActions, func(action v1alpha1.MovedAction) bool { return action.Lapsed })
+	return slices.ContainsFunc(item.Status.MovedActions, func(action v1alpha1.MovedAction) bool { return action.IsLapsed() })
 }

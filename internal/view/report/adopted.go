@@ -39,7 +39,7 @@ func adoptedDueTimes(actions []Action, calendar deadline.Calendar) map[time.Time
 
 // retimedDueTimes maps each due time of a finished day to the hour that a manifest has given that day since. A later hour than
 // a completion names is left out, because it reopens the item.
-func retimedDueTimes(actions []Action, spec *v1alpha1.WorkItemSpec, calendar deadline.Calendar) map[time.Time]time.Time {
+func retimedDueTimes(actions []Action, item *v1alpha1.WorkItem, calendar deadline.Calendar) map[time.Time]time.Time {
 	retimed := map[time.Time]time.Time{}
 	var finished Action
 	var hours []time.Time // The due times that the finished day has had.
@@ -60,7 +60,7 @@ func retimedDueTimes(actions []Action, spec *v1alpha1.WorkItemSpec, calendar dea
 			continue
 		}
 		isLater := a.NewDueTime.After(finished.dueTime)
-		if isLater && finished.Type == v1alpha1.ActionCompleted && namesDueTime(finished, spec) {
+		if isLater && finished.Type == v1alpha1.ActionCompleted && namesDueTime(finished, item) {
 			continue
 		}
 		hours = append(hours, a.NewDueTime)
@@ -73,9 +73,10 @@ func retimedDueTimes(actions []Action, spec *v1alpha1.WorkItemSpec, calendar dea
 
 // namesDueTime reports whether a completion had completion.dueTime. The history does not record that, so once the spec has another
 // completion, one without a time counts as a patch of only the state.
-func namesDueTime(completed Action, spec *v1alpha1.WorkItemSpec) bool {
-	if spec.Completion == nil || spec.Completion.DueTime == nil {
-		return spec.State != v1alpha1.StateCompleted && !completed.Time.IsZero()
+func namesDueTime(completed Action, item *v1alpha1.WorkItem) bool {
+	last := deadline.LastCompletion(item)
+	if last == nil || last.DueTime == nil {
+		return item.Spec.State != v1alpha1.StateCompleted && !completed.Time.IsZero()
 	}
-	return completed.dueTime.Equal(spec.Completion.DueTime.Time) || !completed.Time.IsZero()
+	return completed.dueTime.Equal(last.DueTime.Time) || !completed.Time.IsZero()
 }

@@ -29,7 +29,7 @@ func listDeadlines(item *v1alpha1.WorkItem, h *v1alpha1.History, now time.Time) 
 		actions = restoreCompletion(actions, present)
 	}
 	adopted := adoptedDueTimes(actions, calendar)
-	retimed := retimedDueTimes(actions, &item.Spec, calendar)
+	retimed := retimedDueTimes(actions, item, calendar)
 	var deadlines []Deadline
 	findOrAdd := func(due time.Time) *Deadline {
 		due = cmp.Or(adopted[due], due)

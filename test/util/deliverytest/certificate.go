@@ -56,7 +56,7 @@ type Identity struct {
 
 // NewIdentity creates an Identity that is valid for 30 days.
 func NewIdentity() (Identity, error) {
-	cert, bundle, err := newCertificate(time.Now()) //nolint:forbidigo // real clock, as in NewServer; no caller needs to inject one
+	cert, bundle, err := newCertificate(time.Now())
 	if err != nil {
 		return Identity{}, fmt.Errorf("creating a certificate: %w", err)
 	}

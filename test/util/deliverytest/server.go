@@ -69,7 +69,7 @@ func NewServer(opts ServerOptions) (*Server, error) {
 	addr := cmp.Or(opts.Addr, "127.0.0.1:0")
 	s := &Server{now: opts.Now, done: make(chan struct{}), endpoints: map[string]*Endpoint{}}
 	if s.now == nil {
-		s.now = time.Now //nolint:forbidigo // default for the injectable clock
+		s.now = time.Now
 	}
 	s.server = &http.Server{
 		Handler:           s,

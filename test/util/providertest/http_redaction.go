@@ -20,7 +20,7 @@ import (
 )
 
 const (
-	credential = "cr3dential+of/THE=provider" //nolint:gosec // A fake credential that the tests search for.
+	credential = "cr3dential+of/THE=provider" // A fake one, which the tests search for.
 	urlToken   = "T0KEN-1n-the-path"
 )
 

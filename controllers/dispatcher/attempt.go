@@ -56,8 +56,16 @@ func (r *Reconciler) admitRequest(ctx context.Context, f outbox.Facts, candidate
 	admitted := r.Clock.Now()
 	health := r.Health.Admit(f.Provider)
 	admission := health.Admission(f.Provider, admitted)
+	if last := f.Outbox.Status.LastAttempt; last != nil && health.IsBreakerOpen() {
+		// The outboxes take turns to probe, so that some on which the receiver always fails cannot keep the others waiting.
+		candidate.WasRejected = true
+		candidate.Since = apiutil.TimeOf(last.StartTime)
+	}
 	slot, wait := r.limiter.Acquire(f.Provider, candidate, admission.Concurrency, admission.NotBefore)
 	if slot == nil {
+		if !admission.NotBefore.IsZero() {
+			r.limiter.Queue(f.Provider, candidate) // Otherwise the first outbox to be reconciled after the break would probe.
+		}
 		cause := outbox.CauseSlot
 		switch {
 		case admission.NeedsFix && !outbox.SkipsProbe(f, health.Pause):
@@ -68,6 +76,10 @@ func (r *Reconciler) admitRequest(ctx context.Context, f outbox.Facts, candidate
 			cause = outbox.CauseBreaker
 		}
 		return nil, r.wait(ctx, f, outbox.WaitForAttempt(f, cause, f.Now.Add(wait)))
+	}
+	if latest := r.Health.Health(f.Provider).Admission(f.Provider, admitted); !latest.NotBefore.IsZero() {
+		slot.Cancel() // The request that freed this slot has failed since the check above, and has opened the circuit breaker.
+		return r.admitRequest(ctx, f, candidate)
 	}
 	return &providerRequest{provider: f.Provider, slot: slot, admitted: admitted, health: health}, nil
 }

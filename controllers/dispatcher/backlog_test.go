@@ -40,13 +40,16 @@ import (
 // The fake client would be too slow for the reconciles of so many outboxes.
 type backlog struct {
 	client.Client
+	provider *v1alpha1.NotificationProvider
 	outboxes []client.ObjectKey
 
 	mu      sync.Mutex
 	objects map[storedKey]client.Object
 	version int
 	// status is the receiver's response, or 0 if it refuses connections.
-	status   int
+	status int
+	// welcome is the idempotency key of a notification that the receiver accepts, whatever status is.
+	welcome  string
 	accepted map[string]int
 	cost     cost
 }
@@ -61,21 +64,27 @@ type cost struct{ requests, reads, writes int }
 
 func newBacklog(size, status int) *backlog {
 	b := &backlog{objects: map[storedKey]client.Object{}, status: status, accepted: map[string]int{}}
-	provider := wrappers.MakeProvider("ops", "ops").URL("http://receiver.invalid").Retry(8760*time.Hour, time.Second, 10*time.Minute).Obj()
-	b.write(provider)
-	for n := range size {
-		item := wrappers.MakeWorkItem(fmt.Sprintf("item-%d", n), "ops").Due(time.Now()).Notify("ops").
-			Phase(v1alpha1.PhaseOverdue).Occurrence(1).Obj()
-		in := intent.New(intent.Identity{
-			WorkItemName: item.Name, WorkItemUID: item.UID, Transition: v1alpha1.TransitionOverdue, Occurrence: 1, Provider: "ops",
-		}, time.Now())
-		item.Status.Notifications = []v1alpha1.Intent{in}
-		ob := wrappers.OutboxFrom(wrappers.Desired(item, &in, provider)).Obj()
-		b.write(item)
-		b.write(ob)
-		b.outboxes = append(b.outboxes, client.ObjectKeyFromObject(ob))
+	b.provider = wrappers.MakeProvider("ops", "ops").URL("http://receiver.invalid").Retry(8760*time.Hour, time.Second, 10*time.Minute).Obj()
+	b.write(b.provider)
+	for range size {
+		b.addOutbox()
 	}
 	return b
+}
+
+// addOutbox adds an item that has just become overdue.
+func (b *backlog) addOutbox() *v1alpha1.NotificationOutbox {
+	item := wrappers.MakeWorkItem(fmt.Sprintf("item-%d", len(b.outboxes)), "ops").Due(time.Now()).Notify("ops").
+		Phase(v1alpha1.PhaseOverdue).Occurrence(1).Obj()
+	in := intent.New(intent.Identity{
+		WorkItemName: item.Name, WorkItemUID: item.UID, Transition: v1alpha1.TransitionOverdue, Occurrence: 1, Provider: "ops",
+	}, time.Now())
+	item.Status.Notifications = []v1alpha1.Intent{in}
+	ob := wrappers.OutboxFrom(wrappers.Desired(item, &in, b.provider)).Obj()
+	b.write(item)
+	b.write(ob)
+	b.outboxes = append(b.outboxes, client.ObjectKeyFromObject(ob))
+	return ob
 }
 
 func (b *backlog) write(obj client.Object) {
@@ -140,10 +149,15 @@ func (b *backlog) RoundTrip(req *http.Request) (*http.Response, error) {
 		return nil, &net.OpError{Op: "dial", Err: syscall.ECONNREFUSED}
 	}
 	httptrace.ContextClientTrace(req.Context()).GotConn(httptrace.GotConnInfo{})
-	if b.status == http.StatusOK {
-		b.accepted[req.Header.Get("Webhook-Id")]++
+	status := b.status
+	key := req.Header.Get("Webhook-Id")
+	if key == b.welcome {
+		status = http.StatusOK
 	}
-	return &http.Response{StatusCode: b.status, Header: http.Header{}, Body: io.NopCloser(strings.NewReader(""))}, nil
+	if status == http.StatusOK {
+		b.accepted[key]++
+	}
+	return &http.Response{StatusCode: status, Header: http.Header{}, Body: io.NopCloser(strings.NewReader(""))}, nil
 }
 
 func (b *backlog) newDispatcher() *Reconciler {
@@ -198,24 +212,32 @@ func TestRetriesStayCheapWithAThousandOutboxes(t *testing.T) {
 	const size = 1000
 	const sample = 10 * time.Minute
 	// The circuit breaker allows a request every 15 seconds. Each one writes the Lease, its start and its outcome.
-	const probes = int(sample/(15*time.Second)) + 1
+	probesIn := func(d time.Duration) int { return int(d/(15*time.Second)) + 1 }
 	// These requests open the circuit breaker, or are in flight by then.
 	const opening = 10 + 16
-	for name, status := range map[string]int{"no connection": 0, "500": 500, "503": 503} {
+	for name, tc := range map[string]struct {
+		status int
+		// A receiver that asks for a later retry gets the first attempt of each notification, after a 429 one per second.
+		firstAttempts int
+		start         time.Duration
+	}{
+		"no connection": {0, 0, sample}, "500": {500, 0, sample}, "503": {503, 0, sample},
+		"425": {425, size, sample}, "429": {429, size, 3 * sample},
+	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			synctest.Test(t, func(t *testing.T) {
-				b := newBacklog(size, status)
+				b := newBacklog(size, tc.status)
 				r := b.newDispatcher()
 				wantAtMost := func(when string, got cost, requests int) {
 					t.Logf("%s: %+v", when, got)
-					if got.requests == 0 || got.requests > requests || got.reads > got.requests || got.writes > 3*got.requests {
-						t.Errorf("%s cost %+v, want 1 to %d requests, each with at most 1 read and 3 writes", when, got, requests)
+					if got.requests == 0 || got.requests > requests || got.reads > requests || got.writes > 3*requests {
+						t.Errorf("%s cost %+v, want 1 to %d requests, at most as many reads, and three times as many writes", when, got, requests)
 					}
 				}
-				wantAtMost("the first ten minutes", b.dispatch(t, r, sample), opening+probes)
+				wantAtMost("the first "+tc.start.String(), b.dispatch(t, r, tc.start), tc.firstAttempts+opening+probesIn(tc.start))
 				time.Sleep(7 * 24 * time.Hour)
-				wantAtMost("ten minutes after a week", b.dispatch(t, r, sample), probes)
+				wantAtMost("ten minutes after a week", b.dispatch(t, r, sample), probesIn(sample))
 
 				b.status = http.StatusOK
 				wantAtMost("the recovery", b.dispatch(t, r, sample+time.Minute), size)
@@ -223,6 +245,24 @@ func TestRetriesStayCheapWithAThousandOutboxes(t *testing.T) {
 					t.Errorf("the receiver got %d notifications, want %d", len(b.accepted), size)
 				}
 			})
+		})
+	}
+}
+
+// For example, the receiver fails on a character in the title of some items. Their retries last a year, and need more probes
+// than the circuit breaker allows.
+func TestNewNotificationPassesThoseThatKeepFailing(t *testing.T) {
+	t.Parallel()
+	for _, status := range []int{http.StatusInternalServerError, http.StatusTooEarly} {
+		synctest.Test(t, func(t *testing.T) {
+			b := newBacklog(50, status)
+			r := b.newDispatcher()
+			b.dispatch(t, r, 20*time.Minute)
+			b.welcome = b.addOutbox().Spec.IdempotencyKey
+			b.dispatch(t, r, 31*time.Second)
+			if b.accepted[b.welcome] != 1 {
+				t.Errorf("with %d: the receiver got the new notification %d times in two breaks, want once", status, b.accepted[b.welcome])
+			}
 		})
 	}
 }

@@ -5,9 +5,13 @@ package dispatcher
 
 import (
 	"errors"
+	"sync"
 	"testing"
 	"testing/synctest"
 	"time"
+
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/utils/clock"
 
 	"github.com/workitem-operator/workitem-operator/internal/notify/flowcontrol"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
@@ -64,6 +68,32 @@ func TestWaitingForTheBreakerCountsTowardsTheDeadline(t *testing.T) {
 		}
 		if st := w.facts(t, r).Outbox.Status; st.ExcusedSince != nil || st.Attempts != 1 {
 			t.Errorf("got %+v, want a running deadline and no new attempt", st)
+		}
+	})
+}
+
+// interruptedClock lets a test act while the code under test reads the time.
+type interruptedClock struct {
+	clock.RealClock
+	interrupt func()
+}
+
+func (c interruptedClock) Now() time.Time {
+	c.interrupt()
+	return c.RealClock.Now()
+}
+
+func TestBreakerThatOpensDuringAdmissionStopsTheRequest(t *testing.T) {
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) {
+		w := newFakeCluster(t)
+		r := w.newReplica("a")
+		f := w.facts(t, r)
+		failOthers := sync.OnceFunc(func() { openBreaker(r, f) })
+		r.limiter = flowcontrol.NewLimiter(interruptedClock{interrupt: failOthers}, func(types.NamespacedName) {})
+		req, err := r.admitRequest(t.Context(), f, newCandidate(f, 0))
+		if req != nil || !errors.Is(err, requeueError{providerhealth.BreakDuration(f.Provider.Spec.Retry)}) {
+			t.Errorf("got a slot: %t, and %v; want to wait for the end of the break", req != nil, err)
 		}
 	})
 }

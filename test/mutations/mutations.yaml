@@ -422,11 +422,9 @@ mutations:
     change: an attempt is counted when the limiter grants no slot
     file: controllers/dispatcher/attempt.go
     old: |-
-      if slot == nil {
-      		cause := outbox.CauseSlot
+      cause := outbox.CauseSlot
     new: |-
-      if slot == nil {
-      		counted := f.Outbox.Status
+      counted := f.Outbox.Status
       		counted.Attempts++
       		if _, err := r.updateStatus(ctx, f.Outbox, counted); err != nil {
       			return nil, err

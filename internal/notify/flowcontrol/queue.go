@@ -24,7 +24,7 @@ type Candidate struct {
 	Urgency int
 	// WasRejected is true if the provider rejected the last attempt. Other outboxes go first.
 	WasRejected bool
-	// Since is when the transition was committed. The oldest goes first.
+	// Since is when the candidate began to wait. The oldest goes first.
 	Since time.Time
 	// sequence is the order of arrival, which breaks ties. It is 0 until the candidate is queued.
 	sequence int

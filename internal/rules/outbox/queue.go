@@ -33,14 +33,11 @@ func wasRejected(attempt *v1alpha1.Attempt) bool {
 	if attempt.Outcome != v1alpha1.OutcomeRejected || !res.HasResponse() {
 		return false
 	}
-	switch attempt.Reason {
-	case outcome.ReasonRateLimited, outcome.ReasonUnavailable, outcome.ReasonRequestTimeout, outcome.ReasonTooEarly,
-		outcome.ReasonQuotaExceeded:
-		return false // The receiver only asks for a later retry.
-	case outcome.ReasonRecipientRefused:
-		return false // The receiver rejected the recipient, not the message. The retry goes to the default recipient.
+	if outcome.AsksForRetry(attempt.Reason) || attempt.Reason == outcome.ReasonQuotaExceeded {
+		return false
 	}
-	return true
+	// After the rejection of a recipient, the retry goes to the default one.
+	return attempt.Reason != outcome.ReasonRecipientRefused
 }
 
 // ChooseProbe returns the outbox whose attempt tests whether a paused provider works again, or nil if none is due. The outboxes

@@ -7,16 +7,16 @@ package outcome
 type Health int
 
 const (
-	// Reachable means that the provider gave a definite response of any kind.
+	// Reachable means that the provider has accepted or rejected the notification.
 	Reachable Health = iota + 1
-	// Unreachable means that the provider gave no response, or an ambiguous one.
+	// Unreachable means that the provider gave no response or an ambiguous one, or has deferred a retry.
 	Unreachable
-	// Inconclusive means that the request shows nothing about the provider, or that the provider specified when to retry.
+	// Inconclusive means that the request shows nothing about the provider.
 	Inconclusive
 )
 
-// HealthOf classifies a result for the circuit breaker, which counts consecutive Unreachable results.
-func HealthOf(res Result) Health {
+// HealthOf classifies the result of an attempt, counted from 1, for the circuit breaker, which counts consecutive Unreachable results.
+func HealthOf(res Result, attempt int32) Health {
 	switch res.Reason {
 	case ReasonCancelled, ReasonAddressForbidden, ReasonKeyGone, ReasonInvalidMessage:
 		return Inconclusive // The operator itself stopped the request, or never sent it.
@@ -24,13 +24,26 @@ func HealthOf(res Result) Health {
 		// The outcome is Ambiguous, but the provider works: it has responded that it is still processing an earlier attempt.
 		return Reachable
 	}
-	if res.Reason == ReasonUnavailable && res.Class == Rejected {
-		// For example, a 503 with Retry-After. The provider has specified when to retry, so the circuit breaker need not
-		// count it.
-		return Inconclusive
+	if res.Class == Rejected && AsksForRetry(res.Reason) {
+		if attempt == 1 {
+			return Inconclusive // For example, the start of a burst exceeds a rate limit.
+		}
+		if res.IsRecipientSpecific && res.IsRecipientFailure {
+			return Inconclusive // For example, one assignee's mailbox is full.
+		}
+		return Unreachable
 	}
 	if res.Class == Ambiguous || !res.HasResponse() {
 		return Unreachable
 	}
 	return Reachable
+}
+
+// AsksForRetry reports whether a rejection with this reason only asks for a later attempt.
+func AsksForRetry(reason string) bool {
+	switch reason {
+	case ReasonRateLimited, ReasonUnavailable, ReasonRequestTimeout, ReasonTooEarly:
+		return true
+	}
+	return false
 }

@@ -28,10 +28,10 @@ func TestHealthOf(t *testing.T) {
 		"rejected":                   {httpcall.FromStatus(400), outcome.Reachable},
 		"wrong credentials":          {httpcall.FromStatus(401), outcome.Reachable},
 		"gone":                       {httpcall.FromStatus(410), outcome.Reachable},
-		"rate limited":               {httpcall.FromStatus(429), outcome.Reachable},
+		"rate limited":               {httpcall.FromStatus(429), outcome.Inconclusive},
 		"in progress":                {httpcall.FromStatus(409), outcome.Reachable},
 		"key conflict":               {httpcall.FromStatus(422), outcome.Reachable},
-		"429 with Retry-After":       {withRetryAfter(429), outcome.Reachable},
+		"429 with Retry-After":       {withRetryAfter(429), outcome.Inconclusive},
 		"503 with Retry-After":       {withRetryAfter(503), outcome.Inconclusive},
 		"503 rejection from history": {outcome.Result{Class: outcome.Rejected, Reason: outcome.ReasonUnavailable, HTTPStatus: 503}, outcome.Inconclusive},
 		"unavailable":                {httpcall.FromStatus(503), outcome.Unreachable},
@@ -46,7 +46,7 @@ func TestHealthOf(t *testing.T) {
 		"rejected by SMTP":           {outcome.Result{Class: outcome.Rejected, Reason: outcome.ReasonRefused}, outcome.Reachable},
 		"forbidden":                  {outcome.NotSent(outcome.ReasonAddressForbidden, "guard"), outcome.Inconclusive},
 	} {
-		if got := outcome.HealthOf(tc.res); got != tc.want {
+		if got := outcome.HealthOf(tc.res, 1); got != tc.want {
 			t.Errorf("%s: %d, want %d", name, got, tc.want)
 		}
 	}
@@ -59,13 +59,13 @@ func TestHealthOfEveryHTTPResult(t *testing.T) {
 		for _, retryAfter := range []time.Duration{0, time.Minute} {
 			want := outcome.Unreachable
 			switch {
-			case status == 503 && retryAfter > 0:
+			case status == 425, status == 429, (status == 408 || status == 503) && retryAfter > 0:
 				want = outcome.Inconclusive
 			case status == 408 && retryAfter == 0:
 			case status >= 200 && status < 500:
 				want = outcome.Reachable
 			}
-			if got := outcome.HealthOf(httpcall.FromResponse(status, retryAfter)); got != want {
+			if got := outcome.HealthOf(httpcall.FromResponse(status, retryAfter), 1); got != want {
 				t.Errorf("status %d with a pause of %s: %d, want %d", status, retryAfter, got, want)
 			}
 		}
@@ -76,17 +76,17 @@ func TestHealthOfEveryHTTPResult(t *testing.T) {
 		outcome.ReasonNotProcessed: outcome.Unreachable, outcome.ReasonCancelled: outcome.Inconclusive, outcome.ReasonAddressForbidden: outcome.Inconclusive,
 	} {
 		for _, res := range []outcome.Result{outcome.NotSent(reason, ""), outcome.NoResponse(reason, "")} {
-			if got := outcome.HealthOf(res); got != want || res.HasResponse() {
+			if got := outcome.HealthOf(res, 1); got != want || res.HasResponse() {
 				t.Errorf("%s, %s: %d, want %d", res.Class, reason, got, want)
 			}
 		}
 	}
 	proxyRejection := outcome.NotSent(outcome.ReasonConnectionFailed, "")
 	proxyRejection.HTTPStatus = 407 // A proxy's response.
-	if got := outcome.HealthOf(proxyRejection); got != outcome.Reachable {
+	if got := outcome.HealthOf(proxyRejection, 1); got != outcome.Reachable {
 		t.Errorf("rejected by a proxy: %d, want %d", got, outcome.Reachable)
 	}
-	if got := outcome.HealthOf(outcome.Unsendable("")); got != outcome.Inconclusive {
+	if got := outcome.HealthOf(outcome.Unsendable(""), 1); got != outcome.Inconclusive {
 		t.Errorf("a message that cannot be sent: %d, want %d", got, outcome.Inconclusive)
 	}
 }

@@ -114,7 +114,7 @@ func (s *State) observeReachability(o Observation) {
 	if o.Admitted.Before(s.breakerUntil) {
 		return // The request is older than the end of the last break, so it does not show whether the provider recovered.
 	}
-	switch outcome.HealthOf(o.Result) {
+	switch outcome.HealthOf(o.Result, o.Attempt) {
 	case outcome.Reachable:
 		s.failures = 0
 	case outcome.Unreachable:

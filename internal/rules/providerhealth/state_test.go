@@ -303,6 +303,9 @@ func TestRetryAfterPausesTheProvider(t *testing.T) {
 func TestCircuitBreaker(t *testing.T) {
 	t.Parallel()
 	trip, cancelled := responses(10, 500), results(30, outcome.NoResponse(outcome.ReasonCancelled, "stopping"))
+	deferred := outcome.NotSent(outcome.ReasonUnavailable, "451")
+	retried := func(o *providerhealth.Observation) { o.Attempt = 2 }
+	ofRecipient := func(o *providerhealth.Observation) { o.Result.IsRecipientFailure = true }
 	blocked, invalid := results(30, outcome.NotSent(outcome.ReasonAddressForbidden, "x")), results(30, outcome.Unsendable("x"), ownRecipient)
 	run(t, map[string]testCase{
 		"nine failures":               {[]step{responses(9, 500)}, want{retry, healthy, "", 0}},
@@ -316,6 +319,11 @@ func TestCircuitBreaker(t *testing.T) {
 		"late failure":                {[]step{trip, wait(5 * time.Second), responses(1, 500, admittedAtNoon)}, want{retry, paused, "", 10 * time.Second}},
 		"late success":                {[]step{trip, wait(time.Minute), responses(1, 200, admittedAtNoon)}, want{none, probing, "", 0}},
 		"late failures after closing": {[]step{trip, wait(time.Minute), responses(1, 200), responses(10, 500, admittedAtNoon)}, want{retry, healthy, "", 0}},
+		"first attempts are deferred": {[]step{responses(30, 425)}, want{retry, healthy, "", 0}},
+		"retries are deferred":        {[]step{responses(10, 425, retried)}, want{retry, paused, "", 15 * time.Second}},
+		"retries are rate limited":    {[]step{responses(10, 429, retried)}, want{retry, paused, "", 15 * time.Second}},
+		"the mail server is busy":     {[]step{results(10, deferred, retried)}, want{retry, paused, "", 15 * time.Second}},
+		"assignees are deferred":      {[]step{results(30, deferred, retried, ownRecipient, ofRecipient)}, want{retry, healthy, "", 0}},
 		"inconclusive does not count": {[]step{cancelled, blocked, invalid}, want{retry, healthy, "", 0}},
 		"inconclusive does not reset": {[]step{responses(9, 500), cancelled, blocked, invalid, responses(1, 500)}, want{retry, paused, "", 15 * time.Second}},
 		"inconclusive is not a probe": {[]step{trip, wait(time.Minute), cancelled, blocked, invalid}, want{retry, probing, "", 0}},

@@ -230,8 +230,12 @@ func (e explainer) findFailingReplica(p *v1alpha1.NotificationProvider) (replica
 	consecutive := map[string]int{}
 	lastFailure := map[string]time.Time{}
 	for _, a := range keepOnePerRequest(all) {
-		result := outcome.Result{Class: outcome.Class(a.Outcome), Reason: a.Reason, HTTPStatus: int(a.HTTPStatus)}
-		switch outcome.HealthOf(result) {
+		isDeferral := a.DeferredSince != nil
+		result := outcome.Result{
+			Class: outcome.Class(a.Outcome), Reason: a.Reason, HTTPStatus: int(a.HTTPStatus),
+			IsRecipientSpecific: isDeferral, IsRecipientFailure: isDeferral,
+		}
+		switch outcome.HealthOf(result, a.Number) {
 		case outcome.Inconclusive:
 		case outcome.Reachable:
 			consecutive[a.Holder] = 0

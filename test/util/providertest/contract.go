@@ -47,7 +47,7 @@ func timeoutContext(t *testing.T) context.Context {
 // checkAccepted fails the test unless the message was accepted.
 func checkAccepted(t *testing.T, what string, got outcome.Result) {
 	t.Helper()
-	if got.Class != outcome.Accepted || got.Follow != outcome.FollowNone || outcome.HealthOf(got) != outcome.Reachable {
+	if got.Class != outcome.Accepted || got.Follow != outcome.FollowNone || outcome.HealthOf(got, 1) != outcome.Reachable {
 		t.Errorf("%s: got %+v, want Accepted", what, got)
 	}
 }
@@ -76,7 +76,7 @@ func (s suite) testIdenticalAttempts(t *testing.T, receiver Receiver) {
 func (s suite) testRejection(t *testing.T, receiver Receiver) {
 	receiver.SetBehaviour(Reject)
 	got := s.New(t, receiver.Target()).Send(timeoutContext(t), s.newSendableMessage("refused"))
-	if got.Class != outcome.Rejected || got.Follow != outcome.FollowDeadLetter || !got.HasResponse() || outcome.HealthOf(got) != outcome.Reachable {
+	if got.Class != outcome.Rejected || got.Follow != outcome.FollowDeadLetter || !got.HasResponse() || outcome.HealthOf(got, 1) != outcome.Reachable {
 		t.Errorf("got %+v, want a permanent rejection", got)
 	}
 }

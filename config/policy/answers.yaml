@@ -225,7 +225,7 @@ spec:
   # The status is stale if a user has just completed the current due time.
   - name: hasCompletionLapsed
     expression: >-
-      oldObject.?status.?movedActions.orValue([]).exists(a, a.type == 'Completed' && a.?lapsed.orValue(false)) &&
+      oldObject.?status.?movedActions.orValue([]).exists(a, a.type == 'Completed' && a.state == 'Lapsed') &&
       !oldObject.spec.?completion.?dueTime.optMap(t, timestamp(t) in variables.oldDueTimes).orValue(false)
   - name: completes
     expression: >-

@@ -8,6 +8,7 @@ resources:
 - records.yaml
 - decisions.yaml
 - answers.yaml
+- pauses.yaml
 - warnings.yaml
 configurations:
 - kustomizeconfig.yaml

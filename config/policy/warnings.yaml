@@ -156,7 +156,7 @@ spec:
   - name: isFinished
     expression: >-
       variables.isItem &&
-      !dyn(object).?status.?movedActions.orValue([]).exists(a, a.type == variables.spec.state && a.?lapsed.orValue(false)) &&
+      !dyn(object).?status.?movedActions.orValue([]).exists(a, a.type == variables.spec.state && a.state == 'Lapsed') &&
       (variables.spec.state == 'Cancelled' || (variables.spec.state == 'Completed' && !variables.hasLaterDeadline))
   # A completion names an instant, so any later one is the next deadline.
   - name: leavesCompletedTime

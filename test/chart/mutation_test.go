@@ -56,7 +56,8 @@ func TestExemptKeysAllowActionsBesideAMutatingWebhook(t *testing.T) {
 					return nil
 				})
 			}
-			if err := responder.Patch(t.Context(), item, mergePatch(`{"spec":{"snoozedUntil":"2099-01-01T09:00:00Z"}}`)); err != nil {
+			tomorrow := time.Now().UTC().AddDate(0, 0, 1).Format(time.RFC3339)
+			if err := responder.Patch(t.Context(), item, mergePatch(`{"spec":{"snoozedUntil":"`+tomorrow+`"}}`)); err != nil {
 				t.Error("the responder cannot snooze:", err)
 			}
 			i.checkPlannerAndPage(item)

@@ -206,8 +206,8 @@ spec:
       t.hasValue()).map(t, timestamp(t.value()))'
     name: oldDueTimes
   - expression: oldObject.?status.?movedActions.orValue([]).exists(a, a.type == 'Completed'
-      && a.?lapsed.orValue(false)) && !oldObject.spec.?completion.?dueTime.optMap(t,
-      timestamp(t) in variables.oldDueTimes).orValue(false)
+      && a.state == 'Lapsed') && !oldObject.spec.?completion.?dueTime.optMap(t, timestamp(t)
+      in variables.oldDueTimes).orValue(false)
     name: hasCompletionLapsed
   - expression: variables.completed && object.spec.?completion.?by.orValue('').startsWith('link:')
       && (oldObject.spec.?state.orValue('') != 'Completed' || variables.hasCompletionLapsed
@@ -352,6 +352,38 @@ spec:
       owner.apiVersion == 'workitem.dev/v1alpha1' && owner.kind == 'NotificationOutbox'
       && owner.name == oldObject.metadata.name))
     name: claimBefore
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  labels:
+    app.kubernetes.io/name: workitem-operator
+  name: workitem-operator-pauses
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    resourceRules:
+    - apiGroups:
+      - workitem.dev
+      apiVersions:
+      - v1alpha1
+      operations:
+      - UPDATE
+      resources:
+      - workitems
+  validations:
+  - expression: variables.ends[0].all(end, end in variables.ends[1] || variables.starts.exists(start,
+      end - duration('87696h') <= start))
+    message: a snooze or an acknowledgement cannot last for more than 10 years; check
+      the year, or cancel the item
+  variables:
+  - expression: '[dyn(object), dyn(oldObject)].map(o, [o.spec.?snoozedUntil, o.spec.?acknowledgement.?until]
+      .filter(t, t.hasValue()).map(t, timestamp(t.value())))'
+    name: ends
+  - expression: (dyn(object.metadata).?managedFields.orValue([]).map(f, f.?time) +
+      [dyn(object.metadata).?creationTimestamp, dyn(object).spec.?dueTime, dyn(object).spec.?rescheduled.?dueTime])
+      .filter(t, t.hasValue()).map(t, timestamp(t.value()))
+    name: starts
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
@@ -561,7 +593,7 @@ spec:
       < variables.after.manifest || variables.keepsRenewal)
     name: hasLaterDeadline
   - expression: variables.isItem && !dyn(object).?status.?movedActions.orValue([]).exists(a,
-      a.type == variables.spec.state && a.?lapsed.orValue(false)) && (variables.spec.state
+      a.type == variables.spec.state && a.state == 'Lapsed') && (variables.spec.state
       == 'Cancelled' || (variables.spec.state == 'Completed' && !variables.hasLaterDeadline))
     name: isFinished
   - expression: variables.moves && variables.spec.state == 'Completed' && variables.hasLaterDeadline
@@ -646,6 +678,17 @@ metadata:
   name: workitem-operator-leases
 spec:
   policyName: workitem-operator-leases
+  validationActions:
+  - Deny
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  labels:
+    app.kubernetes.io/name: workitem-operator
+  name: workitem-operator-pauses
+spec:
+  policyName: workitem-operator-pauses
   validationActions:
   - Deny
 ---

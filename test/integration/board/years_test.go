@@ -40,10 +40,7 @@ var yearlyPhases = map[string]v1alpha1.WorkItemPhase{
 
 func TestItemFromGitNotifiesEveryYear(t *testing.T) {
 	s := newSite(t)
-	answers := s.NewActionPage()
-	const pageAccount = "workitem-operator-answers"
-	s.Bind("workitem-responder", rbacv1.Subject{Kind: rbacv1.ServiceAccountKind, Namespace: system, Name: pageAccount})
-	s.StartManager(framework.Run(options.Answers), framework.WithActionPage(answers), runAs(pageAccount))
+	answers := s.startAnswerPage()
 	first := time.Date(time.Now().Year()+1, time.June, 15, 9, 0, 0, 0, time.UTC)
 	s.bind("responder", rbacv1.UserKind, s.email("ada"))
 	s.bind("editor", rbacv1.UserKind, s.email("ada"))
@@ -82,20 +79,54 @@ func TestItemFromGitNotifiesEveryYear(t *testing.T) {
 	}
 }
 
+// The policy lets a link complete only an active item, and here spec.state is still Completed.
+func TestLinkCompletesTheYearAfterABareCompletion(t *testing.T) {
+	s := newSite(t)
+	answers := s.startAnswerPage()
+	first := time.Date(time.Now().Year()+1, time.June, 15, 9, 0, 0, 0, time.UTC)
+	next := first.AddDate(1, 0, 0)
+	s.start(map[string]idp.Account{"ada": {Claims: map[string]any{"email": s.email("ada"), "exp": next.AddDate(1, 0, 0).Unix()}}})
+	y := s.createYearlyProvider("link", "complete")
+	s.commitDueTime(y, first)
+	manager := s.startAt(first.AddDate(0, -1, 0), framework.WithActionPage(answers))
+	s.ChangeItem(y.name(), func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted })
+	s.awaitPhase(y, v1alpha1.PhaseCompleted)
+	s.commitDueTime(y, next)
+	s.awaitPhase(y, v1alpha1.PhaseOpen)
+	manager.Stop()
+
+	s.startAt(next.Add(time.Minute), framework.WithActionPage(answers))
+	s.takeAction(s.signIn("ada"), y, s.receiveOverdue(y, 0, next), time.Time{})
+	s.awaitPhase(y, v1alpha1.PhaseCompleted)
+}
+
+// startAnswerPage starts the answer page with its own ServiceAccount.
+func (s *site) startAnswerPage() *framework.ActionPage {
+	answers := s.NewActionPage()
+	const pageAccount = "workitem-operator-answers"
+	s.Bind("workitem-responder", rbacv1.Subject{Kind: rbacv1.ServiceAccountKind, Namespace: system, Name: pageAccount})
+	s.StartManager(framework.Run(options.Answers), framework.WithActionPage(answers), runAs(pageAccount))
+	return answers
+}
+
 func (s *site) createYearlyProviders() (items []yearlyItem) {
 	for _, frontend := range []string{"plugin", "board", "link"} {
 		for action := range yearlyPhases {
 			if frontend == "link" && action == "cancel" {
 				continue // Cancelling needs a sign-in.
 			}
-			y := yearlyItem{frontend: frontend, action: action}
-			y.receiver = s.Provider(y.name(), deliverytest.AlwaysStatus(http.StatusOK), func(p *v1alpha1.NotificationProvider) {
-				p.Spec.Webhook.AnswerURL = "Include"
-			})
-			items = append(items, y)
+			items = append(items, s.createYearlyProvider(frontend, action))
 		}
 	}
 	return items
+}
+
+func (s *site) createYearlyProvider(frontend, action string) yearlyItem {
+	y := yearlyItem{frontend: frontend, action: action}
+	y.receiver = s.Provider(y.name(), deliverytest.AlwaysStatus(http.StatusOK), func(p *v1alpha1.NotificationProvider) {
+		p.Spec.Webhook.AnswerURL = "Include"
+	})
+	return y
 }
 
 func (s *site) commitDueTime(y yearlyItem, due time.Time) {

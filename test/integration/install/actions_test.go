@@ -41,7 +41,7 @@ func TestResponderRoleAllowsOnlyActions(t *testing.T) {
 		})
 	}
 	runAttempts(t, []attempt{
-		{"snooze", responder, patch(item, `{"spec":{"snoozedUntil":"2099-01-01T09:00:00Z"}}`), ""},
+		{"snooze", responder, patch(item, `{"spec":{"snoozedUntil":`+inYears(1)+`}}`), ""},
 		{"remove the snooze", responder, patch(item, `{"spec":{"snoozedUntil":null}}`), ""},
 		{"complete with a note", responder, patch(item, `{"spec":{"state":"Completed","completion":{"by":"responder","note":"Serial 4711"}}}`), ""},
 		{"change the completion note", responder, patch(item, `{"spec":{"completion":{"note":"Serial 4712"}}}`), ""},
@@ -96,7 +96,7 @@ func TestActionPageMayOnlyWriteActions(t *testing.T) {
 		{"read the item", page, read(&v1alpha1.WorkItem{}), ""},
 		{"acknowledge", page, patch(item, `{"spec":{"acknowledgement":{"by":"link:platform/pager","occurrence":1}}}`), ""},
 		{"release", page, patch(item, `{"spec":{"acknowledgement":{"occurrence":1,"until":"2020-01-01T09:00:00Z"}}}`), ""},
-		{"snooze", page, patch(item, `{"spec":{"snoozedUntil":"2099-01-01T09:00:00Z"}}`), ""},
+		{"snooze", page, patch(item, `{"spec":{"snoozedUntil":`+inYears(1)+`}}`), ""},
 		{"attribute a snooze", page, patch(item, `{"spec":{"lastAction":{"type":"Snoozed","by":"link:pager"}}}`), ""},
 		{"attribute a snooze to a user", page, patch(item, `{"spec":{"lastAction":{"type":"Snoozed","by":"ada"}}}`), link},
 		{"attribute another action", page, patch(item, `{"spec":{"lastAction":{"type":"Assigned","by":"link:pager"}}}`), link},

@@ -4,6 +4,7 @@
 package lifecycle_test
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -18,9 +19,15 @@ type modelSpec struct {
 
 	quiet bool // Team has quiet hours at night.
 
-	due, snoozed int // 0 if there is none.
-	done         bool
-	ack          ack
+	due, until int  // 0 if there is none. until is the end of the snooze.
+	isMarked   bool // The state is Completed.
+	ack        ack
+}
+
+// binding is the date for which a snooze or a completion holds, once the due time has changed.
+type binding struct {
+	due       int // 0 if the due time has not changed since the action.
+	hasLapsed bool
 }
 
 type step struct {
@@ -53,6 +60,12 @@ func (m delivery) String() string {
 type model struct {
 	modelSpec
 	sent []delivery
+
+	// These are the snooze and the completion of the spec, unless they have lapsed.
+	snoozed            int
+	done               bool
+	snooze, completion binding
+	wasDone            bool // At the previous evaluation.
 
 	overdue     bool
 	occurrence  int
@@ -115,6 +128,7 @@ const (
 
 // evaluate evaluates the item at one minute.
 func (p *model) evaluate(now int) {
+	p.lapse(now)
 	dueAt := max(p.due, p.snoozed)
 	if p.due == 0 {
 		dueAt = 0
@@ -150,6 +164,49 @@ func (p *model) evaluate(now int) {
 	p.sendDelayed(now, dueAt)
 	p.isEdited = false
 	p.seen = p.modelSpec
+	p.wasDone = p.done
+}
+
+// lapse decides whether the snooze and the completion in the spec hold for the due time.
+func (p *model) lapse(now int) {
+	if p.until != p.seen.until {
+		p.snooze = binding{}
+	}
+	if !p.isMarked {
+		p.completion = binding{}
+	}
+	if hasMoved := p.seen.due != 0 && p.due != p.seen.due; hasMoved {
+		if p.isMarked {
+			p.completion.move(p.seen.due, p.due, func(bound int) bool { return p.due > now || p.due > bound })
+		}
+		if p.until > now || p.snooze.due != 0 {
+			p.snooze.move(p.seen.due, p.due, func(bound int) bool { return p.until > now && p.endsSnooze(bound, now) })
+		}
+	}
+	p.done = p.isMarked && !p.completion.hasLapsed
+	p.snoozed = p.until
+	if p.snooze.hasLapsed {
+		p.snoozed = 0
+	}
+}
+
+func (b *binding) move(from, to int, isOtherDeadline func(bound int) bool) {
+	b.due = cmp.Or(b.due, from)
+	b.hasLapsed = to != b.due && (b.hasLapsed || isOtherDeadline(b.due))
+}
+
+// endsSnooze reports whether a new due time ends a running snooze of another one.
+func (p *model) endsSnooze(bound, now int) bool {
+	if bound <= now {
+		return p.due > now // Otherwise a missed date is corrected.
+	}
+	return p.due < p.until || p.beginsNextDeadline(now)
+}
+
+func (p *model) beginsNextDeadline(now int) bool {
+	isFarAhead := p.due-p.seen.due >= 23*60 && p.due-now > 30*day
+	followsCompletion := p.wasDone && p.due > p.seen.due
+	return followsCompletion || (p.isNotified && isFarAhead)
 }
 
 // trackDeadline notes when the next deadline begins, and reports whether the item returns to the previous one.
@@ -158,9 +215,7 @@ func (p *model) trackDeadline(now, dueAt int) (hasReturned bool) {
 	if p.due == p.seen.due || staysOverdue {
 		return false
 	}
-	isFarAhead := p.due-p.seen.due >= 23*60 && p.due-now > 30*day
-	followsCompletion := p.seen.done && p.due > p.seen.due
-	if p.isNotified && (isFarAhead || followsCompletion) {
+	if p.beginsNextDeadline(now) {
 		p.endedDue = p.seen.due
 		p.isNotified = false
 		return false
@@ -438,7 +493,7 @@ func (p *model) clear(now int, overdue, begins bool, dueAt int) {
 	for _, in := range p.incidents {
 		current := in.occurrence == p.occurrence && overdue && !begins
 		toCome := in.occurrence == p.occurrence+1 && !p.done && (begins || (in.due == p.due && dueAt == p.due))
-		isSnoozedAnew := now < p.snoozed && p.snoozed != p.seen.snoozed
+		isSnoozedAnew := now < p.snoozed && p.until != p.seen.until
 		if current || (toCome && !isSnoozedAnew && !hasReturned) {
 			open = append(open, in)
 			continue

@@ -161,26 +161,22 @@ func randomActionTimes(rnd *rand.Rand) []int {
 
 // applyRandomAction applies a random user action. usual is a due time that the item may return to.
 func applyRandomAction(rnd *rand.Rand, p *model, now, usual int) {
-	move := func(due int) {
-		if due != p.due && p.snoozed > now {
-			p.snoozed = 0 // As the plugin does. test/simulation covers the snoozes that a manifest leaves in the spec.
-		}
-		p.done = false
-		p.due = due
-	}
 	switch rnd.IntN(9) {
 	case 0:
-		p.done = true
-	case 1, 2:
-		move(max(1, now+rnd.IntN(90*1440)-5*1440))
+		p.isMarked = true
+	case 1:
+		p.isMarked = false
+		fallthrough
+	case 2:
+		p.due = max(1, now+rnd.IntN(90*1440)-5*1440)
 	case 3:
-		p.snoozed = now + rnd.IntN(10*1440)
+		p.until = now + rnd.IntN(10*1440)
 	case 4:
-		p.snoozed = 0
+		p.until = 0
 	case 5:
-		move(usual)
+		p.due = usual
 	case 6:
-		p.done = !p.done
+		p.isMarked = !p.isMarked
 	default:
 		p.ack = ack{occurrence: p.occurrence, overdue: p.overdue, due: p.due}
 		if !p.overdue {
@@ -202,11 +198,9 @@ func applySpec(item *v1alpha1.WorkItem, w *modelSpec) {
 		}
 		return &metav1.Time{Time: minute(n)}
 	}
-	item.Spec.DueTime, item.Spec.SnoozedUntil = at(w.due), at(w.snoozed)
-	if w.done {
-		// The completion names its date. A bare one would lapse if the item was reopened, moved and completed during an outage.
+	item.Spec.DueTime, item.Spec.SnoozedUntil = at(w.due), at(w.until)
+	if w.isMarked {
 		item.Spec.State = v1alpha1.StateCompleted
-		item.Spec.Completion = &v1alpha1.Completion{DueTime: item.Spec.DueTime}
 	}
 	if w.every > 0 {
 		item.Spec.RepeatEvery = fmt.Sprintf("%dm", w.every)

@@ -37,8 +37,8 @@ var (
 		burst: 4000, pairs: 5, idle: []int{10000, 50000, 100000}, steady: time.Minute, late: 2000, perReplica: 300, neighbours: 600,
 		limited: 300, sources: 10000, grouping: 1000, storms: []int{2000, 10000}, used: []int{1000, 10000},
 	}
-	// gate is a small workload that is enough to detect regressions.
-	gate = sizes{burst: 300, pairs: 1, idle: []int{200}, limited: 150, sources: 200}
+	// gate is a small workload that is enough to detect regressions. The ratio of a single pair can be half of the median.
+	gate = sizes{burst: 300, pairs: 3, idle: []int{200}, limited: 150, sources: 200}
 )
 
 // benchCase is a benchmark that runs on its own API server.

@@ -1107,8 +1107,11 @@ spec:
                     x-kubernetes-validations:
                     - message: replyTimeout must be a duration such as 10m, between
                         1s and 1h
-                      rule: self.matches('^([0-9]+(\\.[0-9]+)?(ms|s|m|h))+$') && duration(self)
-                        >= duration('1s') && duration(self) <= duration('1h')
+                      rule: ((self != '' && self.matches('^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'))
+                        && [(timestamp(int('0' + self.find('[0-9]+w').replace('w',
+                        '')) * 604800 + int('0' + self.find('[0-9]+d').replace('d',
+                        '')) * 86400) + duration('0s' + self.find('([0-9.]+(h|m|s|ms|us|µs|ns))+$')))
+                        - timestamp(0)].all(d, d >= duration('1s') && d <= duration('1h0m0s')))
                   tls:
                     description: tls configures encryption. If omitted, the operator
                       uses STARTTLS.
@@ -1209,8 +1212,11 @@ spec:
                     x-kubernetes-validations:
                     - message: wait must be a duration such as 30s, between 1s and
                         10m
-                      rule: self.matches('^([0-9]+(\\.[0-9]+)?(ms|s|m|h))+$') && duration(self)
-                        >= duration('1s') && duration(self) <= duration('10m')
+                      rule: ((self != '' && self.matches('^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'))
+                        && [(timestamp(int('0' + self.find('[0-9]+w').replace('w',
+                        '')) * 604800 + int('0' + self.find('[0-9]+d').replace('d',
+                        '')) * 86400) + duration('0s' + self.find('([0-9.]+(h|m|s|ms|us|µs|ns))+$')))
+                        - timestamp(0)].all(d, d >= duration('1s') && d <= duration('10m0s')))
                 type: object
               headline:
                 description: |-
@@ -1272,14 +1278,17 @@ spec:
                     default: 24h
                     description: |-
                       window is how long the receiver remembers a key, measured from the first delivery attempt.
-                      Defaults to 24h. It must be between 1s and 87600h.
+                      Defaults to 24h. It must be between 1s and 3650d.
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
                     - message: window must be a duration such as 24h, between 1s and
-                        87600h
-                      rule: self.matches('^([0-9]+(\\.[0-9]+)?(ms|s|m|h))+$') && duration(self)
-                        >= duration('1s') && duration(self) <= duration('87600h')
+                        3650d
+                      rule: ((self != '' && self.matches('^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'))
+                        && [(timestamp(int('0' + self.find('[0-9]+w').replace('w',
+                        '')) * 604800 + int('0' + self.find('[0-9]+d').replace('d',
+                        '')) * 86400) + duration('0s' + self.find('([0-9.]+(h|m|s|ms|us|µs|ns))+$')))
+                        - timestamp(0)].all(d, d >= duration('1s') && d <= duration('87600h0m0s')))
                 type: object
               leaseDuration:
                 default: 60s
@@ -1292,8 +1301,11 @@ spec:
                 x-kubernetes-validations:
                 - message: leaseDuration must be a duration such as 60s, between 5s
                     and 1h
-                  rule: self.matches('^([0-9]+(\\.[0-9]+)?(ms|s|m|h))+$') && duration(self)
-                    >= duration('5s') && duration(self) <= duration('1h')
+                  rule: ((self != '' && self.matches('^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'))
+                    && [(timestamp(int('0' + self.find('[0-9]+w').replace('w', ''))
+                    * 604800 + int('0' + self.find('[0-9]+d').replace('d', '')) *
+                    86400) + duration('0s' + self.find('([0-9.]+(h|m|s|ms|us|µs|ns))+$')))
+                    - timestamp(0)].all(d, d >= duration('5s') && d <= duration('1h0m0s')))
               maxInFlight:
                 default: 16
                 description: |-
@@ -1370,10 +1382,11 @@ spec:
               onEnd:
                 description: |-
                   onEnd specifies whether a notified provider is told when the item is completed, cancelled,
-                  rescheduled or snoozed. Tell sends a follow-up after the earlier notifications and resolves
-                  incidents. Ignore sends no follow-up. Defaults to Tell for PagerDuty and with
+                  rescheduled or snoozed. Notify sends a follow-up after the earlier notifications and resolves
+                  incidents. Ignore sends no follow-up. Defaults to Notify for PagerDuty and with
                   `slack.followUps: Edit` or ticket.comment, and to Ignore otherwise.
                 enum:
+                - Notify
                 - Tell
                 - Ignore
                 type: string
@@ -1477,7 +1490,10 @@ spec:
                     x-kubernetes-validations:
                     - message: timeZone must be an IANA time zone name, for example
                         Europe/Berlin or UTC
-                      rule: self != 'Local' && self.matches('^[A-Za-z0-9_+-]+(/[A-Za-z0-9_+-]+)*$')
+                      optionalOldSelf: true
+                      rule: (oldSelf.hasValue() && oldSelf.value() == self) || !(self
+                        in ['Local', 'localtime']) && self.matches('^[A-Za-z0-9_+-]+(/[A-Za-z0-9_+-]+)*$')
+                        && timestamp(0).getHours(self) >= 0
                   weekly:
                     description: weekly lists up to 16 time ranges that recur every
                       week.
@@ -1561,8 +1577,11 @@ spec:
                     x-kubernetes-validations:
                     - message: period must be a duration such as 5m, between 1s and
                         24h
-                      rule: self.matches('^([0-9]+(\\.[0-9]+)?(ms|s|m|h))+$') && duration(self)
-                        >= duration('1s') && duration(self) <= duration('24h')
+                      rule: ((self != '' && self.matches('^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'))
+                        && [(timestamp(int('0' + self.find('[0-9]+w').replace('w',
+                        '')) * 604800 + int('0' + self.find('[0-9]+d').replace('d',
+                        '')) * 86400) + duration('0s' + self.find('([0-9.]+(h|m|s|ms|us|µs|ns))+$')))
+                        - timestamp(0)].all(d, d >= duration('1s') && d <= duration('24h0m0s')))
                   requests:
                     description: |-
                       requests is the maximum number of delivery attempts in any period. It must be between 1 and
@@ -1611,51 +1630,71 @@ spec:
                     description: |-
                       deadline is how long the operator retries a notification that still applies, measured from the
                       first delivery attempt. The deadline is paused while the provider is suspended, missing, not Ready
-                      or missing its Secret. Defaults to 8760h, which is a year. It must be between 1s and 87600h.
+                      or missing its Secret. Defaults to 8760h, which is a year. It must be between 1s and 3650d.
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
                     - message: deadline must be a duration such as 24h, between 1s
-                        and 87600h
-                      rule: self.matches('^([0-9]+(\\.[0-9]+)?(ms|s|m|h))+$') && duration(self)
-                        >= duration('1s') && duration(self) <= duration('87600h')
+                        and 3650d
+                      rule: ((self != '' && self.matches('^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'))
+                        && [(timestamp(int('0' + self.find('[0-9]+w').replace('w',
+                        '')) * 604800 + int('0' + self.find('[0-9]+d').replace('d',
+                        '')) * 86400) + duration('0s' + self.find('([0-9.]+(h|m|s|ms|us|µs|ns))+$')))
+                        - timestamp(0)].all(d, d >= duration('1s') && d <= duration('87600h0m0s')))
                   initialBackoff:
                     default: 1s
                     description: |-
                       initialBackoff is the minimum delay between two delivery attempts. Each delay is chosen at
                       random between initialBackoff and an upper bound that doubles with every attempt, up to
-                      maxBackoff. Defaults to 1s. It must be between 100ms and 87600h.
+                      maxBackoff. Defaults to 1s. It must be between 100ms and 3650d.
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
                     - message: initialBackoff must be a duration such as 1s, between
-                        100ms and 87600h
-                      rule: self.matches('^([0-9]+(\\.[0-9]+)?(ms|s|m|h))+$') && duration(self)
-                        >= duration('100ms') && duration(self) <= duration('87600h')
+                        100ms and 3650d
+                      rule: ((self != '' && self.matches('^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'))
+                        && [(timestamp(int('0' + self.find('[0-9]+w').replace('w',
+                        '')) * 604800 + int('0' + self.find('[0-9]+d').replace('d',
+                        '')) * 86400) + duration('0s' + self.find('([0-9.]+(h|m|s|ms|us|µs|ns))+$')))
+                        - timestamp(0)].all(d, d >= duration('100ms') && d <= duration('87600h0m0s')))
                   maxBackoff:
                     default: 10m
                     description: |-
                       maxBackoff is the maximum delay between two delivery attempts, except after a day of server errors
                       that may each hide a delivery. It also caps the receiver's Retry-After value. Defaults to 10m. It
-                      must be between 100ms and 87600h and must not exceed deadline, so set it if deadline is shorter
+                      must be between 100ms and 3650d and must not exceed deadline, so set it if deadline is shorter
                       than 10m.
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
                     - message: maxBackoff must be a duration such as 10m, between
-                        100ms and 87600h
-                      rule: self.matches('^([0-9]+(\\.[0-9]+)?(ms|s|m|h))+$') && duration(self)
-                        >= duration('100ms') && duration(self) <= duration('87600h')
+                        100ms and 3650d
+                      rule: ((self != '' && self.matches('^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'))
+                        && [(timestamp(int('0' + self.find('[0-9]+w').replace('w',
+                        '')) * 604800 + int('0' + self.find('[0-9]+d').replace('d',
+                        '')) * 86400) + duration('0s' + self.find('([0-9.]+(h|m|s|ms|us|µs|ns))+$')))
+                        - timestamp(0)].all(d, d >= duration('100ms') && d <= duration('87600h0m0s')))
                 type: object
                 x-kubernetes-validations:
                 - message: initialBackoff must not be longer than maxBackoff; shorten
                     initialBackoff or set a longer maxBackoff
-                  rule: '![self.initialBackoff, self.maxBackoff].all(d, d.matches(''^([0-9.]+(ms|s|m|h))+$''))
-                    || duration(self.initialBackoff) <= duration(self.maxBackoff)'
+                  rule: '![self.initialBackoff, self.maxBackoff].all(d, (d != ''''
+                    && d.matches(''^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'')))
+                    || (timestamp(int(''0'' + self.initialBackoff.find(''[0-9]+w'').replace(''w'',
+                    '''')) * 604800 + int(''0'' + self.initialBackoff.find(''[0-9]+d'').replace(''d'',
+                    '''')) * 86400) + duration(''0s'' + self.initialBackoff.find(''([0-9.]+(h|m|s|ms|us|µs|ns))+$'')))
+                    <= (timestamp(int(''0'' + self.maxBackoff.find(''[0-9]+w'').replace(''w'',
+                    '''')) * 604800 + int(''0'' + self.maxBackoff.find(''[0-9]+d'').replace(''d'',
+                    '''')) * 86400) + duration(''0s'' + self.maxBackoff.find(''([0-9.]+(h|m|s|ms|us|µs|ns))+$'')))'
                 - message: maxBackoff must not be longer than deadline; set a shorter
                     maxBackoff (its default is 10m) or a longer deadline
-                  rule: '![self.maxBackoff, self.deadline].all(d, d.matches(''^([0-9.]+(ms|s|m|h))+$''))
-                    || duration(self.maxBackoff) <= duration(self.deadline)'
+                  rule: '![self.maxBackoff, self.deadline].all(d, (d != '''' && d.matches(''^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'')))
+                    || (timestamp(int(''0'' + self.maxBackoff.find(''[0-9]+w'').replace(''w'',
+                    '''')) * 604800 + int(''0'' + self.maxBackoff.find(''[0-9]+d'').replace(''d'',
+                    '''')) * 86400) + duration(''0s'' + self.maxBackoff.find(''([0-9.]+(h|m|s|ms|us|µs|ns))+$'')))
+                    <= (timestamp(int(''0'' + self.deadline.find(''[0-9]+w'').replace(''w'',
+                    '''')) * 604800 + int(''0'' + self.deadline.find(''[0-9]+d'').replace(''d'',
+                    '''')) * 86400) + duration(''0s'' + self.deadline.find(''([0-9.]+(h|m|s|ms|us|µs|ns))+$'')))'
               sharedWith:
                 description: |-
                   sharedWith allows items in other namespaces to use this provider without access to its Secrets.
@@ -1762,7 +1801,7 @@ spec:
                       rule: self.matches('^#?[^#@\\s\\x00-\\x1f]+$')
                   followUps:
                     description: |-
-                      followUps controls the messages that `onEnd: Tell` and `onAcknowledge: Notify` send.
+                      followUps controls the messages that `onEnd: Notify` and `onAcknowledge: Notify` send.
                       Broadcast (the default) shows them in the channel and mentions the recipient. Quiet keeps them in
                       the thread and mentions no one. Edit replaces the first and the latest message, and requires
                       tokenFrom. Reminders, escalations and repeats are always broadcast.
@@ -1885,7 +1924,7 @@ spec:
                   comment:
                     description: |-
                       comment configures the comment that follows each update. Trackers notify no one of an edit, so
-                      without it, users learn only that a ticket was opened or closed. With it, onEnd defaults to Tell and
+                      without it, users learn only that a ticket was opened or closed. With it, onEnd defaults to Notify and
                       onAcknowledge to Notify, and each delivery attempt counts as two requests for rateLimit.
                     properties:
                       body:
@@ -2210,7 +2249,10 @@ spec:
                 x-kubernetes-validations:
                 - message: timeZone must be an IANA time zone name, such as Europe/Berlin
                     or UTC
-                  rule: self != 'Local' && self.matches('^[A-Za-z0-9_+-]+(/[A-Za-z0-9_+-]+)*$')
+                  optionalOldSelf: true
+                  rule: (oldSelf.hasValue() && oldSelf.value() == self) || !(self
+                    in ['Local', 'localtime']) && self.matches('^[A-Za-z0-9_+-]+(/[A-Za-z0-9_+-]+)*$')
+                    && timestamp(0).getHours(self) >= 0
               timeout:
                 default: 10s
                 description: timeout is the time limit for one request. Defaults to
@@ -2220,21 +2262,27 @@ spec:
                 x-kubernetes-validations:
                 - message: timeout must be a duration such as 10s, between 100ms and
                     1h
-                  rule: self.matches('^([0-9]+(\\.[0-9]+)?(ms|s|m|h))+$') && duration(self)
-                    >= duration('100ms') && duration(self) <= duration('1h')
+                  rule: ((self != '' && self.matches('^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'))
+                    && [(timestamp(int('0' + self.find('[0-9]+w').replace('w', ''))
+                    * 604800 + int('0' + self.find('[0-9]+d').replace('d', '')) *
+                    86400) + duration('0s' + self.find('([0-9.]+(h|m|s|ms|us|µs|ns))+$')))
+                    - timestamp(0)].all(d, d >= duration('100ms') && d <= duration('1h0m0s')))
               ttlAfterFinished:
                 default: 168h
                 description: |-
                   ttlAfterFinished is the retention period for a finished NotificationOutbox and its Lease.
-                  Defaults to 168h. It must be between 10m and 87600h.
+                  Defaults to 168h. It must be between 10m and 3650d.
                 maxLength: 32
                 type: string
                 x-kubernetes-validations:
-                - message: ttlAfterFinished must be a duration such as 168h, between
-                    10m and 87600h; the minimum prevents duplicates from a replica
+                - message: ttlAfterFinished must be a duration such as 1w, between
+                    10m and 3650d; the minimum prevents duplicates from a replica
                     with a stale cache
-                  rule: self.matches('^([0-9]+(\\.[0-9]+)?(ms|s|m|h))+$') && duration(self)
-                    >= duration('10m') && duration(self) <= duration('87600h')
+                  rule: ((self != '' && self.matches('^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'))
+                    && [(timestamp(int('0' + self.find('[0-9]+w').replace('w', ''))
+                    * 604800 + int('0' + self.find('[0-9]+d').replace('d', '')) *
+                    86400) + duration('0s' + self.find('([0-9.]+(h|m|s|ms|us|µs|ns))+$')))
+                    - timestamp(0)].all(d, d >= duration('10m0s') && d <= duration('87600h0m0s')))
               type:
                 description: |-
                   type is the type of service: Webhook, Slack, MicrosoftTeams, PagerDuty, Email or Ticket. The
@@ -2774,8 +2822,13 @@ spec:
                 retries also wait for their group; set a shorter wait or a longer
                 deadline
               rule: '!has(self.grouping) || ![self.grouping.wait, self.retry.deadline].all(d,
-                d.matches(''^([0-9.]+(ms|s|m|h))+$'')) || duration(self.grouping.wait)
-                < duration(self.retry.deadline)'
+                (d != '''' && d.matches(''^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'')))
+                || (timestamp(int(''0'' + self.grouping.wait.find(''[0-9]+w'').replace(''w'',
+                '''')) * 604800 + int(''0'' + self.grouping.wait.find(''[0-9]+d'').replace(''d'',
+                '''')) * 86400) + duration(''0s'' + self.grouping.wait.find(''([0-9.]+(h|m|s|ms|us|µs|ns))+$'')))
+                < (timestamp(int(''0'' + self.retry.deadline.find(''[0-9]+w'').replace(''w'',
+                '''')) * 604800 + int(''0'' + self.retry.deadline.find(''[0-9]+d'').replace(''d'',
+                '''')) * 86400) + duration(''0s'' + self.retry.deadline.find(''([0-9.]+(h|m|s|ms|us|µs|ns))+$'')))'
           status:
             default:
               observedGeneration: -1
@@ -3038,32 +3091,40 @@ spec:
       jsonPath: .status.phase
       name: Phase
       type: string
-    - jsonPath: .spec.priority
-      name: Priority
-      type: string
-    - description: 'The due time that applies: Rescheduled if it is set, and otherwise
-        spec.dueTime'
-      jsonPath: .*['rescheduledDueTime','dueTime']
+    - description: The day of the current deadline in the item's time zone, or its
+        time in UTC if it has no zone
+      jsonPath: .status.due
       name: Due
       type: string
     - jsonPath: .spec.assignee
       name: Assignee
       type: string
-    - description: Whether all notifications of the latest occurrence were sent
-      jsonPath: .status.conditions[?(@.type=="Notified")].status
-      name: Notified
+    - description: Why the item needs attention. The Degraded condition has the remedy
+      jsonPath: .status.conditions[?(@.type=="Degraded")].reason
+      name: Problem
       type: string
     - jsonPath: .metadata.creationTimestamp
       name: Age
       type: date
+    - jsonPath: .spec.priority
+      name: Priority
+      priority: 1
+      type: string
+    - description: Whether all notifications of the latest occurrence were sent
+      jsonPath: .status.conditions[?(@.type=="Notified")].status
+      name: Notified
+      priority: 1
+      type: string
+    - description: The due time of the current deadline
+      jsonPath: .status.history.observed.dueTime
+      name: Due time
+      priority: 1
+      type: string
     - description: The due time that applies instead of spec.dueTime after a renewal
         or rescheduling
       jsonPath: .status.rescheduledDueTime
       name: Rescheduled
-      type: string
-    - description: Why the item needs attention. The Degraded condition has the remedy
-      jsonPath: .status.conditions[?(@.type=="Degraded")].reason
-      name: Problem
+      priority: 1
       type: string
     - description: The end of the latest snooze
       jsonPath: .spec.snoozedUntil
@@ -3381,21 +3442,24 @@ spec:
                   properties:
                     after:
                       description: |-
-                        after is the delay between the due time and this step, for example 2h or 90m. A step with 0s
+                        after is the delay between the due time and this step, for example 2h or 3d. A step with 0s
                         fires at the due time. For a snoozed item, the delay is measured from snoozedUntil. The maximum
-                        is 87600h.
+                        is 3650d.
                       maxLength: 32
                       type: string
                       x-kubernetes-validations:
-                      - message: after must be a duration such as 2h or 1h30m, either
-                          0s or between 1ms and 87600h
-                        messageExpression: 'self.matches(''^[0-9]+[dw]'') ? ''after
-                          must be in hours, minutes and seconds; use 24h for 1d and
-                          168h for 1w'' : ''after must be a duration such as 2h or
-                          1h30m, either 0s or between 1ms and 87600h'''
-                        rule: self.matches('^([0-9]+(\\.[0-9]+)?(ms|s|m|h))+$') &&
-                          (duration(self) == duration('0s') || duration(self) >= duration('1ms')
-                          && duration(self) <= duration('87600h'))
+                      - message: after must be a duration such as 2h, 1h30m or 3d,
+                          either 0s or between 1ms and 3650d
+                        rule: ((self != '' && self.matches('^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'))
+                          && [(timestamp(int('0' + self.find('[0-9]+w').replace('w',
+                          '')) * 604800 + int('0' + self.find('[0-9]+d').replace('d',
+                          '')) * 86400) + duration('0s' + self.find('([0-9.]+(h|m|s|ms|us|µs|ns))+$')))
+                          - timestamp(0)].all(d, d >= duration('1ms') && d <= duration('87600h0m0s')))
+                          || ((self != '' && self.matches('^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'))
+                          && [(timestamp(int('0' + self.find('[0-9]+w').replace('w',
+                          '')) * 604800 + int('0' + self.find('[0-9]+d').replace('d',
+                          '')) * 86400) + duration('0s' + self.find('([0-9.]+(h|m|s|ms|us|µs|ns))+$')))
+                          - timestamp(0)].all(d, d >= duration('0s') && d <= duration('0s')))
                     notify:
                       description: notify lists the providers to notify at this step.
                         It must have 1 to 16 entries.
@@ -3436,9 +3500,11 @@ spec:
                 x-kubernetes-validations:
                 - message: escalations must be in increasing order of after, without
                     duplicates; reorder the steps or change their after values
-                  rule: self.exists(e, !e.after.matches('^([0-9.]+(ms|s|m|h))+$'))
-                    || (self.map(e, duration(e.after)).isSorted() && self.all(e, self.exists_one(o,
-                    duration(o.after) == duration(e.after))))
+                  rule: self.exists(e, !(e.after != '' && e.after.matches('^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$')))
+                    || [self.map(e, (timestamp(int('0' + e.after.find('[0-9]+w').replace('w',
+                    '')) * 604800 + int('0' + e.after.find('[0-9]+d').replace('d',
+                    '')) * 86400) + duration('0s' + e.after.find('([0-9.]+(h|m|s|ms|us|µs|ns))+$'))))].all(l,
+                    l.isSorted() && l.all(t, l.exists_one(o, o == t)))
               lastAction:
                 description: |-
                   lastAction records who last cancelled, snoozed, reopened, assigned or rescheduled the item.
@@ -3634,19 +3700,21 @@ spec:
                   properties:
                     before:
                       description: |-
-                        before is how long before dueTime the reminder is sent, in weeks, days, hours and minutes, for
-                        example 30d, 2w, 36h or 1d12h. A day is 24 hours. It must be between 1m and 520w. It can also be
-                        calendar months (1mo to 99mo) or years (1y to 9y), which are counted in UTC.
-                      maxLength: 16
+                        before is how long before dueTime the reminder is sent, for example 30d, 2w, 36h or 1d12h. A day
+                        is 24 hours. It must be between 1m and 520w. It can also be calendar months (1mo to 99mo) or years
+                        (1y to 9y), which are counted in UTC.
+                      maxLength: 32
                       minLength: 2
                       type: string
                       x-kubernetes-validations:
                       - message: before must be a period such as 30d, 2w, 36h or 1d12h,
                           between 1m and 520w, or months or years such as 3mo or 1y
-                        rule: self.matches('^([1-9][0-9]?mo|[1-9]y)$') || self.matches('^([0-9]{1,3}w)?([0-9]{1,4}d)?([0-9]{1,5}h)?([0-9]{1,7}m)?$')
-                          && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60
-                          >= 60 && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60
-                          <= 314496000
+                        rule: self.matches('^(?:([1-9][0-9]?)mo|([1-9])y)$') || ((self
+                          != '' && self.matches('^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'))
+                          && [(timestamp(int('0' + self.find('[0-9]+w').replace('w',
+                          '')) * 604800 + int('0' + self.find('[0-9]+d').replace('d',
+                          '')) * 86400) + duration('0s' + self.find('([0-9.]+(h|m|s|ms|us|µs|ns))+$')))
+                          - timestamp(0)].all(d, d >= duration('1m0s') && d <= duration('87360h0m0s')))
                     notify:
                       description: |-
                         notify lists up to 16 providers that receive the reminder. Defaults to the providers in
@@ -3686,10 +3754,14 @@ spec:
                 x-kubernetes-validations:
                 - message: each reminder must have a different before value; 1d and
                     24h count as the same value, as do 1y and 12mo
-                  rule: '[self.map(r, r.before.endsWith(''mo'') ? -int(''0''+r.before.find(''[0-9]+''))
-                    : r.before.endsWith(''y'') ? -12*int(''0''+r.before.find(''[0-9]+''))
-                    : int(''0''+r.before.find(''[0-9]+w'').replace(''w'',''''))*604800+int(''0''+r.before.find(''[0-9]+d'').replace(''d'',''''))*86400+int(''0''+r.before.find(''[0-9]+h'').replace(''h'',''''))*3600+int(''0''+r.before.find(''[0-9]+m'').replace(''m'',''''))*60)].all(all,
-                    all.all(s, all.exists_one(o, o == s)))'
+                  rule: 'self.exists(r, !r.before.matches(''^(?:([1-9][0-9]?)mo|([1-9])y)$'')
+                    && !(r.before != '''' && r.before.matches(''^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'')))
+                    || [self.map(r, r.before.endsWith(''mo'') ? timestamp(-int(r.before.find(''[0-9]+'')))
+                    : r.before.endsWith(''y'') ? timestamp(-12 * int(r.before.find(''[0-9]+'')))
+                    : (timestamp(int(''0'' + r.before.find(''[0-9]+w'').replace(''w'',
+                    '''')) * 604800 + int(''0'' + r.before.find(''[0-9]+d'').replace(''d'',
+                    '''')) * 86400) + duration(''0s'' + r.before.find(''([0-9.]+(h|m|s|ms|us|µs|ns))+$''))))].all(l,
+                    l.all(t, l.exists_one(o, o == t)))'
               renewal:
                 description: |-
                   renewal supplies the next due time when a user completes the item with the kubectl plugin, on
@@ -3698,13 +3770,20 @@ spec:
                   every:
                     description: every is the interval in years, months, weeks or
                       days, for example 1y, 3mo, 2w or 90d.
-                    maxLength: 16
+                    maxLength: 32
                     minLength: 2
                     type: string
                     x-kubernetes-validations:
-                    - message: every must be a number with one of the units y, mo,
-                        w and d, such as 1y, 3mo or 90d
-                      rule: self.matches('^([1-9][0-9]?y|[1-9][0-9]{0,2}(mo|w)|[1-9][0-9]{0,3}d)$')
+                    - message: every must be whole days, weeks, months or years, such
+                        as 90d, 2w, 3mo or 1y, and at most 9999d or 999 months or
+                        years
+                      rule: (self.matches('^(?:([1-9][0-9]{0,2})mo|([1-9][0-9]{0,2})y)$')
+                        || (self != '' && self.matches('^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'))
+                        && [(timestamp(int('0' + self.find('[0-9]+w').replace('w',
+                        '')) * 604800 + int('0' + self.find('[0-9]+d').replace('d',
+                        '')) * 86400) + duration('0s' + self.find('([0-9.]+(h|m|s|ms|us|µs|ns))+$')))].all(t,
+                        t >= timestamp(86400) && t <= timestamp(9999 * 86400) && t
+                        == timestamp(int(t) / 86400 * 86400)))
                   from:
                     description: from is DueTime or Completion. Defaults to DueTime.
                     enum:
@@ -3721,7 +3800,10 @@ spec:
                     x-kubernetes-validations:
                     - message: timeZone must be an IANA time zone name, for example
                         Europe/Berlin or UTC
-                      rule: self != 'Local' && self.matches('^[A-Za-z0-9_+-]+(/[A-Za-z0-9_+-]+)*$')
+                      optionalOldSelf: true
+                      rule: (oldSelf.hasValue() && oldSelf.value() == self) || !(self
+                        in ['Local', 'localtime']) && self.matches('^[A-Za-z0-9_+-]+(/[A-Za-z0-9_+-]+)*$')
+                        && timestamp(0).getHours(self) >= 0
                 required:
                 - every
                 type: object
@@ -3729,19 +3811,20 @@ spec:
               repeatEvery:
                 description: |-
                   repeatEvery is the interval for re-notifying the most recently notified providers while the item
-                  is overdue, in weeks, days, hours and minutes, for example 1d or 4h. Intervals are measured from
+                  is overdue, for example 1d or 4h. Intervals are measured from
                   the time the item became overdue. It must be between 5m and 520w. A repeat to PagerDuty
                   triggers the same incident again, unless the operator acknowledged that incident.
-                maxLength: 16
+                maxLength: 32
                 minLength: 2
                 type: string
                 x-kubernetes-validations:
                 - message: repeatEvery must be a period such as 1d, 4h or 30m, between
                     5m and 520w
-                  rule: self.matches('^([0-9]{1,3}w)?([0-9]{1,4}d)?([0-9]{1,5}h)?([0-9]{1,7}m)?$')
-                    && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60
-                    >= 300 && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60
-                    <= 314496000
+                  rule: ((self != '' && self.matches('^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'))
+                    && [(timestamp(int('0' + self.find('[0-9]+w').replace('w', ''))
+                    * 604800 + int('0' + self.find('[0-9]+d').replace('d', '')) *
+                    86400) + duration('0s' + self.find('([0-9.]+(h|m|s|ms|us|µs|ns))+$')))
+                    - timestamp(0)].all(d, d >= duration('5m0s') && d <= duration('87360h0m0s')))
               rescheduled:
                 description: |-
                   rescheduled replaces dueTime after a user has renewed or rescheduled the item. It stops applying
@@ -3845,7 +3928,10 @@ spec:
                 x-kubernetes-validations:
                 - message: timeZone must be an IANA time zone name, for example Europe/Berlin
                     or UTC
-                  rule: self != 'Local' && self.matches('^[A-Za-z0-9_+-]+(/[A-Za-z0-9_+-]+)*$')
+                  optionalOldSelf: true
+                  rule: (oldSelf.hasValue() && oldSelf.value() == self) || !(self
+                    in ['Local', 'localtime']) && self.matches('^[A-Za-z0-9_+-]+(/[A-Za-z0-9_+-]+)*$')
+                    && timestamp(0).getHours(self) >= 0
               title:
                 description: |-
                   title is a one-line summary of the task, included in notifications. It must be 1 to 256
@@ -3998,6 +4084,13 @@ spec:
                 maximum: 2147483647
                 minimum: 1
                 type: integer
+              due:
+                description: |-
+                  due is the current deadline for display: its day in the item's time zone, such as 2027-03-01. For
+                  an item that has no time zone and is not an all-day item, it is the time in UTC.
+                maxLength: 32
+                minLength: 1
+                type: string
               endedAcknowledgementDigest:
                 description: |-
                   endedAcknowledgementDigest identifies an acknowledgement that no longer applies because the item
@@ -4481,6 +4574,7 @@ spec:
                         onEnd is Ignore if the notification triggered an incident that is not to be resolved. It stands
                         in for the provider's spec.onEnd while the provider is missing, and is otherwise omitted.
                       enum:
+                      - Notify
                       - Tell
                       - Ignore
                       type: string
@@ -5009,18 +5103,20 @@ spec:
                   within:
                     default: 30d
                     description: |-
-                      within is how far ahead the digest looks for due times, in weeks, days, hours and minutes, for
-                      example 30d. Overdue items are always listed. Defaults to 30d. It must be between 1m and 520w.
-                    maxLength: 16
+                      within is how far ahead the digest looks for due times, for example 30d or 3mo. Overdue items are
+                      always listed. Defaults to 30d. It must be between 1m and 520w, or up to 99mo or 9y.
+                    maxLength: 32
                     minLength: 2
                     type: string
                     x-kubernetes-validations:
                     - message: within must be a period such as 30d or 2w, between
-                        1m and 520w
-                      rule: self.matches('^([0-9]{1,3}w)?([0-9]{1,4}d)?([0-9]{1,5}h)?([0-9]{1,7}m)?$')
-                        && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60
-                        >= 60 && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60
-                        <= 314496000
+                        1m and 520w, or months or years such as 3mo or 1y
+                      rule: self.matches('^(?:([1-9][0-9]?)mo|([1-9])y)$') || ((self
+                        != '' && self.matches('^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'))
+                        && [(timestamp(int('0' + self.find('[0-9]+w').replace('w',
+                        '')) * 604800 + int('0' + self.find('[0-9]+d').replace('d',
+                        '')) * 86400) + duration('0s' + self.find('([0-9.]+(h|m|s|ms|us|µs|ns))+$')))
+                        - timestamp(0)].all(d, d >= duration('1m0s') && d <= duration('87360h0m0s')))
                 type: object
               each:
                 description: |-
@@ -5071,19 +5167,21 @@ spec:
                 x-kubernetes-list-type: map
               keepFinished:
                 description: |-
-                  keepFinished is the retention period for completed and cancelled items, in weeks, days, hours
-                  and minutes, for example 104w. It must be between 1m and 520w. If omitted, finished items are
-                  not deleted automatically.
-                maxLength: 16
+                  keepFinished is the retention period for completed and cancelled items, for example 90d or 2y. It
+                  must be between 1m and 520w, or up to 99mo or 9y. If omitted, finished items are not deleted
+                  automatically.
+                maxLength: 32
                 minLength: 2
                 type: string
                 x-kubernetes-validations:
                 - message: keepFinished must be a period such as 104w or 730d, between
-                    1m and 520w
-                  rule: self.matches('^([0-9]{1,3}w)?([0-9]{1,4}d)?([0-9]{1,5}h)?([0-9]{1,7}m)?$')
-                    && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60
-                    >= 60 && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60
-                    <= 314496000
+                    1m and 520w, or months or years such as 3mo or 1y
+                  rule: self.matches('^(?:([1-9][0-9]?)mo|([1-9])y)$') || ((self !=
+                    '' && self.matches('^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'))
+                    && [(timestamp(int('0' + self.find('[0-9]+w').replace('w', ''))
+                    * 604800 + int('0' + self.find('[0-9]+d').replace('d', '')) *
+                    86400) + duration('0s' + self.find('([0-9.]+(h|m|s|ms|us|µs|ns))+$')))
+                    - timestamp(0)].all(d, d >= duration('1m0s') && d <= duration('87360h0m0s')))
               recurrence:
                 description: recurrence is the alternative to schedule for fixed intervals
                   and excluded dates.
@@ -5102,16 +5200,23 @@ spec:
                         && (self.startsWith(''@'') || self.trim().matches(''^\\S+(\\s+\\S+){4}$''))'
                   every:
                     description: |-
-                      every is the interval between due times: 1 to 999 days (d), weeks (w), months (mo) or years (y),
+                      every is the interval between due times: whole days (d), weeks (w), months (mo) or years (y),
                       for example 2w or 18mo. Each due time has the local time of day of start. If a month is too short
                       for the day of start, its last day is used.
-                    maxLength: 16
+                    maxLength: 32
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: every must be 1 to 999 days, weeks, months or years,
-                        for example 90d, 2w, 18mo or 1y
-                      rule: self.matches('^[1-9][0-9]{0,2}(d|w|mo|y)$')
+                    - message: every must be whole days, weeks, months or years, such
+                        as 90d, 2w, 3mo or 1y, and at most 9999d or 999 months or
+                        years
+                      rule: (self.matches('^(?:([1-9][0-9]{0,2})mo|([1-9][0-9]{0,2})y)$')
+                        || (self != '' && self.matches('^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'))
+                        && [(timestamp(int('0' + self.find('[0-9]+w').replace('w',
+                        '')) * 604800 + int('0' + self.find('[0-9]+d').replace('d',
+                        '')) * 86400) + duration('0s' + self.find('([0-9.]+(h|m|s|ms|us|µs|ns))+$')))].all(t,
+                        t >= timestamp(86400) && t <= timestamp(9999 * 86400) && t
+                        == timestamp(int(t) / 86400 * 86400)))
                   exclude:
                     description: |-
                       exclude lists up to 100 days or ranges of days in the schedule's time zone. Items that already
@@ -5275,22 +5380,25 @@ spec:
                           properties:
                             after:
                               description: |-
-                                after is the delay between the due time and this step, for example 2h or 90m. A step with 0s
+                                after is the delay between the due time and this step, for example 2h or 3d. A step with 0s
                                 fires at the due time. For a snoozed item, the delay is measured from snoozedUntil. The maximum
-                                is 87600h.
+                                is 3650d.
                               maxLength: 32
                               type: string
                               x-kubernetes-validations:
-                              - message: after must be a duration such as 2h or 1h30m,
-                                  either 0s or between 1ms and 87600h
-                                messageExpression: 'self.matches(''^[0-9]+[dw]'')
-                                  ? ''after must be in hours, minutes and seconds;
-                                  use 24h for 1d and 168h for 1w'' : ''after must
-                                  be a duration such as 2h or 1h30m, either 0s or
-                                  between 1ms and 87600h'''
-                                rule: self.matches('^([0-9]+(\\.[0-9]+)?(ms|s|m|h))+$')
-                                  && (duration(self) == duration('0s') || duration(self)
-                                  >= duration('1ms') && duration(self) <= duration('87600h'))
+                              - message: after must be a duration such as 2h, 1h30m
+                                  or 3d, either 0s or between 1ms and 3650d
+                                rule: ((self != '' && self.matches('^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'))
+                                  && [(timestamp(int('0' + self.find('[0-9]+w').replace('w',
+                                  '')) * 604800 + int('0' + self.find('[0-9]+d').replace('d',
+                                  '')) * 86400) + duration('0s' + self.find('([0-9.]+(h|m|s|ms|us|µs|ns))+$')))
+                                  - timestamp(0)].all(d, d >= duration('1ms') && d
+                                  <= duration('87600h0m0s'))) || ((self != '' && self.matches('^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'))
+                                  && [(timestamp(int('0' + self.find('[0-9]+w').replace('w',
+                                  '')) * 604800 + int('0' + self.find('[0-9]+d').replace('d',
+                                  '')) * 86400) + duration('0s' + self.find('([0-9.]+(h|m|s|ms|us|µs|ns))+$')))
+                                  - timestamp(0)].all(d, d >= duration('0s') && d
+                                  <= duration('0s')))
                             notify:
                               description: notify lists the providers to notify at
                                 this step. It must have 1 to 16 entries.
@@ -5333,9 +5441,11 @@ spec:
                         - message: escalations must be in increasing order of after,
                             without duplicates; reorder the steps or change their
                             after values
-                          rule: self.exists(e, !e.after.matches('^([0-9.]+(ms|s|m|h))+$'))
-                            || (self.map(e, duration(e.after)).isSorted() && self.all(e,
-                            self.exists_one(o, duration(o.after) == duration(e.after))))
+                          rule: self.exists(e, !(e.after != '' && e.after.matches('^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$')))
+                            || [self.map(e, (timestamp(int('0' + e.after.find('[0-9]+w').replace('w',
+                            '')) * 604800 + int('0' + e.after.find('[0-9]+d').replace('d',
+                            '')) * 86400) + duration('0s' + e.after.find('([0-9.]+(h|m|s|ms|us|µs|ns))+$'))))].all(l,
+                            l.isSorted() && l.all(t, l.exists_one(o, o == t)))
                       links:
                         description: links lists up to 8 related pages, such as a
                           runbook.
@@ -5423,21 +5533,23 @@ spec:
                           properties:
                             before:
                               description: |-
-                                before is how long before dueTime the reminder is sent, in weeks, days, hours and minutes, for
-                                example 30d, 2w, 36h or 1d12h. A day is 24 hours. It must be between 1m and 520w. It can also be
-                                calendar months (1mo to 99mo) or years (1y to 9y), which are counted in UTC.
-                              maxLength: 16
+                                before is how long before dueTime the reminder is sent, for example 30d, 2w, 36h or 1d12h. A day
+                                is 24 hours. It must be between 1m and 520w. It can also be calendar months (1mo to 99mo) or years
+                                (1y to 9y), which are counted in UTC.
+                              maxLength: 32
                               minLength: 2
                               type: string
                               x-kubernetes-validations:
                               - message: before must be a period such as 30d, 2w,
                                   36h or 1d12h, between 1m and 520w, or months or
                                   years such as 3mo or 1y
-                                rule: self.matches('^([1-9][0-9]?mo|[1-9]y)$') ||
-                                  self.matches('^([0-9]{1,3}w)?([0-9]{1,4}d)?([0-9]{1,5}h)?([0-9]{1,7}m)?$')
-                                  && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60
-                                  >= 60 && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60
-                                  <= 314496000
+                                rule: self.matches('^(?:([1-9][0-9]?)mo|([1-9])y)$')
+                                  || ((self != '' && self.matches('^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'))
+                                  && [(timestamp(int('0' + self.find('[0-9]+w').replace('w',
+                                  '')) * 604800 + int('0' + self.find('[0-9]+d').replace('d',
+                                  '')) * 86400) + duration('0s' + self.find('([0-9.]+(h|m|s|ms|us|µs|ns))+$')))
+                                  - timestamp(0)].all(d, d >= duration('1m0s') &&
+                                  d <= duration('87360h0m0s')))
                             notify:
                               description: |-
                                 notify lists up to 16 providers that receive the reminder. Defaults to the providers in
@@ -5478,24 +5590,29 @@ spec:
                         x-kubernetes-validations:
                         - message: each reminder must have a different before value;
                             1d and 24h count as the same value, as do 1y and 12mo
-                          rule: '[self.map(r, r.before.endsWith(''mo'') ? -int(''0''+r.before.find(''[0-9]+''))
-                            : r.before.endsWith(''y'') ? -12*int(''0''+r.before.find(''[0-9]+''))
-                            : int(''0''+r.before.find(''[0-9]+w'').replace(''w'',''''))*604800+int(''0''+r.before.find(''[0-9]+d'').replace(''d'',''''))*86400+int(''0''+r.before.find(''[0-9]+h'').replace(''h'',''''))*3600+int(''0''+r.before.find(''[0-9]+m'').replace(''m'',''''))*60)].all(all,
-                            all.all(s, all.exists_one(o, o == s)))'
+                          rule: 'self.exists(r, !r.before.matches(''^(?:([1-9][0-9]?)mo|([1-9])y)$'')
+                            && !(r.before != '''' && r.before.matches(''^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'')))
+                            || [self.map(r, r.before.endsWith(''mo'') ? timestamp(-int(r.before.find(''[0-9]+'')))
+                            : r.before.endsWith(''y'') ? timestamp(-12 * int(r.before.find(''[0-9]+'')))
+                            : (timestamp(int(''0'' + r.before.find(''[0-9]+w'').replace(''w'',
+                            '''')) * 604800 + int(''0'' + r.before.find(''[0-9]+d'').replace(''d'',
+                            '''')) * 86400) + duration(''0s'' + r.before.find(''([0-9.]+(h|m|s|ms|us|µs|ns))+$''))))].all(l,
+                            l.all(t, l.exists_one(o, o == t)))'
                       repeatEvery:
                         description: |-
                           repeatEvery is the interval for re-notifying the most recently notified providers while an item
                           is overdue, for example 1d or 4h. It must be between 5m and 520w.
-                        maxLength: 16
+                        maxLength: 32
                         minLength: 2
                         type: string
                         x-kubernetes-validations:
                         - message: repeatEvery must be a period such as 1d, 4h or
                             30m, between 5m and 520w
-                          rule: self.matches('^([0-9]{1,3}w)?([0-9]{1,4}d)?([0-9]{1,5}h)?([0-9]{1,7}m)?$')
-                            && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60
-                            >= 300 && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60
-                            <= 314496000
+                          rule: ((self != '' && self.matches('^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'))
+                            && [(timestamp(int('0' + self.find('[0-9]+w').replace('w',
+                            '')) * 604800 + int('0' + self.find('[0-9]+d').replace('d',
+                            '')) * 86400) + duration('0s' + self.find('([0-9.]+(h|m|s|ms|us|µs|ns))+$')))
+                            - timestamp(0)].all(d, d >= duration('5m0s') && d <= duration('87360h0m0s')))
                       timeZone:
                         description: |-
                           timeZone is the IANA time zone in which each item's days are shown and counted. With allDay, it
@@ -5506,7 +5623,10 @@ spec:
                         x-kubernetes-validations:
                         - message: timeZone must be an IANA time zone name, for example
                             Europe/Berlin or UTC
-                          rule: self != 'Local' && self.matches('^[A-Za-z0-9_+-]+(/[A-Za-z0-9_+-]+)*$')
+                          optionalOldSelf: true
+                          rule: (oldSelf.hasValue() && oldSelf.value() == self) ||
+                            !(self in ['Local', 'localtime']) && self.matches('^[A-Za-z0-9_+-]+(/[A-Za-z0-9_+-]+)*$')
+                            && timestamp(0).getHours(self) >= 0
                       title:
                         description: title is a one-line summary of the task. The
                           maximum length is 256 characters.
@@ -5531,7 +5651,10 @@ spec:
                 x-kubernetes-validations:
                 - message: timeZone must be an IANA time zone name, for example Europe/Berlin
                     or UTC
-                  rule: self != 'Local' && self.matches('^[A-Za-z0-9_+-]+(/[A-Za-z0-9_+-]+)*$')
+                  optionalOldSelf: true
+                  rule: (oldSelf.hasValue() && oldSelf.value() == self) || !(self
+                    in ['Local', 'localtime']) && self.matches('^[A-Za-z0-9_+-]+(/[A-Za-z0-9_+-]+)*$')
+                    && timestamp(0).getHours(self) >= 0
             type: object
             x-kubernetes-validations:
             - message: exactly one of schedule and recurrence must be set; to exclude
@@ -5687,16 +5810,23 @@ spec:
                         && (self.startsWith(''@'') || self.trim().matches(''^\\S+(\\s+\\S+){4}$''))'
                   every:
                     description: |-
-                      every is the interval between due times: 1 to 999 days (d), weeks (w), months (mo) or years (y),
+                      every is the interval between due times: whole days (d), weeks (w), months (mo) or years (y),
                       for example 2w or 18mo. Each due time has the local time of day of start. If a month is too short
                       for the day of start, its last day is used.
-                    maxLength: 16
+                    maxLength: 32
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: every must be 1 to 999 days, weeks, months or years,
-                        for example 90d, 2w, 18mo or 1y
-                      rule: self.matches('^[1-9][0-9]{0,2}(d|w|mo|y)$')
+                    - message: every must be whole days, weeks, months or years, such
+                        as 90d, 2w, 3mo or 1y, and at most 9999d or 999 months or
+                        years
+                      rule: (self.matches('^(?:([1-9][0-9]{0,2})mo|([1-9][0-9]{0,2})y)$')
+                        || (self != '' && self.matches('^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'))
+                        && [(timestamp(int('0' + self.find('[0-9]+w').replace('w',
+                        '')) * 604800 + int('0' + self.find('[0-9]+d').replace('d',
+                        '')) * 86400) + duration('0s' + self.find('([0-9.]+(h|m|s|ms|us|µs|ns))+$')))].all(t,
+                        t >= timestamp(86400) && t <= timestamp(9999 * 86400) && t
+                        == timestamp(int(t) / 86400 * 86400)))
                   exclude:
                     description: |-
                       exclude lists up to 100 days or ranges of days in the schedule's time zone. Items that already
@@ -6012,18 +6142,20 @@ spec:
               keepWithdrawn:
                 description: |-
                   keepWithdrawn is how long an item with a missed deadline stays in reports after the source has
-                  withdrawn it, in weeks, days, hours and minutes, for example 104w. It must be between 1m and
-                  520w, but such an item is kept for at least 24 hours. Defaults to 400d.
-                maxLength: 16
+                  withdrawn it, for example 2y. It must be between 1m and 520w, or up to 99mo or 9y,
+                  but such an item is kept for at least 24 hours. Defaults to 400d.
+                maxLength: 32
                 minLength: 2
                 type: string
                 x-kubernetes-validations:
                 - message: keepWithdrawn must be a period such as 104w or 730d, between
-                    1m and 520w
-                  rule: self.matches('^([0-9]{1,3}w)?([0-9]{1,4}d)?([0-9]{1,5}h)?([0-9]{1,7}m)?$')
-                    && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60
-                    >= 60 && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60
-                    <= 314496000
+                    1m and 520w, or months or years such as 3mo or 1y
+                  rule: self.matches('^(?:([1-9][0-9]?)mo|([1-9])y)$') || ((self !=
+                    '' && self.matches('^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'))
+                    && [(timestamp(int('0' + self.find('[0-9]+w').replace('w', ''))
+                    * 604800 + int('0' + self.find('[0-9]+d').replace('d', '')) *
+                    86400) + duration('0s' + self.find('([0-9.]+(h|m|s|ms|us|µs|ns))+$')))
+                    - timestamp(0)].all(d, d >= duration('1m0s') && d <= duration('87360h0m0s')))
               limitPerNamespace:
                 default: 1000
                 description: |-
@@ -6258,22 +6390,25 @@ spec:
                           properties:
                             after:
                               description: |-
-                                after is the delay between the due time and this step, for example 2h or 90m. A step with 0s
+                                after is the delay between the due time and this step, for example 2h or 3d. A step with 0s
                                 fires at the due time. For a snoozed item, the delay is measured from snoozedUntil. The maximum
-                                is 87600h.
+                                is 3650d.
                               maxLength: 32
                               type: string
                               x-kubernetes-validations:
-                              - message: after must be a duration such as 2h or 1h30m,
-                                  either 0s or between 1ms and 87600h
-                                messageExpression: 'self.matches(''^[0-9]+[dw]'')
-                                  ? ''after must be in hours, minutes and seconds;
-                                  use 24h for 1d and 168h for 1w'' : ''after must
-                                  be a duration such as 2h or 1h30m, either 0s or
-                                  between 1ms and 87600h'''
-                                rule: self.matches('^([0-9]+(\\.[0-9]+)?(ms|s|m|h))+$')
-                                  && (duration(self) == duration('0s') || duration(self)
-                                  >= duration('1ms') && duration(self) <= duration('87600h'))
+                              - message: after must be a duration such as 2h, 1h30m
+                                  or 3d, either 0s or between 1ms and 3650d
+                                rule: ((self != '' && self.matches('^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'))
+                                  && [(timestamp(int('0' + self.find('[0-9]+w').replace('w',
+                                  '')) * 604800 + int('0' + self.find('[0-9]+d').replace('d',
+                                  '')) * 86400) + duration('0s' + self.find('([0-9.]+(h|m|s|ms|us|µs|ns))+$')))
+                                  - timestamp(0)].all(d, d >= duration('1ms') && d
+                                  <= duration('87600h0m0s'))) || ((self != '' && self.matches('^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'))
+                                  && [(timestamp(int('0' + self.find('[0-9]+w').replace('w',
+                                  '')) * 604800 + int('0' + self.find('[0-9]+d').replace('d',
+                                  '')) * 86400) + duration('0s' + self.find('([0-9.]+(h|m|s|ms|us|µs|ns))+$')))
+                                  - timestamp(0)].all(d, d >= duration('0s') && d
+                                  <= duration('0s')))
                             notify:
                               description: notify lists the providers to notify at
                                 this step. It must have 1 to 16 entries.
@@ -6316,9 +6451,11 @@ spec:
                         - message: escalations must be in increasing order of after,
                             without duplicates; reorder the steps or change their
                             after values
-                          rule: self.exists(e, !e.after.matches('^([0-9.]+(ms|s|m|h))+$'))
-                            || (self.map(e, duration(e.after)).isSorted() && self.all(e,
-                            self.exists_one(o, duration(o.after) == duration(e.after))))
+                          rule: self.exists(e, !(e.after != '' && e.after.matches('^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$')))
+                            || [self.map(e, (timestamp(int('0' + e.after.find('[0-9]+w').replace('w',
+                            '')) * 604800 + int('0' + e.after.find('[0-9]+d').replace('d',
+                            '')) * 86400) + duration('0s' + e.after.find('([0-9.]+(h|m|s|ms|us|µs|ns))+$'))))].all(l,
+                            l.isSorted() && l.all(t, l.exists_one(o, o == t)))
                       links:
                         description: links lists up to 8 related pages, such as a
                           runbook.
@@ -6406,21 +6543,23 @@ spec:
                           properties:
                             before:
                               description: |-
-                                before is how long before dueTime the reminder is sent, in weeks, days, hours and minutes, for
-                                example 30d, 2w, 36h or 1d12h. A day is 24 hours. It must be between 1m and 520w. It can also be
-                                calendar months (1mo to 99mo) or years (1y to 9y), which are counted in UTC.
-                              maxLength: 16
+                                before is how long before dueTime the reminder is sent, for example 30d, 2w, 36h or 1d12h. A day
+                                is 24 hours. It must be between 1m and 520w. It can also be calendar months (1mo to 99mo) or years
+                                (1y to 9y), which are counted in UTC.
+                              maxLength: 32
                               minLength: 2
                               type: string
                               x-kubernetes-validations:
                               - message: before must be a period such as 30d, 2w,
                                   36h or 1d12h, between 1m and 520w, or months or
                                   years such as 3mo or 1y
-                                rule: self.matches('^([1-9][0-9]?mo|[1-9]y)$') ||
-                                  self.matches('^([0-9]{1,3}w)?([0-9]{1,4}d)?([0-9]{1,5}h)?([0-9]{1,7}m)?$')
-                                  && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60
-                                  >= 60 && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60
-                                  <= 314496000
+                                rule: self.matches('^(?:([1-9][0-9]?)mo|([1-9])y)$')
+                                  || ((self != '' && self.matches('^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'))
+                                  && [(timestamp(int('0' + self.find('[0-9]+w').replace('w',
+                                  '')) * 604800 + int('0' + self.find('[0-9]+d').replace('d',
+                                  '')) * 86400) + duration('0s' + self.find('([0-9.]+(h|m|s|ms|us|µs|ns))+$')))
+                                  - timestamp(0)].all(d, d >= duration('1m0s') &&
+                                  d <= duration('87360h0m0s')))
                             notify:
                               description: |-
                                 notify lists up to 16 providers that receive the reminder. Defaults to the providers in
@@ -6461,24 +6600,29 @@ spec:
                         x-kubernetes-validations:
                         - message: each reminder must have a different before value;
                             1d and 24h count as the same value, as do 1y and 12mo
-                          rule: '[self.map(r, r.before.endsWith(''mo'') ? -int(''0''+r.before.find(''[0-9]+''))
-                            : r.before.endsWith(''y'') ? -12*int(''0''+r.before.find(''[0-9]+''))
-                            : int(''0''+r.before.find(''[0-9]+w'').replace(''w'',''''))*604800+int(''0''+r.before.find(''[0-9]+d'').replace(''d'',''''))*86400+int(''0''+r.before.find(''[0-9]+h'').replace(''h'',''''))*3600+int(''0''+r.before.find(''[0-9]+m'').replace(''m'',''''))*60)].all(all,
-                            all.all(s, all.exists_one(o, o == s)))'
+                          rule: 'self.exists(r, !r.before.matches(''^(?:([1-9][0-9]?)mo|([1-9])y)$'')
+                            && !(r.before != '''' && r.before.matches(''^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'')))
+                            || [self.map(r, r.before.endsWith(''mo'') ? timestamp(-int(r.before.find(''[0-9]+'')))
+                            : r.before.endsWith(''y'') ? timestamp(-12 * int(r.before.find(''[0-9]+'')))
+                            : (timestamp(int(''0'' + r.before.find(''[0-9]+w'').replace(''w'',
+                            '''')) * 604800 + int(''0'' + r.before.find(''[0-9]+d'').replace(''d'',
+                            '''')) * 86400) + duration(''0s'' + r.before.find(''([0-9.]+(h|m|s|ms|us|µs|ns))+$''))))].all(l,
+                            l.all(t, l.exists_one(o, o == t)))'
                       repeatEvery:
                         description: |-
                           repeatEvery is the interval for re-notifying the most recently notified providers while an item
                           is overdue, for example 1d or 4h. It must be between 5m and 520w.
-                        maxLength: 16
+                        maxLength: 32
                         minLength: 2
                         type: string
                         x-kubernetes-validations:
                         - message: repeatEvery must be a period such as 1d, 4h or
                             30m, between 5m and 520w
-                          rule: self.matches('^([0-9]{1,3}w)?([0-9]{1,4}d)?([0-9]{1,5}h)?([0-9]{1,7}m)?$')
-                            && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60
-                            >= 300 && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60
-                            <= 314496000
+                          rule: ((self != '' && self.matches('^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'))
+                            && [(timestamp(int('0' + self.find('[0-9]+w').replace('w',
+                            '')) * 604800 + int('0' + self.find('[0-9]+d').replace('d',
+                            '')) * 86400) + duration('0s' + self.find('([0-9.]+(h|m|s|ms|us|µs|ns))+$')))
+                            - timestamp(0)].all(d, d >= duration('5m0s') && d <= duration('87360h0m0s')))
                       timeZone:
                         description: |-
                           timeZone is the IANA time zone in which each item's days are shown and counted. With allDay, it
@@ -6489,7 +6633,10 @@ spec:
                         x-kubernetes-validations:
                         - message: timeZone must be an IANA time zone name, for example
                             Europe/Berlin or UTC
-                          rule: self != 'Local' && self.matches('^[A-Za-z0-9_+-]+(/[A-Za-z0-9_+-]+)*$')
+                          optionalOldSelf: true
+                          rule: (oldSelf.hasValue() && oldSelf.value() == self) ||
+                            !(self in ['Local', 'localtime']) && self.matches('^[A-Za-z0-9_+-]+(/[A-Za-z0-9_+-]+)*$')
+                            && timestamp(0).getHours(self) >= 0
                       title:
                         description: title is a one-line summary of the task. The
                           maximum length is 256 characters.
@@ -6514,7 +6661,10 @@ spec:
                 x-kubernetes-validations:
                 - message: timeZone must be an IANA time zone name, for example Europe/Berlin
                     or UTC
-                  rule: self != 'Local' && self.matches('^[A-Za-z0-9_+-]+(/[A-Za-z0-9_+-]+)*$')
+                  optionalOldSelf: true
+                  rule: (oldSelf.hasValue() && oldSelf.value() == self) || !(self
+                    in ['Local', 'localtime']) && self.matches('^[A-Za-z0-9_+-]+(/[A-Za-z0-9_+-]+)*$')
+                    && timestamp(0).getHours(self) >= 0
               titleExpression:
                 description: |-
                   titleExpression is a CEL expression that overrides the template's title, for example

@@ -12,13 +12,13 @@ const AnnotationDigestTime = GroupName + "/digest-time"
 
 // Digest selects the items that a periodic summary lists.
 type Digest struct {
-	// within is how far ahead the digest looks for due times, in weeks, days, hours and minutes, for
-	// example 30d. Overdue items are always listed. Defaults to 30d. It must be between 1m and 520w.
+	// within is how far ahead the digest looks for due times, for example 30d or 3mo. Overdue items are
+	// always listed. Defaults to 30d. It must be between 1m and 520w, or up to 99mo or 9y.
 	// +optional
 	// +kubebuilder:default="30d"
 	// +kubebuilder:validation:MinLength=2
-	// +kubebuilder:validation:MaxLength=16
-	// +kubebuilder:validation:XValidation:rule=`self.matches('^([0-9]{1,3}w)?([0-9]{1,4}d)?([0-9]{1,5}h)?([0-9]{1,7}m)?$') && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60 >= 60 && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60 <= 314496000`,message="within must be a period such as 30d or 2w, between 1m and 520w"
+	// +kubebuilder:validation:MaxLength=32
+	// +kubebuilder:validation:XValidation:rule=`{{isMonths "self"}} || {{between "self" "1m" "520w"}}`,message="within must be a period such as 30d or 2w, between 1m and 520w, or months or years such as 3mo or 1y"
 	Within string `json:"within,omitempty"`
 
 	// selector limits the digest to items with these labels. If omitted, all items are considered.

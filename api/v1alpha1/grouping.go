@@ -3,8 +3,6 @@
 
 package v1alpha1
 
-import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 // Grouping configures how a provider combines notifications into one message.
 type Grouping struct {
 	// wait is how long the operator collects notifications after the first one becomes due. Items with
@@ -14,8 +12,8 @@ type Grouping struct {
 	// +kubebuilder:default="30s"
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:MaxLength=32
-	// +kubebuilder:validation:XValidation:rule=`self.matches('^([0-9]+(\\.[0-9]+)?(ms|s|m|h))+$') && duration(self) >= duration('1s') && duration(self) <= duration('10m')`,message="wait must be a duration such as 30s, between 1s and 10m"
-	Wait metav1.Duration `json:"wait,omitzero"`
+	// +kubebuilder:validation:XValidation:rule=`{{between "self" "1s" "10m"}}`,message="wait must be a duration such as 30s, between 1s and 10m"
+	Wait Duration `json:"wait,omitzero"`
 }
 
 // GroupEntry is the short form of a notification, which a grouped message lists instead of the body.

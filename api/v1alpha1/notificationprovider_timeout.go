@@ -14,8 +14,8 @@ func (s *NotificationProviderSpec) AnswerTimeout() (field string, limit time.Dur
 	if s.Type != ProviderEmail || s.Email == nil {
 		return "spec.timeout", s.Timeout.Duration
 	}
-	limit, err := time.ParseDuration(s.Email.ReplyTimeout)
-	if err != nil {
+	limit, ok := ParseDuration(s.Email.ReplyTimeout)
+	if !ok {
 		limit = defaultReplyTimeout // The field is unset; admission rejects other unparsable values.
 	}
 	return "spec.email.replyTimeout", limit

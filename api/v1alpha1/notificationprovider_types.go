@@ -62,13 +62,13 @@ const (
 )
 
 // EndPolicy specifies whether a provider is notified when an item is completed, cancelled, rescheduled or snoozed.
-// +kubebuilder:validation:Enum=Tell;Ignore
+// +kubebuilder:validation:Enum=Notify;Tell;Ignore
 type EndPolicy string
 
 // Policies for items that are no longer overdue.
 const (
-	// EndTell notifies the provider, if it was notified about the item.
-	EndTell EndPolicy = "Tell"
+	// EndNotify notifies the provider, if it was notified about the item.
+	EndNotify EndPolicy = "Notify"
 	// EndIgnore sends no follow-up.
 	EndIgnore EndPolicy = "Ignore"
 )
@@ -142,7 +142,7 @@ type QuietHours struct {
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=64
-	// +kubebuilder:validation:XValidation:rule="self != 'Local' && self.matches('^[A-Za-z0-9_+-]+(/[A-Za-z0-9_+-]+)*$')",message="timeZone must be an IANA time zone name, for example Europe/Berlin or UTC"
+	// +kubebuilder:validation:XValidation:rule=`{{isZone}}`,message="timeZone must be an IANA time zone name, for example Europe/Berlin or UTC",optionalOldSelf=true
 	TimeZone string `json:"timeZone,omitempty"`
 
 	// weekly lists up to 16 time ranges that recur every week.
@@ -228,50 +228,50 @@ type Idempotency struct {
 	PathSegment PathSegmentPolicy `json:"pathSegment,omitempty"`
 
 	// window is how long the receiver remembers a key, measured from the first delivery attempt.
-	// Defaults to 24h. It must be between 1s and 87600h.
+	// Defaults to 24h. It must be between 1s and 3650d.
 	// +optional
 	// +kubebuilder:default="24h"
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:MaxLength=32
-	// +kubebuilder:validation:XValidation:rule=`self.matches('^([0-9]+(\\.[0-9]+)?(ms|s|m|h))+$') && duration(self) >= duration('1s') && duration(self) <= duration('87600h')`,message="window must be a duration such as 24h, between 1s and 87600h"
-	Window metav1.Duration `json:"window,omitzero"`
+	// +kubebuilder:validation:XValidation:rule=`{{between "self" "1s" "3650d"}}`,message="window must be a duration such as 24h, between 1s and 3650d"
+	Window Duration `json:"window,omitzero"`
 }
 
 // RetryPolicy configures the backoff and the deadline for retrying failed deliveries.
 //
-// +kubebuilder:validation:XValidation:rule="![self.initialBackoff, self.maxBackoff].all(d, d.matches('^([0-9.]+(ms|s|m|h))+$')) || duration(self.initialBackoff) <= duration(self.maxBackoff)",message="initialBackoff must not be longer than maxBackoff; shorten initialBackoff or set a longer maxBackoff"
-// +kubebuilder:validation:XValidation:rule="![self.maxBackoff, self.deadline].all(d, d.matches('^([0-9.]+(ms|s|m|h))+$')) || duration(self.maxBackoff) <= duration(self.deadline)",message="maxBackoff must not be longer than deadline; set a shorter maxBackoff (its default is 10m) or a longer deadline"
+// +kubebuilder:validation:XValidation:rule=`![self.initialBackoff, self.maxBackoff].all(d, {{isDuration "d"}}) || {{length "self.initialBackoff"}} <= {{length "self.maxBackoff"}}`,message="initialBackoff must not be longer than maxBackoff; shorten initialBackoff or set a longer maxBackoff"
+// +kubebuilder:validation:XValidation:rule=`![self.maxBackoff, self.deadline].all(d, {{isDuration "d"}}) || {{length "self.maxBackoff"}} <= {{length "self.deadline"}}`,message="maxBackoff must not be longer than deadline; set a shorter maxBackoff (its default is 10m) or a longer deadline"
 type RetryPolicy struct {
 	// deadline is how long the operator retries a notification that still applies, measured from the
 	// first delivery attempt. The deadline is paused while the provider is suspended, missing, not Ready
-	// or missing its Secret. Defaults to 8760h, which is a year. It must be between 1s and 87600h.
+	// or missing its Secret. Defaults to 8760h, which is a year. It must be between 1s and 3650d.
 	// +optional
 	// +kubebuilder:default="8760h"
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:MaxLength=32
-	// +kubebuilder:validation:XValidation:rule=`self.matches('^([0-9]+(\\.[0-9]+)?(ms|s|m|h))+$') && duration(self) >= duration('1s') && duration(self) <= duration('87600h')`,message="deadline must be a duration such as 24h, between 1s and 87600h"
-	Deadline metav1.Duration `json:"deadline,omitzero"`
+	// +kubebuilder:validation:XValidation:rule=`{{between "self" "1s" "3650d"}}`,message="deadline must be a duration such as 24h, between 1s and 3650d"
+	Deadline Duration `json:"deadline,omitzero"`
 
 	// initialBackoff is the minimum delay between two delivery attempts. Each delay is chosen at
 	// random between initialBackoff and an upper bound that doubles with every attempt, up to
-	// maxBackoff. Defaults to 1s. It must be between 100ms and 87600h.
+	// maxBackoff. Defaults to 1s. It must be between 100ms and 3650d.
 	// +optional
 	// +kubebuilder:default="1s"
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:MaxLength=32
-	// +kubebuilder:validation:XValidation:rule=`self.matches('^([0-9]+(\\.[0-9]+)?(ms|s|m|h))+$') && duration(self) >= duration('100ms') && duration(self) <= duration('87600h')`,message="initialBackoff must be a duration such as 1s, between 100ms and 87600h"
-	InitialBackoff metav1.Duration `json:"initialBackoff,omitzero"`
+	// +kubebuilder:validation:XValidation:rule=`{{between "self" "100ms" "3650d"}}`,message="initialBackoff must be a duration such as 1s, between 100ms and 3650d"
+	InitialBackoff Duration `json:"initialBackoff,omitzero"`
 
 	// maxBackoff is the maximum delay between two delivery attempts, except after a day of server errors
 	// that may each hide a delivery. It also caps the receiver's Retry-After value. Defaults to 10m. It
-	// must be between 100ms and 87600h and must not exceed deadline, so set it if deadline is shorter
+	// must be between 100ms and 3650d and must not exceed deadline, so set it if deadline is shorter
 	// than 10m.
 	// +optional
 	// +kubebuilder:default="10m"
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:MaxLength=32
-	// +kubebuilder:validation:XValidation:rule=`self.matches('^([0-9]+(\\.[0-9]+)?(ms|s|m|h))+$') && duration(self) >= duration('100ms') && duration(self) <= duration('87600h')`,message="maxBackoff must be a duration such as 10m, between 100ms and 87600h"
-	MaxBackoff metav1.Duration `json:"maxBackoff,omitzero"`
+	// +kubebuilder:validation:XValidation:rule=`{{between "self" "100ms" "3650d"}}`,message="maxBackoff must be a duration such as 10m, between 100ms and 3650d"
+	MaxBackoff Duration `json:"maxBackoff,omitzero"`
 }
 
 // RateLimit limits the delivery attempts to a provider across all replicas.
@@ -290,8 +290,8 @@ type RateLimit struct {
 	// +kubebuilder:default="1m"
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:MaxLength=32
-	// +kubebuilder:validation:XValidation:rule=`self.matches('^([0-9]+(\\.[0-9]+)?(ms|s|m|h))+$') && duration(self) >= duration('1s') && duration(self) <= duration('24h')`,message="period must be a duration such as 5m, between 1s and 24h"
-	Period metav1.Duration `json:"period,omitzero"`
+	// +kubebuilder:validation:XValidation:rule=`{{between "self" "1s" "24h"}}`,message="period must be a duration such as 5m, between 1s and 24h"
+	Period Duration `json:"period,omitzero"`
 
 	// burst is the number of delivery attempts that can start at once. Further attempts are spaced
 	// evenly. Defaults to the value of requests.
@@ -319,7 +319,7 @@ type RateLimit struct {
 // +kubebuilder:validation:XValidation:rule=`!has(self.recipients) || self.type != 'Email' || self.recipients.all(a, self.recipients[a].matches('^[-!#$%&\\x27*+/=?^_{|}~.0-9A-Za-z]+@[^\\s\\x00-\\x1f\\x7f<>,;@\"]+$'))`,message="recipients must be email addresses without a display name, such as ada@example.com, when type is Email",fieldPath=".recipients"
 // +kubebuilder:validation:XValidation:rule="!has(self.grouping) || self.type in ['Slack', 'MicrosoftTeams', 'Email']",message="grouping must only be set when type is Slack, MicrosoftTeams or Email; webhooks and PagerDuty need one request per notification",fieldPath=".grouping"
 // +kubebuilder:validation:XValidation:rule="!has(self.grouping) || self.onAmbiguous != 'Hold'",message="grouping must not be set when onAmbiguous is Hold, because one ambiguous request would hold all notifications of the group; remove one of the two",fieldPath=".grouping"
-// +kubebuilder:validation:XValidation:rule="!has(self.grouping) || ![self.grouping.wait, self.retry.deadline].all(d, d.matches('^([0-9.]+(ms|s|m|h))+$')) || duration(self.grouping.wait) < duration(self.retry.deadline)",message="grouping.wait must be shorter than retry.deadline, because retries also wait for their group; set a shorter wait or a longer deadline",fieldPath=".grouping.wait"
+// +kubebuilder:validation:XValidation:rule=`!has(self.grouping) || ![self.grouping.wait, self.retry.deadline].all(d, {{isDuration "d"}}) || {{length "self.grouping.wait"}} < {{length "self.retry.deadline"}}`,message="grouping.wait must be shorter than retry.deadline, because retries also wait for their group; set a shorter wait or a longer deadline",fieldPath=".grouping.wait"
 type NotificationProviderSpec struct {
 	// type is the type of service: Webhook, Slack, MicrosoftTeams, PagerDuty, Email or Ticket. The
 	// matching field, such as webhook, must also be set.
@@ -379,7 +379,7 @@ type NotificationProviderSpec struct {
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=64
-	// +kubebuilder:validation:XValidation:rule="self != 'Local' && self.matches('^[A-Za-z0-9_+-]+(/[A-Za-z0-9_+-]+)*$')",message="timeZone must be an IANA time zone name, such as Europe/Berlin or UTC"
+	// +kubebuilder:validation:XValidation:rule=`{{isZone}}`,message="timeZone must be an IANA time zone name, such as Europe/Berlin or UTC",optionalOldSelf=true
 	TimeZone string `json:"timeZone,omitempty"`
 
 	// recipients maps assignees to recipients. For Slack, a value is a channel to post to, or a member
@@ -406,8 +406,8 @@ type NotificationProviderSpec struct {
 	OnAmbiguous AmbiguousPolicy `json:"onAmbiguous,omitempty"`
 
 	// onEnd specifies whether a notified provider is told when the item is completed, cancelled,
-	// rescheduled or snoozed. Tell sends a follow-up after the earlier notifications and resolves
-	// incidents. Ignore sends no follow-up. Defaults to Tell for PagerDuty and with
+	// rescheduled or snoozed. Notify sends a follow-up after the earlier notifications and resolves
+	// incidents. Ignore sends no follow-up. Defaults to Notify for PagerDuty and with
 	// `slack.followUps: Edit` or ticket.comment, and to Ignore otherwise.
 	// +optional
 	OnEnd EndPolicy `json:"onEnd,omitempty"`
@@ -441,8 +441,8 @@ type NotificationProviderSpec struct {
 	// +kubebuilder:default="10s"
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:MaxLength=32
-	// +kubebuilder:validation:XValidation:rule=`self.matches('^([0-9]+(\\.[0-9]+)?(ms|s|m|h))+$') && duration(self) >= duration('100ms') && duration(self) <= duration('1h')`,message="timeout must be a duration such as 10s, between 100ms and 1h"
-	Timeout metav1.Duration `json:"timeout,omitzero"`
+	// +kubebuilder:validation:XValidation:rule=`{{between "self" "100ms" "1h"}}`,message="timeout must be a duration such as 10s, between 100ms and 1h"
+	Timeout Duration `json:"timeout,omitzero"`
 
 	// leaseDuration is how long a replica's claim on a notification lasts without renewal. If a
 	// replica crashes during a request, the next delivery attempt waits until the claim expires.
@@ -451,8 +451,8 @@ type NotificationProviderSpec struct {
 	// +kubebuilder:default="60s"
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:MaxLength=32
-	// +kubebuilder:validation:XValidation:rule=`self.matches('^([0-9]+(\\.[0-9]+)?(ms|s|m|h))+$') && duration(self) >= duration('5s') && duration(self) <= duration('1h')`,message="leaseDuration must be a duration such as 60s, between 5s and 1h"
-	LeaseDuration metav1.Duration `json:"leaseDuration,omitzero"`
+	// +kubebuilder:validation:XValidation:rule=`{{between "self" "5s" "1h"}}`,message="leaseDuration must be a duration such as 60s, between 5s and 1h"
+	LeaseDuration Duration `json:"leaseDuration,omitzero"`
 
 	// retry configures the backoff and the deadline for retrying failed deliveries.
 	// +optional
@@ -479,13 +479,13 @@ type NotificationProviderSpec struct {
 	Suspend bool `json:"suspend,omitempty"`
 
 	// ttlAfterFinished is the retention period for a finished NotificationOutbox and its Lease.
-	// Defaults to 168h. It must be between 10m and 87600h.
+	// Defaults to 168h. It must be between 10m and 3650d.
 	// +optional
 	// +kubebuilder:default="168h"
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:MaxLength=32
-	// +kubebuilder:validation:XValidation:rule=`self.matches('^([0-9]+(\\.[0-9]+)?(ms|s|m|h))+$') && duration(self) >= duration('10m') && duration(self) <= duration('87600h')`,message="ttlAfterFinished must be a duration such as 168h, between 10m and 87600h; the minimum prevents duplicates from a replica with a stale cache"
-	TTLAfterFinished metav1.Duration `json:"ttlAfterFinished,omitzero"`
+	// +kubebuilder:validation:XValidation:rule=`{{between "self" "10m" "3650d"}}`,message="ttlAfterFinished must be a duration such as 1w, between 10m and 3650d; the minimum prevents duplicates from a replica with a stale cache"
+	TTLAfterFinished Duration `json:"ttlAfterFinished,omitzero"`
 }
 
 // AnnotationRetryNow on a NotificationProvider triggers an immediate retry of all its pending notifications. Set it to a new value, such as

@@ -140,6 +140,6 @@ type EmailProvider struct {
 	// +optional
 	// +kubebuilder:validation:MinLength=2
 	// +kubebuilder:validation:MaxLength=32
-	// +kubebuilder:validation:XValidation:rule=`self.matches('^([0-9]+(\\.[0-9]+)?(ms|s|m|h))+$') && duration(self) >= duration('1s') && duration(self) <= duration('1h')`,message="replyTimeout must be a duration such as 10m, between 1s and 1h"
+	// +kubebuilder:validation:XValidation:rule=`{{between "self" "1s" "1h"}}`,message="replyTimeout must be a duration such as 10m, between 1s and 1h"
 	ReplyTimeout string `json:"replyTimeout,omitempty"`
 }

@@ -46,7 +46,7 @@ type SlackProvider struct {
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^#?[^#@\\s\\x00-\\x1f]+$')`,message="channel must be a channel ID, such as C0123456789, or a channel name, such as #ops"
 	Channel string `json:"channel,omitempty"`
 
-	// followUps controls the messages that `onEnd: Tell` and `onAcknowledge: Notify` send.
+	// followUps controls the messages that `onEnd: Notify` and `onAcknowledge: Notify` send.
 	// Broadcast (the default) shows them in the channel and mentions the recipient. Quiet keeps them in
 	// the thread and mentions no one. Edit replaces the first and the latest message, and requires
 	// tokenFrom. Reminders, escalations and repeats are always broadcast.

@@ -53,7 +53,7 @@ type TicketProvider struct {
 	UpdateBody string `json:"updateBody,omitempty"`
 
 	// comment configures the comment that follows each update. Trackers notify no one of an edit, so
-	// without it, users learn only that a ticket was opened or closed. With it, onEnd defaults to Tell and
+	// without it, users learn only that a ticket was opened or closed. With it, onEnd defaults to Notify and
 	// onAcknowledge to Notify, and each delivery attempt counts as two requests for rateLimit.
 	// +optional
 	Comment *TicketComment `json:"comment,omitempty"`

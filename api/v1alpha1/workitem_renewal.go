@@ -22,8 +22,8 @@ type Renewal struct {
 	// every is the interval in years, months, weeks or days, for example 1y, 3mo, 2w or 90d.
 	// +required
 	// +kubebuilder:validation:MinLength=2
-	// +kubebuilder:validation:MaxLength=16
-	// +kubebuilder:validation:XValidation:rule=`self.matches('^([1-9][0-9]?y|[1-9][0-9]{0,2}(mo|w)|[1-9][0-9]{0,3}d)$')`,message="every must be a number with one of the units y, mo, w and d, such as 1y, 3mo or 90d"
+	// +kubebuilder:validation:MaxLength=32
+	// +kubebuilder:validation:XValidation:rule=`{{isInterval "self"}}`,message="every must be whole days, weeks, months or years, such as 90d, 2w, 3mo or 1y, and at most 9999d or 999 months or years"
 	Every string `json:"every,omitempty"`
 
 	// from is DueTime or Completion. Defaults to DueTime.
@@ -35,7 +35,7 @@ type Renewal struct {
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=64
-	// +kubebuilder:validation:XValidation:rule="self != 'Local' && self.matches('^[A-Za-z0-9_+-]+(/[A-Za-z0-9_+-]+)*$')",message="timeZone must be an IANA time zone name, for example Europe/Berlin or UTC"
+	// +kubebuilder:validation:XValidation:rule=`{{isZone}}`,message="timeZone must be an IANA time zone name, for example Europe/Berlin or UTC",optionalOldSelf=true
 	TimeZone string `json:"timeZone,omitempty"`
 }
 

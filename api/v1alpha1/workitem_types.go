@@ -73,7 +73,7 @@ const (
 	// TransitionAcknowledged means that a user acknowledged the item. It is sent only to providers with spec.onAcknowledge: Notify.
 	TransitionAcknowledged Transition = "Acknowledged"
 	// TransitionCleared means that the item was completed, cancelled, rescheduled or snoozed, or that an incident was replaced.
-	// It is sent only to providers that were notified of the same deadline and have spec.onEnd: Tell.
+	// It is sent only to providers that were notified of the same deadline and have spec.onEnd: Notify.
 	TransitionCleared Transition = "Cleared"
 )
 
@@ -179,14 +179,14 @@ type NotifyTarget struct {
 
 // EscalationStep notifies additional providers when an item remains overdue.
 type EscalationStep struct {
-	// after is the delay between the due time and this step, for example 2h or 90m. A step with 0s
+	// after is the delay between the due time and this step, for example 2h or 3d. A step with 0s
 	// fires at the due time. For a snoozed item, the delay is measured from snoozedUntil. The maximum
-	// is 87600h.
+	// is 3650d.
 	// +required
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:MaxLength=32
-	// +kubebuilder:validation:XValidation:rule=`self.matches('^([0-9]+(\\.[0-9]+)?(ms|s|m|h))+$') && (duration(self) == duration('0s') || duration(self) >= duration('1ms') && duration(self) <= duration('87600h'))`,message="after must be a duration such as 2h or 1h30m, either 0s or between 1ms and 87600h",messageExpression=`self.matches('^[0-9]+[dw]') ? 'after must be in hours, minutes and seconds; use 24h for 1d and 168h for 1w' : 'after must be a duration such as 2h or 1h30m, either 0s or between 1ms and 87600h'`
-	After metav1.Duration `json:"after"`
+	// +kubebuilder:validation:XValidation:rule=`{{between "self" "1ms" "3650d"}} || {{between "self" "0s" "0s"}}`,message="after must be a duration such as 2h, 1h30m or 3d, either 0s or between 1ms and 3650d"
+	After Duration `json:"after"`
 
 	// notify lists the providers to notify at this step. It must have 1 to 16 entries.
 	// +required
@@ -261,13 +261,13 @@ type Completion struct {
 
 // Reminder sends a notification before an item is due.
 type Reminder struct {
-	// before is how long before dueTime the reminder is sent, in weeks, days, hours and minutes, for
-	// example 30d, 2w, 36h or 1d12h. A day is 24 hours. It must be between 1m and 520w. It can also be
-	// calendar months (1mo to 99mo) or years (1y to 9y), which are counted in UTC.
+	// before is how long before dueTime the reminder is sent, for example 30d, 2w, 36h or 1d12h. A day
+	// is 24 hours. It must be between 1m and 520w. It can also be calendar months (1mo to 99mo) or years
+	// (1y to 9y), which are counted in UTC.
 	// +required
 	// +kubebuilder:validation:MinLength=2
-	// +kubebuilder:validation:MaxLength=16
-	// +kubebuilder:validation:XValidation:rule=`self.matches('^([1-9][0-9]?mo|[1-9]y)$') || self.matches('^([0-9]{1,3}w)?([0-9]{1,4}d)?([0-9]{1,5}h)?([0-9]{1,7}m)?$') && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60 >= 60 && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60 <= 314496000`,message="before must be a period such as 30d, 2w, 36h or 1d12h, between 1m and 520w, or months or years such as 3mo or 1y"
+	// +kubebuilder:validation:MaxLength=32
+	// +kubebuilder:validation:XValidation:rule=`{{isMonths "self"}} || {{between "self" "1m" "520w"}}`,message="before must be a period such as 30d, 2w, 36h or 1d12h, between 1m and 520w, or months or years such as 3mo or 1y"
 	Before string `json:"before,omitempty"`
 
 	// notify lists up to 16 providers that receive the reminder. Defaults to the providers in
@@ -392,7 +392,7 @@ type WorkItemSpec struct {
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=64
-	// +kubebuilder:validation:XValidation:rule="self != 'Local' && self.matches('^[A-Za-z0-9_+-]+(/[A-Za-z0-9_+-]+)*$')",message="timeZone must be an IANA time zone name, for example Europe/Berlin or UTC"
+	// +kubebuilder:validation:XValidation:rule=`{{isZone}}`,message="timeZone must be an IANA time zone name, for example Europe/Berlin or UTC",optionalOldSelf=true
 	TimeZone string `json:"timeZone,omitempty"`
 
 	// allDay means that the work is on time until the day of dueTime ends. That day is shown without
@@ -481,17 +481,17 @@ type WorkItemSpec struct {
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=8
-	// +kubebuilder:validation:XValidation:rule="[self.map(r, r.before.endsWith('mo') ? -int('0'+r.before.find('[0-9]+')) : r.before.endsWith('y') ? -12*int('0'+r.before.find('[0-9]+')) : int('0'+r.before.find('[0-9]+w').replace('w',''))*604800+int('0'+r.before.find('[0-9]+d').replace('d',''))*86400+int('0'+r.before.find('[0-9]+h').replace('h',''))*3600+int('0'+r.before.find('[0-9]+m').replace('m',''))*60)].all(all, all.all(s, all.exists_one(o, o == s)))",message="each reminder must have a different before value; 1d and 24h count as the same value, as do 1y and 12mo"
+	// +kubebuilder:validation:XValidation:rule=`self.exists(r, !{{isMonths "r.before"}} && !{{isDuration "r.before"}}) || [self.map(r, r.before.endsWith('mo') ? timestamp(-int(r.before.find('[0-9]+'))) : r.before.endsWith('y') ? timestamp(-12 * int(r.before.find('[0-9]+'))) : {{length "r.before"}})].all(l, l.all(t, l.exists_one(o, o == t)))`,message="each reminder must have a different before value; 1d and 24h count as the same value, as do 1y and 12mo"
 	Reminders []Reminder `json:"reminders,omitempty"`
 
 	// repeatEvery is the interval for re-notifying the most recently notified providers while the item
-	// is overdue, in weeks, days, hours and minutes, for example 1d or 4h. Intervals are measured from
+	// is overdue, for example 1d or 4h. Intervals are measured from
 	// the time the item became overdue. It must be between 5m and 520w. A repeat to PagerDuty
 	// triggers the same incident again, unless the operator acknowledged that incident.
 	// +optional
 	// +kubebuilder:validation:MinLength=2
-	// +kubebuilder:validation:MaxLength=16
-	// +kubebuilder:validation:XValidation:rule=`self.matches('^([0-9]{1,3}w)?([0-9]{1,4}d)?([0-9]{1,5}h)?([0-9]{1,7}m)?$') && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60 >= 300 && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60 <= 314496000`,message="repeatEvery must be a period such as 1d, 4h or 30m, between 5m and 520w"
+	// +kubebuilder:validation:MaxLength=32
+	// +kubebuilder:validation:XValidation:rule=`{{between "self" "5m" "520w"}}`,message="repeatEvery must be a period such as 1d, 4h or 30m, between 5m and 520w"
 	RepeatEvery string `json:"repeatEvery,omitempty"`
 
 	// escalations lists up to 8 steps that notify additional providers while the item remains overdue.
@@ -499,7 +499,7 @@ type WorkItemSpec struct {
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=8
-	// +kubebuilder:validation:XValidation:rule="self.exists(e, !e.after.matches('^([0-9.]+(ms|s|m|h))+$')) || (self.map(e, duration(e.after)).isSorted() && self.all(e, self.exists_one(o, duration(o.after) == duration(e.after))))",message="escalations must be in increasing order of after, without duplicates; reorder the steps or change their after values"
+	// +kubebuilder:validation:XValidation:rule=`self.exists(e, !{{isDuration "e.after"}}) || [self.map(e, {{length "e.after"}})].all(l, l.isSorted() && l.all(t, l.exists_one(o, o == t)))`,message="escalations must be in increasing order of after, without duplicates; reorder the steps or change their after values"
 	Escalations []EscalationStep `json:"escalations,omitempty"`
 }
 
@@ -705,6 +705,13 @@ type WorkItemStatus struct {
 	// +optional
 	Phase WorkItemPhase `json:"phase,omitempty"`
 
+	// due is the current deadline for display: its day in the item's time zone, such as 2027-03-01. For
+	// an item that has no time zone and is not an all-day item, it is the time in UTC.
+	// +optional
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=32
+	Due string `json:"due,omitempty"`
+
 	// overdueTime is the due time, or the end of a snooze, that started the latest occurrence.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="self.getFullYear() >= 1970 && self.getFullYear() <= 9999",message="overdueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z"
@@ -878,13 +885,6 @@ type WorkItemStatus struct {
 	History *History `json:"history,omitempty"`
 }
 
-// Web consoles cannot evaluate the path of the Due column, so docs/operations/install.md has a patch for their users. It relies on
-// the column's position. These alternatives are worse:
-//   - .spec.dueTime for everyone shows last year's date after a renewal.
-//   - .status.history.observed.dueTime shows Sydney's 1 March as 28 February, and nothing while no manager runs.
-//   - A new status field needs a write for every stored item, and is empty after a rollback.
-//   - A further column shifts what scripts read, and consoles hide wide columns.
-
 // WorkItem is a task with a due time. When the due time passes, the operator notifies the
 // configured providers and escalates while the item remains overdue.
 //
@@ -895,13 +895,14 @@ type WorkItemStatus struct {
 // +kubebuilder:selectablefield:JSONPath=`.spec.assignee`
 // +kubebuilder:selectablefield:JSONPath=`.spec.priority`
 // +kubebuilder:printcolumn:name="Phase",type=string,JSONPath=`.status.phase`,description="Open, Overdue, Completed or Cancelled"
-// +kubebuilder:printcolumn:name="Priority",type=string,JSONPath=`.spec.priority`
-// +kubebuilder:printcolumn:name="Due",type=string,JSONPath=`.*['rescheduledDueTime','dueTime']`,description="The due time that applies: Rescheduled if it is set, and otherwise spec.dueTime"
+// +kubebuilder:printcolumn:name="Due",type=string,JSONPath=`.status.due`,description="The day of the current deadline in the item's time zone, or its time in UTC if it has no zone"
 // +kubebuilder:printcolumn:name="Assignee",type=string,JSONPath=`.spec.assignee`
-// +kubebuilder:printcolumn:name="Notified",type=string,JSONPath=`.status.conditions[?(@.type=="Notified")].status`,description="Whether all notifications of the latest occurrence were sent"
-// +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
-// +kubebuilder:printcolumn:name="Rescheduled",type=string,JSONPath=`.status.rescheduledDueTime`,description="The due time that applies instead of spec.dueTime after a renewal or rescheduling"
 // +kubebuilder:printcolumn:name="Problem",type=string,JSONPath=`.status.conditions[?(@.type=="Degraded")].reason`,description="Why the item needs attention. The Degraded condition has the remedy"
+// +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
+// +kubebuilder:printcolumn:name="Priority",type=string,priority=1,JSONPath=`.spec.priority`
+// +kubebuilder:printcolumn:name="Notified",type=string,priority=1,JSONPath=`.status.conditions[?(@.type=="Notified")].status`,description="Whether all notifications of the latest occurrence were sent"
+// +kubebuilder:printcolumn:name="Due time",type=string,priority=1,JSONPath=`.status.history.observed.dueTime`,description="The due time of the current deadline"
+// +kubebuilder:printcolumn:name="Rescheduled",type=string,priority=1,JSONPath=`.status.rescheduledDueTime`,description="The due time that applies instead of spec.dueTime after a renewal or rescheduling"
 // +kubebuilder:printcolumn:name="Snoozed until",type=string,priority=1,JSONPath=`.spec.snoozedUntil`,description="The end of the latest snooze"
 // +kubebuilder:printcolumn:name="Acknowledged",type=string,priority=1,JSONPath=`.status.conditions[?(@.type=="Acknowledged")].message`,description="The acknowledgement that currently applies"
 // +kubebuilder:printcolumn:name="Title",type=string,priority=1,JSONPath=`.spec.title`

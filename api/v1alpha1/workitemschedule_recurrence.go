@@ -36,13 +36,13 @@ type Recurrence struct {
 	// +kubebuilder:validation:XValidation:rule=`!self.contains('TZ=') && !self.startsWith('@every') && (self.startsWith('@') || self.trim().matches('^\\S+(\\s+\\S+){4}$'))`,message="cron must have five fields (minute, hour, day of month, month and day of week) and no time zone, for example 0 9 1 * *"
 	Cron string `json:"cron,omitempty"`
 
-	// every is the interval between due times: 1 to 999 days (d), weeks (w), months (mo) or years (y),
+	// every is the interval between due times: whole days (d), weeks (w), months (mo) or years (y),
 	// for example 2w or 18mo. Each due time has the local time of day of start. If a month is too short
 	// for the day of start, its last day is used.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
-	// +kubebuilder:validation:MaxLength=16
-	// +kubebuilder:validation:XValidation:rule="self.matches('^[1-9][0-9]{0,2}(d|w|mo|y)$')",message="every must be 1 to 999 days, weeks, months or years, for example 90d, 2w, 18mo or 1y"
+	// +kubebuilder:validation:MaxLength=32
+	// +kubebuilder:validation:XValidation:rule=`{{isInterval "self"}}`,message="every must be whole days, weeks, months or years, such as 90d, 2w, 3mo or 1y, and at most 9999d or 999 months or years"
 	Every string `json:"every,omitempty"`
 
 	// start is the first due time of the interval, as a date and time in the schedule's time zone, for

@@ -49,7 +49,7 @@ type WorkItemTemplateSpec struct {
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=64
-	// +kubebuilder:validation:XValidation:rule="self != 'Local' && self.matches('^[A-Za-z0-9_+-]+(/[A-Za-z0-9_+-]+)*$')",message="timeZone must be an IANA time zone name, for example Europe/Berlin or UTC"
+	// +kubebuilder:validation:XValidation:rule=`{{isZone}}`,message="timeZone must be an IANA time zone name, for example Europe/Berlin or UTC",optionalOldSelf=true
 	TimeZone string `json:"timeZone,omitempty"`
 
 	// allDay means that the work is on time until its day ends, and that the day is shown without a
@@ -80,15 +80,15 @@ type WorkItemTemplateSpec struct {
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=8
-	// +kubebuilder:validation:XValidation:rule="[self.map(r, r.before.endsWith('mo') ? -int('0'+r.before.find('[0-9]+')) : r.before.endsWith('y') ? -12*int('0'+r.before.find('[0-9]+')) : int('0'+r.before.find('[0-9]+w').replace('w',''))*604800+int('0'+r.before.find('[0-9]+d').replace('d',''))*86400+int('0'+r.before.find('[0-9]+h').replace('h',''))*3600+int('0'+r.before.find('[0-9]+m').replace('m',''))*60)].all(all, all.all(s, all.exists_one(o, o == s)))",message="each reminder must have a different before value; 1d and 24h count as the same value, as do 1y and 12mo"
+	// +kubebuilder:validation:XValidation:rule=`self.exists(r, !{{isMonths "r.before"}} && !{{isDuration "r.before"}}) || [self.map(r, r.before.endsWith('mo') ? timestamp(-int(r.before.find('[0-9]+'))) : r.before.endsWith('y') ? timestamp(-12 * int(r.before.find('[0-9]+'))) : {{length "r.before"}})].all(l, l.all(t, l.exists_one(o, o == t)))`,message="each reminder must have a different before value; 1d and 24h count as the same value, as do 1y and 12mo"
 	Reminders []Reminder `json:"reminders,omitempty"`
 
 	// repeatEvery is the interval for re-notifying the most recently notified providers while an item
 	// is overdue, for example 1d or 4h. It must be between 5m and 520w.
 	// +optional
 	// +kubebuilder:validation:MinLength=2
-	// +kubebuilder:validation:MaxLength=16
-	// +kubebuilder:validation:XValidation:rule=`self.matches('^([0-9]{1,3}w)?([0-9]{1,4}d)?([0-9]{1,5}h)?([0-9]{1,7}m)?$') && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60 >= 300 && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60 <= 314496000`,message="repeatEvery must be a period such as 1d, 4h or 30m, between 5m and 520w"
+	// +kubebuilder:validation:MaxLength=32
+	// +kubebuilder:validation:XValidation:rule=`{{between "self" "5m" "520w"}}`,message="repeatEvery must be a period such as 1d, 4h or 30m, between 5m and 520w"
 	RepeatEvery string `json:"repeatEvery,omitempty"`
 
 	// escalations lists up to 8 steps that notify additional providers while an item remains overdue.
@@ -96,7 +96,7 @@ type WorkItemTemplateSpec struct {
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=8
-	// +kubebuilder:validation:XValidation:rule="self.exists(e, !e.after.matches('^([0-9.]+(ms|s|m|h))+$')) || (self.map(e, duration(e.after)).isSorted() && self.all(e, self.exists_one(o, duration(o.after) == duration(e.after))))",message="escalations must be in increasing order of after, without duplicates; reorder the steps or change their after values"
+	// +kubebuilder:validation:XValidation:rule=`self.exists(e, !{{isDuration "e.after"}}) || [self.map(e, {{length "e.after"}})].all(l, l.isSorted() && l.all(t, l.exists_one(o, o == t)))`,message="escalations must be in increasing order of after, without duplicates; reorder the steps or change their after values"
 	Escalations []EscalationStep `json:"escalations,omitempty"`
 }
 
@@ -163,7 +163,7 @@ type WorkItemScheduleSpec struct {
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=64
-	// +kubebuilder:validation:XValidation:rule="self != 'Local' && self.matches('^[A-Za-z0-9_+-]+(/[A-Za-z0-9_+-]+)*$')",message="timeZone must be an IANA time zone name, for example Europe/Berlin or UTC"
+	// +kubebuilder:validation:XValidation:rule=`{{isZone}}`,message="timeZone must be an IANA time zone name, for example Europe/Berlin or UTC",optionalOldSelf=true
 	TimeZone string `json:"timeZone,omitempty"`
 
 	// suspend stops the schedule from creating items. Due times that pass while it is suspended are
@@ -171,13 +171,13 @@ type WorkItemScheduleSpec struct {
 	// +optional
 	Suspend bool `json:"suspend,omitempty"`
 
-	// keepFinished is the retention period for completed and cancelled items, in weeks, days, hours
-	// and minutes, for example 104w. It must be between 1m and 520w. If omitted, finished items are
-	// not deleted automatically.
+	// keepFinished is the retention period for completed and cancelled items, for example 90d or 2y. It
+	// must be between 1m and 520w, or up to 99mo or 9y. If omitted, finished items are not deleted
+	// automatically.
 	// +optional
 	// +kubebuilder:validation:MinLength=2
-	// +kubebuilder:validation:MaxLength=16
-	// +kubebuilder:validation:XValidation:rule=`self.matches('^([0-9]{1,3}w)?([0-9]{1,4}d)?([0-9]{1,5}h)?([0-9]{1,7}m)?$') && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60 >= 60 && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60 <= 314496000`,message="keepFinished must be a period such as 104w or 730d, between 1m and 520w"
+	// +kubebuilder:validation:MaxLength=32
+	// +kubebuilder:validation:XValidation:rule=`{{isMonths "self"}} || {{between "self" "1m" "520w"}}`,message="keepFinished must be a period such as 104w or 730d, between 1m and 520w, or months or years such as 3mo or 1y"
 	KeepFinished string `json:"keepFinished,omitempty"`
 
 	// each lists up to 200 entries, such as teams, that get a separate item at each due time. If

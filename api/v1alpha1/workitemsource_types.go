@@ -117,7 +117,7 @@ type WorkItemSourceSpec struct {
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=64
-	// +kubebuilder:validation:XValidation:rule="self != 'Local' && self.matches('^[A-Za-z0-9_+-]+(/[A-Za-z0-9_+-]+)*$')",message="timeZone must be an IANA time zone name, for example Europe/Berlin or UTC"
+	// +kubebuilder:validation:XValidation:rule=`{{isZone}}`,message="timeZone must be an IANA time zone name, for example Europe/Berlin or UTC",optionalOldSelf=true
 	TimeZone string `json:"timeZone,omitempty"`
 
 	// titleExpression is a CEL expression that overrides the template's title, for example
@@ -160,12 +160,12 @@ type WorkItemSourceSpec struct {
 	LimitPerNamespace int32 `json:"limitPerNamespace,omitempty"`
 
 	// keepWithdrawn is how long an item with a missed deadline stays in reports after the source has
-	// withdrawn it, in weeks, days, hours and minutes, for example 104w. It must be between 1m and
-	// 520w, but such an item is kept for at least 24 hours. Defaults to 400d.
+	// withdrawn it, for example 2y. It must be between 1m and 520w, or up to 99mo or 9y,
+	// but such an item is kept for at least 24 hours. Defaults to 400d.
 	// +optional
 	// +kubebuilder:validation:MinLength=2
-	// +kubebuilder:validation:MaxLength=16
-	// +kubebuilder:validation:XValidation:rule=`self.matches('^([0-9]{1,3}w)?([0-9]{1,4}d)?([0-9]{1,5}h)?([0-9]{1,7}m)?$') && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60 >= 60 && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60 <= 314496000`,message="keepWithdrawn must be a period such as 104w or 730d, between 1m and 520w"
+	// +kubebuilder:validation:MaxLength=32
+	// +kubebuilder:validation:XValidation:rule=`{{isMonths "self"}} || {{between "self" "1m" "520w"}}`,message="keepWithdrawn must be a period such as 104w or 730d, between 1m and 520w, or months or years such as 3mo or 1y"
 	KeepWithdrawn string `json:"keepWithdrawn,omitempty"`
 
 	// suspend stops the source from creating and updating items.

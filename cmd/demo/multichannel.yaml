@@ -19,7 +19,7 @@ spec:
     tokenFrom: {secretKeyRef: {name: team-chat, key: token}}
     channel: "#ops"
     apiURL: ${CHAT}/api/
-  onEnd: Tell
+  onEnd: Notify
 ---
 apiVersion: workitem.dev/v1alpha1
 kind: NotificationProvider
@@ -33,7 +33,7 @@ spec:
     tls: {mode: None}
     from: Work items <work@example.com>
     to: [ops@example.com]
-  onEnd: Tell
+  onEnd: Notify
 ---
 apiVersion: workitem.dev/v1alpha1
 kind: WorkItem

@@ -7,8 +7,6 @@ import (
 	"testing"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
@@ -18,7 +16,7 @@ func TestOutboxIsSentIndividuallyWhileTheItemCacheLags(t *testing.T) {
 	w := newFakeCluster(t)
 	r := w.newReplica("a")
 	f := w.facts(t, r)
-	f.Provider.Spec.Type, f.Provider.Spec.Grouping = v1alpha1.ProviderSlack, &v1alpha1.Grouping{Wait: metav1.Duration{Duration: time.Minute}}
+	f.Provider.Spec.Type, f.Provider.Spec.Grouping = v1alpha1.ProviderSlack, &v1alpha1.Grouping{Wait: v1alpha1.Duration{Duration: time.Minute}}
 	f.Outbox.Spec.Payload.Entry = &v1alpha1.GroupEntry{Headline: "Overdue: Report"}
 	if r.findGroup(f) == noGroup {
 		t.Error("an outbox with a cached item has no group")

@@ -42,7 +42,7 @@ func newClaimedGroup(t *testing.T) *claimedGroup {
 	g := &claimedGroup{cluster: w, replica: w.newReplica("a"), provider: wrappers.MakeProvider("chat", "ops").Obj()}
 	spec := &g.provider.Spec
 	spec.Type, spec.Webhook, spec.Slack = v1alpha1.ProviderSlack, nil, &v1alpha1.SlackProvider{}
-	spec.Grouping = &v1alpha1.Grouping{Wait: metav1.Duration{Duration: time.Second}}
+	spec.Grouping = &v1alpha1.Grouping{Wait: v1alpha1.Duration{Duration: time.Second}}
 	objects := []client.Object{g.provider}
 	for _, name := range memberNames {
 		item := wrappers.MakeWorkItem(name, "ops").UID(types.UID(name)).Notify("chat").Phase(v1alpha1.PhaseOverdue).Occurrence(1).Obj()

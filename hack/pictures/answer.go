@@ -66,7 +66,7 @@ func newReleaseItem(due time.Time) *v1alpha1.WorkItem {
 			Links:       []v1alpha1.Link{{Title: "Release notes", URL: "https://example.com/releases/4.2"}},
 			Notify:      []v1alpha1.NotifyTarget{{ProviderName: "release-chat"}, {ProviderName: "mail"}},
 			Escalations: []v1alpha1.EscalationStep{
-				{After: metav1.Duration{Duration: 30 * time.Minute}, Notify: []v1alpha1.NotifyTarget{{ProviderName: "head-of-shop"}}},
+				{After: v1alpha1.Duration{Duration: 30 * time.Minute}, Notify: []v1alpha1.NotifyTarget{{ProviderName: "head-of-shop"}}},
 			},
 		},
 		Status: v1alpha1.WorkItemStatus{

@@ -20,6 +20,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 )
 
 // The controllers that a manager can run.
@@ -137,11 +138,11 @@ func (o *Options) Bind(fs *flag.FlagSet) {
 	fs.StringVar(&o.AnswerKeyDir, "answer-key-dir", "",
 		"The directory that contains the signing keys for answer links, usually a mounted Secret. The files are reloaded when they change.")
 	fs.StringVar(&o.AnswerAddress, "answer-bind-address", ":8082", "The address the answer page binds to.")
-	fs.DurationVar(&o.AnswerAcknowledgeFor, "answer-acknowledge-for", 24*time.Hour,
-		"How long an acknowledgement on the answer page lasts, in whole minutes, such as 30m or 72h.")
-	fs.DurationVar(&o.GracePeriod, "grace-period", 10*time.Second,
-		"How long in-flight delivery attempts may continue during graceful shutdown before they are cancelled and recorded as Ambiguous. "+
-			"The maximum is 10m.")
+	fs.Var(datetime.NewDurationFlag(&o.AnswerAcknowledgeFor, 24*time.Hour), "answer-acknowledge-for",
+		"The `duration` of an acknowledgement on the answer page, in whole minutes, such as 30m or 3d.")
+	fs.Var(datetime.NewDurationFlag(&o.GracePeriod, 10*time.Second), "grace-period",
+		"The `duration` for which in-flight delivery attempts may continue during graceful shutdown before they are cancelled and "+
+			"recorded as Ambiguous. The maximum is 10m.")
 }
 
 func (o *Options) setControllers(value string) error {

@@ -129,7 +129,7 @@ func TestInvalidFlags(t *testing.T) {
 		"trigger without workitem":           {[]string{"--trigger-bind-address=:9443", "--controllers=dispatcher"}, []string{"--trigger-bind-address", "workitem"}},
 		"certificate without trigger":        {[]string{"--trigger-cert-dir=/certs"}, []string{"--trigger-cert-dir", "--trigger-bind-address"}},
 		"certificate without secure metrics": {[]string{"--metrics-cert-dir=/certs"}, []string{"--metrics-cert-dir", "--metrics-secure"}},
-		"negative grace period":              {[]string{"--grace-period=-1s"}, []string{"--grace-period", "10m"}},
+		"negative grace period":              {[]string{"--grace-period=-1s"}, []string{"-grace-period", "cannot be negative"}},
 		"grace period too long":              {[]string{"--grace-period=10m1s"}, []string{"--grace-period", "10m"}},
 		"grace period without a unit":        {[]string{"--grace-period=10"}, []string{"grace-period"}},
 		"invalid digest namespace":           {[]string{"--digest-namespaces=*"}, []string{`"*"`}},

@@ -49,7 +49,7 @@ func benchGrouping(ctx context.Context, l *lab, s sizes, r *report) error {
 // stormCases returns a case for each size, with a rate limit that does not bound the time. Later cases are compared with the first.
 func stormCases(counts []int) []benchCase {
 	nameOf := func(n int) string { return fmt.Sprintf("storm, %d items", n) }
-	limit := &v1alpha1.RateLimit{Requests: raisedRate, Period: metav1.Duration{Duration: time.Second}}
+	limit := &v1alpha1.RateLimit{Requests: raisedRate, Period: v1alpha1.Duration{Duration: time.Second}}
 	var out []benchCase
 	for i, n := range counts {
 		out = append(out, benchCase{nameOf(n), func(ctx context.Context, l *lab, _ sizes, r *report) error {
@@ -138,7 +138,7 @@ func (f *fixture) createSharedSlack(ctx context.Context, url string, limit *v1al
 		Slack: &v1alpha1.SlackProvider{
 			WebhookURLFrom: &v1alpha1.SecretSource{SecretKeyRef: v1alpha1.SecretKeyReference{Name: meta.Name, Key: "url"}},
 		},
-		Grouping:  &v1alpha1.Grouping{Wait: metav1.Duration{Duration: stormWait}},
+		Grouping:  &v1alpha1.Grouping{Wait: v1alpha1.Duration{Duration: stormWait}},
 		RateLimit: limit,
 		SharedWith: &v1alpha1.Sharing{NamespaceSelector: &v1alpha1.Selector{
 			MatchExpressions: []v1alpha1.SelectorRequirement{{Key: corev1.LabelMetadataName, Operator: "Exists"}},

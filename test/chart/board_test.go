@@ -77,6 +77,7 @@ func TestBoardWithoutMetricsHasOnePort(t *testing.T) {
 func TestBoardAndAnswerPageAcknowledgeForTheSamePeriod(t *testing.T) {
 	for values, want := range map[string]string{
 		"acknowledgeFor=null":                                       "",
+		"acknowledgeFor=3d":                                         "3d",
 		"acknowledgeFor=1h30m":                                      "1h30m",
 		"extraArgs={--answer-acknowledge-for=4h}":                   "4h",
 		"acknowledgeFor=1h,extraArgs={--answer-acknowledge-for=4h}": "4h",
@@ -99,7 +100,7 @@ func TestBoardAndAnswerPageAcknowledgeForTheSamePeriod(t *testing.T) {
 func TestBoardRequiresItsSettings(t *testing.T) {
 	for value, want := range map[string]string{
 		"board.url=": "board.url is required", "board.issuer=": "board.issuer is required", "board.clientID=": "board.clientID is required",
-		"watchNamespaces={team-a}": "cannot be combined", "acknowledgeFor=3d": "acknowledgeFor", "acknowledgeFor=0m": "acknowledgeFor",
+		"watchNamespaces={team-a}": "cannot be combined", "acknowledgeFor=3mo": "acknowledgeFor", "acknowledgeFor=0m": "acknowledgeFor",
 	} {
 		if _, err := helm(t, "template", release, chartDir, "--set", boardValues, "--set", value); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("with %s: got %v, want %q", value, err, want)

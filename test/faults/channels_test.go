@@ -22,7 +22,7 @@ func slack() *scenario {
 	return &scenario{
 		name: "slack",
 		setup: func(w *world) {
-			start(w, w.openWorkspace(), w.useSlackBot(), func(p *v1alpha1.NotificationProvider) { p.Spec.OnEnd = v1alpha1.EndTell })
+			start(w, w.openWorkspace(), w.useSlackBot(), func(p *v1alpha1.NotificationProvider) { p.Spec.OnEnd = v1alpha1.EndNotify })
 		},
 		actions: []action{{
 			description: "complete the item",

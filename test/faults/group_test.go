@@ -13,7 +13,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/options"
@@ -84,7 +83,7 @@ func newGroupScenario(name string, requests int, wrap func(post deliverytest.Scr
 func createMembers(w *world, script deliverytest.Script) {
 	tenants := []*framework.Env{w.AddTenant(), w.AddTenant()}
 	provider := w.provider("ops", script, w.useSlackBot(), func(p *v1alpha1.NotificationProvider) {
-		p.Spec.Grouping = &v1alpha1.Grouping{Wait: metav1.Duration{Duration: groupWait}}
+		p.Spec.Grouping = &v1alpha1.Grouping{Wait: v1alpha1.Duration{Duration: groupWait}}
 		p.Spec.SharedWith = &v1alpha1.Sharing{NamespaceSelector: &v1alpha1.Selector{
 			MatchExpressions: []v1alpha1.SelectorRequirement{{Key: corev1.LabelMetadataName, Operator: "Exists"}},
 		}}

@@ -383,7 +383,7 @@ func reminded() *scenario {
 	return &scenario{
 		name: "reminded",
 		setup: func(w *world) {
-			w.Create(w.provider("ops", nil, func(p *v1alpha1.NotificationProvider) { p.Spec.OnEnd = v1alpha1.EndTell }))
+			w.Create(w.provider("ops", nil, func(p *v1alpha1.NotificationProvider) { p.Spec.OnEnd = v1alpha1.EndNotify }))
 			w.createItemWithReminder()
 		},
 		actions: acknowledgeAndComplete(reminder1), finalState: completedBeforeDue(reminder1, cleared1),

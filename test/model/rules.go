@@ -135,12 +135,12 @@ func (c *config) providerOf(name string) *v1alpha1.NotificationProvider {
 		p.With(wrappers.HoldAmbiguous)
 	}
 	if c.capabilities.SendsResolved {
-		p.With(func(p *v1alpha1.NotificationProvider) { p.Spec.OnEnd = v1alpha1.EndTell })
+		p.With(func(p *v1alpha1.NotificationProvider) { p.Spec.OnEnd = v1alpha1.EndNotify })
 	}
 	if c.hasGrouping() {
 		p.With(func(p *v1alpha1.NotificationProvider) {
 			p.Spec.Type, p.Spec.Webhook, p.Spec.Slack = v1alpha1.ProviderSlack, nil, &v1alpha1.SlackProvider{}
-			p.Spec.Grouping = &v1alpha1.Grouping{Wait: metav1.Duration{Duration: time.Second}}
+			p.Spec.Grouping = &v1alpha1.Grouping{Wait: v1alpha1.Duration{Duration: time.Second}}
 		})
 	}
 	if c.pagerDuty {

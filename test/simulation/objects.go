@@ -41,7 +41,7 @@ func newProvider(name string) *v1alpha1.NotificationProvider {
 		spec.Type, spec.Webhook, spec.Headline = v1alpha1.ProviderPagerDuty, nil, oracle.Headline
 		spec.PagerDuty = &v1alpha1.PagerDutyProvider{RoutingKeyFrom: secret, URL: url}
 	case oracle.Chat:
-		spec.Type, spec.Webhook, spec.Headline, spec.OnEnd = v1alpha1.ProviderSlack, nil, oracle.Headline, v1alpha1.EndTell
+		spec.Type, spec.Webhook, spec.Headline, spec.OnEnd = v1alpha1.ProviderSlack, nil, oracle.Headline, v1alpha1.EndNotify
 		spec.Slack = &v1alpha1.SlackProvider{TokenFrom: &secret, Channel: oracle.DefaultChannel, APIURL: url}
 		spec.Recipients = map[string]v1alpha1.Recipient{}
 		for assignee, channel := range oracle.Channels {

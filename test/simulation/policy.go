@@ -11,8 +11,6 @@ import (
 	"slices"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/test/simulation/oracle"
 )
@@ -53,7 +51,7 @@ func writePolicy(spec *v1alpha1.WorkItemSpec, p oracle.Policy) {
 		spec.Reminders = append(spec.Reminders, v1alpha1.Reminder{Before: formatMinutes(lead)})
 	}
 	for _, e := range p.Escalations {
-		spec.Escalations = append(spec.Escalations, v1alpha1.EscalationStep{After: metav1.Duration{Duration: e.After}, Notify: toTargets(e.Notify)})
+		spec.Escalations = append(spec.Escalations, v1alpha1.EscalationStep{After: v1alpha1.Duration{Duration: e.After}, Notify: toTargets(e.Notify)})
 	}
 	if p.RepeatEvery > 0 {
 		spec.RepeatEvery = formatMinutes(p.RepeatEvery)

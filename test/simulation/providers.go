@@ -8,7 +8,6 @@ import (
 	"slices"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -29,9 +28,9 @@ func (w *world) configureProvider(s step) error {
 	case oracle.SetEdit:
 		p.Spec.Slack.FollowUps, p.Spec.OnAcknowledge = v1alpha1.SlackFollowUpsEdit, v1alpha1.AcknowledgeIgnore
 	case oracle.SetRateLimit:
-		p.Spec.RateLimit = &v1alpha1.RateLimit{Requests: 1, Period: metav1.Duration{Duration: s.duration}}
+		p.Spec.RateLimit = &v1alpha1.RateLimit{Requests: 1, Period: v1alpha1.Duration{Duration: s.duration}}
 	case oracle.SetGrouping:
-		p.Spec.Grouping = &v1alpha1.Grouping{Wait: metav1.Duration{Duration: s.duration}}
+		p.Spec.Grouping = &v1alpha1.Grouping{Wait: v1alpha1.Duration{Duration: s.duration}}
 	case oracle.SetQuietHours:
 		a.Time = time.Now().Add(s.offset).Truncate(time.Minute).UTC()
 		period := v1alpha1.QuietTime{From: a.Time.Format("15:04"), To: a.Time.Add(s.duration).Format("15:04")}

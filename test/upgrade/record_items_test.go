@@ -65,7 +65,7 @@ func (r *recorder) createChannels() {
 		"slack": {Type: v1alpha1.ProviderSlack, Slack: &v1alpha1.SlackProvider{WebhookURLFrom: new(secret("slack"))}},
 		groupingProvider: {
 			Type: v1alpha1.ProviderSlack, Slack: &v1alpha1.SlackProvider{WebhookURLFrom: new(secret(groupingProvider))},
-			Grouping: &v1alpha1.Grouping{Wait: metav1.Duration{Duration: 2 * time.Second}},
+			Grouping: &v1alpha1.Grouping{Wait: v1alpha1.Duration{Duration: 2 * time.Second}},
 		},
 		"teams": {Type: v1alpha1.ProviderMicrosoftTeams, MicrosoftTeams: &v1alpha1.MicrosoftTeamsProvider{URLFrom: secret("teams")}},
 		"pager": {Type: v1alpha1.ProviderPagerDuty, PagerDuty: &v1alpha1.PagerDutyProvider{

@@ -46,7 +46,7 @@ func receivers() map[string]receiver {
 	return map[string]receiver{
 		"accepting":    {options: []wrappers.ProviderChange{wrappers.KeyedIdempotency(v1alpha1.DialectIETF)}},
 		"plain":        {},
-		"tracker":      {options: []wrappers.ProviderChange{func(p *v1alpha1.NotificationProvider) { p.Spec.OnEnd = v1alpha1.EndTell }}},
+		"tracker":      {options: []wrappers.ProviderChange{func(p *v1alpha1.NotificationProvider) { p.Spec.OnEnd = releasedNotify }}},
 		"failing":      {script: deliverytest.AlwaysStatus(http.StatusInternalServerError), options: []wrappers.ProviderChange{soon, shortLease}},
 		"limited":      {script: deliverytest.Always(limited), options: []wrappers.ProviderChange{soon, shortLease}},
 		"silent":       {script: deliverytest.Always(deliverytest.Response{Hold: make(chan struct{})}), options: []wrappers.ProviderChange{wrappers.MaxInFlight(1), shortLease}},

@@ -26,7 +26,7 @@ func (r *recorder) createUpdatingProviders() {
 	r.Create(&v1alpha1.NotificationProvider{
 		ObjectMeta: metav1.ObjectMeta{Namespace: r.Namespace, Name: ticketProvider},
 		Spec: v1alpha1.NotificationProviderSpec{
-			Type: v1alpha1.ProviderTicket, OnEnd: v1alpha1.EndTell, OnAcknowledge: v1alpha1.AcknowledgeNotify, OnAmbiguous: v1alpha1.AmbiguousHold,
+			Type: v1alpha1.ProviderTicket, OnEnd: releasedNotify, OnAcknowledge: v1alpha1.AcknowledgeNotify, OnAmbiguous: v1alpha1.AmbiguousHold,
 			Ticket: &v1alpha1.TicketProvider{
 				URL: r.services.endpoints[ticketProvider].URL(), IDField: "number",
 				Body: "{'title': event.data.headline, 'state': event.data.transition == 'Cleared' ? 'closed' : 'open'}",

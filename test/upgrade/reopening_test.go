@@ -90,8 +90,8 @@ func silenceItems(env *framework.Env) {
 	create("snoozed", 30*day, snooze, -day, v1alpha1.ReasonMovedWhileSnoozed)
 }
 
-// runChangelogStep runs the commands of the step with a title.
-func runChangelogStep(env *framework.Env, title string) {
+// runChangelogStep runs the commands of the step with a title, and returns their output.
+func runChangelogStep(env *framework.Env, title string) string {
 	env.T.Helper()
 	changelog, err := os.ReadFile("../../CHANGELOG.md")
 	env.Await("reading the changelog", err)
@@ -102,7 +102,9 @@ func runChangelogStep(env *framework.Env, title string) {
 	cmd := exec.CommandContext(env.T.Context(), "bash", "-euo", "pipefail", "-c", string(step[1]))
 	searchPath := filepath.Dir(framework.KubectlPath()) + ":" + os.Getenv("PATH")
 	cmd.Env = append(os.Environ(), "KUBECONFIG="+env.Kubeconfig(), "KUBECACHEDIR="+env.T.TempDir(), "PATH="+searchPath)
-	if out, err := cmd.CombinedOutput(); err != nil {
+	out, err := cmd.CombinedOutput()
+	if err != nil {
 		env.T.Fatalf("%s: %v\n%s", title, err, out)
 	}
+	return string(out)
 }

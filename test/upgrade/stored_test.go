@@ -11,8 +11,6 @@ import (
 	"testing"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
@@ -47,7 +45,7 @@ func TestOutboxesFromBeforeGroupingAreSentIndividually(t *testing.T) {
 	waiting := listUnsentKeys(env)
 	env.ChangeProvider(groupingProvider, func(p *v1alpha1.NotificationProvider) {
 		p.Spec.Suspend = false
-		p.Spec.Grouping = &v1alpha1.Grouping{Wait: metav1.Duration{Duration: 10 * time.Minute}}
+		p.Spec.Grouping = &v1alpha1.Grouping{Wait: v1alpha1.Duration{Duration: 10 * time.Minute}}
 	})
 	env.StartManager(framework.WithClock(clk))
 	awaitSent(env, waiting)

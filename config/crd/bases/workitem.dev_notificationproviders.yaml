@@ -330,8 +330,11 @@ spec:
                     x-kubernetes-validations:
                     - message: replyTimeout must be a duration such as 10m, between
                         1s and 1h
-                      rule: self.matches('^([0-9]+(\\.[0-9]+)?(ms|s|m|h))+$') && duration(self)
-                        >= duration('1s') && duration(self) <= duration('1h')
+                      rule: ((self != '' && self.matches('^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'))
+                        && [(timestamp(int('0' + self.find('[0-9]+w').replace('w',
+                        '')) * 604800 + int('0' + self.find('[0-9]+d').replace('d',
+                        '')) * 86400) + duration('0s' + self.find('([0-9.]+(h|m|s|ms|us|µs|ns))+$')))
+                        - timestamp(0)].all(d, d >= duration('1s') && d <= duration('1h0m0s')))
                   tls:
                     description: tls configures encryption. If omitted, the operator
                       uses STARTTLS.
@@ -432,8 +435,11 @@ spec:
                     x-kubernetes-validations:
                     - message: wait must be a duration such as 30s, between 1s and
                         10m
-                      rule: self.matches('^([0-9]+(\\.[0-9]+)?(ms|s|m|h))+$') && duration(self)
-                        >= duration('1s') && duration(self) <= duration('10m')
+                      rule: ((self != '' && self.matches('^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'))
+                        && [(timestamp(int('0' + self.find('[0-9]+w').replace('w',
+                        '')) * 604800 + int('0' + self.find('[0-9]+d').replace('d',
+                        '')) * 86400) + duration('0s' + self.find('([0-9.]+(h|m|s|ms|us|µs|ns))+$')))
+                        - timestamp(0)].all(d, d >= duration('1s') && d <= duration('10m0s')))
                 type: object
               headline:
                 description: |-
@@ -495,14 +501,17 @@ spec:
                     default: 24h
                     description: |-
                       window is how long the receiver remembers a key, measured from the first delivery attempt.
-                      Defaults to 24h. It must be between 1s and 87600h.
+                      Defaults to 24h. It must be between 1s and 3650d.
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
                     - message: window must be a duration such as 24h, between 1s and
-                        87600h
-                      rule: self.matches('^([0-9]+(\\.[0-9]+)?(ms|s|m|h))+$') && duration(self)
-                        >= duration('1s') && duration(self) <= duration('87600h')
+                        3650d
+                      rule: ((self != '' && self.matches('^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'))
+                        && [(timestamp(int('0' + self.find('[0-9]+w').replace('w',
+                        '')) * 604800 + int('0' + self.find('[0-9]+d').replace('d',
+                        '')) * 86400) + duration('0s' + self.find('([0-9.]+(h|m|s|ms|us|µs|ns))+$')))
+                        - timestamp(0)].all(d, d >= duration('1s') && d <= duration('87600h0m0s')))
                 type: object
               leaseDuration:
                 default: 60s
@@ -515,8 +524,11 @@ spec:
                 x-kubernetes-validations:
                 - message: leaseDuration must be a duration such as 60s, between 5s
                     and 1h
-                  rule: self.matches('^([0-9]+(\\.[0-9]+)?(ms|s|m|h))+$') && duration(self)
-                    >= duration('5s') && duration(self) <= duration('1h')
+                  rule: ((self != '' && self.matches('^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'))
+                    && [(timestamp(int('0' + self.find('[0-9]+w').replace('w', ''))
+                    * 604800 + int('0' + self.find('[0-9]+d').replace('d', '')) *
+                    86400) + duration('0s' + self.find('([0-9.]+(h|m|s|ms|us|µs|ns))+$')))
+                    - timestamp(0)].all(d, d >= duration('5s') && d <= duration('1h0m0s')))
               maxInFlight:
                 default: 16
                 description: |-
@@ -593,10 +605,11 @@ spec:
               onEnd:
                 description: |-
                   onEnd specifies whether a notified provider is told when the item is completed, cancelled,
-                  rescheduled or snoozed. Tell sends a follow-up after the earlier notifications and resolves
-                  incidents. Ignore sends no follow-up. Defaults to Tell for PagerDuty and with
+                  rescheduled or snoozed. Notify sends a follow-up after the earlier notifications and resolves
+                  incidents. Ignore sends no follow-up. Defaults to Notify for PagerDuty and with
                   `slack.followUps: Edit` or ticket.comment, and to Ignore otherwise.
                 enum:
+                - Notify
                 - Tell
                 - Ignore
                 type: string
@@ -700,7 +713,10 @@ spec:
                     x-kubernetes-validations:
                     - message: timeZone must be an IANA time zone name, for example
                         Europe/Berlin or UTC
-                      rule: self != 'Local' && self.matches('^[A-Za-z0-9_+-]+(/[A-Za-z0-9_+-]+)*$')
+                      optionalOldSelf: true
+                      rule: (oldSelf.hasValue() && oldSelf.value() == self) || !(self
+                        in ['Local', 'localtime']) && self.matches('^[A-Za-z0-9_+-]+(/[A-Za-z0-9_+-]+)*$')
+                        && timestamp(0).getHours(self) >= 0
                   weekly:
                     description: weekly lists up to 16 time ranges that recur every
                       week.
@@ -784,8 +800,11 @@ spec:
                     x-kubernetes-validations:
                     - message: period must be a duration such as 5m, between 1s and
                         24h
-                      rule: self.matches('^([0-9]+(\\.[0-9]+)?(ms|s|m|h))+$') && duration(self)
-                        >= duration('1s') && duration(self) <= duration('24h')
+                      rule: ((self != '' && self.matches('^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'))
+                        && [(timestamp(int('0' + self.find('[0-9]+w').replace('w',
+                        '')) * 604800 + int('0' + self.find('[0-9]+d').replace('d',
+                        '')) * 86400) + duration('0s' + self.find('([0-9.]+(h|m|s|ms|us|µs|ns))+$')))
+                        - timestamp(0)].all(d, d >= duration('1s') && d <= duration('24h0m0s')))
                   requests:
                     description: |-
                       requests is the maximum number of delivery attempts in any period. It must be between 1 and
@@ -834,51 +853,71 @@ spec:
                     description: |-
                       deadline is how long the operator retries a notification that still applies, measured from the
                       first delivery attempt. The deadline is paused while the provider is suspended, missing, not Ready
-                      or missing its Secret. Defaults to 8760h, which is a year. It must be between 1s and 87600h.
+                      or missing its Secret. Defaults to 8760h, which is a year. It must be between 1s and 3650d.
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
                     - message: deadline must be a duration such as 24h, between 1s
-                        and 87600h
-                      rule: self.matches('^([0-9]+(\\.[0-9]+)?(ms|s|m|h))+$') && duration(self)
-                        >= duration('1s') && duration(self) <= duration('87600h')
+                        and 3650d
+                      rule: ((self != '' && self.matches('^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'))
+                        && [(timestamp(int('0' + self.find('[0-9]+w').replace('w',
+                        '')) * 604800 + int('0' + self.find('[0-9]+d').replace('d',
+                        '')) * 86400) + duration('0s' + self.find('([0-9.]+(h|m|s|ms|us|µs|ns))+$')))
+                        - timestamp(0)].all(d, d >= duration('1s') && d <= duration('87600h0m0s')))
                   initialBackoff:
                     default: 1s
                     description: |-
                       initialBackoff is the minimum delay between two delivery attempts. Each delay is chosen at
                       random between initialBackoff and an upper bound that doubles with every attempt, up to
-                      maxBackoff. Defaults to 1s. It must be between 100ms and 87600h.
+                      maxBackoff. Defaults to 1s. It must be between 100ms and 3650d.
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
                     - message: initialBackoff must be a duration such as 1s, between
-                        100ms and 87600h
-                      rule: self.matches('^([0-9]+(\\.[0-9]+)?(ms|s|m|h))+$') && duration(self)
-                        >= duration('100ms') && duration(self) <= duration('87600h')
+                        100ms and 3650d
+                      rule: ((self != '' && self.matches('^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'))
+                        && [(timestamp(int('0' + self.find('[0-9]+w').replace('w',
+                        '')) * 604800 + int('0' + self.find('[0-9]+d').replace('d',
+                        '')) * 86400) + duration('0s' + self.find('([0-9.]+(h|m|s|ms|us|µs|ns))+$')))
+                        - timestamp(0)].all(d, d >= duration('100ms') && d <= duration('87600h0m0s')))
                   maxBackoff:
                     default: 10m
                     description: |-
                       maxBackoff is the maximum delay between two delivery attempts, except after a day of server errors
                       that may each hide a delivery. It also caps the receiver's Retry-After value. Defaults to 10m. It
-                      must be between 100ms and 87600h and must not exceed deadline, so set it if deadline is shorter
+                      must be between 100ms and 3650d and must not exceed deadline, so set it if deadline is shorter
                       than 10m.
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
                     - message: maxBackoff must be a duration such as 10m, between
-                        100ms and 87600h
-                      rule: self.matches('^([0-9]+(\\.[0-9]+)?(ms|s|m|h))+$') && duration(self)
-                        >= duration('100ms') && duration(self) <= duration('87600h')
+                        100ms and 3650d
+                      rule: ((self != '' && self.matches('^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'))
+                        && [(timestamp(int('0' + self.find('[0-9]+w').replace('w',
+                        '')) * 604800 + int('0' + self.find('[0-9]+d').replace('d',
+                        '')) * 86400) + duration('0s' + self.find('([0-9.]+(h|m|s|ms|us|µs|ns))+$')))
+                        - timestamp(0)].all(d, d >= duration('100ms') && d <= duration('87600h0m0s')))
                 type: object
                 x-kubernetes-validations:
                 - message: initialBackoff must not be longer than maxBackoff; shorten
                     initialBackoff or set a longer maxBackoff
-                  rule: '![self.initialBackoff, self.maxBackoff].all(d, d.matches(''^([0-9.]+(ms|s|m|h))+$''))
-                    || duration(self.initialBackoff) <= duration(self.maxBackoff)'
+                  rule: '![self.initialBackoff, self.maxBackoff].all(d, (d != ''''
+                    && d.matches(''^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'')))
+                    || (timestamp(int(''0'' + self.initialBackoff.find(''[0-9]+w'').replace(''w'',
+                    '''')) * 604800 + int(''0'' + self.initialBackoff.find(''[0-9]+d'').replace(''d'',
+                    '''')) * 86400) + duration(''0s'' + self.initialBackoff.find(''([0-9.]+(h|m|s|ms|us|µs|ns))+$'')))
+                    <= (timestamp(int(''0'' + self.maxBackoff.find(''[0-9]+w'').replace(''w'',
+                    '''')) * 604800 + int(''0'' + self.maxBackoff.find(''[0-9]+d'').replace(''d'',
+                    '''')) * 86400) + duration(''0s'' + self.maxBackoff.find(''([0-9.]+(h|m|s|ms|us|µs|ns))+$'')))'
                 - message: maxBackoff must not be longer than deadline; set a shorter
                     maxBackoff (its default is 10m) or a longer deadline
-                  rule: '![self.maxBackoff, self.deadline].all(d, d.matches(''^([0-9.]+(ms|s|m|h))+$''))
-                    || duration(self.maxBackoff) <= duration(self.deadline)'
+                  rule: '![self.maxBackoff, self.deadline].all(d, (d != '''' && d.matches(''^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'')))
+                    || (timestamp(int(''0'' + self.maxBackoff.find(''[0-9]+w'').replace(''w'',
+                    '''')) * 604800 + int(''0'' + self.maxBackoff.find(''[0-9]+d'').replace(''d'',
+                    '''')) * 86400) + duration(''0s'' + self.maxBackoff.find(''([0-9.]+(h|m|s|ms|us|µs|ns))+$'')))
+                    <= (timestamp(int(''0'' + self.deadline.find(''[0-9]+w'').replace(''w'',
+                    '''')) * 604800 + int(''0'' + self.deadline.find(''[0-9]+d'').replace(''d'',
+                    '''')) * 86400) + duration(''0s'' + self.deadline.find(''([0-9.]+(h|m|s|ms|us|µs|ns))+$'')))'
               sharedWith:
                 description: |-
                   sharedWith allows items in other namespaces to use this provider without access to its Secrets.
@@ -985,7 +1024,7 @@ spec:
                       rule: self.matches('^#?[^#@\\s\\x00-\\x1f]+$')
                   followUps:
                     description: |-
-                      followUps controls the messages that `onEnd: Tell` and `onAcknowledge: Notify` send.
+                      followUps controls the messages that `onEnd: Notify` and `onAcknowledge: Notify` send.
                       Broadcast (the default) shows them in the channel and mentions the recipient. Quiet keeps them in
                       the thread and mentions no one. Edit replaces the first and the latest message, and requires
                       tokenFrom. Reminders, escalations and repeats are always broadcast.
@@ -1108,7 +1147,7 @@ spec:
                   comment:
                     description: |-
                       comment configures the comment that follows each update. Trackers notify no one of an edit, so
-                      without it, users learn only that a ticket was opened or closed. With it, onEnd defaults to Tell and
+                      without it, users learn only that a ticket was opened or closed. With it, onEnd defaults to Notify and
                       onAcknowledge to Notify, and each delivery attempt counts as two requests for rateLimit.
                     properties:
                       body:
@@ -1433,7 +1472,10 @@ spec:
                 x-kubernetes-validations:
                 - message: timeZone must be an IANA time zone name, such as Europe/Berlin
                     or UTC
-                  rule: self != 'Local' && self.matches('^[A-Za-z0-9_+-]+(/[A-Za-z0-9_+-]+)*$')
+                  optionalOldSelf: true
+                  rule: (oldSelf.hasValue() && oldSelf.value() == self) || !(self
+                    in ['Local', 'localtime']) && self.matches('^[A-Za-z0-9_+-]+(/[A-Za-z0-9_+-]+)*$')
+                    && timestamp(0).getHours(self) >= 0
               timeout:
                 default: 10s
                 description: timeout is the time limit for one request. Defaults to
@@ -1443,21 +1485,27 @@ spec:
                 x-kubernetes-validations:
                 - message: timeout must be a duration such as 10s, between 100ms and
                     1h
-                  rule: self.matches('^([0-9]+(\\.[0-9]+)?(ms|s|m|h))+$') && duration(self)
-                    >= duration('100ms') && duration(self) <= duration('1h')
+                  rule: ((self != '' && self.matches('^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'))
+                    && [(timestamp(int('0' + self.find('[0-9]+w').replace('w', ''))
+                    * 604800 + int('0' + self.find('[0-9]+d').replace('d', '')) *
+                    86400) + duration('0s' + self.find('([0-9.]+(h|m|s|ms|us|µs|ns))+$')))
+                    - timestamp(0)].all(d, d >= duration('100ms') && d <= duration('1h0m0s')))
               ttlAfterFinished:
                 default: 168h
                 description: |-
                   ttlAfterFinished is the retention period for a finished NotificationOutbox and its Lease.
-                  Defaults to 168h. It must be between 10m and 87600h.
+                  Defaults to 168h. It must be between 10m and 3650d.
                 maxLength: 32
                 type: string
                 x-kubernetes-validations:
-                - message: ttlAfterFinished must be a duration such as 168h, between
-                    10m and 87600h; the minimum prevents duplicates from a replica
+                - message: ttlAfterFinished must be a duration such as 1w, between
+                    10m and 3650d; the minimum prevents duplicates from a replica
                     with a stale cache
-                  rule: self.matches('^([0-9]+(\\.[0-9]+)?(ms|s|m|h))+$') && duration(self)
-                    >= duration('10m') && duration(self) <= duration('87600h')
+                  rule: ((self != '' && self.matches('^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'))
+                    && [(timestamp(int('0' + self.find('[0-9]+w').replace('w', ''))
+                    * 604800 + int('0' + self.find('[0-9]+d').replace('d', '')) *
+                    86400) + duration('0s' + self.find('([0-9.]+(h|m|s|ms|us|µs|ns))+$')))
+                    - timestamp(0)].all(d, d >= duration('10m0s') && d <= duration('87600h0m0s')))
               type:
                 description: |-
                   type is the type of service: Webhook, Slack, MicrosoftTeams, PagerDuty, Email or Ticket. The
@@ -1997,8 +2045,13 @@ spec:
                 retries also wait for their group; set a shorter wait or a longer
                 deadline
               rule: '!has(self.grouping) || ![self.grouping.wait, self.retry.deadline].all(d,
-                d.matches(''^([0-9.]+(ms|s|m|h))+$'')) || duration(self.grouping.wait)
-                < duration(self.retry.deadline)'
+                (d != '''' && d.matches(''^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'')))
+                || (timestamp(int(''0'' + self.grouping.wait.find(''[0-9]+w'').replace(''w'',
+                '''')) * 604800 + int(''0'' + self.grouping.wait.find(''[0-9]+d'').replace(''d'',
+                '''')) * 86400) + duration(''0s'' + self.grouping.wait.find(''([0-9.]+(h|m|s|ms|us|µs|ns))+$'')))
+                < (timestamp(int(''0'' + self.retry.deadline.find(''[0-9]+w'').replace(''w'',
+                '''')) * 604800 + int(''0'' + self.retry.deadline.find(''[0-9]+d'').replace(''d'',
+                '''')) * 86400) + duration(''0s'' + self.retry.deadline.find(''([0-9.]+(h|m|s|ms|us|µs|ns))+$'')))'
           status:
             default:
               observedGeneration: -1

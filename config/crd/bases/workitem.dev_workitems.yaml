@@ -23,32 +23,40 @@ spec:
       jsonPath: .status.phase
       name: Phase
       type: string
-    - jsonPath: .spec.priority
-      name: Priority
-      type: string
-    - description: 'The due time that applies: Rescheduled if it is set, and otherwise
-        spec.dueTime'
-      jsonPath: .*['rescheduledDueTime','dueTime']
+    - description: The day of the current deadline in the item's time zone, or its
+        time in UTC if it has no zone
+      jsonPath: .status.due
       name: Due
       type: string
     - jsonPath: .spec.assignee
       name: Assignee
       type: string
-    - description: Whether all notifications of the latest occurrence were sent
-      jsonPath: .status.conditions[?(@.type=="Notified")].status
-      name: Notified
+    - description: Why the item needs attention. The Degraded condition has the remedy
+      jsonPath: .status.conditions[?(@.type=="Degraded")].reason
+      name: Problem
       type: string
     - jsonPath: .metadata.creationTimestamp
       name: Age
       type: date
+    - jsonPath: .spec.priority
+      name: Priority
+      priority: 1
+      type: string
+    - description: Whether all notifications of the latest occurrence were sent
+      jsonPath: .status.conditions[?(@.type=="Notified")].status
+      name: Notified
+      priority: 1
+      type: string
+    - description: The due time of the current deadline
+      jsonPath: .status.history.observed.dueTime
+      name: Due time
+      priority: 1
+      type: string
     - description: The due time that applies instead of spec.dueTime after a renewal
         or rescheduling
       jsonPath: .status.rescheduledDueTime
       name: Rescheduled
-      type: string
-    - description: Why the item needs attention. The Degraded condition has the remedy
-      jsonPath: .status.conditions[?(@.type=="Degraded")].reason
-      name: Problem
+      priority: 1
       type: string
     - description: The end of the latest snooze
       jsonPath: .spec.snoozedUntil
@@ -366,21 +374,24 @@ spec:
                   properties:
                     after:
                       description: |-
-                        after is the delay between the due time and this step, for example 2h or 90m. A step with 0s
+                        after is the delay between the due time and this step, for example 2h or 3d. A step with 0s
                         fires at the due time. For a snoozed item, the delay is measured from snoozedUntil. The maximum
-                        is 87600h.
+                        is 3650d.
                       maxLength: 32
                       type: string
                       x-kubernetes-validations:
-                      - message: after must be a duration such as 2h or 1h30m, either
-                          0s or between 1ms and 87600h
-                        messageExpression: 'self.matches(''^[0-9]+[dw]'') ? ''after
-                          must be in hours, minutes and seconds; use 24h for 1d and
-                          168h for 1w'' : ''after must be a duration such as 2h or
-                          1h30m, either 0s or between 1ms and 87600h'''
-                        rule: self.matches('^([0-9]+(\\.[0-9]+)?(ms|s|m|h))+$') &&
-                          (duration(self) == duration('0s') || duration(self) >= duration('1ms')
-                          && duration(self) <= duration('87600h'))
+                      - message: after must be a duration such as 2h, 1h30m or 3d,
+                          either 0s or between 1ms and 3650d
+                        rule: ((self != '' && self.matches('^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'))
+                          && [(timestamp(int('0' + self.find('[0-9]+w').replace('w',
+                          '')) * 604800 + int('0' + self.find('[0-9]+d').replace('d',
+                          '')) * 86400) + duration('0s' + self.find('([0-9.]+(h|m|s|ms|us|µs|ns))+$')))
+                          - timestamp(0)].all(d, d >= duration('1ms') && d <= duration('87600h0m0s')))
+                          || ((self != '' && self.matches('^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'))
+                          && [(timestamp(int('0' + self.find('[0-9]+w').replace('w',
+                          '')) * 604800 + int('0' + self.find('[0-9]+d').replace('d',
+                          '')) * 86400) + duration('0s' + self.find('([0-9.]+(h|m|s|ms|us|µs|ns))+$')))
+                          - timestamp(0)].all(d, d >= duration('0s') && d <= duration('0s')))
                     notify:
                       description: notify lists the providers to notify at this step.
                         It must have 1 to 16 entries.
@@ -421,9 +432,11 @@ spec:
                 x-kubernetes-validations:
                 - message: escalations must be in increasing order of after, without
                     duplicates; reorder the steps or change their after values
-                  rule: self.exists(e, !e.after.matches('^([0-9.]+(ms|s|m|h))+$'))
-                    || (self.map(e, duration(e.after)).isSorted() && self.all(e, self.exists_one(o,
-                    duration(o.after) == duration(e.after))))
+                  rule: self.exists(e, !(e.after != '' && e.after.matches('^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$')))
+                    || [self.map(e, (timestamp(int('0' + e.after.find('[0-9]+w').replace('w',
+                    '')) * 604800 + int('0' + e.after.find('[0-9]+d').replace('d',
+                    '')) * 86400) + duration('0s' + e.after.find('([0-9.]+(h|m|s|ms|us|µs|ns))+$'))))].all(l,
+                    l.isSorted() && l.all(t, l.exists_one(o, o == t)))
               lastAction:
                 description: |-
                   lastAction records who last cancelled, snoozed, reopened, assigned or rescheduled the item.
@@ -619,19 +632,21 @@ spec:
                   properties:
                     before:
                       description: |-
-                        before is how long before dueTime the reminder is sent, in weeks, days, hours and minutes, for
-                        example 30d, 2w, 36h or 1d12h. A day is 24 hours. It must be between 1m and 520w. It can also be
-                        calendar months (1mo to 99mo) or years (1y to 9y), which are counted in UTC.
-                      maxLength: 16
+                        before is how long before dueTime the reminder is sent, for example 30d, 2w, 36h or 1d12h. A day
+                        is 24 hours. It must be between 1m and 520w. It can also be calendar months (1mo to 99mo) or years
+                        (1y to 9y), which are counted in UTC.
+                      maxLength: 32
                       minLength: 2
                       type: string
                       x-kubernetes-validations:
                       - message: before must be a period such as 30d, 2w, 36h or 1d12h,
                           between 1m and 520w, or months or years such as 3mo or 1y
-                        rule: self.matches('^([1-9][0-9]?mo|[1-9]y)$') || self.matches('^([0-9]{1,3}w)?([0-9]{1,4}d)?([0-9]{1,5}h)?([0-9]{1,7}m)?$')
-                          && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60
-                          >= 60 && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60
-                          <= 314496000
+                        rule: self.matches('^(?:([1-9][0-9]?)mo|([1-9])y)$') || ((self
+                          != '' && self.matches('^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'))
+                          && [(timestamp(int('0' + self.find('[0-9]+w').replace('w',
+                          '')) * 604800 + int('0' + self.find('[0-9]+d').replace('d',
+                          '')) * 86400) + duration('0s' + self.find('([0-9.]+(h|m|s|ms|us|µs|ns))+$')))
+                          - timestamp(0)].all(d, d >= duration('1m0s') && d <= duration('87360h0m0s')))
                     notify:
                       description: |-
                         notify lists up to 16 providers that receive the reminder. Defaults to the providers in
@@ -671,10 +686,14 @@ spec:
                 x-kubernetes-validations:
                 - message: each reminder must have a different before value; 1d and
                     24h count as the same value, as do 1y and 12mo
-                  rule: '[self.map(r, r.before.endsWith(''mo'') ? -int(''0''+r.before.find(''[0-9]+''))
-                    : r.before.endsWith(''y'') ? -12*int(''0''+r.before.find(''[0-9]+''))
-                    : int(''0''+r.before.find(''[0-9]+w'').replace(''w'',''''))*604800+int(''0''+r.before.find(''[0-9]+d'').replace(''d'',''''))*86400+int(''0''+r.before.find(''[0-9]+h'').replace(''h'',''''))*3600+int(''0''+r.before.find(''[0-9]+m'').replace(''m'',''''))*60)].all(all,
-                    all.all(s, all.exists_one(o, o == s)))'
+                  rule: 'self.exists(r, !r.before.matches(''^(?:([1-9][0-9]?)mo|([1-9])y)$'')
+                    && !(r.before != '''' && r.before.matches(''^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'')))
+                    || [self.map(r, r.before.endsWith(''mo'') ? timestamp(-int(r.before.find(''[0-9]+'')))
+                    : r.before.endsWith(''y'') ? timestamp(-12 * int(r.before.find(''[0-9]+'')))
+                    : (timestamp(int(''0'' + r.before.find(''[0-9]+w'').replace(''w'',
+                    '''')) * 604800 + int(''0'' + r.before.find(''[0-9]+d'').replace(''d'',
+                    '''')) * 86400) + duration(''0s'' + r.before.find(''([0-9.]+(h|m|s|ms|us|µs|ns))+$''))))].all(l,
+                    l.all(t, l.exists_one(o, o == t)))'
               renewal:
                 description: |-
                   renewal supplies the next due time when a user completes the item with the kubectl plugin, on
@@ -683,13 +702,20 @@ spec:
                   every:
                     description: every is the interval in years, months, weeks or
                       days, for example 1y, 3mo, 2w or 90d.
-                    maxLength: 16
+                    maxLength: 32
                     minLength: 2
                     type: string
                     x-kubernetes-validations:
-                    - message: every must be a number with one of the units y, mo,
-                        w and d, such as 1y, 3mo or 90d
-                      rule: self.matches('^([1-9][0-9]?y|[1-9][0-9]{0,2}(mo|w)|[1-9][0-9]{0,3}d)$')
+                    - message: every must be whole days, weeks, months or years, such
+                        as 90d, 2w, 3mo or 1y, and at most 9999d or 999 months or
+                        years
+                      rule: (self.matches('^(?:([1-9][0-9]{0,2})mo|([1-9][0-9]{0,2})y)$')
+                        || (self != '' && self.matches('^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'))
+                        && [(timestamp(int('0' + self.find('[0-9]+w').replace('w',
+                        '')) * 604800 + int('0' + self.find('[0-9]+d').replace('d',
+                        '')) * 86400) + duration('0s' + self.find('([0-9.]+(h|m|s|ms|us|µs|ns))+$')))].all(t,
+                        t >= timestamp(86400) && t <= timestamp(9999 * 86400) && t
+                        == timestamp(int(t) / 86400 * 86400)))
                   from:
                     description: from is DueTime or Completion. Defaults to DueTime.
                     enum:
@@ -706,7 +732,10 @@ spec:
                     x-kubernetes-validations:
                     - message: timeZone must be an IANA time zone name, for example
                         Europe/Berlin or UTC
-                      rule: self != 'Local' && self.matches('^[A-Za-z0-9_+-]+(/[A-Za-z0-9_+-]+)*$')
+                      optionalOldSelf: true
+                      rule: (oldSelf.hasValue() && oldSelf.value() == self) || !(self
+                        in ['Local', 'localtime']) && self.matches('^[A-Za-z0-9_+-]+(/[A-Za-z0-9_+-]+)*$')
+                        && timestamp(0).getHours(self) >= 0
                 required:
                 - every
                 type: object
@@ -714,19 +743,20 @@ spec:
               repeatEvery:
                 description: |-
                   repeatEvery is the interval for re-notifying the most recently notified providers while the item
-                  is overdue, in weeks, days, hours and minutes, for example 1d or 4h. Intervals are measured from
+                  is overdue, for example 1d or 4h. Intervals are measured from
                   the time the item became overdue. It must be between 5m and 520w. A repeat to PagerDuty
                   triggers the same incident again, unless the operator acknowledged that incident.
-                maxLength: 16
+                maxLength: 32
                 minLength: 2
                 type: string
                 x-kubernetes-validations:
                 - message: repeatEvery must be a period such as 1d, 4h or 30m, between
                     5m and 520w
-                  rule: self.matches('^([0-9]{1,3}w)?([0-9]{1,4}d)?([0-9]{1,5}h)?([0-9]{1,7}m)?$')
-                    && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60
-                    >= 300 && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60
-                    <= 314496000
+                  rule: ((self != '' && self.matches('^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'))
+                    && [(timestamp(int('0' + self.find('[0-9]+w').replace('w', ''))
+                    * 604800 + int('0' + self.find('[0-9]+d').replace('d', '')) *
+                    86400) + duration('0s' + self.find('([0-9.]+(h|m|s|ms|us|µs|ns))+$')))
+                    - timestamp(0)].all(d, d >= duration('5m0s') && d <= duration('87360h0m0s')))
               rescheduled:
                 description: |-
                   rescheduled replaces dueTime after a user has renewed or rescheduled the item. It stops applying
@@ -830,7 +860,10 @@ spec:
                 x-kubernetes-validations:
                 - message: timeZone must be an IANA time zone name, for example Europe/Berlin
                     or UTC
-                  rule: self != 'Local' && self.matches('^[A-Za-z0-9_+-]+(/[A-Za-z0-9_+-]+)*$')
+                  optionalOldSelf: true
+                  rule: (oldSelf.hasValue() && oldSelf.value() == self) || !(self
+                    in ['Local', 'localtime']) && self.matches('^[A-Za-z0-9_+-]+(/[A-Za-z0-9_+-]+)*$')
+                    && timestamp(0).getHours(self) >= 0
               title:
                 description: |-
                   title is a one-line summary of the task, included in notifications. It must be 1 to 256
@@ -983,6 +1016,13 @@ spec:
                 maximum: 2147483647
                 minimum: 1
                 type: integer
+              due:
+                description: |-
+                  due is the current deadline for display: its day in the item's time zone, such as 2027-03-01. For
+                  an item that has no time zone and is not an all-day item, it is the time in UTC.
+                maxLength: 32
+                minLength: 1
+                type: string
               endedAcknowledgementDigest:
                 description: |-
                   endedAcknowledgementDigest identifies an acknowledgement that no longer applies because the item
@@ -1466,6 +1506,7 @@ spec:
                         onEnd is Ignore if the notification triggered an incident that is not to be resolved. It stands
                         in for the provider's spec.onEnd while the provider is missing, and is otherwise omitted.
                       enum:
+                      - Notify
                       - Tell
                       - Ignore
                       type: string

@@ -196,18 +196,20 @@ spec:
                   within:
                     default: 30d
                     description: |-
-                      within is how far ahead the digest looks for due times, in weeks, days, hours and minutes, for
-                      example 30d. Overdue items are always listed. Defaults to 30d. It must be between 1m and 520w.
-                    maxLength: 16
+                      within is how far ahead the digest looks for due times, for example 30d or 3mo. Overdue items are
+                      always listed. Defaults to 30d. It must be between 1m and 520w, or up to 99mo or 9y.
+                    maxLength: 32
                     minLength: 2
                     type: string
                     x-kubernetes-validations:
                     - message: within must be a period such as 30d or 2w, between
-                        1m and 520w
-                      rule: self.matches('^([0-9]{1,3}w)?([0-9]{1,4}d)?([0-9]{1,5}h)?([0-9]{1,7}m)?$')
-                        && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60
-                        >= 60 && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60
-                        <= 314496000
+                        1m and 520w, or months or years such as 3mo or 1y
+                      rule: self.matches('^(?:([1-9][0-9]?)mo|([1-9])y)$') || ((self
+                        != '' && self.matches('^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'))
+                        && [(timestamp(int('0' + self.find('[0-9]+w').replace('w',
+                        '')) * 604800 + int('0' + self.find('[0-9]+d').replace('d',
+                        '')) * 86400) + duration('0s' + self.find('([0-9.]+(h|m|s|ms|us|µs|ns))+$')))
+                        - timestamp(0)].all(d, d >= duration('1m0s') && d <= duration('87360h0m0s')))
                 type: object
               each:
                 description: |-
@@ -258,19 +260,21 @@ spec:
                 x-kubernetes-list-type: map
               keepFinished:
                 description: |-
-                  keepFinished is the retention period for completed and cancelled items, in weeks, days, hours
-                  and minutes, for example 104w. It must be between 1m and 520w. If omitted, finished items are
-                  not deleted automatically.
-                maxLength: 16
+                  keepFinished is the retention period for completed and cancelled items, for example 90d or 2y. It
+                  must be between 1m and 520w, or up to 99mo or 9y. If omitted, finished items are not deleted
+                  automatically.
+                maxLength: 32
                 minLength: 2
                 type: string
                 x-kubernetes-validations:
                 - message: keepFinished must be a period such as 104w or 730d, between
-                    1m and 520w
-                  rule: self.matches('^([0-9]{1,3}w)?([0-9]{1,4}d)?([0-9]{1,5}h)?([0-9]{1,7}m)?$')
-                    && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60
-                    >= 60 && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60
-                    <= 314496000
+                    1m and 520w, or months or years such as 3mo or 1y
+                  rule: self.matches('^(?:([1-9][0-9]?)mo|([1-9])y)$') || ((self !=
+                    '' && self.matches('^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'))
+                    && [(timestamp(int('0' + self.find('[0-9]+w').replace('w', ''))
+                    * 604800 + int('0' + self.find('[0-9]+d').replace('d', '')) *
+                    86400) + duration('0s' + self.find('([0-9.]+(h|m|s|ms|us|µs|ns))+$')))
+                    - timestamp(0)].all(d, d >= duration('1m0s') && d <= duration('87360h0m0s')))
               recurrence:
                 description: recurrence is the alternative to schedule for fixed intervals
                   and excluded dates.
@@ -289,16 +293,23 @@ spec:
                         && (self.startsWith(''@'') || self.trim().matches(''^\\S+(\\s+\\S+){4}$''))'
                   every:
                     description: |-
-                      every is the interval between due times: 1 to 999 days (d), weeks (w), months (mo) or years (y),
+                      every is the interval between due times: whole days (d), weeks (w), months (mo) or years (y),
                       for example 2w or 18mo. Each due time has the local time of day of start. If a month is too short
                       for the day of start, its last day is used.
-                    maxLength: 16
+                    maxLength: 32
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: every must be 1 to 999 days, weeks, months or years,
-                        for example 90d, 2w, 18mo or 1y
-                      rule: self.matches('^[1-9][0-9]{0,2}(d|w|mo|y)$')
+                    - message: every must be whole days, weeks, months or years, such
+                        as 90d, 2w, 3mo or 1y, and at most 9999d or 999 months or
+                        years
+                      rule: (self.matches('^(?:([1-9][0-9]{0,2})mo|([1-9][0-9]{0,2})y)$')
+                        || (self != '' && self.matches('^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'))
+                        && [(timestamp(int('0' + self.find('[0-9]+w').replace('w',
+                        '')) * 604800 + int('0' + self.find('[0-9]+d').replace('d',
+                        '')) * 86400) + duration('0s' + self.find('([0-9.]+(h|m|s|ms|us|µs|ns))+$')))].all(t,
+                        t >= timestamp(86400) && t <= timestamp(9999 * 86400) && t
+                        == timestamp(int(t) / 86400 * 86400)))
                   exclude:
                     description: |-
                       exclude lists up to 100 days or ranges of days in the schedule's time zone. Items that already
@@ -462,22 +473,25 @@ spec:
                           properties:
                             after:
                               description: |-
-                                after is the delay between the due time and this step, for example 2h or 90m. A step with 0s
+                                after is the delay between the due time and this step, for example 2h or 3d. A step with 0s
                                 fires at the due time. For a snoozed item, the delay is measured from snoozedUntil. The maximum
-                                is 87600h.
+                                is 3650d.
                               maxLength: 32
                               type: string
                               x-kubernetes-validations:
-                              - message: after must be a duration such as 2h or 1h30m,
-                                  either 0s or between 1ms and 87600h
-                                messageExpression: 'self.matches(''^[0-9]+[dw]'')
-                                  ? ''after must be in hours, minutes and seconds;
-                                  use 24h for 1d and 168h for 1w'' : ''after must
-                                  be a duration such as 2h or 1h30m, either 0s or
-                                  between 1ms and 87600h'''
-                                rule: self.matches('^([0-9]+(\\.[0-9]+)?(ms|s|m|h))+$')
-                                  && (duration(self) == duration('0s') || duration(self)
-                                  >= duration('1ms') && duration(self) <= duration('87600h'))
+                              - message: after must be a duration such as 2h, 1h30m
+                                  or 3d, either 0s or between 1ms and 3650d
+                                rule: ((self != '' && self.matches('^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'))
+                                  && [(timestamp(int('0' + self.find('[0-9]+w').replace('w',
+                                  '')) * 604800 + int('0' + self.find('[0-9]+d').replace('d',
+                                  '')) * 86400) + duration('0s' + self.find('([0-9.]+(h|m|s|ms|us|µs|ns))+$')))
+                                  - timestamp(0)].all(d, d >= duration('1ms') && d
+                                  <= duration('87600h0m0s'))) || ((self != '' && self.matches('^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'))
+                                  && [(timestamp(int('0' + self.find('[0-9]+w').replace('w',
+                                  '')) * 604800 + int('0' + self.find('[0-9]+d').replace('d',
+                                  '')) * 86400) + duration('0s' + self.find('([0-9.]+(h|m|s|ms|us|µs|ns))+$')))
+                                  - timestamp(0)].all(d, d >= duration('0s') && d
+                                  <= duration('0s')))
                             notify:
                               description: notify lists the providers to notify at
                                 this step. It must have 1 to 16 entries.
@@ -520,9 +534,11 @@ spec:
                         - message: escalations must be in increasing order of after,
                             without duplicates; reorder the steps or change their
                             after values
-                          rule: self.exists(e, !e.after.matches('^([0-9.]+(ms|s|m|h))+$'))
-                            || (self.map(e, duration(e.after)).isSorted() && self.all(e,
-                            self.exists_one(o, duration(o.after) == duration(e.after))))
+                          rule: self.exists(e, !(e.after != '' && e.after.matches('^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$')))
+                            || [self.map(e, (timestamp(int('0' + e.after.find('[0-9]+w').replace('w',
+                            '')) * 604800 + int('0' + e.after.find('[0-9]+d').replace('d',
+                            '')) * 86400) + duration('0s' + e.after.find('([0-9.]+(h|m|s|ms|us|µs|ns))+$'))))].all(l,
+                            l.isSorted() && l.all(t, l.exists_one(o, o == t)))
                       links:
                         description: links lists up to 8 related pages, such as a
                           runbook.
@@ -610,21 +626,23 @@ spec:
                           properties:
                             before:
                               description: |-
-                                before is how long before dueTime the reminder is sent, in weeks, days, hours and minutes, for
-                                example 30d, 2w, 36h or 1d12h. A day is 24 hours. It must be between 1m and 520w. It can also be
-                                calendar months (1mo to 99mo) or years (1y to 9y), which are counted in UTC.
-                              maxLength: 16
+                                before is how long before dueTime the reminder is sent, for example 30d, 2w, 36h or 1d12h. A day
+                                is 24 hours. It must be between 1m and 520w. It can also be calendar months (1mo to 99mo) or years
+                                (1y to 9y), which are counted in UTC.
+                              maxLength: 32
                               minLength: 2
                               type: string
                               x-kubernetes-validations:
                               - message: before must be a period such as 30d, 2w,
                                   36h or 1d12h, between 1m and 520w, or months or
                                   years such as 3mo or 1y
-                                rule: self.matches('^([1-9][0-9]?mo|[1-9]y)$') ||
-                                  self.matches('^([0-9]{1,3}w)?([0-9]{1,4}d)?([0-9]{1,5}h)?([0-9]{1,7}m)?$')
-                                  && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60
-                                  >= 60 && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60
-                                  <= 314496000
+                                rule: self.matches('^(?:([1-9][0-9]?)mo|([1-9])y)$')
+                                  || ((self != '' && self.matches('^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'))
+                                  && [(timestamp(int('0' + self.find('[0-9]+w').replace('w',
+                                  '')) * 604800 + int('0' + self.find('[0-9]+d').replace('d',
+                                  '')) * 86400) + duration('0s' + self.find('([0-9.]+(h|m|s|ms|us|µs|ns))+$')))
+                                  - timestamp(0)].all(d, d >= duration('1m0s') &&
+                                  d <= duration('87360h0m0s')))
                             notify:
                               description: |-
                                 notify lists up to 16 providers that receive the reminder. Defaults to the providers in
@@ -665,24 +683,29 @@ spec:
                         x-kubernetes-validations:
                         - message: each reminder must have a different before value;
                             1d and 24h count as the same value, as do 1y and 12mo
-                          rule: '[self.map(r, r.before.endsWith(''mo'') ? -int(''0''+r.before.find(''[0-9]+''))
-                            : r.before.endsWith(''y'') ? -12*int(''0''+r.before.find(''[0-9]+''))
-                            : int(''0''+r.before.find(''[0-9]+w'').replace(''w'',''''))*604800+int(''0''+r.before.find(''[0-9]+d'').replace(''d'',''''))*86400+int(''0''+r.before.find(''[0-9]+h'').replace(''h'',''''))*3600+int(''0''+r.before.find(''[0-9]+m'').replace(''m'',''''))*60)].all(all,
-                            all.all(s, all.exists_one(o, o == s)))'
+                          rule: 'self.exists(r, !r.before.matches(''^(?:([1-9][0-9]?)mo|([1-9])y)$'')
+                            && !(r.before != '''' && r.before.matches(''^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'')))
+                            || [self.map(r, r.before.endsWith(''mo'') ? timestamp(-int(r.before.find(''[0-9]+'')))
+                            : r.before.endsWith(''y'') ? timestamp(-12 * int(r.before.find(''[0-9]+'')))
+                            : (timestamp(int(''0'' + r.before.find(''[0-9]+w'').replace(''w'',
+                            '''')) * 604800 + int(''0'' + r.before.find(''[0-9]+d'').replace(''d'',
+                            '''')) * 86400) + duration(''0s'' + r.before.find(''([0-9.]+(h|m|s|ms|us|µs|ns))+$''))))].all(l,
+                            l.all(t, l.exists_one(o, o == t)))'
                       repeatEvery:
                         description: |-
                           repeatEvery is the interval for re-notifying the most recently notified providers while an item
                           is overdue, for example 1d or 4h. It must be between 5m and 520w.
-                        maxLength: 16
+                        maxLength: 32
                         minLength: 2
                         type: string
                         x-kubernetes-validations:
                         - message: repeatEvery must be a period such as 1d, 4h or
                             30m, between 5m and 520w
-                          rule: self.matches('^([0-9]{1,3}w)?([0-9]{1,4}d)?([0-9]{1,5}h)?([0-9]{1,7}m)?$')
-                            && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60
-                            >= 300 && int('0'+self.find('[0-9]+w').replace('w',''))*604800+int('0'+self.find('[0-9]+d').replace('d',''))*86400+int('0'+self.find('[0-9]+h').replace('h',''))*3600+int('0'+self.find('[0-9]+m').replace('m',''))*60
-                            <= 314496000
+                          rule: ((self != '' && self.matches('^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'))
+                            && [(timestamp(int('0' + self.find('[0-9]+w').replace('w',
+                            '')) * 604800 + int('0' + self.find('[0-9]+d').replace('d',
+                            '')) * 86400) + duration('0s' + self.find('([0-9.]+(h|m|s|ms|us|µs|ns))+$')))
+                            - timestamp(0)].all(d, d >= duration('5m0s') && d <= duration('87360h0m0s')))
                       timeZone:
                         description: |-
                           timeZone is the IANA time zone in which each item's days are shown and counted. With allDay, it
@@ -693,7 +716,10 @@ spec:
                         x-kubernetes-validations:
                         - message: timeZone must be an IANA time zone name, for example
                             Europe/Berlin or UTC
-                          rule: self != 'Local' && self.matches('^[A-Za-z0-9_+-]+(/[A-Za-z0-9_+-]+)*$')
+                          optionalOldSelf: true
+                          rule: (oldSelf.hasValue() && oldSelf.value() == self) ||
+                            !(self in ['Local', 'localtime']) && self.matches('^[A-Za-z0-9_+-]+(/[A-Za-z0-9_+-]+)*$')
+                            && timestamp(0).getHours(self) >= 0
                       title:
                         description: title is a one-line summary of the task. The
                           maximum length is 256 characters.
@@ -718,7 +744,10 @@ spec:
                 x-kubernetes-validations:
                 - message: timeZone must be an IANA time zone name, for example Europe/Berlin
                     or UTC
-                  rule: self != 'Local' && self.matches('^[A-Za-z0-9_+-]+(/[A-Za-z0-9_+-]+)*$')
+                  optionalOldSelf: true
+                  rule: (oldSelf.hasValue() && oldSelf.value() == self) || !(self
+                    in ['Local', 'localtime']) && self.matches('^[A-Za-z0-9_+-]+(/[A-Za-z0-9_+-]+)*$')
+                    && timestamp(0).getHours(self) >= 0
             type: object
             x-kubernetes-validations:
             - message: exactly one of schedule and recurrence must be set; to exclude
@@ -874,16 +903,23 @@ spec:
                         && (self.startsWith(''@'') || self.trim().matches(''^\\S+(\\s+\\S+){4}$''))'
                   every:
                     description: |-
-                      every is the interval between due times: 1 to 999 days (d), weeks (w), months (mo) or years (y),
+                      every is the interval between due times: whole days (d), weeks (w), months (mo) or years (y),
                       for example 2w or 18mo. Each due time has the local time of day of start. If a month is too short
                       for the day of start, its last day is used.
-                    maxLength: 16
+                    maxLength: 32
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: every must be 1 to 999 days, weeks, months or years,
-                        for example 90d, 2w, 18mo or 1y
-                      rule: self.matches('^[1-9][0-9]{0,2}(d|w|mo|y)$')
+                    - message: every must be whole days, weeks, months or years, such
+                        as 90d, 2w, 3mo or 1y, and at most 9999d or 999 months or
+                        years
+                      rule: (self.matches('^(?:([1-9][0-9]{0,2})mo|([1-9][0-9]{0,2})y)$')
+                        || (self != '' && self.matches('^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'))
+                        && [(timestamp(int('0' + self.find('[0-9]+w').replace('w',
+                        '')) * 604800 + int('0' + self.find('[0-9]+d').replace('d',
+                        '')) * 86400) + duration('0s' + self.find('([0-9.]+(h|m|s|ms|us|µs|ns))+$')))].all(t,
+                        t >= timestamp(86400) && t <= timestamp(9999 * 86400) && t
+                        == timestamp(int(t) / 86400 * 86400)))
                   exclude:
                     description: |-
                       exclude lists up to 100 days or ranges of days in the schedule's time zone. Items that already

@@ -17,7 +17,7 @@ metadata:
 spec:
   type: Slack
   # Post a final message when the item is no longer overdue.
-  onEnd: Tell
+  onEnd: Notify
   # List notifications that are due within 30 seconds in one message. See docs/guides/grouping.md.
   # grouping:
   #   wait: 30s

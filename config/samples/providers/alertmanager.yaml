@@ -27,7 +27,7 @@ metadata:
   name: alertmanager
 spec:
   type: Webhook
-  onEnd: Tell
+  onEnd: Notify
   webhook:
     urlFrom:
       secretKeyRef: {name: alertmanager, key: url}

@@ -19,7 +19,7 @@ metadata:
   name: gitlab-issues
 spec:
   type: Ticket
-  onEnd: Tell
+  onEnd: Notify
   onAcknowledge: Notify
   onAmbiguous: Retry # Outlasts an outage. If the response to a creation is lost, an extra issue may remain.
   ticket:

@@ -22,7 +22,7 @@ metadata:
   name: goalert
 spec:
   type: Webhook
-  onEnd: Tell
+  onEnd: Notify
   onAcknowledge: Ignore # The expression would send an acknowledgement as an alert.
   webhook:
     urlFrom:

@@ -23,7 +23,7 @@ metadata:
   name: grafana-irm
 spec:
   type: Webhook
-  onEnd: Tell
+  onEnd: Notify
   onAcknowledge: Ignore # The expression would send an acknowledgement as an alert.
   webhook:
     urlFrom:

@@ -23,7 +23,7 @@ metadata:
   name: incident-io
 spec:
   type: Webhook
-  onEnd: Tell
+  onEnd: Notify
   onAcknowledge: Ignore # The expression would send an acknowledgement as an alert.
   webhook:
     urlFrom:

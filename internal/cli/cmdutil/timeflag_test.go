@@ -99,7 +99,7 @@ func TestTimeFlags_ExplainsInvalidValues(t *testing.T) {
 		{duration: "0mo"}:           "use a duration such as",
 		{until: "3 months"}:         "3mo",
 		{duration: "2"}:             "add a unit, such as 2m, 2h or 2d",
-		{duration: "1.5h"}:          "such as 1h30m",
+		{duration: "1.5d"}:          "such as 1d12h",
 		{until: "soon"}:             "use a time such as",
 		{duration: "tomorrow"}:      "not a duration; use --until",
 		{until: "next week"}:        "use a time such as",

@@ -28,3 +28,15 @@ func NameZone(at time.Time) string {
 	}
 	return name
 }
+
+// ParseZoneFlag returns the time zone that --time-zone names, or fallback if the flag is not set.
+func ParseZoneFlag(name string, fallback *time.Location) (*time.Location, error) {
+	if name == "" {
+		return fallback, nil
+	}
+	zone, ok := datetime.LoadZone(name)
+	if !ok {
+		return nil, UsageErrorf("invalid --time-zone value %q: use %s", name, datetime.SuggestZone(name))
+	}
+	return zone, nil
+}

@@ -19,6 +19,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/view/display"
@@ -43,7 +44,7 @@ func AddWaitFlags(cmd *cobra.Command) *WaitFlags {
 	w := &WaitFlags{flags: cmd.Flags()}
 	cmd.Flags().BoolVar(&w.isEnabled, "wait", false, "wait until providers are notified and incidents are resolved; "+
 		"exit with code 1 if that fails")
-	cmd.Flags().DurationVar(&w.timeout, "timeout", 30*time.Second,
+	cmd.Flags().Var(datetime.NewDurationFlag(&w.timeout, 30*time.Second), "timeout",
 		"how long to wait with --wait; 0 checks once; the default is extended by the providers' grouping.wait")
 	cmdutil.AddFlagCheck(cmd, w.validate)
 	return w

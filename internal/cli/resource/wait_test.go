@@ -7,7 +7,6 @@ import (
 	"testing"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
@@ -22,7 +21,7 @@ func TestDefaultTimeoutCoversGroupingOfReadableProviders(t *testing.T) {
 		t.Fatal(err)
 	}
 	chat := wrappers.MakeProvider("chat", "platform").Obj()
-	chat.Spec.Grouping = &v1alpha1.Grouping{Wait: metav1.Duration{Duration: time.Minute}}
+	chat.Spec.Grouping = &v1alpha1.Grouping{Wait: v1alpha1.Duration{Duration: time.Minute}}
 	c := fake.NewClientBuilder().WithScheme(scheme).WithObjects(chat, wrappers.MakeProvider("hook", "ops").Obj()).Build()
 	item := wrappers.MakeWorkItem("renew", "ops").Obj()
 	item.Status.Notifications = []v1alpha1.Intent{{ProviderName: "hook"}, {ProviderName: "platform/chat"}, {ProviderName: "missing"}}

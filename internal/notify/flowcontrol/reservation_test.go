@@ -9,7 +9,6 @@ import (
 	"testing/synctest"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -19,7 +18,7 @@ import (
 
 func newHourlyProvider() *v1alpha1.NotificationProvider {
 	p := wrappers.MakeProvider("hook", "ops").Obj()
-	p.Spec.RateLimit = &v1alpha1.RateLimit{Requests: 1, Period: metav1.Duration{Duration: time.Hour}}
+	p.Spec.RateLimit = &v1alpha1.RateLimit{Requests: 1, Period: v1alpha1.Duration{Duration: time.Hour}}
 	return p
 }
 

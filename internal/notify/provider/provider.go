@@ -13,8 +13,6 @@ import (
 	"fmt"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
@@ -95,7 +93,7 @@ func ApplyDefaults(p *v1alpha1.NotificationProvider) {
 	}
 	if retention := t.IdempotencyWindow(p); retention > 0 {
 		p.Spec.Idempotency.Mode = v1alpha1.IdempotencyKeyed
-		p.Spec.Idempotency.Window = metav1.Duration{Duration: retention}
+		p.Spec.Idempotency.Window = v1alpha1.Duration{Duration: retention}
 	} else {
 		p.Spec.Idempotency.Mode = v1alpha1.IdempotencyNone
 	}
@@ -104,7 +102,7 @@ func ApplyDefaults(p *v1alpha1.NotificationProvider) {
 	}
 	capabilities := intent.CapabilitiesOf(p)
 	if capabilities.SendsResolved {
-		p.Spec.OnEnd = v1alpha1.EndTell
+		p.Spec.OnEnd = v1alpha1.EndNotify
 	}
 	if capabilities.SendsAcknowledged {
 		p.Spec.OnAcknowledge = v1alpha1.AcknowledgeNotify

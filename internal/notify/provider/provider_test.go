@@ -11,7 +11,6 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/yaml"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -66,8 +65,8 @@ func TestApplyDefaultsLeavesWebhooksUnchanged(t *testing.T) {
 	t.Parallel()
 	for _, mode := range []v1alpha1.IdempotencyMode{v1alpha1.IdempotencyKeyed, v1alpha1.IdempotencyNone} {
 		p := wrappers.MakeProvider("ops", "ops").Obj()
-		p.Spec.Idempotency = v1alpha1.Idempotency{Mode: mode, Dialect: v1alpha1.DialectRaw, Window: metav1.Duration{Duration: time.Hour}}
-		p.Spec.Timeout = metav1.Duration{Duration: 3 * time.Second}
+		p.Spec.Idempotency = v1alpha1.Idempotency{Mode: mode, Dialect: v1alpha1.DialectRaw, Window: v1alpha1.Duration{Duration: time.Hour}}
+		p.Spec.Timeout = v1alpha1.Duration{Duration: 3 * time.Second}
 		before := p.DeepCopy()
 		provider.ApplyDefaults(p)
 		if diff := cmp.Diff(before, p); diff != "" {

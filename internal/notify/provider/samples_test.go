@@ -277,7 +277,7 @@ func TestAlertSamplesUseOneKeyPerOccurrenceAndResolveIt(t *testing.T) {
 		if render("a", "Overdue", 2)[tc.keyField] == key || render("b", "Overdue", 1)[tc.keyField] == key {
 			t.Errorf("%s: another occurrence or item has the same key", name)
 		}
-		if (s.provider.Spec.OnEnd == v1alpha1.EndTell) != canResolve {
+		if (s.provider.Spec.OnEnd == v1alpha1.EndNotify) != canResolve {
 			t.Errorf("%s: onEnd is %q", name, s.provider.Spec.OnEnd)
 		}
 	}

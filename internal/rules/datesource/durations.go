@@ -57,7 +57,7 @@ func isAlwaysEvaluated(node celast.NavigableExpr) bool {
 func explainDuration(text string) string {
 	problem := fmt.Sprintf("the duration %.32q is invalid; ", text)
 	unsigned, isNegative := strings.CutPrefix(text, "-")
-	length, err := datetime.ParsePeriod(unsigned)
+	length, err := datetime.ParseDuration(unsigned)
 	if err != nil {
 		return problem + celrules.DurationHint
 	}

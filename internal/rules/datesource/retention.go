@@ -22,11 +22,11 @@ const (
 
 // RecordRetention returns how long a source keeps a withdrawn item that has missed a deadline.
 func RecordRetention(spec *v1alpha1.WorkItemSourceSpec) time.Duration {
-	keep, err := datetime.ParsePeriod(spec.KeepWithdrawn)
+	keep, err := datetime.ParseLeadTime(spec.KeepWithdrawn)
 	if err != nil {
 		return DefaultKeepWithdrawn // The field is unset, because the API server rejects an invalid value.
 	}
-	return max(keep, revivalPeriod)
+	return max(keep.Longest(), revivalPeriod)
 }
 
 // IsRecordOnly reports whether an item was withdrawn so long ago that it only serves reports. A date that returns gets a new item.

@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
+	"github.com/workitem-operator/workitem-operator/internal/rules/itemfields"
 )
 
 // ListWarnings returns the probable mistakes in a source that can still work for some objects. Each starts with its field.
@@ -21,9 +22,9 @@ func (s *Source) ListWarnings() []string {
 			warnings = append(warnings, "spec."+field+": "+invalid.message)
 		}
 	}
-	if keep, err := datetime.ParsePeriod(s.spec.KeepWithdrawn); err == nil && keep < revivalPeriod {
+	if keep, err := datetime.ParseLeadTime(s.spec.KeepWithdrawn); err == nil && keep.Longest() < revivalPeriod {
 		warnings = append(warnings, "spec.keepWithdrawn: "+s.spec.KeepWithdrawn+" is less than a day, so missed deadlines leave "+
-			"reports after 24 hours; m means minutes, so write months in days, as in 372d")
+			"reports after 24 hours; m means minutes, so write months as in 12mo")
 	}
-	return warnings
+	return append(warnings, itemfields.CheckTimeZone(&s.spec.Template.Spec)...)
 }

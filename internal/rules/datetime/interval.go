@@ -7,28 +7,30 @@ import (
 	"errors"
 	"regexp"
 	"time"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
 // Interval is the time between two due times of a recurring deadline. Only one field is set.
 type Interval struct{ months, days int }
 
-// intervalPattern omits the unit m, which users could read as minutes or months. The API server validates the same syntax.
-var intervalPattern = regexp.MustCompile(`^(?:([1-9][0-9]?)y|([1-9][0-9]{0,2})mo|([1-9][0-9]{0,2})w|([1-9][0-9]{0,3})d)$`)
+var intervalMonthsPattern = regexp.MustCompile(v1alpha1.IntervalMonthsPattern)
 
-// ParseInterval parses an interval such as 1y, 3mo or 90d. An error does not quote the input.
+// ParseInterval parses calendar months or years, such as 3mo or 1y, or a duration of 1 to 9999 whole days, such as 90d or 2w. An
+// error does not quote the input.
 func ParseInterval(text string) (Interval, error) {
-	m := intervalPattern.FindStringSubmatch(text)
-	if m == nil {
-		return Interval{}, errors.New("use a number with one of the units y, mo, w and d, such as 1y, 3mo or 90d")
+	if m := intervalMonthsPattern.FindStringSubmatch(text); m != nil {
+		return Interval{months: int(parseNumber(m[1]) + monthsPerYear*parseNumber(m[2]))}, nil
 	}
-	const daysPerWeek = 7
-	number := func(group int) int { return int(parseNumber(m[group])) }
-	years := number(1)
-	months := number(2)
-	weeks := number(3)
-	days := number(4)
-	return Interval{months: monthsPerYear*years + months, days: daysPerWeek*weeks + days}, nil
+	length, _ := v1alpha1.ParseDuration(text)
+	if length < dayLength || length > 9999*dayLength || length%dayLength != 0 {
+		return Interval{}, errors.New("use whole days, weeks, months or years, such as 1y, 3mo or 90d")
+	}
+	return Interval{days: int(length / dayLength)}, nil
 }
+
+// Length returns the number of calendar months or days. The other is 0.
+func (i Interval) Length() (months, days int) { return i.months, i.days }
 
 // After returns the time n intervals after start. It keeps the time of day in the zone of start.
 func (i Interval) After(start time.Time, n int) time.Time {

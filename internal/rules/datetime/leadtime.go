@@ -7,9 +7,12 @@ import (
 	"errors"
 	"regexp"
 	"time"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 )
 
-// LeadTime is how long before a due time a reminder is sent: a fixed length, or a number of calendar months.
+// LeadTime is a fixed length or a number of calendar months, such as how long before a due time a reminder is sent.
 type LeadTime struct {
 	length time.Duration
 	months int
@@ -18,8 +21,7 @@ type LeadTime struct {
 const monthsPerYear = 12
 
 var (
-	// monthsPattern keeps a lead time within longestPeriod. The API server validates the same syntax.
-	monthsPattern = regexp.MustCompile(`^(?:([1-9][0-9]?)mo|([1-9])y)$`)
+	monthsPattern = regexp.MustCompile(v1alpha1.MonthsPattern)
 	// calendarUnitPattern matches any spelling of months or years, such as "3M" or "1 year", to give a specific error.
 	calendarUnitPattern = regexp.MustCompile(`[0-9] ?(?:M$|(?i:mo|y))`)
 )
@@ -45,6 +47,22 @@ func (l LeadTime) Before(due time.Time) time.Duration {
 		return l.length
 	}
 	return due.Sub(AddMonths(due.UTC(), -l.months))
+}
+
+// After returns the time that is the lead time after start. Months are counted in the zone of start.
+func (l LeadTime) After(start time.Time) time.Time {
+	if l.months == 0 {
+		return start.Add(l.length)
+	}
+	return AddMonths(start, l.months)
+}
+
+// Describe returns a text such as "30 days" or "3 months".
+func (l LeadTime) Describe() string {
+	if l.months == 0 {
+		return DescribePeriod(l.length)
+	}
+	return apiutil.Pluralize(l.months, "month", "months")
 }
 
 // Months returns the number of calendar months, or 0 for a fixed length.

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 )
 
@@ -19,22 +20,20 @@ const (
 	longestPeriod  = 520 * 7 * dayLength
 )
 
-// periodPattern requires units in descending order. The API server validates the same syntax.
-var (
-	periodPattern = regexp.MustCompile(`^(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?(?:([0-9]{1,5})h)?(?:([0-9]{1,7})m)?$`)
-	periodUnits   = [...]time.Duration{7 * dayLength, dayLength, time.Hour, time.Minute}
-)
-
-// ParsePeriod parses a period such as 30d, 2w or 1d12h. A day is always 24 hours. An error describes the problem and
-// suggests a fix, but does not quote the input.
-func ParsePeriod(text string) (time.Duration, error) {
-	parts := periodPattern.FindStringSubmatch(text)
-	if text == "" || parts == nil { // Every unit is optional, so the pattern also matches the empty text.
-		return 0, errors.New(explainPeriodSyntax(text))
+// ParseDuration is v1alpha1.ParseDuration with an error that describes the problem and suggests a fix. It does not quote the input.
+func ParseDuration(text string) (time.Duration, error) {
+	length, ok := v1alpha1.ParseDuration(text)
+	if !ok {
+		return 0, errors.New(explainDurationSyntax(text))
 	}
-	var length time.Duration
-	for i, unit := range periodUnits {
-		length += time.Duration(parseNumber(parts[i+1])) * unit
+	return length, nil
+}
+
+// ParsePeriod parses a duration from 1m to 520w. It drops a fraction of a second, because statuses and keys store whole seconds.
+func ParsePeriod(text string) (time.Duration, error) {
+	length, err := ParseDuration(text)
+	if err != nil {
+		return 0, err
 	}
 	if length < shortestPeriod {
 		return 0, errors.New("the minimum period is 1m")
@@ -42,21 +41,20 @@ func ParsePeriod(text string) (time.Duration, error) {
 	if length > longestPeriod {
 		return 0, errors.New("the maximum period is 520w")
 	}
-	return length, nil
+	return length.Truncate(time.Second), nil
 }
 
 // Patterns of common mistakes.
 var (
 	unitlessPattern  = regexp.MustCompile(`^[0-9]+$`)
-	decimalPattern   = regexp.MustCompile(`[0-9][.,][0-9]`)
-	unorderedPattern = regexp.MustCompile(`^([0-9]+[wdhm])+$`)
-	overflowPattern  = regexp.MustCompile(`[0-9]{4,}w|[0-9]{5,}d|[0-9]{6,}h|[0-9]{8,}m`)
-	secondsPattern   = regexp.MustCompile(`[0-9]m?s`)
+	decimalPattern   = regexp.MustCompile(`[0-9][.][0-9]+[wd]|[0-9],[0-9]`)
+	unorderedPattern = regexp.MustCompile(`^([0-9]+[wdhms])+$`)
+	overflowPattern  = regexp.MustCompile(`[0-9]{4,}w|[0-9]{5,}d|[0-9]{6,}h|[0-9]{8,}m|[0-9]{10,}s`)
 )
 
-// explainPeriodSyntax returns the error message for text that does not match periodPattern. The first mistake that
+// explainDurationSyntax returns the error message for text that is not a duration. The first mistake that
 // matches wins, so the order matters: "1000w" is too long, although it also matches unorderedPattern.
-func explainPeriodSyntax(text string) string {
+func explainDurationSyntax(text string) string {
 	switch {
 	case text == "":
 		return "the period is empty: use a value such as 30d, 2w, 36h or 1d12h"
@@ -72,10 +70,8 @@ func explainPeriodSyntax(text string) string {
 		return "the maximum period is 520w"
 	case unorderedPattern.MatchString(text):
 		return "use each unit at most once, largest first: weeks (w), days (d), hours (h), minutes (m), as in 1d12h"
-	case secondsPattern.MatchString(text):
-		return "seconds are not supported: the minimum period is 1m"
 	}
-	return "use a period such as 30d, 2w, 36h or 1d12h: weeks (w), days (d), hours (h) and minutes (m), without spaces"
+	return "use a period such as 30d, 2w, 36h or 1d12h: weeks (w), days (d), hours (h), minutes (m) and seconds (s), without spaces"
 }
 
 // FormatPeriod formats a duration compactly, such as 30d, 36h, 1h30m or 30s.

@@ -5,8 +5,10 @@ package deadline
 
 import (
 	"cmp"
+	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 )
 
 // RecordReschedule updates the fields of an item's next status that describe spec.rescheduled.
@@ -19,6 +21,16 @@ func RecordReschedule(st *v1alpha1.WorkItemStatus, item *v1alpha1.WorkItem) {
 	if isOverridden(item) {
 		st.OverriddenReschedule = item.Spec.Rescheduled.DeepCopy()
 	}
+}
+
+// FormatDue returns the value of status.due. Without a zone it is the exact time, because the day in UTC may not be the user's.
+func FormatDue(item *v1alpha1.WorkItem) string {
+	due := item.CurrentDueTime()
+	zone := CalendarOf(item).Zone
+	if due == nil || zone == nil {
+		return apiutil.FormatTimestamp(due)
+	}
+	return due.In(zone).Format(time.DateOnly)
 }
 
 // isOverridden reports whether spec.dueTime has changed since spec.rescheduled was set. The result stays true if a user

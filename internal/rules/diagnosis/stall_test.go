@@ -7,8 +7,6 @@ import (
 	"testing"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
 	"github.com/workitem-operator/workitem-operator/internal/rules/diagnosis"
@@ -29,7 +27,7 @@ func TestOnlyAWaitThatIsNotOrdinaryStalls(t *testing.T) {
 	}
 	queued := func(*stage.Stage) {}
 	limited := configure(func(p *v1alpha1.NotificationProvider) {
-		p.Spec.RateLimit = &v1alpha1.RateLimit{Requests: 1, Period: metav1.Duration{Duration: time.Hour}}
+		p.Spec.RateLimit = &v1alpha1.RateLimit{Requests: 1, Period: v1alpha1.Duration{Duration: time.Hour}}
 	})
 	replayed := func(s *stage.Stage) {
 		respond(500)(s)

@@ -33,7 +33,7 @@ type Query struct {
 	NamespaceSelector labels.Selector
 
 	schedule *v1alpha1.WorkItemSchedule
-	within   time.Duration
+	within   datetime.LeadTime
 	zone     *time.Location
 }
 
@@ -42,7 +42,7 @@ func NewQuery(schedule *v1alpha1.WorkItemSchedule) (*Query, error) {
 	spec := schedule.Spec.Digest
 	q := &Query{Selector: labels.Everything(), schedule: schedule}
 	var err error
-	q.within, err = datetime.ParsePeriod(cmp.Or(spec.Within, defaultWithin))
+	q.within, err = datetime.ParseLeadTime(cmp.Or(spec.Within, defaultWithin))
 	if err != nil {
 		return nil, fmt.Errorf("digest.within is invalid: %w", err)
 	}
@@ -91,4 +91,4 @@ func (q *Query) Matches(item *v1alpha1.WorkItem, now time.Time) bool {
 }
 
 // Horizon returns the latest due time that a digest at now lists.
-func (q *Query) Horizon(now time.Time) time.Time { return now.Add(q.within).In(q.zone) }
+func (q *Query) Horizon(now time.Time) time.Time { return q.within.After(now.In(q.zone)) }

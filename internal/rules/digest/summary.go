@@ -15,7 +15,6 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/boarditem"
-	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/itemquery"
@@ -79,7 +78,7 @@ func (q *Query) Summarize(entry v1alpha1.ScheduledFor, work Work, now time.Time)
 	sections := arrangeSections([]section{
 		{heading: "Overdue", items: overdue},
 		{heading: "Due today", items: today},
-		{heading: "Due within " + datetime.DescribePeriod(q.within), items: upcoming},
+		{heading: "Due within " + q.within.Describe(), items: upcoming},
 		{heading: "Snoozed", items: snoozed},
 	})
 	showAssignee := !isFiltered // The digest of one assignee names them in its title.
@@ -96,7 +95,7 @@ func (q *Query) formatDescription(sections []section, omissions []error, showAss
 		return q.formatLine(item, s, showAssignee, now)
 	})
 	if list == "" {
-		list = "No items are overdue or due within " + datetime.DescribePeriod(q.within) + ".\n\n"
+		list = "No items are overdue or due within " + q.within.Describe() + ".\n\n"
 	}
 	return introduction + list + footer, rows
 }
@@ -119,7 +118,7 @@ func isSnoozed(item *v1alpha1.WorkItem, now time.Time) bool {
 // formatTitle returns a title such as "Weekly review (Ada): 2 overdue, 5 due within 30 days". If that is too long, only the
 // first part, which is the title of the schedule's template, is truncated.
 func (q *Query) formatTitle(entry v1alpha1.ScheduledFor, counts Summary) string {
-	suffix := fmt.Sprintf(": %d overdue, %d due within %s", counts.Overdue, counts.Upcoming, datetime.DescribePeriod(q.within))
+	suffix := fmt.Sprintf(": %d overdue, %d due within %s", counts.Overdue, counts.Upcoming, q.within.Describe())
 	if counts.Snoozed > 0 {
 		suffix += fmt.Sprintf(", %d snoozed", counts.Snoozed)
 	}

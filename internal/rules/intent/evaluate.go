@@ -61,7 +61,7 @@ func CapabilitiesOf(provider *v1alpha1.NotificationProvider) Capabilities {
 		Quiet:             provider.Spec.Quiet,
 	}
 	if provider.Spec.OnEnd != "" {
-		capabilities.SendsResolved = provider.Spec.OnEnd == v1alpha1.EndTell
+		capabilities.SendsResolved = provider.Spec.OnEnd.Notifies()
 	}
 	if provider.Spec.OnAcknowledge != "" {
 		capabilities.SendsAcknowledged = provider.Spec.OnAcknowledge == v1alpha1.AcknowledgeNotify

@@ -14,6 +14,7 @@ import (
 	"strings"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 )
 
 // A field is a part of an item that the template or an expression sets. Its path is "spec/NAME", "labels/KEY"
@@ -99,12 +100,25 @@ func List(desired *v1alpha1.WorkItem, appliedFields map[string]string) map[strin
 	return fields
 }
 
-// TimeZone returns the spec.timeZone that a template gives its items. ownerZone is that of its schedule or source.
+// TimeZone returns the spec.timeZone that a template gives its items. ownerZone is that of its schedule or source. A stored
+// template can have an unknown zone, which is omitted because the API server would reject each item.
 func TimeZone(template *v1alpha1.WorkItemTemplateSpec, ownerZone string) string {
-	if template.AllDay && template.TimeZone == "" {
+	if _, isKnown := datetime.LoadZone(template.TimeZone); isKnown {
+		return template.TimeZone
+	}
+	if template.AllDay {
 		return ownerZone
 	}
-	return template.TimeZone
+	return ""
+}
+
+// CheckTimeZone returns a warning if TimeZone omits the zone of a template.
+func CheckTimeZone(template *v1alpha1.WorkItemTemplateSpec) []string {
+	name := template.TimeZone
+	if _, isKnown := datetime.LoadZone(name); isKnown || name == "" {
+		return nil
+	}
+	return []string{"spec.template.spec.timeZone: " + name + " is unknown, so items do not get it; use " + datetime.SuggestZone(name)}
 }
 
 // HashValue returns a short hash, or "" for an empty value. Existing items store these hashes, so the algorithm must not change.

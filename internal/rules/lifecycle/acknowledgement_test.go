@@ -7,8 +7,6 @@ import (
 	"testing"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
@@ -112,7 +110,7 @@ func TestAcknowledgement_SuppressesPendingEscalation(t *testing.T) {
 	t.Parallel()
 	w := upcomingWorld("team")
 	w.item.Spec.Reminders = nil
-	w.item.Spec.Escalations = []v1alpha1.EscalationStep{{After: metav1.Duration{Duration: time.Hour}, Notify: targets("team")}}
+	w.item.Spec.Escalations = []v1alpha1.EscalationStep{{After: v1alpha1.Duration{Duration: time.Hour}, Notify: targets("team")}}
 	checkSent(t, w.runDay(t, 40, due(40)), "team: Overdue:1")
 	w.isDown = true
 	checkSent(t, w.runDay(t, 41, retitled))

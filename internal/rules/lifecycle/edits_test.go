@@ -9,8 +9,6 @@ import (
 	"testing"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
@@ -19,7 +17,7 @@ const boss = "boss"
 
 // stepOn returns a step that fires on day n for an item that is due on day 40.
 func stepOn(n int, providers ...string) v1alpha1.EscalationStep {
-	return v1alpha1.EscalationStep{After: metav1.Duration{Duration: time.Duration(n-40) * 24 * time.Hour}, Notify: targets(providers...)}
+	return v1alpha1.EscalationStep{After: v1alpha1.Duration{Duration: time.Duration(n-40) * 24 * time.Hour}, Notify: targets(providers...)}
 }
 
 func setSteps(steps ...v1alpha1.EscalationStep) func(*v1alpha1.WorkItemSpec) {

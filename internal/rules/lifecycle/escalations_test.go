@@ -10,7 +10,6 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	"github.com/google/go-cmp/cmp/cmpopts"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
@@ -58,8 +57,8 @@ func TestInsertedStepCausesNoDuplicate(t *testing.T) {
 	w.send("lead")
 	w.send("boss")
 	w.converge(t)
-	w.item.Spec.Escalations = slices.Insert(w.item.Spec.Escalations, 0, v1alpha1.EscalationStep{After: metav1.Duration{Duration: 30 * time.Minute}, Notify: targets("ops")})
-	w.item.Spec.Escalations = append(w.item.Spec.Escalations, v1alpha1.EscalationStep{After: metav1.Duration{Duration: 6 * time.Hour}, Notify: targets("boss")})
+	w.item.Spec.Escalations = slices.Insert(w.item.Spec.Escalations, 0, v1alpha1.EscalationStep{After: v1alpha1.Duration{Duration: 30 * time.Minute}, Notify: targets("ops")})
+	w.item.Spec.Escalations = append(w.item.Spec.Escalations, v1alpha1.EscalationStep{After: v1alpha1.Duration{Duration: 6 * time.Hour}, Notify: targets("boss")})
 	w.converge(t)
 	checkPhases(t, w, map[string]string{"lead": "Sent", "boss": "Sent", "ops": "Open"})
 	if n := len(w.item.Status.Notifications); n != 3 {
@@ -83,7 +82,7 @@ func TestUndeliveredEscalationDoesNotSuppressNextStep(t *testing.T) {
 	w.item.Spec.Escalations[0].Notify = targets("lead")
 	w.converge(t)
 	checkPhases(t, w, map[string]string{"lead": "Open", "boss": "Superseded GivenUp"})
-	w.item.Spec.Escalations = append(w.item.Spec.Escalations, v1alpha1.EscalationStep{After: metav1.Duration{Duration: 3 * time.Hour}, Notify: targets("boss")})
+	w.item.Spec.Escalations = append(w.item.Spec.Escalations, v1alpha1.EscalationStep{After: v1alpha1.Duration{Duration: 3 * time.Hour}, Notify: targets("boss")})
 	w.now = noon.Add(time.Hour)
 	w.converge(t)
 	checkPhases(t, w, map[string]string{"lead": "Open", "boss": "Open"})

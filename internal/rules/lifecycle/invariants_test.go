@@ -13,7 +13,6 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"pgregory.net/rapid"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -312,7 +311,7 @@ func genSteps(t *rapid.T) []v1alpha1.EscalationStep {
 		if i > 0 || rapid.Bool().Draw(t, "later") {
 			after += time.Duration(rapid.IntRange(1, 90).Draw(t, "minutes")) * time.Minute
 		}
-		out = append(out, v1alpha1.EscalationStep{After: metav1.Duration{Duration: after}, Notify: genTargets(t, 1)})
+		out = append(out, v1alpha1.EscalationStep{After: v1alpha1.Duration{Duration: after}, Notify: genTargets(t, 1)})
 	}
 	return out
 }

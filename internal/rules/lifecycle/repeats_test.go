@@ -7,8 +7,6 @@ import (
 	"testing"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
@@ -132,7 +130,7 @@ func TestAcknowledgementEnd_NotifiesOnce(t *testing.T) {
 	t.Parallel()
 	escalate := func(s *v1alpha1.WorkItemSpec) {
 		s.RepeatEvery = "1d"
-		s.Escalations = []v1alpha1.EscalationStep{{After: metav1.Duration{Duration: 48 * time.Hour}, Notify: targets(team)}}
+		s.Escalations = []v1alpha1.EscalationStep{{After: v1alpha1.Duration{Duration: 48 * time.Hour}, Notify: targets(team)}}
 	}
 	remove := func(s *v1alpha1.WorkItemSpec) { s.Acknowledgement = nil }
 	cases := map[string]struct {

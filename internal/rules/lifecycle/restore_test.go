@@ -101,7 +101,7 @@ func TestRestore_KeepsTheFollowUpOfAnAmbiguousMessage(t *testing.T) {
 	t.Parallel()
 	w := upcomingWorld(team)
 	w.capabilities[team] = chatCapabilities
-	w.provider(team).Spec.OnEnd = v1alpha1.EndTell
+	w.provider(team).Spec.OnEnd = v1alpha1.EndNotify
 	w.item.Spec.Reminders, w.isDown = nil, true
 	w.runDay(t, 40, due(40))
 	w.recordAmbiguous(team)

@@ -210,7 +210,7 @@ func applySpec(item *v1alpha1.WorkItem, w *modelSpec) {
 	}
 	for _, s := range w.steps {
 		item.Spec.Escalations = append(item.Spec.Escalations, v1alpha1.EscalationStep{
-			After: metav1.Duration{Duration: time.Duration(s.after) * time.Minute}, Notify: targets(s.notify...),
+			After: v1alpha1.Duration{Duration: time.Duration(s.after) * time.Minute}, Notify: targets(s.notify...),
 		})
 	}
 	if a := w.ack; a.occurrence > 0 {
@@ -288,11 +288,11 @@ func (w *world) provider(name string) *v1alpha1.NotificationProvider {
 	if w.specs[name] == nil {
 		w.specs[name] = wrappers.MakeProvider(name, "ops").Obj()
 		if w.capabilities[name].OpensIncidents {
-			w.specs[name].Spec.Type, w.specs[name].Spec.OnEnd = v1alpha1.ProviderPagerDuty, v1alpha1.EndTell
+			w.specs[name].Spec.Type, w.specs[name].Spec.OnEnd = v1alpha1.ProviderPagerDuty, v1alpha1.EndNotify
 		}
 		if w.capabilities[name].HasTickets {
 			w.specs[name].Spec.Type = v1alpha1.ProviderTicket
-			w.specs[name].Spec.OnEnd = v1alpha1.EndTell
+			w.specs[name].Spec.OnEnd = v1alpha1.EndNotify
 		}
 		if w.capabilities[name].CommentsOnTickets {
 			w.specs[name].Spec.Ticket = &v1alpha1.TicketProvider{UpdateBody: "{}", Comment: &v1alpha1.TicketComment{Body: "{}"}}

@@ -86,6 +86,9 @@ func NextStatus(f Facts, d Decision) Plan {
 	if len(f.StalledProviders) > 0 && differsWithoutResults(f, d) {
 		reportAt = f.Now
 	}
+	if lacksDue(f.Item) {
+		reportAt = f.Now // An upgrade adds the field to every item, so these writes must yield too.
+	}
 	if reportAt.IsZero() || f.Now.Before(reportAt) {
 		return Plan{Status: f.Item.Status, ReportAt: reportAt}
 	}
@@ -177,6 +180,7 @@ func buildStatus(f Facts, d Decision, syncOutboxes bool) v1alpha1.WorkItemStatus
 	deadline.RecordReschedule(&st, f.Item)
 
 	st.Phase = d.Phase
+	st.Due = deadline.FormatDue(f.Item)
 	st.Deadline = d.Deadline
 	st.PreviousDueTime = d.PreviousDueTime
 	st.Occurrence = d.Occurrence

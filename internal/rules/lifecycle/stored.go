@@ -98,14 +98,21 @@ func omitSkippedRepeats(
 	})
 }
 
-// omitNewFields keeps an operator upgrade from rewriting every idle item only to add new status fields. It clears those
-// fields in the desired status, which NextStatus then compares with the committed status. The cleared status is never
-// written: the item gets the new fields with its next ordinary write.
+// lacksDue reports whether a status has one of the formats up to f88c4f5c, and needs a write to show its due time.
+func lacksDue(item *v1alpha1.WorkItem) bool {
+	return item.Status.Due == "" && item.CurrentDueTime() != nil
+}
+
+// omitNewFields keeps the writes that only add new status fields from delaying transitions after an upgrade. It clears those
+// fields in the desired status, which NextStatus then compares with the committed status. The cleared status is never written.
 func omitNewFields(desired *v1alpha1.WorkItemStatus, item *v1alpha1.WorkItem) {
 	wasFinished := meta.IsStatusConditionTrue(item.Status.Conditions, v1alpha1.ConditionFinished)
 	isFinished := meta.IsStatusConditionTrue(desired.Conditions, v1alpha1.ConditionFinished)
 	if isFinished && !wasFinished { // The formats up to 8bcdf6fc lack this condition.
 		meta.RemoveStatusCondition(&desired.Conditions, v1alpha1.ConditionFinished)
+	}
+	if lacksDue(item) {
+		desired.Due = ""
 	}
 	if item.Status.ObservedEscalations == nil { // The formats up to 3b38408 lack this field.
 		desired.ObservedEscalations = nil

@@ -45,7 +45,7 @@ var (
 		Type: v1alpha1.ProviderTicket, Ticket: &v1alpha1.TicketProvider{Comment: &v1alpha1.TicketComment{}},
 	}})
 	trackerWithoutComments = intent.CapabilitiesOf(&v1alpha1.NotificationProvider{Spec: v1alpha1.NotificationProviderSpec{
-		Type: v1alpha1.ProviderTicket, OnEnd: v1alpha1.EndTell,
+		Type: v1alpha1.ProviderTicket, OnEnd: v1alpha1.EndNotify,
 	}})
 )
 

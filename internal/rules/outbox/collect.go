@@ -33,7 +33,7 @@ func awaitsRevival(f Facts) bool {
 // sendsResolved reports whether a provider gets Cleared notifications. The caller must have applied the defaults of the
 // provider type to the spec.
 func sendsResolved(provider *v1alpha1.NotificationProvider) bool {
-	return provider != nil && provider.Spec.OnEnd == v1alpha1.EndTell
+	return provider != nil && provider.Spec.OnEnd.Notifies()
 }
 
 // awaitsClearing reports whether an outbox must be kept because a Cleared notification may still follow it. A Cleared is

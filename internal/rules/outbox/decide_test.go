@@ -382,7 +382,7 @@ func TestReplay_LeavesNoIncidentOpen(t *testing.T) {
 	}, noon)
 	item.Status.Notifications = []v1alpha1.Intent{in}
 	pager := wrappers.MakeProvider("pager", "ops").Obj()
-	pager.Spec.OnEnd = v1alpha1.EndTell
+	pager.Spec.OnEnd = v1alpha1.EndNotify
 	ob := wrappers.Desired(item, &in, pager)
 	ob.Status = v1alpha1.NotificationOutboxStatus{Phase: v1alpha1.OutboxPending, Decision: &v1alpha1.Decision{Action: v1alpha1.DecisionReplay}}
 	f := outbox.Facts{Outbox: ob, Item: item, IsItemLive: true, Provider: pager, Now: noon}

@@ -126,7 +126,7 @@ func decideAfterDeletion(f Facts) Decision {
 	// A provider that is missing or has another type may be restored, so the outbox is kept; checkProvider then blocks it.
 	hasProvider := f.Provider != nil && f.Provider.Spec.Type == f.Outbox.Spec.Payload.Format
 	if hasProvider && !sendsResolved(f.Provider) && st.Decision == nil {
-		// The provider does not have onEnd: Tell, and no user has replayed the outbox, so the resolve is not wanted.
+		// The provider does not have onEnd: Notify, and no user has replayed the outbox, so the resolve is not wanted.
 		return requireUncachedItem(f, Decision{Action: Collect})
 	}
 	if IsDormant(f.Outbox) {

@@ -27,7 +27,7 @@ func newDeletionFacts() outbox.Facts {
 	trigger.Phase, trigger.Receipt = v1alpha1.NotificationSent, "digest"
 	item.Status.Notifications = []v1alpha1.Intent{trigger}
 	provider := wrappers.MakeProvider("pager", "ns").Type(v1alpha1.ProviderPagerDuty).Obj()
-	provider.Spec.OnEnd = v1alpha1.EndTell
+	provider.Spec.OnEnd = v1alpha1.EndNotify
 	id := intent.DeletionIdentity("renew", trigger.IdempotencyKey, 1, "pager")
 	ob := outbox.NewDeletionResolve("ns", id, v1alpha1.Payload{Format: v1alpha1.ProviderPagerDuty, Body: "{}"})
 	ob.CreationTimestamp = metav1.NewTime(at.Add(time.Minute))

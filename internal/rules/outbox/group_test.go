@@ -9,8 +9,6 @@ import (
 	"testing"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
@@ -26,7 +24,7 @@ func newGroupMember(results ...outcome.Result) outbox.Facts {
 		Outbox: wrappers.MakeOutbox("report", "ops").Obj(), Item: wrappers.MakeWorkItem("report", "ops").Obj(),
 		Provider: wrappers.MakeProvider("ops", "ops").Type(v1alpha1.ProviderSlack).Obj(), Now: groupTime,
 	}
-	f.Provider.Spec.Grouping = &v1alpha1.Grouping{Wait: metav1.Duration{Duration: time.Minute}}
+	f.Provider.Spec.Grouping = &v1alpha1.Grouping{Wait: v1alpha1.Duration{Duration: time.Minute}}
 	f.Outbox.Spec.Payload.Entry = &v1alpha1.GroupEntry{Headline: "Overdue: Report"}
 	for _, res := range results {
 		start := outbox.RunningAttempt{Number: f.Outbox.Status.Attempts + 1, Holder: "a", Group: "1f", At: f.Now}

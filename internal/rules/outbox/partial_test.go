@@ -85,7 +85,7 @@ func TestPartiallyDeliveredClearedDoesNotBlockCollection(t *testing.T) {
 	t.Parallel()
 	s := stagePartial(outcome.RecipientRejected).Reconcile().UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted }).Reconcile()
 	f := outbox.Facts{Outbox: s.LastOutboxFor("hook"), Item: s.Item, Provider: s.Provider("hook"), IsItemLive: true, Now: noon.AddDate(1, 0, 0)}
-	f.Provider.Spec.OnEnd = v1alpha1.EndTell
+	f.Provider.Spec.OnEnd = v1alpha1.EndNotify
 	f.Item.Status.Notifications = append(f.Item.Status.Notifications, v1alpha1.Intent{
 		OutboxName: "cleared", ProviderName: "hook", Occurrence: 1, Transition: v1alpha1.TransitionCleared, Cleared: &v1alpha1.Clearing{},
 		Phase: v1alpha1.NotificationDeadLettered, Reason: outcome.ReasonPartiallyDelivered,

@@ -9,8 +9,6 @@ import (
 	"testing"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
@@ -281,7 +279,7 @@ func TestRoundThatBeginsAfterTheDeadlineReachesTheDefaultRecipient(t *testing.T)
 func TestReroutedMembersDoNotWaitForTheirGroupAgain(t *testing.T) {
 	t.Parallel()
 	f := assignedFacts()
-	f.Provider.Spec.Grouping = &v1alpha1.Grouping{Wait: metav1.Duration{Duration: 5 * time.Minute}}
+	f.Provider.Spec.Grouping = &v1alpha1.Grouping{Wait: v1alpha1.Duration{Duration: 5 * time.Minute}}
 	f.Outbox.Spec.Payload.Entry = &v1alpha1.GroupEntry{}
 	recordAttempt(&f, channelNotFound(true))
 	if wait, isGrouped := outbox.GroupingWait(f); !isGrouped || wait != 2*time.Second {

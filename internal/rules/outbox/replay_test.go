@@ -170,7 +170,7 @@ func TestReplayedFollowUpReachesAUserOnlyIfItIsStillTrue(t *testing.T) {
 			item := wrappers.MakeWorkItem("permit", "ops").Due(noon.Add(tc.dueIn)).Notify("team").Obj()
 			item.Spec.Reminders = []v1alpha1.Reminder{{Before: "30d"}}
 			provider := wrappers.MakeProvider("team", "ops").Type(format).Obj()
-			provider.Spec.OnEnd = v1alpha1.EndTell
+			provider.Spec.OnEnd = v1alpha1.EndNotify
 			s := stage.New(noon, item, provider)
 			deliverLatest(s)
 			failed := failLatest(s.AdvanceTime(time.Minute).UpdateSpec(tc.edits[0]))
@@ -202,7 +202,7 @@ func TestReplayedCompletionArrivesIfItIsTrueAgain(t *testing.T) {
 	} {
 		item := wrappers.MakeWorkItem("permit", "ops").Due(noon).Notify("team").Obj()
 		provider := wrappers.MakeProvider("team", "ops").Type(v1alpha1.ProviderMicrosoftTeams).Obj()
-		provider.Spec.OnEnd = v1alpha1.EndTell
+		provider.Spec.OnEnd = v1alpha1.EndNotify
 		s := stage.New(noon, item, provider)
 		deliverLatest(s)
 		failed := failLatest(s.AdvanceTime(time.Minute).UpdateSpec(setState(v1alpha1.StateCompleted)))

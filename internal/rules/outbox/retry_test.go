@@ -21,7 +21,7 @@ import (
 
 func newRetryPolicy(deadline, initial, longest time.Duration) v1alpha1.RetryPolicy {
 	return v1alpha1.RetryPolicy{
-		Deadline: metav1.Duration{Duration: deadline}, InitialBackoff: metav1.Duration{Duration: initial}, MaxBackoff: metav1.Duration{Duration: longest},
+		Deadline: v1alpha1.Duration{Duration: deadline}, InitialBackoff: v1alpha1.Duration{Duration: initial}, MaxBackoff: v1alpha1.Duration{Duration: longest},
 	}
 }
 

@@ -8,7 +8,6 @@ import (
 	"testing"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"pgregory.net/rapid"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -18,7 +17,7 @@ import (
 var noon = time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
 
 func newLimit(requests int32, period time.Duration, burst int32) v1alpha1.RateLimit {
-	return v1alpha1.RateLimit{Requests: requests, Period: metav1.Duration{Duration: period}, Burst: burst}
+	return v1alpha1.RateLimit{Requests: requests, Period: v1alpha1.Duration{Duration: period}, Burst: burst}
 }
 
 // Replicas reserve without checking first, which is the worst case of stale caches, and restart at any time.

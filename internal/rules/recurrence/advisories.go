@@ -36,7 +36,7 @@ func ListAdvisories(spec *v1alpha1.WorkItemScheduleSpec, now time.Time) []string
 		warnings = append(warnings, rule.listSkipWarnings(now)...)
 	}
 	if spec.Digest != nil && onlyMinutes.MatchString(spec.Digest.Within) {
-		warnings = append(warnings, "spec.digest.within "+spec.Digest.Within+" is in minutes, not months; use days, such as 90d")
+		warnings = append(warnings, "spec.digest.within "+spec.Digest.Within+" is in minutes, not months; write months as in 3mo")
 	}
 	// A reminder such as 3m is taken for a mistyped 3mo only if the due times are at least a week apart.
 	next := rule.Next(now)

@@ -5,19 +5,12 @@ package recurrence
 
 import (
 	"fmt"
-	"regexp"
-	"strconv"
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 )
 
 const startLayout = "2006-01-02T15:04"
-
-var (
-	intervalPattern = regexp.MustCompile(`^([1-9]\d{0,2})(d|w|mo|y)$`)
-	intervalUnits   = map[string]interval{"d": {days: 1}, "w": {days: 7}, "mo": {months: 1}, "y": {months: 12}}
-)
 
 // interval repeats after a number of days or months; the other number is zero. It operates on wall-clock times, which
 // are given as if the zone were UTC.
@@ -28,18 +21,16 @@ type interval struct {
 
 // parseInterval parses recurrence.every, such as 90d, and recurrence.start.
 func parseInterval(every, start string) (interval, error) {
-	match := intervalPattern.FindStringSubmatch(every)
-	if match == nil {
-		return interval{}, fmt.Errorf("recurrence.every %q is invalid: use 1 to 999 days, weeks, months or years, "+
-			"such as 90d, 2w, 18mo or 1y", every)
+	step, err := datetime.ParseInterval(every)
+	if err != nil {
+		return interval{}, fmt.Errorf("recurrence.every %q is invalid: %w", every, err)
 	}
 	first, err := time.Parse(startLayout, start)
 	if err != nil {
 		return interval{}, fmt.Errorf("recurrence.start %q is not a valid date and time: use a value such as 2027-01-04T09:00", start)
 	}
-	count, _ := strconv.Atoi(match[1]) // The pattern allows only one to three digits.
-	unit := intervalUnits[match[2]]
-	return interval{start: first, days: count * unit.days, months: count * unit.months}, nil
+	months, days := step.Length()
+	return interval{start: first, days: days, months: months}, nil
 }
 
 // Next returns the first match after the given time.

@@ -203,7 +203,7 @@ func ListOutdatedItems(s *v1alpha1.WorkItemSchedule, items map[string]*v1alpha1.
 // ExpiryTime returns when a schedule's item may be deleted, or zero if it must be kept. An item expires only after it is
 // completed or cancelled, and its notifications have finished.
 func ExpiryTime(s *v1alpha1.WorkItemSchedule, item *v1alpha1.WorkItem) time.Time {
-	keep, err := datetime.ParsePeriod(s.Spec.KeepFinished)
+	keep, err := datetime.ParseLeadTime(s.Spec.KeepFinished)
 	if err != nil {
 		return time.Time{} // spec.keepFinished is unset or invalid.
 	}
@@ -219,5 +219,5 @@ func ExpiryTime(s *v1alpha1.WorkItemSchedule, item *v1alpha1.WorkItem) time.Time
 	}
 	// The last transition of a finished item is its completion or cancellation.
 	finishTime := cmp.Or(item.Status.TransitionTime, &item.CreationTimestamp)
-	return finishTime.Add(keep)
+	return finishTime.Add(keep.Longest())
 }

@@ -73,7 +73,7 @@ func TestParseSpec_SuggestsAFix(t *testing.T) {
 		{"", &v1alpha1.Recurrence{}, "either cron, or every and start"},
 		{"", &v1alpha1.Recurrence{Cron: "@daily", Start: "2027-01-04T09:00"}, "either cron, or every and start"},
 		{"", newCron("0 25 * * *"), `recurrence.cron has the invalid value "25" for the hour`},
-		{"", newInterval("3m", "2027-01-04T09:00"), "such as 90d, 2w, 18mo or 1y"},
+		{"", newInterval("3m", "2027-01-04T09:00"), "such as 1y, 3mo or 90d"},
 		{"", newInterval("1w", "2027-02-30T09:00"), `recurrence.start "2027-02-30T09:00" is not`},
 		{"", newCron("@daily", "02-30"), `invalid entry "02-30"`},
 		{"", newCron("@daily", "2027-02-29"), `invalid entry "2027-02-29"`},

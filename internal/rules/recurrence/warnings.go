@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/itemfields"
 )
 
 // ListWarnings describes the valid settings of a schedule that probably do not mean what their author intended. Each
@@ -24,7 +25,7 @@ func ListWarnings(spec *v1alpha1.WorkItemScheduleSpec) []string {
 			warnings = append(warnings, path+" "+warning)
 		}
 	}
-	return append(warnings, listRetentionWarnings(spec.KeepFinished)...)
+	return slices.Concat(warnings, listRetentionWarnings(spec.KeepFinished), itemfields.CheckTimeZone(&spec.Template.Spec))
 }
 
 // findCronField returns the path and the value of the field that holds a schedule's cron expression. For an interval, the value is empty.
@@ -148,11 +149,7 @@ var onlyMinutes = regexp.MustCompile(`^(\d+)m$`)
 // listRetentionWarnings warns about a spec.keepFinished such as 12m, which means 12 minutes but was probably meant as 12 months.
 // A number above maxMonths is unlikely to mean months, and gets no warning.
 func listRetentionWarnings(keepFinished string) []string {
-	const (
-		maxMonths    = 120
-		daysPerMonth = 31
-		maxDays      = 3640 // The API accepts at most 520 weeks.
-	)
+	const maxMonths = 120
 	match := onlyMinutes.FindStringSubmatch(keepFinished)
 	if match == nil {
 		return nil
@@ -162,5 +159,5 @@ func listRetentionWarnings(keepFinished string) []string {
 		return nil
 	}
 	return []string{fmt.Sprintf("spec.keepFinished %s is in minutes, not months, so finished items are deleted almost immediately; "+
-		"for %d months, use %dd", keepFinished, count, min(count*daysPerMonth, maxDays))}
+		"write months as in 12mo, and at most 520w", keepFinished)}
 }

@@ -53,7 +53,7 @@ func TestListWarnings_NamesTheIntendedCronForm(t *testing.T) {
 
 func TestListWarnings_ReportsRetentionInMinutes(t *testing.T) {
 	t.Parallel()
-	for keep, want := range map[string]string{"12m": "use 372d", "120m": "use 3640d", "1h30m": "", "1440m": "", "52w": "", "": ""} {
+	for keep, want := range map[string]string{"12m": "as in 12mo", "120m": "at most 520w", "1h30m": "", "1440m": "", "52w": "", "": ""} {
 		spec := &v1alpha1.WorkItemScheduleSpec{Recurrence: newInterval("1mo", "2027-01-31T09:00"), KeepFinished: keep}
 		checkWarning(t, spec, "spec.keepFinished", want)
 	}

@@ -21,7 +21,7 @@ import (
 func failClosing(comment *v1alpha1.TicketComment) *stage.Stage {
 	tracker := wrappers.MakeProvider("tracker", "ops").Type(v1alpha1.ProviderTicket).Obj()
 	tracker.Spec.Ticket = &v1alpha1.TicketProvider{URL: "https://tracker.example/issues", Body: "{}", UpdateBody: "{}", Comment: comment}
-	tracker.Spec.OnEnd = v1alpha1.EndTell
+	tracker.Spec.OnEnd = v1alpha1.EndNotify
 	s := stage.New(day(2), wrappers.MakeWorkItem("x", "ops").Due(day(1)).Notify("tracker").Obj(), tracker).Reconcile()
 	created := outcome.Result{Class: outcome.Accepted, Reason: outcome.ReasonAccepted, Receipt: "17"}
 	s.RunAttempt("a", "tracker", created, time.Second).Reconcile()

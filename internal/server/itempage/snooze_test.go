@@ -7,8 +7,6 @@ import (
 	"testing"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
@@ -102,7 +100,7 @@ func TestSnoozeNamesTheNextNotificationUnlessItComesAtTheEnd(t *testing.T) {
 
 	onlyEscalated := newOwner(t, january(20, 9), notifyNoProvider, func(item *v1alpha1.WorkItem) {
 		boss := []v1alpha1.NotifyTarget{{ProviderName: "boss"}}
-		item.Spec.Escalations = []v1alpha1.EscalationStep{{After: metav1.Duration{Duration: 24 * time.Hour}, Notify: boss}}
+		item.Spec.Escalations = []v1alpha1.EscalationStep{{After: v1alpha1.Duration{Duration: 24 * time.Hour}, Notify: boss}}
 	})
 	onlyEscalated.expect(onlyEscalated.submit(actionSnooze, fieldUntil, "2027-01-30"), next+"2027-01-30T19:00:00Z.", "!"+resume)
 }

@@ -14,6 +14,8 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/util/validation"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
 const (
@@ -73,8 +75,8 @@ func parseNamespace(value string, watched []string) (string, *problem) {
 }
 
 func parseWait(value string) (time.Duration, *problem) {
-	wait, err := time.ParseDuration(value)
-	if err != nil || wait < 0 || wait > MaxWait {
+	wait, ok := v1alpha1.ParseDuration(value)
+	if !ok || wait > MaxWait {
 		return 0, newProblem(http.StatusBadRequest,
 			fmt.Sprintf("invalid wait %q: must be a duration from 0s to %s, such as 30s", value, MaxWait))
 	}

@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
@@ -66,7 +65,7 @@ func TestRateLimitIsExplainedWithAndWithoutQuietHours(t *testing.T) {
 		v1alpha1.ReasonWaitingForRateLimit: newOverdueStage(makeWebhookProvider().Obj()),
 		v1alpha1.ReasonQuietHours:          newOverdueStage(makeWebhookProvider().With(wrappers.Quiet("08:00", "13:00")).Obj()).Dispatch("hook"),
 	} {
-		s.AdvanceTime(2 * time.Hour).Provider("hook").Spec.RateLimit = &v1alpha1.RateLimit{Requests: 25, Period: metav1.Duration{Duration: 5 * time.Minute}}
+		s.AdvanceTime(2 * time.Hour).Provider("hook").Spec.RateLimit = &v1alpha1.RateLimit{Requests: 25, Period: v1alpha1.Duration{Duration: 5 * time.Minute}}
 		ob := s.LastOutboxFor("hook")
 		ob.Status = outbox.MarkRateLimited(ob, s.Now)
 		if got := apiutil.DeliveredCondition(&ob.Status).Reason; got != reason {

@@ -415,7 +415,7 @@ func TestEachStateIsExplained(t *testing.T) {
 
 func TestClearedNotificationIsExplained(t *testing.T) {
 	t.Parallel()
-	provider := makeWebhookProvider().With(func(p *v1alpha1.NotificationProvider) { p.Spec.OnEnd = v1alpha1.EndTell })
+	provider := makeWebhookProvider().With(func(p *v1alpha1.NotificationProvider) { p.Spec.OnEnd = v1alpha1.EndNotify })
 	done := func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted }
 	gone := outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowHold, Reason: outcome.ReasonKeyGone, Message: "the incident x has another key"}
 	accepted := httpcall.FromStatus(200)

@@ -9,8 +9,6 @@ import (
 	"testing"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
 	"github.com/workitem-operator/workitem-operator/internal/rules/diagnosis"
@@ -27,7 +25,7 @@ func useSlack(p *v1alpha1.NotificationProvider) {
 }
 
 func groupForTenMinutes(p *v1alpha1.NotificationProvider) {
-	p.Spec.Grouping = &v1alpha1.Grouping{Wait: metav1.Duration{Duration: 10 * time.Minute}}
+	p.Spec.Grouping = &v1alpha1.Grouping{Wait: v1alpha1.Duration{Duration: 10 * time.Minute}}
 }
 
 func newGroupingStage(changes ...wrappers.ProviderChange) *stage.Stage {
@@ -130,7 +128,7 @@ func TestRateLimitAdviceMentionsGroupingWhereItHelps(t *testing.T) {
 		newGroupingStage(): false,
 	} {
 		p, ob := s.Provider("hook"), s.LastOutboxFor("hook")
-		p.Spec.RateLimit = &v1alpha1.RateLimit{Requests: 1, Period: metav1.Duration{Duration: time.Second}}
+		p.Spec.RateLimit = &v1alpha1.RateLimit{Requests: 1, Period: v1alpha1.Duration{Duration: time.Second}}
 		ob.Status = outbox.MarkRateLimited(ob, s.Now)
 		if got := getFinding(t, explain.Build(&s.Snapshot), firstNotification); strings.Contains(got.Do, "spec.grouping") != want {
 			t.Errorf("%s with grouping %v: got %+v", p.Spec.Type, p.Spec.Grouping, got)

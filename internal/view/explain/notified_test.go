@@ -28,7 +28,7 @@ func TestListAndConditionAgree(t *testing.T) {
 	reminded := func() *stage.Stage {
 		item := makeItem().Obj()
 		item.Spec.Reminders = []v1alpha1.Reminder{{Before: "2h"}}
-		provider := makeWebhookProvider().With(func(p *v1alpha1.NotificationProvider) { p.Spec.OnEnd = v1alpha1.EndTell })
+		provider := makeWebhookProvider().With(func(p *v1alpha1.NotificationProvider) { p.Spec.OnEnd = v1alpha1.EndNotify })
 		return stage.New(noon.Add(-time.Hour), item, provider.Obj()).Reconcile().RunAttempt(replicaA, "hook", httpcall.FromStatus(200), 0).Reconcile()
 	}
 	for name, tc := range map[string]struct {

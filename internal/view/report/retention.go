@@ -17,11 +17,11 @@ import (
 // CheckRetention adds a warning if a schedule may have deleted items of the period. The schedule's age proves nothing, because a
 // restore resets it.
 func (r *Report) CheckRetention(s *v1alpha1.WorkItemSchedule) {
-	keep, err := datetime.ParsePeriod(s.Spec.KeepFinished)
+	keep, err := datetime.ParseLeadTime(s.Spec.KeepFinished)
 	if err != nil || !recurrence.HasSelectedWork(s, r.options.Selector) {
 		return
 	}
-	cutoff := r.ExportTime.Add(-keep)
+	cutoff := r.ExportTime.Add(-keep.Longest())
 	if !r.options.Period.From.Before(cutoff) {
 		return
 	}

@@ -208,7 +208,7 @@ func TestCompletionShowsItsAuthor(t *testing.T) {
 
 func TestCompletionNotificationIsShown(t *testing.T) {
 	t.Parallel()
-	s := newOverdueStage(newWebhookProvider().With(func(p *v1alpha1.NotificationProvider) { p.Spec.OnEnd = v1alpha1.EndTell }).Obj())
+	s := newOverdueStage(newWebhookProvider().With(func(p *v1alpha1.NotificationProvider) { p.Spec.OnEnd = v1alpha1.EndNotify }).Obj())
 	s.RunAttempt(replicaA, "hook", httpcall.FromStatus(200), 0).Reconcile().AdvanceTime(time.Hour)
 	s.UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted })
 	s.Reconcile().RunAttempt(replicaA, "hook", httpcall.FromStatus(200), 0).Reconcile()

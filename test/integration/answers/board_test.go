@@ -10,8 +10,6 @@ import (
 	"testing"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/options"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
@@ -51,7 +49,7 @@ func TestDigestsGroupsAndTheAnswerPageLinkToTheBoard(t *testing.T) {
 		t.Error("the digest has no link")
 	}
 	env.ChangeProvider("mail", func(p *v1alpha1.NotificationProvider) {
-		p.Spec.Grouping = &v1alpha1.Grouping{Wait: metav1.Duration{Duration: 5 * time.Second}}
+		p.Spec.Grouping = &v1alpha1.Grouping{Wait: v1alpha1.Duration{Duration: 5 * time.Second}}
 	})
 	if !send([]string{"a", "b", "c", "d"}) {
 		t.Error("the grouped message has no link")

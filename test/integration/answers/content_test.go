@@ -25,9 +25,11 @@ func TestMessagesIdentifyTheItemAndItsCompletion(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	page, inbox, ops := env.NewActionPage(), createMailProvider(env), createSlackProvider(env)
-	env.ChangeProvider("mail", func(p *v1alpha1.NotificationProvider) { p.Spec.OnEnd, p.Spec.TimeZone = v1alpha1.EndTell, "Asia/Tokyo" })
+	env.ChangeProvider("mail", func(p *v1alpha1.NotificationProvider) {
+		p.Spec.OnEnd, p.Spec.TimeZone = v1alpha1.EndNotify, "Asia/Tokyo"
+	})
 	env.ChangeProvider("slack", func(p *v1alpha1.NotificationProvider) {
-		p.Spec.OnEnd, p.Spec.Slack.FollowUps = v1alpha1.EndTell, v1alpha1.SlackFollowUpsQuiet
+		p.Spec.OnEnd, p.Spec.Slack.FollowUps = v1alpha1.EndNotify, v1alpha1.SlackFollowUpsQuiet
 		p.Spec.Recipients = map[string]v1alpha1.Recipient{"sre": "S0614TZR7"}
 	})
 	env.StartManager(framework.Run(options.WorkItem, options.Dispatcher, options.Answers), framework.WithActionPage(page), framework.WithClusterName("prod-eu"))

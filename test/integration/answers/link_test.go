@@ -133,7 +133,7 @@ func TestAnswerLinkRecordsAnAction(t *testing.T) {
 	browser.Submit(tab, t)
 	wantText("Acknowledged. Escalation is paused.", "Acknowledged by Ada (unverified, via mail link", "\nInvestigating")
 
-	env.ChangeItem("approve", func(it *v1alpha1.WorkItem) { it.Spec.Escalations[0].After = metav1.Duration{Duration: time.Second} })
+	env.ChangeItem("approve", func(it *v1alpha1.WorkItem) { it.Spec.Escalations[0].After = v1alpha1.Duration{Duration: time.Second} })
 	env.Consistently("the escalation is not sent", 3*time.Second, func() error {
 		if n := len(boss.Calls()); n > 0 {
 			return fmt.Errorf("%d requests", n)

@@ -65,13 +65,10 @@ func TestCRDsHaveTheExpectedStructure(t *testing.T) {
 	want := map[string]shape{
 		"workitems": {"WorkItem", "wi", apiextensionsv1.NamespaceScoped, []column{
 			{"Phase", ".status.phase"},
-			{"Priority", ".spec.priority"},
-			{"Due", ".*['rescheduledDueTime','dueTime']"},
+			{"Due", ".status.due"},
 			{"Assignee", ".spec.assignee"},
-			{"Notified", `.status.conditions[?(@.type=="Notified")].status`},
-			age,
-			{"Rescheduled", ".status.rescheduledDueTime"},
 			{"Problem", `.status.conditions[?(@.type=="Degraded")].reason`},
+			age,
 		}},
 		"notificationoutboxes": {"NotificationOutbox", "nob", apiextensionsv1.NamespaceScoped, []column{
 			{"Phase", ".status.phase"},
@@ -304,7 +301,7 @@ func TestAPIServerPrintsTheColumns(t *testing.T) {
 		kind kind
 		want string
 	}{
-		{workItem, "NAME PHASE PRIORITY DUE ASSIGNEE NOTIFIED AGE RESCHEDULED PROBLEM"},
+		{workItem, "NAME PHASE DUE ASSIGNEE PROBLEM AGE"},
 		{outbox, "NAME PHASE TRANSITION PROVIDER ATTEMPTS GUARANTEE AGE DORMANT"},
 		{provider, "NAME TYPE READY REASON GUARANTEE SUSPEND AGE"},
 		{workSchedule, "NAME SCHEDULE TIME ZONE SUSPEND NEXT DUE OPEN READY AGE RECURRENCE"},

@@ -18,6 +18,7 @@ import (
 	"k8s.io/client-go/kubernetes/scheme"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 )
 
@@ -180,7 +181,7 @@ func normalizeValue(value any) any {
 			return ""
 		}
 	case string:
-		if d, err := time.ParseDuration(value); err == nil {
+		if d, err := datetime.ParseDuration(value); err == nil {
 			return d
 		}
 		if at, err := time.Parse(time.RFC3339, value); err == nil {

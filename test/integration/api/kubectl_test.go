@@ -148,21 +148,3 @@ func TestCategoryExcludesClusterScopedKinds(t *testing.T) {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
-
-func TestDueColumnShowsTheDateThatApplies(t *testing.T) {
-	s := newShell(t, "due-column")
-	const written, renewed = "2090-01-10T09:00:00Z", "2091-01-10T09:00:00Z"
-	for _, step := range []struct{ subresource, patch, want string }{
-		{"", `{"spec":{"dueTime":"` + written + `"}}`, written},
-		{"status", `{"status":{"rescheduledDueTime":"` + renewed + `"}}`, renewed},
-		{"status", `{"status":{"rescheduledDueTime":null}}`, written},
-		{"", `{"spec":{"dueTime":null}}`, ""},
-	} {
-		s.run(t, "", "patch", "wi", workItem.plural, "--subresource="+step.subresource, "--type=merge", "--patch="+step.patch)
-		header, row, _ := strings.Cut(s.run(t, "", "get", "wi"), "\n")
-		cell := row[strings.Index(header, "DUE"):strings.Index(header, "ASSIGNEE")]
-		if got := strings.TrimSpace(cell); got != step.want {
-			t.Errorf("after %s: got DUE %q, want %q", step.patch, got, step.want)
-		}
-	}
-}

@@ -5,14 +5,7 @@ package api
 
 import (
 	"fmt"
-	"math/rand/v2"
-	"strings"
 	"testing"
-	"time"
-
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
-
-	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 )
 
 const (
@@ -27,7 +20,7 @@ var badReminders = map[string]invalidCase{
 	"a reminder requires before":        {`spec: {reminders: [{notify: [{providerName: a}]}]}`, "spec.reminders[0].before", "Required value"},
 	"there are at most 8 reminders":     {`spec: {reminders: ` + flowList(9, `{before: %dm}`) + `}`, "spec.reminders", "must have at most 8 items"},
 	"a reminder is not zero":            badReminder("0d"),
-	"a reminder has no seconds":         badReminder("90s"),
+	"a reminder is at least a minute":   badReminder("59s"),
 	"a reminder is not a decimal":       badReminder("1.5d"),
 	"a reminder's units are in order":   badReminder("12h1d"),
 	"a reminder has no sign":            badReminder("-1d"),
@@ -64,42 +57,6 @@ var badAcknowledgements = map[string]invalidCase{
 	"an acknowledgement's author is on one line": {`spec: {acknowledgement: {occurrence: 1, by: "a\nb"}}`, "spec.acknowledgement.by", noControls},
 	"an acknowledgement's note has no BEL":       {`spec: {acknowledgement: {occurrence: 1, note: "a\u0007"}}`, "spec.acknowledgement.note", noControls},
 	"an acknowledgement has no other fields":     {`spec: {acknowledgement: {occurrence: 1, reason: x}}`, "spec.acknowledgement.reason", "unknown field"},
-}
-
-// TestAPIServerAndOperatorAcceptTheSamePeriods compares CRD validation with the operator's parser. A reminder that is
-// accepted but cannot be parsed would never be sent.
-func TestAPIServerAndOperatorAcceptTheSamePeriods(t *testing.T) {
-	periods := []string{
-		"1m", "0m", "59m", "90m", "5241600m", "5241601m", "05241600m", "1h", "87360h", "87361h", "087360h", "1d", "3640d", "3641d", "9999d", "1w", "520w", "521w",
-		"519w6d24h", "519w7d1m", "520w0m", "0w0d0h1m", "0w0d0h0m", "1d12h", "1w1d1h1m", "1h1d", "1d1d", "1D", "1M", "1y", "1s", "1d ", " 1d", "1 d", "1d\n", "d", "30",
-		"+1d", "-1d", "1.5d", "1,5d", "１d", "P1D", "999w9999d99999h", "1mo", "99mo", "100mo", "0mo", "01mo", "9y", "10y", "1y1mo", "1mo1d", "mo",
-	}
-	random := rand.New(rand.NewPCG(5, 6)) // A fixed seed keeps the test deterministic.
-	for range 40 {
-		text := fmt.Sprintf("%dw%dd%dh%dm", random.IntN(600), random.IntN(30), random.IntN(48), random.IntN(90))
-		periods = append(periods, text, mutateOneRune(random, text, "0123456789wdhms "))
-	}
-	accepted := 0
-	for _, text := range periods {
-		length, err := datetime.ParsePeriod(text)
-		_, leadErr := datetime.ParseLeadTime(text)
-		for patch, readable := range map[string]bool{
-			`spec: {reminders: [{before: %q}]}`: leadErr == nil,
-			`spec: {repeatEvery: %q}`:           err == nil && length >= 5*time.Minute,
-		} {
-			_, createErr := workItem.create(t, encode(t, workItem.withPatch(t, fmt.Sprintf(patch, text))), dryRun)
-			if createErr != nil && (!apierrors.IsInvalid(createErr) || strings.Contains(createErr.Error(), "evaluating rule")) {
-				t.Errorf("%q: %v", text, createErr)
-			}
-			if (createErr == nil) != readable {
-				t.Errorf(patch+": the API server returned %v, the parser %v", text, createErr, err)
-			}
-			if createErr == nil {
-				accepted++
-			}
-		}
-	}
-	checkPartlyAccepted(t, accepted, 2*len(periods))
 }
 
 func TestRemindersAndActionsAreAccepted(t *testing.T) {

@@ -19,7 +19,7 @@ func TestRescheduleAndRenew(t *testing.T) {
 		term.expect("kubectl workitem complete support-contract --due 2090-02-15T09:00:00Z --wait", 0)
 	}
 	term.awaitObserved("support-contract")
-	term.expect("kubectl get workitem support-contract", 0, "RESCHEDULED", "2091-02-15T09:00:00Z")
+	term.expect("kubectl get workitem support-contract", 0, " 2091-02-15 ")
 	term.expect("kubectl workitem complete support-contract --next none --due 2091-02-15T09:00:00Z --wait", 0)
 	term.expect("kubectl workitem explain support-contract", 0, "Warning: the item has spec.renewal")
 }

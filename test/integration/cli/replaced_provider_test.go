@@ -53,7 +53,7 @@ func TestAdviceAfterAChangeOfTypeEndsWithANotification(t *testing.T) {
 func TestAdviceEndsTheWaitOfAFollowUpForADeletedProvider(t *testing.T) {
 	t.Parallel()
 	term := openTerminal(t)
-	term.Provider("old", nil, func(p *v1alpha1.NotificationProvider) { p.Spec.OnEnd = v1alpha1.EndTell })
+	term.Provider("old", nil, func(p *v1alpha1.NotificationProvider) { p.Spec.OnEnd = v1alpha1.EndNotify })
 	term.Provider("new", nil)
 	term.StartManager()
 	term.Item("renew", wrappers.Notify("old"))

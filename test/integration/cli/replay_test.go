@@ -148,7 +148,7 @@ func TestOutboxReplaySkipsAFollowUpThatTheItemHasContradicted(t *testing.T) {
 	t.Parallel()
 	const day = 24 * time.Hour
 	term := openTerminal(t)
-	withFollowUps := func(p *v1alpha1.NotificationProvider) { p.Spec.OnEnd = v1alpha1.EndTell }
+	withFollowUps := func(p *v1alpha1.NotificationProvider) { p.Spec.OnEnd = v1alpha1.EndNotify }
 	room := openMailRoom(term, "451 4.3.5 Server configuration error", wrappers.Retry(time.Second, time.Second, time.Second), withFollowUps)
 	inDays := func(n int) string { return time.Now().AddDate(0, 0, n).UTC().Format(time.RFC3339) }
 	room.isFixed.Store(true)

@@ -66,7 +66,7 @@ func TestUndecodableObjectIsNamedUntilItIsRepaired(t *testing.T) {
 	// A change of the CRD ends its watches, so it comes first.
 	store, restore := term.relaxCRD(v1alpha1.KindWorkItem, map[string]any{
 		"title":       "Undecodable",
-		"escalations": []any{map[string]any{"after": "1d", "notify": []any{map[string]any{"providerName": "hook"}}}},
+		"escalations": []any{map[string]any{"after": "1day", "notify": []any{map[string]any{"providerName": "hook"}}}},
 	})
 	term.Item("first")
 	running := term.StartProcess("--watch-namespaces=")
@@ -86,7 +86,7 @@ func TestUndecodableObjectIsNamedUntilItIsRepaired(t *testing.T) {
 	}
 
 	store()
-	message := "cannot decode WorkItem " + term.Namespace + "/undecodable: time: unknown unit"
+	message := "cannot decode WorkItem " + term.Namespace + "/undecodable: invalid duration"
 	term.Eventually("the running manager names the item", framework.Later, running.HasLogged(message))
 	term.awaitPage(board, "decode WorkItem "+term.Namespace+"/undecodable")
 	rest, _ := io.ReadAll(watched)
@@ -112,7 +112,7 @@ func TestUndecodableObjectIsNamedUntilItIsRepaired(t *testing.T) {
 	starting.Kill()
 
 	other.Item("overdue", wrappers.Notify("hook"))
-	term.expect("KUBE_EDITOR='sed -i.old s/1d$/24h/' kubectl edit WorkItem undecodable", 0) // The runbook's repair.
+	term.expect("KUBE_EDITOR='sed -i.old s/1day$/1d/' kubectl edit WorkItem undecodable", 0) // The runbook's repair.
 	term.expect("kubectl workitem list undecodable", 0, "undecodable")
 	other.AwaitCalls(receiver, 1)
 }
@@ -128,7 +128,7 @@ func TestUndecodableObjectOfEveryKindIsNamed(t *testing.T) {
 		spec       map[string]any
 		commands   []string
 	}{
-		{v1alpha1.KindNotificationProvider, term.Namespace + "/undecodable", map[string]any{"timeout": "1d"}, []string{"provider list", "provider test undecodable"}},
+		{v1alpha1.KindNotificationProvider, term.Namespace + "/undecodable", map[string]any{"timeout": "1day"}, []string{"provider list", "provider test undecodable"}},
 		{v1alpha1.KindNotificationOutbox, term.Namespace + "/undecodable", map[string]any{"providerName": true}, []string{"outbox list"}},
 		{v1alpha1.KindWorkItemSchedule, term.Namespace + "/undecodable", map[string]any{"suspend": "yes"}, []string{"schedule list", "list --scheduled"}},
 		{v1alpha1.KindWorkItemSource, "undecodable", map[string]any{"dueTimeExpression": true}, []string{"source list"}},

@@ -13,7 +13,6 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/test/util/channels"
@@ -42,7 +41,7 @@ func newMailbox(env *framework.Env) mailbox {
 	env.Create(env.NewProvider("mail", func(p *v1alpha1.NotificationProvider) {
 		p.Spec.Type = v1alpha1.ProviderEmail
 		p.Spec.Webhook = nil
-		p.Spec.OnEnd = v1alpha1.EndTell
+		p.Spec.OnEnd = v1alpha1.EndNotify
 		p.Spec.Email = &v1alpha1.EmailProvider{
 			Host: "127.0.0.1", Port: server.Port(), TLS: &v1alpha1.EmailTLS{Mode: channels.NoTLS},
 			From: "deadlines@example.com", To: []v1alpha1.EmailAddress{"team@example.com"},
@@ -101,7 +100,7 @@ func TestGroupedEntriesLinkToTheBoard(t *testing.T) {
 	inbox := newMailbox(env)
 	env.ChangeProvider("mail", func(p *v1alpha1.NotificationProvider) {
 		p.Spec.Suspend = true
-		p.Spec.Grouping = &v1alpha1.Grouping{Wait: metav1.Duration{Duration: 5 * time.Second}}
+		p.Spec.Grouping = &v1alpha1.Grouping{Wait: v1alpha1.Duration{Duration: 5 * time.Second}}
 	})
 	env.StartManager(framework.WithBoardURL(boardURL))
 	for _, name := range []string{"a", "b", "c"} {

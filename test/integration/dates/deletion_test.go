@@ -30,7 +30,7 @@ func hasDeletedObject(item *v1alpha1.WorkItem) bool {
 
 func isCancelled(item *v1alpha1.WorkItem) bool { return item.Status.Phase == v1alpha1.PhaseCancelled }
 
-func notifyOnEnd(p *v1alpha1.NotificationProvider) { p.Spec.OnEnd = v1alpha1.EndTell }
+func notifyOnEnd(p *v1alpha1.NotificationProvider) { p.Spec.OnEnd = v1alpha1.EndNotify }
 
 func deleteConfigMap(env *framework.Env, name string) {
 	env.T.Helper()

@@ -20,11 +20,12 @@ func TestSchedule_RepairCatchesUpAsAfterAnOutage(t *testing.T) {
 	env := framework.New(t)
 	p := newSteppedPlanner(env, func(s *v1alpha1.WorkItemScheduleSpec) { s.Digest = nil })
 	p.expectReady(dueOn(1))
-	editReviewSchedule(env, func(s *v1alpha1.WorkItemScheduleSpec) { s.TimeZone = "UTX" })
-	p.expectStalled(dueOn(1).Add(time.Hour), v1alpha1.ReasonScheduleInvalid, "UTX")
+	var working string
+	editReviewSchedule(env, func(s *v1alpha1.WorkItemScheduleSpec) { working, s.Schedule = s.Schedule, "0 9 * * MOM" })
+	p.expectStalled(dueOn(1).Add(time.Hour), v1alpha1.ReasonScheduleInvalid, "MOM")
 	p.reconcileAt(dueOn(3))
 
-	editReviewSchedule(env, func(s *v1alpha1.WorkItemScheduleSpec) { s.TimeZone = "UTC" })
+	editReviewSchedule(env, func(s *v1alpha1.WorkItemScheduleSpec) { s.Schedule = working })
 	missed := meta.FindStatusCondition(p.reconcileAt(dueOn(3).Add(time.Hour)), v1alpha1.ConditionMissedTimes)
 
 	if got, want := itemNames(env), []string{nameOn(1), nameOn(3)}; !slices.Equal(got, want) {

@@ -268,9 +268,9 @@ func TestSchedule_InvalidScheduleIsReported(t *testing.T) {
 	env := framework.New(t)
 	startPlanner(env, &offsetClock{})
 	env.Create(newSchedule(env, "never", "0 9 31 2 *"))
-	env.Create(newSchedule(env, "nowhere", "0 9 * * *", func(spec *v1alpha1.WorkItemScheduleSpec) { spec.TimeZone = "Europe/Berln" }))
+	env.Create(newSchedule(env, "midnight", "0 24 * * *"))
 	env.Create(newSchedule(env, "review", "0 9 * * *", withOneDayReminder))
-	for name, wantMessage := range map[string]string{"never": "never matches", "nowhere": "such as Europe/Berlin"} {
+	for name, wantMessage := range map[string]string{"never": "never matches", "midnight": "24"} {
 		s := awaitSchedule(env, name, "the error is reported", hasReason(v1alpha1.ConditionStalled, v1alpha1.ReasonScheduleInvalid))
 		if c := meta.FindStatusCondition(s.Status.Conditions, v1alpha1.ConditionReady); c.Status != metav1.ConditionFalse || !strings.Contains(c.Message, wantMessage) {
 			t.Errorf("%s: %+v", name, c)

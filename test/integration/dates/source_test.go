@@ -223,7 +223,7 @@ func TestItemIsKeptWhileResolvingItsIncidentIsRejected(t *testing.T) {
 			return deliverytest.Response{Status: http.StatusBadRequest}
 		}
 		return deliverytest.Response{Status: http.StatusOK}
-	}, func(p *v1alpha1.NotificationProvider) { p.Spec.OnEnd = v1alpha1.EndTell })
+	}, func(p *v1alpha1.NotificationProvider) { p.Spec.OnEnd = v1alpha1.EndNotify })
 	web, mail := createCertificate(env, certManager, "web", day(-1)), createCertificate(env, certManager, "mail", day(-1))
 	env.StartManager()
 	m := startSources(env)

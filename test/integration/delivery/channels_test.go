@@ -72,7 +72,7 @@ func TestChannels_EachIsNotifiedOnceAndAnEscalationJoinsTheThread(t *testing.T) 
 	env.Item("renew", wrappers.Notify("slack", "hook", "teams", "pager"), wrappers.Escalate(time.Hour, "slack", "pager"))
 	env.AwaitReported("renew", v1alpha1.NotificationSent, 4)
 
-	env.ChangeItem("renew", func(it *v1alpha1.WorkItem) { it.Spec.Escalations[0].After = metav1.Duration{Duration: time.Second} })
+	env.ChangeItem("renew", func(it *v1alpha1.WorkItem) { it.Spec.Escalations[0].After = v1alpha1.Duration{Duration: time.Second} })
 	env.AwaitReported("renew", v1alpha1.NotificationSent, 6)
 	for name, want := range map[string]int{"slack": 2, "hook": 1, "teams": 1, "pager": 2} {
 		if got := len(endpoints[name].Calls()); got != want {

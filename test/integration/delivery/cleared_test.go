@@ -58,7 +58,7 @@ func listOpenIncidents(t *testing.T, pager *deliverytest.Endpoint) []string {
 	return slices.Sorted(maps.Keys(open))
 }
 
-func notifyOnEnd(p *v1alpha1.NotificationProvider) { p.Spec.OnEnd = v1alpha1.EndTell }
+func notifyOnEnd(p *v1alpha1.NotificationProvider) { p.Spec.OnEnd = v1alpha1.EndNotify }
 
 func TestCleared_ResolvesEachIncidentAndEndsTheThread(t *testing.T) {
 	t.Parallel()

@@ -19,7 +19,7 @@ func TestDigestIsReportedIfUndeliveredAndEndsSilently(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	m := env.StartManager()
-	hook := env.Provider("hook", deliverytest.AlwaysStatus(200), func(p *v1alpha1.NotificationProvider) { p.Spec.OnEnd = v1alpha1.EndTell })
+	hook := env.Provider("hook", deliverytest.AlwaysStatus(200), func(p *v1alpha1.NotificationProvider) { p.Spec.OnEnd = v1alpha1.EndNotify })
 	env.Provider("rejecting", deliverytest.AlwaysStatus(413))
 	env.Item("weekly", wrappers.DueIn(-time.Minute), wrappers.Notify("hook", "rejecting"), func(item *v1alpha1.WorkItem) {
 		wrappers.Digest(item)

@@ -9,8 +9,6 @@ import (
 	"testing"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/options"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
@@ -71,7 +69,7 @@ func newStorm(t *testing.T, kind v1alpha1.ProviderType, tenants int, changes ...
 
 func groupFor(wait time.Duration) wrappers.ProviderChange {
 	return func(p *v1alpha1.NotificationProvider) {
-		p.Spec.Grouping = &v1alpha1.Grouping{Wait: metav1.Duration{Duration: wait}}
+		p.Spec.Grouping = &v1alpha1.Grouping{Wait: v1alpha1.Duration{Duration: wait}}
 	}
 }
 
@@ -80,7 +78,7 @@ func removeGrouping(p *v1alpha1.NotificationProvider) { p.Spec.Grouping = nil }
 func resumeProvider(p *v1alpha1.NotificationProvider) { p.Spec.Suspend = false }
 
 func raiseRateLimit(p *v1alpha1.NotificationProvider) {
-	p.Spec.RateLimit = &v1alpha1.RateLimit{Requests: 100, Period: metav1.Duration{Duration: time.Second}}
+	p.Spec.RateLimit = &v1alpha1.RateLimit{Requests: 100, Period: v1alpha1.Duration{Duration: time.Second}}
 }
 
 func makeCritical(it *v1alpha1.WorkItem) { it.Spec.Priority = v1alpha1.PriorityCritical }

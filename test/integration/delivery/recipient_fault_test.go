@@ -84,7 +84,7 @@ func TestRecipientFault_DeadDefaultAddressDelaysNoOwner(t *testing.T) {
 		return "250 ok"
 	})
 	env.ChangeProvider("mail", func(p *v1alpha1.NotificationProvider) {
-		p.Spec.Grouping = &v1alpha1.Grouping{Wait: metav1.Duration{Duration: time.Second}}
+		p.Spec.Grouping = &v1alpha1.Grouping{Wait: v1alpha1.Duration{Duration: time.Second}}
 	})
 	first := env.StartManager()
 	createAssignedMailItem(env, "item-unassigned", "")
@@ -126,7 +126,7 @@ func TestRecipientFault_LostDefaultChannelDelaysNoOtherChannel(t *testing.T) {
 	})["slack"]
 	env.ChangeProvider("slack", func(p *v1alpha1.NotificationProvider) {
 		p.Spec.Retry.MaxBackoff.Duration = time.Hour
-		p.Spec.Grouping = &v1alpha1.Grouping{Wait: metav1.Duration{Duration: 5 * time.Minute}}
+		p.Spec.Grouping = &v1alpha1.Grouping{Wait: v1alpha1.Duration{Duration: 5 * time.Minute}}
 		p.Spec.Recipients = map[string]v1alpha1.Recipient{"payments": "C9", "ada": "U0614TZR7", "ops": "C1"}
 	})
 	env.StartManager()

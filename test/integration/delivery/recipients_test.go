@@ -89,7 +89,7 @@ func TestRecipients_AreRoutedByAssigneeUntilTheItemEnds(t *testing.T) {
 		t.Errorf("the item's problem is %q, want it to name the assignee", event.Note)
 	}
 
-	env.ChangeItem("pay", func(it *v1alpha1.WorkItem) { it.Spec.Escalations[0].After = metav1.Duration{Duration: time.Second} })
+	env.ChangeItem("pay", func(it *v1alpha1.WorkItem) { it.Spec.Escalations[0].After = v1alpha1.Duration{Duration: time.Second} })
 	env.AwaitReported("pay", v1alpha1.NotificationSent, 2)
 	// The final message goes to the original thread, even if the routing has changed.
 	env.ChangeProvider("slack", func(p *v1alpha1.NotificationProvider) { p.Spec.Recipients = nil })

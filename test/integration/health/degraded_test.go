@@ -61,7 +61,7 @@ func TestKubectl_ShowsFailedRemindersUntilTheyAreFixed(t *testing.T) {
 	}
 
 	awaitMetric(v1alpha1.ReasonDeadLettered, v1alpha1.ReasonSecretNotFound)
-	expect("get workitems", `PROBLEM\nblocked .* SecretNotFound\nrejected .* DeadLettered\nsent .*\d[sm]\s*$`)
+	expect("get workitems", `PROBLEM +AGE\nblocked .* SecretNotFound .*\nrejected .* DeadLettered .*\nsent +Open +\S+ +\S+\s*$`)
 	expect("wait --for=condition=Ready workitems --all", "condition met")
 	event := env.EventuallyEvent(v1alpha1.KindWorkItem, "blocked", v1alpha1.ConditionDegraded)
 	if event.Type != corev1.EventTypeWarning || !strings.Contains(event.Note, "signing") {
@@ -82,7 +82,7 @@ func TestKubectl_ShowsFailedRemindersUntilTheyAreFixed(t *testing.T) {
 
 	expect(`patch workitem sent --type=merge -p {"spec":{"title":"Audit","acknowledgement":{"by":"ada","occurrence":1}}}`, "patched")
 	expect("wait --for=condition=Acknowledged workitem/sent --timeout=1m", "condition met")
-	expect("get workitem sent -o wide", `PROBLEM +SNOOZED UNTIL +ACKNOWLEDGED +TITLE\n.* by ada +Audit`)
+	expect("get workitem sent -o wide", `AGE +PRIORITY +NOTIFIED +DUE TIME +RESCHEDULED +SNOOZED UNTIL +ACKNOWLEDGED +TITLE\n.* by ada +Audit`)
 	expect(`patch workitem sent --type=merge -p {"spec":{"state":"Cancelled"}}`, "patched")
 	expect("wait --for=condition=Finished workitem/sent --timeout=1m", "condition met")
 }

@@ -66,7 +66,7 @@ func TestHealth_OfAWorkItemSchedule(t *testing.T) {
 	runPlannerCases(t, v1alpha1.KindWorkItemSchedule, []plannerCase{
 		{v1alpha1.ReasonReconciled, "Current", yearly},
 		{v1alpha1.ReasonSuspended, "Current", yearly + ", suspend: true"},
-		{v1alpha1.ReasonScheduleInvalid, "Failed", yearly + ", timeZone: Europe/Berln"},
+		{v1alpha1.ReasonScheduleInvalid, "Failed", `schedule: "0 9 31 2 *", template: {spec: {title: Review}}`},
 		{v1alpha1.ReasonNobodyToNotify, "Failed", yearly + ", digest: {}"},
 		{v1alpha1.ReasonDigestNotAllowed, "Failed", yearly + ", digest: {namespaceSelector: {}}"},
 		{v1alpha1.ReasonItemRefused, "Failed", `schedule: "@daily", template: {spec: {title: Review, reminders: [{before: 1d}]}}`},

@@ -4,8 +4,8 @@
 package install
 
 import (
-	"errors"
 	"fmt"
+	"strings"
 	"testing"
 	"time"
 
@@ -36,14 +36,14 @@ func TestPauseWithAMistypedYearIsDenied(t *testing.T) {
 	acknowledge := func(years int) string {
 		return fmt.Sprintf(`{"spec":{"acknowledgement":{"occurrence":1,"until":%s}}}`, inYears(years))
 	}
+	const tooLong = "check the year"
 	env.Eventually("the policy is enforced", framework.Soon, func() error {
 		raw := client.RawPatch(types.MergePatchType, []byte(snooze(45)))
-		if editor.Patch(t.Context(), ancient.DeepCopy(), raw, client.DryRunAll) == nil {
-			return errors.New("the snooze is allowed")
+		if err := editor.Patch(t.Context(), ancient.DeepCopy(), raw, client.DryRunAll); err == nil || !strings.Contains(err.Error(), tooLong) {
+			return fmt.Errorf("snoozing for 45 years: %w", err)
 		}
 		return nil
 	})
-	const tooLong = "check the year"
 	runAttempts(t, []attempt{
 		{"snooze for 11 years", editor, patch(ancient, snooze(11)), tooLong},
 		{"snooze for 10 years", editor, patch(ancient, snooze(10)), ""},

@@ -181,7 +181,7 @@ func TestSlackEditsNoGroupedMessageAndGroupsNoEdit(t *testing.T) {
 	addItems()
 	step(3, v1alpha1.TransitionOverdue, names...)
 	env.ChangeProvider("slack", func(p *v1alpha1.NotificationProvider) {
-		p.Spec.Grouping = &v1alpha1.Grouping{Wait: metav1.Duration{Duration: 3 * time.Second}}
+		p.Spec.Grouping = &v1alpha1.Grouping{Wait: v1alpha1.Duration{Duration: 3 * time.Second}}
 	})
 	addItems()
 	step(6, v1alpha1.TransitionOverdue, names...)

@@ -100,7 +100,7 @@ func (t team) newItem(d duty, now time.Time) *v1alpha1.WorkItem {
 	if d.priority == critical || d.priority == high {
 		item.Spec.Reminders = []v1alpha1.Reminder{{Before: "30d"}, {Before: "7d"}, {Before: "1d"}}
 		item.Spec.RepeatEvery = "1d"
-		item.Spec.Escalations = []v1alpha1.EscalationStep{{After: metav1.Duration{Duration: 72 * time.Hour}, Notify: notify(t.headProvider())}}
+		item.Spec.Escalations = []v1alpha1.EscalationStep{{After: v1alpha1.Duration{Duration: 72 * time.Hour}, Notify: notify(t.headProvider())}}
 	} else if d.needsNotice {
 		item.Spec.Reminders = []v1alpha1.Reminder{{Before: "90d"}, {Before: "30d"}}
 		item.Spec.RepeatEvery = "7d"

@@ -68,7 +68,7 @@ func Notify(providers ...string) ItemChange {
 func Escalate(after time.Duration, providers ...string) ItemChange {
 	return func(item *v1alpha1.WorkItem) {
 		item.Spec.Escalations = append(item.Spec.Escalations, v1alpha1.EscalationStep{
-			After: metav1.Duration{Duration: after}, Notify: Targets(providers),
+			After: v1alpha1.Duration{Duration: after}, Notify: Targets(providers),
 		})
 	}
 }

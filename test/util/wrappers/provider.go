@@ -146,4 +146,4 @@ func secretKeyRef(name, key string) v1alpha1.SecretKeyReference {
 	return v1alpha1.SecretKeyReference{Name: name, Key: key}
 }
 
-func toDuration(d time.Duration) metav1.Duration { return metav1.Duration{Duration: d} }
+func toDuration(d time.Duration) v1alpha1.Duration { return v1alpha1.Duration{Duration: d} }

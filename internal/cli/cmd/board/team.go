@@ -22,6 +22,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/internal/kube/auth"
 	"github.com/workitem-operator/workitem-operator/internal/options"
+	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/server/board"
 	"github.com/workitem-operator/workitem-operator/internal/server/signin"
 )
@@ -56,7 +57,7 @@ The board's Deployment runs this command. It serves plain HTTP, so put it behind
 	flags.StringVar(&o.clusterName, "cluster-name", "", "cluster `name` that the pages show")
 	addOIDCFlags(flags, &o.Options)
 	flags.StringVar(&o.secretDir, "secret-dir", "", "`directory` with the files client-secret, session-key and, optionally, ca.crt")
-	flags.DurationVar(&o.acknowledgeFor, "acknowledge-for", 24*time.Hour, "`duration` of an acknowledgement, in whole minutes")
+	flags.Var(datetime.NewDurationFlag(&o.acknowledgeFor, 24*time.Hour), "acknowledge-for", "`duration` of an acknowledgement, in whole minutes")
 	o.metrics.addTo(flags)
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
 		required := []string{o.URL, o.Issuer, o.ClientID, o.secretDir}

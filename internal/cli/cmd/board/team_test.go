@@ -17,7 +17,7 @@ func TestTeamBoardRejectsInvalidFlags(t *testing.T) {
 	const command = "team-board --url https://board.invalid --oidc-issuer https://login.invalid --oidc-client-id board --secret-dir . "
 	for flag, want := range map[string]string{
 		"--acknowledge-for=0":     "whole minutes",
-		"--acknowledge-for=-1h":   "whole minutes",
+		"--acknowledge-for=-1h":   "cannot be negative",
 		"--acknowledge-for=90s":   "whole minutes",
 		"--metrics-bind-address=": "0 to disable",
 		"--metrics-cert-dir=tls":  "requires --metrics-secure",

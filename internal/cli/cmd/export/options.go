@@ -14,7 +14,6 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
-	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/view/report"
 )
 
@@ -72,14 +71,12 @@ func (o *options) resolveFormat() (writer, error) {
 
 // resolveSelection returns what the report covers.
 func (o *options) resolveSelection(f *cmdutil.Factory) (selection report.Options, err error) {
-	selection.Now = f.Clock.Now()
-	if o.timeZone != "" {
-		zone, ok := datetime.LoadZone(o.timeZone)
-		if !ok {
-			return selection, cmdutil.UsageErrorf("invalid --time-zone value %q: use %s", o.timeZone, datetime.SuggestZone(o.timeZone))
-		}
-		selection.Now = selection.Now.In(zone)
+	now := f.Clock.Now()
+	zone, err := cmdutil.ParseZoneFlag(o.timeZone, now.Location())
+	if err != nil {
+		return selection, err
 	}
+	selection.Now = now.In(zone)
 	selection.TimeZone = report.FindZoneName(selection.Now)
 	selection.Period, err = o.resolvePeriod(selection.Now)
 	if err != nil {

@@ -26,7 +26,7 @@ func NewCancelCommand(f *cmdutil.Factory) *cobra.Command {
 		Long: `Cancel work items that are no longer needed. The operator stops sending notifications for them. Unsent
 notifications are discarded, even if you reopen the item later.
 
-Providers with "onEnd: Tell", such as PagerDuty, are notified of the cancellation. Use --wait to wait for
+Providers with "onEnd: Notify", such as PagerDuty, are notified of the cancellation. Use --wait to wait for
 those notifications, for example before you delete the item.`,
 		Example: `  # Cancel an item without a confirmation prompt
   kubectl workitem cancel renew-ingress-certificate --yes

@@ -29,7 +29,7 @@ func NewCompleteCommand(f *cmdutil.Factory) *cobra.Command {
 		Use:        "complete NAME...",
 		SuggestFor: []string{"done", "finish", "close", "resolve", "renew"},
 		Short:      "Mark work items as completed",
-		Long: `Mark work items as completed. The operator stops sending notifications for them. Providers with "onEnd: Tell",
+		Long: `Mark work items as completed. The operator stops sending notifications for them. Providers with "onEnd: Notify",
 such as PagerDuty, are notified of the completion. Use --wait to wait for those notifications, for example
 before you delete the item.
 

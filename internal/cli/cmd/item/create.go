@@ -33,7 +33,7 @@ import (
 type createOptions struct {
 	itemFlags
 
-	title, description, due string
+	title, description, due, timeZone string
 }
 
 // NewCreateCommand returns the "create" command.
@@ -46,8 +46,8 @@ func NewCreateCommand(f *cmdutil.Factory) *cobra.Command {
 		Short:      "Create a work item",
 		Long: `Create a work item. Without --title, the title is derived from NAME.
 
-A date without a time, such as --due monday, is a whole day in your time zone: the item notifies at 09:00, and is
-on time until the day ends. The command prints the resulting due time.
+A date without a time, such as --due monday, is a whole day in your time zone or --time-zone: the item notifies at
+09:00, and is on time until the day ends. The command prints the resulting due time.
 With --due now or a time in the past, the item is overdue immediately.
 
 Reminders go to the --notify providers unless you name a provider, as in --remind 1d=pager. Each --escalate step
@@ -64,6 +64,7 @@ must name a provider.`,
 	}
 	flags := cmd.Flags()
 	flags.StringVar(&o.due, "due", "", "due `time`, such as now, "+cmdutil.TimeExamples)
+	flags.StringVar(&o.timeZone, "time-zone", "", "time `zone` of --due and of the item, such as Europe/Berlin; local by default")
 	flags.StringVar(&o.title, "title", "", "one-line summary of the work")
 	flags.StringVar(&o.description, "description", "", "detailed description of the work")
 	o.addFlags(f, cmd)
@@ -83,7 +84,7 @@ must name a provider.`,
 		if err != nil {
 			return err
 		}
-		if err := cmdutil.CheckNotEmpty(flags, "due"); err != nil {
+		if err := cmdutil.CheckNotEmpty(flags, "due", "time-zone"); err != nil {
 			return err
 		}
 		item := &v1alpha1.WorkItem{ObjectMeta: metav1.ObjectMeta{Name: name}}
@@ -158,7 +159,13 @@ func createItem(
 
 // fillItem validates the flags and copies them into item.
 func (o *createOptions) fillItem(item *v1alpha1.WorkItem, now time.Time) (err error) {
+	zone, err := cmdutil.ParseZoneFlag(o.timeZone, now.Location())
+	if err != nil {
+		return err
+	}
+	now = now.In(zone)
 	spec := &item.Spec
+	spec.TimeZone = o.timeZone
 	spec.DueTime, err = cmdutil.ParseDueFlag("due", o.due, now)
 	if err != nil {
 		return err
@@ -178,7 +185,7 @@ func (o *createOptions) fillItem(item *v1alpha1.WorkItem, now time.Time) (err er
 		spec.AllDay = spec.TimeZone != "" // The day in UTC may be another one.
 	}
 	if spec.Renewal != nil {
-		spec.Renewal.TimeZone = o.nameDueZone(now)
+		spec.Renewal.TimeZone = cmp.Or(o.timeZone, o.nameDueZone(now))
 	}
 	return nil
 }

@@ -50,8 +50,8 @@ func TestCreate_BuildsSpecFromFlags(t *testing.T) {
 		Reminders:   []v1alpha1.Reminder{{Before: "30d"}, {Before: "7d"}, {Before: "1d", Notify: makeNotifyTargets("pager", "boss")}},
 		RepeatEvery: "1d",
 		Escalations: []v1alpha1.EscalationStep{
-			{After: metav1.Duration{Duration: time.Hour}, Notify: makeNotifyTargets("pager", "boss")},
-			{After: metav1.Duration{Duration: 24 * time.Hour}, Notify: makeNotifyTargets("boss")},
+			{After: v1alpha1.Duration{Duration: time.Hour}, Notify: makeNotifyTargets("pager", "boss")},
+			{After: v1alpha1.Duration{Duration: 24 * time.Hour}, Notify: makeNotifyTargets("boss")},
 		},
 	}
 	if diff := cmp.Diff(want, s.GetItem("renew-it").Spec); diff != "" {

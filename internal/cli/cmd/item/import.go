@@ -168,7 +168,6 @@ func (o *importOptions) parseFlags(path string) (importer.Options, error) {
 	options := importer.Options{
 		Name:                cmp.Or(o.name, importer.DeriveImportName(path, o.sheet)),
 		Defaults:            &v1alpha1.WorkItem{},
-		Zone:                time.Local,
 		TimeOfDay:           cmdutil.DefaultTimeOfDay,
 		IsZoneChosen:        o.timeZone != "",
 		ShouldAdopt:         o.shouldAdopt,
@@ -183,14 +182,11 @@ func (o *importOptions) parseFlags(path string) (importer.Options, error) {
 	if len(validation.IsDNS1123Label(options.Name)) > 0 {
 		return options, cmdutil.UsageErrorf("invalid --import-name value %q: use up to 63 lowercase letters, digits and '-'", o.name)
 	}
-	if options.IsZoneChosen {
-		zone, ok := datetime.LoadZone(o.timeZone)
-		if !ok {
-			return options, cmdutil.UsageErrorf("invalid --time-zone value %q: use %s", o.timeZone, datetime.SuggestZone(o.timeZone))
-		}
-		options.Zone = zone
-	}
 	var err error
+	options.Zone, err = cmdutil.ParseZoneFlag(o.timeZone, time.Local)
+	if err != nil {
+		return options, err
+	}
 	options.Mapping, err = importer.ParseMapping(o.columns)
 	if err != nil {
 		return options, cmdutil.UsageErrorf("%w", err)

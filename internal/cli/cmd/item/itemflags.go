@@ -7,12 +7,9 @@ import (
 	"cmp"
 	"slices"
 	"strings"
-	"time"
 
-	"github.com/prometheus/common/model"
 	"github.com/spf13/cobra"
 	"k8s.io/apimachinery/pkg/api/validate/content"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
@@ -82,10 +79,11 @@ func (o *itemFlags) applyTo(item *v1alpha1.WorkItem) (err error) {
 		spec.Notify = addTarget(spec.Notify, name)
 	}
 	if o.repeat != "" {
-		if _, err := datetime.ParsePeriod(o.repeat); err != nil {
+		every, err := datetime.ParsePeriod(o.repeat)
+		if err != nil {
 			return cmdutil.UsageErrorf("invalid --repeat value %q: %w", o.repeat, err)
 		}
-		spec.RepeatEvery = o.repeat
+		spec.RepeatEvery = datetime.SpellPeriod(o.repeat, every)
 	}
 	spec.Renewal, err = parseRenewal(o.renew, o.renewFrom)
 	if err != nil {
@@ -107,12 +105,13 @@ func parseRenewal(every, from string) (*v1alpha1.Renewal, error) {
 	if every == "" {
 		return nil, cmdutil.UsageErrorf("--renew-from requires --renew")
 	}
-	if _, err := datetime.ParseInterval(every); err != nil {
+	interval, err := datetime.ParseInterval(every)
+	if err != nil {
 		return nil, cmdutil.UsageErrorf("invalid --renew value %q: %w", every, err)
 	}
 	for _, base := range []v1alpha1.RenewalBase{"", v1alpha1.RenewFromDueTime, v1alpha1.RenewFromCompletion} {
 		if strings.EqualFold(from, string(base)) {
-			return &v1alpha1.Renewal{Every: every, From: base}, nil
+			return &v1alpha1.Renewal{Every: datetime.SpellInterval(every, interval), From: base}, nil
 		}
 	}
 	return nil, cmdutil.UsageErrorf("invalid --renew-from value %q: must be DueTime or Completion", from)
@@ -163,7 +162,7 @@ func parseReminders(texts []string) ([]v1alpha1.Reminder, error) {
 		if !known {
 			at = len(all)
 			indexByLength[length] = at
-			all = append(all, v1alpha1.Reminder{Before: before})
+			all = append(all, v1alpha1.Reminder{Before: datetime.SpellPeriod(before, length.Longest())})
 		}
 		canMerge := named && len(all[at].Notify) > 0 // Both this entry and the earlier one name a provider.
 		if known && !canMerge {
@@ -182,14 +181,17 @@ func parseEscalations(texts []string) ([]v1alpha1.EscalationStep, error) {
 	var all []v1alpha1.EscalationStep
 	for _, text := range texts {
 		span, provider, named := strings.Cut(strings.TrimSpace(text), "=")
-		after, err := model.ParseDuration(span)
-		if err != nil || !named {
+		if !named {
 			return nil, cmdutil.UsageErrorf("invalid --escalate value %q: use DELAY=PROVIDER, such as 1h=pager", text)
 		}
-		at := slices.IndexFunc(all, func(s v1alpha1.EscalationStep) bool { return s.After.Duration == time.Duration(after) })
+		after, err := datetime.ParseDuration(span)
+		if err != nil {
+			return nil, cmdutil.UsageErrorf("invalid --escalate value %q: %w", text, err)
+		}
+		at := slices.IndexFunc(all, func(s v1alpha1.EscalationStep) bool { return s.After.Duration == after })
 		if at < 0 {
 			at = len(all)
-			all = append(all, v1alpha1.EscalationStep{After: metav1.Duration{Duration: time.Duration(after)}})
+			all = append(all, v1alpha1.EscalationStep{After: v1alpha1.Duration{Duration: after}})
 		}
 		all[at].Notify = addTarget(all[at].Notify, provider)
 	}

@@ -21,6 +21,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
 	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
@@ -59,7 +60,7 @@ type pendingDecision struct {
 }
 
 func addTimeoutFlag(cmd *cobra.Command, d *decisionOptions) {
-	cmd.Flags().DurationVar(&d.timeout, "timeout", 30*time.Second, "how long to wait for the result; 0 returns immediately")
+	cmd.Flags().Var(datetime.NewDurationFlag(&d.timeout, 30*time.Second), "timeout", "how long to wait for the result; 0 returns immediately")
 }
 
 // run submits the decision for each outbox and prints the results.

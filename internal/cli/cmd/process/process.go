@@ -14,6 +14,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
+	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/server/trigger"
 )
 
@@ -42,7 +43,7 @@ your bearer token. If your kubeconfig uses a client certificate, use --service-a
 		Args: cobra.NoArgs,
 	}
 	cmd.Flags().BoolVarP(&all, "all-namespaces", "A", false, "reconcile items in all namespaces that the operator watches")
-	cmd.Flags().DurationVar(&wait, "wait", 0, "how long to wait for delivery (at most 5m); exit with code 1 if a notification fails")
+	cmd.Flags().Var(datetime.NewDurationFlag(&wait, 0), "wait", "how long to wait for delivery (at most 5m); exit with code 1 if a notification fails")
 	triggerAPI.addFlags(cmd)
 	output := printers.AddValueOutput(cmd)
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {

@@ -58,9 +58,9 @@ func decodeAndCheck[T any](o object, stored *unstructured.Unstructured, check fu
 func (v *validator) checkItem(o object, item *v1alpha1.WorkItem) {
 	v.checkDueOffset(o, item)
 	v.checkRenewalDay(o, item)
-	v.checkTimeZone(o, "spec.timeZone", &item.Spec.TimeZone)
+	clearUnknownZone(&item.Spec.TimeZone)
 	if renewal := item.Spec.Renewal; renewal != nil {
-		v.checkTimeZone(o, "spec.renewal.timeZone", &renewal.TimeZone)
+		clearUnknownZone(&renewal.TimeZone)
 	}
 	if !deadline.Of(item).IsActive() {
 		return
@@ -102,7 +102,7 @@ func (v *validator) checkTargets(o object, path string, item *v1alpha1.WorkItem)
 
 func (v *validator) checkTemplate(o object, from *v1alpha1.WorkItemTemplateSpec) {
 	const path = "spec.template.spec"
-	v.checkTimeZone(o, path+".timeZone", &from.TimeZone)
+	clearUnknownZone(&from.TimeZone)
 	item := &v1alpha1.WorkItem{
 		Spec: v1alpha1.WorkItemSpec{Notify: from.Notify, Reminders: from.Reminders, Escalations: from.Escalations},
 	}
@@ -112,7 +112,7 @@ func (v *validator) checkTemplate(o object, from *v1alpha1.WorkItemTemplateSpec)
 
 func (v *validator) checkSchedule(o object, s *v1alpha1.WorkItemSchedule) {
 	errorsBefore := v.Errors
-	v.checkTimeZone(o, "spec.timeZone", &s.Spec.TimeZone)
+	clearUnknownZone(&s.Spec.TimeZone)
 	v.checkTemplate(o, &s.Spec.Template.Spec)
 	for _, warning := range recurrence.ListWarnings(&s.Spec) {
 		at, message := locateMessage(o, warning)
@@ -131,14 +131,15 @@ func (v *validator) checkSchedule(o object, s *v1alpha1.WorkItemSchedule) {
 		return
 	}
 	v.checkTemplateZone(o, s.Spec.Template.Spec.TimeZone, &next)
-	createsItems := v.Errors == errorsBefore && !s.Spec.Suspend
+	isRejected := o.findUnknownZone("spec.timeZone") != "" || o.findUnknownZone("spec.template.spec.timeZone") != ""
+	createsItems := v.Errors == errorsBefore && !isRejected && !s.Spec.Suspend
 	if createsItems && v.shouldKeepObjects {
 		v.schedules = append(v.schedules, s)
 	}
 }
 
 func (v *validator) checkSource(o object, src *v1alpha1.WorkItemSource) {
-	v.checkTimeZone(o, "spec.timeZone", &src.Spec.TimeZone)
+	clearUnknownZone(&src.Spec.TimeZone)
 	v.checkTemplate(o, &src.Spec.Template.Spec)
 	v.checkTemplateZone(o, src.Spec.Template.Spec.TimeZone, nil)
 	// The dates of a source can be any time ahead.
@@ -157,7 +158,7 @@ func (v *validator) checkSource(o object, src *v1alpha1.WorkItemSource) {
 func (v *validator) checkProvider(o object, p *v1alpha1.NotificationProvider) {
 	provider.ApplyDefaults(p)
 	v.providers.add(types.NamespacedName{Namespace: p.Namespace, Name: p.Name}, p)
-	v.checkTimeZone(o, "spec.timeZone", &p.Spec.TimeZone)
+	clearUnknownZone(&p.Spec.TimeZone)
 	if err := provider.Validate(p); err != nil {
 		v.addRuleError(o, err)
 	}
@@ -176,7 +177,7 @@ func (v *validator) checkProvider(o object, p *v1alpha1.NotificationProvider) {
 	if p.Spec.Quiet == nil {
 		return
 	}
-	isZoneValid := v.checkTimeZone(o, "spec.quiet.timeZone", &p.Spec.Quiet.TimeZone)
+	isZoneValid := clearUnknownZone(&p.Spec.Quiet.TimeZone)
 	if !isZoneValid {
 		return
 	}
@@ -209,13 +210,12 @@ func checkSender(p *v1alpha1.NotificationProvider) error {
 	return nil
 }
 
-// checkTimeZone reports whether a time zone is known or unset. It clears an unknown one, because the rules stop at their
+// clearUnknownZone reports whether a time zone is known or unset. It clears an unknown one, because the rules stop at their
 // first error.
-func (v *validator) checkTimeZone(o object, path string, name *string) bool {
+func clearUnknownZone(name *string) bool {
 	if _, isKnown := datetime.LoadZone(*name); isKnown || *name == "" {
 		return true
 	}
-	v.addFieldError(o, checkSettings, o.locate(path), fmt.Sprintf("unknown time zone %q; use %s", *name, datetime.SuggestZone(*name)))
 	*name = ""
 	return false
 }

@@ -38,7 +38,7 @@ func NewCommand(f *cmdutil.Factory) *cobra.Command {
 		Long: fmt.Sprintf(`Check YAML and JSON manifests without a cluster or a kubeconfig.
 
 The command applies the schema and validation rules of this version's CRDs. It also checks what the API server
-accepts but the operator cannot use, such as unknown time zones, invalid cron expressions and CEL expressions, and
+accepts but the operator cannot use, such as invalid cron expressions and CEL expressions, and
 references to missing providers. Objects of other API groups are skipped. A file can have up to %d MiB.
 
 Helm templates, documents that SOPS has encrypted and values with a variable such as ${DUE} are skipped with a note.

@@ -22,6 +22,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/manifest"
 	"github.com/workitem-operator/workitem-operator/internal/cli/schema"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/view/snapshot"
 )
 
@@ -178,10 +179,12 @@ func (v *validator) checkUniqueName(o object) {
 }
 
 // checkSchema returns the object as the API server would store it. Unknown fields are errors, but leave isValid true, because the
-// stored object does not have them.
+// stored object does not have them. So do unknown time zones, which the other checks ignore.
 func (v *validator) checkSchema(o object) (stored *unstructured.Unstructured, isValid bool) {
 	stored, errs := schema.DryRunCreate(&o.Object)
-	isValid = !slices.ContainsFunc(errs, func(err *field.Error) bool { return err.Detail != schema.UnknownField })
+	isValid = !slices.ContainsFunc(errs, func(err *field.Error) bool {
+		return err.Detail != schema.UnknownField && o.findUnknownZone(err.Field) == ""
+	})
 	if len(errs) > maxSchemaErrors {
 		v.addError(checkSchema, o.locate(""), fmt.Sprintf("only %d of the object's %d errors are shown", maxSchemaErrors, len(errs)))
 		errs = errs[:maxSchemaErrors]
@@ -191,10 +194,23 @@ func (v *validator) checkSchema(o object) (stored *unstructured.Unstructured, is
 			v.addError(checkSchema, o.locate(err.Field), describeFieldError(*err, o.id.Kind))
 			continue
 		}
+		if name := o.findUnknownZone(err.Field); name != "" {
+			v.addFieldError(o, checkSchema, o.locate(err.Field), fmt.Sprintf("unknown time zone %.64q; use %s", name, datetime.SuggestZone(name)))
+			continue
+		}
 		path := strings.TrimPrefix(err.Field, "<nil>") // That is the path of the whole object.
 		v.addFieldError(o, checkSchema, o.locate(path), describeFieldError(*err, o.id.Kind))
 	}
 	return stored, isValid
+}
+
+// findUnknownZone returns the value of a field if it is an unknown time zone, and otherwise "".
+func (o object) findUnknownZone(path string) string {
+	name, _, _ := unstructured.NestedString(o.Object.Object, strings.Split(path, ".")...)
+	if _, isKnown := datetime.LoadZone(name); isKnown || !strings.HasSuffix(path, ".timeZone") {
+		return ""
+	}
+	return name
 }
 
 // describeFieldError returns the API server's message for err, without a value that is long or may be a credential.

@@ -11,7 +11,6 @@ import (
 	"testing"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/yaml"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -28,7 +27,7 @@ func provider(t *testing.T) *v1alpha1.NotificationProvider {
 	if err := yaml.UnmarshalStrict([]byte(providerManifest), p); err != nil {
 		t.Fatal(err)
 	}
-	p.Spec.Timeout = metav1.Duration{Duration: 10 * time.Second} // The API server's default.
+	p.Spec.Timeout = v1alpha1.Duration{Duration: 10 * time.Second} // The API server's default.
 	return p
 }
 

@@ -8,8 +8,6 @@ import (
 	"errors"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
@@ -48,7 +46,7 @@ func (Type) Timeout(p *v1alpha1.NotificationProvider) time.Duration { return p.S
 
 // DefaultRateLimit returns the limit for an integration key, which is 120 events a minute.
 func (Type) DefaultRateLimit() *v1alpha1.RateLimit {
-	return &v1alpha1.RateLimit{Requests: 2, Period: metav1.Duration{Duration: time.Second}, Burst: 1}
+	return &v1alpha1.RateLimit{Requests: 2, Period: v1alpha1.Duration{Duration: time.Second}, Burst: 1}
 }
 
 // Render returns the event that triggers, acknowledges or resolves an incident, without the routing key.

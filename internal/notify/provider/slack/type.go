@@ -10,8 +10,6 @@ import (
 	"strings"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
@@ -46,7 +44,7 @@ func (Type) Timeout(p *v1alpha1.NotificationProvider) time.Duration { return p.S
 
 // DefaultRateLimit returns Slack's limit for a channel and for an incoming webhook.
 func (Type) DefaultRateLimit() *v1alpha1.RateLimit {
-	return &v1alpha1.RateLimit{Requests: 1, Period: metav1.Duration{Duration: time.Second}, Burst: 1}
+	return &v1alpha1.RateLimit{Requests: 1, Period: v1alpha1.Duration{Duration: time.Second}, Burst: 1}
 }
 
 // Render returns the payload, which is the same for incoming webhooks and the Web API.

@@ -8,8 +8,6 @@ import (
 	"fmt"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
@@ -36,7 +34,7 @@ func (Type) Timeout(p *v1alpha1.NotificationProvider) time.Duration { return p.S
 // DefaultRateLimit returns the limit for posts by the Flow bot. The workflow is throttled after its
 // 202 response, so no 429 reveals this limit.
 func (Type) DefaultRateLimit() *v1alpha1.RateLimit {
-	return &v1alpha1.RateLimit{Requests: 25, Period: metav1.Duration{Duration: 5 * time.Minute}, Burst: 5}
+	return &v1alpha1.RateLimit{Requests: 25, Period: v1alpha1.Duration{Duration: 5 * time.Minute}, Burst: 5}
 }
 
 // Render returns a message with one Adaptive Card.

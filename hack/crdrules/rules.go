@@ -1,0 +1,60 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package main
+
+import (
+	"fmt"
+	"text/template"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+)
+
+// rules return CEL expressions. value is an expression for a string, such as self or e.after.
+var rules = template.FuncMap{
+	"isDuration": isDuration,
+	"length":     length,
+	"between":    between,
+	"isMonths":   isMonths,
+	"isInterval": isInterval,
+	"isZone":     isZone,
+}
+
+func isDuration(value string) string {
+	return fmt.Sprintf("(%[1]s != '' && %[1]s.matches('%[2]s'))", value, v1alpha1.DurationPattern)
+}
+
+// length returns a valid duration as the time that long after 1970, because CEL cannot multiply a duration.
+func length(value string) string {
+	return fmt.Sprintf("(timestamp(int('0' + %[1]s.find('[0-9]+w').replace('w', '')) * 604800 + "+
+		"int('0' + %[1]s.find('[0-9]+d').replace('d', '')) * 86400) + "+
+		"duration('0s' + %[1]s.find('([0-9.]+(h|m|s|ms|us|µs|ns))+$')))", value)
+}
+
+func between(value, shortest, longest string) (string, error) {
+	from, isFromValid := v1alpha1.ParseDuration(shortest)
+	to, isToValid := v1alpha1.ParseDuration(longest)
+	if !isFromValid || !isToValid {
+		return "", fmt.Errorf("invalid range from %s to %s", shortest, longest)
+	}
+	return fmt.Sprintf("(%s && [%s - timestamp(0)].all(d, d >= duration('%s') && d <= duration('%s')))",
+		isDuration(value), length(value), from, to), nil
+}
+
+func isMonths(value string) string {
+	return fmt.Sprintf("%s.matches('%s')", value, v1alpha1.MonthsPattern)
+}
+
+// isInterval allows months, years, and 1 to 9999 whole days.
+func isInterval(value string) string {
+	return fmt.Sprintf("(%s.matches('%s') || %s && [%s].all(t, "+
+		"t >= timestamp(86400) && t <= timestamp(9999 * 86400) && t == timestamp(int(t) / 86400 * 86400)))",
+		value, v1alpha1.IntervalMonthsPattern, isDuration(value), length(value))
+}
+
+// isZone needs optionalOldSelf. It allows an unknown zone that is already stored, which would otherwise block every write.
+// For a new one, getHours fails, and the API server adds the rule's message to that error.
+func isZone() string {
+	return "(oldSelf.hasValue() && oldSelf.value() == self) || " +
+		"!(self in ['Local', 'localtime']) && self.matches('^[A-Za-z0-9_+-]+(/[A-Za-z0-9_+-]+)*$') && timestamp(0).getHours(self) >= 0"
+}

@@ -58,7 +58,8 @@ func (r *Reconciler) admitRequest(ctx context.Context, f outbox.Facts, candidate
 	admission := health.Admission(f.Provider, admitted)
 	if last := f.Outbox.Status.LastAttempt; last != nil && health.IsBreakerOpen() {
 		// The outboxes take turns to probe, so that some on which the receiver always fails cannot keep the others waiting.
-		candidate.WasRejected = true
+		candidate.Urgency = kube.QueuePriority(v1alpha1.PriorityLow)
+		candidate.GoesLast = true
 		candidate.Since = apiutil.TimeOf(last.StartTime)
 	}
 	slot, wait := r.limiter.Acquire(f.Provider, candidate, admission.Concurrency, admission.NotBefore)
@@ -329,7 +330,7 @@ func newCandidate(f outbox.Facts, rank int) flowcontrol.Candidate {
 	}
 	return flowcontrol.Candidate{
 		Key: client.ObjectKeyFromObject(f.Outbox), Namespace: f.Outbox.Namespace, Rank: rank, Urgency: urgencyOf(f.Item),
-		WasRejected: outbox.WasLastAttemptRejected(&f.Outbox.Status), Since: outbox.QueuedSince(f),
+		GoesLast: outbox.WasLastAttemptRejected(&f.Outbox.Status), Since: outbox.QueuedSince(f),
 	}
 }
 

@@ -67,15 +67,16 @@ func newBacklog(size, status int) *backlog {
 	b.provider = wrappers.MakeProvider("ops", "ops").URL("http://receiver.invalid").Retry(8760*time.Hour, time.Second, 10*time.Minute).Obj()
 	b.write(b.provider)
 	for range size {
-		b.addOutbox()
+		b.addOutbox(v1alpha1.PriorityCritical)
 	}
 	return b
 }
 
 // addOutbox adds an item that has just become overdue.
-func (b *backlog) addOutbox() *v1alpha1.NotificationOutbox {
+func (b *backlog) addOutbox(priority v1alpha1.WorkItemPriority) *v1alpha1.NotificationOutbox {
 	item := wrappers.MakeWorkItem(fmt.Sprintf("item-%d", len(b.outboxes)), "ops").Due(time.Now()).Notify("ops").
 		Phase(v1alpha1.PhaseOverdue).Occurrence(1).Obj()
+	item.Spec.Priority = priority
 	in := intent.New(intent.Identity{
 		WorkItemName: item.Name, WorkItemUID: item.UID, Transition: v1alpha1.TransitionOverdue, Occurrence: 1, Provider: "ops",
 	}, time.Now())
@@ -258,7 +259,7 @@ func TestNewNotificationPassesThoseThatKeepFailing(t *testing.T) {
 			b := newBacklog(50, status)
 			r := b.newDispatcher()
 			b.dispatch(t, r, 20*time.Minute)
-			b.welcome = b.addOutbox().Spec.IdempotencyKey
+			b.welcome = b.addOutbox(v1alpha1.PriorityLow).Spec.IdempotencyKey
 			b.dispatch(t, r, 31*time.Second)
 			if b.accepted[b.welcome] != 1 {
 				t.Errorf("with %d: the receiver got the new notification %d times in two breaks, want once", status, b.accepted[b.welcome])

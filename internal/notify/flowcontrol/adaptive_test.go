@@ -51,7 +51,7 @@ func TestQueueOrder(t *testing.T) {
 	for _, c := range []Candidate{
 		{Key: newKey("new"), Since: noon.Add(time.Second)},
 		{Key: newKey("old"), Since: noon},
-		{Key: newKey("rejected"), Since: noon.Add(-time.Hour), WasRejected: true},
+		{Key: newKey("rejected"), Since: noon.Add(-time.Hour), GoesLast: true},
 		{Key: newKey("critical"), Since: noon.Add(time.Hour), Urgency: kube.QueuePriority(v1alpha1.PriorityCritical)},
 		{Key: newKey("also old"), Since: noon},
 	} {

@@ -22,8 +22,8 @@ type Candidate struct {
 	Rank int
 	// Urgency is the urgency of the WorkItem. The highest goes first.
 	Urgency int
-	// WasRejected is true if the provider rejected the last attempt. Other outboxes go first.
-	WasRejected bool
+	// GoesLast lets the others of the same urgency go first, for example because the provider rejected the last attempt.
+	GoesLast bool
 	// Since is when the candidate began to wait. The oldest goes first.
 	Since time.Time
 	// sequence is the order of arrival, which breaks ties. It is 0 until the candidate is queued.
@@ -34,7 +34,7 @@ type Candidate struct {
 
 // compare returns a negative number if c goes before other.
 func (c Candidate) compare(other Candidate) int {
-	return cmp.Or(cmp.Compare(other.Urgency, c.Urgency), compareBool(c.WasRejected, other.WasRejected), c.Since.Compare(other.Since))
+	return cmp.Or(cmp.Compare(other.Urgency, c.Urgency), compareBool(c.GoesLast, other.GoesLast), c.Since.Compare(other.Since))
 }
 
 func compareBool(a, b bool) int {

@@ -458,7 +458,7 @@ linters:
       - path: ^(api|internal/rules/deadline|test)/|_test\.go$
         text: read and write a deadline through package deadline
         linters: [forbidigo]
-      - path: ^(cmd|hack/pictures)/
+      - path: ^(cmd|hack)/
         text: only main ends the process|write to the writer that was passed in
         linters: [forbidigo]
 
@@ -503,14 +503,14 @@ linters:
         text: "^optionalfields:.*must have the omitzero tag"
         source: '\*\w'
         linters: [kubeapilinter]
-      # A metav1.Duration is a string in JSON and a struct in Go: omitzero leaves it out, omitempty would not.
+      # A Duration is a string in JSON and a struct in Go: omitzero leaves it out, omitempty would not.
       - path: ^api/
         text: omitempty
         source: omitzero
         linters: [kubeapilinter]
       # "0s" escalates at once: the zero value is written, and the field is required.
       - path: ^api/
-        text: "^requiredfields: field EscalationStep.After "
+        text: "^(nonpointerstructs|requiredfields): field EscalationStep.After "
         linters: [kubeapilinter]
       # What a template has to have depends on who uses it: their own rules say so.
       - path: ^api/

@@ -3458,8 +3458,9 @@ spec:
                       maxLength: 32
                       type: string
                       x-kubernetes-validations:
-                      - message: after must be a duration such as 2h, 1h30m or 3d,
-                          either 0s or between 1ms and 3650d
+                      - message: after must be a duration such as 2h, 3d or 1d12h,
+                          without fractions of days, and either 0s or between 1ms
+                          and 3650d
                         rule: ((self != '' && self.matches('^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'))
                           && [(timestamp(int('0' + self.find('[0-9]+w').replace('w',
                           '')) * 604800 + int('0' + self.find('[0-9]+d').replace('d',
@@ -5396,8 +5397,9 @@ spec:
                               maxLength: 32
                               type: string
                               x-kubernetes-validations:
-                              - message: after must be a duration such as 2h, 1h30m
-                                  or 3d, either 0s or between 1ms and 3650d
+                              - message: after must be a duration such as 2h, 3d or
+                                  1d12h, without fractions of days, and either 0s
+                                  or between 1ms and 3650d
                                 rule: ((self != '' && self.matches('^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'))
                                   && [(timestamp(int('0' + self.find('[0-9]+w').replace('w',
                                   '')) * 604800 + int('0' + self.find('[0-9]+d').replace('d',
@@ -6406,8 +6408,9 @@ spec:
                               maxLength: 32
                               type: string
                               x-kubernetes-validations:
-                              - message: after must be a duration such as 2h, 1h30m
-                                  or 3d, either 0s or between 1ms and 3650d
+                              - message: after must be a duration such as 2h, 3d or
+                                  1d12h, without fractions of days, and either 0s
+                                  or between 1ms and 3650d
                                 rule: ((self != '' && self.matches('^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'))
                                   && [(timestamp(int('0' + self.find('[0-9]+w').replace('w',
                                   '')) * 604800 + int('0' + self.find('[0-9]+d').replace('d',

@@ -50,6 +50,7 @@ func ParseDuration(text string) (length time.Duration, ok bool) {
 // Duration is a length of time in weeks (w), days (d), hours (h), minutes (m) and seconds (s), such
 // as 2w, 1d12h or 90s. A day is always 24 hours.
 // +kubebuilder:validation:Type=string
+// +kubebuilder:validation:MaxLength=32
 type Duration struct {
 	time.Duration `json:"-"`
 }

@@ -10,8 +10,6 @@ type Grouping struct {
 	// retry.deadline.
 	// +optional
 	// +kubebuilder:default="30s"
-	// +kubebuilder:validation:Type=string
-	// +kubebuilder:validation:MaxLength=32
 	// +kubebuilder:validation:XValidation:rule=`{{between "self" "1s" "10m"}}`,message="wait must be a duration such as 30s, between 1s and 10m"
 	Wait Duration `json:"wait,omitzero"`
 }

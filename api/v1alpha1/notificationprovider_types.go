@@ -231,8 +231,6 @@ type Idempotency struct {
 	// Defaults to 24h. It must be between 1s and 3650d.
 	// +optional
 	// +kubebuilder:default="24h"
-	// +kubebuilder:validation:Type=string
-	// +kubebuilder:validation:MaxLength=32
 	// +kubebuilder:validation:XValidation:rule=`{{between "self" "1s" "3650d"}}`,message="window must be a duration such as 24h, between 1s and 3650d"
 	Window Duration `json:"window,omitzero"`
 }
@@ -247,8 +245,6 @@ type RetryPolicy struct {
 	// or missing its Secret. Defaults to 8760h, which is a year. It must be between 1s and 3650d.
 	// +optional
 	// +kubebuilder:default="8760h"
-	// +kubebuilder:validation:Type=string
-	// +kubebuilder:validation:MaxLength=32
 	// +kubebuilder:validation:XValidation:rule=`{{between "self" "1s" "3650d"}}`,message="deadline must be a duration such as 24h, between 1s and 3650d"
 	Deadline Duration `json:"deadline,omitzero"`
 
@@ -257,8 +253,6 @@ type RetryPolicy struct {
 	// maxBackoff. Defaults to 1s. It must be between 100ms and 3650d.
 	// +optional
 	// +kubebuilder:default="1s"
-	// +kubebuilder:validation:Type=string
-	// +kubebuilder:validation:MaxLength=32
 	// +kubebuilder:validation:XValidation:rule=`{{between "self" "100ms" "3650d"}}`,message="initialBackoff must be a duration such as 1s, between 100ms and 3650d"
 	InitialBackoff Duration `json:"initialBackoff,omitzero"`
 
@@ -268,8 +262,6 @@ type RetryPolicy struct {
 	// than 10m.
 	// +optional
 	// +kubebuilder:default="10m"
-	// +kubebuilder:validation:Type=string
-	// +kubebuilder:validation:MaxLength=32
 	// +kubebuilder:validation:XValidation:rule=`{{between "self" "100ms" "3650d"}}`,message="maxBackoff must be a duration such as 10m, between 100ms and 3650d"
 	MaxBackoff Duration `json:"maxBackoff,omitzero"`
 }
@@ -288,8 +280,6 @@ type RateLimit struct {
 	// period is the length of the sliding window. Defaults to 1m. It must be between 1s and 24h.
 	// +optional
 	// +kubebuilder:default="1m"
-	// +kubebuilder:validation:Type=string
-	// +kubebuilder:validation:MaxLength=32
 	// +kubebuilder:validation:XValidation:rule=`{{between "self" "1s" "24h"}}`,message="period must be a duration such as 5m, between 1s and 24h"
 	Period Duration `json:"period,omitzero"`
 
@@ -439,8 +429,6 @@ type NotificationProviderSpec struct {
 	// timeout is the time limit for one request. Defaults to 10s. It must be between 100ms and 1h.
 	// +optional
 	// +kubebuilder:default="10s"
-	// +kubebuilder:validation:Type=string
-	// +kubebuilder:validation:MaxLength=32
 	// +kubebuilder:validation:XValidation:rule=`{{between "self" "100ms" "1h"}}`,message="timeout must be a duration such as 10s, between 100ms and 1h"
 	Timeout Duration `json:"timeout,omitzero"`
 
@@ -449,8 +437,6 @@ type NotificationProviderSpec struct {
 	// Defaults to 60s. It must be between 5s and 1h, and is rounded up to whole seconds.
 	// +optional
 	// +kubebuilder:default="60s"
-	// +kubebuilder:validation:Type=string
-	// +kubebuilder:validation:MaxLength=32
 	// +kubebuilder:validation:XValidation:rule=`{{between "self" "5s" "1h"}}`,message="leaseDuration must be a duration such as 60s, between 5s and 1h"
 	LeaseDuration Duration `json:"leaseDuration,omitzero"`
 
@@ -482,8 +468,6 @@ type NotificationProviderSpec struct {
 	// Defaults to 168h. It must be between 10m and 3650d.
 	// +optional
 	// +kubebuilder:default="168h"
-	// +kubebuilder:validation:Type=string
-	// +kubebuilder:validation:MaxLength=32
 	// +kubebuilder:validation:XValidation:rule=`{{between "self" "10m" "3650d"}}`,message="ttlAfterFinished must be a duration such as 1w, between 10m and 3650d; the minimum prevents duplicates from a replica with a stale cache"
 	TTLAfterFinished Duration `json:"ttlAfterFinished,omitzero"`
 }

@@ -183,9 +183,7 @@ type EscalationStep struct {
 	// fires at the due time. For a snoozed item, the delay is measured from snoozedUntil. The maximum
 	// is 3650d.
 	// +required
-	// +kubebuilder:validation:Type=string
-	// +kubebuilder:validation:MaxLength=32
-	// +kubebuilder:validation:XValidation:rule=`{{between "self" "1ms" "3650d"}} || {{between "self" "0s" "0s"}}`,message="after must be a duration such as 2h, 1h30m or 3d, either 0s or between 1ms and 3650d"
+	// +kubebuilder:validation:XValidation:rule=`{{between "self" "1ms" "3650d"}} || {{between "self" "0s" "0s"}}`,message="after must be a duration such as 2h, 3d or 1d12h, without fractions of days, and either 0s or between 1ms and 3650d"
 	After Duration `json:"after"`
 
 	// notify lists the providers to notify at this step. It must have 1 to 16 entries.

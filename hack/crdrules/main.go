@@ -24,7 +24,7 @@ func main() {
 }
 
 func expandFile(path string) error {
-	text, err := os.ReadFile(path)
+	text, err := os.ReadFile(path) //nolint:gosec // The Makefile names the files.
 	if err != nil {
 		return err
 	}
@@ -39,7 +39,7 @@ func expandFile(path string) error {
 	if err != nil {
 		return err
 	}
-	return os.WriteFile(path, append([]byte("---\n"), text...), 0o644)
+	return os.WriteFile(path, append([]byte("---\n"), text...), 0o600) //nolint:gosec // The file exists, and keeps its mode.
 }
 
 // expandRules changes every rule below a node in place.

@@ -34,6 +34,7 @@ func (tt ticketTest) sampleSpec(provider string) v1alpha1.NotificationProviderSp
 	sample.Spec.Ticket.URL = tt.services.endpoints[provider].URL()
 	sample.Spec.Ticket.URLFrom = nil
 	sample.Spec.Ticket.Headers = nil
+	sample.Spec.OnEnd = releasedNotify // The previous release uses the provider too.
 	return sample.Spec
 }
 

@@ -105,7 +105,7 @@ func formatReminders(reminders []v1alpha1.Reminder) string {
 
 func formatEscalations(steps []v1alpha1.EscalationStep) string {
 	return formatEach(steps, func(s v1alpha1.EscalationStep) string {
-		return s.After.Duration.String() + "=" + formatTargets(s.Notify)
+		return s.After.String() + "=" + formatTargets(s.Notify)
 	})
 }
 

@@ -34,7 +34,7 @@ func applyEscalations(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
 	d.Level = 0
 	for index, step := range item.Spec.Escalations {
 		at := item.EscalationStart().Add(step.After.Duration)
-		delay := v1alpha1.StepDelay(step.After.Duration.String())
+		delay := v1alpha1.StepDelay(step.After.String())
 		unnotified := omitNotified(d, item, step.Notify, func(in *v1alpha1.Intent) bool {
 			if in.Reason == v1alpha1.ReasonGivenUp && !slices.Contains(fired, delay) {
 				return false // It may never have arrived, so it cannot stand in for a new step.
@@ -93,7 +93,7 @@ func listObservedDelays(item *v1alpha1.WorkItem) []v1alpha1.StepDelay {
 // listStepDelays returns the value for status.observedEscalations.
 func listStepDelays(item *v1alpha1.WorkItem) (delays []v1alpha1.StepDelay) {
 	for _, step := range item.Spec.Escalations {
-		delays = append(delays, v1alpha1.StepDelay(step.After.Duration.String()))
+		delays = append(delays, v1alpha1.StepDelay(step.After.String()))
 	}
 	return delays
 }

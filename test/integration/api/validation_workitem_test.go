@@ -67,7 +67,7 @@ var badWorkItems = map[string]invalidCase{
 	"an escalation is not before the due time": {`spec: {escalations: [{after: -1m, notify: [{providerName: a}]}]}`, "spec.escalations[0].after", "after must be a duration such as 2h"},
 	"after is a duration":                      {`spec: {escalations: [{after: later, notify: [{providerName: a}]}]}`, "spec.escalations[0].after", "after must be a duration such as 2h"},
 	"after is not empty":                       {`spec: {escalations: [{after: "", notify: [{providerName: a}]}]}`, "spec.escalations[0].after", "after must be a duration such as 2h"},
-	"after is not in months":                   {`spec: {escalations: [{after: 1mo, notify: [{providerName: a}]}]}`, "spec.escalations[0].after", "such as 2h, 1h30m or 3d"},
+	"after is not in months":                   {`spec: {escalations: [{after: 1mo, notify: [{providerName: a}]}]}`, "spec.escalations[0].after", "such as 2h, 3d or 1d12h"},
 	"steps in days are in order":               {`spec: {escalations: [{after: 3d, notify: [{providerName: a}]}, {after: 2h, notify: [{providerName: a}]}]}`, "spec.escalations", "increasing order"},
 	"after is not below 1ms":                   {`spec: {escalations: [{after: 0.1ms, notify: [{providerName: a}]}]}`, "spec.escalations[0].after", "either 0s or between 1ms and 3650d"},
 	"an escalation is within ten years":        {`spec: {escalations: [{after: 87600h1ms, notify: [{providerName: a}]}]}`, "spec.escalations[0].after", "either 0s or between 1ms and 3650d"},

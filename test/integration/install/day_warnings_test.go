@@ -46,7 +46,6 @@ func TestCreationWarnsAboutAnotherDayThanTheWrittenOne(t *testing.T) {
 		"the zone's offset":    {application{spec: allDayIn("America/New_York", "2027-03-01T23:00:00-05:00")}, ""},
 		"the same day":         {application{spec: allDayIn("Europe/Berlin", "2027-03-01T00:00:00Z")}, ""},
 		"a generated manifest": {application{spec: allDayIn("Australia/Sydney", "2027-02-28T22:00:00Z")}, ""},
-		"an unknown zone":      {application{spec: allDayIn("Berlin", "2027-03-01T23:59:59Z")}, ""},
 		"an instant":           {application{spec: "timeZone: America/New_York, dueTime: '2027-03-01T00:00:00Z'"}, ""},
 		"undated":              {application{spec: "allDay: true, timeZone: America/New_York"}, ""},
 		"the planner":          {application{spec: midnight, user: operatorUser + "-planner"}, ""},

@@ -38,8 +38,9 @@ type guideReader struct {
 
 func newGuideReader(env *framework.Env) *guideReader {
 	env.T.Helper()
-	// The page's future dates must stay in the future.
-	page := strings.ReplaceAll(readPage(env.T, "guides/kubectl.md"), "2035-", "2090-")
+	// The page's future dates must stay in the future, and a snooze within ten years.
+	pauseEnd := time.Now().AddDate(5, 0, 0).Format(time.DateOnly)
+	page := strings.NewReplacer("2035-01-15", pauseEnd, "2035-", "2090-").Replace(readPage(env.T, "guides/kubectl.md"))
 	if framework.IsKubernetesBefore(env.T, framework.Config(), "1.31") {
 		page = strings.ReplaceAll(page, " --field-selector status.phase=Overdue", "")
 		page = strings.ReplaceAll(page, "--field-selector status.phase=DeadLettered,spec.providerName=team-chat", "--all")

@@ -22,7 +22,6 @@ import (
 func inYears(n int) string { return time.Now().UTC().AddDate(n, 0, 0).Format(`"` + time.RFC3339 + `"`) }
 
 func TestPauseWithAMistypedYearIsDenied(t *testing.T) {
-	t.Parallel()
 	env := framework.New(t)
 	apply(env, readInstallManifest(t))
 	env.Bind("workitem-editor", rbacv1.Subject{APIGroup: rbacv1.GroupName, Kind: rbacv1.UserKind, Name: "editor"})

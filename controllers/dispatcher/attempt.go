@@ -56,12 +56,7 @@ func (r *Reconciler) admitRequest(ctx context.Context, f outbox.Facts, candidate
 	admitted := r.Clock.Now()
 	health := r.Health.Admit(f.Provider)
 	admission := health.Admission(f.Provider, admitted)
-	if last := f.Outbox.Status.LastAttempt; last != nil && health.IsBreakerOpen() {
-		// The outboxes take turns to probe, so that some on which the receiver always fails cannot keep the others waiting.
-		candidate.Urgency = kube.QueuePriority(v1alpha1.PriorityLow)
-		candidate.GoesLast = true
-		candidate.Since = apiutil.TimeOf(last.StartTime)
-	}
+	r.limiter.SetProbing(f.Provider, health.IsBreakerOpen())
 	slot, wait := r.limiter.Acquire(f.Provider, candidate, admission.Concurrency, admission.NotBefore)
 	if slot == nil {
 		if !admission.NotBefore.IsZero() {
@@ -328,10 +323,14 @@ func newCandidate(f outbox.Facts, rank int) flowcontrol.Candidate {
 	if f.Provider.Spec.RateLimit != nil {
 		rank = 0 // Whichever replica gets the next request must use it for the most urgent outbox.
 	}
-	return flowcontrol.Candidate{
+	candidate := flowcontrol.Candidate{
 		Key: client.ObjectKeyFromObject(f.Outbox), Namespace: f.Outbox.Namespace, Rank: rank, Urgency: urgencyOf(f.Item),
 		GoesLast: outbox.WasLastAttemptRejected(&f.Outbox.Status), Since: outbox.QueuedSince(f),
 	}
+	if last := f.Outbox.Status.LastAttempt; last != nil {
+		candidate.LastAttempt = apiutil.TimeOf(last.StartTime)
+	}
+	return candidate
 }
 
 // resolveSender reads the provider's Secrets again, because they may have become too old while the claims were acquired.

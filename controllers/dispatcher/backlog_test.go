@@ -32,7 +32,9 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/notify/endpoint"
 	"github.com/workitem-operator/workitem-operator/internal/notify/providerstate"
 	"github.com/workitem-operator/workitem-operator/internal/notify/sharing"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
@@ -60,7 +62,11 @@ type storedKey struct {
 }
 
 // cost counts the requests to the receiver, and the reads from and writes to the API server.
-type cost struct{ requests, reads, writes int }
+type cost struct {
+	requests, reads, writes int
+	// revoked counts the claimed attempts that sent no request, because the receiver had responded with 429 to another.
+	revoked int
+}
 
 func newBacklog(size, status int) *backlog {
 	b := &backlog{objects: map[storedKey]client.Object{}, status: status, accepted: map[string]int{}}
@@ -128,6 +134,11 @@ type backlogStatus struct {
 
 func (s backlogStatus) Update(_ context.Context, obj client.Object, _ ...client.SubResourceUpdateOption) error {
 	s.backlog.write(obj)
+	if ob, ok := obj.(*v1alpha1.NotificationOutbox); ok && apiutil.DeliveredCondition(&ob.Status).Reason == outcome.ReasonCancelled {
+		s.backlog.mu.Lock()
+		defer s.backlog.mu.Unlock()
+		s.backlog.cost.revoked++
+	}
 	return nil
 }
 
@@ -211,7 +222,7 @@ func (b *backlog) dispatch(t *testing.T, r *Reconciler, d time.Duration) cost {
 func TestRetriesStayCheapWithAThousandOutboxes(t *testing.T) {
 	t.Parallel()
 	const size = 1000
-	const sample = 10 * time.Minute
+	const sample = 3 * time.Minute
 	// The circuit breaker allows a request every 15 seconds. Each one writes the Lease, its start and its outcome.
 	probesIn := func(d time.Duration) int { return int(d/(15*time.Second)) + 1 }
 	// These requests open the circuit breaker, or are in flight by then.
@@ -223,7 +234,7 @@ func TestRetriesStayCheapWithAThousandOutboxes(t *testing.T) {
 		start         time.Duration
 	}{
 		"no connection": {0, 0, sample}, "500": {500, 0, sample}, "503": {503, 0, sample},
-		"425": {425, size, sample}, "429": {429, size, 3 * sample},
+		"425": {425, size, sample}, "429": {429, size, 20 * time.Minute},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -232,16 +243,20 @@ func TestRetriesStayCheapWithAThousandOutboxes(t *testing.T) {
 				r := b.newDispatcher()
 				wantAtMost := func(when string, got cost, requests int) {
 					t.Logf("%s: %+v", when, got)
-					if got.requests == 0 || got.requests > requests || got.reads > requests || got.writes > 3*requests {
-						t.Errorf("%s cost %+v, want 1 to %d requests, at most as many reads, and three times as many writes", when, got, requests)
+					attempts := got.requests + got.revoked
+					if got.requests == 0 || attempts > requests || got.reads > attempts || got.writes > 3*attempts {
+						t.Errorf("%s cost %+v, want 1 to %d attempts, each with at most one read and three writes", when, got, requests)
+					}
+					if got.revoked > 0 && tc.status != http.StatusTooManyRequests {
+						t.Errorf("%s revoked %d attempts, want none without a 429", when, got.revoked)
 					}
 				}
 				wantAtMost("the first "+tc.start.String(), b.dispatch(t, r, tc.start), tc.firstAttempts+opening+probesIn(tc.start))
 				time.Sleep(7 * 24 * time.Hour)
-				wantAtMost("ten minutes after a week", b.dispatch(t, r, sample), probesIn(sample))
+				wantAtMost("three minutes after a week", b.dispatch(t, r, sample), probesIn(sample))
 
 				b.status = http.StatusOK
-				wantAtMost("the recovery", b.dispatch(t, r, sample+time.Minute), size)
+				wantAtMost("the recovery", b.dispatch(t, r, 11*time.Minute), size) // The longest backoff is ten minutes.
 				if len(b.accepted) != size {
 					t.Errorf("the receiver got %d notifications, want %d", len(b.accepted), size)
 				}

@@ -136,6 +136,13 @@ func (l *Limiter) Acquire(
 	return s, wait
 }
 
+// SetProbing records whether a provider's circuit breaker is open. Until it closes, the outboxes take turns, whatever their urgency.
+func (l *Limiter) SetProbing(provider *v1alpha1.NotificationProvider, isProbing bool) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.getProvider(provider).queue.setProbing(isProbing)
+}
+
 // Queue adds an outbox to the queue of a paused provider, so that it has its position when the pause ends.
 func (l *Limiter) Queue(provider *v1alpha1.NotificationProvider, c Candidate) {
 	l.mu.Lock()
@@ -186,7 +193,7 @@ func (pl *providerLimiter) countOffersAhead(c Candidate) int {
 			return i
 		}
 		// An outbox of another namespace has its offer because it was that namespace's turn.
-		if other.Rank <= c.Rank && (other.Namespace != c.Namespace || other.compare(c) < 0) {
+		if other.Rank <= c.Rank && (other.Namespace != c.Namespace || pl.queue.compareClaims(other, c) < 0) {
 			n++
 		}
 	}

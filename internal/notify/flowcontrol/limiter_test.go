@@ -411,3 +411,22 @@ func TestPausedOutboxLeavesTheQueueWithItsOffer(t *testing.T) {
 	}
 	b.mustAcquire(provider, "b", 1)
 }
+
+func TestOutboxesTakeTurnsOnlyWhileProbing(t *testing.T) {
+	t.Parallel()
+	attempted := time.Date(2027, time.March, 1, 9, 0, 0, 0, time.UTC)
+	for hasRecovered, want := range map[bool][]string{false: {"new-low", "normal"}, true: {"critical", "normal"}} {
+		b := newFixture(t)
+		provider := wrappers.MakeProvider("one", "ops").Obj()
+		probe := b.mustAcquire(provider, "probe", 1)
+		b.Queue(provider, Candidate{Key: newKey("critical"), Urgency: 2, LastAttempt: attempted.Add(time.Minute)})
+		b.SetProbing(provider, true)
+		b.Queue(provider, Candidate{Key: newKey("normal"), Urgency: 1, LastAttempt: attempted})
+		b.Queue(provider, Candidate{Key: newKey("new-low")})
+		b.SetProbing(provider, !hasRecovered)
+		probe.Cancel()
+		if !slices.Equal(b.enqueued, want) {
+			t.Errorf("recovered: %t: got offers to %v, want %v", hasRecovered, b.enqueued, want)
+		}
+	}
+}

@@ -6,6 +6,7 @@ package flowcontrol
 import (
 	"cmp"
 	"maps"
+	"slices"
 	"time"
 
 	"k8s.io/apimachinery/pkg/types"
@@ -26,15 +27,20 @@ type Candidate struct {
 	GoesLast bool
 	// Since is when the candidate began to wait. The oldest goes first.
 	Since time.Time
+	// LastAttempt is when its last attempt began, or zero.
+	LastAttempt time.Time
 	// sequence is the order of arrival, which breaks ties. It is 0 until the candidate is queued.
 	sequence int
 	// turn is the last turn of its namespace before this candidate was removed from the queue.
 	turn int
 }
 
-// compare returns a negative number if c goes before other.
-func (c Candidate) compare(other Candidate) int {
-	return cmp.Or(cmp.Compare(other.Urgency, c.Urgency), compareBool(c.GoesLast, other.GoesLast), c.Since.Compare(other.Since))
+// compareClaims returns a negative number if a has the better claim to a slot, whatever their namespaces are.
+func (q *fairQueue) compareClaims(a, b Candidate) int {
+	if q.isProbing && !a.LastAttempt.Equal(b.LastAttempt) {
+		return a.LastAttempt.Compare(b.LastAttempt)
+	}
+	return cmp.Or(cmp.Compare(b.Urgency, a.Urgency), compareBool(a.GoesLast, b.GoesLast), a.Since.Compare(b.Since))
 }
 
 func compareBool(a, b bool) int {
@@ -48,8 +54,8 @@ func compareBool(a, b bool) int {
 }
 
 // goesBefore is the total order within one namespace.
-func (c Candidate) goesBefore(other Candidate) bool {
-	return cmp.Or(c.compare(other), cmp.Compare(c.sequence, other.sequence), cmp.Compare(c.Key.Name, other.Key.Name)) < 0
+func (q *fairQueue) goesBefore(a, b Candidate) bool {
+	return cmp.Or(q.compareClaims(a, b), cmp.Compare(a.sequence, b.sequence), cmp.Compare(a.Key.Name, b.Key.Name)) < 0
 }
 
 // fairQueue holds the outboxes that wait for a slot of one provider, by rank and namespace. The namespaces that share
@@ -58,6 +64,9 @@ type fairQueue struct {
 	trees    [ranks]map[string]*btree.BTree[Candidate]
 	items    map[types.NamespacedName]Candidate
 	sequence int
+	// isProbing lets the candidates take turns, those without an attempt first. Otherwise some on which the receiver always fails
+	// would use every probe of the circuit breaker.
+	isProbing bool
 	// rounds counts the calls of pop.
 	rounds int
 	// turns has the last turn of each namespace, and turn is the latest of all.
@@ -80,11 +89,12 @@ const treeDegree = 8
 
 func (q *fairQueue) len() int { return len(q.items) }
 
-// add queues a candidate. One that is queued already keeps its place, unless its urgency has changed.
+// add queues a candidate. One that is queued already keeps its place, unless its urgency or last attempt has changed.
 func (q *fairQueue) add(c Candidate) {
 	if queued, isQueued := q.items[c.Key]; isQueued {
 		q.remove(c.Key)
 		queued.Urgency = c.Urgency
+		queued.LastAttempt = c.LastAttempt
 		c = queued
 	}
 	if c.sequence == 0 {
@@ -95,10 +105,25 @@ func (q *fairQueue) add(c Candidate) {
 	q.items[c.Key] = c
 	waiting := q.trees[c.Rank][c.Namespace]
 	if waiting == nil {
-		waiting = btree.New(treeDegree, Candidate.goesBefore)
+		waiting = btree.New(treeDegree, q.goesBefore)
 		q.trees[c.Rank][c.Namespace] = waiting
 	}
 	waiting.ReplaceOrInsert(c)
+}
+
+// setProbing sorts the queue again if its order changes.
+func (q *fairQueue) setProbing(isProbing bool) {
+	if q.isProbing == isProbing {
+		return
+	}
+	queued := slices.Collect(maps.Values(q.items))
+	for _, c := range queued {
+		q.remove(c.Key)
+	}
+	q.isProbing = isProbing
+	for _, c := range queued {
+		q.add(c)
+	}
 }
 
 // remove removes a candidate if it is queued.
@@ -134,9 +159,9 @@ func (q *fairQueue) restoreTurn(c Candidate) {
 // that have had no turn yet.
 func (q *fairQueue) compare(a, b Candidate) int {
 	if a.Namespace == b.Namespace {
-		return a.compare(b)
+		return q.compareClaims(a, b)
 	}
-	return cmp.Or(cmp.Compare(q.turns[a.Namespace], q.turns[b.Namespace]), a.compare(b))
+	return cmp.Or(cmp.Compare(q.turns[a.Namespace], q.turns[b.Namespace]), q.compareClaims(a, b))
 }
 
 // peek returns the first candidate of a rank.

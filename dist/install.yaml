@@ -3333,6 +3333,19 @@ spec:
                     x-kubernetes-validations:
                     - message: by must not contain control characters; remove them
                       rule: '!self.matches(''[\\x00-\\x1f\\x7f-\\x{9f}]'')'
+                  dueDate:
+                    description: dueDate is the completed due day, in place of dueTime.
+                      If both are set, the later one counts.
+                    maxLength: 64
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: dueDate must be a day that exists, written as 2027-03-01,
+                        from 1971 to 9998; for a time of day, use dueTime
+                      rule: self.matches('^[0-9]{4}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|[12][0-9]))(T00:00:00Z)?$')
+                        && [int(self.substring(0, 4))].all(y, y > 1970 && y < 9999
+                        && (!self.contains('-02-29') || y % 4 == 0 && (y % 100 !=
+                        0 || y % 400 == 0)))
                   dueTime:
                     description: |-
                       dueTime is the item's due time when the item was completed, in RFC 3339 format with whole
@@ -3407,11 +3420,25 @@ spec:
                   optionalOldSelf: true
                   rule: '!self.contains(''\ufffd'') || (oldSelf.hasValue() && oldSelf.value()
                     == self)'
+              dueDate:
+                description: |-
+                  dueDate is the day on which the item is due, for example 2027-03-01. It means the same as allDay
+                  with a dueTime of 09:00 on that day. Set either dueDate or dueTime.
+                maxLength: 64
+                minLength: 1
+                type: string
+                x-kubernetes-validations:
+                - message: dueDate must be a day that exists, written as 2027-03-01,
+                    from 1971 to 9998; for a time of day, use dueTime
+                  rule: self.matches('^[0-9]{4}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|[12][0-9]))(T00:00:00Z)?$')
+                    && [int(self.substring(0, 4))].all(y, y > 1970 && y < 9999 &&
+                    (!self.contains('-02-29') || y % 4 == 0 && (y % 100 != 0 || y
+                    % 400 == 0)))
               dueTime:
                 description: |-
                   dueTime is when the item becomes overdue, in RFC 3339 format with whole seconds, for example
-                  2026-12-01T09:00:00Z. If omitted, the item never becomes overdue. Moving dueTime into the future
-                  returns an overdue item to the Open phase.
+                  2026-12-01T09:00:00Z. Without it or dueDate, the item never becomes overdue. Moving either into the
+                  future returns an overdue item to the Open phase.
                 maxLength: 64
                 type: string
                 x-kubernetes-validations:
@@ -3419,9 +3446,9 @@ spec:
                     or 2026-12-01T10:00:00+01:00, with a T separator, whole seconds,
                     a time zone and a year from 1970 to 9999
                   messageExpression: 'self.matches(''^[0-9]{4}-[0-9]{2}-[0-9]{2}$'')
-                    ? ''dueTime is missing the time of day; use '' + self + ''T09:00:00Z''
-                    : self.matches(''^[0-9]{4}-[0-9]{2}-[0-9]{2} '') ? ''dueTime has
-                    a space between the date and the time; use T as the separator,
+                    ? ''dueTime is missing the time of day; for a whole day, use dueDate:
+                    '' + self : self.matches(''^[0-9]{4}-[0-9]{2}-[0-9]{2} '') ? ''dueTime
+                    has a space between the date and the time; use T as the separator,
                     as in 2026-12-01T09:00:00Z'' : self.matches(''T[0-9:.]+[+-][0-9]{4}$'')
                     ? ''dueTime is missing the colon in its UTC offset; use '' + self.substring(0,
                     self.size() - 2) + '':'' + self.substring(self.size() - 2) : self.matches(''T[0-9:.]+$'')
@@ -3711,9 +3738,9 @@ spec:
                   properties:
                     before:
                       description: |-
-                        before is how long before dueTime the reminder is sent, for example 30d, 2w, 36h or 1d12h. A day
+                        before is how long before the due time the reminder is sent, for example 30d, 2w, 36h or 1d12h. A day
                         is 24 hours. It must be between 1m and 520w. It can also be calendar months (1mo to 99mo) or years
-                        (1y to 9y), which are counted in UTC.
+                        (1y to 9y), which are counted in the item's time zone.
                       maxLength: 32
                       minLength: 2
                       type: string
@@ -3804,7 +3831,8 @@ spec:
                   timeZone:
                     description: |-
                       timeZone is the IANA time zone in which days and months are counted, for example Europe/Berlin.
-                      Defaults to spec.timeZone, or else to the time zone of the item's import or of the user who renews.
+                      Defaults to spec.timeZone, or else to the time zone of the item's import. Without any, days count
+                      in UTC. If that gives another day than the user's zone, the user has to enter the day.
                     maxLength: 64
                     minLength: 1
                     type: string
@@ -3838,10 +3866,23 @@ spec:
                     - timestamp(0)].all(d, d >= duration('5m0s') && d <= duration('87360h0m0s')))
               rescheduled:
                 description: |-
-                  rescheduled replaces dueTime after a user has renewed or rescheduled the item. It stops applying
-                  when dueTime changes, unless that changes to a time that was already completed. Omit it from
+                  rescheduled replaces dueTime or dueDate after a user has renewed or rescheduled the item. It stops
+                  applying when that field changes, except to a time that was already completed. Omit it from
                   manifests in Git so that reapplying them does not overwrite it.
                 properties:
+                  dueDate:
+                    description: dueDate is the new due day, in place of dueTime.
+                      It means 09:00 in the item's time zone.
+                    maxLength: 64
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: dueDate must be a day that exists, written as 2027-03-01,
+                        from 1971 to 9998; for a time of day, use dueTime
+                      rule: self.matches('^[0-9]{4}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|[12][0-9]))(T00:00:00Z)?$')
+                        && [int(self.substring(0, 4))].all(y, y > 1970 && y < 9999
+                        && (!self.contains('-02-29') || y % 4 == 0 && (y % 100 !=
+                        0 || y % 400 == 0)))
                   dueTime:
                     description: dueTime is the new due time, in RFC 3339 format with
                       whole seconds.
@@ -3866,6 +3907,19 @@ spec:
                       rule: self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.0{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$')
                         && timestamp(self) >= timestamp('1970-01-01T00:00:00Z') &&
                         timestamp(self) <= timestamp('9999-12-31T23:59:59Z')
+                  replacesDate:
+                    description: replacesDate is the value of spec.dueDate when the
+                      new due time was set, in place of replaces.
+                    maxLength: 64
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: replacesDate must be a day that exists, written as
+                        2027-03-01, from 1971 to 9998; for a time of day, use replaces
+                      rule: self.matches('^[0-9]{4}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|[12][0-9]))(T00:00:00Z)?$')
+                        && [int(self.substring(0, 4))].all(y, y > 1970 && y < 9999
+                        && (!self.contains('-02-29') || y % 4 == 0 && (y % 100 !=
+                        0 || y % 400 == 0)))
                   time:
                     description: time is when the new due time was set. A completion
                       with a later time is not part of a renewal.
@@ -3878,10 +3932,15 @@ spec:
                       rule: self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.0{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$')
                         && timestamp(self) >= timestamp('1970-01-01T00:00:00Z') &&
                         timestamp(self) <= timestamp('9999-12-31T23:59:59Z')
-                required:
-                - dueTime
                 type: object
                 x-kubernetes-map-type: atomic
+                x-kubernetes-validations:
+                - message: exactly one of dueTime and dueDate must be set; in a merge
+                    patch, set the other to null
+                  rule: has(self.dueTime) != has(self.dueDate)
+                - message: replaces and replacesDate must not both be set; in a merge
+                    patch, set one to null
+                  rule: '!has(self.replaces) || !has(self.replacesDate)'
               snoozedUntil:
                 description: |-
                   snoozedUntil snoozes the item until the given time, in RFC 3339 format with whole seconds. The
@@ -3932,7 +3991,7 @@ spec:
               timeZone:
                 description: |-
                   timeZone is the IANA time zone in which the item's days are shown, entered and counted, for
-                  example Australia/Sydney. It does not change when the item notifies.
+                  example Australia/Sydney. It does not change the instant of dueTime.
                 maxLength: 64
                 minLength: 1
                 type: string
@@ -3962,6 +4021,13 @@ spec:
             required:
             - title
             type: object
+            x-kubernetes-validations:
+            - message: dueDate and dueTime must not both be set; remove one from the
+                manifest, or from the stored item by patching it to null
+              rule: '!has(self.dueDate) || !has(self.dueTime)'
+            - message: allDay must not be false with dueDate; remove allDay, or use
+                dueTime for a time of day
+              rule: '!has(self.dueDate) || !has(self.allDay) || self.allDay'
           status:
             default:
               observedGeneration: -1
@@ -4742,6 +4808,19 @@ spec:
                   overriddenReschedule is a copy of spec.rescheduled after a change of spec.dueTime has overridden
                   it. It keeps a revert of that change from applying it again.
                 properties:
+                  dueDate:
+                    description: dueDate is the new due day, in place of dueTime.
+                      It means 09:00 in the item's time zone.
+                    maxLength: 64
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: dueDate must be a day that exists, written as 2027-03-01,
+                        from 1971 to 9998; for a time of day, use dueTime
+                      rule: self.matches('^[0-9]{4}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|[12][0-9]))(T00:00:00Z)?$')
+                        && [int(self.substring(0, 4))].all(y, y > 1970 && y < 9999
+                        && (!self.contains('-02-29') || y % 4 == 0 && (y % 100 !=
+                        0 || y % 400 == 0)))
                   dueTime:
                     description: dueTime is the new due time, in RFC 3339 format with
                       whole seconds.
@@ -4766,6 +4845,19 @@ spec:
                       rule: self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.0{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$')
                         && timestamp(self) >= timestamp('1970-01-01T00:00:00Z') &&
                         timestamp(self) <= timestamp('9999-12-31T23:59:59Z')
+                  replacesDate:
+                    description: replacesDate is the value of spec.dueDate when the
+                      new due time was set, in place of replaces.
+                    maxLength: 64
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: replacesDate must be a day that exists, written as
+                        2027-03-01, from 1971 to 9998; for a time of day, use replaces
+                      rule: self.matches('^[0-9]{4}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|[12][0-9]))(T00:00:00Z)?$')
+                        && [int(self.substring(0, 4))].all(y, y > 1970 && y < 9999
+                        && (!self.contains('-02-29') || y % 4 == 0 && (y % 100 !=
+                        0 || y % 400 == 0)))
                   time:
                     description: time is when the new due time was set. A completion
                       with a later time is not part of a renewal.
@@ -4778,9 +4870,14 @@ spec:
                       rule: self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.0{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$')
                         && timestamp(self) >= timestamp('1970-01-01T00:00:00Z') &&
                         timestamp(self) <= timestamp('9999-12-31T23:59:59Z')
-                required:
-                - dueTime
                 type: object
+                x-kubernetes-validations:
+                - message: exactly one of dueTime and dueDate must be set; in a merge
+                    patch, set the other to null
+                  rule: has(self.dueTime) != has(self.dueDate)
+                - message: replaces and replacesDate must not both be set; in a merge
+                    patch, set one to null
+                  rule: '!has(self.replaces) || !has(self.replacesDate)'
               phase:
                 description: 'phase is the observed phase: Open, Overdue, Completed
                   or Cancelled.'
@@ -4878,8 +4975,8 @@ spec:
                 - message: repeatTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
                   rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
               rescheduledDueTime:
-                description: rescheduledDueTime is spec.rescheduled.dueTime. It is
-                  omitted unless that applies.
+                description: rescheduledDueTime is the due time in spec.rescheduled.
+                  It is omitted unless that applies.
                 format: date-time
                 type: string
                 x-kubernetes-validations:
@@ -5246,7 +5343,7 @@ spec:
                           as 2027-08-02/2027-08-20 and 12-24/01-01, or days of the
                           week such as SAT-SUN
                         rule: self.matches('^(?i)(MON|TUE|WED|THU|FRI|SAT|SUN)(-(MON|TUE|WED|THU|FRI|SAT|SUN))?$')
-                          || self.matches('^(20[0-9]{2}-(0[1-9]|1[0-2])-[0-3][0-9](/20[0-9]{2}-(0[1-9]|1[0-2])-[0-3][0-9])?|(0[1-9]|1[0-2])-[0-3][0-9](/(0[1-9]|1[0-2])-[0-3][0-9])?)$')
+                          || self.matches('^(20[0-9]{2}-(0[1-9]|1[0-2])-[0-3][0-9](/20[0-9]{2}-(0[1-9]|1[0-2])-[0-3][0-9]|T00:00:00Z)?|(0[1-9]|1[0-2])-[0-3][0-9](/(0[1-9]|1[0-2])-[0-3][0-9])?)$')
                           && (self.size() < 21 || self.substring(0, 10) <= self.substring(11))
                     maxItems: 100
                     type: array
@@ -5265,15 +5362,16 @@ spec:
                   start:
                     description: |-
                       start is the first due time of the interval, as a date and time in the schedule's time zone, for
-                      example 2027-01-04T09:00. It can be in the past; no items are created for due times before the
+                      example 2027-01-04T14:00. A day alone means 09:00. It can be in the past; no items are created for due times before the
                       schedule was created.
                     maxLength: 32
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: start must be a local date and time between 1970 and
-                        2099, without seconds or a time zone, for example 2027-01-04T09:00
-                      rule: self.matches('^(19[7-9][0-9]|20[0-9]{2})-(0[1-9]|1[0-2])-[0-3][0-9]T([01][0-9]|2[0-3]):[0-5][0-9]$')
+                    - message: start must be a day such as 2027-01-04, or a local
+                        time such as 2027-01-04T09:00, between 1970 and 2099 and without
+                        seconds or a time zone
+                      rule: self.matches('^(19[7-9][0-9]|20[0-9]{2})-(0[1-9]|1[0-2])-[0-3][0-9](T([01][0-9]|2[0-3]):[0-5][0-9]|T00:00:00Z)?$')
                 type: object
                 x-kubernetes-validations:
                 - message: exactly one of cron and every must be set
@@ -5545,9 +5643,9 @@ spec:
                           properties:
                             before:
                               description: |-
-                                before is how long before dueTime the reminder is sent, for example 30d, 2w, 36h or 1d12h. A day
+                                before is how long before the due time the reminder is sent, for example 30d, 2w, 36h or 1d12h. A day
                                 is 24 hours. It must be between 1m and 520w. It can also be calendar months (1mo to 99mo) or years
-                                (1y to 9y), which are counted in UTC.
+                                (1y to 9y), which are counted in the item's time zone.
                               maxLength: 32
                               minLength: 2
                               type: string
@@ -5857,7 +5955,7 @@ spec:
                           as 2027-08-02/2027-08-20 and 12-24/01-01, or days of the
                           week such as SAT-SUN
                         rule: self.matches('^(?i)(MON|TUE|WED|THU|FRI|SAT|SUN)(-(MON|TUE|WED|THU|FRI|SAT|SUN))?$')
-                          || self.matches('^(20[0-9]{2}-(0[1-9]|1[0-2])-[0-3][0-9](/20[0-9]{2}-(0[1-9]|1[0-2])-[0-3][0-9])?|(0[1-9]|1[0-2])-[0-3][0-9](/(0[1-9]|1[0-2])-[0-3][0-9])?)$')
+                          || self.matches('^(20[0-9]{2}-(0[1-9]|1[0-2])-[0-3][0-9](/20[0-9]{2}-(0[1-9]|1[0-2])-[0-3][0-9]|T00:00:00Z)?|(0[1-9]|1[0-2])-[0-3][0-9](/(0[1-9]|1[0-2])-[0-3][0-9])?)$')
                           && (self.size() < 21 || self.substring(0, 10) <= self.substring(11))
                     maxItems: 100
                     type: array
@@ -5876,15 +5974,16 @@ spec:
                   start:
                     description: |-
                       start is the first due time of the interval, as a date and time in the schedule's time zone, for
-                      example 2027-01-04T09:00. It can be in the past; no items are created for due times before the
+                      example 2027-01-04T14:00. A day alone means 09:00. It can be in the past; no items are created for due times before the
                       schedule was created.
                     maxLength: 32
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: start must be a local date and time between 1970 and
-                        2099, without seconds or a time zone, for example 2027-01-04T09:00
-                      rule: self.matches('^(19[7-9][0-9]|20[0-9]{2})-(0[1-9]|1[0-2])-[0-3][0-9]T([01][0-9]|2[0-3]):[0-5][0-9]$')
+                    - message: start must be a day such as 2027-01-04, or a local
+                        time such as 2027-01-04T09:00, between 1970 and 2099 and without
+                        seconds or a time zone
+                      rule: self.matches('^(19[7-9][0-9]|20[0-9]{2})-(0[1-9]|1[0-2])-[0-3][0-9](T([01][0-9]|2[0-3]):[0-5][0-9]|T00:00:00Z)?$')
                 type: object
                 x-kubernetes-validations:
                 - message: exactly one of cron and every must be set
@@ -6556,9 +6655,9 @@ spec:
                           properties:
                             before:
                               description: |-
-                                before is how long before dueTime the reminder is sent, for example 30d, 2w, 36h or 1d12h. A day
+                                before is how long before the due time the reminder is sent, for example 30d, 2w, 36h or 1d12h. A day
                                 is 24 hours. It must be between 1m and 520w. It can also be calendar months (1mo to 99mo) or years
-                                (1y to 9y), which are counted in UTC.
+                                (1y to 9y), which are counted in the item's time zone.
                               maxLength: 32
                               minLength: 2
                               type: string
@@ -7894,28 +7993,47 @@ spec:
   - expression: 'variables.attributed ? object.spec.?lastAction.?type.orValue('''')
       : '''''
     name: action
-  - expression: '[oldObject.spec.?dueTime, oldObject.spec.?rescheduled.?dueTime].filter(t,
-      t.hasValue()).map(t, timestamp(t.value()))'
+  - expression: object.spec.?timeZone.orValue(object.spec.?renewal.?timeZone.orValue('UTC'))
+    name: zone
+  - expression: '[dyn(oldObject.spec), dyn(oldObject.spec).?rescheduled.orValue({}),
+      dyn(oldObject.spec).?completion.orValue({}), dyn(object.spec).?rescheduled.orValue(object.spec),
+      dyn(object.spec).?completion.orValue({})] .map(r, (has(r.dueTime) ? [timestamp(r.dueTime)]
+      : []) + (!has(r.dueDate) ? [] : [timestamp(r.dueDate.substring(0, 10) + ''T09:00:00Z'')]
+      .map(t, t + duration(string((t.getDate(variables.zone) == t.getDate(''UTC'')
+      ? 9 : 33) * 60 - t.getHours(variables.zone) * 60 - t.getMinutes(variables.zone))
+      + ''m'')) .map(t, t + duration(string(9 * 60 - t.getHours(variables.zone) *
+      60 - t.getMinutes(variables.zone)) + ''m''))))'
+    name: times
+  - expression: variables.times[0] + variables.times[1]
     name: oldDueTimes
+  - expression: variables.times[2]
+    name: oldCompleted
+  - expression: variables.times[3][0]
+    name: newDue
+  - expression: variables.times[4]
+    name: newCompleted
   - expression: oldObject.?status.?movedActions.orValue([]).exists(a, a.type == 'Completed'
-      && a.state == 'Lapsed') && !oldObject.spec.?completion.?dueTime.optMap(t, timestamp(t)
-      in variables.oldDueTimes).orValue(false)
+      && a.state == 'Lapsed') && !variables.oldCompleted.exists(t, t in variables.oldDueTimes)
     name: hasCompletionLapsed
   - expression: variables.completed && object.spec.?completion.?by.orValue('').startsWith('link:')
       && (oldObject.spec.?state.orValue('') != 'Completed' || variables.hasCompletionLapsed
       || (oldObject.?status.?observedGeneration.orValue(0) != oldObject.metadata.generation
-      || oldObject.?status.?phase.orValue('') != 'Completed') && oldObject.spec.?completion.?dueTime.hasValue()
-      && variables.oldDueTimes.exists(t, t > timestamp(oldObject.spec.completion.dueTime)))
+      || oldObject.?status.?phase.orValue('') != 'Completed') && variables.oldCompleted.size()
+      > 0 && variables.oldDueTimes.exists(t, variables.oldCompleted.all(completed,
+      t > completed)))
     name: completes
-  - expression: variables.completes && object.spec.state == 'Completed' && has(object.spec.completion.dueTime)
-      && timestamp(object.spec.completion.dueTime) in variables.oldDueTimes && (!has(object.spec.rescheduled)
-      || timestamp(object.spec.rescheduled.dueTime) >= timestamp(object.spec.completion.dueTime))
+  - expression: variables.completes && object.spec.state == 'Completed' && variables.newCompleted.size()
+      > 0 && variables.newCompleted.all(t, t in variables.oldDueTimes && (!has(object.spec.rescheduled)
+      || variables.newDue >= t))
     name: renews
-  - expression: 'variables.action == ''Reopened'' && oldObject.spec.?completion.?by.orValue('''').startsWith(''link:'')
-      && oldObject.spec.state == ''Completed'' && object.spec.state == ''Active''
-      && !has(object.spec.completion) && (!variables.rescheduled || (has(oldObject.spec.completion.dueTime)
-      && timestamp(oldObject.spec.completion.dueTime) == timestamp(has(object.spec.rescheduled)
-      ? object.spec.rescheduled.dueTime : object.spec.dueTime)))'
+  - expression: variables.oldCompleted.exists(t, t == variables.newDue || ((has(object.spec.dueDate)
+      || object.spec.?allDay.orValue(false)) && !has(object.spec.rescheduled) && t
+      < variables.newDue && variables.newDue < t + duration('25h') && t.getDate(variables.zone)
+      == variables.newDue.getDate(variables.zone)))
+    name: returnsToCompleted
+  - expression: variables.action == 'Reopened' && oldObject.spec.?completion.?by.orValue('').startsWith('link:')
+      && oldObject.spec.state == 'Completed' && object.spec.state == 'Active' && !has(object.spec.completion)
+      && (!variables.rescheduled || variables.returnsToCompleted)
     name: undoesCompletion
   - expression: variables.action == 'Reopened' && oldObject.spec.?lastAction.?by.orValue('').startsWith('link:')
       && has(oldObject.spec.snoozedUntil) && !has(object.spec.snoozedUntil)
@@ -8162,37 +8280,20 @@ spec:
       provider to notify
     messageExpression: object.metadata.name + ' has no provider for ' + variables.newlyUnusable.join('
       and ') + '; add one to ' + variables.path + '.notify'
-  - expression: '!variables.setsDay || variables.resultingDay == variables.writtenDay
-      || variables.hasGeneratedTime'
-    message: dueTime is on another day in the item's time zone; set spec.timeZone,
-      and write dueTime with its offset
-    messageExpression: 'object.metadata.name + '' is due on '' + variables.resultingDay
-      + '' in '' + variables.dayZones[0] + ''; to keep '' + variables.writtenDay +
-      (variables.dayZones[0] == ''UTC'' ? '', set spec.timeZone to the zone of the
-      offset in spec.dueTime'' : '', set spec.dueTime to '' + variables.writtenDay
-      + ''T09:00:00'' + variables.dayOffsetText)'
-  - expression: request.resource.resource != 'workitemschedules' || variables.shiftedDays[0].size()
-      == 0 || (!variables.creates && variables.shiftedDays[0] == variables.shiftedDays[1])
-    message: due times are calculated in UTC, and fall on another day in the template's
-      time zone; set spec.timeZone
-    messageExpression: 'object.metadata.name + '' calculates due times in UTC, so
-      items can be due on the day '' + (variables.shiftedDays[0][0] < 15 ? ''before''
-      : ''after'') + '' in '' + variables.dayZones[0] + ''; set spec.timeZone to ''
-      + variables.dayZones[0]'
-  - expression: '!(variables.leavesCompletedTime && variables.hasCompletedDay)'
-    message: the item is completed for that day, so this later hour reopens it; set
-      spec.completion.dueTime to the same time
-    messageExpression: object.metadata.name + ' is completed for ' + string(variables.spec.completion.dueTime)
-      + ', so this later hour reopens it and drops any renewal; to keep it completed,
-      set spec.completion.dueTime to ' + string(variables.spec.dueTime)
-  - expression: '!variables.changesCompletedTime || variables.dueTimeToComplete ==
-      '''' || variables.completesKnownTime || variables.recordsEarlierWork'
-    message: the item has no record of the due time in spec.completion.dueTime; set
-      it to the due time that you completed
+  - expression: '!variables.newlyMissesDay'
+    message: midnight UTC is the day before in the item's time zone; replace dueTime
+      with dueDate
+    messageExpression: 'object.metadata.name + '' is due at midnight UTC, which is
+      the day before in '' + variables.zone + ''; replace spec.dueTime with dueDate:
+      '' + string(variables.spec.dueTime).substring(0, 10)'
+  - expression: '!variables.changesCompletedTime || variables.toComplete.size() ==
+      0 || variables.completesKnownTime || variables.recordsEarlierWork'
+    message: the item has no record of the due time in spec.completion; set it to
+      the due time that you completed
     messageExpression: object.metadata.name + ' has no record of the due time ' +
-      string(variables.spec.completion.dueTime) + '; to complete the work that is
-      due at ' + variables.dueTimeToComplete + ', set spec.completion.dueTime to that
-      time'
+      string(variables.spec.completion.?dueDate.orValue(variables.spec.completion.?dueTime.orValue('')))
+      + '; to complete the work that is due ' + variables.toComplete[1] + ', set spec.completion.'
+      + variables.toComplete[0] + ' to that ' + variables.toComplete[2]
   variables:
   - expression: request.resource.resource == 'workitems'
     name: isItem
@@ -8207,111 +8308,80 @@ spec:
     name: oldSpec
   - expression: 'variables.isItem ? ''spec'' : ''spec.template.spec'''
     name: path
-  - expression: 'variables.specs.map(s, (variables.isItem && !has(s.dueTime)) || s.?notify.orValue([]).size()
-      > 0 ? [] : s.?reminders.orValue([]).filter(r, r.?notify.orValue([]).size() ==
-      0).map(r, ''the reminder '' + string(r.before)) + (has(s.repeatEvery) && s.?escalations.orValue([]).size()
-      == 0 ? [''repeatEvery''] : []))'
+  - expression: 'variables.specs.map(s, (variables.isItem && !has(s.dueTime) && !has(s.dueDate))
+      || s.?notify.orValue([]).size() > 0 ? [] : s.?reminders.orValue([]).filter(r,
+      r.?notify.orValue([]).size() == 0).map(r, ''the reminder '' + string(r.before))
+      + (has(s.repeatEvery) && s.?escalations.orValue([]).size() == 0 ? [''repeatEvery'']
+      : []))'
     name: unusable
   - expression: variables.unusable[0].filter(setting, variables.creates || !(setting
       in variables.unusable[1]))
     name: newlyUnusable
   - expression: '''1900-01-01T00:00:00Z'''
     name: unset
-  - expression: 'variables.specs.map(s, { ''manifest'': timestamp(s.?dueTime.orValue(variables.unset)),
-      ''completed'': timestamp(s.?completion.?dueTime.orValue(variables.unset)), ''rescheduled'':
-      timestamp(s.?rescheduled.?dueTime.orValue(variables.unset)), ''replaced'': timestamp(s.?rescheduled.?replaces.orValue(variables.unset))})'
+  - expression: string(variables.spec.?timeZone.orValue(variables.spec.?renewal.?timeZone.orValue('UTC')))
+    name: zone
+  - expression: 'variables.specs.map(s, [dyn(s), dyn(s.?completion.orValue({})), dyn(s.?rescheduled.orValue({})),
+      dyn({?''dueTime'': s.?rescheduled.?replaces, ?''dueDate'': s.?rescheduled.?replacesDate})]
+      .map(r, ([timestamp(r.?dueTime.orValue(variables.unset))] + (!has(r.dueDate)
+      ? [] : [timestamp(r.dueDate.substring(0, 10) + ''T09:00:00Z'')] .map(t, t +
+      duration(string((t.getDate(variables.zone) == t.getDate(''UTC'') ? 9 : 33) *
+      60 - t.getHours(variables.zone) * 60 - t.getMinutes(variables.zone)) + ''m''))
+      .map(t, t + duration(string(9 * 60 - t.getHours(variables.zone) * 60 - t.getMinutes(variables.zone))
+      + ''m'')))).max())) .map(t, {''manifest'': t[0], ''completed'': t[1], ''rescheduled'':
+      t[2], ''replaced'': t[3]})'
     name: times
   - expression: variables.times[0]
     name: after
   - expression: variables.times[1]
     name: before
-  - expression: dyn(oldObject).?status.?rescheduledDueTime.optMap(t, timestamp(t)).orValue(variables.before.manifest)
-    name: oldDue
-  - expression: variables.specs.map(s, string(s.?timeZone.orValue(s.?renewal.?timeZone.orValue('UTC'))))
-    name: dayZones
-  - expression: '(variables.creates ? [0] : [0, 1]).map(i, !variables.specs[i].?allDay.orValue(false)
-      || !has(variables.specs[i].dueTime) ? 0 : variables.times[i].manifest.getFullYear(variables.dayZones[i])
-      * 10000 + (variables.times[i].manifest.getMonth(variables.dayZones[i]) + 1)
-      * 100 + variables.times[i].manifest.getDate(variables.dayZones[i]))'
-    name: dayNumbers
-  - expression: '[string(variables.dayNumbers[0])].map(n, n.substring(0, 4) + ''-''
-      + n.substring(4, 6) + ''-'' + n.substring(6))[0]'
-    name: resultingDay
-  - expression: string(variables.spec.dueTime).substring(0, 10)
-    name: writtenDay
-  - expression: 'variables.isItem && variables.dayNumbers[0] != 0 && (variables.creates
-      || (variables.after.manifest == variables.before.manifest ? variables.dayNumbers[0]
-      != variables.dayNumbers[1] : variables.after.manifest != variables.oldDue))'
-    name: setsDay
-  - expression: dyn(request.options).?fieldManager.orValue('') == 'workitem-cli' ||
-      (string(variables.spec.dueTime).matches('(Z|[+-]00:00)$') && (dyn(object.metadata).?labels.orValue({}).exists(key,
-      key in ['workitem.dev/schedule', 'workitem.dev/source']) || (variables.after.manifest.getHours(variables.dayZones[0])
-      == 9 && variables.after.manifest.getMinutes(variables.dayZones[0]) == 0)))
-    name: hasGeneratedTime
-  - expression: '[timestamp(variables.writtenDay + ''T09:00:00Z'')].map(t, (t.getHours(variables.dayZones[0])
-      - 9) * 60 + t.getMinutes(variables.dayZones[0]) - (t.getDate(variables.dayZones[0])
-      == t.getDate(''UTC'') ? 0 : 24 * 60))[0]'
-    name: dayOffset
-  - expression: '(variables.dayOffset < 0 ? ''-'' : ''+'') + [variables.dayOffset
-      < 0 ? -variables.dayOffset : variables.dayOffset] .map(m, string(100 + m / 60).substring(1)
-      + '':'' + string(100 + m % 60).substring(1))[0]'
-    name: dayOffsetText
-  - expression: 'variables.creates ? [dyn(object).spec] : [dyn(object).spec, dyn(oldObject).spec]'
-    name: scheduleSpecs
-  - expression: 'variables.scheduleSpecs.map(s, s.?recurrence.?start.hasValue() ?
-      string(s.recurrence.start).substring(14) + '' '' + string(s.recurrence.start).substring(11,
-      13) : string(s.?schedule.orValue(s.?recurrence.?cron.orValue('''')))) .map(text,
-      text == ''@hourly'' ? ''0 *'' : text.startsWith(''@'') ? ''0 0'' : text) .map(text,
-      text.findAll(''[^[:space:]]+'', 2))'
-    name: clockFields
-  - expression: 'variables.clockFields.map(fields, (fields[1].matches(''[*?/]'') ?
-      [''0'', ''23''] : fields[1].findAll(''[0-9]+'')) .map(hour, duration(hour +
-      ''h'' + (fields[0].matches(''^[0-9]'') ? fields[0].find(''[0-9]+'') : ''0'')
-      + ''m''))) .map(times, times.map(t, timestamp(''2030-01-15T00:00:00Z'') + t)
-      + times.map(t, timestamp(''2030-07-15T00:00:00Z'') + t))'
-    name: sampleDueTimes
-  - expression: '(variables.creates ? [0] : [0, 1]).map(i, variables.sampleDueTimes[i]
-      .map(t, t.getDate(has(variables.scheduleSpecs[i].timeZone) ? ''UTC'' : variables.dayZones[i])).filter(day,
-      day != 15))'
-    name: shiftedDays
+  - expression: variables.specs.map(s, s.?allDay.orValue(false) && has(s.dueTime)
+      && timestamp(s.dueTime).getDate('UTC') != timestamp(s.dueTime).getDate(s.?timeZone.orValue(s.?renewal.?timeZone.orValue('UTC'))))
+    name: missesDay
+  - expression: variables.spec.?dueTime.orValue('').endsWith('T00:00:00Z') && variables.missesDay[0]
+      && (variables.creates || !variables.missesDay[1] || variables.after.manifest
+      != variables.before.manifest) && !dyn(object.metadata).?labels.orValue({}).exists(key,
+      key in ['workitem.dev/schedule', 'workitem.dev/source'])
+    name: newlyMissesDay
   - expression: variables.after.manifest <= variables.after.completed && variables.after.completed
       < variables.after.rescheduled
     name: keepsRenewal
-  - expression: variables.isItem && !variables.creates && has(variables.spec.dueTime)
-      && !variables.keepsRenewal && variables.after.manifest != variables.before.manifest
-      && variables.after.manifest != variables.oldDue
-    name: moves
-  - expression: variables.spec.?completion.?dueTime.hasValue() && (variables.after.completed
-      < variables.after.manifest || variables.keepsRenewal)
+  - expression: variables.spec.?completion.?dueTime.hasValue() || variables.spec.?completion.?dueDate.hasValue()
+    name: namesCompleted
+  - expression: variables.namesCompleted && (variables.after.completed < variables.after.manifest
+      || variables.keepsRenewal)
     name: hasLaterDeadline
   - expression: variables.isItem && !dyn(object).?status.?movedActions.orValue([]).exists(a,
       a.type == variables.spec.state && a.state == 'Lapsed') && (variables.spec.state
       == 'Cancelled' || (variables.spec.state == 'Completed' && !variables.hasLaterDeadline))
     name: isFinished
-  - expression: variables.moves && variables.spec.state == 'Completed' && variables.hasLaterDeadline
-      && variables.before.manifest <= variables.after.completed && variables.after.manifest
-      < variables.after.completed + duration('25h')
-    name: leavesCompletedTime
-  - expression: variables.spec.?allDay.orValue(false) && (string(variables.oldSpec.?dueTime.orValue('')).startsWith(string(variables.spec.dueTime).substring(0,
-      10)) || variables.after.manifest.getDate(variables.dayZones[0]) == variables.after.completed.getDate(variables.dayZones[0]))
-    name: hasCompletedDay
-  - expression: variables.isItem && !variables.creates && variables.spec.?completion.?dueTime.hasValue()
-      && variables.after.completed != variables.before.completed
+  - expression: variables.isItem && !variables.creates && variables.namesCompleted
+      && (variables.spec.completion.?dueDate != variables.oldSpec.?completion.?dueDate
+      || variables.after.completed != variables.before.completed)
     name: changesCompletedTime
-  - expression: has(variables.oldSpec.rescheduled) && ((has(variables.oldSpec.dueTime)
-      && variables.before.manifest <= variables.before.completed && variables.before.completed
-      < variables.before.rescheduled) || (variables.before.replaced == variables.before.manifest
-      && dyn(oldObject).?status.?overriddenReschedule != variables.oldSpec.?rescheduled))
+  - expression: has(variables.oldSpec.rescheduled) && (((has(variables.oldSpec.dueTime)
+      || has(variables.oldSpec.dueDate)) && variables.before.manifest <= variables.before.completed
+      && variables.before.completed < variables.before.rescheduled) || (variables.before.replaced
+      == variables.before.manifest && dyn(oldObject).?status.?overriddenReschedule
+      != variables.oldSpec.?rescheduled))
     name: wasRescheduled
-  - expression: 'string(variables.wasRescheduled ? variables.oldSpec.rescheduled.dueTime
-      : variables.oldSpec.?dueTime.orValue(''''))'
-    name: dueTimeToComplete
+  - expression: '[variables.wasRescheduled ? variables.oldSpec.rescheduled : variables.oldSpec].map(r,
+      has(r.dueDate) ? [''dueDate'', ''on '' + string(r.dueDate).substring(0, 10),
+      ''day''] : has(r.dueTime) ? [''dueTime'', ''at '' + string(r.dueTime), ''time'']
+      : [])[0]'
+    name: toComplete
   - expression: ([dyn(oldObject).?status.?history.?observed.?dueTime] + dyn(oldObject).?status.?history.?actions.orValue([]).filter(a,
       a.type == 'Rescheduled').map(a, a.?dueTime)) .filter(t, t.hasValue()).map(t,
       timestamp(t.value()))
     name: recordedDueTimes
-  - expression: variables.times.exists(t, variables.after.completed in [t.manifest,
-      t.rescheduled, t.replaced]) || variables.after.completed in variables.recordedDueTimes
+  - expression: has(variables.spec.completion.dueDate) || has(variables.spec.dueDate)
+      || variables.spec.?allDay.orValue(false)
+    name: completesDay
+  - expression: (variables.recordedDueTimes + [variables.after.manifest, variables.after.rescheduled,
+      variables.after.replaced, variables.before.manifest, variables.before.rescheduled,
+      variables.before.replaced]) .exists(t, t == variables.after.completed || (variables.completesDay
+      && t.getFullYear(variables.zone) == variables.after.completed.getFullYear(variables.zone)
+      && t.getDayOfYear(variables.zone) == variables.after.completed.getDayOfYear(variables.zone)))
     name: completesKnownTime
   - expression: has(variables.spec.completion.time) && variables.spec.?completion.?time
       != variables.oldSpec.?completion.?time && (variables.after.completed < variables.after.manifest

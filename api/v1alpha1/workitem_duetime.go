@@ -5,30 +5,30 @@ package v1alpha1
 
 import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-// IsRescheduled reports whether spec.rescheduled applies. A change of spec.dueTime overrides it, even if that is reverted
-// later. The exception is a change to a due time that was already completed, which would silence the next one.
+// IsRescheduled reports whether spec.rescheduled applies. A change of the manifest's due time overrides it, even if that is
+// reverted later. The exception is a change to a due time that was already completed, which would silence the next one.
 func (w *WorkItem) IsRescheduled() bool {
-	r := w.Spec.Rescheduled
+	r := w.Spec.ResolvedRescheduled()
 	if r == nil {
 		return false
 	}
-	due := w.Spec.DueTime
-	if r.Follows(w.Spec.Completion) {
-		isDueTimeCompleted := due != nil && !w.Spec.Completion.DueTime.Before(due)
+	due := w.Spec.ManifestDueTime()
+	if completion := w.ResolvedCompletion(); r.Follows(completion) {
+		isDueTimeCompleted := due != nil && !completion.DueTime.Before(due)
 		if isDueTimeCompleted {
 			return true
 		}
 	}
-	isOverridden := !r.Replaces.Equal(due) || r.Equal(w.Status.OverriddenReschedule)
+	isOverridden := !r.Replaces.Equal(due) || w.Spec.Rescheduled.Equal(w.Status.OverriddenReschedule)
 	return !isOverridden
 }
 
-// CurrentDueTime returns the item's deadline: spec.rescheduled.dueTime if that applies, and otherwise spec.dueTime.
+// CurrentDueTime returns the item's deadline: that of spec.rescheduled if it applies, and otherwise ManifestDueTime.
 func (w *WorkItem) CurrentDueTime() *metav1.Time {
 	if w.IsRescheduled() {
-		return w.Spec.Rescheduled.DueTime
+		return w.Spec.ResolvedRescheduled().DueTime
 	}
-	return w.Spec.DueTime
+	return w.Spec.ManifestDueTime()
 }
 
 // SnoozeEnd returns spec.snoozedUntil, or nil if the snooze has lapsed.
@@ -66,7 +66,7 @@ func (w *WorkItem) Wanted() WorkItemState {
 		return StateActive
 	}
 	hasCompletion := s.State == StateCompleted && s.Completion != nil
-	if hasCompletion && s.Completion.DueTime.Before(w.CurrentDueTime()) {
+	if hasCompletion && w.ResolvedCompletion().DueTime.Before(w.CurrentDueTime()) {
 		return StateActive
 	}
 	return s.State

@@ -67,7 +67,7 @@ func (s *WorkItemSpec) FindAction(actionType ActionType) *MovedAction {
 	switch {
 	case actionType == ActionCompleted && s.State == StateCompleted:
 		if s.Completion != nil {
-			action.DueTime = s.Completion.DueTime
+			action.DueTime = s.completedDueTime()
 			action.Record = DigestOf(s.Completion)
 		}
 	case actionType == ActionCancelled && s.State == StateCancelled:

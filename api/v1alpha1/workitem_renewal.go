@@ -31,7 +31,8 @@ type Renewal struct {
 	From RenewalBase `json:"from,omitempty"`
 
 	// timeZone is the IANA time zone in which days and months are counted, for example Europe/Berlin.
-	// Defaults to spec.timeZone, or else to the time zone of the item's import or of the user who renews.
+	// Defaults to spec.timeZone, or else to the time zone of the item's import. Without any, days count
+	// in UTC. If that gives another day than the user's zone, the user has to enter the day.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=64
@@ -39,16 +40,28 @@ type Renewal struct {
 	TimeZone string `json:"timeZone,omitempty"`
 }
 
-// Rescheduled is a due time that a user has set in place of spec.dueTime. Server-side apply replaces
-// it as a whole.
+// Rescheduled is a due time that a user has set in place of spec.dueTime or spec.dueDate. Server-side
+// apply replaces it as a whole.
+// +kubebuilder:validation:XValidation:rule="has(self.dueTime) != has(self.dueDate)",message="exactly one of dueTime and dueDate must be set; in a merge patch, set the other to null"
+// +kubebuilder:validation:XValidation:rule="!has(self.replaces) || !has(self.replacesDate)",message="replaces and replacesDate must not both be set; in a merge patch, set one to null"
 type Rescheduled struct {
 	// dueTime is the new due time, in RFC 3339 format with whole seconds.
-	// +required
+	// +optional
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:Schemaless
 	// +kubebuilder:validation:MaxLength=64
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.0{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$') && timestamp(self) >= timestamp('1970-01-01T00:00:00Z') && timestamp(self) <= timestamp('9999-12-31T23:59:59Z')`,message="dueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z or 2026-12-01T10:00:00+01:00, with a T separator, whole seconds, a time zone and a year from 1970 to 9999"
 	DueTime *metav1.Time `json:"dueTime,omitempty"`
+
+	// dueDate is the new due day, in place of dueTime. It means 09:00 in the item's time zone.
+	// +optional
+	// +kubebuilder:validation:XValidation:rule=`{{isDate}}`,message="dueDate must be a day that exists, written as 2027-03-01, from 1971 to 9998; for a time of day, use dueTime"
+	DueDate Date `json:"dueDate,omitempty"`
+
+	// replacesDate is the value of spec.dueDate when the new due time was set, in place of replaces.
+	// +optional
+	// +kubebuilder:validation:XValidation:rule=`{{isDate}}`,message="replacesDate must be a day that exists, written as 2027-03-01, from 1971 to 9998; for a time of day, use replaces"
+	ReplacesDate Date `json:"replacesDate,omitempty"`
 
 	// replaces is the value of spec.dueTime when the new due time was set. Omit it if there was none.
 	// +optional
@@ -72,10 +85,11 @@ func (r *Rescheduled) Equal(other *Rescheduled) bool {
 	if r == nil || other == nil {
 		return r == other
 	}
-	return r.DueTime.Equal(other.DueTime) && r.Replaces.Equal(other.Replaces) && r.Time.Equal(other.Time)
+	hasSameDays := r.DueDate == other.DueDate && r.ReplacesDate == other.ReplacesDate
+	return hasSameDays && r.DueTime.Equal(other.DueTime) && r.Replaces.Equal(other.Replaces) && r.Time.Equal(other.Time)
 }
 
-// Follows reports whether r is the next due time after a completion. Either may be nil.
+// Follows reports whether r is the next due time after a completion. Both must be resolved, or nil.
 func (r *Rescheduled) Follows(c *Completion) bool {
 	if r == nil || c == nil {
 		return false

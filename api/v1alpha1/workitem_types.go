@@ -255,13 +255,18 @@ type Completion struct {
 	// +kubebuilder:validation:MaxLength=64
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.0{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$') && timestamp(self) >= timestamp('1970-01-01T00:00:00Z') && timestamp(self) <= timestamp('9999-12-31T23:59:59Z')`,message="dueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z or 2026-12-01T10:00:00+01:00, with a T separator, whole seconds, a time zone and a year from 1970 to 9999"
 	DueTime *metav1.Time `json:"dueTime,omitempty"`
+
+	// dueDate is the completed due day, in place of dueTime. If both are set, the later one counts.
+	// +optional
+	// +kubebuilder:validation:XValidation:rule=`{{isDate}}`,message="dueDate must be a day that exists, written as 2027-03-01, from 1971 to 9998; for a time of day, use dueTime"
+	DueDate Date `json:"dueDate,omitempty"`
 }
 
 // Reminder sends a notification before an item is due.
 type Reminder struct {
-	// before is how long before dueTime the reminder is sent, for example 30d, 2w, 36h or 1d12h. A day
+	// before is how long before the due time the reminder is sent, for example 30d, 2w, 36h or 1d12h. A day
 	// is 24 hours. It must be between 1m and 520w. It can also be calendar months (1mo to 99mo) or years
-	// (1y to 9y), which are counted in UTC.
+	// (1y to 9y), which are counted in the item's time zone.
 	// +required
 	// +kubebuilder:validation:MinLength=2
 	// +kubebuilder:validation:MaxLength=32
@@ -350,6 +355,8 @@ type Acknowledgement struct {
 }
 
 // WorkItemSpec defines a task, its due time and the providers to notify.
+// +kubebuilder:validation:XValidation:rule="!has(self.dueDate) || !has(self.dueTime)",message="dueDate and dueTime must not both be set; remove one from the manifest, or from the stored item by patching it to null"
+// +kubebuilder:validation:XValidation:rule="!has(self.dueDate) || !has(self.allDay) || self.allDay",message="allDay must not be false with dueDate; remove allDay, or use dueTime for a time of day"
 type WorkItemSpec struct {
 	// title is a one-line summary of the task, included in notifications. It must be 1 to 256
 	// characters long.
@@ -375,18 +382,24 @@ type WorkItemSpec struct {
 	// +kubebuilder:validation:MaxItems=8
 	Links []Link `json:"links,omitempty"`
 
+	// dueDate is the day on which the item is due, for example 2027-03-01. It means the same as allDay
+	// with a dueTime of 09:00 on that day. Set either dueDate or dueTime.
+	// +optional
+	// +kubebuilder:validation:XValidation:rule=`{{isDate}}`,message="dueDate must be a day that exists, written as 2027-03-01, from 1971 to 9998; for a time of day, use dueTime"
+	DueDate Date `json:"dueDate,omitempty"`
+
 	// dueTime is when the item becomes overdue, in RFC 3339 format with whole seconds, for example
-	// 2026-12-01T09:00:00Z. If omitted, the item never becomes overdue. Moving dueTime into the future
-	// returns an overdue item to the Open phase.
+	// 2026-12-01T09:00:00Z. Without it or dueDate, the item never becomes overdue. Moving either into the
+	// future returns an overdue item to the Open phase.
 	// +optional
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:Schemaless
 	// +kubebuilder:validation:MaxLength=64
-	// +kubebuilder:validation:XValidation:rule=`self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.0{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$') && timestamp(self) >= timestamp('1970-01-01T00:00:00Z') && timestamp(self) <= timestamp('9999-12-31T23:59:59Z') && self.matches('T([01][0-9]|2[0-3]):[0-5][0-9]:[0-5][0-9]') && self.matches('^[0-9]{4}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|[12][0-9]))T') && (!self.matches('^[0-9]{4}-02-29') || int(self.substring(0, 4)) % 4 == 0 && (int(self.substring(0, 4)) % 100 != 0 || int(self.substring(0, 4)) % 400 == 0))`,message="dueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z or 2026-12-01T10:00:00+01:00, with a T separator, whole seconds, a time zone and a year from 1970 to 9999",messageExpression=`self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}$') ? 'dueTime is missing the time of day; use ' + self + 'T09:00:00Z' : self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2} ') ? 'dueTime has a space between the date and the time; use T as the separator, as in 2026-12-01T09:00:00Z' : self.matches('T[0-9:.]+[+-][0-9]{4}$') ? 'dueTime is missing the colon in its UTC offset; use ' + self.substring(0, self.size() - 2) + ':' + self.substring(self.size() - 2) : self.matches('T[0-9:.]+$') ? 'dueTime is missing the time zone; add Z for UTC, or an offset such as +01:00' : self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T') && !(self.matches('^[0-9]{4}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|[12][0-9]))T') && (!self.matches('^[0-9]{4}-02-29') || int(self.substring(0, 4)) % 4 == 0 && (int(self.substring(0, 4)) % 100 != 0 || int(self.substring(0, 4)) % 400 == 0))) ? 'dueTime is not a valid calendar date: ' + self.substring(0, 10) : 'dueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z or 2026-12-01T10:00:00+01:00, with a T separator, whole seconds, a time zone and a year from 1970 to 9999'`
+	// +kubebuilder:validation:XValidation:rule=`self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.0{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$') && timestamp(self) >= timestamp('1970-01-01T00:00:00Z') && timestamp(self) <= timestamp('9999-12-31T23:59:59Z') && self.matches('T([01][0-9]|2[0-3]):[0-5][0-9]:[0-5][0-9]') && self.matches('^[0-9]{4}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|[12][0-9]))T') && (!self.matches('^[0-9]{4}-02-29') || int(self.substring(0, 4)) % 4 == 0 && (int(self.substring(0, 4)) % 100 != 0 || int(self.substring(0, 4)) % 400 == 0))`,message="dueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z or 2026-12-01T10:00:00+01:00, with a T separator, whole seconds, a time zone and a year from 1970 to 9999",messageExpression=`self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}$') ? 'dueTime is missing the time of day; for a whole day, use dueDate: ' + self : self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2} ') ? 'dueTime has a space between the date and the time; use T as the separator, as in 2026-12-01T09:00:00Z' : self.matches('T[0-9:.]+[+-][0-9]{4}$') ? 'dueTime is missing the colon in its UTC offset; use ' + self.substring(0, self.size() - 2) + ':' + self.substring(self.size() - 2) : self.matches('T[0-9:.]+$') ? 'dueTime is missing the time zone; add Z for UTC, or an offset such as +01:00' : self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T') && !(self.matches('^[0-9]{4}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|[12][0-9]))T') && (!self.matches('^[0-9]{4}-02-29') || int(self.substring(0, 4)) % 4 == 0 && (int(self.substring(0, 4)) % 100 != 0 || int(self.substring(0, 4)) % 400 == 0))) ? 'dueTime is not a valid calendar date: ' + self.substring(0, 10) : 'dueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z or 2026-12-01T10:00:00+01:00, with a T separator, whole seconds, a time zone and a year from 1970 to 9999'`
 	DueTime *metav1.Time `json:"dueTime,omitempty"`
 
 	// timeZone is the IANA time zone in which the item's days are shown, entered and counted, for
-	// example Australia/Sydney. It does not change when the item notifies.
+	// example Australia/Sydney. It does not change the instant of dueTime.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=64
@@ -405,8 +418,8 @@ type WorkItemSpec struct {
 	// +structType=atomic
 	Renewal *Renewal `json:"renewal,omitempty"`
 
-	// rescheduled replaces dueTime after a user has renewed or rescheduled the item. It stops applying
-	// when dueTime changes, unless that changes to a time that was already completed. Omit it from
+	// rescheduled replaces dueTime or dueDate after a user has renewed or rescheduled the item. It stops
+	// applying when that field changes, except to a time that was already completed. Omit it from
 	// manifests in Git so that reapplying them does not overwrite it.
 	// +optional
 	// +structType=atomic
@@ -779,7 +792,7 @@ type WorkItemStatus struct {
 	// +kubebuilder:validation:Maximum=2147483647
 	NotifyOccurrence int32 `json:"notifyOccurrence,omitempty"`
 
-	// rescheduledDueTime is spec.rescheduled.dueTime. It is omitted unless that applies.
+	// rescheduledDueTime is the due time in spec.rescheduled. It is omitted unless that applies.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="self.getFullYear() >= 1970 && self.getFullYear() <= 9999",message="rescheduledDueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z"
 	RescheduledDueTime *metav1.Time `json:"rescheduledDueTime,omitempty"`

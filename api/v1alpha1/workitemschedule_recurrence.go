@@ -8,7 +8,7 @@ package v1alpha1
 // week such as SUN, or a range such as SAT-SUN.
 // +kubebuilder:validation:MinLength=3
 // +kubebuilder:validation:MaxLength=21
-// +kubebuilder:validation:XValidation:rule="self.matches('^(?i)(MON|TUE|WED|THU|FRI|SAT|SUN)(-(MON|TUE|WED|THU|FRI|SAT|SUN))?$') || self.matches('^(20[0-9]{2}-(0[1-9]|1[0-2])-[0-3][0-9](/20[0-9]{2}-(0[1-9]|1[0-2])-[0-3][0-9])?|(0[1-9]|1[0-2])-[0-3][0-9](/(0[1-9]|1[0-2])-[0-3][0-9])?)$') && (self.size() < 21 || self.substring(0, 10) <= self.substring(11))",message="exclude must contain days between 2000 and 2099 such as 2027-03-26, yearly days such as 12-25, or ranges such as 2027-08-02/2027-08-20 and 12-24/01-01, or days of the week such as SAT-SUN"
+// +kubebuilder:validation:XValidation:rule="self.matches('^(?i)(MON|TUE|WED|THU|FRI|SAT|SUN)(-(MON|TUE|WED|THU|FRI|SAT|SUN))?$') || self.matches('^(20[0-9]{2}-(0[1-9]|1[0-2])-[0-3][0-9](/20[0-9]{2}-(0[1-9]|1[0-2])-[0-3][0-9]|T00:00:00Z)?|(0[1-9]|1[0-2])-[0-3][0-9](/(0[1-9]|1[0-2])-[0-3][0-9])?)$') && (self.size() < 21 || self.substring(0, 10) <= self.substring(11))",message="exclude must contain days between 2000 and 2099 such as 2027-03-26, yearly days such as 12-25, or ranges such as 2027-08-02/2027-08-20 and 12-24/01-01, or days of the week such as SAT-SUN"
 type ExcludedDate string
 
 // ExclusionPolicy is what happens to a due time on an excluded day.
@@ -46,12 +46,12 @@ type Recurrence struct {
 	Every string `json:"every,omitempty"`
 
 	// start is the first due time of the interval, as a date and time in the schedule's time zone, for
-	// example 2027-01-04T09:00. It can be in the past; no items are created for due times before the
+	// example 2027-01-04T14:00. A day alone means 09:00. It can be in the past; no items are created for due times before the
 	// schedule was created.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=32
-	// +kubebuilder:validation:XValidation:rule="self.matches('^(19[7-9][0-9]|20[0-9]{2})-(0[1-9]|1[0-2])-[0-3][0-9]T([01][0-9]|2[0-3]):[0-5][0-9]$')",message="start must be a local date and time between 1970 and 2099, without seconds or a time zone, for example 2027-01-04T09:00"
+	// +kubebuilder:validation:XValidation:rule="self.matches('^(19[7-9][0-9]|20[0-9]{2})-(0[1-9]|1[0-2])-[0-3][0-9](T([01][0-9]|2[0-3]):[0-5][0-9]|T00:00:00Z)?$')",message="start must be a day such as 2027-01-04, or a local time such as 2027-01-04T09:00, between 1970 and 2099 and without seconds or a time zone"
 	Start string `json:"start,omitempty"`
 
 	// exclude lists up to 100 days or ranges of days in the schedule's time zone. Items that already

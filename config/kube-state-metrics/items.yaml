@@ -46,6 +46,12 @@ spec:
         type: Gauge
         gauge:
           path: [status, rescheduledDueTime]
+    - name: item_observed_due_timestamp_seconds
+      help: Due time that the operator last observed, as a Unix timestamp. It is the only one of an item with dueDate.
+      each:
+        type: Gauge
+        gauge:
+          path: [status, history, observed, dueTime]
     - name: item_snoozed_until_timestamp_seconds
       help: End of the WorkItem's snooze as a Unix timestamp.
       each:

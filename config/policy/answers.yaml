@@ -219,32 +219,55 @@ spec:
     expression: request.operation == 'UPDATE' && object.spec.?rescheduled != oldObject.spec.?rescheduled
   - name: action
     expression: "variables.attributed ? object.spec.?lastAction.?type.orValue('') : ''"
-  - name: oldDueTimes
+  - name: zone
+    expression: object.spec.?timeZone.orValue(object.spec.?renewal.?timeZone.orValue('UTC'))
+  # The instants that each record names in dueTime and dueDate. A day is 09:00 in the item's zone. The first step moves 09:00 UTC
+  # there, which can be on the day before, and the second corrects a change of daylight saving time in between.
+  - name: times
     expression: >-
-      [oldObject.spec.?dueTime, oldObject.spec.?rescheduled.?dueTime].filter(t, t.hasValue()).map(t, timestamp(t.value()))
+      [dyn(oldObject.spec), dyn(oldObject.spec).?rescheduled.orValue({}), dyn(oldObject.spec).?completion.orValue({}),
+      dyn(object.spec).?rescheduled.orValue(object.spec), dyn(object.spec).?completion.orValue({})]
+      .map(r, (has(r.dueTime) ? [timestamp(r.dueTime)] : []) + (!has(r.dueDate) ? [] :
+      [timestamp(r.dueDate.substring(0, 10) + 'T09:00:00Z')]
+      .map(t, t + duration(string((t.getDate(variables.zone) == t.getDate('UTC') ? 9 : 33) * 60 -
+      t.getHours(variables.zone) * 60 - t.getMinutes(variables.zone)) + 'm'))
+      .map(t, t + duration(string(9 * 60 - t.getHours(variables.zone) * 60 - t.getMinutes(variables.zone)) + 'm'))))
+  - name: oldDueTimes
+    expression: variables.times[0] + variables.times[1]
+  - name: oldCompleted
+    expression: variables.times[2]
+  - name: newDue
+    expression: variables.times[3][0]
+  - name: newCompleted
+    expression: variables.times[4]
   # The status is stale if a user has just completed the current due time.
   - name: hasCompletionLapsed
     expression: >-
       oldObject.?status.?movedActions.orValue([]).exists(a, a.type == 'Completed' && a.state == 'Lapsed') &&
-      !oldObject.spec.?completion.?dueTime.optMap(t, timestamp(t) in variables.oldDueTimes).orValue(false)
+      !variables.oldCompleted.exists(t, t in variables.oldDueTimes)
   - name: completes
     expression: >-
       variables.completed && object.spec.?completion.?by.orValue('').startsWith('link:') &&
       (oldObject.spec.?state.orValue('') != 'Completed' || variables.hasCompletionLapsed ||
       (oldObject.?status.?observedGeneration.orValue(0) != oldObject.metadata.generation ||
-      oldObject.?status.?phase.orValue('') != 'Completed') && oldObject.spec.?completion.?dueTime.hasValue() &&
-      variables.oldDueTimes.exists(t, t > timestamp(oldObject.spec.completion.dueTime)))
+      oldObject.?status.?phase.orValue('') != 'Completed') && variables.oldCompleted.size() > 0 &&
+      variables.oldDueTimes.exists(t, variables.oldCompleted.all(completed, t > completed)))
   - name: renews
     expression: >-
-      variables.completes && object.spec.state == 'Completed' && has(object.spec.completion.dueTime) &&
-      timestamp(object.spec.completion.dueTime) in variables.oldDueTimes && (!has(object.spec.rescheduled) ||
-      timestamp(object.spec.rescheduled.dueTime) >= timestamp(object.spec.completion.dueTime))
+      variables.completes && object.spec.state == 'Completed' && variables.newCompleted.size() > 0 &&
+      variables.newCompleted.all(t, t in variables.oldDueTimes && (!has(object.spec.rescheduled) || variables.newDue >= t))
+  # The manifest of an all-day item may have got a later hour of the completed day.
+  - name: returnsToCompleted
+    expression: >-
+      variables.oldCompleted.exists(t, t == variables.newDue ||
+      ((has(object.spec.dueDate) || object.spec.?allDay.orValue(false)) && !has(object.spec.rescheduled) &&
+      t < variables.newDue && variables.newDue < t + duration('25h') &&
+      t.getDate(variables.zone) == variables.newDue.getDate(variables.zone)))
   - name: undoesCompletion
     expression: >-
       variables.action == 'Reopened' && oldObject.spec.?completion.?by.orValue('').startsWith('link:') &&
       oldObject.spec.state == 'Completed' && object.spec.state == 'Active' && !has(object.spec.completion) &&
-      (!variables.rescheduled || (has(oldObject.spec.completion.dueTime) && timestamp(oldObject.spec.completion.dueTime) ==
-      timestamp(has(object.spec.rescheduled) ? object.spec.rescheduled.dueTime : object.spec.dueTime)))
+      (!variables.rescheduled || variables.returnsToCompleted)
   - name: undoesSnooze
     expression: >-
       variables.action == 'Reopened' && oldObject.spec.?lastAction.?by.orValue('').startsWith('link:') &&

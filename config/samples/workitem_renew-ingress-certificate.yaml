@@ -9,8 +9,8 @@ metadata:
 spec:
   title: Renew the ingress certificate
   description: The current certificate expires on December 8.
-  # An RFC 3339 time, including the UTC offset.
-  dueTime: "2026-12-01T09:00:00Z"
+  # The item notifies at 09:00 on this day in timeZone, or else in UTC. For a time of day, set dueTime instead.
+  dueDate: 2026-12-01
   assignee: sre-oncall
   notify:
   - providerName: ops-webhook

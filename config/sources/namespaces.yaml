@@ -20,6 +20,7 @@ spec:
   assigneeExpression: object.metadata.annotations['workitem.dev/owner']
   template:
     spec:
+      allDay: true
       notify:
       - providerName: platform/team-chat
       reminders:

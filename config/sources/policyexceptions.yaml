@@ -28,6 +28,7 @@ spec:
   assigneeExpression: object.metadata.?annotations[?'workitem.dev/owner']
   template:
     spec:
+      allDay: true
       description: Delete it, or have it extended.
       notify:
       - providerName: platform/team-chat
@@ -49,6 +50,7 @@ spec:
   assigneeExpression: object.metadata.?annotations[?'workitem.dev/owner']
   template:
     spec:
+      allDay: true
       description: Delete it, or have it extended.
       notify:
       - providerName: platform/team-chat

@@ -30,6 +30,7 @@ spec:
   assigneeExpression: object.metadata.?annotations[?'workitem.dev/owner']
   template:
     spec:
+      allDay: true
       priority: High
       notify:
       - providerName: platform/team-chat

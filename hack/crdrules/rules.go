@@ -18,6 +18,7 @@ var rules = template.FuncMap{
 	"isMonths":   isMonths,
 	"isInterval": isInterval,
 	"isZone":     isZone,
+	"isDate":     isDate,
 }
 
 func isDuration(value string) string {
@@ -57,4 +58,12 @@ func isInterval(value string) string {
 func isZone() string {
 	return "(oldSelf.hasValue() && oldSelf.value() == self) || " +
 		"!(self in ['Local', 'localtime']) && self.matches('^[A-Za-z0-9_+-]+(/[A-Za-z0-9_+-]+)*$') && timestamp(0).getHours(self) >= 0"
+}
+
+// isDate allows a day that exists, with or without Kustomize's suffix. A day such as 30 February fails the pattern, and not a
+// conversion, whose error would precede the message. In every zone, the years give times that a status can store.
+func isDate() string {
+	const days = "(0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|[12][0-9])"
+	return fmt.Sprintf("self.matches('^[0-9]{4}-(%s)(%s)?$') && [int(self.substring(0, 4))].all(y, y > 1970 && y < 9999 && "+
+		"(!self.contains('-02-29') || y %% 4 == 0 && (y %% 100 != 0 || y %% 400 == 0)))", days, v1alpha1.DateSuffix)
 }

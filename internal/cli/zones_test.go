@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/view/report"
 )
 
 const inSydney = "--time-zone Australia/Sydney"
@@ -114,7 +115,7 @@ func TestUnknownZoneIsAProblemButStillNotifies(t *testing.T) {
 	s.expect("the mail", s.renderMessage(v1alpha1.ProviderEmail), "30 November 2026, 22:00 UTC")
 }
 
-func TestValidateNotesAnOffsetThatChangesTheDay(t *testing.T) {
+func TestValidateAcceptsAnyOffsetButNoUnknownZone(t *testing.T) {
 	t.Parallel()
 	const manifest = `apiVersion: workitem.dev/v1alpha1
 kind: WorkItem
@@ -127,8 +128,6 @@ spec:
 	const command = "validate -f - --strict --known-provider mail -o json"
 	s := newDayStory(t)
 	s.Input = manifest
-	s.expect("validate", s.run(command), "this is 2027-02-28 in UTC")
-	s.Input = manifest + "  timeZone: Europe/Berlin"
 	s.expect("validate", s.run(command), `"findings": []`)
 	s.Input = manifest + "  timeZone: Berlin"
 	out, _, _ := s.Run(command)
@@ -141,7 +140,7 @@ func TestValidateNotesZonesThatChangeTheDay(t *testing.T) {
 	const template = "template: {spec: {" + fields + "}}"
 	const source = "resource: {version: v1, resource: namespaces}, dueTimeExpression: object.metadata.name, "
 	for _, tc := range []struct{ kind, spec, want string }{
-		{"WorkItem", fields + ", dueTime: '2027-03-01T00:00:00Z'", "write 2027-03-01T00:00:00-05:00"},
+		{"WorkItem", fields + ", dueTime: '2027-03-01T00:00:00Z'", "replace it with dueDate: 2027-03-01"},
 		{"WorkItem", fields + ", dueTime: '2027-03-01T00:00:00-05:00', renewal: {every: 1mo, timeZone: UTC}", `"findings": []`},
 		{"WorkItem", fields + ", dueTime: '2027-03-01T22:00:00-05:00', renewal: {every: 1mo, timeZone: UTC}", "count from 2027-03-02"},
 		{"WorkItemSchedule", "schedule: '0 0 1 * *', " + template, "set spec.timeZone to America/New_York"},
@@ -194,26 +193,76 @@ func TestCorrectingOnlyOneZoneIsAProblem(t *testing.T) {
 	s.expect("explain", s.run("explain tax"), "spec.renewal.timeZone")
 }
 
-func TestReminderThatUTCMakesLateIsAProblem(t *testing.T) {
+func TestReminderInMonthsIsOnItsDayInSydney(t *testing.T) {
 	t.Parallel()
-	for _, tc := range []struct {
-		due, before string
-		isLate      bool
-	}{
-		{"2027-12-31", "3mo", true}, // It is sent on 1 October.
-		{"2027-12-31", "93d", false},
-		{"2027-12-15", "3mo", false},
-		{"2028-03-01", "3mo", false}, // It is sent a day early.
+	s := newDayStory(t)
+	s.Input = "{apiVersion: workitem.dev/v1alpha1, kind: WorkItem, metadata: {name: tax}, spec: {title: Tax, dueDate: 2027-12-31, " +
+		"timeZone: Australia/Sydney, notify: [{providerName: mail}], reminders: [{before: 3mo}]}}"
+	s.expect("the preview", s.run("validate -f - --strict --known-provider mail --preview"), "2027-09-29T23:00:00Z")
+}
+
+func TestRenewalWithoutAZoneGivesNoUserAnotherDay(t *testing.T) {
+	t.Parallel()
+	s := newDayStory(t)
+	s.run("create tax --notify mail --due 2027-03-01T00:00:00+01:00")
+	s.edit(func(item *v1alpha1.WorkItem) { item.Spec.Renewal = &v1alpha1.Renewal{Every: "1mo"} })
+	s.Clock.SetTime(s.GetItem("tax").Spec.DueTime.In(loadZone(t, "Europe/Berlin")))
+	_, refusal, _ := s.Run("complete tax")
+	s.expect("the refusal", refusal, "2027-04-01T00:00:00+02:00", "2027-03-29T01:00:00+02:00", "--next")
+	s.expectItem("2027-02-28T23:00:00Z")
+	s.run("complete tax --next 2027-04-01T00:00:00+02:00")
+	s.expectItem("2027-03-31T22:00:00Z")
+}
+
+func TestAdoptionKeepsADueDateAndItsZone(t *testing.T) {
+	t.Parallel()
+	s := newDayStory(t)
+	s.run("create tax --due 2027-03-01 " + inSydney)
+	s.edit(func(item *v1alpha1.WorkItem) {
+		item.Spec.DueTime = nil
+		item.Spec.DueDate = "2027-03-01"
+	})
+	s.importDue("2027-03-02", "--adopt")
+	if spec := s.GetItem("tax").Spec; spec.DueDate != "2027-03-02" || spec.TimeZone != "Australia/Sydney" {
+		t.Errorf("got %q in %s, want 2027-03-02 in Sydney", spec.DueDate, spec.TimeZone)
+	}
+}
+
+func TestValidateNamesTheRightSpelling(t *testing.T) {
+	t.Parallel()
+	for field, want := range map[string]string{
+		"renewEvery: 90d": "reminders, renewal, repeatEvery", "repeatEvery: 30": "such as 1d", "dueDate: 20270301": "written as 2027-03-01",
 	} {
 		s := newDayStory(t)
-		s.importDue(tc.due, inSydney+" --notify mail --remind "+tc.before)
-		if list := s.run("list"); strings.Contains(list, "TimeZoneMismatch") != tc.isLate {
-			t.Errorf("want %+v, got %s", tc, list)
-		}
-		if tc.isLate {
-			s.expect("explain", s.run("explain tax"), "2027-10-01", "93d")
+		s.Input = "{apiVersion: workitem.dev/v1alpha1, kind: WorkItem, metadata: {name: tax}, spec: {title: Tax, " + field + "}}"
+		out, errOut, _ := s.Run("validate -f -")
+		s.expect("validate", out+errOut, want)
+	}
+}
+
+func TestDueDateWorksInCommandsAndViews(t *testing.T) {
+	t.Parallel()
+	s := newDayStory(t)
+	s.importDue("2027-02-01", inSydney+" --notify mail --renew 1mo")
+	s.edit(func(item *v1alpha1.WorkItem) {
+		item.Spec.DueTime = nil
+		item.Spec.AllDay = false
+		item.Spec.DueDate = "2027-02-01"
+	})
+	for _, flags := range []string{"--time-zone Pacific/Honolulu", inSydney} {
+		s.importDue("2027-03-01", flags)
+		if spec := s.GetItem("tax").Spec; spec.DueDate != "2027-03-01" || spec.DueTime != nil || !strings.HasSuffix(flags, spec.TimeZone) {
+			t.Fatalf("%s stored %q and %v in %s, want only dueDate, in that zone", flags, spec.DueDate, spec.DueTime, spec.TimeZone)
 		}
 	}
+	s.zone = loadZone(t, "Australia/Sydney")
+	s.reader = loadZone(t, "Pacific/Honolulu")
+	day := time.Date(2027, time.March, 1, 0, 0, 0, 0, time.UTC)
+	s.checkDay(day)
+	s.expect("the timeline", s.run("timeline tax -o json"), "spec.dueDate")
+	s.run("complete tax --due 2027-03-01")
+	s.checkOutcome(day, report.OutcomeCompletedOnTime)
+	s.checkDay(day.AddDate(0, 1, 0))
 }
 
 func TestValidateNamesTheResultingDayAndStillPasses(t *testing.T) {
@@ -224,13 +273,9 @@ func TestValidateNamesTheResultingDayAndStillPasses(t *testing.T) {
 		quiet    = `"findings": []`
 	)
 	for _, tc := range []struct{ kind, labels, spec, want string }{
-		{
-			"WorkItem", "", item + "dueTime: '2027-03-01T23:59:59Z', timeZone: Europe/Berlin",
-			"2027-03-02 in Europe/Berlin; to keep 2027-03-01, write 2027-03-01T23:59:59+01:00",
-		},
-		{"WorkItem", "", item + "dueTime: '2027-03-01T12:00:00Z', timeZone: Pacific/Auckland", "write 2027-03-01T12:00:00+13:00"},
-		{"WorkItem", "", item + "dueTime: '2027-03-01T17:00:00-08:00', timeZone: Asia/Shanghai", "write 2027-03-01T17:00:00+08:00"},
-		{"WorkItem", "", item + "dueTime: '2027-03-01T17:00:00-08:00'", "2027-03-02 in UTC"},
+		{"WorkItem", "", item + "dueTime: '2027-03-01T00:00:00Z', timeZone: America/Chicago", "2027-02-28 in America/Chicago"},
+		{"WorkItem", "", item + "dueDate: '2027-03-01T00:00:00Z', timeZone: America/Chicago", quiet},
+		{"WorkItem", "", item + "dueTime: '2027-05-31T22:00:00Z', timeZone: Europe/Madrid", quiet},
 		{"WorkItem", "", item + "dueTime: '2027-02-28T22:00:00Z', timeZone: Australia/Sydney", quiet},
 		{"WorkItem", "", item + "dueTime: '2027-03-01T00:00:00Z', timeZone: Europe/Berlin", quiet},
 		{"WorkItem", "workitem.dev/schedule: tax", item + "dueTime: '2027-02-28T23:00:00Z', timeZone: Europe/Berlin", quiet},

@@ -11,6 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/test/simulation/oracle"
 )
@@ -39,6 +40,9 @@ func (w *world) editUserDate(ctx context.Context, item *v1alpha1.WorkItem, s ste
 		hasLaterCompletion := completion != nil && !completion.DueTime.Time.Before(a.Time)
 		if a.Time.IsZero() || hasLaterCompletion || !due.After(time.Now()) {
 			return false
+		}
+		if d := deadline.Of(item); item.Spec.AllDay && d.Origin == deadline.FromManifest && !d.IsRenewed() {
+			a.Kind = oracle.Complete // The manifest has only changed the hour of that day.
 		}
 		return w.runCommand(ctx, item, defaultUser, "complete", "--due", formatTimestamp(a.Time))
 	}

@@ -63,8 +63,8 @@ func newItem(a oracle.Action) *v1alpha1.WorkItem {
 	return item
 }
 
-// withWholeDay makes some items all-day. The oracle of short sequences does not know that, so it checks that no notification
-// changes. A ticket's title must show moves of a few minutes, so only long sequences have all-day tickets.
+// withWholeDay makes some items all-day. All times of a short sequence are on one day, so a manifest never reopens such an
+// item. A ticket's title must show moves of a few minutes, so only long sequences have all-day tickets.
 func withWholeDay(item *v1alpha1.WorkItem) *v1alpha1.WorkItem {
 	hasTracker := slices.Contains(item.Spec.Notify, v1alpha1.NotifyTarget{ProviderName: oracle.Tracker})
 	if !hasTracker && item.Spec.DueTime.Minute()%2 == 1 {

@@ -97,6 +97,7 @@ func (l *longRun) try(ctx context.Context, r request) (oracle.Entry, *v1alpha1.W
 		e.Response = strings.Join(strings.Fields(out+errOut), " ")
 		e.IsOffered = true
 		e.IsWarned = errOut != ""
+		e.AsksForDay = strings.Contains(errOut, "has no time zone, so it would next be due")
 	case oracle.Link:
 		err = r.submit(s.browseLinks(ctx), r.link, &e)
 	case oracle.Board:
@@ -213,6 +214,9 @@ func (l *longRun) compareFrontends(ctx context.Context, r request) (map[oracle.F
 		e, item, err := l.try(ctx, r)
 		if err != nil {
 			return nil, err
+		}
+		if e.AsksForDay && l.setup.zone == nil {
+			return nil, nil // A page has a field for the day, so its request is another one.
 		}
 		if !e.IsOffered {
 			continue

@@ -49,6 +49,12 @@ func TestRollbackStepListsTheValuesToRewrite(t *testing.T) {
 		parseObject(t, v1alpha1.KindWorkItem, "old", "title: A, reminders: [{before: 1mo}, {before: 1d12h}], renewal: {every: 90d}, "+
 			"repeatEvery: 1w, escalations: [{after: 1.5h, "+notify+"}]"),
 		parseObject(t, v1alpha1.KindWorkItemSchedule, "new", "schedule: '@yearly', keepFinished: 1y, template: {spec: {title: A, repeatEvery: 1.5h}}"),
+		parseObject(t, v1alpha1.KindWorkItem, "with-days", "title: A, dueDate: 2027-03-01, completion: {dueDate: 2027-03-01}, "+
+			"rescheduled: {dueDate: 2028-03-01, replacesDate: 2027-03-01}"),
+		parseObject(t, v1alpha1.KindWorkItemSchedule, "old", "template: {spec: {title: A}}, "+
+			"recurrence: {every: 2w, start: '2027-03-01T09:00', exclude: [2027-05-17, SAT-SUN]}"),
+		parseObject(t, v1alpha1.KindWorkItemSchedule, "with-days", "template: {spec: {title: A}}, "+
+			"recurrence: {every: 2w, start: 2027-03-01, exclude: ['2027-05-17T00:00:00Z']}"),
 		parseObject(t, v1alpha1.KindNotificationProvider, "new", webhook+", onEnd: Notify, ttlAfterFinished: 4w"),
 		parseObject(t, v1alpha1.KindNotificationProvider, "old", webhook+", onEnd: Tell"),
 	} {
@@ -57,8 +63,14 @@ func TestRollbackStepListsTheValuesToRewrite(t *testing.T) {
 	want := `WorkItem released new escalations.1.after: 1d
 WorkItem released new reminders.0.before: 168h0m0s
 WorkItem released new renewal.every: 1w2d
+WorkItem released with-days completion.dueDate: 2027-03-01
+WorkItem released with-days dueDate: 2027-03-01
+WorkItem released with-days rescheduled.dueDate: 2028-03-01
+WorkItem released with-days rescheduled.replacesDate: 2027-03-01
 WorkItemSchedule released new keepFinished: 1y
 WorkItemSchedule released new template.spec.repeatEvery: 1.5h
+WorkItemSchedule released with-days recurrence.exclude.0: 2027-05-17T00:00:00Z
+WorkItemSchedule released with-days recurrence.start: 2027-03-01
 NotificationProvider released new onEnd: Notify
 NotificationProvider released new ttlAfterFinished: 4w
 `
@@ -85,6 +97,20 @@ func TestStoredTemplateWithAnUnknownZoneStillCreatesItems(t *testing.T) {
 		warning := meta.FindStatusCondition(schedule.Status.Conditions, v1alpha1.ConditionMisleading)
 		if len(env.Items()) == 0 || warning == nil || !strings.Contains(warning.Message, "Australia/Sidney") {
 			return fmt.Errorf("got the status %+v", schedule.Status)
+		}
+		return nil
+	})
+
+	framework.Change(env, &v1alpha1.WorkItemSchedule{}, "review", func(s *v1alpha1.WorkItemSchedule) {
+		s.Spec.Template.Spec.TimeZone = "Australia/Sydney"
+	})
+	env.Eventually("the corrected schedule reports nothing", framework.Later, func() error {
+		var schedule v1alpha1.WorkItemSchedule
+		if err := env.Client.Get(t.Context(), client.ObjectKeyFromObject(stored), &schedule); err != nil {
+			return err
+		}
+		if warning := meta.FindStatusCondition(schedule.Status.Conditions, v1alpha1.ConditionMisleading); warning != nil {
+			return fmt.Errorf("got %+v", warning)
 		}
 		return nil
 	})

@@ -328,7 +328,7 @@ spec:
                           as 2027-08-02/2027-08-20 and 12-24/01-01, or days of the
                           week such as SAT-SUN
                         rule: self.matches('^(?i)(MON|TUE|WED|THU|FRI|SAT|SUN)(-(MON|TUE|WED|THU|FRI|SAT|SUN))?$')
-                          || self.matches('^(20[0-9]{2}-(0[1-9]|1[0-2])-[0-3][0-9](/20[0-9]{2}-(0[1-9]|1[0-2])-[0-3][0-9])?|(0[1-9]|1[0-2])-[0-3][0-9](/(0[1-9]|1[0-2])-[0-3][0-9])?)$')
+                          || self.matches('^(20[0-9]{2}-(0[1-9]|1[0-2])-[0-3][0-9](/20[0-9]{2}-(0[1-9]|1[0-2])-[0-3][0-9]|T00:00:00Z)?|(0[1-9]|1[0-2])-[0-3][0-9](/(0[1-9]|1[0-2])-[0-3][0-9])?)$')
                           && (self.size() < 21 || self.substring(0, 10) <= self.substring(11))
                     maxItems: 100
                     type: array
@@ -347,15 +347,16 @@ spec:
                   start:
                     description: |-
                       start is the first due time of the interval, as a date and time in the schedule's time zone, for
-                      example 2027-01-04T09:00. It can be in the past; no items are created for due times before the
+                      example 2027-01-04T14:00. A day alone means 09:00. It can be in the past; no items are created for due times before the
                       schedule was created.
                     maxLength: 32
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: start must be a local date and time between 1970 and
-                        2099, without seconds or a time zone, for example 2027-01-04T09:00
-                      rule: self.matches('^(19[7-9][0-9]|20[0-9]{2})-(0[1-9]|1[0-2])-[0-3][0-9]T([01][0-9]|2[0-3]):[0-5][0-9]$')
+                    - message: start must be a day such as 2027-01-04, or a local
+                        time such as 2027-01-04T09:00, between 1970 and 2099 and without
+                        seconds or a time zone
+                      rule: self.matches('^(19[7-9][0-9]|20[0-9]{2})-(0[1-9]|1[0-2])-[0-3][0-9](T([01][0-9]|2[0-3]):[0-5][0-9]|T00:00:00Z)?$')
                 type: object
                 x-kubernetes-validations:
                 - message: exactly one of cron and every must be set
@@ -627,9 +628,9 @@ spec:
                           properties:
                             before:
                               description: |-
-                                before is how long before dueTime the reminder is sent, for example 30d, 2w, 36h or 1d12h. A day
+                                before is how long before the due time the reminder is sent, for example 30d, 2w, 36h or 1d12h. A day
                                 is 24 hours. It must be between 1m and 520w. It can also be calendar months (1mo to 99mo) or years
-                                (1y to 9y), which are counted in UTC.
+                                (1y to 9y), which are counted in the item's time zone.
                               maxLength: 32
                               minLength: 2
                               type: string
@@ -939,7 +940,7 @@ spec:
                           as 2027-08-02/2027-08-20 and 12-24/01-01, or days of the
                           week such as SAT-SUN
                         rule: self.matches('^(?i)(MON|TUE|WED|THU|FRI|SAT|SUN)(-(MON|TUE|WED|THU|FRI|SAT|SUN))?$')
-                          || self.matches('^(20[0-9]{2}-(0[1-9]|1[0-2])-[0-3][0-9](/20[0-9]{2}-(0[1-9]|1[0-2])-[0-3][0-9])?|(0[1-9]|1[0-2])-[0-3][0-9](/(0[1-9]|1[0-2])-[0-3][0-9])?)$')
+                          || self.matches('^(20[0-9]{2}-(0[1-9]|1[0-2])-[0-3][0-9](/20[0-9]{2}-(0[1-9]|1[0-2])-[0-3][0-9]|T00:00:00Z)?|(0[1-9]|1[0-2])-[0-3][0-9](/(0[1-9]|1[0-2])-[0-3][0-9])?)$')
                           && (self.size() < 21 || self.substring(0, 10) <= self.substring(11))
                     maxItems: 100
                     type: array
@@ -958,15 +959,16 @@ spec:
                   start:
                     description: |-
                       start is the first due time of the interval, as a date and time in the schedule's time zone, for
-                      example 2027-01-04T09:00. It can be in the past; no items are created for due times before the
+                      example 2027-01-04T14:00. A day alone means 09:00. It can be in the past; no items are created for due times before the
                       schedule was created.
                     maxLength: 32
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: start must be a local date and time between 1970 and
-                        2099, without seconds or a time zone, for example 2027-01-04T09:00
-                      rule: self.matches('^(19[7-9][0-9]|20[0-9]{2})-(0[1-9]|1[0-2])-[0-3][0-9]T([01][0-9]|2[0-3]):[0-5][0-9]$')
+                    - message: start must be a day such as 2027-01-04, or a local
+                        time such as 2027-01-04T09:00, between 1970 and 2099 and without
+                        seconds or a time zone
+                      rule: self.matches('^(19[7-9][0-9]|20[0-9]{2})-(0[1-9]|1[0-2])-[0-3][0-9](T([01][0-9]|2[0-3]):[0-5][0-9]|T00:00:00Z)?$')
                 type: object
                 x-kubernetes-validations:
                 - message: exactly one of cron and every must be set

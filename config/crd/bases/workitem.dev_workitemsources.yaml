@@ -578,9 +578,9 @@ spec:
                           properties:
                             before:
                               description: |-
-                                before is how long before dueTime the reminder is sent, for example 30d, 2w, 36h or 1d12h. A day
+                                before is how long before the due time the reminder is sent, for example 30d, 2w, 36h or 1d12h. A day
                                 is 24 hours. It must be between 1m and 520w. It can also be calendar months (1mo to 99mo) or years
-                                (1y to 9y), which are counted in UTC.
+                                (1y to 9y), which are counted in the item's time zone.
                               maxLength: 32
                               minLength: 2
                               type: string

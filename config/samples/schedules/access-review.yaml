@@ -8,12 +8,13 @@ kind: WorkItemSchedule
 metadata:
   name: access-review
 spec:
-  # Due at 09:00 on the 15th of January, April, July and October.
+  # Due on the 15th of January, April, July and October, with a notification at 09:00.
   schedule: "0 9 15 1,4,7,10 *"
   timeZone: Europe/Berlin
   template:
     spec:
       title: Review access to the production cluster
+      allDay: true
       assignee: sre-oncall
       notify:
       - providerName: ops-webhook

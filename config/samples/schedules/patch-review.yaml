@@ -10,8 +10,8 @@ metadata:
 spec:
   recurrence:
     every: 2w
-    # The first due time, in timeZone. It also sets the weekday and the time of day.
-    start: "2027-01-04T09:00"
+    # The first due day, which also sets the weekday. For another time than 09:00, write 2027-01-04T14:00.
+    start: 2027-01-04
     exclude:
     - "2027-03-29"  # One day.
     - "12-24/01-01" # From 24 December to 1 January, every year.
@@ -19,6 +19,7 @@ spec:
   template:
     spec:
       title: Review pending security patches
+      allDay: true
       assignee: sre-oncall
       notify:
       - providerName: ops-webhook

@@ -3323,6 +3323,19 @@ spec:
                     x-kubernetes-validations:
                     - message: by must not contain control characters; remove them
                       rule: '!self.matches(''[\\x00-\\x1f\\x7f-\\x{9f}]'')'
+                  dueDate:
+                    description: dueDate is the completed due day, in place of dueTime.
+                      If both are set, the later one counts.
+                    maxLength: 64
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: dueDate must be a day that exists, written as 2027-03-01,
+                        from 1971 to 9998; for a time of day, use dueTime
+                      rule: self.matches('^[0-9]{4}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|[12][0-9]))(T00:00:00Z)?$')
+                        && [int(self.substring(0, 4))].all(y, y > 1970 && y < 9999
+                        && (!self.contains('-02-29') || y % 4 == 0 && (y % 100 !=
+                        0 || y % 400 == 0)))
                   dueTime:
                     description: |-
                       dueTime is the item's due time when the item was completed, in RFC 3339 format with whole
@@ -3397,11 +3410,25 @@ spec:
                   optionalOldSelf: true
                   rule: '!self.contains(''\ufffd'') || (oldSelf.hasValue() && oldSelf.value()
                     == self)'
+              dueDate:
+                description: |-
+                  dueDate is the day on which the item is due, for example 2027-03-01. It means the same as allDay
+                  with a dueTime of 09:00 on that day. Set either dueDate or dueTime.
+                maxLength: 64
+                minLength: 1
+                type: string
+                x-kubernetes-validations:
+                - message: dueDate must be a day that exists, written as 2027-03-01,
+                    from 1971 to 9998; for a time of day, use dueTime
+                  rule: self.matches('^[0-9]{4}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|[12][0-9]))(T00:00:00Z)?$')
+                    && [int(self.substring(0, 4))].all(y, y > 1970 && y < 9999 &&
+                    (!self.contains('-02-29') || y % 4 == 0 && (y % 100 != 0 || y
+                    % 400 == 0)))
               dueTime:
                 description: |-
                   dueTime is when the item becomes overdue, in RFC 3339 format with whole seconds, for example
-                  2026-12-01T09:00:00Z. If omitted, the item never becomes overdue. Moving dueTime into the future
-                  returns an overdue item to the Open phase.
+                  2026-12-01T09:00:00Z. Without it or dueDate, the item never becomes overdue. Moving either into the
+                  future returns an overdue item to the Open phase.
                 maxLength: 64
                 type: string
                 x-kubernetes-validations:
@@ -3409,9 +3436,9 @@ spec:
                     or 2026-12-01T10:00:00+01:00, with a T separator, whole seconds,
                     a time zone and a year from 1970 to 9999
                   messageExpression: 'self.matches(''^[0-9]{4}-[0-9]{2}-[0-9]{2}$'')
-                    ? ''dueTime is missing the time of day; use '' + self + ''T09:00:00Z''
-                    : self.matches(''^[0-9]{4}-[0-9]{2}-[0-9]{2} '') ? ''dueTime has
-                    a space between the date and the time; use T as the separator,
+                    ? ''dueTime is missing the time of day; for a whole day, use dueDate:
+                    '' + self : self.matches(''^[0-9]{4}-[0-9]{2}-[0-9]{2} '') ? ''dueTime
+                    has a space between the date and the time; use T as the separator,
                     as in 2026-12-01T09:00:00Z'' : self.matches(''T[0-9:.]+[+-][0-9]{4}$'')
                     ? ''dueTime is missing the colon in its UTC offset; use '' + self.substring(0,
                     self.size() - 2) + '':'' + self.substring(self.size() - 2) : self.matches(''T[0-9:.]+$'')
@@ -3701,9 +3728,9 @@ spec:
                   properties:
                     before:
                       description: |-
-                        before is how long before dueTime the reminder is sent, for example 30d, 2w, 36h or 1d12h. A day
+                        before is how long before the due time the reminder is sent, for example 30d, 2w, 36h or 1d12h. A day
                         is 24 hours. It must be between 1m and 520w. It can also be calendar months (1mo to 99mo) or years
-                        (1y to 9y), which are counted in UTC.
+                        (1y to 9y), which are counted in the item's time zone.
                       maxLength: 32
                       minLength: 2
                       type: string
@@ -3794,7 +3821,8 @@ spec:
                   timeZone:
                     description: |-
                       timeZone is the IANA time zone in which days and months are counted, for example Europe/Berlin.
-                      Defaults to spec.timeZone, or else to the time zone of the item's import or of the user who renews.
+                      Defaults to spec.timeZone, or else to the time zone of the item's import. Without any, days count
+                      in UTC. If that gives another day than the user's zone, the user has to enter the day.
                     maxLength: 64
                     minLength: 1
                     type: string
@@ -3828,10 +3856,23 @@ spec:
                     - timestamp(0)].all(d, d >= duration('5m0s') && d <= duration('87360h0m0s')))
               rescheduled:
                 description: |-
-                  rescheduled replaces dueTime after a user has renewed or rescheduled the item. It stops applying
-                  when dueTime changes, unless that changes to a time that was already completed. Omit it from
+                  rescheduled replaces dueTime or dueDate after a user has renewed or rescheduled the item. It stops
+                  applying when that field changes, except to a time that was already completed. Omit it from
                   manifests in Git so that reapplying them does not overwrite it.
                 properties:
+                  dueDate:
+                    description: dueDate is the new due day, in place of dueTime.
+                      It means 09:00 in the item's time zone.
+                    maxLength: 64
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: dueDate must be a day that exists, written as 2027-03-01,
+                        from 1971 to 9998; for a time of day, use dueTime
+                      rule: self.matches('^[0-9]{4}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|[12][0-9]))(T00:00:00Z)?$')
+                        && [int(self.substring(0, 4))].all(y, y > 1970 && y < 9999
+                        && (!self.contains('-02-29') || y % 4 == 0 && (y % 100 !=
+                        0 || y % 400 == 0)))
                   dueTime:
                     description: dueTime is the new due time, in RFC 3339 format with
                       whole seconds.
@@ -3856,6 +3897,19 @@ spec:
                       rule: self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.0{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$')
                         && timestamp(self) >= timestamp('1970-01-01T00:00:00Z') &&
                         timestamp(self) <= timestamp('9999-12-31T23:59:59Z')
+                  replacesDate:
+                    description: replacesDate is the value of spec.dueDate when the
+                      new due time was set, in place of replaces.
+                    maxLength: 64
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: replacesDate must be a day that exists, written as
+                        2027-03-01, from 1971 to 9998; for a time of day, use replaces
+                      rule: self.matches('^[0-9]{4}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|[12][0-9]))(T00:00:00Z)?$')
+                        && [int(self.substring(0, 4))].all(y, y > 1970 && y < 9999
+                        && (!self.contains('-02-29') || y % 4 == 0 && (y % 100 !=
+                        0 || y % 400 == 0)))
                   time:
                     description: time is when the new due time was set. A completion
                       with a later time is not part of a renewal.
@@ -3868,10 +3922,15 @@ spec:
                       rule: self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.0{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$')
                         && timestamp(self) >= timestamp('1970-01-01T00:00:00Z') &&
                         timestamp(self) <= timestamp('9999-12-31T23:59:59Z')
-                required:
-                - dueTime
                 type: object
                 x-kubernetes-map-type: atomic
+                x-kubernetes-validations:
+                - message: exactly one of dueTime and dueDate must be set; in a merge
+                    patch, set the other to null
+                  rule: has(self.dueTime) != has(self.dueDate)
+                - message: replaces and replacesDate must not both be set; in a merge
+                    patch, set one to null
+                  rule: '!has(self.replaces) || !has(self.replacesDate)'
               snoozedUntil:
                 description: |-
                   snoozedUntil snoozes the item until the given time, in RFC 3339 format with whole seconds. The
@@ -3922,7 +3981,7 @@ spec:
               timeZone:
                 description: |-
                   timeZone is the IANA time zone in which the item's days are shown, entered and counted, for
-                  example Australia/Sydney. It does not change when the item notifies.
+                  example Australia/Sydney. It does not change the instant of dueTime.
                 maxLength: 64
                 minLength: 1
                 type: string
@@ -3952,6 +4011,13 @@ spec:
             required:
             - title
             type: object
+            x-kubernetes-validations:
+            - message: dueDate and dueTime must not both be set; remove one from the
+                manifest, or from the stored item by patching it to null
+              rule: '!has(self.dueDate) || !has(self.dueTime)'
+            - message: allDay must not be false with dueDate; remove allDay, or use
+                dueTime for a time of day
+              rule: '!has(self.dueDate) || !has(self.allDay) || self.allDay'
           status:
             default:
               observedGeneration: -1
@@ -4732,6 +4798,19 @@ spec:
                   overriddenReschedule is a copy of spec.rescheduled after a change of spec.dueTime has overridden
                   it. It keeps a revert of that change from applying it again.
                 properties:
+                  dueDate:
+                    description: dueDate is the new due day, in place of dueTime.
+                      It means 09:00 in the item's time zone.
+                    maxLength: 64
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: dueDate must be a day that exists, written as 2027-03-01,
+                        from 1971 to 9998; for a time of day, use dueTime
+                      rule: self.matches('^[0-9]{4}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|[12][0-9]))(T00:00:00Z)?$')
+                        && [int(self.substring(0, 4))].all(y, y > 1970 && y < 9999
+                        && (!self.contains('-02-29') || y % 4 == 0 && (y % 100 !=
+                        0 || y % 400 == 0)))
                   dueTime:
                     description: dueTime is the new due time, in RFC 3339 format with
                       whole seconds.
@@ -4756,6 +4835,19 @@ spec:
                       rule: self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.0{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$')
                         && timestamp(self) >= timestamp('1970-01-01T00:00:00Z') &&
                         timestamp(self) <= timestamp('9999-12-31T23:59:59Z')
+                  replacesDate:
+                    description: replacesDate is the value of spec.dueDate when the
+                      new due time was set, in place of replaces.
+                    maxLength: 64
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: replacesDate must be a day that exists, written as
+                        2027-03-01, from 1971 to 9998; for a time of day, use replaces
+                      rule: self.matches('^[0-9]{4}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|[12][0-9]))(T00:00:00Z)?$')
+                        && [int(self.substring(0, 4))].all(y, y > 1970 && y < 9999
+                        && (!self.contains('-02-29') || y % 4 == 0 && (y % 100 !=
+                        0 || y % 400 == 0)))
                   time:
                     description: time is when the new due time was set. A completion
                       with a later time is not part of a renewal.
@@ -4768,9 +4860,14 @@ spec:
                       rule: self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.0{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$')
                         && timestamp(self) >= timestamp('1970-01-01T00:00:00Z') &&
                         timestamp(self) <= timestamp('9999-12-31T23:59:59Z')
-                required:
-                - dueTime
                 type: object
+                x-kubernetes-validations:
+                - message: exactly one of dueTime and dueDate must be set; in a merge
+                    patch, set the other to null
+                  rule: has(self.dueTime) != has(self.dueDate)
+                - message: replaces and replacesDate must not both be set; in a merge
+                    patch, set one to null
+                  rule: '!has(self.replaces) || !has(self.replacesDate)'
               phase:
                 description: 'phase is the observed phase: Open, Overdue, Completed
                   or Cancelled.'
@@ -4868,8 +4965,8 @@ spec:
                 - message: repeatTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
                   rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
               rescheduledDueTime:
-                description: rescheduledDueTime is spec.rescheduled.dueTime. It is
-                  omitted unless that applies.
+                description: rescheduledDueTime is the due time in spec.rescheduled.
+                  It is omitted unless that applies.
                 format: date-time
                 type: string
                 x-kubernetes-validations:
@@ -5236,7 +5333,7 @@ spec:
                           as 2027-08-02/2027-08-20 and 12-24/01-01, or days of the
                           week such as SAT-SUN
                         rule: self.matches('^(?i)(MON|TUE|WED|THU|FRI|SAT|SUN)(-(MON|TUE|WED|THU|FRI|SAT|SUN))?$')
-                          || self.matches('^(20[0-9]{2}-(0[1-9]|1[0-2])-[0-3][0-9](/20[0-9]{2}-(0[1-9]|1[0-2])-[0-3][0-9])?|(0[1-9]|1[0-2])-[0-3][0-9](/(0[1-9]|1[0-2])-[0-3][0-9])?)$')
+                          || self.matches('^(20[0-9]{2}-(0[1-9]|1[0-2])-[0-3][0-9](/20[0-9]{2}-(0[1-9]|1[0-2])-[0-3][0-9]|T00:00:00Z)?|(0[1-9]|1[0-2])-[0-3][0-9](/(0[1-9]|1[0-2])-[0-3][0-9])?)$')
                           && (self.size() < 21 || self.substring(0, 10) <= self.substring(11))
                     maxItems: 100
                     type: array
@@ -5255,15 +5352,16 @@ spec:
                   start:
                     description: |-
                       start is the first due time of the interval, as a date and time in the schedule's time zone, for
-                      example 2027-01-04T09:00. It can be in the past; no items are created for due times before the
+                      example 2027-01-04T14:00. A day alone means 09:00. It can be in the past; no items are created for due times before the
                       schedule was created.
                     maxLength: 32
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: start must be a local date and time between 1970 and
-                        2099, without seconds or a time zone, for example 2027-01-04T09:00
-                      rule: self.matches('^(19[7-9][0-9]|20[0-9]{2})-(0[1-9]|1[0-2])-[0-3][0-9]T([01][0-9]|2[0-3]):[0-5][0-9]$')
+                    - message: start must be a day such as 2027-01-04, or a local
+                        time such as 2027-01-04T09:00, between 1970 and 2099 and without
+                        seconds or a time zone
+                      rule: self.matches('^(19[7-9][0-9]|20[0-9]{2})-(0[1-9]|1[0-2])-[0-3][0-9](T([01][0-9]|2[0-3]):[0-5][0-9]|T00:00:00Z)?$')
                 type: object
                 x-kubernetes-validations:
                 - message: exactly one of cron and every must be set
@@ -5535,9 +5633,9 @@ spec:
                           properties:
                             before:
                               description: |-
-                                before is how long before dueTime the reminder is sent, for example 30d, 2w, 36h or 1d12h. A day
+                                before is how long before the due time the reminder is sent, for example 30d, 2w, 36h or 1d12h. A day
                                 is 24 hours. It must be between 1m and 520w. It can also be calendar months (1mo to 99mo) or years
-                                (1y to 9y), which are counted in UTC.
+                                (1y to 9y), which are counted in the item's time zone.
                               maxLength: 32
                               minLength: 2
                               type: string
@@ -5847,7 +5945,7 @@ spec:
                           as 2027-08-02/2027-08-20 and 12-24/01-01, or days of the
                           week such as SAT-SUN
                         rule: self.matches('^(?i)(MON|TUE|WED|THU|FRI|SAT|SUN)(-(MON|TUE|WED|THU|FRI|SAT|SUN))?$')
-                          || self.matches('^(20[0-9]{2}-(0[1-9]|1[0-2])-[0-3][0-9](/20[0-9]{2}-(0[1-9]|1[0-2])-[0-3][0-9])?|(0[1-9]|1[0-2])-[0-3][0-9](/(0[1-9]|1[0-2])-[0-3][0-9])?)$')
+                          || self.matches('^(20[0-9]{2}-(0[1-9]|1[0-2])-[0-3][0-9](/20[0-9]{2}-(0[1-9]|1[0-2])-[0-3][0-9]|T00:00:00Z)?|(0[1-9]|1[0-2])-[0-3][0-9](/(0[1-9]|1[0-2])-[0-3][0-9])?)$')
                           && (self.size() < 21 || self.substring(0, 10) <= self.substring(11))
                     maxItems: 100
                     type: array
@@ -5866,15 +5964,16 @@ spec:
                   start:
                     description: |-
                       start is the first due time of the interval, as a date and time in the schedule's time zone, for
-                      example 2027-01-04T09:00. It can be in the past; no items are created for due times before the
+                      example 2027-01-04T14:00. A day alone means 09:00. It can be in the past; no items are created for due times before the
                       schedule was created.
                     maxLength: 32
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: start must be a local date and time between 1970 and
-                        2099, without seconds or a time zone, for example 2027-01-04T09:00
-                      rule: self.matches('^(19[7-9][0-9]|20[0-9]{2})-(0[1-9]|1[0-2])-[0-3][0-9]T([01][0-9]|2[0-3]):[0-5][0-9]$')
+                    - message: start must be a day such as 2027-01-04, or a local
+                        time such as 2027-01-04T09:00, between 1970 and 2099 and without
+                        seconds or a time zone
+                      rule: self.matches('^(19[7-9][0-9]|20[0-9]{2})-(0[1-9]|1[0-2])-[0-3][0-9](T([01][0-9]|2[0-3]):[0-5][0-9]|T00:00:00Z)?$')
                 type: object
                 x-kubernetes-validations:
                 - message: exactly one of cron and every must be set
@@ -6546,9 +6645,9 @@ spec:
                           properties:
                             before:
                               description: |-
-                                before is how long before dueTime the reminder is sent, for example 30d, 2w, 36h or 1d12h. A day
+                                before is how long before the due time the reminder is sent, for example 30d, 2w, 36h or 1d12h. A day
                                 is 24 hours. It must be between 1m and 520w. It can also be calendar months (1mo to 99mo) or years
-                                (1y to 9y), which are counted in UTC.
+                                (1y to 9y), which are counted in the item's time zone.
                               maxLength: 32
                               minLength: 2
                               type: string

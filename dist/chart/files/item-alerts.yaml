@@ -22,7 +22,11 @@ spec:
               )
               * ignoring (assignee, priority, digest, acknowledged) group_left ()
               (
-                (workitem_item_rescheduled_due_timestamp_seconds or workitem_item_due_timestamp_seconds)
+                (
+                  workitem_item_rescheduled_due_timestamp_seconds
+                    or workitem_item_due_timestamp_seconds
+                    or workitem_item_observed_due_timestamp_seconds
+                )
                   unless workitem_item_snoozed_until_timestamp_seconds > time()
               )
               * ignoring (assignee, priority, digest, acknowledged, phase) group_left (phase)
@@ -65,7 +69,11 @@ spec:
       expr: |-
         absent(workitem_item_info)
           or absent(workitem_item_phase)
-          or absent(workitem_item_rescheduled_due_timestamp_seconds or workitem_item_due_timestamp_seconds)
+          or absent(
+            workitem_item_rescheduled_due_timestamp_seconds
+              or workitem_item_due_timestamp_seconds
+              or workitem_item_observed_due_timestamp_seconds
+          )
       for: 3m
       labels:
         severity: warning

@@ -202,28 +202,47 @@ spec:
   - expression: 'variables.attributed ? object.spec.?lastAction.?type.orValue('''')
       : '''''
     name: action
-  - expression: '[oldObject.spec.?dueTime, oldObject.spec.?rescheduled.?dueTime].filter(t,
-      t.hasValue()).map(t, timestamp(t.value()))'
+  - expression: object.spec.?timeZone.orValue(object.spec.?renewal.?timeZone.orValue('UTC'))
+    name: zone
+  - expression: '[dyn(oldObject.spec), dyn(oldObject.spec).?rescheduled.orValue({}),
+      dyn(oldObject.spec).?completion.orValue({}), dyn(object.spec).?rescheduled.orValue(object.spec),
+      dyn(object.spec).?completion.orValue({})] .map(r, (has(r.dueTime) ? [timestamp(r.dueTime)]
+      : []) + (!has(r.dueDate) ? [] : [timestamp(r.dueDate.substring(0, 10) + ''T09:00:00Z'')]
+      .map(t, t + duration(string((t.getDate(variables.zone) == t.getDate(''UTC'')
+      ? 9 : 33) * 60 - t.getHours(variables.zone) * 60 - t.getMinutes(variables.zone))
+      + ''m'')) .map(t, t + duration(string(9 * 60 - t.getHours(variables.zone) *
+      60 - t.getMinutes(variables.zone)) + ''m''))))'
+    name: times
+  - expression: variables.times[0] + variables.times[1]
     name: oldDueTimes
+  - expression: variables.times[2]
+    name: oldCompleted
+  - expression: variables.times[3][0]
+    name: newDue
+  - expression: variables.times[4]
+    name: newCompleted
   - expression: oldObject.?status.?movedActions.orValue([]).exists(a, a.type == 'Completed'
-      && a.state == 'Lapsed') && !oldObject.spec.?completion.?dueTime.optMap(t, timestamp(t)
-      in variables.oldDueTimes).orValue(false)
+      && a.state == 'Lapsed') && !variables.oldCompleted.exists(t, t in variables.oldDueTimes)
     name: hasCompletionLapsed
   - expression: variables.completed && object.spec.?completion.?by.orValue('').startsWith('link:')
       && (oldObject.spec.?state.orValue('') != 'Completed' || variables.hasCompletionLapsed
       || (oldObject.?status.?observedGeneration.orValue(0) != oldObject.metadata.generation
-      || oldObject.?status.?phase.orValue('') != 'Completed') && oldObject.spec.?completion.?dueTime.hasValue()
-      && variables.oldDueTimes.exists(t, t > timestamp(oldObject.spec.completion.dueTime)))
+      || oldObject.?status.?phase.orValue('') != 'Completed') && variables.oldCompleted.size()
+      > 0 && variables.oldDueTimes.exists(t, variables.oldCompleted.all(completed,
+      t > completed)))
     name: completes
-  - expression: variables.completes && object.spec.state == 'Completed' && has(object.spec.completion.dueTime)
-      && timestamp(object.spec.completion.dueTime) in variables.oldDueTimes && (!has(object.spec.rescheduled)
-      || timestamp(object.spec.rescheduled.dueTime) >= timestamp(object.spec.completion.dueTime))
+  - expression: variables.completes && object.spec.state == 'Completed' && variables.newCompleted.size()
+      > 0 && variables.newCompleted.all(t, t in variables.oldDueTimes && (!has(object.spec.rescheduled)
+      || variables.newDue >= t))
     name: renews
-  - expression: 'variables.action == ''Reopened'' && oldObject.spec.?completion.?by.orValue('''').startsWith(''link:'')
-      && oldObject.spec.state == ''Completed'' && object.spec.state == ''Active''
-      && !has(object.spec.completion) && (!variables.rescheduled || (has(oldObject.spec.completion.dueTime)
-      && timestamp(oldObject.spec.completion.dueTime) == timestamp(has(object.spec.rescheduled)
-      ? object.spec.rescheduled.dueTime : object.spec.dueTime)))'
+  - expression: variables.oldCompleted.exists(t, t == variables.newDue || ((has(object.spec.dueDate)
+      || object.spec.?allDay.orValue(false)) && !has(object.spec.rescheduled) && t
+      < variables.newDue && variables.newDue < t + duration('25h') && t.getDate(variables.zone)
+      == variables.newDue.getDate(variables.zone)))
+    name: returnsToCompleted
+  - expression: variables.action == 'Reopened' && oldObject.spec.?completion.?by.orValue('').startsWith('link:')
+      && oldObject.spec.state == 'Completed' && object.spec.state == 'Active' && !has(object.spec.completion)
+      && (!variables.rescheduled || variables.returnsToCompleted)
     name: undoesCompletion
   - expression: variables.action == 'Reopened' && oldObject.spec.?lastAction.?by.orValue('').startsWith('link:')
       && has(oldObject.spec.snoozedUntil) && !has(object.spec.snoozedUntil)
@@ -470,37 +489,20 @@ spec:
       provider to notify
     messageExpression: object.metadata.name + ' has no provider for ' + variables.newlyUnusable.join('
       and ') + '; add one to ' + variables.path + '.notify'
-  - expression: '!variables.setsDay || variables.resultingDay == variables.writtenDay
-      || variables.hasGeneratedTime'
-    message: dueTime is on another day in the item's time zone; set spec.timeZone,
-      and write dueTime with its offset
-    messageExpression: 'object.metadata.name + '' is due on '' + variables.resultingDay
-      + '' in '' + variables.dayZones[0] + ''; to keep '' + variables.writtenDay +
-      (variables.dayZones[0] == ''UTC'' ? '', set spec.timeZone to the zone of the
-      offset in spec.dueTime'' : '', set spec.dueTime to '' + variables.writtenDay
-      + ''T09:00:00'' + variables.dayOffsetText)'
-  - expression: request.resource.resource != 'workitemschedules' || variables.shiftedDays[0].size()
-      == 0 || (!variables.creates && variables.shiftedDays[0] == variables.shiftedDays[1])
-    message: due times are calculated in UTC, and fall on another day in the template's
-      time zone; set spec.timeZone
-    messageExpression: 'object.metadata.name + '' calculates due times in UTC, so
-      items can be due on the day '' + (variables.shiftedDays[0][0] < 15 ? ''before''
-      : ''after'') + '' in '' + variables.dayZones[0] + ''; set spec.timeZone to ''
-      + variables.dayZones[0]'
-  - expression: '!(variables.leavesCompletedTime && variables.hasCompletedDay)'
-    message: the item is completed for that day, so this later hour reopens it; set
-      spec.completion.dueTime to the same time
-    messageExpression: object.metadata.name + ' is completed for ' + string(variables.spec.completion.dueTime)
-      + ', so this later hour reopens it and drops any renewal; to keep it completed,
-      set spec.completion.dueTime to ' + string(variables.spec.dueTime)
-  - expression: '!variables.changesCompletedTime || variables.dueTimeToComplete ==
-      '''' || variables.completesKnownTime || variables.recordsEarlierWork'
-    message: the item has no record of the due time in spec.completion.dueTime; set
-      it to the due time that you completed
+  - expression: '!variables.newlyMissesDay'
+    message: midnight UTC is the day before in the item's time zone; replace dueTime
+      with dueDate
+    messageExpression: 'object.metadata.name + '' is due at midnight UTC, which is
+      the day before in '' + variables.zone + ''; replace spec.dueTime with dueDate:
+      '' + string(variables.spec.dueTime).substring(0, 10)'
+  - expression: '!variables.changesCompletedTime || variables.toComplete.size() ==
+      0 || variables.completesKnownTime || variables.recordsEarlierWork'
+    message: the item has no record of the due time in spec.completion; set it to
+      the due time that you completed
     messageExpression: object.metadata.name + ' has no record of the due time ' +
-      string(variables.spec.completion.dueTime) + '; to complete the work that is
-      due at ' + variables.dueTimeToComplete + ', set spec.completion.dueTime to that
-      time'
+      string(variables.spec.completion.?dueDate.orValue(variables.spec.completion.?dueTime.orValue('')))
+      + '; to complete the work that is due ' + variables.toComplete[1] + ', set spec.completion.'
+      + variables.toComplete[0] + ' to that ' + variables.toComplete[2]
   variables:
   - expression: request.resource.resource == 'workitems'
     name: isItem
@@ -515,111 +517,80 @@ spec:
     name: oldSpec
   - expression: 'variables.isItem ? ''spec'' : ''spec.template.spec'''
     name: path
-  - expression: 'variables.specs.map(s, (variables.isItem && !has(s.dueTime)) || s.?notify.orValue([]).size()
-      > 0 ? [] : s.?reminders.orValue([]).filter(r, r.?notify.orValue([]).size() ==
-      0).map(r, ''the reminder '' + string(r.before)) + (has(s.repeatEvery) && s.?escalations.orValue([]).size()
-      == 0 ? [''repeatEvery''] : []))'
+  - expression: 'variables.specs.map(s, (variables.isItem && !has(s.dueTime) && !has(s.dueDate))
+      || s.?notify.orValue([]).size() > 0 ? [] : s.?reminders.orValue([]).filter(r,
+      r.?notify.orValue([]).size() == 0).map(r, ''the reminder '' + string(r.before))
+      + (has(s.repeatEvery) && s.?escalations.orValue([]).size() == 0 ? [''repeatEvery'']
+      : []))'
     name: unusable
   - expression: variables.unusable[0].filter(setting, variables.creates || !(setting
       in variables.unusable[1]))
     name: newlyUnusable
   - expression: '''1900-01-01T00:00:00Z'''
     name: unset
-  - expression: 'variables.specs.map(s, { ''manifest'': timestamp(s.?dueTime.orValue(variables.unset)),
-      ''completed'': timestamp(s.?completion.?dueTime.orValue(variables.unset)), ''rescheduled'':
-      timestamp(s.?rescheduled.?dueTime.orValue(variables.unset)), ''replaced'': timestamp(s.?rescheduled.?replaces.orValue(variables.unset))})'
+  - expression: string(variables.spec.?timeZone.orValue(variables.spec.?renewal.?timeZone.orValue('UTC')))
+    name: zone
+  - expression: 'variables.specs.map(s, [dyn(s), dyn(s.?completion.orValue({})), dyn(s.?rescheduled.orValue({})),
+      dyn({?''dueTime'': s.?rescheduled.?replaces, ?''dueDate'': s.?rescheduled.?replacesDate})]
+      .map(r, ([timestamp(r.?dueTime.orValue(variables.unset))] + (!has(r.dueDate)
+      ? [] : [timestamp(r.dueDate.substring(0, 10) + ''T09:00:00Z'')] .map(t, t +
+      duration(string((t.getDate(variables.zone) == t.getDate(''UTC'') ? 9 : 33) *
+      60 - t.getHours(variables.zone) * 60 - t.getMinutes(variables.zone)) + ''m''))
+      .map(t, t + duration(string(9 * 60 - t.getHours(variables.zone) * 60 - t.getMinutes(variables.zone))
+      + ''m'')))).max())) .map(t, {''manifest'': t[0], ''completed'': t[1], ''rescheduled'':
+      t[2], ''replaced'': t[3]})'
     name: times
   - expression: variables.times[0]
     name: after
   - expression: variables.times[1]
     name: before
-  - expression: dyn(oldObject).?status.?rescheduledDueTime.optMap(t, timestamp(t)).orValue(variables.before.manifest)
-    name: oldDue
-  - expression: variables.specs.map(s, string(s.?timeZone.orValue(s.?renewal.?timeZone.orValue('UTC'))))
-    name: dayZones
-  - expression: '(variables.creates ? [0] : [0, 1]).map(i, !variables.specs[i].?allDay.orValue(false)
-      || !has(variables.specs[i].dueTime) ? 0 : variables.times[i].manifest.getFullYear(variables.dayZones[i])
-      * 10000 + (variables.times[i].manifest.getMonth(variables.dayZones[i]) + 1)
-      * 100 + variables.times[i].manifest.getDate(variables.dayZones[i]))'
-    name: dayNumbers
-  - expression: '[string(variables.dayNumbers[0])].map(n, n.substring(0, 4) + ''-''
-      + n.substring(4, 6) + ''-'' + n.substring(6))[0]'
-    name: resultingDay
-  - expression: string(variables.spec.dueTime).substring(0, 10)
-    name: writtenDay
-  - expression: 'variables.isItem && variables.dayNumbers[0] != 0 && (variables.creates
-      || (variables.after.manifest == variables.before.manifest ? variables.dayNumbers[0]
-      != variables.dayNumbers[1] : variables.after.manifest != variables.oldDue))'
-    name: setsDay
-  - expression: dyn(request.options).?fieldManager.orValue('') == 'workitem-cli' ||
-      (string(variables.spec.dueTime).matches('(Z|[+-]00:00)$') && (dyn(object.metadata).?labels.orValue({}).exists(key,
-      key in ['workitem.dev/schedule', 'workitem.dev/source']) || (variables.after.manifest.getHours(variables.dayZones[0])
-      == 9 && variables.after.manifest.getMinutes(variables.dayZones[0]) == 0)))
-    name: hasGeneratedTime
-  - expression: '[timestamp(variables.writtenDay + ''T09:00:00Z'')].map(t, (t.getHours(variables.dayZones[0])
-      - 9) * 60 + t.getMinutes(variables.dayZones[0]) - (t.getDate(variables.dayZones[0])
-      == t.getDate(''UTC'') ? 0 : 24 * 60))[0]'
-    name: dayOffset
-  - expression: '(variables.dayOffset < 0 ? ''-'' : ''+'') + [variables.dayOffset
-      < 0 ? -variables.dayOffset : variables.dayOffset] .map(m, string(100 + m / 60).substring(1)
-      + '':'' + string(100 + m % 60).substring(1))[0]'
-    name: dayOffsetText
-  - expression: 'variables.creates ? [dyn(object).spec] : [dyn(object).spec, dyn(oldObject).spec]'
-    name: scheduleSpecs
-  - expression: 'variables.scheduleSpecs.map(s, s.?recurrence.?start.hasValue() ?
-      string(s.recurrence.start).substring(14) + '' '' + string(s.recurrence.start).substring(11,
-      13) : string(s.?schedule.orValue(s.?recurrence.?cron.orValue('''')))) .map(text,
-      text == ''@hourly'' ? ''0 *'' : text.startsWith(''@'') ? ''0 0'' : text) .map(text,
-      text.findAll(''[^[:space:]]+'', 2))'
-    name: clockFields
-  - expression: 'variables.clockFields.map(fields, (fields[1].matches(''[*?/]'') ?
-      [''0'', ''23''] : fields[1].findAll(''[0-9]+'')) .map(hour, duration(hour +
-      ''h'' + (fields[0].matches(''^[0-9]'') ? fields[0].find(''[0-9]+'') : ''0'')
-      + ''m''))) .map(times, times.map(t, timestamp(''2030-01-15T00:00:00Z'') + t)
-      + times.map(t, timestamp(''2030-07-15T00:00:00Z'') + t))'
-    name: sampleDueTimes
-  - expression: '(variables.creates ? [0] : [0, 1]).map(i, variables.sampleDueTimes[i]
-      .map(t, t.getDate(has(variables.scheduleSpecs[i].timeZone) ? ''UTC'' : variables.dayZones[i])).filter(day,
-      day != 15))'
-    name: shiftedDays
+  - expression: variables.specs.map(s, s.?allDay.orValue(false) && has(s.dueTime)
+      && timestamp(s.dueTime).getDate('UTC') != timestamp(s.dueTime).getDate(s.?timeZone.orValue(s.?renewal.?timeZone.orValue('UTC'))))
+    name: missesDay
+  - expression: variables.spec.?dueTime.orValue('').endsWith('T00:00:00Z') && variables.missesDay[0]
+      && (variables.creates || !variables.missesDay[1] || variables.after.manifest
+      != variables.before.manifest) && !dyn(object.metadata).?labels.orValue({}).exists(key,
+      key in ['workitem.dev/schedule', 'workitem.dev/source'])
+    name: newlyMissesDay
   - expression: variables.after.manifest <= variables.after.completed && variables.after.completed
       < variables.after.rescheduled
     name: keepsRenewal
-  - expression: variables.isItem && !variables.creates && has(variables.spec.dueTime)
-      && !variables.keepsRenewal && variables.after.manifest != variables.before.manifest
-      && variables.after.manifest != variables.oldDue
-    name: moves
-  - expression: variables.spec.?completion.?dueTime.hasValue() && (variables.after.completed
-      < variables.after.manifest || variables.keepsRenewal)
+  - expression: variables.spec.?completion.?dueTime.hasValue() || variables.spec.?completion.?dueDate.hasValue()
+    name: namesCompleted
+  - expression: variables.namesCompleted && (variables.after.completed < variables.after.manifest
+      || variables.keepsRenewal)
     name: hasLaterDeadline
   - expression: variables.isItem && !dyn(object).?status.?movedActions.orValue([]).exists(a,
       a.type == variables.spec.state && a.state == 'Lapsed') && (variables.spec.state
       == 'Cancelled' || (variables.spec.state == 'Completed' && !variables.hasLaterDeadline))
     name: isFinished
-  - expression: variables.moves && variables.spec.state == 'Completed' && variables.hasLaterDeadline
-      && variables.before.manifest <= variables.after.completed && variables.after.manifest
-      < variables.after.completed + duration('25h')
-    name: leavesCompletedTime
-  - expression: variables.spec.?allDay.orValue(false) && (string(variables.oldSpec.?dueTime.orValue('')).startsWith(string(variables.spec.dueTime).substring(0,
-      10)) || variables.after.manifest.getDate(variables.dayZones[0]) == variables.after.completed.getDate(variables.dayZones[0]))
-    name: hasCompletedDay
-  - expression: variables.isItem && !variables.creates && variables.spec.?completion.?dueTime.hasValue()
-      && variables.after.completed != variables.before.completed
+  - expression: variables.isItem && !variables.creates && variables.namesCompleted
+      && (variables.spec.completion.?dueDate != variables.oldSpec.?completion.?dueDate
+      || variables.after.completed != variables.before.completed)
     name: changesCompletedTime
-  - expression: has(variables.oldSpec.rescheduled) && ((has(variables.oldSpec.dueTime)
-      && variables.before.manifest <= variables.before.completed && variables.before.completed
-      < variables.before.rescheduled) || (variables.before.replaced == variables.before.manifest
-      && dyn(oldObject).?status.?overriddenReschedule != variables.oldSpec.?rescheduled))
+  - expression: has(variables.oldSpec.rescheduled) && (((has(variables.oldSpec.dueTime)
+      || has(variables.oldSpec.dueDate)) && variables.before.manifest <= variables.before.completed
+      && variables.before.completed < variables.before.rescheduled) || (variables.before.replaced
+      == variables.before.manifest && dyn(oldObject).?status.?overriddenReschedule
+      != variables.oldSpec.?rescheduled))
     name: wasRescheduled
-  - expression: 'string(variables.wasRescheduled ? variables.oldSpec.rescheduled.dueTime
-      : variables.oldSpec.?dueTime.orValue(''''))'
-    name: dueTimeToComplete
+  - expression: '[variables.wasRescheduled ? variables.oldSpec.rescheduled : variables.oldSpec].map(r,
+      has(r.dueDate) ? [''dueDate'', ''on '' + string(r.dueDate).substring(0, 10),
+      ''day''] : has(r.dueTime) ? [''dueTime'', ''at '' + string(r.dueTime), ''time'']
+      : [])[0]'
+    name: toComplete
   - expression: ([dyn(oldObject).?status.?history.?observed.?dueTime] + dyn(oldObject).?status.?history.?actions.orValue([]).filter(a,
       a.type == 'Rescheduled').map(a, a.?dueTime)) .filter(t, t.hasValue()).map(t,
       timestamp(t.value()))
     name: recordedDueTimes
-  - expression: variables.times.exists(t, variables.after.completed in [t.manifest,
-      t.rescheduled, t.replaced]) || variables.after.completed in variables.recordedDueTimes
+  - expression: has(variables.spec.completion.dueDate) || has(variables.spec.dueDate)
+      || variables.spec.?allDay.orValue(false)
+    name: completesDay
+  - expression: (variables.recordedDueTimes + [variables.after.manifest, variables.after.rescheduled,
+      variables.after.replaced, variables.before.manifest, variables.before.rescheduled,
+      variables.before.replaced]) .exists(t, t == variables.after.completed || (variables.completesDay
+      && t.getFullYear(variables.zone) == variables.after.completed.getFullYear(variables.zone)
+      && t.getDayOfYear(variables.zone) == variables.after.completed.getDayOfYear(variables.zone)))
     name: completesKnownTime
   - expression: has(variables.spec.completion.time) && variables.spec.?completion.?time
       != variables.oldSpec.?completion.?time && (variables.after.completed < variables.after.manifest

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/view/report"
 )
@@ -19,7 +20,7 @@ func NameZone(at time.Time) string {
 		name = inDatabase
 	}
 	name = strings.TrimPrefix(name, "posix/")
-	zone, ok := datetime.LoadZone(name)
+	zone, ok := v1alpha1.LoadZone(name)
 	if !ok {
 		return ""
 	}
@@ -34,7 +35,7 @@ func ParseZoneFlag(name string, fallback *time.Location) (*time.Location, error)
 	if name == "" {
 		return fallback, nil
 	}
-	zone, ok := datetime.LoadZone(name)
+	zone, ok := v1alpha1.LoadZone(name)
 	if !ok {
 		return nil, UsageErrorf("invalid --time-zone value %q: use %s", name, datetime.SuggestZone(name))
 	}

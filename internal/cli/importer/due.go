@@ -15,6 +15,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/internal/cli/spreadsheet"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 )
@@ -95,10 +96,21 @@ func (e *Entry) isOnDueDay(at *metav1.Time) bool {
 	return datetime.StartOfDay(at.In(zone), zone).Equal(e.dueDay)
 }
 
+// namesDayOf reports whether a row's due cell has no time of day, and names the day in an item's manifest.
+func (e *Entry) namesDayOf(item *v1alpha1.WorkItem) bool {
+	if e.fitsDueDate(item) {
+		return item.Spec.DueDate.Day() == v1alpha1.DateOf(e.dueDay)
+	}
+	return e.isOnDueDay(item.Spec.ManifestDueTime())
+}
+
 // resolveDueDay returns the entry with the due time that its cell means for an item. A cell without a time of day names the
 // deadline that the item has completed on that day, or that a user has set for it. If a user has moved the item to 08:00 and
 // completed it, the default of 09:00 would otherwise be a new deadline.
 func (e *Entry) resolveDueDay(item *v1alpha1.WorkItem) *Entry {
+	if e.fitsDueDate(item) {
+		return e.withDueTime(apiutil.Timestamp(v1alpha1.DateOf(e.dueDay).In(deadline.CalendarOf(item).Zone)))
+	}
 	d := deadline.Of(item)
 	var known []*metav1.Time
 	if completion := cmp.Or(d.Completion, d.Previous); completion != nil {
@@ -108,14 +120,22 @@ func (e *Entry) resolveDueDay(item *v1alpha1.WorkItem) *Entry {
 		known = append(known, d.Due)
 	}
 	known = append(known, d.Dropped)
-	i := slices.IndexFunc(known, e.isOnDueDay)
-	if i < 0 {
-		return e
+	if i := slices.IndexFunc(known, e.isOnDueDay); i >= 0 {
+		return e.withDueTime(known[i].DeepCopy())
 	}
-	resolved := *e
-	resolved.Item = e.Item.DeepCopy()
-	resolved.Item.Spec.DueTime = known[i].DeepCopy()
-	return &resolved
+	return e
+}
+
+func (e *Entry) withDueTime(due *metav1.Time) *Entry {
+	changed := *e
+	changed.Item = e.Item.DeepCopy()
+	changed.Item.Spec.DueTime = due
+	return &changed
+}
+
+// fitsDueDate reports whether an item has dueDate, and the row's due cell is a day that it can hold.
+func (e *Entry) fitsDueDate(item *v1alpha1.WorkItem) bool {
+	return item.Spec.DueDate != "" && e.Item.Spec.AllDay
 }
 
 // warnOfUnlikelyDue warns about a due date that is valid, but may not be what the user meant.

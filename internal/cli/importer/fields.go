@@ -37,7 +37,7 @@ const (
 // specFields is applied in order. The state comes last, because it depends on the due time.
 var specFields = []itemField{
 	newTextField(titleName, FieldTitle, func(s *v1alpha1.WorkItemSpec) *string { return &s.Title }),
-	newSpecField(dueTimeName, FieldDue, func(s *v1alpha1.WorkItemSpec) **metav1.Time { return &s.DueTime }, apiutil.FormatTimestamp),
+	{name: dueTimeName, column: FieldDue, format: formatDueTime, set: setDueTime},
 	newTextField(assigneeName, FieldAssignee, func(s *v1alpha1.WorkItemSpec) *string { return &s.Assignee }),
 	newTextField("priority", FieldPriority, func(s *v1alpha1.WorkItemSpec) *v1alpha1.WorkItemPriority { return &s.Priority }),
 	newTextField("description", FieldDescription, func(s *v1alpha1.WorkItemSpec) *string { return &s.Description }),
@@ -90,6 +90,12 @@ func formatEach[T any](values []T, format func(T) string) string {
 	}
 	return strings.Join(texts, ",")
 }
+
+func formatDueTime(item *v1alpha1.WorkItem) string {
+	return apiutil.FormatTimestamp(item.Spec.ManifestDueTime())
+}
+
+func setDueTime(to, from *v1alpha1.WorkItem) { to.Spec.SetManifestDueTime(from.Spec.ManifestDueTime()) }
 
 func formatLinks(links []v1alpha1.Link) string {
 	return formatEach(links, func(l v1alpha1.Link) string { return l.Title + "=" + l.URL })

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 )
 
@@ -74,7 +75,7 @@ const offsetSuffix = `(?: ?[-+] ?\d\d?(?:[:.]?\d+)?)?`
 func findHeaderZone(header string, importZone *time.Location, year int) (zone *time.Location, name string) {
 	header = strings.ReplaceAll(header, "\u2212", "-") // An offset may have a typographic minus sign.
 	for _, name := range zoneNamePattern.FindAllString(header, -1) {
-		if zone, ok := datetime.LoadZone(name); ok {
+		if zone, ok := v1alpha1.LoadZone(name); ok {
 			return zone, name
 		}
 	}

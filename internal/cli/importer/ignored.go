@@ -8,8 +8,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/spreadsheet"
-	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 )
 
 // checkIgnoredColumns warns about columns with a time zone or an outcome. The import does not read them, but the user may expect
@@ -53,7 +53,7 @@ func (p *parser) checkZoneColumn(column int) {
 // isDueSameIn reports whether reading a row's due cell in the named time zone gives the due time that the row already has. That
 // is the case if the import uses the same zone, or if the cell names its own. It returns false for an unknown zone.
 func (p *parser) isDueSameIn(entry *Entry, zoneName string) bool {
-	zone, ok := datetime.LoadZone(zoneName)
+	zone, ok := v1alpha1.LoadZone(zoneName)
 	if !ok {
 		return false
 	}

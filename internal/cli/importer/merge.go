@@ -73,7 +73,7 @@ func (im *Import) mergeFields(
 	for _, field := range listFields(fromRow) {
 		lastHash := cmp.Or(base.Cells[field.name], base.Flags[field.name])
 		isEditedInCluster := hashText(field.format(item)) != lastHash
-		if field.name == dueTimeName && entry.isOnDueDay(item.Spec.DueTime) {
+		if field.name == dueTimeName && entry.namesDayOf(item) {
 			isEditedInCluster = false // The item agrees with the cell, whatever its time of day is.
 		}
 

@@ -13,7 +13,7 @@ import (
 // wholeDayName names spec.allDay and spec.timeZone in the preview, and in the record, which has the hash of the zone.
 const wholeDayName = "allDay"
 
-// mergeWholeDay makes an item all-day if its due cell has no time of day. It never changes the due time, and keeps a user's edit of
+// mergeWholeDay makes an item all-day if its due cell has no time of day. It never changes spec.dueTime, and keeps a user's edit of
 // the two fields until the cell or its zone changes. Call it after mergeFields, and before base remembers the cell.
 func (im *Import) mergeWholeDay(item *v1alpha1.WorkItem, entry *Entry, base *record) {
 	if entry.localDue == "" {
@@ -27,7 +27,7 @@ func (im *Import) mergeWholeDay(item *v1alpha1.WorkItem, entry *Entry, base *rec
 		}
 		return
 	}
-	if !entry.isOnDueDay(item.Spec.DueTime) {
+	if !entry.namesDayOf(item) {
 		return // The stored time was edited, or read in another zone, so this zone would show the wrong day.
 	}
 	zone := entry.Item.Spec.TimeZone
@@ -44,7 +44,11 @@ func (im *Import) mergeWholeDay(item *v1alpha1.WorkItem, entry *Entry, base *rec
 // canUseDayZone reports whether an item takes the zone in which its due cell was read. The zone of the machine usually counts only
 // for a first date, because an existing one may have been imported elsewhere.
 func (im *Import) canUseDayZone(item *v1alpha1.WorkItem, entry *Entry, base *record) bool {
-	shownDay := deadline.CalendarOf(item).Day(item.Spec.DueTime.Time)
+	isStated := im.HeaderZone != "" || im.Zone != time.Local
+	if item.Spec.DueDate != "" {
+		return isStated && entry.Item.Spec.TimeZone != "" // Its day is the same in every zone.
+	}
+	shownDay := deadline.CalendarOf(item).Day(item.Spec.ManifestDueTime().Time)
 	showsOtherDay := shownDay != "" && shownDay != entry.dueDay.Format(time.DateOnly)
 	if showsOtherDay && entry.localDue != base.LocalDue {
 		return true // For example, a new date was read as 09:00 in Los Angeles, which is the next day in the item's Sydney.
@@ -55,7 +59,6 @@ func (im *Import) canUseDayZone(item *v1alpha1.WorkItem, entry *Entry, base *rec
 	if entry.Item.Spec.TimeZone == item.Spec.TimeZone {
 		return true // For example, the cell had a time of day for a while.
 	}
-	isStated := im.HeaderZone != "" || im.Zone != time.Local
 	return isStated || base.LocalDue == ""
 }
 

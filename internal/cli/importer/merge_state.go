@@ -72,7 +72,7 @@ func (r *record) applyDoneToPreviousDeadline(item *v1alpha1.WorkItem, entry *Ent
 	isNewlyDone := isDateNew || r.Cells[stateName] != doneHash
 	// spec.dueTime is still the previous deadline. If a user has completed it and renewed the item in the cluster, setState would
 	// complete the renewed deadline instead.
-	if isLaterThanItem && isNewlyDone && !deadline.Of(item).IsRenewedPast(item.Spec.DueTime) {
+	if isLaterThanItem && isNewlyDone && !deadline.Of(item).IsRenewedPast(item.Spec.ManifestDueTime()) {
 		if deadline.Of(item).IsPostponedTo(entry.Item.Spec.DueTime, deadline.LastCompletion(entry.Item).Time, now) {
 			delete(r.Cells, stateName) // mergeFields then completes the new due time.
 			return
@@ -116,7 +116,7 @@ func (r *record) applyEarlierDate(item *v1alpha1.WorkItem, entry *Entry) {
 	r.LocalDone = done.local
 	// The row is not merged yet, so spec.dueTime is still the previous deadline: 2026 in the example. If a user has completed
 	// it and renewed the item in the cluster, the item is active again, and complete would finish the renewed deadline instead.
-	isPreviousDeadlineOpen := deadline.Of(item).IsActive() && !deadline.Of(item).IsRenewedPast(item.Spec.DueTime)
+	isPreviousDeadlineOpen := deadline.Of(item).IsActive() && !deadline.Of(item).IsRenewedPast(item.Spec.ManifestDueTime())
 	if isPreviousDeadlineOpen {
 		complete(item, done.at)
 	}

@@ -22,7 +22,7 @@ func (r *record) rememberUnfinishedDeadline(item *v1alpha1.WorkItem, entry *Entr
 		return
 	}
 	d := deadline.Of(item)
-	isOpen := d.IsActive() && !d.IsRenewedPast(item.Spec.DueTime)
+	isOpen := d.IsActive() && !d.IsRenewedPast(item.Spec.ManifestDueTime())
 	if !isOpen || !isFarAhead(entry.Item.Spec.DueTime, now) {
 		r.UnfinishedDue = nil
 		return

@@ -5,6 +5,8 @@ package schema
 
 import (
 	"cmp"
+	"maps"
+	"slices"
 	"strings"
 
 	structuralschema "k8s.io/apiextensions-apiserver/pkg/apiserver/schema"
@@ -61,23 +63,7 @@ func (d *definition) validateMetadata(obj *unstructured.Unstructured) field.Erro
 // DescribeForm returns the required fields of the object or the list of objects at a path, such as [{providerName: ...}] for
 // spec.notify. It returns "" for any other path.
 func DescribeForm(kind, path string) string {
-	load, ok := definitions[kind]
-	if !ok {
-		return ""
-	}
-	d, err := load()
-	if err != nil {
-		return ""
-	}
-	s := d.structural
-	for part := range strings.SplitSeq(path, ".") {
-		name, _, hasIndex := strings.Cut(part, "[")
-		property := s.Properties[name]
-		s = &property
-		if hasIndex && s.Items != nil {
-			s = s.Items
-		}
-	}
+	s := findSchema(kind, path)
 	isList := s.Items != nil
 	if isList {
 		s = s.Items
@@ -90,4 +76,41 @@ func DescribeForm(kind, path string) string {
 		return "[" + form + "]"
 	}
 	return form
+}
+
+// ListSiblings returns the sorted names of the fields that can stand in place of the last one in a path.
+func ListSiblings(kind, path string) []string {
+	parent := path[:max(strings.LastIndex(path, "."), 0)]
+	return slices.Sorted(maps.Keys(findSchema(kind, parent).Properties))
+}
+
+// DescribeText returns what the text at a path must be, or "". The API server omits it if the value has another type.
+func DescribeText(kind, path string) string {
+	s := findSchema(kind, path)
+	if s.Type != "string" || len(s.XValidations) != 1 || !strings.Contains(s.XValidations[0].Message, " must be ") {
+		return ""
+	}
+	return s.XValidations[0].Message
+}
+
+// findSchema returns the schema of the field at a path, which is empty if there is none.
+func findSchema(kind, path string) *structuralschema.Structural {
+	load, ok := definitions[kind]
+	if !ok {
+		return &structuralschema.Structural{}
+	}
+	d, err := load()
+	if err != nil {
+		return &structuralschema.Structural{}
+	}
+	s := d.structural
+	for part := range strings.SplitSeq(path, ".") {
+		name, _, hasIndex := strings.Cut(part, "[")
+		property := s.Properties[name]
+		s = &property
+		if hasIndex && s.Items != nil {
+			s = s.Items
+		}
+	}
+	return s
 }

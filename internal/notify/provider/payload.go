@@ -10,7 +10,6 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
-	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/expression"
 	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 )
@@ -185,15 +184,15 @@ func (c customization) evaluate(event message.Event) (text, contentType string, 
 // TimeZone returns the time zone for the provider's messages: spec.timeZone, that of its quiet hours, or UTC. ok is false
 // if spec.timeZone is unknown. The zone is then the default, because a typo must not block notifications.
 func TimeZone(p *v1alpha1.NotificationProvider) (zone *time.Location, ok bool) {
-	_, isKnown := datetime.LoadZone(p.Spec.TimeZone)
+	_, isKnown := v1alpha1.LoadZone(p.Spec.TimeZone)
 	return cmp.Or(configuredZone(p), time.UTC), isKnown || p.Spec.TimeZone == ""
 }
 
 // configuredZone is like TimeZone, but returns nil in place of the default, so that an item's own zone can apply.
 func configuredZone(p *v1alpha1.NotificationProvider) *time.Location {
-	zone, isKnown := datetime.LoadZone(p.Spec.TimeZone)
+	zone, isKnown := v1alpha1.LoadZone(p.Spec.TimeZone)
 	if !isKnown && p.Spec.Quiet != nil {
-		zone, _ = datetime.LoadZone(p.Spec.Quiet.TimeZone)
+		zone, _ = v1alpha1.LoadZone(p.Spec.Quiet.TimeZone)
 	}
 	return zone
 }

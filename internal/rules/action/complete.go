@@ -25,6 +25,7 @@ import (
 //	no due time, right after a renewal                  Renewed  nothing changes
 //	no due time, after a manifest left one unfinished   Current  refused
 //	no due time, or the current one                     Current  completed, and renewed to Next or FindDefaultNext
+//	a former hour of an all-day manifest's day          Current  as for the current one
 //	a time that the item had before its latest renewal  Renewed  nothing changes
 //	a missed time since corrected, without a source     Current  as for the current one, if no new occurrence has begun
 //	an earlier time                                     Earlier  that time is recorded as completed; the item stays active
@@ -71,7 +72,7 @@ func (a Complete) findTarget(c *change) Target {
 		}
 		return TargetCurrent
 	}
-	if seen.Equal(d.Due) {
+	if seen.Equal(d.Due) || isRetimed(item, seen) {
 		return TargetCurrent
 	}
 	// The message that follows a snooze can name the end of the snooze, which is after the due time.
@@ -99,6 +100,14 @@ func (a Complete) findTarget(c *change) Target {
 		return TargetCurrent // The user adds a next due time to the completion.
 	}
 	return TargetOther
+}
+
+// isRetimed reports whether a due time that a user saw is another hour of an all-day item's day, and no user has chosen the
+// current hour. Its completion would hold for the current due time too.
+func isRetimed(item *v1alpha1.WorkItem, seen *metav1.Time) bool {
+	d := deadline.Of(item)
+	isSetByManifest := d.Due != nil && d.Origin == deadline.FromManifest && !d.IsRenewed()
+	return isSetByManifest && deadline.CalendarOf(item).IsSameDay(seen.Time, d.Due.Time)
 }
 
 // isCurrentDeadline reports whether a due time that a user saw is still the item's deadline.
@@ -151,19 +160,35 @@ func wasJustRenewed(item *v1alpha1.WorkItem, now time.Time) bool {
 // FindDefaultNext returns the due time that follows if an item is completed now and the user gives none, or nil. A renewal
 // that a manifest's correction has dropped takes precedence over the interval.
 func FindDefaultNext(item *v1alpha1.WorkItem, now time.Time) *metav1.Time {
+	next, _ := findDefaultNext(item, now)
+	return next
+}
+
+// findDefaultNext also returns other if the item has no time zone, and UTC gives another day than the user's zone. Otherwise all
+// users get the result of UTC.
+func findDefaultNext(item *v1alpha1.WorkItem, now time.Time) (next, other *metav1.Time) {
 	if !deadline.Of(item).IsActive() || !deadline.CanReschedule(item) {
-		return nil
+		return nil, nil
 	}
 	if dropped := deadline.FindDroppedRenewal(item); dropped != nil && dropped.After(now) {
-		return dropped
+		return dropped, nil
 	}
-	return deadline.DefaultNextDueTime(item, now)
+	forUser := deadline.DefaultNextDueTime(item, now)
+	inUTC := deadline.DefaultNextDueTime(item, now.UTC())
+	if forUser != nil && v1alpha1.DateOf(forUser.In(now.Location())) != v1alpha1.DateOf(inUTC.In(now.Location())) {
+		return forUser, inUTC
+	}
+	return inUTC, nil
 }
 
 // completeCurrent completes the current deadline, and renews the item if it has a default next due time.
 func (a Complete) completeCurrent(c *change) Refusal {
-	if next := FindDefaultNext(c.before, c.Time); next != nil && !a.IsFinal {
+	if next, other := findDefaultNext(c.before, c.Time); next != nil && !a.IsFinal {
 		c.result.NewDue = next
+		if other != nil {
+			c.result.OtherDue = other
+			return AmbiguousZone
+		}
 		return renew(c, next)
 	}
 

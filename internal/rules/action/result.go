@@ -25,7 +25,7 @@ type Result struct {
 	OldDue *metav1.Time
 	// NewDue is the due time that a renewal or a rescheduling sets, or would have set if it is refused. Otherwise it is nil.
 	NewDue *metav1.Time
-	// OtherDue is the due time that the user may mean instead of OldDue. It is set for the refusal AmbiguousDeadline.
+	// OtherDue is the due time that the user may mean instead: of OldDue for AmbiguousDeadline, and of NewDue for AmbiguousZone.
 	OtherDue *metav1.Time
 	// Undone is what Reopen or Undo has undone.
 	Undone history.Undone
@@ -69,6 +69,8 @@ const (
 	UnknownDueTime Refusal = "UnknownDueTime"
 	// AmbiguousDeadline means that the request names no due time, and may be about Result.OtherDue.
 	AmbiguousDeadline Refusal = "AmbiguousDeadline"
+	// AmbiguousZone means that the item has no time zone, and that it renews to another day in the user's zone than in UTC.
+	AmbiguousZone Refusal = "AmbiguousZone"
 	// TooFarAhead means that a snooze or an acknowledgement would last for more than MaxYearsAhead years.
 	TooFarAhead Refusal = "TooFarAhead"
 	// UnnotifiedSourceDate means that the request names no due time, and that the user probably means the date that the item

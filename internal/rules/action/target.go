@@ -10,6 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
@@ -17,11 +18,28 @@ import (
 
 // hasHadDueTime reports whether a message or a view may have shown a time as the item's due time.
 func hasHadDueTime(item *v1alpha1.WorkItem, at *metav1.Time, now time.Time) bool {
-	st := &item.Status
-	if st.History == nil {
+	if item.Status.History == nil {
 		return true // Nothing shows which due times the item has had.
 	}
-	known := []*metav1.Time{item.Spec.DueTime, item.CurrentDueTime(), st.OverdueTime, st.PreviousDueTime, deadline.Of(item).Dropped}
+	return slices.ContainsFunc(listDueTimes(item, now), at.Equal)
+}
+
+// DueTimeOn returns the due time that an all-day item has or had on a day, and otherwise the default hour of that day.
+func DueTimeOn(item *v1alpha1.WorkItem, day v1alpha1.Date, now time.Time) *metav1.Time {
+	zone := deadline.CalendarOf(item).Zone
+	for _, due := range listDueTimes(item, now) {
+		if due != nil && v1alpha1.DateOf(due.In(zone)) == day {
+			return due
+		}
+	}
+	return apiutil.Timestamp(day.In(zone))
+}
+
+// listDueTimes returns the known due times of an item, with the current one first. Some are nil.
+func listDueTimes(item *v1alpha1.WorkItem, now time.Time) []*metav1.Time {
+	st := &item.Status
+	d := deadline.Of(item)
+	known := []*metav1.Time{d.Due, item.Spec.ManifestDueTime(), st.OverdueTime, st.PreviousDueTime, d.Dropped}
 	if completion := deadline.LastCompletion(item); completion != nil {
 		known = append(known, completion.DueTime)
 	}
@@ -32,7 +50,7 @@ func hasHadDueTime(item *v1alpha1.WorkItem, at *metav1.Time, now time.Time) bool
 	for _, record := range h.Deliveries {
 		known = append(known, record.DueTime)
 	}
-	return slices.ContainsFunc(known, at.Equal)
+	return known
 }
 
 // isAmbiguous reports whether a request that finishes the item names no due time, and may be about a former one.

@@ -5,12 +5,10 @@ package boarditem
 
 import (
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 )
@@ -64,11 +62,8 @@ func DescribeLength(text string) string {
 	if period, err := datetime.ParsePeriod(text); err == nil {
 		return datetime.DescribePeriod(period)
 	}
-	if months, err := strconv.Atoi(strings.TrimSuffix(text, "mo")); err == nil {
-		return apiutil.Pluralize(months, "month", "months")
-	}
-	if years, err := strconv.Atoi(strings.TrimSuffix(text, "y")); err == nil {
-		return apiutil.Pluralize(years, "year", "years")
+	if interval, err := datetime.ParseInterval(text); err == nil {
+		return interval.Describe()
 	}
 	return text
 }
@@ -92,7 +87,7 @@ func DescribeDateField(item *v1alpha1.WorkItem, zone *time.Location) string {
 	}
 	due := item.CurrentDueTime().In(deadline.DayZone(item, zone))
 	name := due.Location().String()
-	if _, isKnown := datetime.LoadZone(name); !isKnown {
+	if _, isKnown := v1alpha1.LoadZone(name); !isKnown {
 		name = due.Format("MST")
 	}
 	return "Due at " + due.Format("15:04") + " on that day, in the time zone " + name + "."

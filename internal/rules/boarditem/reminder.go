@@ -9,7 +9,6 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
-	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 )
 
 // MaxReminders is the limit of the CRD.
@@ -36,19 +35,6 @@ func (s Settings) WithReminder(before string) (extended Settings, ok bool) {
 	added := v1alpha1.Reminder{Before: before, Notify: s.findFirstTargets()}
 	s.Reminders = slices.Concat([]v1alpha1.Reminder{added}, s.Reminders)
 	return s, true
-}
-
-// WithFirstReminder is WithReminder for the reminder in the form. It uses days if months would remind the user late.
-func (s Submission) WithFirstReminder(settings Settings) (extended Settings, ok bool) {
-	before := s.Values[FieldReminder]
-	extended, ok = settings.WithReminder(before)
-	if len(extended.Reminders) == len(settings.Reminders) {
-		return extended, ok
-	}
-	if late, isLate := deadline.FindLateReminder(s.NewItem(settings), before); isLate {
-		return settings.WithReminder(late.Replacement)
-	}
-	return extended, true
 }
 
 // findFirstTargets returns the providers that are notified first, or nil for those of Notify. A team that reminds by email and

@@ -118,7 +118,7 @@ func (s Submission) parseDay(zone *time.Location) time.Time {
 
 // storableName returns "" for a time zone that other processes cannot load, such as an offset.
 func storableName(zone *time.Location) string {
-	if _, isKnown := datetime.LoadZone(zone.String()); !isKnown {
+	if _, isKnown := v1alpha1.LoadZone(zone.String()); !isKnown {
 		return ""
 	}
 	return zone.String()

@@ -14,13 +14,12 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/action"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
-	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 )
 
 var (
-	auckland, _ = datetime.LoadZone("Pacific/Auckland")
+	auckland, _ = v1alpha1.LoadZone("Pacific/Auckland")
 	now         = time.Date(2027, 2, 20, 12, 0, 0, 0, auckland)
 )
 

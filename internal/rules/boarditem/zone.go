@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 )
 
@@ -32,7 +31,7 @@ func FindTeamZone(items []*v1alpha1.WorkItem, fallback *time.Location) *time.Loc
 func findMostUsedZone(counts map[string]int) *time.Location {
 	mostUsedFirst := func(a, b string) int { return cmp.Or(cmp.Compare(counts[b], counts[a]), cmp.Compare(a, b)) }
 	for _, name := range slices.SortedFunc(maps.Keys(counts), mostUsedFirst) {
-		if zone, isKnown := datetime.LoadZone(name); isKnown {
+		if zone, isKnown := v1alpha1.LoadZone(name); isKnown {
 			return zone
 		}
 	}

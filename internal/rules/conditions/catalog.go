@@ -43,12 +43,12 @@ const (
 	ReminderInMinutes  = Template("the reminder $1 is in minutes, not months; write $1o for months, or 0h$1 to confirm minutes")
 	NotRenewed         = Template("the item has spec.renewal, but was completed without a next due time; run `$1`, or remove spec.renewal")
 	CompletionOutdated = Template("the item was completed for $1, but stays active because it was rescheduled to $2; to complete that due time, run `$3`")
-	DueTimeCompleted   = Template("spec.dueTime $1 is not after the last completed due time, so the item stays due at $2; update its manifest or spreadsheet")
+	DueTimeCompleted   = Template("spec.$1 $2 is not after the last completed due time, so the item stays due at $3; update its manifest or spreadsheet")
 )
 
 // The DueTimeDropped condition of a WorkItem: the dropped time, and the remedies.
 const (
-	DueTimeDropped = Template("a change of spec.dueTime has dropped the due time $1 that a user set, so that time sends no notification")
+	DueTimeDropped = Template("a change of spec.$1 has dropped the due time $2 that a user set, so that time sends no notification")
 	RenewAgain     = Template("; to set the next due time again, run `$1`")
 	RestoreDueTime = Template("; to restore it, run `$1`")
 	ReopenFirst    = Template("; to restore it, first run `$1`")

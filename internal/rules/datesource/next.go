@@ -241,10 +241,7 @@ func findLastDue(items []*v1alpha1.WorkItem, isCandidate func(*v1alpha1.WorkItem
 
 // isDueLater reports whether a is due after b. An item without a due time counts as the earliest.
 func isDueLater(a, b *v1alpha1.WorkItem) bool {
-	if a.Spec.DueTime == nil {
-		return false
-	}
-	return b.Spec.DueTime == nil || a.Spec.DueTime.After(b.Spec.DueTime.Time)
+	return apiutil.TimeOf(a.Spec.ManifestDueTime()).After(apiutil.TimeOf(b.Spec.ManifestDueTime()))
 }
 
 func isActive(item *v1alpha1.WorkItem) bool { return deadline.Of(item).IsActive() }

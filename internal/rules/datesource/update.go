@@ -39,7 +39,7 @@ func (s *Source) updateItem(item *v1alpha1.WorkItem, o *Object, task *Task, now 
 		updated.Annotations[v1alpha1.AnnotationPreviousDate] = previousDate
 	}
 	writeTrackedExpiries(updated, task)
-	updated.Spec.DueTime = &metav1.Time{Time: task.Due}
+	updated.Spec.SetManifestDueTime(&metav1.Time{Time: task.Due})
 	if isWithdrawn(item) {
 		updated.Spec.State = v1alpha1.StateActive
 	}

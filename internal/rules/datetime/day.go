@@ -10,10 +10,12 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
 // DefaultTimeOfDay is when an item is due if a user gives only a day.
-const DefaultTimeOfDay = 9 * time.Hour
+const DefaultTimeOfDay = v1alpha1.DefaultHour * time.Hour
 
 // dayLayouts are tried after separators have become spaces. They include both orders of day and month, so an ambiguous date gives two
 // results. Two-digit years are unsupported because they fit any position.

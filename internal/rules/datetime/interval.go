@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 )
 
 // Interval is the time between two due times of a recurring deadline. Only one field is set.
@@ -42,4 +43,15 @@ func (i Interval) After(start time.Time, n int) time.Time {
 func AtTimeOfDay(day, clock time.Time) time.Time {
 	wall := time.Date(day.Year(), day.Month(), day.Day(), clock.Hour(), clock.Minute(), clock.Second(), 0, time.UTC)
 	return toInstant(wall, clock.Location())
+}
+
+// Describe returns a text such as "90 days", "3 months" or "1 year".
+func (i Interval) Describe() string {
+	if i.months == 0 {
+		return apiutil.Pluralize(i.days, "day", "days")
+	}
+	if i.months%monthsPerYear == 0 {
+		return apiutil.Pluralize(i.months/monthsPerYear, "year", "years")
+	}
+	return apiutil.Pluralize(i.months, "month", "months")
 }

@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 )
 
 // LeadTime is a fixed length or a number of calendar months, such as how long before a due time a reminder is sent.
@@ -41,12 +40,12 @@ func ParseLeadTime(text string) (LeadTime, error) {
 }
 
 // Before returns how long before due the reminder is sent. For months, that depends on the date: 1mo before 31 March is
-// the last day of February. Months are counted in UTC, so that every replica gets the same result.
+// the last day of February. Months are counted in the zone of due.
 func (l LeadTime) Before(due time.Time) time.Duration {
 	if l.months == 0 {
 		return l.length
 	}
-	return due.Sub(AddMonths(due.UTC(), -l.months))
+	return due.Sub(Interval{months: l.months}.After(due, -1))
 }
 
 // After returns the time that is the lead time after start. Months are counted in the zone of start.
@@ -57,18 +56,18 @@ func (l LeadTime) After(start time.Time) time.Time {
 	return AddMonths(start, l.months)
 }
 
-// Describe returns a text such as "30 days" or "3 months".
+// Describe returns a text such as "30 days", "3 months" or "1 year".
 func (l LeadTime) Describe() string {
 	if l.months == 0 {
 		return DescribePeriod(l.length)
 	}
-	return apiutil.Pluralize(l.months, "month", "months")
+	return Interval{months: l.months}.Describe()
 }
 
 // Months returns the number of calendar months, or 0 for a fixed length.
 func (l LeadTime) Months() int { return l.months }
 
-// Longest returns a length that the lead time does not exceed for any due time.
+// Longest returns a length that the lead time does not exceed for any due time in UTC.
 func (l LeadTime) Longest() time.Duration {
 	const longestYear, longestMonth = 366, 31
 	years := l.months / monthsPerYear

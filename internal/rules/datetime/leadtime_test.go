@@ -31,8 +31,8 @@ func TestMonthsMatchTheCalendar(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		for due := time.Date(2027, 1, 1, 22, 0, 0, 0, time.UTC); due.Year() <= 2050; due = due.AddDate(0, 0, 1) {
-			if got, want := lead.Before(due.In(sydney)), due.Sub(countBack(due, months)); got != want || got > lead.Longest() {
+		for due := time.Date(2027, 1, 1, 9, 0, 0, 0, sydney); due.Year() <= 2050; due = due.AddDate(0, 0, 1) {
+			if got, want := lead.Before(due), due.Sub(countBack(due, months)); got != want || got > lead.Longest() {
 				t.Fatalf("%s before %s: got %s, want %s and at most %s", text, due, got, want, lead.Longest())
 			}
 		}

@@ -5,29 +5,10 @@ package datetime
 
 import (
 	"strings"
-	"sync"
 	"time"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
-
-// zoneCache caches time zones by name, because loading one reads a file.
-var zoneCache sync.Map
-
-// LoadZone returns the time zone with an IANA name. It rejects the empty name, which Go would read as UTC, and the names
-// Local and localtime, whose meaning depends on the host.
-func LoadZone(name string) (zone *time.Location, ok bool) {
-	if cached, ok := zoneCache.Load(name); ok {
-		return cached.(*time.Location), true
-	}
-	if name == "" || strings.EqualFold(name, "Local") || strings.EqualFold(name, "localtime") {
-		return nil, false
-	}
-	zone, err := time.LoadLocation(name)
-	if err != nil {
-		return nil, false
-	}
-	zoneCache.Store(name, zone)
-	return zone, true
-}
 
 // SuggestZone returns the name that the user probably meant by an unknown time zone, such as UTC for "utc" or
 // America/New_York for "new york". If it finds none, it returns a general hint.
@@ -59,7 +40,7 @@ func capitalizeZoneName(name string) string {
 }
 
 func isKnownZone(name string) bool {
-	_, ok := LoadZone(name)
+	_, ok := v1alpha1.LoadZone(name)
 	return ok
 }
 

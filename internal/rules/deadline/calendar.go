@@ -11,8 +11,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 )
 
-// Calendar determines how an item's due times are shown, and when its work is late. It has no effect on the phase or on when
-// the item notifies. The zero value is for an item that is due at an instant and has no time zone.
+// Calendar determines how an item's due times are shown, and when its work is late.
+// The zero value is for an item that is due at an instant and has no time zone.
 type Calendar struct {
 	// Zone is the item's time zone, or nil. An all-day item always has one.
 	Zone     *time.Location
@@ -21,15 +21,15 @@ type Calendar struct {
 
 // CalendarOf returns the calendar of an item.
 func CalendarOf(item *v1alpha1.WorkItem) Calendar {
-	name := item.Spec.TimeZone
-	if item.Spec.AllDay {
-		name = cmp.Or(name, renewalZoneName(item), "UTC")
+	if !item.Spec.IsAllDay() {
+		zone, _ := v1alpha1.LoadZone(item.Spec.TimeZone)
+		return Calendar{Zone: zone}
 	}
-	zone, isKnown := datetime.LoadZone(name)
-	if !isKnown {
+	zone, isKnown := item.Spec.DayZone()
+	if !isKnown && item.Spec.DueDate == "" {
 		return Calendar{} // The day in another zone may be the wrong one, whereas the exact time is always right.
 	}
-	return Calendar{Zone: zone, IsAllDay: item.Spec.AllDay}
+	return Calendar{Zone: zone, IsAllDay: true}
 }
 
 func renewalZoneName(item *v1alpha1.WorkItem) string {
@@ -138,7 +138,7 @@ type UnknownZone struct{ Field, Name string }
 func ListUnknownZones(item *v1alpha1.WorkItem) []UnknownZone {
 	var unknown []UnknownZone
 	for _, zone := range []UnknownZone{{"spec.timeZone", item.Spec.TimeZone}, {"spec.renewal.timeZone", renewalZoneName(item)}} {
-		if _, isKnown := datetime.LoadZone(zone.Name); !isKnown && zone.Name != "" {
+		if _, isKnown := v1alpha1.LoadZone(zone.Name); !isKnown && zone.Name != "" {
 			unknown = append(unknown, zone)
 		}
 	}

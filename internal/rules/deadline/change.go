@@ -81,7 +81,7 @@ func kindOf(item *v1alpha1.WorkItem, d Deadline, observed v1alpha1.ObservedSpec,
 	if st.Phase == v1alpha1.PhaseOverdue && !overdueSince.Before(d.AlertTime) {
 		return Move // The new due time had passed too when the item became overdue, so its notifications are still needed.
 	}
-	if d.Previous != nil && !slices.Contains(observed.Recorded, v1alpha1.DigestOf(d.Previous)) {
+	if d.Previous != nil && !slices.Contains(observed.Recorded, CompletionDigest(item)) {
 		return Renewal
 	}
 	if isRollover(item, d, observed, now) {
@@ -99,7 +99,7 @@ func isRollover(item *v1alpha1.WorkItem, d Deadline, observed v1alpha1.ObservedS
 		return false
 	}
 	if st.Phase == v1alpha1.PhaseCompleted || st.Phase == v1alpha1.PhaseCancelled {
-		return !isSameDate(item, observed.DueTime, d.Due) // For example, Git gets next year's date after a completion.
+		return !isSameDate(item, observed.DueTime, d.Due) && !keepsShownDay(item) // For example, Git gets next year's date after a completion.
 	}
 	wasNotified := slices.ContainsFunc(st.Notifications, func(in v1alpha1.Intent) bool { return in.Deadline == st.Deadline })
 	if !wasNotified {
@@ -138,7 +138,7 @@ func countPassedReminders(item *v1alpha1.WorkItem, now time.Time) int {
 	count := 0
 	for _, reminder := range item.Spec.Reminders {
 		lead, err := datetime.ParseLeadTime(reminder.Before)
-		if err == nil && due.Sub(now) <= lead.Before(due) {
+		if err == nil && due.Sub(now) <= LeadTime(item, lead, due) {
 			count++
 		}
 	}
@@ -149,7 +149,9 @@ func findOrigin(item *v1alpha1.WorkItem) Origin {
 	if !item.IsRescheduled() {
 		return FromManifest
 	}
-	if !item.Spec.Rescheduled.Follows(item.Spec.Completion) {
+	rescheduled := item.Spec.ResolvedRescheduled()
+	completion := item.ResolvedCompletion()
+	if !rescheduled.Follows(completion) {
 		return Moved
 	}
 	// A renewal leaves spec.state at Completed. The item is active because its due time is after the completed one.
@@ -157,7 +159,7 @@ func findOrigin(item *v1alpha1.WorkItem) Origin {
 		return Renewed
 	}
 	// A manifest or a cancellation may have overwritten the state. A renewal writes both records at once, and a move is later.
-	if item.Spec.Rescheduled.Time.Equal(item.Spec.Completion.Time) {
+	if rescheduled.Time.Equal(completion.Time) {
 		return Renewed
 	}
 	return Moved

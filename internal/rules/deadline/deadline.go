@@ -28,7 +28,7 @@ type Origin string
 
 // The origins of a due time.
 const (
-	// FromManifest is spec.dueTime, which a manifest, an import, a schedule or a source has set.
+	// FromManifest is spec.dueTime or spec.dueDate, which a manifest, an import, a schedule or a source has set.
 	FromManifest Origin = "Manifest"
 	// Moved is a due time to which a user has rescheduled the item.
 	Moved Origin = "Moved"
@@ -77,7 +77,7 @@ func Of(item *v1alpha1.WorkItem) Deadline {
 		Dropped:   findDropped(item),
 		wanted:    item.Wanted(),
 	}
-	if completion := item.Spec.Completion; completion != nil {
+	if completion := item.ResolvedCompletion(); completion != nil {
 		switch {
 		case completion.DueTime.Before(d.Due):
 			d.Previous = completion
@@ -87,8 +87,8 @@ func Of(item *v1alpha1.WorkItem) Deadline {
 			d.Reverted = completion
 		}
 	}
-	if item.Spec.Rescheduled.Follows(d.Previous) {
-		d.nextByUser = item.Spec.Rescheduled.DueTime
+	if rescheduled := item.Spec.ResolvedRescheduled(); rescheduled.Follows(d.Previous) {
+		d.nextByUser = rescheduled.DueTime
 	}
 	if d.Dropped != nil {
 		d.renewedFrom = findRenewedFrom(item)
@@ -132,4 +132,17 @@ func (d Deadline) IsSnoozedPastDue() bool { return d.Due.Before(d.SnoozeEnd) }
 
 // LastCompletion returns the record of the item's latest completion, whichever deadline it was for, or nil. It is for
 // showing who did what. To find a state, use the fields of Deadline.
-func LastCompletion(item *v1alpha1.WorkItem) *v1alpha1.Completion { return item.Spec.Completion }
+func LastCompletion(item *v1alpha1.WorkItem) *v1alpha1.Completion { return item.ResolvedCompletion() }
+
+// CompletionDigest identifies the item's latest completion, which must exist.
+func CompletionDigest(item *v1alpha1.WorkItem) v1alpha1.ActionDigest {
+	return v1alpha1.DigestOf(item.Spec.Completion)
+}
+
+// ManifestField returns the name of the field of the spec that has the manifest's due time.
+func ManifestField(item *v1alpha1.WorkItem) string {
+	if item.Spec.DueDate != "" {
+		return "dueDate"
+	}
+	return "dueTime"
+}

@@ -27,11 +27,11 @@ func (d Deadline) HasDroppedDay() bool {
 // findRenewedFrom returns the completed due time from which a user renewed an item to spec.rescheduled. It returns nil if the user
 // has only moved the manifest's deadline.
 func findRenewedFrom(item *v1alpha1.WorkItem) *metav1.Time {
-	rescheduled := item.Spec.Rescheduled
+	rescheduled := item.Spec.ResolvedRescheduled()
 	if rescheduled == nil {
 		return nil
 	}
-	if completion := item.Spec.Completion; rescheduled.Follows(completion) {
+	if completion := item.ResolvedCompletion(); rescheduled.Follows(completion) {
 		isRenewal := rescheduled.Time.Equal(completion.Time)
 		// The user may have moved the renewed date since, while the manifest still had the completed one.
 		if isRenewal || isNearer(rescheduled.Replaces, completion.DueTime, rescheduled.DueTime) {

@@ -40,10 +40,14 @@ func ListMovedActions(item *v1alpha1.WorkItem, now time.Time) []v1alpha1.MovedAc
 			continue
 		}
 		moved := *action
-		moved.State = v1alpha1.MovedActionHolding
-		if hasLapsed(item, action, now) {
-			moved.State = v1alpha1.MovedActionLapsed
+		if isForDayInFormerZone(item, action) {
+			moved.DueTime = due
 		}
+		state := v1alpha1.MovedActionHolding
+		if hasLapsed(item, &moved, now) {
+			state = v1alpha1.MovedActionLapsed
+		}
+		moved.State = state
 		list = append(list, moved)
 	}
 	return list
@@ -70,7 +74,38 @@ func canSilenceNextDeadline(item *v1alpha1.WorkItem, action *v1alpha1.MovedActio
 		// Any other acknowledgement is bound to the date that it names, or ends with its occurrence.
 		return action.DueTime == nil && item.Spec.Acknowledgement.Occurrence > item.Status.Occurrence
 	}
-	return item.Wanted() != v1alpha1.StateActive
+	return item.Wanted() != v1alpha1.StateActive || isForDayInFormerZone(item, action)
+}
+
+// isForDayInFormerZone reports whether an action is for the item's day, although an edit of the time zone has just put its due time
+// on another one: 09:00 in Sydney is the day before in Berlin.
+func isForDayInFormerZone(item *v1alpha1.WorkItem, action *v1alpha1.MovedAction) bool {
+	return keepsShownDay(item) && isForFormerDay(item, action) && !isSameDate(item, action.DueTime, item.CurrentDueTime())
+}
+
+// isForFormerDay reports whether an action is for the day of a due time that the item has just left.
+func isForFormerDay(item *v1alpha1.WorkItem, action *v1alpha1.MovedAction) bool {
+	former := findObserved(item).DueTime
+	if former == nil || action.DueTime == nil || former.Equal(item.CurrentDueTime()) {
+		return false
+	}
+	if action.State == v1alpha1.MovedActionHolding {
+		return AdoptsDay(former.Time, action.DueTime.Time) // For example, it is for midnight, and has held for 09:00 since.
+	}
+	return action.DueTime.Equal(former)
+}
+
+// shownDay returns the day in the item's status, or "". Without a zone, only midnight UTC is known to mean a day.
+func shownDay(item *v1alpha1.WorkItem) string {
+	if day := v1alpha1.Date(item.Status.Due).Day(); len(day) == len(time.DateOnly) {
+		return string(day)
+	}
+	return ""
+}
+
+// keepsShownDay reports whether an all-day item is due on the day that its status shows.
+func keepsShownDay(item *v1alpha1.WorkItem) bool {
+	return shownDay(item) != "" && CalendarOf(item).IsAllDay && shownDay(item) == FormatDue(item)
 }
 
 // FindFinishedDueTime returns the due time for which an item was completed or cancelled since the last status write.
@@ -128,11 +163,12 @@ func hasLapsed(item *v1alpha1.WorkItem, action *v1alpha1.MovedAction, now time.T
 	if due == nil {
 		return action.IsLapsed()
 	}
-	if isSameDate(item, action.DueTime, due) {
+	// In a new zone, the instant of yesterday's action can be on today's date.
+	hasLeftDay := shownDay(item) != "" && !keepsShownDay(item) && isForFormerDay(item, action)
+	if due.Equal(action.DueTime) || (isSameDate(item, action.DueTime, due) && !hasLeftDay) {
 		return false
 	}
-	completion := item.Spec.Completion
-	if action.Type == v1alpha1.ActionCompleted && completion != nil && due.Equal(completion.DueTime) {
+	if action.Type == v1alpha1.ActionCompleted && due.Equal(item.Spec.FindAction(action.Type).DueTime) {
 		return false // The completion was made in advance for this date.
 	}
 	if action.IsLapsed() || action.Type == v1alpha1.ActionAcknowledged {

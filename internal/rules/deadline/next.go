@@ -31,7 +31,7 @@ func HasRenewalInterval(item *v1alpha1.WorkItem) bool {
 // who renews it. That is spec.renewal.timeZone, or else the zone of the item's Calendar or of its import, or else fallback. An
 // unknown name counts as absent.
 func Zone(item *v1alpha1.WorkItem, fallback *time.Location) *time.Location {
-	if zone, ok := datetime.LoadZone(renewalZoneName(item)); ok {
+	if zone, ok := v1alpha1.LoadZone(renewalZoneName(item)); ok {
 		return zone
 	}
 	if zone := CalendarOf(item).Zone; zone != nil {
@@ -52,11 +52,11 @@ func findImportZone(item *v1alpha1.WorkItem, fallback *time.Location) *time.Loca
 		return fallback
 	}
 	zone := fallback
-	if chosen, ok := datetime.LoadZone(record.TimeZone); ok {
+	if chosen, ok := v1alpha1.LoadZone(record.TimeZone); ok {
 		zone = chosen
 	}
 	// A zone in the header of the due column takes precedence. It can also be an abbreviation or an offset.
-	year := apiutil.TimeOf(item.Spec.DueTime).Year()
+	year := apiutil.TimeOf(item.Spec.ManifestDueTime()).Year()
 	if inHeader, err := datetime.ParseZone(record.HeaderZone, zone, year); err == nil {
 		return inHeader
 	}
@@ -154,7 +154,7 @@ func listFormerDueTimes(item *v1alpha1.WorkItem, due time.Time) []time.Time {
 			known = append(known, action.DueTime)
 		}
 	}
-	known = append(known, item.Spec.DueTime)
+	known = append(known, item.Spec.ManifestDueTime())
 
 	var former []time.Time
 	for _, at := range known {

@@ -36,12 +36,12 @@ func FormatDue(item *v1alpha1.WorkItem) string {
 // isOverridden reports whether spec.dueTime has changed since spec.rescheduled was set. The result stays true if a user
 // reverts that change, because status.overriddenReschedule remembers it.
 func isOverridden(item *v1alpha1.WorkItem) bool {
-	rescheduled := item.Spec.Rescheduled
+	rescheduled := item.Spec.ResolvedRescheduled()
 	if rescheduled == nil {
 		return false
 	}
-	differsNow := !rescheduled.Replaces.Equal(item.Spec.DueTime)
-	differedEarlier := rescheduled.Equal(item.Status.OverriddenReschedule)
+	differsNow := !rescheduled.Replaces.Equal(item.Spec.ManifestDueTime())
+	differedEarlier := item.Spec.Rescheduled.Equal(item.Status.OverriddenReschedule)
 	return differsNow || differedEarlier
 }
 
@@ -52,7 +52,7 @@ func findObserved(item *v1alpha1.WorkItem) v1alpha1.ObservedSpec {
 		return st.History.Observed
 	}
 	// The formats fcd4b56 and 0e26efe have no history. They lack spec.rescheduled too, so that is new.
-	observed := v1alpha1.ObservedSpec{DueTime: cmp.Or(st.RescheduledDueTime, item.Spec.DueTime)}
+	observed := v1alpha1.ObservedSpec{DueTime: cmp.Or(st.RescheduledDueTime, item.Spec.ManifestDueTime())}
 	if st.ObservedGeneration == item.Generation {
 		observed.SnoozedUntil = item.Spec.SnoozedUntil
 	}

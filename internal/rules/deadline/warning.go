@@ -51,9 +51,10 @@ func findWarning(item *v1alpha1.WorkItem, d Deadline) Warning {
 }
 
 // hasOnlyHourChanged reports whether an all-day item's manifest has another hour of the day that spec.rescheduled replaces.
+// That overrides only a move within that day, but a stored status may record the override of any.
 func hasOnlyHourChanged(item *v1alpha1.WorkItem) bool {
 	former := item.Spec.Rescheduled.Replaces
-	current := item.Spec.DueTime
+	current := item.Spec.ManifestDueTime()
 	if former == nil || current == nil || former.Equal(current) {
 		return false
 	}
@@ -62,20 +63,20 @@ func hasOnlyHourChanged(item *v1alpha1.WorkItem) bool {
 
 // findDropped returns the due time in spec.rescheduled if a change of spec.dueTime has replaced it with another one.
 func findDropped(item *v1alpha1.WorkItem) *metav1.Time {
-	rescheduled := item.Spec.Rescheduled
+	rescheduled := item.Spec.ResolvedRescheduled()
 	if rescheduled == nil || item.IsRescheduled() {
 		return nil
 	}
-	if rescheduled.DueTime.Equal(item.Spec.DueTime) {
+	if rescheduled.DueTime.Equal(item.Spec.ManifestDueTime()) {
 		return nil // The manifest has adopted the user's due time.
 	}
-	if isCompletedAfterMove(rescheduled, item.Spec.Completion) {
+	if isCompletedAfterMove(rescheduled, item.ResolvedCompletion()) {
 		return nil
 	}
 	if finish := item.FindMovedAction(v1alpha1.ActionType(item.Spec.State)); finish != nil && rescheduled.DueTime.Equal(finish.DueTime) {
 		return nil // For example, a user has moved this year's date and then cancelled it.
 	}
-	if isReplacementCompleted(rescheduled, item.Spec.Completion) {
+	if isReplacementCompleted(rescheduled, item.ResolvedCompletion()) {
 		return nil
 	}
 	if hasManifestMovedOn(item) {
@@ -106,9 +107,9 @@ func isReplacementCompleted(rescheduled *v1alpha1.Rescheduled, completion *v1alp
 // For example, a user renews an item to 2027, Git is updated to 2027, and a year later to 2028. Nothing is lost then,
 // although spec.rescheduled still says 2027.
 func hasManifestMovedOn(item *v1alpha1.WorkItem) bool {
-	rescheduled := item.Spec.Rescheduled
+	rescheduled := item.Spec.ResolvedRescheduled()
 	st := &item.Status
-	wasOverridden := rescheduled.Equal(st.OverriddenReschedule) && st.RescheduledDueTime == nil
+	wasOverridden := item.Spec.Rescheduled.Equal(st.OverriddenReschedule) && st.RescheduledDueTime == nil
 	if !wasOverridden {
 		return false // The controller has not seen the first change yet.
 	}
@@ -117,7 +118,7 @@ func hasManifestMovedOn(item *v1alpha1.WorkItem) bool {
 	}
 	// The format 2d021a5c lacks that condition. A date near the one that the user replaced has not moved on in any case.
 	// Next year's date is not near it, although it is nearer to it than to a user's earlier date.
-	isNearerToReplaced := isNearer(item.Spec.DueTime, rescheduled.Replaces, rescheduled.DueTime)
-	isWithinMove := isNearer(rescheduled.Replaces, item.Spec.DueTime, rescheduled.DueTime)
+	isNearerToReplaced := isNearer(item.Spec.ManifestDueTime(), rescheduled.Replaces, rescheduled.DueTime)
+	isWithinMove := isNearer(rescheduled.Replaces, item.Spec.ManifestDueTime(), rescheduled.DueTime)
 	return !isNearerToReplaced || !isWithinMove
 }

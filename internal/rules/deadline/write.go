@@ -14,7 +14,7 @@ import (
 )
 
 // The functions in this file modify an item's spec in place. They do not check whether the change is allowed or wise.
-// None of them writes spec.dueTime, because a manifest may own it.
+// None of them writes spec.dueTime or spec.dueDate, because a manifest may own it.
 
 // Author is who changes a deadline, when and why.
 type Author struct {
@@ -44,7 +44,8 @@ func Complete(item *v1alpha1.WorkItem, due *metav1.Time, a Author) {
 		moveTo(item, item.CurrentDueTime(), a.Time)
 	}
 	item.Spec.State = v1alpha1.StateCompleted
-	item.Spec.Completion = &v1alpha1.Completion{By: a.By, LinkUser: a.LinkUser, Note: a.Note, DueTime: due}
+	item.Spec.Completion = &v1alpha1.Completion{By: a.By, LinkUser: a.LinkUser, Note: a.Note}
+	item.Spec.Completion.DueTime, item.Spec.Completion.DueDate = item.Spec.Spell(due)
 	if isTimeKnown := !a.Time.IsZero(); isTimeKnown { // An imported row may not say when the work was done.
 		item.Spec.Completion.Time = apiutil.Timestamp(a.Time)
 	}
@@ -103,7 +104,7 @@ func Reopen(item *v1alpha1.WorkItem, now time.Time) {
 	wasCancelled := item.Spec.State == v1alpha1.StateCancelled
 	wasRenewed := Of(item).Origin == Renewed
 	// If the item was renewed from January to July, the completion of January is kept.
-	hasEarlierCompletion := item.IsRescheduled() && item.Spec.Rescheduled.Follows(item.Spec.Completion)
+	hasEarlierCompletion := item.IsRescheduled() && item.Spec.ResolvedRescheduled().Follows(item.ResolvedCompletion())
 	keepsDroppedRenewal := wasCancelled && FindDroppedRenewal(item) != nil
 	if !hasEarlierCompletion && !keepsDroppedRenewal {
 		item.Spec.Completion = nil
@@ -116,7 +117,7 @@ func Reopen(item *v1alpha1.WorkItem, now time.Time) {
 
 // UndoRenewal returns a renewed item to the due time that was completed, and ends any snooze.
 func UndoRenewal(item *v1alpha1.WorkItem, now time.Time) {
-	due := item.Spec.Completion.DueTime
+	due := item.ResolvedCompletion().DueTime
 	item.Spec.Completion = nil
 	activate(item, due, now)
 }
@@ -162,7 +163,7 @@ func Attribute(item *v1alpha1.WorkItem, actionType v1alpha1.ActionType, a Author
 func moveTo(item *v1alpha1.WorkItem, due *metav1.Time, now time.Time) {
 	spec := &item.Spec
 	spec.SnoozedUntil = nil // A snooze would silence the new due time (I13).
-	if due.Equal(spec.DueTime) {
+	if due.Equal(spec.ManifestDueTime()) {
 		spec.Rescheduled = nil
 		return
 	}
@@ -173,7 +174,8 @@ func moveTo(item *v1alpha1.WorkItem, due *metav1.Time, now time.Time) {
 		// a clock that is ahead.
 		movedAt = datetime.Later(movedAt, apiutil.TimeOf(spec.Completion.Time))
 	}
-	spec.Rescheduled = &v1alpha1.Rescheduled{DueTime: due, Replaces: spec.DueTime, Time: apiutil.Timestamp(movedAt)}
+	spec.Rescheduled = &v1alpha1.Rescheduled{Replaces: spec.DueTime, ReplacesDate: spec.DueDate.Day(), Time: apiutil.Timestamp(movedAt)}
+	spec.Rescheduled.DueTime, spec.Rescheduled.DueDate = spec.Spell(due)
 	if spec.Rescheduled.Equal(item.Status.OverriddenReschedule) {
 		// The status lists a move with the same values and the same time as overridden. The new move would be mistaken for
 		// that move and ignored, so its time is advanced by a second.

@@ -178,7 +178,7 @@ func listDeclarations(item *v1alpha1.WorkItem, observed *v1alpha1.ObservedSpec) 
 			Type: v1alpha1.ActionCompleted, By: completion.By, LinkUser: completion.LinkUser, Note: completion.Note,
 			Time: completion.Time, DueTime: cmp.Or(completion.DueTime, due),
 		}
-		declarations = append(declarations, declaration{id: v1alpha1.DigestOf(completion), isApplied: isApplied, action: record})
+		declarations = append(declarations, declaration{id: deadline.CompletionDigest(item), isApplied: isApplied, action: record})
 	}
 	if spec.LastAction != nil {
 		declarations = append(declarations, declareLastAction(item, observed))

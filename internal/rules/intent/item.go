@@ -95,14 +95,13 @@ func isReminderOfDueTime(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
 	return isReminder && current != nil && current.Unix() == due.Unix()
 }
 
-// listLeadTimes returns the lead times of the spec's reminders that notify a provider. The length of a lead time in
-// months depends on the due time.
+// listLeadTimes returns the lead times of the spec's reminders that notify a provider, as keys have them: months count in UTC.
 func listLeadTimes(item *v1alpha1.WorkItem, provider string, due time.Time) []time.Duration {
 	var leadTimes []time.Duration
 	for _, reminder := range item.Spec.Reminders {
 		leadTime, err := datetime.ParseLeadTime(reminder.Before)
 		if err == nil && hasTarget(ReminderTargets(item, &reminder), provider) {
-			leadTimes = append(leadTimes, leadTime.Before(due))
+			leadTimes = append(leadTimes, leadTime.Before(due.UTC()))
 		}
 	}
 	return leadTimes

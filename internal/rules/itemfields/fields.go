@@ -103,7 +103,7 @@ func List(desired *v1alpha1.WorkItem, appliedFields map[string]string) map[strin
 // TimeZone returns the spec.timeZone that a template gives its items. ownerZone is that of its schedule or source. A stored
 // template can have an unknown zone, which is omitted because the API server would reject each item.
 func TimeZone(template *v1alpha1.WorkItemTemplateSpec, ownerZone string) string {
-	if _, isKnown := datetime.LoadZone(template.TimeZone); isKnown {
+	if _, isKnown := v1alpha1.LoadZone(template.TimeZone); isKnown {
 		return template.TimeZone
 	}
 	if template.AllDay {
@@ -115,7 +115,7 @@ func TimeZone(template *v1alpha1.WorkItemTemplateSpec, ownerZone string) string 
 // CheckTimeZone returns a warning if TimeZone omits the zone of a template.
 func CheckTimeZone(template *v1alpha1.WorkItemTemplateSpec) []string {
 	name := template.TimeZone
-	if _, isKnown := datetime.LoadZone(name); isKnown || name == "" {
+	if _, isKnown := v1alpha1.LoadZone(name); isKnown || name == "" {
 		return nil
 	}
 	return []string{"spec.template.spec.timeZone: " + name + " is unknown, so items do not get it; use " + datetime.SuggestZone(name)}

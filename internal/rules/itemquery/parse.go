@@ -35,7 +35,8 @@ const AllPhases = "All"
 // fieldPaths are the spellings of sort keys that users know from "kubectl get --sort-by".
 var fieldPaths = map[string]SortKey{
 	".metadata.name": SortByName, ".metadata.creationTimestamp": SortByCreated,
-	".spec.dueTime": SortByDue, ".spec.priority": SortByPriority, ".spec.title": SortByTitle, ".spec.assignee": SortByAssignee,
+	".spec.dueTime": SortByDue, ".spec.dueDate": SortByDue,
+	".spec.priority": SortByPriority, ".spec.title": SortByTitle, ".spec.assignee": SortByAssignee,
 }
 
 // ValueError is an invalid value of a parameter.

@@ -33,7 +33,7 @@ func applyCatchUp(d *Decision, item *v1alpha1.WorkItem, providers Providers, now
 	isWaiting := false
 	for _, r := range listCatchUps(d, item) {
 		// The key has r's lead time, because the dispatcher suppresses a reminder that the spec does not list.
-		firing := Firing{Transition: v1alpha1.TransitionReminder, Detail: intent.ResentReminderDetail(r.before, due, number)}
+		firing := Firing{Transition: v1alpha1.TransitionReminder, Detail: intent.ResentReminderDetail(r.keyLength, due, number)}
 		for _, target := range r.targets {
 			name := target.ProviderName
 			if d.notifies(name) || knowsDueTime(d, item, name, providers[name]) {
@@ -119,8 +119,8 @@ func knowsDueTime(d *Decision, item *v1alpha1.WorkItem, name string, provider in
 // hasCaughtUp reports whether r has fired for the current due time since the latest move.
 func hasCaughtUp(item *v1alpha1.WorkItem, d *Decision, r reminder) bool {
 	return slices.ContainsFunc(item.Status.Notifications, func(in v1alpha1.Intent) bool {
-		before, due, _ := intent.ParseReminder(&in)
-		return before == r.before && due.Equal(d.ReminderDueTime.Time) && d.ReminderStartTime.Before(in.TransitionTime)
+		keyLength, due, _ := intent.ParseReminder(&in)
+		return keyLength == r.keyLength && due.Equal(d.ReminderDueTime.Time) && d.ReminderStartTime.Before(in.TransitionTime)
 	})
 }
 

@@ -54,14 +54,15 @@ func TestDocumentedExamples(t *testing.T) {
 	worlds := loadExamples(t, "escalations-and-reminders.md")
 	got := map[string][]string{}
 	for name, w := range worlds {
-		got[name] = w.simulateUntil(t, w.item.Spec.DueTime.Add(-40*24*time.Hour), w.item.Spec.DueTime.Add(54*time.Hour))
+		got[name] = w.simulateUntil(t, w.item.CurrentDueTime().Add(-40*24*time.Hour), w.item.CurrentDueTime().Add(54*time.Hour))
 	}
 	want := map[string][]string{
 		"rotate-database-password": {
 			"02-22 09:00 team-chat: Reminder-10080:1", "02-28 09:00 team-email: Reminder-1440:1",
 			"03-01 09:00 team-chat: Overdue:1", "03-01 11:00 team-email: Escalated-1:1",
+			"03-02 00:00 team-chat: Repeated-1:1",
 			"03-02 09:00 team-chat: Escalated-2:1", "03-02 09:00 pager: Escalated-2:1",
-			"03-03 09:00 team-chat: Repeated-1:1", "03-03 09:00 pager: Repeated-1:1",
+			"03-03 09:00 team-chat: Repeated-2:1", "03-03 09:00 pager: Repeated-2:1",
 		},
 	}
 	if diff := cmp.Diff(want, got); diff != "" {

@@ -4,6 +4,7 @@
 package lifecycle
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -55,8 +56,8 @@ func misleadingCondition(item *v1alpha1.WorkItem) condition {
 		command := apiutil.PluginCommand(item.Namespace, "complete "+item.Name+" --due "+due)
 		return trueCondition(v1alpha1.ReasonCompletionOutdated, conditions.CompletionOutdated.With(completed, due, command))
 	case deadline.DueTimeCompleted:
-		ignored := apiutil.FormatTimestamp(item.Spec.DueTime)
-		return trueCondition(v1alpha1.ReasonDueTimeCompleted, conditions.DueTimeCompleted.With(ignored, due))
+		ignored := cmp.Or(string(item.Spec.DueDate.Day()), apiutil.FormatTimestamp(item.Spec.ManifestDueTime()))
+		return trueCondition(v1alpha1.ReasonDueTimeCompleted, conditions.DueTimeCompleted.With(deadline.ManifestField(item), ignored, due))
 	case deadline.DueTimeDropped, deadline.NoWarning:
 	}
 	if warning := CheckItemReminders(item, item.CreationTimestamp.Time); warning != "" {
@@ -71,7 +72,7 @@ func dueTimeDroppedCondition(item *v1alpha1.WorkItem) condition {
 	if d.Warning != deadline.DueTimeDropped {
 		return absentCondition()
 	}
-	message := conditions.DueTimeDropped.With(apiutil.FormatTimestamp(d.Dropped)) + suggestRestoring(item, d)
+	message := conditions.DueTimeDropped.With(deadline.ManifestField(item), apiutil.FormatTimestamp(d.Dropped)) + suggestRestoring(item, d)
 	if d.IsActive() && d.Due != nil {
 		message += conditions.ConfirmDueTime
 	}

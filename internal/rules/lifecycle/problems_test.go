@@ -150,8 +150,12 @@ func TestUndeliveredNotificationOutranksANoteButNoProblemWithAnAlert(t *testing.
 		"unknown zone": {
 			func(it *v1alpha1.WorkItem) { it.Spec.TimeZone = "Australia/Sidney" }, v1alpha1.ReasonTimeZoneUnknown, v1alpha1.ReasonNotDelivered,
 		},
-		"months in UTC": {
-			func(it *v1alpha1.WorkItem) { it.Spec.TimeZone = "America/New_York" }, v1alpha1.ReasonTimeZoneMismatch, v1alpha1.ReasonNotDelivered,
+		"two zones": {
+			func(it *v1alpha1.WorkItem) {
+				it.Spec.TimeZone = "UTC"
+				it.Spec.Renewal = &v1alpha1.Renewal{Every: "1y", TimeZone: "America/New_York"}
+			},
+			v1alpha1.ReasonTimeZoneMismatch, v1alpha1.ReasonNotDelivered,
 		},
 		"dead letter": {
 			func(it *v1alpha1.WorkItem) { it.Status.Notifications[1].Phase = v1alpha1.NotificationDeadLettered },

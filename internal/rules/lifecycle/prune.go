@@ -95,7 +95,7 @@ func findIncidentRecords(f Facts, d Decision, intents []v1alpha1.Intent) map[*v1
 		}
 		keepsFailedResolve := hasFailedResolve && failedResolves <= maxFailedResolves
 		later := view[i+1:]
-		isNeeded := keepsFailedResolve || inc.isCurrent(d, later) || inc.hasUnreported(f) || inc.startsUpcomingThread(d, view[:i])
+		isNeeded := keepsFailedResolve || inc.isCurrent(f.Item, d, later) || inc.hasUnreported(f) || inc.startsUpcomingThread(d, view[:i])
 		if !isNeeded {
 			continue
 		}
@@ -110,12 +110,12 @@ func findIncidentRecords(f Facts, d Decision, intents []v1alpha1.Intent) map[*v1
 // isCurrent reports whether an incident belongs to the latest or the upcoming occurrence, and later notifications still
 // depend on it. Even an obsolete reminder or repeat stays current while it has the receipt for updating a ticket or
 // message.
-func (inc *incident) isCurrent(d Decision, later incidents) bool {
+func (inc *incident) isCurrent(item *v1alpha1.WorkItem, d Decision, later incidents) bool {
 	if inc.trigger.Occurrence < d.Occurrence {
 		return false
 	}
 	canContinue := d.canReturnTo(inc.trigger.Deadline)
-	return !inc.isObsolete(d, later) || (canContinue && inc.hasLastReceipt(later))
+	return !inc.isObsolete(item, d, later) || (canContinue && inc.hasLastReceipt(later))
 }
 
 // startsUpcomingThread reports whether an incident's trigger is the reminder to which the next notifications reply. They do so
@@ -192,7 +192,7 @@ func isSameSeries(a, b *v1alpha1.Intent) bool {
 
 // isObsolete reports whether later notifications have made inc.trigger unnecessary in the status. Only two kinds of trigger
 // can become obsolete: a reminder that no longer applies, and a repeat. Both would otherwise pile up within one occurrence.
-func (inc *incident) isObsolete(d Decision, later incidents) bool {
+func (inc *incident) isObsolete(item *v1alpha1.WorkItem, d Decision, later incidents) bool {
 	if d.canReturnTo(inc.trigger.Deadline) && inc.isRootOfLastMessage(later) {
 		return false
 	}
@@ -201,7 +201,7 @@ func (inc *incident) isObsolete(d Decision, later incidents) bool {
 		isBeforeOccurrence := inc.trigger.Occurrence > d.Occurrence
 		// The desired state is resolved if, for example, the reminder announced Friday and a user has moved the item to Tuesday.
 		noLongerApplies := isBeforeOccurrence && inc.desired == resolved
-		return noLongerApplies && canForgetReminder(inc.trigger, later)
+		return noLongerApplies && canForgetReminder(item, inc.trigger, later)
 	}
 	return inc.trigger.Transition == v1alpha1.TransitionRepeated && inc.canForgetRepeat(later)
 }
@@ -241,19 +241,19 @@ func (inc *incident) hasLastReceipt(later incidents) bool {
 
 // canForgetReminder reports whether the status can drop a reminder for a former due time. Such a reminder is normally kept:
 // if the item moves back to that due time, the recorded reminder prevents a duplicate.
-func canForgetReminder(recorded *v1alpha1.Intent, later incidents) bool {
-	before, due, _ := intent.ParseReminder(recorded)
+func canForgetReminder(item *v1alpha1.WorkItem, recorded *v1alpha1.Intent, later incidents) bool {
+	before, due, _ := parsePlanned(item, recorded)
 	laterDueTimes := map[time.Time]bool{}
 	hasCloserReminder := false // A later reminder has the same due time, and the same lead time or a shorter one.
 	for _, other := range later {
-		otherBefore, otherDue, isReminder := intent.ParseReminder(other.trigger)
+		otherBefore, otherDue, isReminder := parsePlanned(item, other.trigger)
 		if !isReminder {
 			continue
 		}
 		laterDueTimes[otherDue] = true
 		isOwn := other.trigger.ProviderName == recorded.ProviderName
 		// The provider of a superseded or failed reminder needs its own record; see isLostInMove.
-		countsForOthers := !hasFiredEarly(other.trigger) && !hasEndedUnconfirmed(recorded)
+		countsForOthers := !hasFiredEarly(item, other.trigger) && !hasEndedUnconfirmed(recorded)
 		if otherDue.Equal(due) && otherBefore <= before && (isOwn || countsForOthers) {
 			hasCloserReminder = true
 		}

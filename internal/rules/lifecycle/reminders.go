@@ -40,16 +40,6 @@ const quietMargin = time.Hour
 // bounds the status if two tools keep undoing each other's edits.
 const maxResends = 8
 
-// reminder is an entry of spec.reminders for the current due time.
-type reminder struct {
-	lead datetime.LeadTime
-	// before is the lead time as a duration. It depends on the due time, because "1mo" has 28 to 31 days.
-	before time.Duration
-	// at is the due time minus before.
-	at      time.Time
-	targets []v1alpha1.NotifyTarget
-}
-
 // applyReminders records which due time the item's reminders refer to, and fires those that are due.
 func applyReminders(d *Decision, item *v1alpha1.WorkItem, current deadline.Deadline, providers Providers, now time.Time) {
 	if len(item.Spec.Reminders) == 0 {
@@ -132,7 +122,7 @@ func findDueReminders(d *Decision, item *v1alpha1.WorkItem, providers Providers,
 
 			hasDueReminder[provider] = true
 			highestResend = max(highestResend, resend)
-			firing.Detail = intent.ResentReminderDetail(r.before, d.ReminderDueTime.Time, highestResend)
+			firing.Detail = intent.ResentReminderDetail(r.keyLength, d.ReminderDueTime.Time, highestResend)
 			candidate := firing.newIntent(item, *d, target, now)
 			result := intent.Evaluate(facts, &candidate)
 			d.checkAgainAt(result.Until)
@@ -164,28 +154,6 @@ func findEarliestReminderTime(d *Decision, item *v1alpha1.WorkItem) time.Time {
 	}
 	movedAt := apiutil.TimeOf(d.ReminderStartTime)
 	return movedAt.Add(time.Second)
-}
-
-// listReminders returns the reminders of an item, the one closest to the due time first.
-func listReminders(item *v1alpha1.WorkItem, due time.Time) []reminder {
-	var reminders []reminder
-	for i := range item.Spec.Reminders {
-		spec := &item.Spec.Reminders[i]
-		lead, err := datetime.ParseLeadTime(spec.Before)
-		if err != nil { // Validation rejects such a period.
-			continue
-		}
-		before := lead.Before(due)
-		r := reminder{lead: lead, before: before, at: due.Add(-before), targets: intent.ReminderTargets(item, spec)}
-		// In some months, 1mo and 30d have the same length. They are then merged into one reminder.
-		if same := slices.IndexFunc(reminders, func(other reminder) bool { return other.before == r.before }); same >= 0 {
-			reminders[same].targets = slices.Concat(reminders[same].targets, r.targets)
-		} else {
-			reminders = append(reminders, r)
-		}
-	}
-	slices.SortStableFunc(reminders, func(a, b reminder) int { return cmp.Compare(a.before, b.before) })
-	return reminders
 }
 
 // planTime returns when a reminder fires for a provider with these quiet hours. The result is usually r.at. It is earlier
@@ -223,7 +191,7 @@ func wasReminded(item *v1alpha1.WorkItem, d *Decision, r reminder, provider stri
 	var hasFiredForOthers, wasDropped bool
 	for i := range item.Status.Notifications {
 		in := &item.Status.Notifications[i]
-		before, due, isReminder := intent.ParseReminder(in)
+		before, due, isReminder := parsePlanned(item, in)
 		if !isReminder {
 			continue
 		}
@@ -241,7 +209,7 @@ func wasReminded(item *v1alpha1.WorkItem, d *Decision, r reminder, provider stri
 		if in.ProviderName == provider {
 			return true
 		}
-		if !hasFiredEarly(in) {
+		if !hasFiredEarly(item, in) {
 			hasFiredForOthers = true
 		}
 	}
@@ -249,8 +217,8 @@ func wasReminded(item *v1alpha1.WorkItem, d *Decision, r reminder, provider stri
 }
 
 // hasFiredEarly reports whether quiet hours brought a reminder forward. Such a reminder counts only for its own provider.
-func hasFiredEarly(in *v1alpha1.Intent) bool {
-	before, due, _ := intent.ParseReminder(in)
+func hasFiredEarly(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
+	before, due, _ := parsePlanned(item, in)
 	return in.TransitionTime != nil && in.TransitionTime.Time.Before(due.Add(-before))
 }
 
@@ -346,10 +314,8 @@ func wasRemindedOfSimilarTime(item *v1alpha1.WorkItem, d *Decision, r reminder, 
 		if !hasArrived(in) {
 			return false // It names another due time, so a retry or a replay would be out of date.
 		}
-		before, _, _ := intent.ParseReminder(in)
-		// r.lead.Before returns r's lead time as a duration. It is computed for the reminded due time, because months differ
-		// in length.
-		return before <= r.lead.Before(remindedDue)
+		before, _, _ := parsePlanned(item, in)
+		return before <= deadline.LeadTime(item, r.lead, remindedDue) // Months differ in length.
 	})
 }
 
@@ -409,7 +375,7 @@ func findResendNumber(item *v1alpha1.WorkItem, d *Decision, r reminder, provider
 func needsResendAfterReturn(item *v1alpha1.WorkItem, d *Decision, r reminder, provider string) (isNeeded bool) {
 	for i := range item.Status.Notifications {
 		in := &item.Status.Notifications[i]
-		before, due, _ := intent.ParseReminder(in)
+		before, due, _ := parsePlanned(item, in)
 		if in.ProviderName != provider || due.Unix() != d.ReminderDueTime.Unix() || before > r.before {
 			continue
 		}
@@ -440,5 +406,5 @@ func isLostInMove(item *v1alpha1.WorkItem, d *Decision, r reminder, in *v1alpha1
 		return in.Reason != v1alpha1.ReasonAbandoned
 	}
 	// Quiet hours sent it early, so r can still be ahead. It is then sent as usual.
-	return hasFiredEarly(in) && r.at.After(apiutil.TimeOf(d.ReminderStartTime))
+	return hasFiredEarly(item, in) && r.at.After(apiutil.TimeOf(d.ReminderStartTime))
 }

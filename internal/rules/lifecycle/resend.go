@@ -74,7 +74,7 @@ func remindOfMovedDate(d *Decision, item *v1alpha1.WorkItem, providers Providers
 		if r.at.After(now) {
 			continue
 		}
-		firing := Firing{Transition: v1alpha1.TransitionReminder, Detail: intent.ResentReminderDetail(r.before, due, resendNumber)}
+		firing := Firing{Transition: v1alpha1.TransitionReminder, Detail: intent.ResentReminderDetail(r.keyLength, due, resendNumber)}
 		for _, target := range r.targets {
 			name := target.ProviderName
 			provider := providers[name]

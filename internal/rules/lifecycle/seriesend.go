@@ -26,7 +26,7 @@ func endsSeries(item *v1alpha1.WorkItem) bool {
 	if st.History != nil {
 		recorded = *st.History
 	}
-	if slices.Contains(recorded.Observed.Recorded, v1alpha1.DigestOf(d.Completion)) {
+	if slices.Contains(recorded.Observed.Recorded, deadline.CompletionDigest(item)) {
 		return false // The completed due time has returned.
 	}
 	if d.Completion.Time == nil {

@@ -17,10 +17,5 @@ func describeZoneMismatch(item *v1alpha1.WorkItem) string {
 	if shown, counted := deadline.RenewalDays(item); shown != counted {
 		return conditions.RenewalDayDiffers.With(counted, shown)
 	}
-	for _, r := range item.Spec.Reminders {
-		if late, isLate := deadline.FindLateReminder(item, r.Before); isLate {
-			return conditions.ReminderDayDiffers.With(r.Before, late.SentDay, late.ExpectedDay, late.Replacement)
-		}
-	}
 	return ""
 }

@@ -257,7 +257,8 @@ func applyTransition(e *Event, item *v1alpha1.WorkItem, notification *v1alpha1.I
 func describeSeriesEnd(item *v1alpha1.WorkItem, now time.Time) string {
 	next := cmp.Or(apiutil.FormatTimestamp(deadline.DefaultNextDueTime(item, now)), "TIME")
 	return "This item is renewed regularly, but was completed without a next due time, so it sends no more notifications. " +
-		"To continue the series, set a later spec.dueTime, or run: " + apiutil.PluginCommand(item.Namespace, "complete "+item.Name+" --next "+next)
+		"To continue the series, give its manifest a later date, or run: " +
+		apiutil.PluginCommand(item.Namespace, "complete "+item.Name+" --next "+next)
 }
 
 // isRecordedWithHandover reports whether the status write that added a notification also recorded the item's assignee as new.

@@ -53,7 +53,7 @@ func Parse(spec *v1alpha1.QuietHours) (Hours, error) {
 	if spec == nil {
 		return Hours{}, nil
 	}
-	zone, ok := datetime.LoadZone(spec.TimeZone)
+	zone, ok := v1alpha1.LoadZone(spec.TimeZone)
 	if !ok {
 		return Hours{}, unknownZoneError(spec.TimeZone)
 	}

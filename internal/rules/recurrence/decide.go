@@ -113,7 +113,11 @@ func LeadTime(template *v1alpha1.WorkItemTemplateSpec) (time.Duration, error) {
 		if err != nil {
 			return 0, fmt.Errorf("template.spec.reminders has an invalid before value %q: %w", reminder.Before, err)
 		}
-		lead = max(lead, before.Longest())
+		longest := before.Longest()
+		if hasZone := template.TimeZone != "" || template.AllDay; hasZone && before.Months() > 0 {
+			longest += time.Hour // Daylight saving time can end during those months.
+		}
+		lead = max(lead, longest)
 	}
 	return lead, nil
 }

@@ -62,7 +62,7 @@ func parseExclusion(entry v1alpha1.ExcludedDate) (parsed exclusion, ok bool) {
 	if weekdays := parseWeekdays(string(entry)); weekdays != 0 {
 		return exclusion{text: entry, weekdays: weekdays}, true
 	}
-	from, to, isRange := strings.Cut(string(entry), "/")
+	from, to, isRange := strings.Cut(strings.TrimSuffix(string(entry), v1alpha1.DateSuffix), "/")
 	if !isRange {
 		to = from
 	}

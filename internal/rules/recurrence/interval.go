@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 )
 
@@ -24,6 +25,9 @@ func parseInterval(every, start string) (interval, error) {
 	step, err := datetime.ParseInterval(every)
 	if err != nil {
 		return interval{}, fmt.Errorf("recurrence.every %q is invalid: %w", every, err)
+	}
+	if day := v1alpha1.Date(start).Day(); len(day) == len(time.DateOnly) {
+		start = fmt.Sprintf("%sT%02d:00", day, v1alpha1.DefaultHour)
 	}
 	first, err := time.Parse(startLayout, start)
 	if err != nil {

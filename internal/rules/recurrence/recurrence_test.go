@@ -28,6 +28,8 @@ func TestNext_FollowsIntervalsAndExclusions(t *testing.T) {
 		want string
 	}{
 		"time of day across DST": {newInterval("2w", "2027-03-08T09:00"), "2027-03-08T09:00 2027-03-22T09:00 2027-04-05T09:00"},
+		"a day":                  {newInterval("2w", "2027-03-08"), "2027-03-08T09:00 2027-03-22T09:00 2027-04-05T09:00"},
+		"days from Kustomize":    {newInterval("1w", "2027-03-01T00:00:00Z", "2027-03-08T00:00:00Z"), "2027-03-01T09:00 2027-03-15T09:00"},
 		"skipped hour":           {newInterval("1d", "2027-03-27T02:30"), "2027-03-27T02:30 2027-03-28T03:00 2027-03-29T02:30"},
 		"repeated hour":          {newInterval("1d", "2027-10-30T02:30"), "2027-10-30T02:30 2027-10-31T02:30 2027-11-01T02:30"},
 		"start in the past":      {newInterval("90d", "2026-01-01T09:00"), "2026-12-27T09:00 2027-03-27T09:00"},

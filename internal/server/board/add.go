@@ -202,7 +202,7 @@ func (a *addition) create(ctx context.Context) (client.ObjectKey, error) {
 	if chosen < 0 {
 		return client.ObjectKey{}, &formError{http.StatusConflict, "Not saved yet. Those notifications are no longer available, so choose again."}
 	}
-	settings, ok := a.inTeamZone().WithFirstReminder(offers[chosen].Settings)
+	settings, ok := offers[chosen].Settings.WithReminder(a.Values[boarditem.FieldReminder])
 	if !ok {
 		return client.ObjectKey{}, &formError{http.StatusBadRequest, "Not saved yet. " + tooManyRemindersMessage}
 	}

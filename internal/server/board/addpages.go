@@ -89,7 +89,7 @@ func (a *addition) showPreview(err error) (int, ui.Page) {
 	offers := a.listOffers(a.team)
 	selected := max(slices.IndexFunc(offers, a.isChosen), 0) // The default is the most common one.
 	for i, offer := range offers {
-		settings, ok := a.inTeamZone().WithFirstReminder(offer.Settings)
+		settings, ok := offer.Settings.WithReminder(a.Values[boarditem.FieldReminder])
 		first := describeFirstNotification(a.buildItem(settings), a.Time)
 		if !ok {
 			first = ui.Sentence{Before: tooManyRemindersMessage}

@@ -14,7 +14,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/itemquery"
 	"github.com/workitem-operator/workitem-operator/test/util/clitest"
 )
@@ -32,7 +31,7 @@ func expectTexts(t *testing.T, page string, texts ...string) {
 }
 
 func makeAllDay(name, zoneName string, dayOfNovember int) *v1alpha1.WorkItem {
-	zone, _ := datetime.LoadZone(zoneName)
+	zone, _ := v1alpha1.LoadZone(zoneName)
 	item := makeContract(name, time.Date(2026, 11, dayOfNovember, 9, 0, 0, 0, zone))
 	item.Spec.AllDay = true
 	item.Spec.TimeZone = zoneName

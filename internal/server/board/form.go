@@ -15,7 +15,6 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/action"
 	"github.com/workitem-operator/workitem-operator/internal/rules/boarditem"
-	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/server/signin"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
@@ -47,7 +46,7 @@ type itemForm struct {
 // readItemForm reads a submitted form. For a GET request, or a body that is too large, all fields are empty.
 func (t *teamBoard) readItemForm(req *http.Request, user *signin.User) itemForm {
 	now := t.Clock.Now()
-	if zone, ok := datetime.LoadZone(report.FindZoneName(now)); ok {
+	if zone, ok := v1alpha1.LoadZone(report.FindZoneName(now)); ok {
 		now = now.In(zone) // An item stores the name of the zone, which must not be "Local".
 	}
 	f := itemForm{board: t, req: req, user: user, token: req.PostFormValue(fieldToken)}

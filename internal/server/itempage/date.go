@@ -81,6 +81,8 @@ func (a submission) describeDateRefusal(item *v1alpha1.WorkItem, refused action.
 		return errors.New("this deadline has no due date to renew")
 	case action.GeneratedDueTime:
 		return errors.New("this deadline gets its dates from a schedule or a source")
+	case action.AmbiguousZone:
+		return fmt.Errorf("this deadline has no time zone, so enter either %s or %s", formatDay(refused.NewDue), formatDay(refused.OtherDue))
 	case action.InThePast:
 		if formatDay(refused.NewDue) == formatDay(&metav1.Time{Time: a.receivedAt}) {
 			return fmt.Errorf("the deadline keeps its time of day, and %s has passed today", refused.NewDue.In(zone).Format("15:04"))

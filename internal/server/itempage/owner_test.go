@@ -12,7 +12,6 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/server/signedlink"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
@@ -28,7 +27,7 @@ type owner struct {
 
 // january returns an hour of January 2027 in the item's zone.
 func january(day, hour int) time.Time {
-	zone, _ := datetime.LoadZone("Pacific/Kiritimati")
+	zone, _ := v1alpha1.LoadZone("Pacific/Kiritimati")
 	return time.Date(2027, time.January, day, hour, 0, 0, 0, zone)
 }
 
@@ -75,7 +74,7 @@ var (
 // submit returns the text of the response to a form, with its times in UTC. fields are pairs of a name and a value.
 func (o *owner) submit(kind string, fields ...string) string {
 	o.t.Helper()
-	berlin, _ := datetime.LoadZone("Europe/Berlin")
+	berlin, _ := v1alpha1.LoadZone("Europe/Berlin")
 	user := &User{Name: "ada", CanAct: true, CanEdit: true, Owners: []string{"bob"}}
 	a := submission{
 		actor: actor{uid: o.item.UID, user: user, keys: signedlink.Keys{{Secret: []byte("secret")}}},

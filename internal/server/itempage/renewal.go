@@ -51,8 +51,8 @@ func findSuggestedNext(item *v1alpha1.WorkItem, now time.Time) (next, offsetTime
 	}
 	isFromInterval := !next.Equal(d.Dropped)
 	if isFromInterval && !hasOwnZone(item) {
-		// The item has no time zone, so it keeps its time of day in the browser's, which is not known yet. next can differ from
-		// that by a change of daylight saving time, which must not change the day.
+		// The item has no time zone, so its days count in the browser's, which is not known yet. A change of daylight saving
+		// time there must not change the day.
 		return next, d.Due
 	}
 	return next, next
@@ -86,7 +86,8 @@ func (a submission) hasMisplacedDefault(item *v1alpha1.WorkItem) bool {
 // parseCompletion reads the field for the next due date. The text of an error is shown to the user.
 func (a submission) parseCompletion(item *v1alpha1.WorkItem) (action.Complete, error) {
 	if a.hasMisplacedDefault(item) {
-		return action.Complete{}, nil
+		next := action.FindDefaultNext(item, a.receivedAt.In(a.zone))
+		return action.Complete{Next: &action.Date{Time: next.Time}}, nil
 	}
 	if !a.fields.Has(fieldNext) { // The request has no date field, for example because a script sent it, so the default applies.
 		return action.Complete{}, nil

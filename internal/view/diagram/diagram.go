@@ -17,8 +17,8 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
-	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/internal/view/explain"
 	"github.com/workitem-operator/workitem-operator/internal/view/snapshot"
@@ -164,7 +164,7 @@ func (m *builder) ensureProcess(holder string) Process {
 
 func (m *builder) buildStep(strips []*strip) Step {
 	scale := m.buildScale(strips)
-	out := Step{Name: describeTransition(m.intents[strips[0].label]), At: strips[0].start}
+	out := Step{Name: describeTransition(m.Item, m.intents[strips[0].label]), At: strips[0].start}
 	for _, s := range strips {
 		out.Timelines = append(out.Timelines, m.buildStrip(s, scale))
 	}
@@ -172,12 +172,12 @@ func (m *builder) buildStep(strips []*strip) Step {
 }
 
 // describeTransition returns the heading for an intent's transition.
-func describeTransition(in *v1alpha1.Intent) string {
+func describeTransition(item *v1alpha1.WorkItem, in *v1alpha1.Intent) string {
 	name := string(in.Transition)
 	switch in.Transition {
 	case v1alpha1.TransitionReminder:
-		if before, _, ok := intent.ParseReminder(in); ok {
-			return "Reminder " + datetime.FormatPeriod(before) + " before the due time"
+		if _, _, ok := intent.ParseReminder(in); ok {
+			return "Reminder " + lifecycle.FormatLeadTime(item, in) + " before the due time"
 		}
 	case v1alpha1.TransitionEscalated:
 		// The key contains the step, as in ":Escalated-2:".

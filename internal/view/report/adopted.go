@@ -37,15 +37,12 @@ func adoptedDueTimes(actions []Action, calendar deadline.Calendar) map[time.Time
 	return adopted
 }
 
-// retimedDueTimes maps each due time of a finished day to the hour that a manifest has given that day since. A later hour than
-// a completion names is left out, because it reopens the item.
-func retimedDueTimes(actions []Action, item *v1alpha1.WorkItem, calendar deadline.Calendar) map[time.Time]time.Time {
+// retimedDueTimes maps each due time of a finished day to the hour that a manifest has given that day since.
+func retimedDueTimes(actions []Action, calendar deadline.Calendar) map[time.Time]time.Time {
 	retimed := map[time.Time]time.Time{}
-	var finished Action
 	var hours []time.Time // The due times that the finished day has had.
 	for _, a := range actions {
 		if a.Type == v1alpha1.ActionCompleted || a.Type == v1alpha1.ActionCancelled {
-			finished = a
 			hours = []time.Time{a.dueTime}
 		}
 		isMove := a.Type == v1alpha1.ActionRescheduled
@@ -59,24 +56,10 @@ func retimedDueTimes(actions []Action, item *v1alpha1.WorkItem, calendar deadlin
 		if !slices.ContainsFunc(hours, a.dueTime.Equal) || !calendar.IsSameDay(a.dueTime, a.NewDueTime) {
 			continue
 		}
-		isLater := a.NewDueTime.After(finished.dueTime)
-		if isLater && finished.Type == v1alpha1.ActionCompleted && namesDueTime(finished, item) {
-			continue
-		}
 		hours = append(hours, a.NewDueTime)
 		for _, hour := range hours {
 			retimed[hour] = a.NewDueTime
 		}
 	}
 	return retimed
-}
-
-// namesDueTime reports whether a completion had completion.dueTime. The history does not record that, so once the spec has another
-// completion, one without a time counts as a patch of only the state.
-func namesDueTime(completed Action, item *v1alpha1.WorkItem) bool {
-	last := deadline.LastCompletion(item)
-	if last == nil || last.DueTime == nil {
-		return item.Spec.State != v1alpha1.StateCompleted && !completed.Time.IsZero()
-	}
-	return completed.dueTime.Equal(last.DueTime.Time) || !completed.Time.IsZero()
 }

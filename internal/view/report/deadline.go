@@ -29,7 +29,7 @@ func listDeadlines(item *v1alpha1.WorkItem, h *v1alpha1.History, now time.Time) 
 		actions = restoreCompletion(actions, present)
 	}
 	adopted := adoptedDueTimes(actions, calendar)
-	retimed := retimedDueTimes(actions, item, calendar)
+	retimed := retimedDueTimes(actions, calendar)
 	var deadlines []Deadline
 	findOrAdd := func(due time.Time) *Deadline {
 		due = cmp.Or(adopted[due], due)
@@ -54,8 +54,8 @@ func listDeadlines(item *v1alpha1.WorkItem, h *v1alpha1.History, now time.Time) 
 		d := findOrAdd(due)
 		d.Notifications = append(d.Notifications, NewNotification(&n))
 	}
-	if present.Origin == deadline.Moved && present.Previous == nil && item.Spec.DueTime != nil {
-		findOrAdd(toUTC(item.Spec.DueTime)) // A user has moved this due time, even if the history no longer shows it.
+	if present.Origin == deadline.Moved && present.Previous == nil && item.Spec.ManifestDueTime() != nil {
+		findOrAdd(toUTC(item.Spec.ManifestDueTime())) // A user has moved this due time, even if the history no longer shows it.
 	}
 	deadlines[0].decideCurrent(item, actions, now)
 	for i := 1; i < len(deadlines); i++ {

@@ -22,7 +22,7 @@ func (d *Deadline) mayHaveLostOutcome(item *v1alpha1.WorkItem, actions []Action)
 	if slices.ContainsFunc(actions, func(a Action) bool { return a.NewDueTime.Equal(d.DueTime) }) {
 		return false // The history has everything since the item got this due time.
 	}
-	if len(d.Actions) == 0 && !d.DueTime.Equal(toUTC(item.Spec.DueTime)) {
+	if len(d.Actions) == 0 && !d.DueTime.Equal(toUTC(item.Spec.ManifestDueTime())) {
 		return true // Only its notifications are left.
 	}
 	// The spec keeps the last completion until it is undone, so an item without any of these has only been moved.
@@ -45,7 +45,7 @@ func (r *Report) mayLackDeadlines(item *v1alpha1.WorkItem, h *v1alpha1.History) 
 func gapEnd(item *v1alpha1.WorkItem, h *v1alpha1.History) time.Time {
 	// The spec has only the last completion. A spec.dueTime before that shows that there were other due times.
 	previous := deadline.Of(item).Previous
-	hadOtherDueTimes := previous != nil && item.Spec.DueTime.Before(previous.DueTime)
+	hadOtherDueTimes := previous != nil && item.Spec.ManifestDueTime().Before(previous.DueTime)
 	mayHaveLostRenewals := hadOtherDueTimes && newCoverage(item, h).StartsLate
 	if h.DroppedActions == 0 && !mayHaveLostRenewals {
 		return time.Time{}

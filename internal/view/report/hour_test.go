@@ -43,9 +43,7 @@ func TestAnotherHourOfAFinishedDayAddsNoRow(t *testing.T) {
 			nextYear().complete("2026-02-04", "ada", ""), []string{"03-01 CompletedOnTime", "09-01 CompletedOnTime ada"},
 		},
 
-		"a later hour reopens": {
-			completed().move("2026-02-02", "2026-03-01 17:00").cancel("2026-02-03", "bob"), []string{done, "03-01 Cancelled bob"},
-		},
+		"a later hour":           {completed().move("2026-02-02", "2026-03-01 17:00"), []string{done}},
 		"the day before reopens": {completed().move("2026-02-02", "2026-02-28 23:00"), []string{"02-28 Overdue +320d", done}},
 	} {
 		if diff := cmp.Diff(tt.want, summarizeDeadlines(newReport(t, "", tt.story))); diff != "" {

@@ -38,14 +38,15 @@ func (t *builder) addDueTime() {
 	if d.Due == nil || t.wasFinishedBefore(d.Due.Time) {
 		return
 	}
-	f := Fact{Time: *d.Due, What: Due, Source: t.itemSource("spec.dueTime"), Detail: "the due time passed"}
+	field := deadline.ManifestField(t.Item)
+	f := Fact{Time: *d.Due, What: Due, Source: t.itemSource("spec." + field), Detail: "the due time passed"}
 	if d.Due.After(t.Now) {
 		f.Detail = "upcoming"
 	} else if d.IsSnoozedAt(t.Now) {
 		f.Detail = joinDetails(f.Detail, t.describeLateness()+" and snoozed")
 	}
 	if d.Origin == deadline.FromManifest {
-		f.Detail = joinDetails(f.Detail, t.describeSpecChange("dueTime"))
+		f.Detail = joinDetails(f.Detail, t.describeSpecChange(field))
 	} else {
 		f.Source = t.itemSource("spec.rescheduled")
 	}
@@ -96,7 +97,7 @@ func (t *builder) addDroppedDueTime() {
 	}
 	t.addFact(Fact{
 		Time: t.findDropTime(), What: Dropped, Source: t.itemSource("spec.rescheduled"),
-		Detail: "a change of spec.dueTime dropped the due time " + formatTime(dropped.Time) + " that a user set",
+		Detail: "a change of spec." + deadline.ManifestField(t.Item) + " dropped the due time " + formatTime(dropped.Time) + " that a user set",
 	})
 }
 

@@ -10,8 +10,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/view/snapshot"
 )
@@ -51,10 +51,10 @@ func (t *builder) addRemindersAndRepeats() {
 		seen[keyWithCause] = true
 		seen[key] = true // The intent's outbox, which is read later, does not record the cause.
 		f := Fact{Time: *at, What: FactType(in.Transition), Source: source}
-		before, due, isReminder := intent.ParseReminder(&in)
+		_, due, isReminder := intent.ParseReminder(&in)
 		switch {
 		case isReminder:
-			f.Detail = datetime.FormatPeriod(before) + " before the due time " + formatTime(due)
+			f.Detail = lifecycle.FormatLeadTime(t.Item, &in) + " before the due time " + formatTime(due)
 		case in.Transition == v1alpha1.TransitionRepeated:
 			f.Detail = "occurrence " + strconv.Itoa(int(in.Occurrence)) + ", repeat " + strconv.Itoa(intent.SequenceNumber(&in))
 			if cause := snapshot.DescribeCause(in.Cause); cause != "" {

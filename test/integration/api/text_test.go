@@ -29,7 +29,7 @@ func TestCarriageReturnsArePreserved(t *testing.T) {
 
 func TestEachTimeFormatErrorHasItsOwnMessage(t *testing.T) {
 	for patch, wantMessage := range map[string]string{
-		`spec: {dueTime: 2027-03-01}`:                 "dueTime is missing the time of day; use 2027-03-01T09:00:00Z",
+		`spec: {dueTime: 2027-03-01}`:                 "dueTime is missing the time of day; for a whole day, use dueDate: 2027-03-01",
 		`spec: {dueTime: "2027-01-04 09:00"}`:         "dueTime has a space between the date and the time",
 		`spec: {dueTime: "2027-01-04T09:00:00+0100"}`: "dueTime is missing the colon in its UTC offset; use 2027-01-04T09:00:00+01:00",
 		`spec: {dueTime: "2027-02-30T09:00:00Z"}`:     "dueTime is not a valid calendar date: 2027-02-30",

@@ -78,10 +78,27 @@ var badWorkItems = map[string]invalidCase{
 	"escalation providers are unique":          {`spec: {escalations: [{after: 1h, notify: [{providerName: a}, {providerName: a}]}]}`, "spec.escalations[0].notify", "Duplicate value"},
 }
 
+func badDueDate(text string) invalidCase {
+	return invalidCase{`spec: {dueTime: null, dueDate: "` + text + `"}`, "spec.dueDate", "must be a day that exists"}
+}
+
 var badDueTimes = map[string]invalidCase{
+	"a day with a time":        badDueDate("2027-03-01T09:00:00Z"),
+	"a day with an offset":     badDueDate("2027-03-01T00:00:00+01:00"),
+	"a day with the year last": badDueDate("01.03.2027"),
+	"a day in no leap year":    badDueDate("2100-02-29"),
+	"the day 31 April":         badDueDate("2027-04-31"),
+	"a day in the year 27":     badDueDate("0027-03-01"),
+	"a day and a time":         {`spec: {dueDate: "2027-03-01", dueTime: "2027-03-01T09:00:00Z"}`, "spec", "dueDate and dueTime must not both be set"},
+	"a day that is not whole":  {`spec: {dueTime: null, dueDate: "2027-03-01", allDay: false}`, "spec", "allDay must not be false with dueDate"},
+	"a move to nowhere":        {`spec: {rescheduled: {replacesDate: "2027-03-01"}}`, "spec.rescheduled", "exactly one of dueTime and dueDate"},
+	"a move from two dates": {
+		`spec: {rescheduled: {dueDate: "2028-03-01", replacesDate: "2027-03-01", replaces: "2027-03-01T09:00:00Z"}}`,
+		"spec.rescheduled", "replaces and replacesDate must not both be set",
+	},
 	"tomorrow":                   badDueTime("tomorrow"),
 	"empty":                      badDueTime(""),
-	"a date alone":               badDueTimeWithMessage("2026-12-01", "is missing the time of day; use 2026-12-01T09:00:00Z"),
+	"a date alone":               badDueTimeWithMessage("2026-12-01", "for a whole day, use dueDate: 2026-12-01"),
 	"no zone":                    badDueTimeWithMessage("2026-12-01T09:00:00", "is missing the time zone"),
 	"no seconds":                 badDueTime("2026-12-01T09:00Z"),
 	"a space instead of the T":   badDueTimeWithMessage("2026-12-01 09:00:00Z", "use T as the separator"),

@@ -17,7 +17,6 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/options"
-	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/test/util/browser"
 	"github.com/workitem-operator/workitem-operator/test/util/channels"
@@ -64,7 +63,7 @@ func newOwnersStory(t *testing.T) *ownersStory {
 
 // at returns an hour in a person's time zone.
 func (s *ownersStory) at(p person, month time.Month, day, hour int) time.Time {
-	zone, _ := datetime.LoadZone(p.zone)
+	zone, _ := v1alpha1.LoadZone(p.zone)
 	return time.Date(s.year, month, day, hour, 0, 0, 0, zone)
 }
 

@@ -19,7 +19,6 @@ import (
 	rbacv1 "k8s.io/api/rbac/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/test/util/browser"
 	"github.com/workitem-operator/workitem-operator/test/util/channels"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
@@ -80,7 +79,7 @@ func (s *site) readMail(p person, inbox *channels.MailServer, n int, texts ...st
 
 func TestSydneyContractIsRenewedOnTimeOnABoardInBerlin(t *testing.T) {
 	const document = "https://docs.example.com/contracts/office-lease.pdf"
-	sydney, _ := datetime.LoadZone("Australia/Sydney")
+	sydney, _ := v1alpha1.LoadZone("Australia/Sydney")
 	afternoon := time.Date(time.Now().Year()+2, time.March, 1, 16, 0, 0, 0, sydney)
 	day := afternoon.Format("Monday, 2 January 2006")
 	next := afternoon.AddDate(1, 0, 0)

@@ -40,8 +40,10 @@ func TestCompletionWarnsOnlyAboutADueTimeThatTheItemNeverHad(t *testing.T) {
 		observed   = "history: {startTime: @2020, observed: {dueTime: @2020}}"
 		recorded   = "history: {startTime: @2020, observed: {dueTime: @2021}, actions: [{type: Assigned, recordedTime: @2020}, " +
 			"{type: Rescheduled, recordedTime: @2020}, {type: Rescheduled, recordedTime: @2020, dueTime: @2020}]}"
-		dueIn2021 = "that is due at 2021-01-01T09:00:00Z"
-		dueIn2090 = "that is due at 2090-01-01T09:00:00Z"
+		day        = "dueDate: '2021-03-14T00:00:00Z', timeZone: America/Adak"
+		renewedDay = day + ", rescheduled: {dueDate: '2090-03-14', replacesDate: '2021-03-14'}"
+		dueIn2021  = "that is due at 2021-01-01T09:00:00Z"
+		dueIn2090  = "that is due at 2090-01-01T09:00:00Z"
 	)
 	// Unless a case names a field manager, it has the one of the guide and the plugin.
 	for i, tt := range []struct{ name, spec, status, patch, manager, want string }{
@@ -68,7 +70,14 @@ func TestCompletionWarnsOnlyAboutADueTimeThatTheItemNeverHad(t *testing.T) {
 		},
 		{name: "a move stays dropped", spec: moved, status: "overriddenReschedule: " + move, patch: "completion: {dueTime: @2091}", want: dueIn2021},
 		{name: "only a user's date", spec: "rescheduled: {dueTime: @2090}", patch: "completion: {dueTime: @2091}", want: dueIn2090},
+		{name: "another day", spec: day, patch: "completion: {dueDate: '2021-03-13'}", want: "due on 2021-03-14, set spec.completion.dueDate"},
+		{name: "the eve in UTC", spec: day, patch: "completion: {dueTime: '2021-03-14T09:00:00Z'}", want: "due on 2021-03-14"},
+		{name: "a renewed day", spec: renewedDay, patch: "completion: {dueDate: '2091-03-14'}", want: "due on 2090-03-14"},
 
+		{name: "the day", spec: day, patch: "completion: {dueDate: '2021-03-14'}"},
+		{name: "the time of the day", spec: day, patch: "completion: {dueTime: '2021-03-14T18:00:00Z'}"},
+		{name: "the day of a time", spec: "dueTime: '2021-01-01T17:00:00Z'", patch: "completion: {dueDate: '2021-01-01'}"},
+		{name: "the renewed day", spec: renewedDay, patch: "completion: {dueDate: '2090-03-14'}"},
 		{name: "the due time", spec: plain, patch: "completion: {dueTime: @2021}"},
 		{name: "another offset", spec: plain, patch: "completion: {dueTime: '2021-01-01T04:00:00-05:00'}"},
 		{name: "only a note", spec: plain, patch: "completion: {note: done}"},
@@ -111,7 +120,7 @@ func TestKubectlWarnsAboutAMistypedCompletionInEveryCommand(t *testing.T) {
 	reader.expect("Create an item", v1alpha1.PhaseOverdue)
 	const (
 		typo   = "2027-01-01T09:00:00Z"
-		want   = guideItem + " has no record of the due time " + typo + "; to complete the work that is due at " + guideDueTime
+		want   = guideItem + " has no record of the due time " + typo + "; to complete the work that is due on " + guideDueDate
 		fields = `{"state": "Completed", "completion": {"dueTime": "` + typo + `"}}`
 		patch  = "kubectl patch workitem " + guideItem + " --field-manager=workitem-cli "
 		edited = patch + "--type=merge -p 'spec: " + fields + "' --dry-run=client -o yaml | "

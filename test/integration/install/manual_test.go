@@ -23,10 +23,10 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// guideItem is the item that guides/kubectl.md creates, with the due time guideDueTime.
+// guideItem is the item that guides/kubectl.md creates, with the date guideDueDate.
 const (
 	guideItem    = "renew-license"
-	guideDueTime = "2026-01-01T09:00:00Z"
+	guideDueDate = "2026-01-01"
 )
 
 // guideReader follows guides/kubectl.md with the role workitem-editor.
@@ -76,17 +76,17 @@ func (r *guideReader) acknowledge(phase v1alpha1.WorkItemPhase) {
 	}
 }
 
-// complete follows the section Complete with another due time.
+// complete follows the section Complete with another date.
 func (r *guideReader) complete(due string, phase v1alpha1.WorkItemPhase) *v1alpha1.WorkItem {
 	r.T.Helper()
-	edited := guideReader{shell: r.shell, page: strings.ReplaceAll(r.page, guideDueTime, due)}
+	edited := guideReader{shell: r.shell, page: strings.ReplaceAll(r.page, guideDueDate, due)}
 	return edited.expect("Complete", phase)
 }
 
-// commit applies the guide's manifest with another due time.
+// commit applies the guide's manifest with another date.
 func (r *guideReader) commit(due string, phase v1alpha1.WorkItemPhase) *v1alpha1.WorkItem {
 	r.T.Helper()
-	r.follow(strings.ReplaceAll(r.page, guideDueTime, due), "Create an item")
+	r.follow(strings.ReplaceAll(r.page, guideDueDate, due), "Create an item")
 	return r.awaitPhase(phase)
 }
 
@@ -158,14 +158,14 @@ func TestReplaysWorkWithKubectl(t *testing.T) {
 func TestKubectlAcknowledgesOnlyTheCurrentDeadlineInEveryPhase(t *testing.T) {
 	t.Parallel()
 	reader := startGuide(t)
-	reader.commit("2090-01-10T09:00:00Z", v1alpha1.PhaseOpen)
+	reader.commit("2090-01-10", v1alpha1.PhaseOpen)
 	reader.acknowledge(v1alpha1.PhaseOpen)
-	if item := reader.commit("2091-01-10T09:00:00Z", v1alpha1.PhaseOpen); intent.IsAcknowledged(item) {
+	if item := reader.commit("2091-01-10", v1alpha1.PhaseOpen); intent.IsAcknowledged(item) {
 		t.Error("the acknowledgement silences the reminders of the next deadline")
 	}
 	reader.acknowledge(v1alpha1.PhaseOpen)
 
-	reader.commit(guideDueTime, v1alpha1.PhaseOverdue)
+	reader.commit(guideDueDate, v1alpha1.PhaseOverdue)
 	reader.acknowledge(v1alpha1.PhaseOverdue)
 	reader.expect("Snooze", v1alpha1.PhaseOpen)
 	reader.acknowledge(v1alpha1.PhaseOpen)
@@ -175,19 +175,19 @@ func TestKubectlAcknowledgesOnlyTheCurrentDeadlineInEveryPhase(t *testing.T) {
 		t.Errorf("got the assignee %q, want bob", item.Status.Assignee)
 	}
 
-	reader.run(`kubectl patch workitem ` + guideItem + ` --type=merge -p 'spec: {dueTime: null}'`)
+	reader.run(`kubectl patch workitem ` + guideItem + ` --type=merge -p 'spec: {dueDate: null}'`)
 	reader.awaitPhase(v1alpha1.PhaseOpen)
 	reader.acknowledge(v1alpha1.PhaseOpen)
 }
 
 func TestKubectlCompletionKeepsADeadlineThatWasCommittedFirst(t *testing.T) {
 	t.Parallel()
-	for name, due := range map[string]string{"overdue": guideDueTime, "not due yet": "2090-01-10T09:00:00Z"} {
+	for name, due := range map[string]string{"overdue": guideDueDate, "not due yet": "2090-01-10"} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			reader := startGuide(t)
-			reader.follow(strings.ReplaceAll(reader.page, guideDueTime, due), "Create an item")
-			reader.commit("2091-01-10T09:00:00Z", v1alpha1.PhaseOpen)
+			reader.follow(strings.ReplaceAll(reader.page, guideDueDate, due), "Create an item")
+			reader.commit("2091-01-10", v1alpha1.PhaseOpen)
 			reader.complete(due, v1alpha1.PhaseOpen)
 		})
 	}
@@ -206,7 +206,7 @@ func TestKubectlCompletesAfterAColleagueRenewed(t *testing.T) {
 	})
 	reader.awaitPhase(v1alpha1.PhaseOpen)
 
-	item := reader.complete(next.Format(time.RFC3339), v1alpha1.PhaseCompleted)
+	item := reader.complete(next.Format(time.DateOnly), v1alpha1.PhaseCompleted)
 	if c := item.Spec.Completion; c.By != "" || c.Note != "" || c.Time != nil {
 		t.Errorf("got the completion %+v, want only its due time", c)
 	}

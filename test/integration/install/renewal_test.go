@@ -29,6 +29,11 @@ func TestPoliciesAllowRenewalsAndNoMore(t *testing.T) {
 	env.Bind("workitem-responder", rbacv1.Subject{APIGroup: rbacv1.GroupName, Kind: rbacv1.UserKind, Name: "responder"})
 	page, responder := env.As("system:serviceaccount:"+system+":workitem-operator-answers"), env.As("responder")
 	item := env.Item("contract", wrappers.DueIn(time.Hour))
+	// Daylight saving time begins in Adak on this day, after 09:00 UTC, which is the day before there.
+	env.Item("day", func(it *v1alpha1.WorkItem) {
+		it.Spec = v1alpha1.WorkItemSpec{Title: "Day", DueDate: "2021-03-14", TimeZone: "America/Adak", Renewal: &v1alpha1.Renewal{Every: "1y"}}
+	})
+	env.Item("midnight", wrappers.Due(time.Date(2021, time.March, 1, 0, 0, 0, 0, time.UTC)), func(it *v1alpha1.WorkItem) { it.Spec.AllDay = true })
 	env.Item("generated", func(it *v1alpha1.WorkItem) { it.Labels = map[string]string{v1alpha1.LabelSchedule: "audit"} })
 	const actionsOnly, linkOnly, generated = "requires the workitem-editor role", "must start with link:", "from its schedule or source"
 	env.Eventually("the policies are enforced", framework.Soon, func() error {
@@ -69,6 +74,13 @@ func TestPoliciesAllowRenewalsAndNoMore(t *testing.T) {
 	}
 	snooze := func(a deadline.Author, it *v1alpha1.WorkItem) { apply(a, it, action.Snooze{Until: inYears(8)}) }
 	complete := func(a deadline.Author, it *v1alpha1.WorkItem) { apply(a, it, action.Complete{IsFinal: true}) }
+	renewDay := func(a deadline.Author, it *v1alpha1.WorkItem) {
+		deadline.Renew(it, deadline.DefaultNextDueTime(it, a.Time), a)
+	}
+	adoptDay := func(_ deadline.Author, it *v1alpha1.WorkItem) {
+		it.Spec.DueTime = nil
+		it.Spec.DueDate = "2021-03-01"
+	}
 	const link = "link:mail"
 	runAttempts(t, []attempt{
 		{"the page reschedules", page, act("contract", link, move), linkOnly},
@@ -89,6 +101,15 @@ func TestPoliciesAllowRenewalsAndNoMore(t *testing.T) {
 		{"the page undoes the snooze", page, act("contract", link, undo), ""},
 		{"the page completes", page, act("contract", link, complete), ""},
 		{"the page undoes the completion", page, act("contract", link, undo), ""},
+		{"the page reschedules a day", page, act("day", link, move), linkOnly},
+		{"the page renews a day", page, act("day", link, renewDay), ""},
+		{"the page undoes that", page, act("day", link, undo), ""},
+		{"the page renews the day to a time", page, act("day", link, renew(1)), ""},
+		{"the page renews the time", page, act("day", link, renewDay), ""},
+		{"the page changes dueDate", page, act("day", link, adoptDay), actionsOnly},
+		{"the page renews midnight", page, act("midnight", link, renew(1)), ""},
+		{"Git adopts dueDate", env.Client, act("midnight", "", adoptDay), ""},
+		{"the page undoes the renewal of midnight", page, act("midnight", link, undo), ""},
 		{"the page changes the interval", page, patch(item, `{"spec":{"renewal":{"every":"9y"}}}`), actionsOnly},
 		{"the page renews a generated item", page, act("generated", link, renew(1)), generated},
 		{"a responder renews", responder, act("contract", "responder", renew(3)), ""},

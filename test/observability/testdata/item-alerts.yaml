@@ -64,6 +64,18 @@ tests:
     exp_samples:
     - {labels: '{alertname="WorkItemDueSoon"}', value: 1}
 
+- name: an item with dueDate is overdue
+  interval: 1m
+  input_series:
+  - {series: 'workitem_item_info{name="a",namespace="ops"}', values: 1x30}
+  - {series: 'workitem_item_phase{name="a",namespace="ops",phase="Overdue"}', values: 1x30}
+  - {series: 'workitem_item_observed_due_timestamp_seconds{name="a",namespace="ops"}', values: 1x30}
+  promql_expr_test:
+  - eval_time: 10m
+    expr: count by (alertname) (ALERTS{alertstate="firing"})
+    exp_samples:
+    - {labels: '{alertname="WorkItemOverdue"}', value: 1}
+
 - name: an alert ends 3 minutes after the completion
   interval: 1m
   input_series:

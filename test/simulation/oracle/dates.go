@@ -121,6 +121,9 @@ func (j *journalJudge) checkOldMessage(e Entry, earlier []Entry) {
 	if e.Named.IsZero() || !e.Named.Before(e.Before.Due) || e.Kind == Reopen {
 		return
 	}
+	if e.Kind == Complete && j.isSameDay(e.Named, e.Before.Due) {
+		return // The work of that day is done, whatever its hour is now.
+	}
 	if e.Via == Link && !e.Before.Due.After(e.At) {
 		return // The missed date was only corrected, and the page shows the corrected one.
 	}
@@ -203,7 +206,7 @@ func (j *journalJudge) checkOldDate(e Entry, earlier []Entry) {
 	}
 	// An interval from the completion can end before the current due time. The plugin then asks for a date.
 	wasAsked := e.IsWarned && e.keepsDeadline() && e.At.AddDate(0, j.RenewalMonths, -4).Before(e.Before.Due)
-	j.record(OldDateRenews, e.At, e.isRenewal() || wasAsked, "the item is %s", e.After)
+	j.record(OldDateRenews, e.At, e.isRenewal() || wasAsked || (e.AsksForDay && j.Zone == nil), "the item is %s", e.After)
 }
 
 // checkNextDeadline checks the due time that follows a completion for which the user has not chosen one.

@@ -73,7 +73,9 @@ type Entry struct {
 	// IsOffered is false if the page had no button for the command.
 	IsOffered bool
 	// IsWarned is true if the plugin wrote to standard error, or if the page asked or rejected the command.
-	IsWarned      bool
+	IsWarned bool
+	// AsksForDay is true if the plugin refused to choose between the next days of two time zones.
+	AsksForDay    bool
 	Before, After ItemState
 	// Specs has the JSON that each frontend would have written. It is nil unless they were compared.
 	Specs map[Frontend]string

@@ -86,7 +86,11 @@ func (s spec) isFinished() bool { return !s.cancelledFor.IsZero() || !s.due.Afte
 // syncManifest applies a manifest's due time. An action holds for its date, and applies again if that returns.
 func (s spec) syncManifest(a Action) spec {
 	former := s.due
+	isDayCompleted := s.isAllDay && !s.due.After(s.completedFor) && !s.isRenewal()
 	s.sync(a.Time)
+	if isDayCompleted && s.due.After(s.completedFor) {
+		s.completedFor, s.done = s.due, s.due
+	}
 	if s.due.Equal(former) || s.isAllDay {
 		return s
 	}

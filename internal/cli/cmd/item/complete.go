@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 
@@ -199,6 +200,10 @@ func (o *completeOptions) describeRefusal(item *v1alpha1.WorkItem, result action
 	case action.OtherDeadline:
 		return fmt.Errorf(`is not due %s but %s; use "reschedule" to change that due time`,
 			printers.Timestamp(o.due.seen), printers.Timestamp(due))
+	case action.AmbiguousZone:
+		return fmt.Errorf("has no time zone, so it would next be due %s if days count in yours, but %s if they count in UTC; "+
+			"set spec.timeZone, or give one of these times with --next",
+			result.NewDue.In(now.Location()).Format(time.RFC3339), result.OtherDue.In(now.Location()).Format(time.RFC3339))
 	case action.InThePast:
 		return fmt.Errorf("would next be due %s, which is in the past; give a later time with --next", formatDueTime(item, result.NewDue, now))
 	case action.NotAfterDueTime:

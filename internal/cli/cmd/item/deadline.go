@@ -28,14 +28,16 @@ type deadlineFlag struct {
 	text  string
 	// verb is the action in messages, such as "snooze".
 	verb string
-	// seen is the parsed value, or nil if the flag is not set.
+	// day is the value if it has no time of day.
+	day v1alpha1.Date
+	// seen is the due time that the value means, or nil if the flag is not set.
 	seen *metav1.Time
 }
 
 func (r *requester) addDeadlineFlag(cmd *cobra.Command, verb string) {
 	r.due = deadlineFlag{flags: cmd.Flags(), verb: verb}
 	d := &r.due
-	cmd.Flags().StringVar(&d.text, "due", "", "due `time` to "+verb+", such as 2026-12-01T09:00:00Z; "+
+	cmd.Flags().StringVar(&d.text, "due", "", "due `time` to "+verb+", such as 2026-12-01T09:00:00Z, or the day of an all-day item; "+
 		"if the item has been rescheduled, its new due time stays active")
 	cmdutil.AddFlagCheck(cmd, func() error { return d.parse(r.Clock.Now()) })
 }
@@ -46,12 +48,32 @@ func (d *deadlineFlag) parse(now time.Time) error {
 		return cmdutil.CheckNotEmpty(d.flags, "due")
 	}
 	at, isDay, err := datetime.Parse(d.text, now.Location())
-	if err != nil || isDay {
-		return cmdutil.UsageErrorf(`invalid --due value %q: use the exact due time, such as 2026-12-01T09:00:00Z; `+
-			`"list -o wide" shows it`, d.text)
+	if err != nil {
+		return d.inexactError()
+	}
+	if isDay {
+		d.day = v1alpha1.DateOf(at)
+		return nil
 	}
 	d.seen = apiutil.Timestamp(at)
 	return nil
+}
+
+// resolveDay sets seen if the flag has a day, which only an all-day item can tell from its other due times.
+func (d *deadlineFlag) resolveDay(item *v1alpha1.WorkItem, now time.Time) error {
+	if d.day == "" {
+		return nil
+	}
+	if !deadline.CalendarOf(item).IsAllDay {
+		return d.inexactError()
+	}
+	d.seen = action.DueTimeOn(item, d.day, now)
+	return nil
+}
+
+func (d *deadlineFlag) inexactError() error {
+	return cmdutil.UsageErrorf(`invalid --due value %q: use the exact due time, such as 2026-12-01T09:00:00Z; `+
+		`"list -o wide" shows it`, d.text)
 }
 
 func (d *deadlineFlag) unknownError(item *v1alpha1.WorkItem) error {

@@ -23,7 +23,6 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
 	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
 	"github.com/workitem-operator/workitem-operator/internal/cli/spreadsheet"
-	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 )
 
 // importOptions holds the parameters of one "import" command.
@@ -126,7 +125,7 @@ func (o *importOptions) run(ctx context.Context, path string) error {
 	options.Defaults.Namespace = o.namespace
 	options.Existing = existing
 	earlierZone := importer.FindTimeZone(options.Name, existing)
-	if zone, ok := datetime.LoadZone(earlierZone); ok && !options.IsZoneChosen {
+	if zone, ok := v1alpha1.LoadZone(earlierZone); ok && !options.IsZoneChosen {
 		options.Zone = zone
 	}
 	im, errs := importer.Parse(table, options)

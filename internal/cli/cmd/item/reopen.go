@@ -109,7 +109,8 @@ func (r *requester) describeReopening(
 		output.Notes = append(output.Notes, note+describeEscalation(item, now))
 	} else if wasActive && result.Undone == history.UndoneCompletion && d.Origin == deadline.FromManifest {
 		output.Notes = append(output.Notes,
-			"stays due "+formatDueTime(item, d.Due, now)+", which spec.dueTime sets; change it there to return to an earlier deadline")
+			"stays due "+formatDueTime(item, d.Due, now)+", which spec."+deadline.ManifestField(item)+" sets; "+
+				"change it there to return to an earlier deadline")
 	}
 	return output
 }

@@ -42,7 +42,12 @@ func (r *requester) changeItems(cmd *cobra.Command, args []string, flags resourc
 	}
 	r.user.Name, err = cmdutil.CurrentUser(cmd.Context(), c)
 	r.Warn("could not record your user name", err)
-	return resource.ChangeItems(r.Factory, cmd, args, flags, change)
+	return resource.ChangeItems(r.Factory, cmd, args, flags, func(item *v1alpha1.WorkItem) (resource.ChangeResult, error) {
+		if err := r.due.resolveDay(item, r.Clock.Now()); err != nil {
+			return resource.ChangeResult{}, err
+		}
+		return change(item)
+	})
 }
 
 // apply applies an action to an item in memory.

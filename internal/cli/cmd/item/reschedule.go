@@ -102,10 +102,10 @@ func (o *rescheduleOptions) reschedule(item *v1alpha1.WorkItem) (resource.Change
 
 // describeTimeOfDay returns a note if the user has entered a time of day for an all-day item.
 func describeTimeOfDay(item *v1alpha1.WorkItem, entered string) []string {
-	if !item.Spec.AllDay || entered == "" || datetime.IsDay(entered) {
+	if !item.Spec.IsAllDay() || entered == "" || datetime.IsDay(entered) {
 		return nil
 	}
-	return []string{"notifies at that time, but is on time for the whole day unless you remove spec.allDay"}
+	return []string{"notifies at that time, but is on time for the whole day while it has spec.dueDate or spec.allDay"}
 }
 
 func (o *rescheduleOptions) describeRefusal(item *v1alpha1.WorkItem, result action.Result) error {

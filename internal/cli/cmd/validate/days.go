@@ -5,53 +5,28 @@ package validate
 
 import (
 	"fmt"
+	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 )
 
-// checkDueOffset notes a due time that is written with another day than the one that the item shows or renews from.
-func (v *validator) checkDueOffset(o object, item *v1alpha1.WorkItem) {
+// checkMidnight notes an all-day item whose dueTime is probably an unquoted date, which Kustomize turns into midnight UTC. That is
+// the day before in America. config/policy/warnings.yaml has the same rule.
+func (v *validator) checkMidnight(o object, item *v1alpha1.WorkItem) {
 	text, _, _ := unstructured.NestedString(o.Object.Object, "spec", "dueTime") // Decoding has discarded the offset.
-	written, err := time.Parse(time.RFC3339, text)
-	if err != nil || len(deadline.ListUnknownZones(item)) > 0 {
-		return
+	writtenDay, isMidnight := strings.CutSuffix(text, v1alpha1.DateSuffix)
+	if !isMidnight || !deadline.CanReschedule(item) {
+		return // A schedule or a source writes any time in UTC.
 	}
-	zone := deadline.DayZone(item, time.UTC)
-	day := written.In(zone).Format(time.DateOnly)
-	writtenDay := written.Format(time.DateOnly)
-	if day == writtenDay || isGenerated(item, written) {
-		return
-	}
-	_, offset := written.Zone()
-	if item.Spec.AllDay && zone.String() != "UTC" {
-		meant := time.Date(written.Year(), written.Month(), written.Day(), written.Hour(), written.Minute(), written.Second(), 0, zone)
-		meant = datetime.Later(meant, datetime.StartOfDay(written, zone)) // A DST change can skip midnight.
+	calendar := deadline.CalendarOf(item)
+	if day := calendar.Day(item.Spec.ManifestDueTime().Time); calendar.IsAllDay && day != writtenDay {
 		v.addNote(checkSettings, o.locate("spec.dueTime"), fmt.Sprintf(
-			"this is %s in %s; to keep %s, write %s", day, zone, writtenDay, meant.Format(time.RFC3339)))
-	} else if offset != 0 {
-		v.addNote(checkSettings, o.locate("spec.dueTime"), fmt.Sprintf(
-			"this is %s in %s, so messages and renewals can use that day; to keep %s, set spec.timeZone to the zone of the offset",
-			day, zone, writtenDay))
+			"this is %s in %s; for %s, replace it with dueDate: %[3]s", day, calendar.Zone, writtenDay))
 	}
-}
-
-// isGenerated reports whether a due time looks like one that the plugin, the board, a schedule or a source has written. They write
-// it in UTC, whatever its day is there. config/policy/warnings.yaml has the same rule.
-func isGenerated(item *v1alpha1.WorkItem, written time.Time) bool {
-	if _, offset := written.Zone(); offset != 0 {
-		return false
-	}
-	if item.Labels[v1alpha1.LabelSchedule] != "" || deadline.HasSource(item) {
-		return true
-	}
-	local := written.In(deadline.DayZone(item, time.UTC))
-	timeOfDay := time.Duration(local.Hour())*time.Hour + time.Duration(local.Minute())*time.Minute
-	return timeOfDay == datetime.DefaultTimeOfDay
 }
 
 // checkRenewalDay notes an item that renews from another day than it shows, as after a user has corrected only one of its zones.
@@ -71,7 +46,7 @@ func (v *validator) checkTemplateZone(o object, name string, next *time.Time) {
 		return
 	}
 	effect := "and can fall on another day in this zone"
-	if zone, isKnown := datetime.LoadZone(name); isKnown && next != nil {
+	if zone, isKnown := v1alpha1.LoadZone(name); isKnown && next != nil {
 		writtenDay := next.UTC().Format(time.DateOnly)
 		day := next.In(zone).Format(time.DateOnly)
 		if day != writtenDay {

@@ -19,7 +19,6 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datesource"
-	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
@@ -56,7 +55,7 @@ func decodeAndCheck[T any](o object, stored *unstructured.Unstructured, check fu
 }
 
 func (v *validator) checkItem(o object, item *v1alpha1.WorkItem) {
-	v.checkDueOffset(o, item)
+	v.checkMidnight(o, item)
 	v.checkRenewalDay(o, item)
 	clearUnknownZone(&item.Spec.TimeZone)
 	if renewal := item.Spec.Renewal; renewal != nil {
@@ -77,7 +76,7 @@ func (v *validator) checkItem(o object, item *v1alpha1.WorkItem) {
 	}
 	isMeantToNotify := len(lifecycle.ProviderNames(item)) > 0 || len(item.Spec.Reminders) > 0
 	if isMeantToNotify {
-		v.addWarning(checkSettings, o.locate("spec.dueTime"), "the item has no due time, so it sends no notifications; set dueTime")
+		v.addWarning(checkSettings, o.locate("spec.dueTime"), "the item has no due time, so it sends no notifications; set dueDate or dueTime")
 	}
 }
 
@@ -213,7 +212,7 @@ func checkSender(p *v1alpha1.NotificationProvider) error {
 // clearUnknownZone reports whether a time zone is known or unset. It clears an unknown one, because the rules stop at their
 // first error.
 func clearUnknownZone(name *string) bool {
-	if _, isKnown := datetime.LoadZone(*name); isKnown || *name == "" {
+	if _, isKnown := v1alpha1.LoadZone(*name); isKnown || *name == "" {
 		return true
 	}
 	*name = ""

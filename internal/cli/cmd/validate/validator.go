@@ -178,8 +178,8 @@ func (v *validator) checkUniqueName(o object) {
 	}
 }
 
-// checkSchema returns the object as the API server would store it. Unknown fields are errors, but leave isValid true, because the
-// stored object does not have them. So do unknown time zones, which the other checks ignore.
+// checkSchema returns the object as the API server would store it. Unknown fields and time zones are errors, but leave
+// isValid true, because the other checks can run without them.
 func (v *validator) checkSchema(o object) (stored *unstructured.Unstructured, isValid bool) {
 	stored, errs := schema.DryRunCreate(&o.Object)
 	isValid = !slices.ContainsFunc(errs, func(err *field.Error) bool {
@@ -207,7 +207,7 @@ func (v *validator) checkSchema(o object) (stored *unstructured.Unstructured, is
 // findUnknownZone returns the value of a field if it is an unknown time zone, and otherwise "".
 func (o object) findUnknownZone(path string) string {
 	name, _, _ := unstructured.NestedString(o.Object.Object, strings.Split(path, ".")...)
-	if _, isKnown := datetime.LoadZone(name); isKnown || !strings.HasSuffix(path, ".timeZone") {
+	if _, isKnown := v1alpha1.LoadZone(name); isKnown || !strings.HasSuffix(path, ".timeZone") {
 		return ""
 	}
 	return name
@@ -217,7 +217,11 @@ func (o object) findUnknownZone(path string) string {
 func describeFieldError(err field.Error, kind string) string {
 	const maxValueBytes = 100
 	if err.Detail == schema.UnknownField {
-		return "unknown field; check its spelling and indentation"
+		message := "unknown field; check its spelling and indentation"
+		if names := schema.ListSiblings(kind, err.Field); len(names) > 0 {
+			message += ". The fields here are " + strings.Join(names, ", ")
+		}
+		return message
 	}
 	value, _ := json.Marshal(err.BadValue)
 	if kind == v1alpha1.KindNotificationProvider || len(value) > maxValueBytes {
@@ -226,6 +230,9 @@ func describeFieldError(err field.Error, kind string) string {
 	err.Detail = strings.TrimPrefix(err.Detail, err.Field+" in body ")
 	if form := schema.DescribeForm(kind, err.Field); err.Type == field.ErrorTypeTypeInvalid && form != "" {
 		err.Detail += "; use the form " + form
+	}
+	if requirement := schema.DescribeText(kind, err.Field); err.Type == field.ErrorTypeTypeInvalid && requirement != "" {
+		err.Detail += "; " + requirement
 	}
 	return err.ErrorBody()
 }

@@ -5,6 +5,7 @@ package upgrade
 
 import (
 	"errors"
+	"fmt"
 	"net/http"
 	"os"
 	"os/exec"
@@ -107,4 +108,42 @@ func runChangelogStep(env *framework.Env, title string) string {
 		env.T.Fatalf("%s: %v\n%s", title, err, out)
 	}
 	return string(out)
+}
+
+// The changelog announces one more message for each time that the previous release leads again.
+func TestItemsReopenAgainAfterTheReleaseHasLed(t *testing.T) {
+	t.Parallel()
+	binary := framework.BuildRelease(t, framework.PreviousRelease, "manager")
+	env := framework.New(t)
+	start := func(name, binary, controllers string, count int) *framework.Process {
+		return env.StartProcessWith(launch.Options{
+			Name: name, Binary: binary, Proxy: env.Proxy(name), Controllers: count, Flags: []string{"--controllers=" + controllers},
+		})
+	}
+	owner := env.Provider("owner", deliverytest.AlwaysStatus(http.StatusOK))
+	boss := env.Provider("boss", deliverytest.AlwaysStatus(http.StatusOK))
+	start("dispatcher", "", options.Dispatcher, 2)
+	reopened := []string{"completed", "cancelled", "snoozed"}
+	for term := range int32(2) {
+		released := start(fmt.Sprint("released-", term), binary, options.WorkItem, 1)
+		if term == 0 {
+			silenceItems(env)
+		}
+		for _, name := range reopened {
+			env.EventuallyItem(name, "is silenced", framework.Soon, func(item *v1alpha1.WorkItem) bool {
+				return item.Status.Phase != v1alpha1.PhaseOverdue
+			})
+		}
+		env.Await("stopping the release", released.Stop())
+		current := start(fmt.Sprint("current-", term), "", options.WorkItem, 1)
+		for _, name := range reopened {
+			env.EventuallyItem(name, "has notified", framework.Soon, func(item *v1alpha1.WorkItem) bool {
+				return item.Status.Phase == v1alpha1.PhaseOverdue && item.Status.Occurrence == term+1 && !hasPendingNotification(item)
+			})
+		}
+		env.Await("stopping this version", current.Stop())
+	}
+	if got, want := len(owner.Calls()), 2*len(reopened); got != want || len(boss.Calls()) > 0 {
+		t.Errorf("the owner got %d messages and the boss %d, want %d and none", got, len(boss.Calls()), want)
+	}
 }

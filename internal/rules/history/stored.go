@@ -30,7 +30,7 @@ func FindMoveAfterFinishing(item *v1alpha1.WorkItem, now time.Time) (finishedDue
 	if deadline.HasSource(item) {
 		return nil, false // The source creates another item for the new date.
 	}
-	moves := listMovesSinceFinishing(Of(item, now).Actions)
+	moves := listMovesSinceFinishing(omitReappliedFinishes(item, Of(item, now).Actions))
 	if len(moves) == 0 {
 		return nil, false
 	}
@@ -46,6 +46,28 @@ func FindMoveAfterFinishing(item *v1alpha1.WorkItem, now time.Time) (finishedDue
 		return nil, false // This corrects the record of past work, and silences no deadline.
 	}
 	return finishedDue, true
+}
+
+// omitReappliedFinishes removes the records that a163f13e adds if it becomes the leader again during a rollout. It applies a lapsed
+// completion or cancellation again, and records that as a new one without a user, although no one has reopened the item.
+func omitReappliedFinishes(item *v1alpha1.WorkItem, actions []v1alpha1.ActionRecord) []v1alpha1.ActionRecord {
+	finish := item.Spec.FindAction(v1alpha1.ActionType(item.Spec.State))
+	if item.Status.Due != "" || finish.DueTime.Equal(item.CurrentDueTime()) {
+		return actions
+	}
+	var kept []v1alpha1.ActionRecord
+	mayHaveLapsed := false
+	for _, action := range actions {
+		if action.Type == finish.Type && action.Time == nil && mayHaveLapsed {
+			continue
+		}
+		kept = append(kept, action)
+		if action.Type == v1alpha1.ActionCompleted || action.Type == v1alpha1.ActionCancelled || action.Type == v1alpha1.ActionReopened {
+			// A completion with a time also names its due time, so it has not silenced the next one.
+			mayHaveLapsed = action.Type == finish.Type && (action.Type == v1alpha1.ActionCancelled || action.Time == nil)
+		}
+	}
+	return kept
 }
 
 // listMovesSinceFinishing returns the changes of the due time since the last completion or cancellation, oldest first.

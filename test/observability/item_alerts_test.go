@@ -72,7 +72,10 @@ func TestItemAlertsFollowTheDeadline(t *testing.T) {
 	t.Parallel()
 	env, am := startItemAlerts(t)
 	env.Item("cancelled", wrappers.DueIn(day))
-	env.Item("late", wrappers.DueIn(-day))
+	env.Item("late", func(item *v1alpha1.WorkItem) {
+		item.Spec.DueTime = nil
+		item.Spec.DueDate = "2020-01-01"
+	})
 	env.Item("moved", wrappers.DueIn(30*day))
 	env.Item("renewed", wrappers.DueIn(day))
 	env.Item("soon", wrappers.DueIn(day))

@@ -43,6 +43,7 @@ func (w *world) editUserDate(ctx context.Context, item *v1alpha1.WorkItem, s ste
 		}
 		if d := deadline.Of(item); item.Spec.AllDay && d.Origin == deadline.FromManifest && !d.IsRenewed() {
 			a.Kind = oracle.Complete // The manifest has only changed the hour of that day.
+			return w.runKeepingSnooze(ctx, item, "complete", "--due", formatTimestamp(a.Time), "--next", "none")
 		}
 		return w.runCommand(ctx, item, defaultUser, "complete", "--due", formatTimestamp(a.Time))
 	}

@@ -1158,8 +1158,8 @@ mutations:
     mechanism: an action lapses when its item gets another deadline
     change: an item that was cancelled or snoozed stays silent for next year's date
     file: internal/rules/deadline/moved.go
-    old: moved.State = v1alpha1.MovedActionLapsed
-    new: moved.State = v1alpha1.MovedActionHolding
+    old: state = v1alpha1.MovedActionLapsed
+    new: state = v1alpha1.MovedActionHolding
     package: ./internal/cli/cmd/item
     tests: ^Test(Finishing|Silencing)_HoldsForItsDate$
 

@@ -21,8 +21,8 @@ const namespace = "demo"
 var (
 	// sampleURL matches the URL in the samples, which is replaced with that of the local receiver.
 	sampleURL = regexp.MustCompile(`https://hooks\.example\.com`)
-	// sampleDue matches a sample's due time, which is too far away for the demo.
-	sampleDue = regexp.MustCompile(`(?m)^(\s*dueTime:).*$`)
+	// sampleDue matches a sample's due day or time, which is too far away for the demo.
+	sampleDue = regexp.MustCompile(`(?m)^(\s*)due(?:Date|Time):.*$`)
 	// sampleAfter matches the delay of an escalation step.
 	sampleAfter = regexp.MustCompile(`(?m)^(\s*- after:).*$`)
 )
@@ -40,7 +40,7 @@ func renderSamples(root, receiver string, due time.Time) (string, error) {
 			return "", fmt.Errorf("reading a sample: %w", err)
 		}
 		text := sampleURL.ReplaceAllString(string(raw), receiver)
-		text = sampleDue.ReplaceAllString(text, `$1 "`+due.UTC().Format(time.RFC3339)+`"`)
+		text = sampleDue.ReplaceAllString(text, `${1}dueTime: "`+due.UTC().Format(time.RFC3339)+`"`)
 		step := 0
 		text = sampleAfter.ReplaceAllStringFunc(text, func(line string) string {
 			step++

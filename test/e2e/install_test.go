@@ -102,7 +102,10 @@ func checkSamples(env *framework.Env, r *result) {
 		}()
 	}
 	for name, notifications := range map[string]int{"renew-ingress-certificate": 1, "rotate-database-password": 3} {
-		env.ChangeItem(name, func(item *v1alpha1.WorkItem) { item.Spec.DueTime = wrappers.DueTime(time.Now().Add(-25 * time.Hour)) })
+		env.ChangeItem(name, func(item *v1alpha1.WorkItem) {
+			item.Spec.DueDate = ""
+			item.Spec.DueTime = wrappers.DueTime(time.Now().Add(-25 * time.Hour))
+		})
 		env.AwaitReported(name, v1alpha1.NotificationSent, notifications)
 	}
 }

@@ -222,7 +222,7 @@ func (b *backlog) dispatch(t *testing.T, r *Reconciler, d time.Duration) cost {
 func TestRetriesStayCheapWithAThousandOutboxes(t *testing.T) {
 	t.Parallel()
 	const size = 1000
-	const sample = 3 * time.Minute
+	const sample = 10 * time.Minute
 	// The circuit breaker allows a request every 15 seconds. Each one writes the Lease, its start and its outcome.
 	probesIn := func(d time.Duration) int { return int(d/(15*time.Second)) + 1 }
 	// These requests open the circuit breaker, or are in flight by then.
@@ -253,7 +253,7 @@ func TestRetriesStayCheapWithAThousandOutboxes(t *testing.T) {
 				}
 				wantAtMost("the first "+tc.start.String(), b.dispatch(t, r, tc.start), tc.firstAttempts+opening+probesIn(tc.start))
 				time.Sleep(7 * 24 * time.Hour)
-				wantAtMost("three minutes after a week", b.dispatch(t, r, sample), probesIn(sample))
+				wantAtMost("ten minutes after a week", b.dispatch(t, r, sample), probesIn(sample))
 
 				b.status = http.StatusOK
 				wantAtMost("the recovery", b.dispatch(t, r, 11*time.Minute), size) // The longest backoff is ten minutes.

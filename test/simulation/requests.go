@@ -11,6 +11,7 @@ import (
 	"fmt"
 	"net/http"
 	"net/url"
+	"regexp"
 	"strings"
 	"time"
 
@@ -97,7 +98,7 @@ func (l *longRun) try(ctx context.Context, r request) (oracle.Entry, *v1alpha1.W
 		e.Response = strings.Join(strings.Fields(out+errOut), " ")
 		e.IsOffered = true
 		e.IsWarned = errOut != ""
-		e.AsksForDay = strings.Contains(errOut, "has no time zone, so it would next be due")
+		e.AsksForDay = namesTwoDays(errOut, r.user.zone)
 	case oracle.Link:
 		err = r.submit(s.browseLinks(ctx), r.link, &e)
 	case oracle.Board:
@@ -107,6 +108,19 @@ func (l *longRun) try(ctx context.Context, r request) (oracle.Entry, *v1alpha1.W
 	}
 	e.Text = fmt.Sprintf("%s (%s) via %s: %s", r.user.name, r.user.zone, r.Via, e.Text)
 	return e, s.store.objects.findItem(longItemName), err
+}
+
+var zoneRefusal = regexp.MustCompile(`has no time zone, so it would next be due (\S+) if days count in yours, but (\S+) if`)
+
+// namesTwoDays reports whether the plugin has refused a renewal, and offers two times that are on different days for the user.
+func namesTwoDays(errOut string, zone *time.Location) bool {
+	match := zoneRefusal.FindStringSubmatch(errOut)
+	if match == nil {
+		return false
+	}
+	forUser, userErr := time.Parse(time.RFC3339, match[1])
+	inUTC, utcErr := time.Parse(time.RFC3339, match[2])
+	return userErr == nil && utcErr == nil && v1alpha1.DateOf(forUser.In(zone)) != v1alpha1.DateOf(inUTC.In(zone))
 }
 
 // listArgs returns the command line. Its durations are those of the pages' buttons.

@@ -27,5 +27,6 @@ func LeadTime(item *v1alpha1.WorkItem, lead datetime.LeadTime, due time.Time) ti
 	if lead.Months() == 0 {
 		return lead.Before(due) // The zone can be costly to find.
 	}
-	return lead.Before(due.In(DayZone(item, time.UTC)))
+	zone, _ := item.Spec.DayZone()
+	return lead.Before(due.In(zone))
 }

@@ -63,8 +63,9 @@ func omitReappliedFinishes(item *v1alpha1.WorkItem, actions []v1alpha1.ActionRec
 		}
 		kept = append(kept, action)
 		if action.Type == v1alpha1.ActionCompleted || action.Type == v1alpha1.ActionCancelled || action.Type == v1alpha1.ActionReopened {
-			// A completion with a time also names its due time, so it has not silenced the next one.
-			mayHaveLapsed = action.Type == finish.Type && (action.Type == v1alpha1.ActionCancelled || action.Time == nil)
+			// A completion with a record also names its due time, so it has not silenced the next one.
+			hasRecord := action.Time != nil || action.By != "" || action.Note != ""
+			mayHaveLapsed = action.Type == finish.Type && (action.Type == v1alpha1.ActionCancelled || !hasRecord)
 		}
 	}
 	return kept

@@ -68,3 +68,36 @@ func TestSnoozeHidesOnlyADueTimeThatItsUserNeverSaw(t *testing.T) {
 		})
 	}
 }
+
+// The manifest has moved the item after its first completion, and the second one is only spec.state. a163f13e stores the same
+// history if it applies a lapsed completion again, but that one had no record.
+func TestSecondCompletionCountsUnlessTheFirstMayHaveLapsed(t *testing.T) {
+	t.Parallel()
+	march := func(year int) *metav1.Time { return new(metav1.Date(year, time.March, 1, 9, 0, 0, 0, time.UTC)) }
+	for name, tc := range map[string]struct {
+		first    v1alpha1.ActionRecord
+		isSilent bool
+	}{
+		"with a time": {v1alpha1.ActionRecord{Time: march(2026)}, false},
+		"with a user": {v1alpha1.ActionRecord{By: "ada"}, false},
+		"with a note": {v1alpha1.ActionRecord{Note: "filed"}, false},
+		"anonymous":   {v1alpha1.ActionRecord{}, true},
+	} {
+		first := tc.first
+		first.Type = v1alpha1.ActionCompleted
+		first.DueTime = march(2026)
+		first.RecordedTime = march(2026)
+		moved := new(metav1.Date(2026, time.April, 1, 9, 0, 0, 0, time.UTC))
+		now := new(metav1.Date(2027, time.February, 1, 9, 0, 0, 0, time.UTC))
+		item := &v1alpha1.WorkItem{Spec: v1alpha1.WorkItemSpec{State: v1alpha1.StateCompleted, DueTime: march(2027)}}
+		item.Status.Phase = v1alpha1.PhaseCompleted
+		item.Status.History = &v1alpha1.History{Observed: v1alpha1.ObservedSpec{DueTime: march(2027)}, Actions: []v1alpha1.ActionRecord{
+			first,
+			{Type: v1alpha1.ActionRescheduled, DueTime: march(2026), NewDueTime: march(2027), RecordedTime: moved},
+			{Type: v1alpha1.ActionCompleted, DueTime: march(2027), RecordedTime: now},
+		}}
+		if _, got := history.FindMoveAfterFinishing(item, now.Time); got != tc.isSilent {
+			t.Errorf("a first completion %s: silent is %t, want %t", name, got, tc.isSilent)
+		}
+	}
+}

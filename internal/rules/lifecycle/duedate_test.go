@@ -14,6 +14,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/action"
+	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
@@ -344,5 +345,50 @@ func TestReminderThatUTCHasSentIsNotRepeatedInTheZone(t *testing.T) {
 	w.runUntil(due.Add(-time.Hour))
 	if sent != 2 || len(w.sent) != sent {
 		t.Errorf("got %q, want one reminder for each provider", w.sent)
+	}
+}
+
+// In UTC, 1mo before 1 March in Sydney is a day before 30d, and in Sydney two days after it.
+func TestMonthThatUTCHasSentLeavesTheLaterReminder(t *testing.T) {
+	t.Parallel()
+	due := time.Date(2027, time.March, 1, 9, 0, 0, 0, mustLoadZone(t, "Australia/Sydney"))
+	w := newDayWorld(t, due.Add(-40*fullDay), func(spec *v1alpha1.WorkItemSpec) {
+		spec.DueTime = wrappers.DueTime(due)
+		spec.Reminders = []v1alpha1.Reminder{{Before: "1mo", Notify: targets(team)}, {Before: "30d", Notify: targets(team, "boss")}}
+	})
+	w.runUntil(due.Add(-30*fullDay - time.Hour))
+	w.item.Spec.TimeZone = "Australia/Sydney"
+	w.runUntil(due.Add(-time.Hour))
+	if len(w.sent) != 3 {
+		t.Errorf("got %q, want 1mo for the team, and 30d for the team and the boss", w.sent)
+	}
+}
+
+func TestLateItemGetsOneOfTwoRemindersThatUTCOrdersDifferently(t *testing.T) {
+	t.Parallel()
+	due := time.Date(2027, time.March, 1, 0, 0, 0, 0, time.UTC)
+	w := newDayWorld(t, due.Add(-20*fullDay), func(spec *v1alpha1.WorkItemSpec) {
+		spec.TimeZone = "Australia/Sydney"
+		spec.Reminders = []v1alpha1.Reminder{{Before: "1mo", Notify: targets(team)}, {Before: "30d", Notify: targets(team)}}
+		writeDay(t, spec, due, 0)
+	})
+	w.runUntil(due.Add(-fullDay))
+	if len(w.sent) != 1 {
+		t.Errorf("got %q, want one reminder", w.sent)
+	}
+}
+
+// The manager's cache does not have the record of an import, so the plugin would predict another day.
+func TestReminderIgnoresTheZoneOfAnImport(t *testing.T) {
+	t.Parallel()
+	due := time.Date(2027, time.March, 1, 9, 0, 0, 0, mustLoadZone(t, "Australia/Sydney"))
+	item := wrappers.MakeWorkItem("tax", "ops").Obj()
+	item.Annotations = map[string]string{v1alpha1.AnnotationLastImported: `{"timeZone":"Australia/Sydney"}`}
+	month, err := datetime.ParseLeadTime("1mo")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got := deadline.LeadTime(item, month, due); got != 31*fullDay {
+		t.Errorf("1mo is %s, want the 31 days of UTC", got)
 	}
 }

@@ -64,6 +64,18 @@ func listReminders(item *v1alpha1.WorkItem, due time.Time) []reminder {
 	return reminders
 }
 
+// isCoveredBy reports whether a recorded reminder is r, or is closer to the due time and so replaces it.
+func (r reminder) isCoveredBy(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
+	before, due, isReminder := parsePlanned(item, in)
+	if !isReminder || !due.Equal(r.at.Add(r.before).Truncate(time.Second)) || before > r.before {
+		return false
+	}
+	// For example, 1mo was sent 31 days ahead, before the item had the zone in which it has 28. A reminder of 30d still follows.
+	keyLength, _, _ := intent.ParseReminder(in)
+	wasPlannedEarlier := keyLength > r.keyLength && apiutil.TimeOf(in.TransitionTime).Before(r.at)
+	return !wasPlannedEarlier
+}
+
 // parsePlanned is intent.ParseReminder with the lead time at which the reminder is planned, and not the one in its key. In Sydney,
 // 1mo before 1 March has the key of 31 days, but follows a reminder of 30d.
 func parsePlanned(item *v1alpha1.WorkItem, in *v1alpha1.Intent) (before time.Duration, due time.Time, ok bool) {

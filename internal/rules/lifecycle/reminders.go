@@ -186,16 +186,12 @@ func (r reminder) planTime(quiet *v1alpha1.QuietHours, now time.Time) time.Time 
 //
 // A reminder to another provider counts too, with two exceptions that the code explains. A provider that a user adds later
 // therefore does not get a reminder whose time has passed.
-func wasReminded(item *v1alpha1.WorkItem, d *Decision, r reminder, provider string) bool {
+func wasReminded(item *v1alpha1.WorkItem, r reminder, provider string) bool {
 	_, latest := intent.LatestReminders(item.Status.Notifications)
 	var hasFiredForOthers, wasDropped bool
 	for i := range item.Status.Notifications {
 		in := &item.Status.Notifications[i]
-		before, due, isReminder := parsePlanned(item, in)
-		if !isReminder {
-			continue
-		}
-		if due.Unix() != d.ReminderDueTime.Unix() || before > r.before {
+		if !r.isCoveredBy(item, in) {
 			continue
 		}
 		// Only an edit passes a failed reminder on, so that an upgrade sends nothing.
@@ -342,7 +338,7 @@ func findResendNumber(item *v1alpha1.WorkItem, d *Decision, r reminder, provider
 		_, number = listResendable(item)
 		return number, number <= maxResends
 	}
-	if !wasReminded(item, d, r, provider) {
+	if !wasReminded(item, r, provider) {
 		return 0, true
 	}
 	if !isEdited(item) {
@@ -375,8 +371,7 @@ func findResendNumber(item *v1alpha1.WorkItem, d *Decision, r reminder, provider
 func needsResendAfterReturn(item *v1alpha1.WorkItem, d *Decision, r reminder, provider string) (isNeeded bool) {
 	for i := range item.Status.Notifications {
 		in := &item.Status.Notifications[i]
-		before, due, _ := parsePlanned(item, in)
-		if in.ProviderName != provider || due.Unix() != d.ReminderDueTime.Unix() || before > r.before {
+		if in.ProviderName != provider || !r.isCoveredBy(item, in) {
 			continue
 		}
 		if !isLostInMove(item, d, r, in) {

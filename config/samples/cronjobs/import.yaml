@@ -50,7 +50,7 @@ spec:
             - --repeat=1d
             - --time-zone=Europe/Berlin
             - --yes
-            # The file is applied, but the Job fails while it is in doubt whether a row is done. Its log has the remedy.
+            # The file is applied, but the Job fails while it is in doubt which deadline of a row is done. Its log has the remedy.
             - --strict
             securityContext:
               allowPrivilegeEscalation: false

@@ -15,40 +15,43 @@ import (
 
 var dueHeaderPattern = regexp.MustCompile(`due|deadline|expir|enddate|valid(until|to)`)
 
-// warnOfHiddenColumns warns if the due date, the status or the date of completion is read from a hidden column. These values
-// decide whether an item notifies, and the user does not see them in the workbook. A column chosen with --column needs no
-// warning.
-func (p *parser) warnOfHiddenColumns(table *spreadsheet.Table) {
-	for _, field := range []Field{FieldDue, FieldStatus, FieldCompletedAt} {
+// checkHiddenColumns rejects a hidden column that decides whether or when an item notifies, unless the user has chosen it.
+func (p *parser) checkHiddenColumns(table *spreadsheet.Table) error {
+	for _, field := range []Field{FieldDue, FieldTime, FieldStatus, FieldCompletedAt} {
 		column, isUsed := p.columns.index[field]
-		isChosen := p.Mapping[field] != ""
-		if isUsed && table.IsHidden[column] && !isChosen {
-			p.Warnings = append(p.Warnings, fmt.Sprintf("the %s column %s is hidden; confirm it or choose another with "+
-				"--column %[1]s=HEADER", field, p.columns.describe(column)))
+		if isUsed && table.IsHidden[column] && p.Mapping[field] == "" {
+			return fmt.Errorf("the %s column %s is hidden; confirm it with %s, or choose another",
+				field, p.columns.describe(column), formatColumnFlag(field, p.columns.readHeader(field)))
 		}
 	}
+	return nil
 }
 
 // checkOtherDateColumns guards against reading the due dates from the wrong column. It looks for dates in the visible columns
-// that the import ignores:
-//   - If the due column is hidden, every such column is an error.
-//   - If the due column is visible, a column with a header such as "Expiry" gives a warning.
+// that the import ignores.
 func (p *parser) checkOtherDateColumns(table *spreadsheet.Table) error {
 	if p.Mapping.isSpecified(FieldDue) {
 		return nil // The user has decided with --column.
 	}
 	due := p.columns.index[FieldDue]
+	isEndDate := strings.HasPrefix(extractHeaderName(p.columns.readHeader(FieldDue)), "enddate")
+	var undated []spreadsheet.Row
+	for _, row := range table.Rows {
+		if isEndDate && newDateCell(row.Cell(due)).text == "" {
+			undated = append(undated, row)
+		}
+	}
 	for column, header := range table.Header.Cells {
 		if p.columns.isUsed(column) || table.IsHidden[column] {
 			continue
 		}
-		if table.IsHidden[due] && hasDates(table.Rows, column) {
-			return fmt.Errorf("row %d: the due column %s is hidden, and %s also has dates; choose one with --column due=HEADER",
-				table.Header.Number, p.columns.describe(due), p.columns.describe(column))
-		}
-		if dueHeaderPattern.MatchString(normalizeHeader(header.Text)) && hasDates(table.Rows, column) {
-			p.Warnings = append(p.Warnings, fmt.Sprintf("the dates in %s are not tracked, only those in %s; choose with "+
-				"--column due=HEADER", p.columns.describe(column), p.columns.describe(due)))
+		isRival := table.IsHidden[due] || dueHeaderPattern.MatchString(normalizeHeader(header.Text))
+		// A calendar has no end date for an event of one day. A contract with only a start date has no deadline.
+		isEventDate := slices.Contains([]string{"date", "eventdate"}, extractHeaderName(header.Text))
+		if (isRival && hasDates(table.Rows, column)) || (isEventDate && hasDates(undated, column)) {
+			return fmt.Errorf("row %d: both %s and %s can have the due dates; choose one with %s or %s", table.Header.Number,
+				p.columns.describe(due), p.columns.describe(column),
+				formatColumnFlag(FieldDue, p.columns.readHeader(FieldDue)), formatColumnFlag(FieldDue, header.Text))
 		}
 	}
 	return nil
@@ -63,12 +66,12 @@ func hasDates(rows []spreadsheet.Row, column int) bool {
 	})
 }
 
-// checkQuotes warns about rows that are lost because of stray quotes in a CSV file. If line 3 opens a quote and line 6 closes it,
+// checkQuotes rejects a CSV file that loses rows because of stray quotes. If line 3 opens a quote and line 6 closes it,
 // the lines between them become the text of one cell. A line in such a cell counts as a lost row if it has a date in the position
 // of the due column.
-func (p *parser) checkQuotes(table *spreadsheet.Table) {
+func (p *parser) checkQuotes(table *spreadsheet.Table) error {
 	if !p.columns.has(FieldDue) {
-		return
+		return nil
 	}
 	var rows []int
 	for _, row := range table.Rows {
@@ -78,17 +81,17 @@ func (p *parser) checkQuotes(table *spreadsheet.Table) {
 		}
 	}
 	if len(rows) > 0 {
-		p.Warnings = append(p.Warnings, spreadsheet.FormatRows(rows)+": a quoted cell contains lines that look like rows, and they are "+
-			"not imported; if they are rows, remove the quote at the start of the cell")
+		return fmt.Errorf("%s: a quoted cell contains lines that look like rows; if they are rows, remove the quote at the start of the "+
+			"cell, and otherwise save the file as xlsx", spreadsheet.FormatRows(rows))
 	}
+	return nil
 }
 
-// checkConvertedDates warns if a spreadsheet program seems to have swapped day and month before the file was saved.
+// checkConvertedDates rejects the rows in which a spreadsheet program may have swapped day and month.
 //
 // Suppose that a user enters 03/04/2027 and 13/04/2027, both in April. A program that expects the month first converts the first
-// cell to 2027-03-04. It leaves the second as text, because there is no month 13. So the warning appears if the due column has
-// both kinds of cells. A correct date such as 2027-04-20 does not prevent the warning, because the user may have pasted the other
-// dates later.
+// cell to 2027-03-04. It leaves the second as text, because there is no month 13. So both kinds of cells in the due column are
+// the sign. A correct date such as 2027-04-20 does not disprove it, because the user may have pasted the other dates later.
 func (p *parser) checkConvertedDates() {
 	var converted []*Entry
 	hasUnconverted := false
@@ -101,17 +104,14 @@ func (p *parser) checkConvertedDates() {
 			converted = append(converted, entry)
 		}
 	}
-	if !hasUnconverted || len(converted) == 0 {
+	if !hasUnconverted {
 		return
 	}
-	var rows []int
 	for _, entry := range converted {
-		rows = append(rows, entry.Row)
+		p.refuse(entry.Row, "day and month may be swapped, such as %s for %s, because a spreadsheet program seems to have converted only "+
+			"the dates with a day up to 12; check these cells, and then write all dates like 2027-03-01",
+			extractDay(entry.localDue), swapDayAndMonth(entry.localDue))
 	}
-	example := converted[0].localDue
-	p.Warnings = append(p.Warnings, fmt.Sprintf("%s: day and month may be swapped, such as %s for %s, because a spreadsheet "+
-		"program seems to have converted only the dates with a day up to 12; check these cells, and then write all dates like "+
-		"2027-03-01", spreadsheet.FormatRows(rows), example[:len(time.DateOnly)], swapDayAndMonth(example)))
 }
 
 // isLeftAsText reports whether a row's due cell is like 13/04/2027: it has only numbers, and its day is above 12. A spreadsheet

@@ -18,7 +18,7 @@ import (
 var doneFields = []Field{FieldStatus, FieldCompletedAt}
 
 // rememberedFields are the fields whose --column flag also applies to later runs.
-var rememberedFields = []Field{FieldID, FieldName, FieldStatus, FieldCompletedAt, FieldRemind}
+var rememberedFields = []Field{FieldID, FieldName, FieldTime, FieldStatus, FieldCompletedAt, FieldRemind}
 
 // keyFields are remembered only if they are ignored, which is the remedy for renumbered rows.
 var keyFields = []Field{FieldID, FieldName}
@@ -154,7 +154,7 @@ func (p *parser) isDoneDenied(entry *Entry) bool {
 		return false
 	}
 	ignored := p.unfiltered.decideDone(entry)
-	return ignored.doubt != "" || ignored.isRejected()
+	return ignored.isRejected()
 }
 
 var plainHeaderPattern = regexp.MustCompile(`^[\pL\d ()]*$`)

@@ -38,6 +38,7 @@ func (m Mapping) mapColumns(table *spreadsheet.Table) (columns, error) {
 			candidates[field] = parts[:1] // Pass on only the first, because assign treats several candidates as a conflict.
 		}
 	}
+	mapped.separateTimeColumn(table, candidates)
 	for _, field := range Fields {
 		found := preferVisible(table, candidates[field])
 		if err := mapped.assign(field, found, m); err != nil {
@@ -60,6 +61,9 @@ func (m Mapping) mapColumns(table *spreadsheet.Table) (columns, error) {
 	// Items without due dates never notify. A user who wants such items must confirm that with an empty --column due=.
 	if !mapped.has(FieldDue) && !m.isSpecified(FieldDue) {
 		return mapped, mapped.newMissingError(FieldDue)
+	}
+	if mapped.has(FieldDue) && !mapped.has(FieldTime) && !m.isSpecified(FieldTime) {
+		return mapped, mapped.findTimeColumn(table)
 	}
 	return mapped, nil
 }
@@ -159,6 +163,8 @@ func (c columns) canSet(field Field) bool {
 // The user can choose several columns for the ID or the due date:
 //   - With --column id=App+Key, the cells "shop" and "7" give "shop 7". The cells of the header row are always joined like this.
 //   - With --column due=A+B, the result is the cell that has a value. If both have one, the result has a Problem.
+//
+// A due cell includes the time of day from its own column.
 func (c columns) readCell(row spreadsheet.Row, field Field) spreadsheet.Cell {
 	if !c.has(field) {
 		return spreadsheet.Cell{}
@@ -176,6 +182,9 @@ func (c columns) readCell(row spreadsheet.Row, field Field) spreadsheet.Cell {
 		} else {
 			cell.Problem = "the row also has a value in " + c.describe(column) + "; give each date its own row"
 		}
+	}
+	if field == FieldDue && !shouldJoin {
+		return c.addTime(cell, row)
 	}
 	return cell
 }

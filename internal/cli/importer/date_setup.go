@@ -28,8 +28,8 @@ func (p *parser) prepareDates() error {
 }
 
 // prepareDueColumn sets p.dueColumn, which knows the date order and the time zone of the due dates. It fails if the header states
-// another order than --date-format. It warns if the header has a remark such as "(Pacific)", which may be a time zone but is not
-// recognized.
+// another order than --date-format. It also fails if the header has a remark such as "(Pacific)", which may be a time zone but is
+// not recognized.
 func (p *parser) prepareDueColumn(cells []dateCell) error {
 	header := p.columns.readHeader(FieldDue)
 	column, zoneName := p.newColumnWithHeader(header, cells)
@@ -43,11 +43,12 @@ func (p *parser) prepareDueColumn(cells []dateCell) error {
 	p.dueColumn = column
 	p.HeaderZone = zoneName
 
-	// Warn only if a cell has a time of day. For a date without a time, the zone makes little difference.
 	mayNameUnknownZone := zoneName == "" && hasUnknownRemark(header)
-	if mayNameUnknownZone && slices.ContainsFunc(cells, dateCell.hasTimeOfDay) {
-		p.Warnings = append(p.Warnings, fmt.Sprintf("the remark in the header %s is ignored; if it is a time zone, write UTC or a name "+
-			"such as America/New_York instead", spreadsheet.Quote(header)))
+	isSettled := p.IsZoneChosen && p.Mapping.isSpecified(FieldDue)
+	// For a date without a time, the zone makes little difference.
+	if mayNameUnknownZone && !isSettled && slices.ContainsFunc(cells, dateCell.hasTimeOfDay) {
+		return fmt.Errorf("the remark in the header %s may be a time zone; write UTC or a name such as America/New_York instead, or "+
+			"ignore it with %s and --time-zone", spreadsheet.Quote(header), formatColumnFlag(FieldDue, header))
 	}
 	return nil
 }

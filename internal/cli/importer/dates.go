@@ -141,19 +141,6 @@ func isPlainNumber(cell spreadsheet.Cell) bool {
 	return cell.Date != "" && plainNumberPattern.MatchString(cell.Text)
 }
 
-// isUsable reports whether --skip-undated keeps the row of a due cell. It is true for every cell that has the form of a date,
-// even an impossible one such as 31/02/2027. The user then gets an error for the typo, instead of losing the row.
-func (d dateCell) isUsable() bool {
-	if d.isOrderDependent() {
-		return true
-	}
-	if d.text == "" {
-		return false
-	}
-	_, err := parseDue(d.text, time.UTC, 0)
-	return !errors.Is(err, errNumber) && !errors.Is(err, errNotADate)
-}
-
 // findOrders returns the orders in which a cell means the day of localTime. For the cell 03/04/2027 and the time "2027-04-03
 // 09:00:00", the result is DayFirst. A cell such as 2027-04-03 means the same in every order, so it gives all orders if the day
 // matches, and otherwise none.
@@ -214,7 +201,7 @@ func formatDay(year, month, day string) (text string, ok bool) {
 
 var (
 	errNumber   = errors.New("the value is a number; format the column as dates and save the file again")
-	errNotADate = errors.New("the value is not a date; use a date such as 2027-03-01 or 2027-03-01 09:00, or --skip-undated")
+	errNotADate = errors.New("the value is not a date; use a date such as 2027-03-01 or 2027-03-01 09:00, or TBD if there is none")
 )
 
 // parseDue parses a date whose order is clear, such as 2027-04-03 or "3 Apr 2027 14:00". zone and timeOfDay are the defaults for

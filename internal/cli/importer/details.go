@@ -4,34 +4,41 @@
 package importer
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/cli/spreadsheet"
 )
 
-// The limits of the WorkItem schema.
-const (
-	maxDescriptionLength = 4096
-	maxLinks             = 8
-)
+// maxDescriptionLength is the limit of the WorkItem schema.
+const maxDescriptionLength = 4096
 
-// detailFields do not decide whether or when an item notifies, so no cell of theirs is a reason to refuse a file.
+// detailFields do not decide whether or when an item notifies, so the user can do without their columns.
 var detailFields = []Field{FieldAssignee, FieldPriority, FieldDescription, FieldLink}
 
-func (p *parser) canIgnore(field Field) bool {
+func (p *parser) isDetail(field Field) bool {
 	return p.columns.isOptional[field] || slices.Contains(detailFields, field)
 }
 
-// ignoreCell reports that a row is imported without an unusable cell.
-func (p *parser) ignoreCell(row int, field Field, cause string) {
-	messages := &p.rowWarnings
-	if p.columns.isOptional[field] {
-		messages = &p.rowNotes // The file may have the column for another purpose.
+// hasPlaceholder reports whether a cell has a text such as n/a instead of a priority or a link.
+func hasPlaceholder(field Field, cell spreadsheet.Cell) bool {
+	if _, isPriority := priorities[strings.ToLower(cell.Text)]; isPriority || cell.Link != "" {
+		return false
 	}
+	return (field == FieldPriority || field == FieldLink) && placeholderPattern.MatchString(cell.Text)
+}
+
+// dropCell reports an unusable cell of a detail. It rejects the file, unless that may have the column for another purpose.
+func (p *parser) dropCell(row int, field Field, cause string) {
+	column := p.columns.describe(p.columns.index[field])
 	// The field is part of the format, so that each field gets its own message.
-	format := "ignored the cell in %s for the field " + string(field) + ": %s"
-	messages.add(row, format, p.columns.describe(p.columns.index[field]), cause)
+	if p.columns.isOptional[field] {
+		p.rowNotes.add(row, "ignored the cell in %s for the field "+string(field)+": %s", column, cause)
+		return
+	}
+	p.refuse(row, "cannot use the cell in %s: %s; correct it, or ignore the column with "+formatColumnFlag(field, ""), column, cause)
 }
 
 // markEmpty records that a field has its default although its cell has a value.
@@ -42,7 +49,7 @@ func (e *Entry) markEmpty(field Field) {
 func (p *parser) setPriority(entry *Entry, text string) {
 	priority, err := parsePriority(text)
 	if err != nil {
-		p.ignoreCell(entry.Row, FieldPriority, err.Error())
+		p.dropCell(entry.Row, FieldPriority, err.Error())
 		entry.markEmpty(FieldPriority)
 		return
 	}
@@ -59,22 +66,19 @@ func (p *parser) fitDescription(entry *Entry, text string) string {
 	return string(characters[:maxDescriptionLength-1]) + "…"
 }
 
-// trimLinks keeps the links of a cell such as "see https://example.com". It reports whether it has removed a part of the cell.
+// linkPattern matches a word that is meant as a link, although the schema may reject it.
+var linkPattern = regexp.MustCompile(`://|^www\.|\w\.\pL+/`)
+
+// trimLinks removes the words around the links of a cell such as "see https://example.com". It reports whether there were any.
 func (p *parser) trimLinks(entry *Entry) bool {
 	if p.columns.isOptional[FieldLink] {
 		return false
 	}
-	var links []v1alpha1.Link
-	for _, link := range entry.Item.Spec.Links {
-		isURL := strings.HasPrefix(link.URL, "https://") || strings.HasPrefix(link.URL, "http://")
-		if isURL && len(links) < maxLinks {
-			links = append(links, link)
-		}
-	}
+	links := slices.DeleteFunc(slices.Clone(entry.Item.Spec.Links), func(link v1alpha1.Link) bool { return !linkPattern.MatchString(link.URL) })
 	if len(links) == 0 || len(links) == len(entry.Item.Spec.Links) {
 		return false
 	}
 	entry.Item.Spec.Links = links
-	p.warn(entry.Row, "ignored a part of the link cell; an item has up to %d links, which start with https:// or http://", maxLinks)
+	p.warn(entry.Row, "ignored the words around the URLs in the link cell")
 	return true
 }

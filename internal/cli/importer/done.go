@@ -26,24 +26,18 @@ var (
 
 // The warnings about rows that are not done, whatever their columns mean.
 const (
-	unknownStatus     = `a status such as %s counts as not finished; write "done" or "cancelled" for work that needs no notifications`
-	invalidCompletion = "the date of completion is not a valid date, so the row counts as not finished; correct or clear the cell"
-	plannedCompletion = "the date of completion is in the future or was entered in advance, so the row counts as not " +
+	unknownStatus         = `a status such as %s counts as not finished; write "done" or "cancelled" for work that needs no notifications`
+	placeholderCompletion = "the date of completion is a placeholder, so the row counts as not finished"
+	plannedCompletion     = "the date of completion is in the future or was entered in advance, so the row counts as not " +
 		`finished; when the work is done, change the date, add a status or use "complete"`
 )
 
-// The reasons for doubting that a cell ends its task.
-const (
-	startOfValidity = "the completion may be the start of a validity period, as for a training"
-	textFollows     = "text follows the date of completion"
-)
-
-// decision says whether a row is done: yes, no, or in doubt.
+// decision says whether a row is done.
 type decision struct {
-	// state is Completed, Cancelled or notFinished. In doubt, it is what the import assumes.
+	// state is Completed, Cancelled or notFinished.
 	state v1alpha1.WorkItemState
-	// doubt is why the opposite may be true, or empty.
-	doubt string
+	// refusal is why the row can be read either way, and how to settle that. It is empty if the state is certain.
+	refusal string
 	// field is the column whose cell seems to mean done, or empty.
 	field Field
 	// isConfirmed is set if the user has chosen that column, which confirms that it ends the task.
@@ -55,144 +49,143 @@ type decision struct {
 // isRejected reports whether a row is not finished although a cell seems to mean done.
 func (d decision) isRejected() bool { return d.field != "" && d.state == notFinished }
 
-func (d decision) completed() decision {
-	d.state = v1alpha1.StateCompleted
-	return d
-}
-
-func (d decision) withDoubt(reason string) decision {
-	d.doubt = reason
-	return d
+// refuseCell returns the decision for a cell that only an edit can settle.
+func (p *parser) refuseCell(field Field, problem string) decision {
+	return decision{field: field, refusal: p.columns.describe(p.columns.index[field]) + " " + problem}
 }
 
 // decideDone decides whether a row is done. An unchanged row has the same state in every import, whatever today's date is.
 // Which deadline was done depends on the item; see mergeCompletion.
 func (p *parser) decideDone(entry *Entry) decision {
-	field, state := p.findFinishingCell(entry)
-	if state != v1alpha1.StateCompleted {
-		return decision{state: state}
+	found := p.findFinishingCell(entry)
+	if found.state != v1alpha1.StateCompleted {
+		return found
 	}
-	result := decision{state: notFinished, field: field, isConfirmed: p.Mapping[field] != ""}
+	field := found.field
+	open := decision{field: field, isConfirmed: p.Mapping[field] != ""}
 	cell := p.columns.readCell(entry.cells, field)
 	dates := p.listDoneDates(entry, field)
 	isPlanned := len(p.findPlannedDates(entry, field)) > 0
-	hasRemark := p.hasRemark(entry, field)
-
 	if isPlaceholderDate(cell) {
-		p.warn(entry.Row, invalidCompletion)
-		return result
+		p.warn(entry.Row, placeholderCompletion)
+		return open
+	}
+	if p.hasRemark(entry, field) {
+		return p.refuseCell(field, "has text after the date, which may mean that the work is not done; move the text to another column")
+	}
+	if len(dates) == 0 && looksLikeDate(cell) {
+		return p.refuseCell(field, "has a date that does not exist, or contradicts the column's order or time zone; correct or clear it")
 	}
 	if isPlanned && field == FieldCompletedAt {
-		p.warn(entry.Row, plannedCompletion)
 		if p.IsOffline {
-			p.warn(entry.Row, "without a cluster, an import cannot remember a planned date, so manifests generated after that date "+
-				"complete the item")
+			return p.refuseCell(field, "has a planned date, which would complete the item in manifests that are generated after it; clear "+
+				"the cell, or ignore the column with "+formatColumnFlag(field, ""))
 		}
-		return result
+		p.warn(entry.Row, plannedCompletion)
+		return open
 	}
-	if result.isConfirmed {
-		if hasRemark {
-			p.warn(entry.Row, "counts as done, although "+textFollows+", as in %s; remove the text to record the "+
-				"date, or clear the cell if the work is not done", spreadsheet.Quote(cell.Text))
-		}
-		return result.completed()
-	}
-
-	// A row whose stored item was completed despite its headers is only in doubt. Reopening it would notify again.
-	objection := p.headerObjection(field)
-	if objection != "" && len(dates) > 0 && !p.isUnchangedSinceDone(entry) {
-		if p.hasPlannedHeader(field) {
-			p.rowWarnings.addText(entry.Row, p.describeReadings(result.withDoubt(objection)))
-			return result
-		}
-		// Beside "Next due", the date is that of the previous deadline. Choosing the column would complete the next one, and
-		// ignoring it would lose the completions, so there is nothing to advise.
+	// Beside "Next due", the date is that of the previous deadline. If an earlier import has completed the item nevertheless,
+	// reopening it would notify again, so the user decides.
+	isPrevious := !open.isConfirmed && len(dates) > 0 && p.hasNextHeader() && !p.hasPlannedHeader(field)
+	if isPrevious && !p.isUnchangedSinceDone(entry) {
 		if !isPlanned {
-			result.earlierDate = onlyDate(dates)
+			open.earlierDate = onlyDate(dates)
 		}
-		return result
+		return open
 	}
-
-	// In doubt, a date of completion alone finishes nothing. A status does, unless it has both signs of a validity period.
-	isExpiry := expiryHeaderPattern.MatchString(normalizeHeader(p.columns.readHeader(FieldDue)))
-	isEarly := isAnyLongBefore(dates, entry.Item.Spec.DueTime)
-	if field == FieldCompletedAt {
-		if isExpiry {
-			return result.withDoubt(startOfValidity)
-		}
-		if len(dates) == 0 && looksLikeDate(cell) {
-			p.warn(entry.Row, invalidCompletion) // The date contradicts the column's order or time zone.
-			return result
-		}
-		if isEarly {
-			result.earlierDate = onlyDate(dates)
-			return result.withDoubt(describeEarly(dates))
-		}
-	}
-	if isExpiry && isEarly && !hasRemark { // Every release has completed a row whose status has a remark.
-		result.earlierDate = onlyDate(dates)
-		return result.withDoubt(startOfValidity)
-	}
-
-	result = result.completed()
+	done := open
+	done.state = v1alpha1.StateCompleted
 	if p.Mapping[FieldCompletedAt] != "" && len(p.listDoneDates(entry, FieldCompletedAt)) > 0 {
-		result.isConfirmed = true // The status only repeats what the chosen column says.
-		return result
+		done.isConfirmed = true // A status only repeats what the chosen column says.
 	}
-	switch {
-	case objection != "":
-		result.doubt = objection
-	case isExpiry:
-		result.doubt = startOfValidity
-	case isEarly:
-		result.doubt = describeEarly(dates)
-	case isPlanned:
-		result.doubt = "the date of completion is in the future or was entered in advance"
-	case hasRemark:
-		result.doubt = textFollows
-	case len(dates) > 0 && p.hasUnclearHeader(field):
-		result.doubt = "the remark in the header may give the date of completion another meaning"
+	if doubt := p.findDoubt(entry, field, dates); doubt != "" && !done.isConfirmed {
+		open.refusal = p.describeReadings(field, doubt)
+		return open
 	}
-	return result
+	return done
 }
 
-// findFinishingCell returns the column that decides a row's state, and what its cell seems to mean. A status that is not empty
+// findDoubt returns why a cell that seems to mean done may not end its task, or "". dates are the days that the cell can mean.
+func (p *parser) findDoubt(entry *Entry, field Field, dates []parsedDate) string {
+	switch {
+	case p.hasPlannedHeader(field):
+		return "the header marks the completion as planned"
+	case p.hasNextHeader():
+		return "the due column has the next deadline, which follows the completion"
+	case expiryHeaderPattern.MatchString(normalizeHeader(p.columns.readHeader(FieldDue))):
+		return "the completion may be the start of a validity period, as for a training"
+	case isAnyLongBefore(dates, entry.Item.Spec.DueTime):
+		return describeEarly(dates)
+	case len(dates) > 1 && len(p.findPlannedDates(entry, field)) > 0:
+		return "the date of completion may be in the future, because its day and month are ambiguous without --date-format"
+	case len(dates) > 0 && p.hasUnclearHeader(field):
+		return "the remark in the header may give the date of completion another meaning"
+	}
+	return ""
+}
+
+// describeReadings returns the refusal for a doubt, with the flags for each reading.
+func (p *parser) describeReadings(field Field, doubt string) string {
+	confirm := formatColumnFlag(field, p.columns.readHeader(field))
+	deny := formatColumnFlag(field, "")
+	// Without its status, a row's date of completion would raise the same doubt.
+	if field == FieldStatus && p.columns.has(FieldCompletedAt) && !p.hasPlannedHeader(FieldCompletedAt) {
+		confirm += " " + formatColumnFlag(FieldCompletedAt, p.columns.readHeader(FieldCompletedAt))
+		deny += " " + formatColumnFlag(FieldCompletedAt, "")
+	}
+	howOften := "the import remembers either"
+	if p.IsOffline {
+		howOften = "in every run without a cluster"
+	}
+	refusal := fmt.Sprintf("%s; if the column ends the task, pass %s; if not, pass %s (%s)", doubt, confirm, deny, howOften)
+	if field == FieldStatus {
+		refusal += "; " + formatColumnFlag(FieldStatus, "") + " ignores cancellations too"
+	}
+	return refusal
+}
+
+// findFinishingCell returns what a row's cells seem to mean, and for a completion the column that decides. A status that is not empty
 // always decides.
-func (p *parser) findFinishingCell(entry *Entry) (Field, v1alpha1.WorkItemState) {
+func (p *parser) findFinishingCell(entry *Entry) decision {
 	status := p.columns.readCell(entry.cells, FieldStatus)
 	state, isStatusKnown := parseStatus(status, p.columns.readHeader(FieldStatus))
-	if state != notFinished {
-		return FieldStatus, state
+	if state == v1alpha1.StateCancelled {
+		return decision{state: state}
 	}
-	if len(p.findPlannedDates(entry, FieldCompletedAt)) > 0 {
-		return FieldCompletedAt, v1alpha1.StateCompleted // This does not contradict a status such as "open".
+	if state == v1alpha1.StateCompleted {
+		return decision{state: state, field: FieldStatus}
+	}
+	const unclearWords = `has a word for done or cancelled among others, as in "Cancelled by client"; write only "done", ` +
+		`"cancelled" or "open"`
+	if mentionsFinishing(status) {
+		return p.refuseCell(FieldStatus, unclearWords)
 	}
 	// parseStatus accepts a date or a check mark as done only in a column with a header such as "Completed". Pass that header,
 	// because the real one can be any text.
 	completedAt := p.columns.readCell(entry.cells, FieldCompletedAt)
 	impliedState, isCompletedAtKnown := parseStatus(completedAt, "completed")
-	if impliedState != notFinished && status.Text != "" {
-		p.warn(entry.Row, "has a date of completion, but a status such as %s, so it counts as not finished",
-			spreadsheet.Quote(status.Text))
-		return FieldStatus, notFinished
+	// Neither a planned date nor a placeholder contradicts a status such as "open".
+	isNoCompletion := len(p.findPlannedDates(entry, FieldCompletedAt)) > 0 || isPlaceholderDate(completedAt)
+	if impliedState != notFinished && status.Text != "" && !isNoCompletion {
+		return p.refuseCell(FieldCompletedAt, "shows the work as finished, but the status does not; correct one of them, or ignore the "+
+			"column with "+formatColumnFlag(FieldCompletedAt, ""))
+	}
+	if impliedState == v1alpha1.StateCompleted {
+		return decision{state: impliedState, field: FieldCompletedAt}
+	}
+	if impliedState == notFinished && mentionsFinishing(completedAt) {
+		return p.refuseCell(FieldCompletedAt, unclearWords)
 	}
 	if !isStatusKnown {
 		p.warn(entry.Row, unknownStatus, spreadsheet.Quote(status.Text))
 	} else if !isCompletedAtKnown {
 		p.warn(entry.Row, unknownStatus, spreadsheet.Quote(completedAt.Text))
 	}
-	return FieldCompletedAt, impliedState
+	return decision{state: impliedState}
 }
 
-// headerObjection returns why the headers rule out that a column's dates end their tasks, or "".
-func (p *parser) headerObjection(field Field) string {
-	if p.hasPlannedHeader(field) {
-		return "the header marks the completion as planned"
-	}
-	if nextHeaderPattern.MatchString(p.columns.readHeader(FieldDue)) {
-		return "the due column has the next deadline, which follows the completion"
-	}
-	return ""
+func (p *parser) hasNextHeader() bool {
+	return nextHeaderPattern.MatchString(p.columns.readHeader(FieldDue))
 }
 
 func (p *parser) hasPlannedHeader(field Field) bool {

@@ -19,7 +19,11 @@ const (
 // shortPlaceholders are the days that placeholders with two-digit years are read as, such as 1/1/70 and 30-Dec-99.
 var shortPlaceholders = []string{"2069-12-31", "2070-01-01", "2099-12-30"}
 
-var digitsPattern = regexp.MustCompile(`\d+`)
+var (
+	digitsPattern = regexp.MustCompile(`\d+`)
+	// zeroDatePattern matches 0000-00-00, and Excel's 1/0/1900 for an empty cell.
+	zeroDatePattern = regexp.MustCompile(`^(0+[-/.]|\d+[-/.]0+[-/.]|1900[-/.]|\d+[-/.]\d+[-/.]000)`)
+)
 
 // trimRemark returns the day with which a cell starts, such as 2026-11-19 for "2026-11-19 by Ada". It returns a cell unchanged if
 // all of it is a date, or if it does not start with one.
@@ -37,11 +41,11 @@ func trimRemark(cell spreadsheet.Cell) spreadsheet.Cell {
 	return cell
 }
 
-// isPlaceholderDate reports whether a cell has the form of a date, but names no day on which work can have been done.
+// isPlaceholderDate reports whether a cell has the form of a date, but stands for none.
 func isPlaceholderDate(cell spreadsheet.Cell) bool {
 	date := trimRemark(cell)
 	if !isDate(date) {
-		return dateLikePattern.MatchString(cell.Text) // For example, 0000-00-00.
+		return zeroDatePattern.MatchString(cell.Text)
 	}
 	return slices.ContainsFunc(newDateCell(date).listDays(), func(day string) bool {
 		return day < firstRealDay || day > lastRealDay || slices.Contains(shortPlaceholders, day)

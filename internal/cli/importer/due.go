@@ -50,20 +50,16 @@ func (p *parser) setDue(entry *Entry, cell spreadsheet.Cell) error {
 	if entry.dueCell.text == "" {
 		return nil
 	}
+	if dayRangePattern.MatchString(entry.dueCell.text) {
+		return errors.New("the value is a range of days; enter one date with its year, such as 2027-10-28")
+	}
 	rowOrder := entry.lastImport.findOrder(entry.dueCell)
 	due, err := p.parseDate(p.dueColumn, entry.dueCell, rowOrder)
-	if dayRangePattern.MatchString(entry.dueCell.text) {
-		isImported := err == nil && due.local == entry.lastImport.LocalDue
-		if !isImported {
-			return errors.New("the value is a range of days; enter one date with its year, such as 2027-10-28")
-		}
-		p.warn(entry.Row, "a date such as %s looks like a range of days, but keeps the date %s of an earlier import; enter one date",
-			spreadsheet.Quote(cell.Text), extractDay(due.local))
-	}
 	if err != nil {
 		return err
 	}
-	p.warnOfUnlikelyDue(entry, cell, due)
+	p.checkDue(entry, cell, due)
+	entry.startOfDay = due.day
 	entry.Item.Spec.DueTime = due.at
 	entry.Item.Spec.AllDay = due.isAllDay
 	entry.Item.Spec.TimeZone = cmdutil.NameZone(due.day)
@@ -88,12 +84,15 @@ func (p *parser) setZoneName(entry *Entry) {
 }
 
 // isOnDueDay reports whether a row's due cell has no time of day, and names the day of the given time.
-func (e *Entry) isOnDueDay(at *metav1.Time) bool {
-	if e.dueDay.IsZero() || at == nil {
+func (e *Entry) isOnDueDay(at *metav1.Time) bool { return isOnDay(at, e.dueDay) }
+
+// isOnDay reports whether a time, which may be nil, is on the day with the given start, which may be zero.
+func isOnDay(at *metav1.Time, start time.Time) bool {
+	if start.IsZero() || at == nil {
 		return false
 	}
-	zone := e.dueDay.Location()
-	return datetime.StartOfDay(at.In(zone), zone).Equal(e.dueDay)
+	zone := start.Location()
+	return datetime.StartOfDay(at.In(zone), zone).Equal(start)
 }
 
 // namesDayOf reports whether a row's due cell has no time of day, and names the day in an item's manifest.
@@ -104,18 +103,21 @@ func (e *Entry) namesDayOf(item *v1alpha1.WorkItem) bool {
 	return e.isOnDueDay(item.Spec.ManifestDueTime())
 }
 
-// resolveDueDay returns the entry with the due time that its cell means for an item. A cell without a time of day names the
-// deadline that the item has completed on that day, or that a user has set for it. If a user has moved the item to 08:00 and
-// completed it, the default of 09:00 would otherwise be a new deadline.
+// resolveDueDay returns the entry with the due time that its cell means for an item. A cell names the deadline that the item has
+// finished on that day, because another hour would be a new deadline. Without a time of day, it also names the one that a user has
+// set for that day.
 func (e *Entry) resolveDueDay(item *v1alpha1.WorkItem) *Entry {
 	if e.fitsDueDate(item) {
 		return e.withDueTime(apiutil.Timestamp(v1alpha1.DateOf(e.dueDay).In(deadline.CalendarOf(item).Zone)))
 	}
 	d := deadline.Of(item)
-	var known []*metav1.Time
-	if completion := cmp.Or(d.Completion, d.Previous); completion != nil {
-		known = append(known, completion.DueTime)
+	if completion := cmp.Or(d.Completion, d.Previous); completion != nil && isOnDay(completion.DueTime, e.startOfDay) {
+		return e.withDueTime(completion.DueTime.DeepCopy())
 	}
+	if !d.IsActive() && isOnDay(d.Due, e.startOfDay) {
+		return e.withDueTime(d.Due.DeepCopy())
+	}
+	var known []*metav1.Time
 	if d.Origin != deadline.FromManifest {
 		known = append(known, d.Due)
 	}
@@ -138,14 +140,14 @@ func (e *Entry) fitsDueDate(item *v1alpha1.WorkItem) bool {
 	return item.Spec.DueDate != "" && e.Item.Spec.AllDay
 }
 
-// warnOfUnlikelyDue warns about a due date that is valid, but may not be what the user meant.
-func (p *parser) warnOfUnlikelyDue(entry *Entry, cell spreadsheet.Cell, due parsedDate) {
+// checkDue reports a due date that is valid, but may not be what the user meant.
+func (p *parser) checkDue(entry *Entry, cell spreadsheet.Cell, due parsedDate) {
 	if isPlainNumber(cell) {
-		p.warn(entry.Row, "a number without a date format counts as a date, such as %s for %s; if it is one, format the cell as a date",
-			due.local[:len(time.DateOnly)], cell.Text)
+		p.refuse(entry.Row, "the due cell is a number without a date format, such as %s; if it means %s, format the cell as a date",
+			cell.Text, extractDay(due.local))
 	}
-	if warning := datetime.CheckTimeRange(entry.dueCell.text); warning != "" {
-		p.warn(entry.Row, "in a time such as %s, %s", spreadsheet.Quote(cell.Text), warning)
+	if problem := datetime.CheckTimeRange(entry.dueCell.text); problem != "" {
+		p.refuse(entry.Row, "in a due time such as %s, %s", spreadsheet.Quote(cell.Text), problem)
 	}
 	const maxYearsAgo, maxYearsAhead = 15, 50
 	if years := due.at.Year() - p.Now.Year(); years < -maxYearsAgo || years > maxYearsAhead {

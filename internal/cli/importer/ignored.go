@@ -12,7 +12,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/spreadsheet"
 )
 
-// checkIgnoredColumns warns about columns with a time zone or an outcome. The import does not read them, but the user may expect
+// checkIgnoredColumns checks the columns with a time zone, an outcome or another status. The import does not read them, but the user may expect
 // that it does, for example when importing the CSV report of the command "export".
 func (p *parser) checkIgnoredColumns() {
 	for column, cell := range p.columns.header.Cells {
@@ -22,14 +22,13 @@ func (p *parser) checkIgnoredColumns() {
 		switch name := extractHeaderName(cell.Text); {
 		case name == "tz" || strings.Contains(name, "timezone"):
 			p.checkZoneColumn(column)
-		case name == "outcome":
-			p.checkOutcomeColumn(column)
+		case name == "outcome", strings.HasSuffix(name, "status") && !p.columns.has(FieldStatus):
+			p.checkStatusColumn(column)
 		}
 	}
 }
 
-// checkZoneColumn warns about a column such as "Time zone", which the import ignores. The warning lists the rows whose due time
-// may be wrong as a result.
+// checkZoneColumn rejects the rows whose due time may be wrong because the import ignores a column such as "Time zone".
 func (p *parser) checkZoneColumn(column int) {
 	appliedZone := p.Zone.String()
 	if p.Zone == time.Local {
@@ -45,7 +44,8 @@ func (p *parser) checkZoneColumn(column int) {
 		if p.isDueSameIn(entry, statedZone) {
 			continue
 		}
-		p.warn(entry.Row, "%s is ignored, so the dates are read in %s instead of %s; use --time-zone, or write the zone into each date",
+		p.refuse(entry.Row, "%s is ignored, so the dates would be read in %s instead of %s; use --time-zone, write the zone into each "+
+			"date, or rename the column",
 			p.columns.describe(column), appliedZone, spreadsheet.Quote(statedZone))
 	}
 }
@@ -65,20 +65,18 @@ func (p *parser) isDueSameIn(entry *Entry, zoneName string) bool {
 	return err == nil && due.Equal(entry.Item.Spec.DueTime.Time)
 }
 
-// checkOutcomeColumn warns about the rows that are finished according to an ignored column "Outcome", but are imported as active.
-func (p *parser) checkOutcomeColumn(column int) {
+// checkStatusColumn rejects the rows that would notify, although an ignored column such as "Event Status" shows them as finished.
+func (p *parser) checkStatusColumn(column int) {
+	if p.Mapping.isSpecified(FieldStatus) {
+		return // The user has decided with --column.
+	}
 	for i := range p.Entries {
 		entry := &p.Entries[i]
-		outcome := entry.cells.Cell(column).Text
-		firstWord, _, _ := strings.Cut(outcome, " ") // As in "Completed on time".
-		// parseStatus gets an empty header, so that only a word such as "completed" counts as finished. It needs the header only
-		// to accept a date or a check mark in a column such as "Done".
-		state, _ := parseStatus(spreadsheet.Cell{Text: firstWord}, "")
-		isFinishedOnlyByOutcome := state != notFinished && entry.Item.Spec.State == notFinished
-		if !isFinishedOnlyByOutcome {
-			continue
+		cell := entry.cells.Cell(column)
+		if entry.decision.state == notFinished && mentionsFinishing(cell) {
+			p.refuse(entry.Row, "%s has a value such as %s, but is not read, so the row would notify; read it with %s, or ignore it with %s",
+				p.columns.describe(column), spreadsheet.Quote(cell.Text),
+				formatColumnFlag(FieldStatus, p.columns.header.Cell(column).Text), formatColumnFlag(FieldStatus, p.columns.readHeader(FieldStatus)))
 		}
-		p.warn(entry.Row, "%s is ignored, so a row with an outcome such as %s counts as not finished and notifies; "+
-			`delete these rows, or add a status column with "done" or "cancelled"`, p.columns.describe(column), spreadsheet.Quote(outcome))
 	}
 }

@@ -28,14 +28,16 @@ const (
 	FieldLink        Field = "link"
 	FieldStatus      Field = "status"
 	FieldCompletedAt Field = "completed-at"
+	// FieldTime is the time of day of FieldDue. findTimeColumn recognizes it.
+	FieldTime Field = "time"
 	// FieldRemind has no known headers, because a column "Reminder" can as well have a date or a note.
 	FieldRemind Field = "remind"
 )
 
 // Fields lists the fields in the order in which they are shown.
 var Fields = []Field{
-	FieldID, FieldName, FieldTitle, FieldDue, FieldAssignee, FieldPriority, FieldDescription, FieldLink, FieldStatus, FieldCompletedAt,
-	FieldRemind,
+	FieldID, FieldName, FieldTitle, FieldDue, FieldTime, FieldAssignee, FieldPriority, FieldDescription, FieldLink, FieldStatus,
+	FieldCompletedAt, FieldRemind,
 }
 
 // knownHeaders has the normalized headers of each field, in groups. A group is a string of headers with spaces between them. A
@@ -135,7 +137,12 @@ func ParseMapping(texts []string) (Mapping, error) {
 		if !hasHeader || index < 0 {
 			return nil, fmt.Errorf("invalid --column value %q: use FIELD=HEADER, where FIELD is one of %v", text, Fields)
 		}
-		mapping[Fields[index]] = strings.TrimSpace(header)
+		field := Fields[index]
+		header = strings.TrimSpace(header)
+		if previous, isMapped := mapping[field]; isMapped && previous != header {
+			return nil, fmt.Errorf("--column gives both %q and %q for %s; give one of them", previous, header, field)
+		}
+		mapping[field] = header
 	}
 	return mapping, nil
 }

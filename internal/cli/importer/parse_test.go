@@ -204,7 +204,7 @@ func TestParseRejectsATableAboveTheHeader(t *testing.T) {
 
 func TestParseIgnoresARemarkInTheStatusHeader(t *testing.T) {
 	t.Parallel()
-	im, err := parseFile("Name,Expires,Done (y/n)\na,2020-01-01,yes\n", makeOptions())
+	im, err := parseFile("Name,Due,Done (y/n)\na,2020-01-01,yes\n", makeOptions())
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -30,11 +30,8 @@ func (p *parser) setStatus(entry *Entry) {
 	entry.filled = append(entry.filled, FieldStatus)
 	entry.decision = p.decideDone(entry)
 	entry.plannedDone = p.findPlannedDates(entry, FieldCompletedAt)
-	if entry.decision.field == FieldStatus {
-		entry.plannedDone = append(entry.plannedDone, p.findPlannedDates(entry, FieldStatus)...)
-	}
-	if entry.decision.doubt != "" {
-		entry.doubtWarning = p.describeReadings(entry.decision)
+	if entry.decision.refusal != "" {
+		p.refusals.addText(entry.Row, entry.decision.refusal)
 	}
 	entry.isDoneDenied = p.isDoneDenied(entry)
 	entry.Item.Spec.State = entry.decision.state
@@ -72,13 +69,11 @@ func (p *parser) findCompletionTime(entry *Entry, done parsedDate) *metav1.Time 
 		at = due
 	}
 	if at.After(p.Now.Add(maxZoneOffset)) {
-		if entry.decision.doubt == "" {
-			p.warn(entry.Row, "counts as done, although the date of completion is in the future; if the work is only planned, "+
-				"clear that cell")
-		}
+		p.refuse(entry.Row, "the row is done, but its date of completion is in the future; correct the date, or if the work is only "+
+			"planned, clear the date and the status")
 		return nil
 	}
-	// A time up to maxZoneOffset ahead is left unset too, but without a warning. It is probably just today's date, which means
+	// A time up to maxZoneOffset ahead is left unset too, but is accepted. It is probably just today's date, which means
 	// 09:00 even in an import at 08:00.
 	if at.Unix() < 0 || at.After(p.Now) {
 		return nil

@@ -56,8 +56,8 @@ func validateDefaults(options Options) (errs []error) {
 	return errs
 }
 
-// validateRow checks a row's item against the WorkItem schema, and records each error at the cell that caused it. An invalid cell
-// that can be ignored, such as a link, gives only a message, and its field gets the default.
+// validateRow checks a row's item against the WorkItem schema, and records each error at the cell that caused it. dropCell
+// reports an invalid detail, such as a link, whose field then gets the default.
 func (p *parser) validateRow(entry *Entry) {
 	for _, violation := range validateItem(entry.Item) {
 		if strings.HasPrefix(violation.Field, "spec.completion") {
@@ -70,14 +70,14 @@ func (p *parser) validateRow(entry *Entry) {
 			p.addError(entry.cells, entry.keyField, errors.New(cause))
 			continue
 		}
-		canIgnore := p.canIgnore(invalidField.column) && slices.Contains(entry.filled, invalidField.column)
-		if !canIgnore {
+		isDetail := p.isDetail(invalidField.column) && slices.Contains(entry.filled, invalidField.column)
+		if !isDetail {
 			p.addError(entry.cells, invalidField.column, errors.New(cause))
 			continue
 		}
 		isTrimmed := invalidField.column == FieldLink && p.trimLinks(entry)
 		if !isTrimmed {
-			p.ignoreCell(entry.Row, invalidField.column, cause)
+			p.dropCell(entry.Row, invalidField.column, cause)
 			p.resetField(entry, invalidField)
 		}
 		// Validate the corrected item again. The validator can skip the CEL rules for an invalid item, so there may be more

@@ -42,7 +42,7 @@ func parsePriority(text string) (v1alpha1.WorkItemPriority, error) {
 	word := strings.TrimLeft(strings.ToLower(text), "0123456789 -.") // As in "1 - Critical".
 	priority, ok := priorities[word]
 	if !ok {
-		return "", errors.New("the priority must be Low, Normal, Medium, High or Critical; to ignore the column, use --column priority=")
+		return "", errors.New("the priority must be Low, Normal, Medium, High or Critical")
 	}
 	return priority, nil
 }
@@ -56,7 +56,9 @@ var (
 		"", "open", "active", "new", "todo", "to do", "pending", "planned", "not started", "in progress", "blocked", "overdue",
 		"valid", "expiring", "expired", "no", "n", "false", "0", "-", "n/a",
 		"backlog", "selected for development", "in review", "on hold", "waiting", "reopened", "unresolved",
+		"not done", "not complete", "not completed", "not finished", "not resolved",
 	}
+	finishedWordPattern = regexp.MustCompile(`(?i)\b(` + strings.Join(slices.Concat(completedWords, cancelledWords), "|") + `)\b`)
 	// A check mark or a date means done only below a header that matches doneHeaderPattern.
 	checkMarkPattern  = regexp.MustCompile(`^(yes|y|x|true|1|100%|[✓✔✅☑]\x{fe0f}?)$`)
 	dateLikePattern   = regexp.MustCompile(`^\d+[-/.]\w+[-/.]\d+.*$`)
@@ -77,6 +79,13 @@ func parseStatus(cell spreadsheet.Cell, header string) (state v1alpha1.WorkItemS
 		return v1alpha1.StateCancelled, true
 	}
 	return notFinished, slices.Contains(activeWords, text)
+}
+
+// mentionsFinishing reports whether a cell has a word for done or cancelled, as in "Cancelled by client", and is no known status of
+// open work.
+func mentionsFinishing(cell spreadsheet.Cell) bool {
+	text := strings.NewReplacer("’", "'", "_", " ").Replace(strings.ToLower(cell.Text))
+	return finishedWordPattern.MatchString(text) && !slices.Contains(activeWords, text)
 }
 
 // isChecked reports whether a cell has a check mark or a date below a header such as "Done".

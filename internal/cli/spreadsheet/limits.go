@@ -23,6 +23,8 @@ const (
 	MaxCells = 500_000
 	// MaxCellLength is the number of characters in a cell. It is the same as in Excel.
 	MaxCellLength = 32_767
+	// maxLineFields bounds the memory of the CSV reader. Excel writes at most 16,384 columns.
+	maxLineFields = 1 << 16
 	// maxLinks is the number of hyperlinks in a sheet. Excel allows 65,530.
 	maxLinks = 100_000
 	// maxHeaderRows is the number of non-empty rows that are searched for the header.

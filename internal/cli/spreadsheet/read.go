@@ -15,7 +15,7 @@ import (
 type Options struct {
 	// Sheet is the name of the sheet to read. It may be empty if only one sheet of the workbook has a table.
 	Sheet string
-	// Encoding is the encoding of a text file without a byte order mark. It is detected if empty.
+	// Encoding is the encoding of a text file without a byte order mark. The default is UTF-8.
 	Encoding string
 	// ScoreHeader returns the number of columns that the caller recognizes in a row, or 0 if the row cannot be the header.
 	ScoreHeader func(Row) int

@@ -4,9 +4,14 @@
 package spreadsheet
 
 import (
+	"encoding/csv"
+	"errors"
 	"fmt"
+	"io"
 	"regexp"
+	"slices"
 	"strings"
+	"unicode"
 )
 
 // separators are the field separators that are detected. The first wins a tie.
@@ -17,7 +22,7 @@ var separatorLine = regexp.MustCompile(`(?i)^"?sep=([\t -~])"?[,;\t]*\n`)
 
 // readText reads a CSV or TSV file.
 func readText(data []byte, options Options) (*Table, error) {
-	text, note, err := decodeText(data, options.Encoding)
+	text, err := decodeText(data, options.Encoding)
 	if err != nil {
 		return nil, err
 	}
@@ -43,9 +48,6 @@ func readText(data []byte, options Options) (*Table, error) {
 			return nil, fmt.Errorf("%s: the row has more values than the header has columns; put values that contain %q in double quotes",
 				Position(row.Number, len(row.Cells)-1), separator)
 		}
-	}
-	if note != "" {
-		t.Notes = append(t.Notes, note)
 	}
 	return t, nil
 }
@@ -98,80 +100,73 @@ func chooseSeparator(text, candidates string, scoreHeader func(Row) int) byte {
 
 // splitRows returns up to limit non-empty rows. After an error, it returns what it has read, including the start of
 // that row, so that a header with too many columns still shows its separator.
-//
-// It replaces encoding/csv, which either rejects a value such as `19" rack` or, with LazyQuotes, lets an unclosed quote
-// swallow the following rows. That package also cannot limit the number of fields.
 func splitRows(text string, separator byte, limit int) ([]Row, error) {
+	reader := csv.NewReader(strings.NewReader(text))
+	reader.Comma = rune(separator)
+	reader.FieldsPerRecord = -1
+	reader.LazyQuotes = true // For a value such as 19" rack.
+	reader.TrimLeadingSpace = !unicode.IsSpace(reader.Comma)
+	reader.ReuseRecord = true
 	var c collector
-	var buffer []Cell // The rows can share it, because the collector copies their cells.
-	for number := 1; text != "" && len(c.rows) < limit; number++ {
-		row := Row{Number: number, Cells: buffer[:0]}
-		for {
-			value, rest, ok := cutField(text, separator)
-			if !ok {
-				return append(c.rows, row), fmt.Errorf("%s: the opening quote is not closed; add the closing quote, and double "+
-					"quotes within the value", Position(number, row.fields))
-			}
-			if row.fields < MaxColumns {
-				row.Cells = append(row.Cells, Cell{Text: value})
-			} else if strings.TrimSpace(value) != "" {
-				return append(c.rows, row), newColumnLimitError(number, row.fields)
-			}
-			row.fields++
-			text = rest[min(len(rest), 1):] // After the separator or the line feed.
-			isLastField := rest == "" || rest[0] != separator
-			if isLastField {
-				break
-			}
+	var row Row
+	for len(c.rows) < limit {
+		rest := text[reader.InputOffset():]
+		record := strings.TrimLeft(rest, "\n")
+		row.Number += 1 + len(rest) - len(record) // The reader skips empty lines.
+		if line, _, _ := strings.Cut(record, "\n"); strings.Count(line, string(separator)) > maxLineFields {
+			return c.rows, newColumnLimitError(row.Number, maxLineFields)
+		}
+		values, err := reader.Read()
+		if errors.Is(err, io.EOF) {
+			break
+		}
+		if err != nil {
+			return c.rows, err
+		}
+		row.fields = len(values)
+		row.Cells = row.Cells[:0] // The collector copies the cells.
+		for _, value := range values[:min(len(values), MaxColumns)] {
+			row.Cells = append(row.Cells, Cell{Text: trimTextFormula(value)})
+		}
+		if column := findStrayQuote(record, values, reader.TrimLeadingSpace); column >= 0 {
+			return append(c.rows, row), fmt.Errorf("%s: the opening quote is not closed at the end of the cell; put the whole value in "+
+				"quotes, and double the quotes within it", Position(row.Number, column))
+		}
+		if extra := slices.IndexFunc(values[len(row.Cells):], func(value string) bool { return strings.TrimSpace(value) != "" }); extra >= 0 {
+			return append(c.rows, row), newColumnLimitError(row.Number, MaxColumns+extra)
 		}
 		if err := c.add(row); err != nil {
 			return c.rows, err
 		}
-		buffer = row.Cells
 	}
 	return c.rows, nil
 }
 
-// cutField returns the first field of text. rest is empty or begins with the separator or a line feed. ok is false if a
-// quote is not closed.
-func cutField(text string, separator byte) (value, rest string, ok bool) {
-	trimmed := strings.TrimLeft(text, " ")
-	trimmed = strings.TrimPrefix(trimmed, "=") // Exports write ="007" to keep Excel from converting a value.
-	if quoted, isQuoted := strings.CutPrefix(trimmed, `"`); isQuoted {
-		end := findClosingQuote(quoted)
-		if end < 0 {
-			return "", "", false
-		}
-		value = quoted[:end]
-		rest = strings.TrimLeft(quoted[end+1:], " ")
-		isEndOfField := rest == "" || rest[0] == separator || rest[0] == '\n'
-		if isEndOfField {
-			return strings.ReplaceAll(value, `""`, `"`), rest, true
-		}
-		if strings.Contains(value, "\n") {
-			return "", "", false // The quote that was found probably opens a field of a later row.
-		}
-		// The quotes are part of the value, as in `"Blue" cluster`.
+// trimTextFormula turns ="007" into 007. Exports write that to keep Excel from converting a value.
+func trimTextFormula(value string) string {
+	text, isFormula := strings.CutPrefix(value, `="`)
+	text, isClosed := strings.CutSuffix(text, `"`)
+	if isFormula && isClosed {
+		return text
 	}
-	end := 0
-	for end < len(text) && text[end] != separator && text[end] != '\n' {
-		end++
-	}
-	return text[:end], text[end:], true
+	return value
 }
 
-// findClosingQuote returns the index of the first quote that is not doubled, or -1.
-func findClosingQuote(text string) int {
-	at := 0
-	for {
-		next := strings.IndexByte(text[at:], '"')
-		if next < 0 {
-			return -1
+// findStrayQuote returns the first column of a record that starts with a quote, but is not properly quoted, or -1. With LazyQuotes,
+// a value such as `"Blue" cluster` swallows the following cells and rows.
+func findStrayQuote(record string, values []string, isTrimmed bool) int {
+	for column, value := range values {
+		if isTrimmed {
+			record = strings.TrimLeftFunc(record, func(r rune) bool { return r != '\n' && unicode.IsSpace(r) })
 		}
-		at += next
-		if !strings.HasPrefix(text[at:], `""`) {
-			return at
+		written := value
+		if strings.HasPrefix(record, `"`) {
+			written = `"` + strings.ReplaceAll(value, `"`, `""`) + `"`
 		}
-		at += len(`""`)
+		if !strings.HasPrefix(record, written) {
+			return column
+		}
+		record = record[min(len(record), len(written)+1):] // After the separator.
 	}
+	return -1
 }

@@ -11,11 +11,12 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/test/util/clitest"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-func TestImport_AnUnusableDetailRefusesNoFile(t *testing.T) {
+func TestImport_DropsNoDetail(t *testing.T) {
 	t.Parallel()
 	workbook, err := os.ReadFile("testdata/import/check-boxes.xlsx")
 	if err != nil {
@@ -29,17 +30,22 @@ func TestImport_AnUnusableDetailRefusesNoFile(t *testing.T) {
 		}, "1 2027-03-01, 2 2027-03-01"},
 	}
 	for name, tc := range map[string]struct{ header, cell, want string }{
-		"no scheme":        {"Link", "www.example.com/x", "!url:"},
-		"placeholder":      {"Link", "n/a", "!url:"},
-		"link in text":     {"Link", "see ftp://x.test or https://x.test/a", "url: https://x.test/a"},
-		"many links":       {"Link", strings.Repeat("https://x.test/a ", 9), "url: https://x.test/a"},
-		"priority":         {"Priority", "P1", "priority: High"},
+		"link in text":     {"Link", "see https://x.test/a", "url: https://x.test/a"},
 		"long description": {"Notes", strings.Repeat("ä", 5000), strings.Repeat("ä", 4095) + "…"},
-		"long owner":       {"Owner", strings.Repeat("a", 500), "!assignee: a"},
 	} {
 		file := "Title,Due," + tc.header + "\nA,2027-03-01," + tc.cell + "\n"
 		cases[name] = importOnce("--priority high -o yaml", file, "Warning: row 2: |"+tc.want, "a 2027-03-01")
 	}
+	for name, tc := range map[string]struct{ field, cell string }{
+		"no scheme": {"link", "www.example.com/x"}, "one of two links": {"link", "see ftp://x.test or https://x.test/a"},
+		"many links": {"link", strings.Repeat("https://x.test/a ", 9)}, "priority": {"priority", "P1"},
+		"long owner": {"assignee", strings.Repeat("a", 500)},
+	} {
+		file := "Title,Due," + tc.field + "\nA,2027-03-01," + tc.cell + "\n"
+		flag := "--column " + tc.field + "="
+		cases[name] = importCase{[]importRun{{"", file, cmdutil.ExitUsage, "row 2: |" + flag}, {flags: flag, file: file}}, "a 2027-03-01"}
+	}
+	cases["placeholders"] = importOnce("", "Title,Due,Link,Priority\nA,2027-03-01,n/a,-\n", "!row 2:", "a 2027-03-01")
 	runImportCases(t, cases)
 }
 
@@ -67,9 +73,7 @@ func TestImport_LooksUpOwnersAsTheProviderDoes(t *testing.T) {
 func TestImport_RefusesARangeOfDays(t *testing.T) {
 	t.Parallel()
 	file := func(cell string) string { return "Title,Due\nA," + cell + "\n" }
-	cases := map[string]importCase{
-		"imported before": {[]importRun{{file: file("2028-10-26")}, {file: file("Oct 26-28"), output: "range"}}, "a 2028-10-26"},
-	}
+	cases := map[string]importCase{}
 	for _, cell := range []string{"Oct 26-28", "October 26 - 28", "Oct. 26–28", "Oct 26/27", "26-28 Oct", "10/26-28"} {
 		cases[cell] = rejectImport("", file(cell), "range of days")
 	}

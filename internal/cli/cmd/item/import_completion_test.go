@@ -14,42 +14,38 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/clitest"
 )
 
-func TestImport_KeepsARowWithAnUncertainCompletionActive(t *testing.T) {
+func TestImport_RefusesAnUncertainCompletion(t *testing.T) {
 	t.Parallel()
 	const expired, lastYears = "Name,Date completed,Expires\nA,2023-11-20,2026-11-20\n", "Title,Due,Date completed\nA,2026-11-20,2025-11-20\n"
 	const status = "Title,Due,Completed\nA,2026-11-20,2025-11-20\n"
 	const ambiguous = "Title,Due,Closed on\nA,2026-11-20,02/10/2026\n"
 	const mixed = "Title,Due,Closed on\nA,20/11/2026,02/10/2026\nB,20/11/2026,10/25/2026\n"
-	const active, advice = "a 2026-11-20", "Warning: row 2: |--column completed-at"
+	const active, advice = "a 2026-11-20", "row 2: |--column completed-at"
 	runImportCases(t, map[string]importCase{
-		"expired":                     importOnce("", expired, advice, active),
-		"shortly before":              importOnce("", "Name,Date completed,Valid until\nA,2026-11-19,2026-11-20\n", advice, active),
-		"check mark":                  importOnce("", "Name,Finished,Expires\nA,yes,2026-11-20\n", advice, active),
-		"last year's":                 importOnce("", lastYears, advice, active),
-		"181 days":                    importOnce("", "Title,Due,Closed on\nA,2026-11-20,2026-05-23\n", advice, active),
+		"expired":                     rejectImport("", expired, advice),
+		"shortly before":              rejectImport("", "Name,Date completed,Valid until\nA,2026-11-19,2026-11-20\n", advice),
+		"check mark":                  rejectImport("", "Name,Finished,Expires\nA,yes,2026-11-20\n", advice),
+		"last year's":                 rejectImport("", lastYears, advice),
+		"181 days":                    rejectImport("", "Title,Due,Closed on\nA,2026-11-20,2026-05-23\n", advice),
 		"180 days":                    importOnce("", "Title,Due,Closed on\nA,2026-11-20,2026-05-24\n", "!completed-at=HEADER", active+" Completed 05-24"),
-		"too early if US":             importOnce("", ambiguous, "Warning: row 2: |--date-format", active),
+		"too early if US":             rejectImport("", ambiguous, "row 2: |--date-format"),
 		"recent in any order":         importOnce("", "Title,Due,Closed on\nA,2026-11-20,09/10/2026\n", "", active+" Completed"),
-		"impossible date":             importOnce("", "Title,Due,Closed on\nA,2026-11-20,2026-02-30\n", "not a valid date", active),
-		"malformed date":              importOnce("", "Title,Due,Closed on\nA,2026-11-20,0000-00-00\n", "not a valid date", active),
-		"malformed status":            importOnce("", "Title,Due,Done\nA,2026-11-20,0000-00-00\n", "row 2: the date of completion is not a valid date", active),
-		"status with a remark":        importOnce("", "Title,Due,Done\nA,2026-11-20,2026-11-19 by Ada\n", "", active+" Completed"),
-		"planned without a cluster":   importOnce("--dry-run=client", "Title,Due,Closed on\nA,2027-03-01,2027-02-01\n", "after that date complete", ""),
+		"impossible date":             rejectImport("", "Title,Due,Closed on\nA,2026-11-20,2026-02-30\n", "does not exist"),
+		"malformed date":              importOnce("", "Title,Due,Closed on\nA,2026-11-20,0000-00-00\n", "is a placeholder", active),
+		"malformed status":            importOnce("", "Title,Due,Done\nA,2026-11-20,0000-00-00\n", "row 2: the date of completion is a placeholder", active),
+		"status with a remark":        rejectImport("", "Title,Due,Done\nA,2026-11-20,2026-11-19 by Ada\n", "text after the date"),
+		"planned without a cluster":   rejectImport("--dry-run=client", "Title,Due,Closed on\nA,2027-03-01,2027-02-01\n", "has a planned date"),
 		"check mark for a task":       importOnce("", "Title,Due,Closed\nA,2026-11-20,1\n", "", active+" Completed"),
 		"column chosen":               importOnce("--column completed-at=DateCompleted", expired, "", active+" Completed 11-20"),
-		"status decides":              importOnce("", "Name,Date completed,Expires,Status\nA,2023-11-20,2026-11-20,Done\n", "", active+" Completed 11-20"),
-		"training below Completed":    importOnce("", "Name,Completed,Expires\nA,2023-11-20,2026-11-20\n", "Warning: row 2: |--column status=Completed", active),
-		"renewal below Completed":     importOnce("", "Name,Completed,Expires\nA,2026-11-19,2026-11-20\n", "", active+" Completed 11-19"),
-		"last year's below Completed": {[]importRun{{file: status}, {file: status, output: "row 2: counts as done, although"}}, active + " Completed 11-20"},
+		"status beside an expiry":     rejectImport("", "Name,Date completed,Expires,Status\nA,2023-11-20,2026-11-20,Done\n", "--column status=Status"),
+		"training below Completed":    rejectImport("", "Name,Completed,Expires\nA,2023-11-20,2026-11-20\n", "row 2: |--column status=Completed"),
+		"renewal below Completed":     rejectImport("", "Name,Completed,Expires\nA,2026-11-19,2026-11-20\n", "validity period"),
+		"last year's below Completed": rejectImport("", status, "more than 180 days"),
 		"status column chosen":        importOnce("--column status=Completed", status, "!although", active+" Completed 11-20"),
 		"order omitted later": {[]importRun{
 			{flags: "--date-format DMY", file: ambiguous}, {file: ambiguous, output: "1 unchanged"},
 		}, active + " Completed 10-02"},
-		"columns in different orders": {
-			[]importRun{{file: mixed}, {file: mixed, output: "2 unchanged"}}, active + ", b 2026-11-20 Completed 10-25",
-		},
-		"column chosen later":  {[]importRun{{file: lastYears}, {flags: "--column completed-at=DateCompleted", file: lastYears}}, active + " Completed 11-20"},
-		"done again this year": {[]importRun{{file: lastYears}, {file: strings.Replace(lastYears, "2025-11-20", "2026-11-19", 1)}}, active + " Completed 11-19"},
+		"columns in different orders": rejectImport("", mixed, "row 2: day and month of the date of completion are ambiguous"),
 	})
 }
 
@@ -59,43 +55,32 @@ func TestImport_ChecksADateOfCompletionAlikeInEveryColumn(t *testing.T) {
 	for header, flags := range map[string]string{
 		"Closed on": "", "Filed": "--column completed-at=Filed", "Done": "", "Completed": "--column status=Completed",
 	} {
-		add := func(cell, warning, want string) {
-			file := fmt.Sprintf("Title,Due,%s\nA,2026-11-20,%q\n", header, cell)
-			runs := []importRun{{flags: flags, file: file, output: warning}, {flags: flags, file: file, output: "1 unchanged"}}
-			cases[header+" "+cell] = importCase{runs, want}
-		}
+		file := func(cell string) string { return fmt.Sprintf("Title,Due,%s\nA,2026-11-20,%q\n", header, cell) }
 		for _, cell := range []string{
 			"2026-11-19 by Ada", "2026-11-19, ticket 4711", "2026-11-19(Ada)", "2026-11-19 14:00 by Ada", "2026-11-19T14:00:00Z ok",
-			"19/11/2026 by Ada", "19.11.2026; Ada", "19 Nov 2026 by Ada",
+			"19/11/2026 by Ada", "19.11.2026; Ada", "19 Nov 2026 by Ada", "2027-02-01 by Ada",
 		} {
-			add(cell, "row 2: counts as done, although text follows", "a 2026-11-20 Completed")
+			cases[header+" "+cell] = rejectImport(flags, file(cell), "row 2: |has text after the date")
+		}
+		for _, cell := range []string{"2026-02-30", "2026-02-30 by Ada"} {
+			cases[header+" "+cell] = rejectImport(flags, file(cell), "row 2: |does not exist")
 		}
 		for _, cell := range []string{
 			"0000-00-00", "0000-00-00 00:00:00", "00/01/1900", "1/0/1900", "1900-01-01", "12/30/1899", "0001-01-01T00:00:00Z",
-			"1/1/70", "12/31/69", "30-Dec-99", "1970-01-01", "9999-12-31", "1900-01-01 (none)", "2026-02-30", "2026-02-30 by Ada",
+			"1/1/70", "12/31/69", "30-Dec-99", "1970-01-01", "9999-12-31", "1900-01-01 (none)",
 		} {
-			add(cell, "counts as not finished", "a 2026-11-20")
+			first := importRun{flags: flags, file: file(cell), output: "counts as not finished"}
+			again := importRun{flags: flags, file: file(cell), output: "1 unchanged"}
+			cases[header+" "+cell] = importCase{[]importRun{first, again}, "a 2026-11-20"}
 		}
+		cases[header+" with a zone"] = importOnce(flags, file("2026-11-19 14:00 UTC"), "", "a 2026-11-20 Completed 11-19")
 	}
 	runImportCases(t, cases)
-}
-
-func TestImport_ChecksTheDateBeforeARemark(t *testing.T) {
-	t.Parallel()
-	const start, active = "Title,Due,Closed on\nA,20/11/2026,", "a 2026-11-20"
-	runImportCases(t, map[string]importCase{
-		"planned":       importOnce("", start+"2027-02-01 by Ada\n", "in the future", active),
-		"last year's":   importOnce("", start+"2025-11-19 by Ada\n", "more than 180 days", active),
-		"training":      importOnce("", "Name,Completed,Expires\nA,2023-11-20 by Ada,2026-11-20\n", "validity period", active+" Completed"),
-		"another order": importOnce("", start+"11/19/2026(Ada)\n", "text follows", active+" Completed"),
-		"time zone":     importOnce("", start+"2026-11-19 14:00 UTC\n", "!text follows", active+" Completed 11-19"),
-	})
 }
 
 func TestImport_UnchangedRowKeepsItsStateAsTimePasses(t *testing.T) {
 	t.Parallel()
 	for name, file := range map[string]string{
-		"training expires":       "Name,Date completed,Expires\nA,2025-03-01,2027-03-01\n",
 		"planned date passes":    "Title,Due,Completed on\nA,2027-03-01,2027-02-01\n",
 		"planned for tomorrow":   "Title,Due,Completed on\nA,2027-03-01,2026-12-02\n",
 		"planned for tonight":    "Title,Due,Completed on\nA,2027-03-01,2026-12-01 20:00\n",
@@ -103,9 +88,6 @@ func TestImport_UnchangedRowKeepsItsStateAsTimePasses(t *testing.T) {
 		"planned beside a state": "Title,Due,Status,Completed on\nA,2027-03-01,,2027-02-01\n",
 	} {
 		for _, flags := range []string{"", " --column completed-at=CompletedOn"} {
-			if flags != "" && !strings.Contains(file, "Completed on") {
-				continue
-			}
 			t.Run(name+flags, func(t *testing.T) {
 				t.Parallel()
 				s := clitest.NewShell(t, clitest.FakeOperator(nil))
@@ -141,7 +123,11 @@ func TestImport_CompletesThePreviousDeadlineOfAYearlyRow(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			item := runSteps(t, "Completed on", steps, "1 unchanged").GetItem("a")
+			s := clitest.NewShell(t, clitest.FakeOperator(nil))
+			for _, cells := range steps {
+				runImport(t, s, importInZone+" --column completed-at=CompletedOn", "Title,Due,Completed on\nA,"+cells+"\n", cmdutil.ExitOK)
+			}
+			item := s.GetItem("a")
 			if item.Wanted() != v1alpha1.StateActive {
 				t.Errorf("got the state %s, want Active", item.Wanted())
 			}
@@ -160,11 +146,11 @@ func TestImport_ReopensAndListsOnlyWhatAnImportCompleted(t *testing.T) {
 	file.WriteString("Name,Date completed,Expires,Status\nUser,2023-11-20,2026-11-20,\nPatched,2023-11-20,2026-11-20,\n")
 	file.WriteString("Cancelled,2023-11-20,2026-11-20,\nDone,2023-11-20,2026-11-20,done\n")
 	s := clitest.NewShell(t, clitest.FakeOperator(nil))
-	runImport(t, s, importInZone+" --column completed-at=", file.String(), cmdutil.ExitOK)
+	runImport(t, s, importInZone+" --column completed-at= --column status=Status", file.String(), cmdutil.ExitOK)
 	runImport(t, s, "complete user", "", cmdutil.ExitOK)
 	runImport(t, s, "cancel cancelled --yes", "", cmdutil.ExitOK)
 	editItem(t, s, "patched", func(spec *v1alpha1.WorkItemSpec) { spec.State = v1alpha1.StateCompleted })
-	listed := []string{"Warning: rows 6-30: an earlier import completed"}
+	var listed []string
 	for i := range trainings {
 		fmt.Fprintf(&file, "Training %d,2023-11-20,2026-11-20,\n", i)
 		listed = append(listed, fmt.Sprintf(`training-%d (row %d): state "Completed" -> "Active"`, i, i+6))
@@ -179,7 +165,8 @@ func TestImport_ReopensAndListsOnlyWhatAnImportCompleted(t *testing.T) {
 		}
 	}
 
-	runImport(t, s, importInZone, file.String(), cmdutil.ExitOK, listed...)
+	runImport(t, s, importInZone, file.String(), cmdutil.ExitUsage, "validity period")
+	runImport(t, s, importInZone+" --column completed-at= --column status=Status", file.String(), cmdutil.ExitOK, listed...)
 	for name := range listItemVersions(t, s) {
 		item := s.GetItem(name)
 		if isActive := item.Wanted() == v1alpha1.StateActive; isActive != strings.HasPrefix(name, "training") {
@@ -188,17 +175,4 @@ func TestImport_ReopensAndListsOnlyWhatAnImportCompleted(t *testing.T) {
 		}
 	}
 	runImport(t, s, importInZone, file.String(), cmdutil.ExitOK, "29 unchanged")
-}
-
-func TestImport_PreviewsTheTimeThatARemovedRemarkRecords(t *testing.T) {
-	t.Parallel()
-	cases := map[string]importCase{}
-	for _, header := range []string{"Closed on", "Completed"} {
-		sheet := "Title,Due," + header + "\nA,2026-11-20,2026-11-19"
-		cases[header] = importCase{want: "a 2026-11-20 Completed 11-19", runs: []importRun{
-			{file: sheet + " by Ada\n"},
-			{file: sheet + "\n", output: "completion.time|!no field changes"},
-		}}
-	}
-	runImportCases(t, cases)
 }

@@ -65,7 +65,7 @@ func runImportCases(t *testing.T, cases map[string]importCase) {
 				if !strings.Contains(run.file, "\n") && !strings.HasPrefix(run.file, "PK") {
 					command = run.file
 				}
-				out, errOut, code := s.Run(command)
+				out, errOut, code := s.Run(omitOverridden(command))
 				for part := range strings.SplitSeq(run.output, "|") {
 					if text, isAbsent := strings.CutPrefix(part, "!"); code != run.code || strings.Contains(errOut+out, text) == isAbsent {
 						t.Fatalf("%s: want exit code %d and %q, got %d and\n%s%s", command, run.code, part, code, errOut, out)
@@ -93,7 +93,7 @@ func TestImport_FollowsTheHeaderOfTheDueColumn(t *testing.T) {
 	runImportCases(t, map[string]importCase{
 		"UTC":                    importOnce(west, "Title,Due date (UTC)"+evening, "Time zone: UTC, from the header", "a 2027-03-01 18:00"),
 		"UTC as a suffix":        importOnce(west, "Title,expires_utc"+evening, "", "a 2027-03-01 18:00"),
-		"UTC as a second column": importOnce("", "Title,Deadline,Due UTC\nA,2027-03-01,2027-03-01\n", "", "a 2027-03-01"),
+		"UTC as a second column": rejectImport("", "Title,Deadline,Due UTC\nA,2027-03-01,2027-03-01\n", `--column "due=Due UTC"`),
 		"abbreviation on another machine": {[]importRun{
 			{flags: "--time-zone Europe/Berlin", file: "Title,Due (CET)\nA,2027-07-01 18:00\n"}, {file: "Title,Due (CET)\nA,2027-07-01 18:00\n"},
 		}, "a 2027-07-01 16:00"},
@@ -102,10 +102,11 @@ func TestImport_FollowsTheHeaderOfTheDueColumn(t *testing.T) {
 		"zone name":        importOnce(west, "Title,Due (Asia/Hong_Kong)"+evening, "", "a 2027-03-01 10:00"),
 		"own abbreviation": importOnce("--time-zone Europe/Berlin", "Title,Due (CET)\nA,2027-07-01 18:00\n", "", "a 2027-07-01 16:00"),
 		"midnight":         importOnce(west, "Title,Due (UTC)\nA,2027-03-01 00:00\nB,2027-03-01\n", "", "a 2027-03-01 00:00, b 2027-03-01"),
-		"ambiguous zone":   importOnce("", "Title,Due (IST)"+evening, `header "Due (IST)" is ignored`, "a 2027-03-01 18:00"),
-		"vague zone":       importOnce("", "Title,Due (Pacific Time)"+evening, "if it is a time zone", "a 2027-03-01 18:00"),
+		"ambiguous zone":   rejectImport("", "Title,Due (IST)"+evening, `header "Due (IST)" may be a time zone`),
+		"vague zone":       rejectImport(west, "Title,Due (Pacific Time)"+evening, `--column "due=Due (Pacific Time)" and --time-zone`),
+		"remark ignored":   importOnce(west+" --column due=DuePacificTime", "Title,Due (Pacific Time)"+evening, "", "a 2027-03-02 02:00"),
 		"no zone":          importOnce("", "Title,Due (est. by mgmt)\nA,2027-03-01\n", "!header", "a 2027-03-01"),
-		"misspelled zone":  importOnce("", "Title,Due (Europe/Berln)"+evening, "if it is a time zone", "a 2027-03-01 18:00"),
+		"misspelled zone":  rejectImport("", "Title,Due (Europe/Berln)"+evening, "may be a time zone"),
 		"trailing zone":    importOnce("--column due=DueEST", "Title,Due EST"+evening, "", "a 2027-03-01 23:00"),
 		"order in words":   importOnce("", "Title,Due (day/month/year)\nA,10/02/2027 18:00\n", "!header", "a 2027-02-10 18:00"),
 		"distant year":     importOnce("", "Title,Due\nA,2207-03-01\n", "row 2: a date such as 2207-03-01 is decades away", "a 2207-03-01"),
@@ -115,7 +116,7 @@ func TestImport_FollowsTheHeaderOfTheDueColumn(t *testing.T) {
 		"order and zone":   importOnce(west, "Title,Due (MM/DD/YYYY hh:mm UTC)\nA,10/02/2027 18:00\n", "", "a 2027-10-02 18:00"),
 		"other order":      rejectImport("", "Title,Due (dd/mm/yyyy)\nA,10/02/2027\nB,06/15/2027\n", "row 3, column B|does not fit the header"),
 		"other flag":       rejectImport("--date-format MDY", "Title,Due (dd/mm/yyyy)\nA,10/02/2027\n", "contradicts --date-format MDY"),
-		"second column":    importOnce("", "Title,Due,Revised due\nA,2027-03-01,2027-02-01\n", `"Revised due" (C) are not tracked`, "a 2027-03-01"),
+		"second column":    rejectImport("", "Title,Due,Revised due\nA,2027-03-01,2027-02-01\n", `--column due=Due or --column "due=Revised due"`),
 	})
 }
 
@@ -132,8 +133,8 @@ func TestImport_KeepsTheOrderOfAnEarlierRun(t *testing.T) {
 		},
 		"cell swapped": {[]importRun{first, {file: "Title,Due\nA,02/10/2027\n", output: "row 2: day and month are swapped"}}, "a 2027-10-02"},
 		"flag changed": {[]importRun{first, {"--date-format MDY", file, 0, "row 2: day and month are swapped"}, {file: file}}, "a 2027-10-02"},
-		"converted cell retyped": {
-			[]importRun{{file: "Title,Due\nA,2027-10-02\nB,15/03/2027\n"}, {file: file + "B,15/03/2027\n", output: "swapped since"}}, "a 2027-02-10, b 2027-03-15",
+		"converted cell corrected": {
+			[]importRun{{file: "Title,Due\nA,2027-10-02\n"}, {file: "Title,Due\nA,2027-02-10\n", output: "swapped since"}}, "a 2027-02-10",
 		},
 		"adopted": {[]importRun{first, {"--import-name copy --adopt", file + "B,06/15/2027\n", cmdutil.ExitUsage, "row 3"}}, "a 2027-02-10"},
 		"saved as text": {
@@ -215,25 +216,17 @@ func TestImport_ReadsWorkbookCellsOrNamesThem(t *testing.T) {
 		"amount": rejectImport("", withCell(`<c r="B2" s="2"><v>48000</v></c>`, "<fonts",
 			`<numFmts><numFmt numFmtId="164" formatCode="#,##0.00 &quot;USD&quot;"/></numFmts><fonts`, "</cellXfs>", `<xf numFmtId="164"/></cellXfs>`),
 			`row 2, column B ("Due"): "48,000.00 USD"`),
-		"plain number": importOnce("", withCell(`<c r="B2"><v>48000</v></c>`), "row 2: a number without a date format", others+"vpn-certificate 2031-06-01"),
-		"long IDs":     importOnce("", withID, "", "1209000000000123 2027-03-01, 1209000000000124 2027-04-01, 1210000000000000 2027-05-01"),
-		"long ID that was rounded": {
-			[]importRun{{file: "ID,Title,Due\n1.20900000000012E+15,VPN,2027-03-01\n", output: "has lost digits"}, {file: withID, output: "2 to create"}},
-			"1-20900000000012e-15-66076e4e0f7e 2027-03-01, 1209000000000124 2027-04-01, 1210000000000000 2027-05-01",
-		},
-		"hidden column": rejectImport("", editWorkbook(t, "hidden-column"), `"Due date" (B) is hidden, and "Revised due date" (C)`),
-		"hidden twin":   importOnce("", editWorkbook(t, "hidden-column", "Revised due", "Due"), "", "audit 2027-02-15"),
-		"hidden choice": importOnce("--column due=due_date", editWorkbook(t, "hidden-column"), "!hidden", "audit 2027-06-30"),
-		"half converted": importOnce("", editWorkbook(t, "half-converted"), "Warning: rows 2, 4: day and month may be swapped",
-			"audit 2027-04-28, domain 2027-03-15, licence 2027-11-04, vpn-certificate 2027-10-02"),
-		"half converted and exported": importOnce("", "Title,Due\nA,2027-10-02\nB,15/03/2027\n", "Warning: row 2: day and month", "a 2027-10-02, b 2027-03-15"),
-		"half converted and extended": importOnce("", "Title,Due\nA,2027-10-02\nB,15/03/2027\nC,2027-10-20\nD,2027-11-04\n", "Warning: rows 2, 5: day",
-			"a 2027-10-02, b 2027-03-15, c 2027-10-20, d 2027-11-04"),
-		"pasted below correct dates": importOnce("", editWorkbook(t, "half-pasted"), "Warning: rows 6-7, 9: day and month may be swapped",
-			"pasted-1 2027-10-02, pasted-2 2027-03-15, pasted-3 2027-11-04, pasted-4 2027-04-28, typed-1 2027-01-31, typed-2 2027-02-15, "+
-				"typed-3 2027-03-31, typed-4 2027-06-30, typed-5 2027-09-01"),
-		"as many correct dates": importOnce("", "Title,Due\nA,2027-10-02\nB,15/03/2027\nC,2027-10-20\n", "Warning: row 2: day and month",
-			"a 2027-10-02, b 2027-03-15, c 2027-10-20"),
+		"plain number":                rejectImport("", withCell(`<c r="B2"><v>48000</v></c>`), "row 2: the due cell is a number|2031-06-01"),
+		"long IDs":                    importOnce("", withID, "", "1209000000000123 2027-03-01, 1209000000000124 2027-04-01, 1210000000000000 2027-05-01"),
+		"long ID that was rounded":    rejectImport("", "ID,Title,Due\n1.20900000000012E+15,VPN,2027-03-01\n", "has lost digits"),
+		"hidden column":               rejectImport("", editWorkbook(t, "hidden-column"), `both "Due date" (B) and "Revised due date" (C)`),
+		"hidden twin":                 importOnce("", editWorkbook(t, "hidden-column", "Revised due", "Due"), "", "audit 2027-02-15"),
+		"hidden choice":               importOnce("--column due=due_date", editWorkbook(t, "hidden-column"), "!hidden", "audit 2027-06-30"),
+		"half converted":              rejectImport("", editWorkbook(t, "half-converted"), "rows 2, 4: day and month may be swapped"),
+		"half converted and exported": rejectImport("", "Title,Due\nA,2027-10-02\nB,15/03/2027\n", "row 2: day and month"),
+		"half converted and extended": rejectImport("", "Title,Due\nA,2027-10-02\nB,15/03/2027\nC,2027-10-20\nD,2027-11-04\n", "rows 2, 5: day"),
+		"pasted below correct dates":  rejectImport("", editWorkbook(t, "half-pasted"), "rows 6-7, 9: day and month may be swapped"),
+		"as many correct dates":       rejectImport("", "Title,Due\nA,2027-10-02\nB,15/03/2027\nC,2027-10-20\n", "row 2: day and month"),
 		"mixed, but nothing to swap": importOnce("", "Title,Due\nA,2027-10-10\nB,15/03/2027\nC,2027-10-20\n", "!swapped",
 			"a 2027-10-10, b 2027-03-15, c 2027-10-20"),
 	})
@@ -246,9 +239,9 @@ func TestImport_RecognizesFinishedRows(t *testing.T) {
 		"month name": importOnce("", "Title,Due,Completed\nA,2026-10-05,25 Sep 2026\n", "", "a 2026-10-05 Completed 09-25"),
 		"Trello": importOnce("", "Card ID,Card Name,Due Date,Due Complete\n5f1,A,2026-10-05T10:00:00.000Z,true\n5f2,B,2027-03-01,false\n", "",
 			"5f1 2026-10-05 10:00 Completed, 5f2 2027-03-01"),
-		"status and date": importOnce("", "Title,Due,Status,Completed\nA,2026-10-05,Done,2026-10-01\nB,2026-10-05,Shipped,2026-10-02\n"+
-			"C,2026-10-05,Reopened,2026-10-02\n", "rows 3-4: has a date of completion", "a 2026-10-05 Completed 10-01, b 2026-10-05, c 2026-10-05"),
-		"training":     importOnce("", "Name,Completion Date,Expires\nA,2026-03-01,2028-03-01\n", "row 2: the completion may be the start of a validity period", "a 2028-03-01"),
+		"status and date": rejectImport("", "Title,Due,Status,Completed\nA,2026-10-05,Done,2026-10-01\nB,2026-10-05,Shipped,2026-10-02\n"+
+			"C,2026-10-05,Reopened,2026-10-02\n", `rows 3-4: "Completed" (D) shows the work as finished`),
+		"training":     rejectImport("", "Name,Completion Date,Expires\nA,2026-03-01,2028-03-01\n", "row 2: the completion may be the start of a validity period"),
 		"planned date": importOnce("", "Title,Due,Completion date\nA,2027-03-01,2027-02-01\n", "row 2: the date of completion is in the future", "a 2027-03-01"),
 		"percent":      importOnce("", "Title,Due,% Complete\nA,2026-10-05,1\nB,2026-10-05,100%\n", "", "a 2026-10-05, b 2026-10-05 Completed"),
 		"date cleared": {
@@ -261,21 +254,20 @@ func TestImport_ReadsTheExportsOfOtherTools(t *testing.T) {
 	t.Parallel()
 	const secrets = "ApplicationName,Secret End Date,Certificate End Date\nBilling,3/14/2027 11:30:00 PM,\nBilling,4/21/2027 1:00:00 AM,\n" +
 		"Portal,,5/19/2027 8:00:00 AM\n"
-	const releases = "cycle,eol\n22,2027-04-30\n24,false\n10,true\n"
+	const releases = "cycle,eol\n22,2027-04-30\n24,false\n"
 	runImportCases(t, map[string]importCase{
 		"Jira": importOnce("", "Summary,Issue key,Issue id,Status,Priority,Resolved,Due date\nA,OPS-1,101,Backlog,Highest,,15/Mar/27 12:00 AM\n"+
 			"A,OPS-2,102,Won't Do,Lowest,02/Nov/26 1:00 PM,01/Oct/26 12:00 AM\n", "!a status such as", "ops-1 2027-03-15, ops-2 2026-10-01 Cancelled"),
 		"Asana":            importOnce("", "Task ID,Name,Due Date\n11,A,2027-03-01\n12,A,2027-04-01\n", "", "11 2027-03-01, 12 2027-04-01"),
 		"AWS":              importOnce("", "user,password_next_rotation\nroot,not_supported\nada,2027-03-01T09:00:00+00:00\n", "row 2: no due date", "ada 2027-03-01, root"),
-		"end of life":      rejectImport("", releases, "row 4, column B|--skip-undated|!row 3"),
-		"skipped":          importOnce("--skip-undated", releases, "Warning: rows 3-4: skipped", "22 2027-04-30"),
+		"end of life":      rejectImport("--skip-undated", releases+"10,true\n", "row 4, column B|!row 3"),
+		"skipped":          importOnce("--skip-undated", releases, "Warning: row 3: skipped", "22 2027-04-30"),
 		"typo not skipped": rejectImport("--skip-undated", "Title,Due\nA,2027-02-30\nB,01/02/2027\n", "row 2|row 3"),
-		"all skipped":      rejectImport("--skip-undated --cancel-missing", "Title,Due\nA,soon\n", "no row has a usable date"),
+		"all skipped":      rejectImport("--skip-undated --cancel-missing", "Title,Due\nA,TBD\n", "no row has a usable date"),
 		"two due columns":  rejectImport("", secrets, "can be the due column"),
 		"either due column": importOnce("--column due=SecretEndDate+CertificateEndDate --column id=ApplicationName+SecretEndDate", secrets, "!Warning: row",
 			"billing-3-14-2027-11-30-00-pm 2027-03-14 23:30, billing-4-21-2027-1-00-00-am 2027-04-21 01:00, portal 2027-05-19 08:00"),
 		"both due columns": rejectImport("--column due=A+B", "Title,A,B\nX,2027-01-01,2027-02-01\n", "give each date its own row"),
-		"typo skipped":     importOnce("--skip-undated", "Title,Due\nA,2027-13-01\nB,2027-01-01\n", `row 2: skipped, although a cell such as "2027-13-01"`, "b 2027-01-01"),
 		"joined ID": {[]importRun{
 			{"--column due=SecretEndDate", secrets, cmdutil.ExitUsage, "id=HEADER+HEADER"},
 			{"--column due=SecretEndDate --column id=ApplicationName+Nope", secrets, cmdutil.ExitUsage, `has no column "ApplicationName+Nope"`},

@@ -20,31 +20,28 @@ func importWithoutDoubt(flags, file, output string) importRun {
 	return importRun{"--strict " + flags, file, cmdutil.ExitOK, output}
 }
 
-func TestImport_ReportsADoubtUntilAColumnSettlesIt(t *testing.T) {
+func TestImport_RefusesADoubtUntilAColumnSettlesIt(t *testing.T) {
 	t.Parallel()
 	const active, done, dated = "a 2026-11-20", "a 2026-11-20 Completed", "a 2026-11-20 Completed 09-20"
 	const status, noStatus = "--column status=Completed", "--column status="
 	const date, noDate = "--column completed-at=Closed", "--column completed-at="
 	cases := map[string]importCase{}
-	for name, tc := range map[string]struct{ header, cells, confirm, ignore, assumed, confirmed string }{
-		"short validity":   {"Expires,Completed", "2026-09-20", status, noStatus, dated, dated},
-		"long validity":    {"Expires,Completed", "2023-09-20", status, noStatus, active, dated},
-		"check mark":       {"Valid until,Completed", "x", status, noStatus, done, done},
-		"remark, expiry":   {"Expires,Completed", "2023-09-20 by Ada", status, noStatus, done, done},
-		"remark":           {"Due,Completed", "2026-09-20 failed", status, noStatus, done, done},
-		"future":           {"Due,Completed", "2027-02-01", status, noStatus, done, done},
-		"finished renewal": {"Renewal date,Closed", "2026-09-20", date, noDate, active, dated},
-		"last year's":      {"Due,Closed", "2025-09-20", date, noDate, active, dated},
+	for name, tc := range map[string]struct{ header, cells, confirm, ignore, confirmed string }{
+		"short validity":   {"Expires,Completed", "2026-09-20", status, noStatus, dated},
+		"long validity":    {"Expires,Completed", "2023-09-20", status, noStatus, dated},
+		"check mark":       {"Valid until,Completed", "x", status, noStatus, done},
+		"finished renewal": {"Renewal date,Closed", "2026-09-20", date, noDate, dated},
+		"last year's":      {"Due,Closed", "2025-09-20", date, noDate, dated},
 		"status and date": {
-			"Expires,Status,Closed", "Completed,2023-09-20", "--column status=Status " + date, noStatus + " " + noDate, dated, dated,
+			"Expires,Status,Closed", "Completed,2023-09-20", "--column status=Status " + date, noStatus + " " + noDate, dated,
 		},
 	} {
 		file := "Title," + tc.header + "\nA,2026-11-20," + tc.cells + "\n"
-		doubt := importInDoubt(file, tc.confirm+";|"+tc.ignore+" (")
+		doubt := importRun{"", file, cmdutil.ExitUsage, tc.confirm + ";|" + tc.ignore + " ("}
 		confirm := importWithoutDoubt(tc.confirm, file, "")
 		ignore := importWithoutDoubt(tc.ignore, file, "")
 		again := importWithoutDoubt("", file, "1 unchanged|as in an earlier run")
-		cases[name] = importCase{[]importRun{{file: file, output: tc.confirm}, doubt}, tc.assumed}
+		cases[name] = importCase{runs: []importRun{doubt}}
 		cases[name+", confirmed"] = importCase{[]importRun{doubt, confirm, again}, tc.confirmed}
 		cases[name+", ignored"] = importCase{[]importRun{doubt, ignore, again}, active}
 		cases[name+", revised"] = importCase{[]importRun{confirm, ignore, again}, active}
@@ -62,25 +59,13 @@ func TestImport_RemembersTheLatestChoiceOfAColumn(t *testing.T) {
 	runImportCases(t, map[string]importCase{
 		"new row":        {[]importRun{first, importWithoutDoubt("", header+b, "")}, "a" + done + ", b" + done},
 		"column removed": {[]importRun{first, {file: "Title,Expires\nA,2026-11-20\n"}, importWithoutDoubt("", header+a, "")}, "a" + done},
-		"another import": {[]importRun{first, {flags: "--import-name other", file: header + b}}, "a" + done + ", b 2026-11-20"},
+		"another import": {[]importRun{first, {"--import-name other", header + b, cmdutil.ExitUsage, confirm}}, "a" + done},
 		"removed rows have the old choice": {
 			[]importRun{{flags: confirm, file: header + a + b}, {flags: "--column completed-at=", file: header + c}, {file: header + c}},
 			"a" + done + ", b" + done + ", c 2026-11-20",
 		},
 		"a certain completion stays": {[]importRun{{file: task}, {flags: "--column status=", file: task}}, "a 2026-11-20 Completed"},
-		"a user's completion settles the row": {
-			[]importRun{{file: header + a}, {file: "complete a"}, importWithoutDoubt("", header+a, "")}, "a 2026-11-20 Completed 12-01",
-		},
 	})
-}
-
-func TestImport_APlannedStatusStaysInDoubtAfterItsDate(t *testing.T) {
-	t.Parallel()
-	s := clitest.NewShell(t, clitest.FakeOperator(nil))
-	const file = "Title,Due,Done\nA,2026-11-20,2027-02-01\n"
-	runImport(t, s, importInZone, file, cmdutil.ExitOK)
-	s.Clock.SetTime(clitest.Now.AddDate(1, 0, 0))
-	runImport(t, s, importInZone, file, cmdutil.ExitOK, "1 unchanged", "--column status=Done")
 }
 
 func TestImport_APreviousOrPlannedDateCompletesNothing(t *testing.T) {
@@ -90,7 +75,7 @@ func TestImport_APreviousOrPlannedDateCompletesNothing(t *testing.T) {
 	earlier := importRun{file: "Title,Due,Closed" + row}
 	cases := map[string]importCase{
 		"actual":         {[]importRun{importWithoutDoubt("", "Title,Due,Completion date (actual)"+row, "")}, done},
-		"unknown remark": {[]importRun{importInDoubt("Title,Due,Completion date (geplant)"+row, "")}, done},
+		"unknown remark": rejectImport("", "Title,Due,Completion date (geplant)"+row, "the remark in the header"),
 		"extension":      importOnce("--column due=LoanExtension", "Title,Loan extension,Closed"+row, "", done),
 	}
 	for header, flags := range map[string]string{
@@ -100,11 +85,15 @@ func TestImport_APreviousOrPlannedDateCompletesNothing(t *testing.T) {
 		"Due,Done [target]":             "",
 	} {
 		file := "Title," + header + row
-		warned := importRun{flags: flags, file: file, output: "1 unchanged|row 2: counts as done, although|--column"}
+		refused := importRun{flags, file, cmdutil.ExitUsage, "row 2: |if the column ends the task"}
 		changed := importRun{flags: flags, file: strings.Replace(file, "09-20", "09-21", 1)}
-		cases[header] = importCase{[]importRun{{flags: flags, file: file}, importWithoutDoubt(flags, file, "1 unchanged")}, active}
-		cases[header+" existing"] = importCase{[]importRun{earlier, warned, warned}, done}
-		cases[header+" changed"] = importCase{[]importRun{earlier, changed}, active}
+		cases[header+" existing"] = importCase{[]importRun{earlier, refused}, done}
+		if isPlanned := flags == ""; isPlanned {
+			cases[header] = importCase{runs: []importRun{refused}}
+		} else {
+			cases[header] = importCase{[]importRun{{flags: flags, file: file}, importWithoutDoubt(flags, file, "1 unchanged")}, active}
+			cases[header+" changed"] = importCase{[]importRun{earlier, changed}, active}
+		}
 		cases[header+" ignored"] = importCase{
 			[]importRun{earlier, {flags: flags + " --column status= --column completed-at=", file: file}}, active,
 		}
@@ -130,8 +119,8 @@ func TestImport_AdvisesNoFlagForTheLastCompletionBesideTheNextDeadline(t *testin
 	t.Parallel()
 	const flag, quiet = "--column due=NextDue", "!Warning: row|!--column"
 	cases := map[string]importCase{
-		"planned": importOnce("", "Task,Done (planned),Due\nDrill,2026-11-19,2027-02-20\n", "if the column ends the task",
-			"drill 2027-02-20"),
+		"planned": rejectImport("", "Task,Done (planned),Due\nDrill,2026-11-19,2027-02-20\n", "if the column ends the task"),
+		"a word":  rejectImport(flag, "Task,Status,Next due\nDrill,done,2027-02-20\n", "the due column has the next deadline"),
 	}
 	for _, header := range []string{"Completed on", "Done"} {
 		start := "Task," + header + ",Next due\nDrill,"
@@ -142,15 +131,14 @@ func TestImport_AdvisesNoFlagForTheLastCompletionBesideTheNextDeadline(t *testin
 	runImportCases(t, cases)
 }
 
-func TestImport_WarnsThatAnIgnoredStatusCancelsNothing(t *testing.T) {
+func TestImport_SaysThatAnIgnoredStatusCancelsNothing(t *testing.T) {
 	t.Parallel()
 	const warning = "--column status= ignores cancellations too"
 	const file = "Title,Expires,Status\nA,2026-11-20,done\nB,2026-11-20,cancelled\n"
 	runImportCases(t, map[string]importCase{
-		"status":  importOnce("", file, warning, "a 2026-11-20 Completed, b 2026-11-20 Cancelled"),
-		"ignored": importOnce("--column status=", file, "!"+warning, "a 2026-11-20, b 2026-11-20"),
-		"date of completion": importOnce("", "Title,Expires,Closed\nA,2026-11-20,2026-11-19\n",
-			"--column completed-at=|!cancellations", "a 2026-11-20"),
+		"status":             rejectImport("", file, warning),
+		"ignored":            importOnce("--column status=", file, "!"+warning, "a 2026-11-20, b 2026-11-20"),
+		"date of completion": rejectImport("", "Title,Expires,Closed\nA,2026-11-20,2026-11-19\n", "--column completed-at=|!cancellations"),
 	})
 }
 
@@ -202,5 +190,5 @@ func TestImport_FindsTheUnfinishedDeadlineInTheHistory(t *testing.T) {
 
 func TestImport_PreviewsANewTimeOfCompletion(t *testing.T) {
 	t.Parallel()
-	runSteps(t, "Closed", []string{"2026-11-20,2026-11-19 by Ada", "2026-11-20,2026-11-19"}, `-> "2026-11-19T09:00:00Z"`)
+	runSteps(t, "Closed", []string{"2026-11-20,x", "2026-11-20,2026-11-19"}, `-> "2026-11-19T09:00:00Z"`)
 }

@@ -10,14 +10,14 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/clitest"
 )
 
-func TestImport_WarnsAboutIgnoredColumnsThatChangeTheResult(t *testing.T) {
+func TestImport_RefusesIgnoredColumnsThatChangeTheResult(t *testing.T) {
 	t.Parallel()
 	const rows, want = "\nA,2027-03-01 18:00,America/New_York\n", "a 2027-03-01 18:00"
-	const warning = `is ignored, so the dates are read in UTC instead of "America/New_York"`
+	const refusal = `is ignored, so the dates would be read in UTC instead of "America/New_York"`
 	runImportCases(t, map[string]importCase{
-		"time zone":    importOnce("", "Title,Due,Time zone"+rows, `Warning: row 2: "Time zone" (C) `+warning, want),
-		"abbreviated":  importOnce("", "Title,Due,TZ"+rows, warning, want),
-		"of the date":  importOnce("", "Title,Due,Due timezone"+rows, warning, want),
+		"time zone":    rejectImport("", "Title,Due,Time zone"+rows, `row 2: "Time zone" (C) `+refusal),
+		"abbreviated":  rejectImport("", "Title,Due,TZ"+rows, refusal),
+		"of the date":  rejectImport("", "Title,Due,Due timezone"+rows, refusal),
 		"same zone":    importOnce("--time-zone America/New_York", "Title,Due,Time zone"+rows, "!is ignored", "a 2027-03-01 23:00"),
 		"in the cell":  importOnce("", "Title,Due,Time zone\nA,2027-03-01T18:00:00Z,Asia/Tokyo\n", "!is ignored", want),
 		"DNS zone":     importOnce("", "Title,Due,Zone\nA,2027-03-01 18:00,example.com\n", "!is ignored", want),
@@ -25,7 +25,7 @@ func TestImport_WarnsAboutIgnoredColumnsThatChangeTheResult(t *testing.T) {
 	})
 }
 
-func TestImport_WarnsThatAReportIsNotReadBack(t *testing.T) {
+func TestImport_RefusesAReportThatItWouldMisread(t *testing.T) {
 	t.Parallel()
 	source := clitest.NewShell(t, clitest.FakeOperator(nil))
 	runImport(t, source, importInZone, "Title,Due,Status\nA,2026-11-01,done\nB,2026-11-02,cancelled\nC,2026-11-03,\n", cmdutil.ExitOK)
@@ -33,6 +33,6 @@ func TestImport_WarnsThatAReportIsNotReadBack(t *testing.T) {
 	if code != cmdutil.ExitOK {
 		t.Fatal(errOut)
 	}
-	runImport(t, clitest.NewShell(t, clitest.FakeOperator(nil)), importInZone, report, cmdutil.ExitOK,
-		`Warning: rows 2-4: "Time zone" (R) is ignored`, `Warning: rows 2-3: "Outcome" (G) is ignored`)
+	runImport(t, clitest.NewShell(t, clitest.FakeOperator(nil)), importInZone+" --column due=Due", report, cmdutil.ExitUsage,
+		`rows 2-4: "Time zone" (R) is ignored`, `rows 2-3: "Outcome" (G) has a value such as`)
 }

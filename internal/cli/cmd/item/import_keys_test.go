@@ -54,7 +54,7 @@ func TestImport_KeepsItemsWhenAnExportsIDsBecomeUnusable(t *testing.T) {
 			{file: header + a + "Renew A,2027-04-01,OPS-2\n"}, {file: header + "Renew A,2027-03-01,\nRenew A,2027-04-01,OPS-2\n", output: "0 to create"},
 		}, byID},
 		"ID removed from a skipped row": {
-			[]importRun{complete, {flags: "--skip-undated --cancel-missing", file: header + a + "Renew B,soon,\n"}}, byID,
+			[]importRun{complete, {flags: "--skip-undated --cancel-missing", file: header + a + "Renew B,TBD,\n"}}, byID,
 		},
 		"ID mistyped, then corrected with a new title": {[]importRun{
 			complete, {file: header + a + "Renew B,2027-04-01,OPS-1\n"}, {file: header + "Order A,2027-03-01,OPS-1\nOrder B,2027-04-01,OPS-2\n"},
@@ -106,8 +106,8 @@ func TestImport_IsNotRefusedBecauseOfAnOptionalColumn(t *testing.T) {
 		"repeated header":                importOnce("", "Title,Due,Task ID,Task ID,Resolved,Resolved\nA,2027-03-01,1,2,,\n", `ignored "Task ID" (D), "Resolved" (E)`, "1 2027-03-01"),
 		"row without a title and a date": importOnce("", "Title,Due,Task ID,Closed\nA,2027-03-01,a,\n,,next: 8,0\n", "skipped row 3", want),
 		"values that are also headers":   importOnce("", "Name,Expires,Kind,Result\nA,2027-03-01,User,Closed\n", "", want),
-		"chosen link":                    importOnce("--column link=CardURL", "Title,Due,Card URL\nA,2027-03-01,see the wiki\n", "Warning: row 2: ignored the cell", "a 2027-03-01"),
-		"link column":                    importOnce("", "Title,Due,Link\nA,2027-03-01,see the wiki\n", "Warning: row 2: ignored the cell", "a 2027-03-01"),
+		"chosen link":                    rejectImport("--column link=CardURL", "Title,Due,Card URL\nA,2027-03-01,see the wiki\n", "row 2: cannot use the cell"),
+		"link column":                    rejectImport("", "Title,Due,Link\nA,2027-03-01,see the wiki\n", "row 2: cannot use the cell"),
 		"formula error": importOnce("", editWorkbook(t, "empty-style",
 			`</row><row r="2">`, `<c r="C1" t="str"><v>Task ID</v></c><c r="D1" t="str"><v>Closed on</v></c></row><row r="2">`,
 			`</row><row r="4">`, `<c r="C3" t="e"><v>#N/A</v></c><c r="D3" t="e"><v>#N/A</v></c></row><row r="4">`),

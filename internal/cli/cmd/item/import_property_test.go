@@ -118,6 +118,18 @@ func (s *sheet) isDone(row *sheetRow) bool {
 	return !wasPlanned && !isLongBefore
 }
 
+// clearDoubts clears the past dates of completion that may not end their tasks, and reports whether there were any.
+func (s *sheet) clearDoubts() (isCleared bool) {
+	for _, row := range s.rows {
+		isPast := !row.done.IsZero() && !row.done.After(s.shell.Clock.Now())
+		if isPast && (s.dueHeader == "Expires" || row.done.AddDate(0, 0, 181).Before(row.due)) {
+			row.done = time.Time{}
+			isCleared = true
+		}
+	}
+	return isCleared
+}
+
 func TestImport_RandomEditsMoveSilenceAndRepeatNothing(t *testing.T) {
 	t.Parallel()
 	sheets := uint64(40)
@@ -153,6 +165,10 @@ func (s *sheet) importAndCheck(command, step string) {
 	s.shell.Input = s.format()
 	_, output, code := s.shell.Run(command)
 	where := fmt.Sprintf("%s, on %s:\n%s%s", step, s.shell.Clock.Now().Format(time.DateOnly), s.shell.Input, output)
+	if code == cmdutil.ExitUsage && !s.hasWrongOrder() && strings.Contains(output, "if the column ends the task") && s.clearDoubts() {
+		s.importAndCheck(command, step)
+		return
+	}
 	shouldReject := s.hasWrongOrder()
 	if isRejected := code != cmdutil.ExitOK; isRejected != shouldReject {
 		s.t.Fatalf("exit code %d at %s", code, where)

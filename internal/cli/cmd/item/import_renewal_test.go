@@ -91,7 +91,7 @@ func TestImport_NamesTheDateThatARowDrops(t *testing.T) {
 			"Active 2026-12-12 09:00",
 			drops + `2027-12-10T09:00:00Z|--next 2027-12-10T09:00:00Z|dueTime "2027-12-10T09:00:00Z" -> "2026-12-12T09:00:00Z"`,
 		},
-		"corrected by an hour":   {[]string{first, renew, "2026-12-10 10:00,"}, "Active 2026-12-10 10:00", drops + "2027-12-10"},
+		"corrected by an hour":   {[]string{first, renew, "2026-12-10 10:00,"}, renewed, "!drops"},
 		"corrected twice":        {[]string{first, renew, corrected, "2026-12-13,"}, "Active 2026-12-13 09:00", drops + "2027-12-10"},
 		"corrected to before":    {[]string{first, renew, "2026-12-08,"}, renewed, "!drops"},
 		"another next date":      {[]string{first, renew, "2028-01-15,"}, "Active 2028-01-15 09:00", drops + "2027-12-10|!--next"},

@@ -10,6 +10,7 @@ import (
 
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/test/util/clitest"
 )
@@ -56,14 +57,7 @@ func TestImport_DoneRefersToThePreviousDeadlineOfARenewal(t *testing.T) {
 		"dated":              {[]string{"2026-11-01,2026-10-20"}, "Completed 2026-11-01 2026-10-20", ""},
 		"date added":         {[]string{"2026-11-01,x", "2026-11-01,20.10.2026"}, "Completed 2026-11-01 2026-10-20", ""},
 		"order of due dates": {[]string{"13/11/2026,02/10/2026"}, "Completed 2026-11-13 2026-10-02", ""},
-		"ambiguous date":     {[]string{"2026-11-01,02/10/2026"}, "Completed 2026-11-01", ""},
-		"future date":        {[]string{"2026-11-01,2030-01-01"}, "Completed 2026-11-01", ""},
-		"dated renewals": {
-			[]string{"2025-11-01,", "2026-11-01,2025-10-20", "2027-11-01,2026-10-21"}, "Active 2026-11-01 2026-10-21", note,
-		},
-		"date corrected after a renewal": {
-			[]string{open, "2027-11-01,2026-10-20", "2027-11-01,2026-10-21"}, "Active 2026-11-01 2026-10-20", active,
-		},
+		"ambiguous date":     {[]string{"2026-11-01,09/10/2026"}, "Completed 2026-11-01", ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -80,6 +74,24 @@ func TestImport_DoneRefersToThePreviousDeadlineOfARenewal(t *testing.T) {
 	}
 }
 
+func TestImport_DateInAChosenColumnCompletesThePreviousDeadline(t *testing.T) {
+	t.Parallel()
+	for want, steps := range map[string][]string{
+		"2026-10-21": {"2025-11-01,", "2026-11-01,2025-10-20", "2027-11-01,2026-10-21"},
+		"2026-10-20": {"2026-11-01,open", "2027-11-01,2026-10-20", "2027-11-01,2026-10-21"},
+	} {
+		s := clitest.NewShell(t, clitest.FakeOperator(nil))
+		for _, cells := range steps {
+			runImport(t, s, importInZone+" --column status=Completed", "Title,Due,Completed\nA,"+cells+"\n", cmdutil.ExitOK)
+		}
+		item := s.GetItem("a")
+		completion := item.Spec.Completion
+		if item.Wanted() != v1alpha1.StateActive || completion.DueTime.Year() != 2026 || completion.Time.UTC().Format(time.DateOnly) != want {
+			t.Errorf("%q: got %s with %+v, want it active, and 2026 completed on %s", steps, item.Wanted(), completion, want)
+		}
+	}
+}
+
 func TestImport_WarnsIfASnoozeHidesAChangedDate(t *testing.T) {
 	t.Parallel()
 	for date, want := range map[string]string{"2026-11-20": "the changed date ends the item's snooze", "2027-06-15": "the item is snoozed"} {
@@ -87,7 +99,7 @@ func TestImport_WarnsIfASnoozeHidesAChangedDate(t *testing.T) {
 	}
 }
 
-func TestImport_WarnsIfQuotesSwallowRows(t *testing.T) {
+func TestImport_RefusesQuotesThatSwallowRows(t *testing.T) {
 	t.Parallel()
 	for rows, want := range map[string]bool{
 		"A,2027-01-01,\"5 inch\nB,2027-01-02,x\nC,2027-01-03,disk 3\"\nD,2027-01-04,\n": true,
@@ -98,8 +110,8 @@ func TestImport_WarnsIfQuotesSwallowRows(t *testing.T) {
 	} {
 		s := clitest.NewShell(t, interceptor.Funcs{})
 		s.Input = "Title,Due,Size\n" + rows
-		if _, errOut, code := s.Run(importInZone); code != 0 || strings.Contains(errOut, "Warning: row 2: a quoted cell") != want {
-			t.Errorf("%q: want a warning: %t, got exit code %d and\n%s", rows, want, code, errOut)
+		if _, errOut, code := s.Run(importInZone); (code != 0) != want || strings.Contains(errOut, "row 2: a quoted cell") != want {
+			t.Errorf("%q: want a refusal: %t, got exit code %d and\n%s", rows, want, code, errOut)
 		}
 	}
 }

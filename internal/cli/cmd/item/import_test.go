@@ -29,10 +29,20 @@ import (
 const importInZone = "import - --import-name stdin --yes --time-zone UTC"
 
 // runImport runs a command with a file as its input, and checks the exit code and parts of the output.
+// omitOverridden removes the flags of importInZone that a command gives again, because the plugin rejects a repeated flag.
+func omitOverridden(command string) string {
+	for flag, given := range map[string]string{"--import-name": "--import-name stdin", "--time-zone": "--time-zone UTC", "--yes": "--yes"} {
+		if strings.Count(command, flag) > 1 {
+			command = strings.Replace(command, given, "", 1)
+		}
+	}
+	return command
+}
+
 func runImport(t *testing.T, s *clitest.Shell, command, file string, wantCode int, parts ...string) {
 	t.Helper()
 	s.Input = file
-	out, errOut, code := s.Run(command)
+	out, errOut, code := s.Run(omitOverridden(command))
 	if code != wantCode {
 		t.Fatalf("%s: exit code %d, want %d\n%s%s", command, code, wantCode, errOut, out)
 	}
@@ -68,7 +78,7 @@ func editItem(t *testing.T, s *clitest.Shell, name string, edit func(*v1alpha1.W
 func TestImport_BuildsItemsFromCellsAndFlags(t *testing.T) {
 	t.Parallel()
 	s := clitest.NewShell(t, interceptor.Funcs{}, wrappers.MakeProvider("chat", "ops").Obj())
-	const file = "Name,Expires,Owner,Priority,Notes,Link,Cost,Status\n" +
+	const file = "Name,Deadline,Owner,Priority,Notes,Link,Cost,Status\n" +
 		"VPN certificate,2026-12-05,ada,high,Serial 4711,https://a.example/vpn,10,\n" +
 		"Domain,2026-11-01,,,,,,renewed\nLicense,,,,,,,\nAudit,2026-10-01,,,,,,Done\n"
 	runImport(t, s, importInZone+" --notify chat --remind 30d,7d --escalate 1h=pager --assignee sre --label team=a", file, cmdutil.ExitOK,

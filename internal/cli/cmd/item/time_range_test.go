@@ -12,12 +12,12 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-func TestImport_RefusesOrReportsATimeRange(t *testing.T) {
+func TestImport_RefusesATimeRange(t *testing.T) {
 	t.Parallel()
 	const start = "Title,Due\nA,2027-03-01"
 	runImportCases(t, map[string]importCase{
 		"no such offset":  rejectImport("--skip-undated", start+" 22:00-23:00\n", "row 2, column B|no time zone has the UTC offset -23:00"),
-		"possible offset": importOnce("", start+" 10:00-11:00\n", `Warning: row 2: in a time such as "2027-03-01 10:00-11:00"`, "a 2027-03-01 21:00"),
+		"possible offset": rejectImport("", start+" 10:00-11:00\n", `row 2: in a due time such as "2027-03-01 10:00-11:00"`),
 		"RFC 3339":        importOnce("", start+"T10:00:00-11:00\n", "!offset", "a 2027-03-01 21:00"),
 	})
 }

@@ -37,28 +37,45 @@ func TestMissingValueBeforeATargetFlagWritesNothing(t *testing.T) {
 	}
 }
 
-func TestDroppedFlagValuesGetOneWarning(t *testing.T) {
+func TestCommandThatWouldDropAValueWritesNothing(t *testing.T) {
 	t.Parallel()
 	for want, args := range map[string][]string{
 		"--note has no value, so it took --for":    {"ack", "x", "--note", "--for=2h"},
 		"--note has no value, so it took --output": {"ack", "x", "--note", "-oyaml"},
-		"--selector is repeated":                   {"list", "-l", "a=1", "-l", "b=2", "--selector", "c=3"},
+		"--title has no value, so it took --due":   {"create", "y", "--title", "--due=2027-03-01"},
+		"--selector is repeated":                   {"snooze", "--overdue", "--for", "2d", "-l", "a=1", "-l", "b=2"},
 		"--assignee is repeated":                   {"list", "--assignee", "ada", "--assignee=bob"},
 		"--from is repeated":                       {"assign", "--from", "ada", "--from", "bob", "--to", "cy"},
 		"--to is repeated":                         {"assign", "x", "--to", "ada", "--to", "bob"},
+		"--due is repeated":                        {"create", "y", "--due", "2027-03-01", "--due", "2027-09-01"},
+		"--dry-run is repeated":                    {"create", "y", "--dry-run", "--dry-run=none"},
+		"--context is repeated":                    {"complete", "x", "--context", "test", "--context", "prod"},
 		"--url is repeated":                        {"provider", "create", "webhook", "p", "--url", "https://a.test/secret", "--url", "https://b.test"},
-		"only the first line of --provider":        {"outbox", "list", "--provider", "a\nb"},
-		"one value of --to is empty":               {"provider", "create", "email", "p", "--host", "relay", "--from", "a@x.test", "--to", "b@x.test", "--to", ""},
-		"every overdue item is selected":           {"snooze", "--overdue", "-l", "", "--for", "1h"},
+		"--column gives both":                      {"import", "-", "--import-name", "a", "--column", "due=Start", "--column", "deadline=End"},
+		"--label gives both":                       {"create", "y", "--label", "team=a", "--label", "team=b"},
+		"--notify has several lines":               {"create", "y", "--notify", "a\nb"},
+		"--to is empty":                            {"provider", "create", "email", "p", "--to", "b@x.test", "--to", ""},
+		"--selector is empty":                      {"snooze", "--overdue", "-l", "", "--for", "1h"},
+		"--provider is empty":                      {"outbox", "replay", "--provider", "", "--yes"},
+		"--namespace is empty":                     {"complete", "x", "-n", ""},
+		"--context is empty":                       {"complete", "x", "--context", ""},
+		"--kubeconfig is empty":                    {"create", "y", "--kubeconfig="},
+		"--notify is empty":                        {"create", "y", "--notify", ","},
+		"--remind is empty":                        {"create", "y", "--remind", "1d", "--remind", " "},
 	} {
-		_, errOut, code := clitest.NewShell(t, clitest.FakeOperator(nil), clitest.MakeOverdueItem("x").Obj()).RunArgs(args...)
-		if code != cmdutil.ExitOK || strings.Count(errOut, "Warning: "+want) != 1 || strings.Contains(errOut, "secret") {
-			t.Errorf("%q: got exit code %d and %q, want 0 and one warning %q that quotes no value", args, code, errOut, want)
+		s := clitest.NewShell(t, clitest.FakeOperator(nil), clitest.MakeOverdueItem("x").Obj())
+		before := s.GetItem("x").ResourceVersion
+		out, errOut, code := s.RunArgs(args...)
+		if code != cmdutil.ExitUsage || !strings.Contains(errOut, want) || strings.Contains(errOut, "secret") {
+			t.Errorf("%q: got exit code %d and %q, want a usage error %q that quotes no secret", args, code, errOut, want)
+		}
+		if out != "" || s.GetItem("x").ResourceVersion != before {
+			t.Errorf("%q printed %q or changed the item, want no write", args, out)
 		}
 	}
 }
 
-func TestCorrectFlagsGetNoWarning(t *testing.T) {
+func TestCorrectFlagsAreAccepted(t *testing.T) {
 	t.Parallel()
 	for _, args := range [][]string{
 		{"list", "-n", "other", "-n", "ops", "-o", "yaml", "-o", "name"},
@@ -70,6 +87,9 @@ func TestCorrectFlagsGetNoWarning(t *testing.T) {
 		{"ack", "x", "--note", "-hotfix"},
 		{"ack", "x", "--note", "-"},
 		{"ack", "x", "--note=-n", "-n", "ops"},
+		{"ack", "x", "--note", ""},
+		{"create", "y", "--description", "", "--due", "1d", "--due", "1d", "--dry-run"},
+		{"list", "-n", "", "--context", ""},
 		{"snooze", "--overdue", "--for", "1h"},
 		{"provider", "create", "email", "p", "--host", "relay", "--from", "a@x.test", "--to", "b@x.test", "--to", "c@x.test"},
 		{"completion", "bash"},
@@ -85,12 +105,11 @@ func TestCorrectFlagsGetNoWarning(t *testing.T) {
 // listUsage matches the help of a flag that takes several values. A plural between backticks names the flag's value.
 var listUsage = regexp.MustCompile("(?i)comma-separated|can be repeated|`selector`|`\\w+[^s]s`|`\\w+sses`")
 
-func TestEveryListFlagAddsUpOrWarns(t *testing.T) {
+func TestEveryListFlagAddsUpOrIsRejected(t *testing.T) {
 	t.Parallel()
 	checked := 0
 	for _, path := range listCommandPaths(cli.New(genericiooptions.NewTestIOStreamsDiscard()), nil) {
-		streams, _, _, errOut := genericiooptions.NewTestIOStreams()
-		cmd, _, err := cli.New(streams).Find(path)
+		cmd, _, err := cli.New(genericiooptions.NewTestIOStreamsDiscard()).Find(path)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -103,13 +122,9 @@ func TestEveryListFlagAddsUpOrWarns(t *testing.T) {
 			if err := cmd.ParseFlags(args); err != nil {
 				t.Fatal(err)
 			}
-			errOut.Reset()
-			if err := cmdutil.CheckFlagValues(cmdutil.NewFactory(streams), cmd, args); err != nil {
-				t.Fatal(err)
-			}
 			addsUp := strings.Contains(flag.Value.String(), "first,second")
-			if warns := strings.Contains(errOut.String(), "is repeated"); warns == addsUp {
-				t.Errorf("%s --%s adds up: %t, and warns: %t; want one of them", cmd.CommandPath(), flag.Name, addsUp, warns)
+			if err := cmdutil.CheckFlagValues(cmd, args); addsUp != (err == nil) {
+				t.Errorf("%s --%s adds up: %t, and gives the error %v; want one of them", cmd.CommandPath(), flag.Name, addsUp, err)
 			}
 		})
 	}

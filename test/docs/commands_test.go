@@ -114,26 +114,11 @@ func parseArguments(line string) error {
 	if err := cmd.ParseFlags(args); err != nil {
 		return err
 	}
-	if err := checkFlagValues(cmd, args); err != nil {
+	if err := cmdutil.CheckFlagValues(cmd, args); err != nil && !cmd.DisableFlagParsing {
 		return err
 	}
 	if cmd.Flags().NArg() == 0 {
 		return nil // A sentence may name a command without its arguments.
 	}
 	return errors.Join(cmd.ValidateArgs(cmd.Flags().Args()), cmd.ValidateFlagGroups())
-}
-
-// checkFlagValues returns the error or the warnings that the plugin prints for a command's flags.
-func checkFlagValues(cmd *cobra.Command, args []string) error {
-	if cmd.DisableFlagParsing {
-		return nil
-	}
-	streams, _, _, warnings := genericiooptions.NewTestIOStreams()
-	if err := cmdutil.CheckFlagValues(cmdutil.NewFactory(streams), cmd, args); err != nil {
-		return err
-	}
-	if warnings.Len() > 0 {
-		return errors.New(warnings.String())
-	}
-	return nil
 }

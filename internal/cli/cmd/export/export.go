@@ -57,9 +57,6 @@ subscribe to the file there.
 	cmd.MarkFlagsMutuallyExclusive("period", "from")
 	cmd.MarkFlagsMutuallyExclusive("period", "to")
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
-		if err := cmdutil.CheckNotEmpty(cmd.Flags(), "period", "from", "to", "time-zone", "output", "output-file"); err != nil {
-			return err
-		}
 		return runExport(cmd.Context(), f, o)
 	}
 	return cmd

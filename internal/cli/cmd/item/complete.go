@@ -65,9 +65,6 @@ To undo a completion or a renewal, use "reopen".`,
 	flags := resource.ChangeFlags{Output: printers.AddObjectOutput(cmd, nil), Wait: resource.AddWaitFlags(cmd)}
 	o.addDeadlineFlag(cmd, "complete")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		if err := cmdutil.CheckNotEmpty(cmd.Flags(), "next"); err != nil {
-			return err
-		}
 		if o.nextText != "" {
 			args = cmdutil.RejoinTimeArg(&o.nextText, args)
 		}

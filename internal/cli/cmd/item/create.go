@@ -84,9 +84,6 @@ must name a provider.`,
 		if err != nil {
 			return err
 		}
-		if err := cmdutil.CheckNotEmpty(flags, "due", "time-zone"); err != nil {
-			return err
-		}
 		item := &v1alpha1.WorkItem{ObjectMeta: metav1.ObjectMeta{Name: name}}
 		now := f.Clock.Now()
 		if err := o.fillItem(item, now); err != nil {

@@ -4,12 +4,12 @@
 package item
 
 import (
+	"errors"
 	"fmt"
 	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
-	"github.com/spf13/pflag"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -24,8 +24,7 @@ import (
 
 // deadlineFlag is the --due flag, which binds an action to the deadline that the user saw.
 type deadlineFlag struct {
-	flags *pflag.FlagSet
-	text  string
+	text string
 	// verb is the action in messages, such as "snooze".
 	verb string
 	// day is the value if it has no time of day.
@@ -35,7 +34,7 @@ type deadlineFlag struct {
 }
 
 func (r *requester) addDeadlineFlag(cmd *cobra.Command, verb string) {
-	r.due = deadlineFlag{flags: cmd.Flags(), verb: verb}
+	r.due = deadlineFlag{verb: verb}
 	d := &r.due
 	cmd.Flags().StringVar(&d.text, "due", "", "due `time` to "+verb+", such as 2026-12-01T09:00:00Z, or the day of an all-day item; "+
 		"if the item has been rescheduled, its new due time stays active")
@@ -45,11 +44,12 @@ func (r *requester) addDeadlineFlag(cmd *cobra.Command, verb string) {
 func (d *deadlineFlag) parse(now time.Time) error {
 	d.text = strings.TrimSpace(d.text)
 	if d.text == "" {
-		return cmdutil.CheckNotEmpty(d.flags, "due")
+		return nil
 	}
 	at, isDay, err := datetime.Parse(d.text, now.Location())
 	if err != nil {
-		return d.inexactError()
+		return cmdutil.UsageErrorf(`invalid --due value %q: use the exact due time, such as 2026-12-01T09:00:00Z; `+
+			`"list -o wide" shows it`, d.text)
 	}
 	if isDay {
 		d.day = v1alpha1.DateOf(at)
@@ -65,15 +65,10 @@ func (d *deadlineFlag) resolveDay(item *v1alpha1.WorkItem, now time.Time) error 
 		return nil
 	}
 	if !deadline.CalendarOf(item).IsAllDay {
-		return d.inexactError()
+		return errors.New(`is not an all-day item, so --due needs its exact due time; "list -o wide" shows it`)
 	}
 	d.seen = action.DueTimeOn(item, d.day, now)
 	return nil
-}
-
-func (d *deadlineFlag) inexactError() error {
-	return cmdutil.UsageErrorf(`invalid --due value %q: use the exact due time, such as 2026-12-01T09:00:00Z; `+
-		`"list -o wide" shows it`, d.text)
 }
 
 func (d *deadlineFlag) unknownError(item *v1alpha1.WorkItem) error {

@@ -159,7 +159,7 @@ func TestActions_ApplyToTheNotifiedDateOfASourceItem(t *testing.T) {
 func TestActions_RejectInvalidFlags(t *testing.T) {
 	t.Parallel()
 	for _, command := range []string{
-		"complete x --due 2026-12-01", "complete x --due=", "ack x --due 2h", "complete x --timeout 1m", "cancel x --yes --wait --timeout -1s",
+		"complete x --due 2026-13-01", "complete x --due=", "ack x --due 2h", "complete x --timeout 1m", "cancel x --yes --wait --timeout -1s",
 		"assign x", "assign x --to=", "assign x --to bob --unassign", "assign --to bob", "assign x -l a=b --to bob", "assign -l= --to bob",
 		"assign x --to bob --dry-run=maybe",
 	} {
@@ -208,5 +208,22 @@ func TestComplete_AsksForTheDueTimeIfThePreviousDueTimeWasNotCompleted(t *testin
 		if (code == cmdutil.ExitOK) != wasCompleted || strings.Contains(errOut, "use --due 2027-12-01T09:00:00Z") == wasCompleted {
 			t.Errorf("completed before: %t, exit code %d\n%s", wasCompleted, code, errOut)
 		}
+	}
+}
+
+// Exit code 2 would promise that nothing has changed.
+func TestDue_WithADayFailsOnlyForTheItemThatHasATime(t *testing.T) {
+	t.Parallel()
+	timed := makeMovedItem(time.Hour)
+	allDay := wrappers.MakeWorkItem("y", "ops").Obj()
+	allDay.Spec.DueTime = nil
+	allDay.Spec.DueDate = "2026-12-01"
+	s := clitest.NewShell(t, clitest.FakeOperator(nil), timed.DeepCopy(), allDay)
+	_, errOut, code := s.Run("complete x y --due 2026-12-01")
+	if code != cmdutil.ExitFailed || !strings.Contains(errOut, "work item x is not an all-day item") {
+		t.Errorf("got exit code %d, want 1 and the cause:\n%s", code, errOut)
+	}
+	if !cmp.Equal(timed.Spec, s.GetItem("x").Spec) || s.GetItem("y").Spec.State != v1alpha1.StateCompleted {
+		t.Error("want only the all-day item to be completed")
 	}
 }

@@ -79,19 +79,16 @@ use --dry-run=server to preview an update.`,
 			return nil
 		},
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if err := cmdutil.CheckNotEmpty(cmd.Flags(), "import-name", "sheet", "time-zone"); err != nil {
-				return err
-			}
 			return o.run(cmd.Context(), args[0])
 		},
 	}
 	flags := cmd.Flags()
 	flags.StringArrayVar(&o.columns, "column", nil, "column for a field, as `FIELD=HEADER`, or FIELD= to ignore it; FIELD is id, name, "+
-		"title, due, assignee, priority, description, link, status, completed-at or remind; id and due can join headers with +; "+
-		"status, completed-at, remind and an empty id or name are remembered (can be repeated)")
+		"title, due, time, assignee, priority, description, link, status, completed-at or remind; id and due can join headers with +; "+
+		"time, status, completed-at, remind and an empty id or name are remembered (can be repeated)")
 	flags.StringVar(&o.sheet, "sheet", "", "`name` of the sheet to read, if a workbook has several")
 	flags.StringVar(&o.encoding, "encoding", "",
-		"`encoding` of a text file that is not UTF-8, UTF-16 or Windows-1252, such as windows-1250")
+		"`encoding` of a text file without a byte order mark, such as windows-1252; UTF-8 by default")
 	flags.StringVar(&o.dateFormat, "date-format", "", "`order` of day, month and year in dates such as 01/02/27: DMY, MDY or YMD; "+
 		"defaults to the one in the header or of an earlier run")
 	flags.StringVar(&o.timeZone, "time-zone", "", "time `zone` of the dates, such as Europe/Berlin, unless the header names one; "+
@@ -99,9 +96,9 @@ use --dry-run=server to preview an update.`,
 	flags.StringVar(&o.name, "import-name", "", "`name` that identifies the items of this list; defaults to the name of the file")
 	flags.BoolVar(&o.shouldAdopt, "adopt", false, "update existing items of the same name that this import did not create")
 	flags.StringArrayVar(&o.renames, "rename", nil, "keep an item for a row whose title or ID has changed, as `ITEM=NEW` (can be repeated)")
-	flags.BoolVar(&o.shouldSkipUndated, "skip-undated", false, "skip the rows whose due cell is empty or is not a date")
+	flags.BoolVar(&o.shouldSkipUndated, "skip-undated", false, "skip the rows whose due cell is empty or has a placeholder such as TBD")
 	flags.BoolVar(&o.shouldCancelMissing, "cancel-missing", false, "cancel the active items of this import that no longer have a row")
-	flags.BoolVar(&o.isStrict, "strict", false, "apply the file, and then fail if it is in doubt whether a row is done")
+	flags.BoolVar(&o.isStrict, "strict", false, "apply the file, and then fail if it is in doubt which deadline of a row is done")
 	o.addFlags(f, cmd)
 	o.yes = cmdutil.AddYesFlag(cmd)
 	o.dry = cmdutil.AddDryRunFlag(cmd)

@@ -133,6 +133,9 @@ func parseLabels(texts []string) (map[string]string, error) {
 			return nil, cmdutil.UsageErrorf("invalid --label value %q: the prefix %s/ is reserved; use another key",
 				text, v1alpha1.GroupName)
 		}
+		if previous, isSet := labels[key]; isSet && previous != value {
+			return nil, cmdutil.UsageErrorf("--label gives both %q and %q for %s; give one of them", previous, value, key)
+		}
 		labels[key] = value
 	}
 	return labels, nil

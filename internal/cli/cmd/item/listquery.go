@@ -78,9 +78,6 @@ func (q *listQuery) parseFlags(flags *pflag.FlagSet, clk clock.PassiveClock) err
 		if list, ok := flag.Value.(pflag.SliceValue); ok {
 			params[name] = list.GetSlice()
 		}
-		if strings.TrimSpace(strings.Join(params[name], "")) == "" {
-			return cmdutil.UsageErrorf("--%s is empty; specify a value or omit the flag", name)
-		}
 	}
 	var err error
 	q.clock = clk

@@ -28,17 +28,6 @@ func TestResolve_RefusesAnEmptyFilter(t *testing.T) {
 	}
 }
 
-func TestReplay_WarnsOnlyAboutAnEmptyFilter(t *testing.T) {
-	t.Parallel()
-	for provider, shouldWarn := range map[string]bool{"": true, "hook": false} {
-		s := clitest.NewShell(t, clitest.FakeOperator(nil), clitest.SampleOutboxes()...)
-		out, errOut, _ := s.RunArgs("outbox", "replay", "--provider", provider, "--yes", "--timeout", "0")
-		if strings.Contains(errOut, "an empty filter") != shouldWarn || !strings.Contains(out, "c-dead") {
-			t.Errorf("--provider %q: got %q and %q, want a replay, and a warning: %t", provider, out, errOut, shouldWarn)
-		}
-	}
-}
-
 func TestFilter_IgnoresSpacesAfterCommas(t *testing.T) {
 	t.Parallel()
 	s := clitest.NewShell(t, interceptor.Funcs{}, clitest.SampleOutboxes()...)

@@ -81,7 +81,7 @@ func TestValidate_SelectsTheOperatorsObjects(t *testing.T) {
 		"only other groups": {secret, "", 1, "found no workitem.dev objects"},
 		"empty":             {"", "", 1, "found no workitem.dev objects"},
 		"missing file":      {item, "-f absent.yaml", 1, "absent.yaml: error: cannot read the file"},
-		"empty path":        {item, "--filename=", 2, "specify the manifests"},
+		"empty path":        {item, "--filename=", 2, "--filename is empty"},
 		"kind": {
 			replace("WorkItem", "Workitem"), "", 1,
 			"<stdin>:3: error: Workitem b: kind: unknown kind; did you mean WorkItem?",

@@ -23,18 +23,33 @@ func TestProviderReplace_SaysWhenThePasswordStays(t *testing.T) {
 	t.Parallel()
 	const create = "provider create email mail --host relay --from a@x.test --to b@x.test "
 	const note = "Note: mail keeps its password; to change it, add --user work\n"
-	for _, tc := range []struct{ first, second, want string }{
-		{"--user work", "--replace", note},
-		{"--user work", "--replace --user work", ""},
-		{"--user work", "--replace --tls none", ""},
-		{"", "--replace", ""},
+	for _, tc := range []struct{ first, second, input, want string }{
+		{"--user work", "--replace", "", note},
+		{"--user work", "--replace --user work", "password", ""},
+		{"--user work", "--replace --tls none", "password", ""},
+		{"", "--replace", "password", ""},
 	} {
 		s := clitest.NewShell(t, interceptor.Funcs{})
 		s.Input = "password"
 		s.Run(create + tc.first)
+		s.Input = tc.input
 		if _, errOut, code := s.Run(create + tc.second); code != cmdutil.ExitOK || errOut != tc.want {
 			t.Errorf("%q, then %q: got exit code %d and %q, want 0 and %q", tc.first, tc.second, code, errOut, tc.want)
 		}
+	}
+}
+
+func TestProviderReplace_RefusesInputIfThePasswordStays(t *testing.T) {
+	t.Parallel()
+	const create = "provider create email mail --host relay --from a@x.test --to b@x.test "
+	s := clitest.NewShell(t, interceptor.Funcs{})
+	s.Input = "password"
+	s.Run(create + "--user work")
+
+	_, errOut, code := s.Run(create + "--replace")
+
+	if code != cmdutil.ExitUsage || !strings.Contains(errOut, "--user work") || !strings.Contains(errOut, "</dev/null") {
+		t.Errorf("got exit code %d and %q, want a usage error with both remedies", code, errOut)
 	}
 }
 

@@ -44,10 +44,12 @@ spec:
     matchLabels:
       app.kubernetes.io/component: planner
       app.kubernetes.io/name: workitem-operator
+  # The planner has no leader election, so the old pod is stopped first. With the type Recreate, a server-side apply would be
+  # rejected if another field manager owns rollingUpdate.
   strategy:
     rollingUpdate:
-      maxSurge: 1
-      maxUnavailable: 0
+      maxSurge: 0
+      maxUnavailable: 1
     type: RollingUpdate
   template:
     metadata:

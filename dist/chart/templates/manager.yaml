@@ -50,8 +50,14 @@ spec:
   strategy:
     type: RollingUpdate
     rollingUpdate:
+      {{- if $plans }}
+      {{- /* The planner has no leader election, so the old pod is stopped first. */}}
+      maxSurge: 0
+      maxUnavailable: 1
+      {{- else }}
       maxSurge: 1
       maxUnavailable: 0
+      {{- end }}
   template:
     metadata:
       labels:

@@ -45,9 +45,9 @@ func TestResourceQuotaAdmitsThePods(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	quota := corev1.ResourceList{
-		corev1.ResourceLimitsCPU: quantity.MustParse("5"), corev1.ResourceLimitsMemory: quantity.MustParse("2560Mi"),
-		corev1.ResourceRequestsCPU: quantity.MustParse("500m"), corev1.ResourceRequestsMemory: quantity.MustParse("640Mi"),
-		corev1.ResourcePods: quantity.MustParse("5"),
+		corev1.ResourceLimitsCPU: quantity.MustParse("4"), corev1.ResourceLimitsMemory: quantity.MustParse("2Gi"),
+		corev1.ResourceRequestsCPU: quantity.MustParse("400m"), corev1.ResourceRequestsMemory: quantity.MustParse("512Mi"),
+		corev1.ResourcePods: quantity.MustParse("4"),
 	}
 	limited := &corev1.ResourceQuota{ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: "limited"}, Spec: corev1.ResourceQuotaSpec{Hard: quota}}
 	env.Create(limited)

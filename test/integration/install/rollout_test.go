@@ -26,3 +26,19 @@ func TestPodsThatServeRequestsWaitBeforeStopping(t *testing.T) {
 		}
 	}
 }
+
+// The planner has no leader election, and two versions of it can move an item back and forth.
+func TestRolloutStopsThePlannerBeforeItStartsAnother(t *testing.T) {
+	for name, manifests := range buildAllInstallations(t) {
+		for _, d := range decodeAll[appsv1.Deployment](t, manifests, "Deployment") {
+			wantSurge, wantUnavailable := 1, 0
+			if o := parseFlags(t, d.Spec.Template.Spec.Containers[0].Args); o.Runs(options.Schedule) {
+				wantSurge, wantUnavailable = 0, 1
+			}
+			got := d.Spec.Strategy.RollingUpdate
+			if got.MaxSurge.IntValue() != wantSurge || got.MaxUnavailable.IntValue() != wantUnavailable {
+				t.Errorf("%s, %s: got %v, want maxSurge %d and maxUnavailable %d", name, d.Name, got, wantSurge, wantUnavailable)
+			}
+		}
+	}
+}

@@ -9,7 +9,11 @@ resources:
 - bases/workitem.dev_workitems.yaml
 - bases/workitem.dev_workitemschedules.yaml
 - bases/workitem.dev_workitemsources.yaml
-# Deleting a CRD deletes all of its objects, so Flux and Argo CD must keep the CRDs when they remove the operator.
+# Deleting a CRD deletes all of its objects, so kubectl (see config/protection), Flux and Argo CD must keep the CRDs when they
+# remove the operator.
+labels:
+- pairs:
+    workitem.dev/protected: "true"
 commonAnnotations:
   argocd.argoproj.io/sync-options: Prune=false,Delete=false
   kustomize.toolkit.fluxcd.io/prune: disabled

@@ -18,4 +18,5 @@ resources:
 - ../planner
 - ../network
 - ../policy
+- ../protection
 - bindings.yaml

@@ -1,8 +1,8 @@
 # SPDX-FileCopyrightText: The WorkItem Operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# Optional: installs into an existing, shared namespace. The namespace is not created or labeled, and uninstalling the
-# operator does not delete it. Add this directory to components in your overlay.
+# Optional: installs into an existing, shared namespace. The namespace is not created, labeled or deleted.
+# Add this directory to components in your overlay.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 patches:

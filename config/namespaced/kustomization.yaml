@@ -14,6 +14,7 @@ resources:
 - ../manager
 - ../network
 - ../policy
+- ../protection
 - bindings.yaml
 - team-a
 patches:

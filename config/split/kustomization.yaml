@@ -20,4 +20,5 @@ resources:
 - ../planner
 - ../network
 - ../policy
+- ../protection
 - bindings.yaml

@@ -134,6 +134,29 @@ func TestUpgradeUpdatesCRDs(t *testing.T) {
 	}
 }
 
+func TestUninstallKeepsTheDataInTheReleaseNamespace(t *testing.T) {
+	c := newCluster(t)
+	c.helm(t, "install", release, chartDir, "--create-namespace")
+	data := []client.Object{
+		wrappers.DraftWorkItem("item", namespace),
+		wrappers.DraftProvider("hook", namespace, "https://hooks.example.com"),
+		&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "hook"}},
+	}
+	for _, obj := range data {
+		c.eventually(t, "the CRDs to be served", func(ctx context.Context) bool { return c.client.Create(ctx, obj) == nil })
+	}
+
+	for range 2 {
+		c.helm(t, "uninstall", release, "--ignore-not-found", "--wait")
+	}
+
+	for _, obj := range append(data, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}}) {
+		if err := c.client.Get(t.Context(), client.ObjectKeyFromObject(obj), obj); err != nil || obj.GetDeletionTimestamp() != nil {
+			t.Errorf("the %T %s was deleted, want it kept: %v", obj, obj.GetName(), err)
+		}
+	}
+}
+
 // createOlderChart returns a copy of the chart whose WorkItem CRD lacks spec.assignee.
 func createOlderChart(t *testing.T) string {
 	t.Helper()

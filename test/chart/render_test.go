@@ -26,7 +26,7 @@ func TestChartPassesLint(t *testing.T) {
 }
 
 // TestChartMatchesKustomize compares every object for each installation variant in config/. Four differences are
-// expected: Helm creates the namespace, the CRDs are annotated so that Helm keeps them on uninstall, the chart's
+// expected: Helm creates the namespace, an annotation instead of a policy keeps the CRDs on uninstall, the chart's
 // admission policies name its exact accounts, and its objects have the labels of the release.
 func TestChartMatchesKustomize(t *testing.T) {
 	for dirs, values := range map[string][]string{
@@ -49,6 +49,8 @@ func TestChartMatchesKustomize(t *testing.T) {
 				maps.Copy(want, parseObjects(t, strings.ReplaceAll(built, "$(ANSWER_URL)", "https://workitems.example.com")))
 			}
 			delete(want, "Namespace /"+namespace)
+			delete(want, "ValidatingAdmissionPolicy /workitem-operator-protection")
+			delete(want, "ValidatingAdmissionPolicyBinding /workitem-operator-protection")
 			got := parseObjects(t, render(t, values...))
 			removeReleaseLabels(got)
 			for key, obj := range got {

@@ -17,7 +17,6 @@ import (
 	admissionregistrationv1 "k8s.io/api/admissionregistration/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/discovery"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/test/util/deliverytest"
@@ -40,7 +39,9 @@ func TestInstallByFile(t *testing.T) {
 	checkSamples(env, &r)
 
 	kubectl(t, "", "delete", "-f", "dist/install.yaml", "-l", "app.kubernetes.io/name=workitem-operator")
-	checkLeftovers(env, before)
+	checkLeftovers(env, before, "Namespace /"+system, "ServiceAccount "+system+"/default", "ConfigMap "+system+"/kube-root-ca.crt",
+		"Lease "+system+"/"+manager+".workitem.dev",
+		"ValidatingAdmissionPolicy /"+manager+"-protection", "ValidatingAdmissionPolicyBinding /"+manager+"-protection")
 	r.took = time.Since(began)
 	results.add(r)
 }
@@ -79,6 +80,7 @@ func resetInstallation(t *testing.T) {
 	t.Helper()
 	receiverAddress(t)
 	kubectl(t, "", "delete", "--ignore-not-found", "-f", "dist/install.yaml", "-l", "app.kubernetes.io/name=workitem-operator")
+	kubectl(t, "", "label", "crds,namespaces", "-l", "workitem.dev/protected", "workitem.dev/protected-")
 	kubectl(t, "", "delete", "--ignore-not-found", "namespace", system)
 }
 
@@ -115,9 +117,12 @@ func checkPolicyTypes(env *framework.Env) {
 	env.T.Helper()
 	env.Eventually("the admission policies are type-checked", framework.Later, func() error {
 		var policies admissionregistrationv1.ValidatingAdmissionPolicyList
-		if err := env.Client.List(env.T.Context(), &policies, client.MatchingLabels{"app.kubernetes.io/name": manager}); err != nil {
+		if err := env.Client.List(env.T.Context(), &policies); err != nil {
 			return err
 		}
+		policies.Items = slices.DeleteFunc(policies.Items, func(p admissionregistrationv1.ValidatingAdmissionPolicy) bool {
+			return !strings.HasPrefix(p.Name, manager+"-")
+		})
 		if len(policies.Items) == 0 {
 			return errors.New("no policies found")
 		}

@@ -9,7 +9,6 @@ import (
 	"fmt"
 	"io"
 	"net/http"
-	"slices"
 	"strings"
 	"testing"
 
@@ -133,21 +132,11 @@ func (i *installation) checkStatusCode(method, url, token string, want int) {
 	}
 }
 
-// uninstall removes the manager as described in docs/operations/install.md. Only the CRDs and the namespace may remain; no
-// namespace controller runs here.
+// uninstall removes the manager as described in docs/operations/install.md.
 func (i *installation) uninstall() {
 	i.T.Helper()
 	if out, err := i.Kubectl(i.manifests, "delete", "--wait=false", "-f", "-", "-l", "app.kubernetes.io/name=workitem-operator"); err != nil {
 		i.T.Fatalf("uninstalling: %v\n%s", err, out)
 	}
-	out, err := i.Kubectl(i.manifests, "get", "--ignore-not-found", "-f", "-", "-o", "name")
-	const crdPrefix = "customresourcedefinition.apiextensions.k8s.io/"
-	want := []string{
-		crdPrefix + "notificationoutboxes.workitem.dev", crdPrefix + "notificationproviders.workitem.dev",
-		crdPrefix + "workitems.workitem.dev", crdPrefix + "workitemschedules.workitem.dev", crdPrefix + "workitemsources.workitem.dev",
-		"namespace/" + system,
-	}
-	if left := slices.Sorted(strings.FieldsSeq(out)); err != nil || !slices.Equal(left, want) {
-		i.T.Errorf("uninstalling left %v, want %v (%v)", left, want, err)
-	}
+	i.checkOnlyDataIsLeft()
 }

@@ -4,10 +4,13 @@
 package install
 
 import (
+	"slices"
+	"strings"
 	"testing"
 
 	"github.com/fluxcd/pkg/ssa"
-	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
+	ssautils "github.com/fluxcd/pkg/ssa/utils"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/workitem-operator/workitem-operator/test/util/flux"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
@@ -15,7 +18,7 @@ import (
 
 const crdKind = "CustomResourceDefinition"
 
-func TestFluxPrunesTheOperatorButKeepsTheCRDsAndItems(t *testing.T) {
+func TestFluxPrunesTheOperatorButKeepsTheData(t *testing.T) {
 	t.Parallel()
 	env := framework.NewPlane(t).New(t)
 	kustomization := flux.Kustomization{Client: env.As("flux", masters)}
@@ -24,7 +27,7 @@ func TestFluxPrunesTheOperatorButKeepsTheCRDsAndItems(t *testing.T) {
 
 	for _, entry := range kustomization.Prune(t, applied).Entries {
 		want := ssa.DeletedAction
-		if entry.ObjMetadata.GroupKind.Kind == crdKind {
+		if isKept(entry.ObjMetadata.GroupKind.Kind, entry.ObjMetadata.Name) {
 			want = ssa.SkippedAction
 		}
 		if entry.Action != want {
@@ -34,21 +37,30 @@ func TestFluxPrunesTheOperatorButKeepsTheCRDsAndItems(t *testing.T) {
 	env.GetItem("audit")
 }
 
+// isKept reports whether an installed object holds data, or protects those that do.
+func isKept(kind, name string) bool {
+	return kind == crdKind || kind == "Namespace" || name == "workitem-operator-protection"
+}
+
 // TestChartMatchesKustomize extends this to the chart.
-func TestEveryInstallationProtectsItsCRDsFromGitOpsTools(t *testing.T) {
+func TestEveryInstallationProtectsItsDataFromGitOpsTools(t *testing.T) {
 	t.Parallel()
 	for name, manifests := range buildAllInstallations(t) {
-		crds := decodeAll[apiextensionsv1.CustomResourceDefinition](t, manifests, crdKind)
-		if len(crds) == 0 {
-			t.Errorf("%s has no CRD, want all", name)
+		objects, err := ssautils.ReadObjects(strings.NewReader(manifests))
+		if err != nil {
+			t.Fatal(err)
 		}
-		for _, crd := range crds {
+		kept := slices.DeleteFunc(objects, func(obj *unstructured.Unstructured) bool { return !isKept(obj.GetKind(), obj.GetName()) })
+		if len(kept) != 8 {
+			t.Errorf("%s has %d objects to keep, want five CRDs, the namespace, the policy and its binding", name, len(kept))
+		}
+		for _, obj := range kept {
 			for key, want := range map[string]string{
 				"kustomize.toolkit.fluxcd.io/prune": "disabled",
 				"argocd.argoproj.io/sync-options":   "Prune=false,Delete=false",
 			} {
-				if got := crd.Annotations[key]; got != want {
-					t.Errorf("%s, %s: the annotation %s is %q, want %q", name, crd.Name, key, got, want)
+				if got := obj.GetAnnotations()[key]; got != want {
+					t.Errorf("%s, %s: the annotation %s is %q, want %q", name, ssautils.FmtUnstructured(obj), key, got, want)
 				}
 			}
 		}

@@ -18,15 +18,20 @@ func TestUpgradeTakesOverAClientSideInstallation(t *testing.T) {
 	env := framework.NewPlane(t).New(t)
 	shell := newShell(env)
 	current := filepath.Join(root(t), "dist", "install.yaml")
+	policies := filepath.Join(root(t), "config", "policy")
 	documented := regexp.MustCompile(`kubectl apply .*-k my-overlay`).FindString(readPage(t, "operations/upgrade.md"))
 	for _, upgrade := range []string{
 		strings.Replace(documented, "-k my-overlay", "-f "+current, 1),
 		"make -C " + root(t) + " deploy",
 	} {
 		// Policies cause the conflicts, because the API server adds defaults to their atomic fields.
-		shell.run("kubectl delete validatingadmissionpolicies --all")
+		shell.run("kubectl delete --ignore-not-found -k " + policies)
 		shell.run("kubectl apply -f " + older)
 		shell.run(upgrade)
-		shell.run("kubectl diff --server-side -k " + filepath.Join(root(t), "config", "policy"))
+		shell.run("kubectl diff --server-side -k " + policies)
 	}
+
+	upgraded := &installation{Env: env, manifests: readInstallManifest(t)}
+	upgraded.awaitProtection()
+	upgraded.deleteManifests()
 }

@@ -5,6 +5,8 @@ metadata:
     argocd.argoproj.io/sync-options: Prune=false,Delete=false
     controller-gen.kubebuilder.io/version: v0.23.0
     kustomize.toolkit.fluxcd.io/prune: disabled
+  labels:
+    workitem.dev/protected: "true"
   name: notificationoutboxes.workitem.dev
 spec:
   group: workitem.dev
@@ -781,6 +783,8 @@ metadata:
     argocd.argoproj.io/sync-options: Prune=false,Delete=false
     controller-gen.kubebuilder.io/version: v0.23.0
     kustomize.toolkit.fluxcd.io/prune: disabled
+  labels:
+    workitem.dev/protected: "true"
   name: notificationproviders.workitem.dev
 spec:
   group: workitem.dev
@@ -3072,6 +3076,8 @@ metadata:
     argocd.argoproj.io/sync-options: Prune=false,Delete=false
     controller-gen.kubebuilder.io/version: v0.23.0
     kustomize.toolkit.fluxcd.io/prune: disabled
+  labels:
+    workitem.dev/protected: "true"
   name: workitems.workitem.dev
 spec:
   group: workitem.dev
@@ -5009,6 +5015,8 @@ metadata:
     argocd.argoproj.io/sync-options: Prune=false,Delete=false
     controller-gen.kubebuilder.io/version: v0.23.0
     kustomize.toolkit.fluxcd.io/prune: disabled
+  labels:
+    workitem.dev/protected: "true"
   name: workitemschedules.workitem.dev
 spec:
   group: workitem.dev
@@ -6071,6 +6079,8 @@ metadata:
     argocd.argoproj.io/sync-options: Prune=false,Delete=false
     controller-gen.kubebuilder.io/version: v0.23.0
     kustomize.toolkit.fluxcd.io/prune: disabled
+  labels:
+    workitem.dev/protected: "true"
   name: workitemsources.workitem.dev
 spec:
   group: workitem.dev

@@ -1,11 +1,14 @@
 apiVersion: v1
 kind: Namespace
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
-    app.kubernetes.io/name: workitem-operator
     pod-security.kubernetes.io/audit: restricted
     pod-security.kubernetes.io/enforce: restricted
     pod-security.kubernetes.io/warn: restricted
+    workitem.dev/protected: "true"
   name: workitem-system
 ---
 apiVersion: apiextensions.k8s.io/v1
@@ -15,6 +18,8 @@ metadata:
     argocd.argoproj.io/sync-options: Prune=false,Delete=false
     controller-gen.kubebuilder.io/version: v0.23.0
     kustomize.toolkit.fluxcd.io/prune: disabled
+  labels:
+    workitem.dev/protected: "true"
   name: notificationoutboxes.workitem.dev
 spec:
   group: workitem.dev
@@ -791,6 +796,8 @@ metadata:
     argocd.argoproj.io/sync-options: Prune=false,Delete=false
     controller-gen.kubebuilder.io/version: v0.23.0
     kustomize.toolkit.fluxcd.io/prune: disabled
+  labels:
+    workitem.dev/protected: "true"
   name: notificationproviders.workitem.dev
 spec:
   group: workitem.dev
@@ -3082,6 +3089,8 @@ metadata:
     argocd.argoproj.io/sync-options: Prune=false,Delete=false
     controller-gen.kubebuilder.io/version: v0.23.0
     kustomize.toolkit.fluxcd.io/prune: disabled
+  labels:
+    workitem.dev/protected: "true"
   name: workitems.workitem.dev
 spec:
   group: workitem.dev
@@ -5019,6 +5028,8 @@ metadata:
     argocd.argoproj.io/sync-options: Prune=false,Delete=false
     controller-gen.kubebuilder.io/version: v0.23.0
     kustomize.toolkit.fluxcd.io/prune: disabled
+  labels:
+    workitem.dev/protected: "true"
   name: workitemschedules.workitem.dev
 spec:
   group: workitem.dev
@@ -6081,6 +6092,8 @@ metadata:
     argocd.argoproj.io/sync-options: Prune=false,Delete=false
     controller-gen.kubebuilder.io/version: v0.23.0
     kustomize.toolkit.fluxcd.io/prune: disabled
+  labels:
+    workitem.dev/protected: "true"
   name: workitemsources.workitem.dev
 spec:
   group: workitem.dev
@@ -7672,8 +7685,8 @@ spec:
       app.kubernetes.io/name: workitem-operator
   strategy:
     rollingUpdate:
-      maxSurge: 1
-      maxUnavailable: 0
+      maxSurge: 0
+      maxUnavailable: 1
     type: RollingUpdate
   template:
     metadata:
@@ -8198,6 +8211,44 @@ spec:
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
+  finalizers:
+  - workitem.dev/protection
+  name: workitem-operator-protection
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    objectSelector:
+      matchLabels:
+        workitem.dev/protected: "true"
+    resourceRules:
+    - apiGroups:
+      - apiextensions.k8s.io
+      apiVersions:
+      - v1
+      operations:
+      - DELETE
+      resources:
+      - customresourcedefinitions
+    - apiGroups:
+      - ""
+      apiVersions:
+      - v1
+      operations:
+      - DELETE
+      resources:
+      - namespaces
+  validations:
+  - expression: "false"
+    message: kept, because deleting it would delete deadlines, providers or Secrets;
+      to delete them permanently, follow https://github.com/workitem-operator/workitem-operator/blob/main/docs/operations/install.md#deleting-all-data
+    reason: Forbidden
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
   labels:
     app.kubernetes.io/name: workitem-operator
   name: workitem-operator-records
@@ -8451,6 +8502,20 @@ metadata:
   name: workitem-operator-pauses
 spec:
   policyName: workitem-operator-pauses
+  validationActions:
+  - Deny
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
+  finalizers:
+  - workitem.dev/protection
+  name: workitem-operator-protection
+spec:
+  policyName: workitem-operator-protection
   validationActions:
   - Deny
 ---

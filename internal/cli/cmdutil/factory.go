@@ -34,6 +34,8 @@ type Factory struct {
 	Clock       clock.Clock
 	ConfigFlags *genericclioptions.ConfigFlags
 	NewClient   ClientFunc
+	// Args has the command line without the name of the program.
+	Args []string
 	// TerminalWidth returns the width of a stream in columns; 0 means unlimited, as for a file.
 	TerminalWidth func(stream io.Writer) int
 	// IsBulk turns off the client's rate limit, for a command that limits its concurrent requests instead.

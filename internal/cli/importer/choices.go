@@ -4,7 +4,6 @@
 package importer
 
 import (
-	"fmt"
 	"maps"
 	"regexp"
 	"slices"
@@ -20,7 +19,7 @@ var doneFields = []Field{FieldStatus, FieldCompletedAt}
 // rememberedFields are the fields whose --column flag also applies to later runs.
 var rememberedFields = []Field{FieldID, FieldName, FieldTime, FieldStatus, FieldCompletedAt, FieldRemind}
 
-// keyFields are remembered only if they are ignored, which is the remedy for renumbered rows.
+// keyFields are remembered only if they are ignored. choices.Numbering remembers that a column has keys.
 var keyFields = []Field{FieldID, FieldName}
 
 // choices has the --column flags for rememberedFields. Each item records them.
@@ -28,6 +27,7 @@ type choices struct {
 	Columns Mapping `json:"columns,omitempty"`
 	// Reminders has the value of --remind while a column adds to it. Both fill one field, so omitting either would drop its part.
 	Reminders []v1alpha1.Reminder `json:"reminders,omitempty"`
+	Numbering numbering           `json:"numbering,omitzero"`
 	// Revision increases with each change, because items that have lost their row keep the older choices.
 	Revision int `json:"revision,omitempty"`
 }
@@ -71,7 +71,7 @@ func currentChoices(options Options) choices {
 	if maps.Equal(current, latest.Columns) && formatReminders(reminders) == formatReminders(latest.Reminders) {
 		return latest
 	}
-	return choices{Columns: current, Reminders: reminders, Revision: latest.Revision + 1}
+	return choices{Columns: current, Reminders: reminders, Numbering: latest.Numbering, Revision: latest.Revision + 1}
 }
 
 // addTo returns the flags of this run with the choices of earlier ones, and a note for each of those.
@@ -93,32 +93,6 @@ func (c choices) addTo(flags Mapping, headerRow spreadsheet.Row) (combined Mappi
 		notes = append(notes, "using "+flag+" as in an earlier run")
 	}
 	return combined, notes
-}
-
-// describeIgnoredKey names the column that would identify the rows, if only the choice of an earlier run ignores it. flags are
-// those of this run.
-func (im *Import) describeIgnoredKey(flags Mapping) string {
-	candidates := flags.findCandidates(im.columns.header)
-	for _, field := range keyFields {
-		if im.columns.has(field) {
-			return ""
-		}
-		if !im.choices.Columns.isIgnored(field) || len(candidates[field]) == 0 {
-			continue
-		}
-		column := candidates[field][0]
-		return fmt.Sprintf("an earlier run had --column %s=, so %s is ignored; if the rows have never been renumbered, use %s",
-			field, im.columns.describe(column), formatColumnFlag(field, im.columns.header.Cell(column).Text))
-	}
-	return ""
-}
-
-// withIgnoredKey completes an error about how a row is identified. A failed run shows no preview, whose notes name the choices.
-func (im *Import) withIgnoredKey(err error) error {
-	if im.ignoredKey == "" {
-		return err
-	}
-	return fmt.Errorf("%w (%s)", err, im.ignoredKey)
 }
 
 // isIgnored reports whether the user has passed an empty --column for a field.

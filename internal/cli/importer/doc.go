@@ -8,6 +8,7 @@
 //
 // The package uses these terms:
 //   - The key of a row is the name that its ID, name or title gives, such as ops-1 for the ID OPS-1. It links the row to its item.
+//     A title or a row number is no real key. Such a keyless row is matched by its title, day and owner.
 //   - The record of an item is an annotation with what the last import wrote.
 //   - The order of a date is the sequence of day, month and year. It decides whether 03/04/2027 is in March or in April.
 //   - The style of a date is its notation. 03/04/2027 and 03.04.2027 have different styles, and so can have different orders.

@@ -14,7 +14,7 @@ import (
 // setKey derives a row's key, which links the row to its item, from its cell in the given field.
 //
 // A key from a usable ID cell is also stored in entry.id. If the ID proves to be repeated, a second call replaces the key with
-// one from the name or title. entry.id then remains, so that the row can still find an item that was imported under its ID.
+// one from the name or title. entry.id then remains, so that the item can record it as copied.
 func (p *parser) setKey(entry *Entry, field Field) {
 	cell := p.columns.readCell(entry.cells, field)
 	entry.keyField = field
@@ -30,20 +30,28 @@ func hasText(cell spreadsheet.Cell) bool { return cell.Text != "" && cell.Proble
 // column, such as "Issue key". Depending on the table, it replaces only the unusable IDs, or ignores the whole column.
 //
 // skipped has the rows that are not imported. They need keys too, so that their items do not count as missing.
-func (p *parser) replaceUnusableIDs(skipped []Entry) {
+func (p *parser) replaceUnusableIDs(skipped []Entry) error {
 	if !p.columns.isOptional[FieldID] {
-		return // In a column "ID", or one chosen with --column, an empty or repeated ID is an error.
+		return nil // In a column "ID", or one chosen with --column, an empty or repeated ID is an error.
 	}
 	unusableRows := p.findRowsWithUnusableIDs()
+	cause := fmt.Sprintf("%s: %s is empty or repeated", spreadsheet.FormatRows(unusableRows), p.columns.describe(p.columns.index[FieldID]))
+	if len(unusableRows) > 0 && p.IsOffline {
+		// The names would change once the column is complete, and applying the manifests would then duplicate the items.
+		return fmt.Errorf("%s, which gives no lasting names without a cluster; complete the column, or ignore it with --column id=", cause)
+	}
 	// A column with empty or repeated values is probably not meant as an ID. For example, it may name the ticket for a renewal.
 	// Ignore the whole column if the titles can tell the rows apart, and no earlier import has used the IDs.
-	isColumnIgnored := len(unusableRows) > 0 && p.hasUniqueTitles() && !p.hasItemsWithIDs()
+	byTitle := groupBy(p.Entries, func(entry Entry) string { return p.deriveTitleKey(&entry) })
+	isColumnIgnored := len(unusableRows) > 0 && len(byTitle) == len(p.Entries) && !p.hasItemsWithIDs()
 
 	for i := range p.Entries {
 		entry := &p.Entries[i]
-		_, isUnusable := slices.BinarySearch(unusableRows, entry.Row)
-		if isUnusable || isColumnIgnored {
+		if _, isUnusable := slices.BinarySearch(unusableRows, entry.Row); isUnusable || isColumnIgnored {
 			p.replaceID(entry)
+		}
+		if isColumnIgnored {
+			entry.id = "" // The item must not record it as a copied ID.
 		}
 	}
 	for i := range skipped {
@@ -52,32 +60,12 @@ func (p *parser) replaceUnusableIDs(skipped []Entry) {
 		}
 	}
 	if isColumnIgnored {
-		p.reportUnusableIDs(unusableRows, "all rows")
-		p.ignoreIDs()
+		p.Notes = append(p.Notes, cause+", so the name or title identifies all rows")
+		delete(p.columns.index, FieldID)
 	} else if len(unusableRows) > 0 {
-		p.reportUnusableIDs(unusableRows, "these rows")
+		p.Notes = append(p.Notes, cause+", so the name or title identifies these rows")
 	}
-}
-
-// reportUnusableIDs notes the rows whose ID is empty or repeated. affected says which rows are identified without their ID.
-func (p *parser) reportUnusableIDs(rows []int, affected string) {
-	column := p.columns.describe(p.columns.index[FieldID])
-	p.Notes = append(p.Notes, fmt.Sprintf("%s: %s is empty or repeated, so the name or title identifies %s",
-		spreadsheet.FormatRows(rows), column, affected))
-	// With --dry-run=client, the import cannot look up the existing items, so a row with a new key gets a second item.
-	if p.IsOffline {
-		p.Warnings = append(p.Warnings, fmt.Sprintf("the generated names change while %s is empty or repeated in any row, so applying "+
-			"the manifests can duplicate items; complete the column, or always ignore it with --column id=", column))
-	}
-}
-
-// ignoreIDs continues as if the table had no ID column. It clears each entry.id too, because the matcher would otherwise still
-// look for items with these IDs.
-func (p *parser) ignoreIDs() {
-	delete(p.columns.index, FieldID)
-	for i := range p.Entries {
-		p.Entries[i].id = ""
-	}
+	return nil
 }
 
 // replaceID identifies a row by its name or title instead of its ID.
@@ -95,14 +83,10 @@ func (p *parser) findTitleField(entry *Entry) Field {
 }
 
 // findRowsWithUnusableIDs returns the numbers of the rows whose ID is empty or repeated, in ascending order.
-func (p *parser) findRowsWithUnusableIDs() []int {
-	rowsWithID := map[string]int{}
+func (p *parser) findRowsWithUnusableIDs() (rows []int) {
+	byID := groupBy(p.Entries, func(entry Entry) string { return entry.id })
 	for i := range p.Entries {
-		rowsWithID[p.Entries[i].id]++
-	}
-	var rows []int
-	for i := range p.Entries {
-		if entry := &p.Entries[i]; entry.id == "" || rowsWithID[entry.id] > 1 {
+		if entry := &p.Entries[i]; entry.id == "" || len(byID[entry.id]) > 1 {
 			rows = append(rows, entry.Row)
 		}
 	}
@@ -113,15 +97,6 @@ func (p *parser) findRowsWithUnusableIDs() []int {
 func (p *parser) deriveTitleKey(entry *Entry) string {
 	cell := p.columns.readCell(entry.cells, p.findTitleField(entry))
 	return deriveName(cell.Text)
-}
-
-// hasUniqueTitles reports whether all rows would have different keys without their IDs.
-func (p *parser) hasUniqueTitles() bool {
-	keys := map[string]bool{}
-	for i := range p.Entries {
-		keys[p.deriveTitleKey(&p.Entries[i])] = true
-	}
-	return len(keys) == len(p.Entries)
 }
 
 // hasItemsWithIDs reports whether an earlier import has identified any of the rows by its ID. If so, the ID column must stay in

@@ -53,9 +53,12 @@ type Plan struct {
 	renameWarnings []string
 }
 
-// NewPlan compares an import with the existing items. If a row names an item that the import may not update, it returns
-// errors and no plan.
+// NewPlan compares an import with the existing items. If a row names an item that the import may not update, or its item is
+// unclear, it returns errors and no plan.
 func (im *Import) NewPlan() (*Plan, []error) {
+	if len(im.conflicts) > 0 {
+		return nil, im.describeConflicts()
+	}
 	byName := make(map[string]*v1alpha1.WorkItem, len(im.Existing))
 	for i := range im.Existing {
 		byName[im.Existing[i].Name] = &im.Existing[i]
@@ -66,7 +69,7 @@ func (im *Import) NewPlan() (*Plan, []error) {
 		entry := &im.Entries[i]
 		change, err := im.PlanChange(entry, byName[entry.Item.Name])
 		if err != nil {
-			errs = append(errs, im.withIgnoredKey(err))
+			errs = append(errs, err)
 		}
 		plan.Changes = append(plan.Changes, change)
 	}
@@ -122,9 +125,6 @@ func (im *Import) planUpdate(entry *Entry, existing *v1alpha1.WorkItem) (Change,
 	kept := im.merge(after, entry)
 	im.recordCancellation(existing, after)
 	change := Change{Entry: entry, Operation: Updated, Before: existing, After: after, Kept: kept, now: metav1.NewTime(im.Now)}
-	if err := im.checkRenumbering(&change); err != nil {
-		return Change{}, err
-	}
 	change.After = lifecycle.WithMovedActions(after, im.Now)
 	if equality.Semantic.DeepEqual(existing, after) {
 		change.Operation = Unchanged

@@ -36,9 +36,9 @@ func TestRefusingAFileTakesLinearWork(t *testing.T) {
 		rows    func(count int) string
 		want    string
 	}{
-		"row inserted": {
-			rows: func(count int) string { return "1,Audit,2027-01-20,\n" + listDoneTasks(2, count) },
-			want: "renumbered",
+		"all rows retitled": {
+			rows: func(count int) string { return strings.ReplaceAll(listDoneTasks(1, count), "Task", "Step") },
+			want: "unclear",
 		},
 		"title repeated": {
 			mapping: Mapping{FieldID: ""},

@@ -34,6 +34,10 @@ type record struct {
 	Key string `json:"key,omitempty"`
 	// CopiedID is the ID in the item's row, if another row has or had it too.
 	CopiedID string `json:"copiedID,omitempty"`
+	// RemovedTwins names the items that have the same title, day and owner, and no row.
+	RemovedTwins []string `json:"removedTwins,omitempty"`
+	// IsUndated is set if a row without a key no longer has the date in LocalDue.
+	IsUndated bool `json:"undated,omitempty"`
 	// IsMissing is set if the import cancelled the item because it had no row.
 	IsMissing bool `json:"missing,omitempty"`
 	// UnfinishedDue is a due time that the row has left for a much later one without being done.
@@ -91,6 +95,8 @@ func (r *record) rememberKey(entry *Entry) {
 	if entry.id != entry.key {
 		r.CopiedID = entry.id
 	}
+	r.RemovedTwins = entry.removedTwins
+	r.IsUndated = entry.isKeyless && entry.localDue == "" && r.LocalDue != ""
 }
 
 // rememberDue records the date in a row's due cell, and how it was read.

@@ -56,7 +56,8 @@ apply to every row, and --assignee, --priority and --link to rows that have no v
 
 The command validates all rows, shows a preview and asks for confirmation. Run it again after the file changes:
 it applies the cells and flags that changed, keeps what users did in the cluster, and deletes nothing. An item
-is identified by the id column, or else by its name or title. If that cell changes, use --rename to keep the item.
+is identified by the id or name column. Without one, or if it has row numbers, the title, date and owner identify
+it. If that leaves an item unclear, the command writes nothing and prints the --rename flags that settle it.
 
 A date without a time means 09:00. --dry-run=client does not contact the cluster and shows every row as new;
 use --dry-run=server to preview an update.`,
@@ -95,7 +96,8 @@ use --dry-run=server to preview an update.`,
 		"defaults to the one given in an earlier run, or the local one")
 	flags.StringVar(&o.name, "import-name", "", "`name` that identifies the items of this list; defaults to the name of the file")
 	flags.BoolVar(&o.shouldAdopt, "adopt", false, "update existing items of the same name that this import did not create")
-	flags.StringArrayVar(&o.renames, "rename", nil, "keep an item for a row whose title or ID has changed, as `ITEM=NEW` (can be repeated)")
+	flags.StringArrayVar(&o.renames, "rename", nil, "keep an item for a row whose title or ID has changed, as `ITEM=NEW`; "+
+		"NEW is TITLE@ROW if the title repeats, or empty if the item has no row (can be repeated)")
 	flags.BoolVar(&o.shouldSkipUndated, "skip-undated", false, "skip the rows whose due cell is empty or has a placeholder such as TBD")
 	flags.BoolVar(&o.shouldCancelMissing, "cancel-missing", false, "cancel the active items of this import that no longer have a row")
 	flags.BoolVar(&o.isStrict, "strict", false, "apply the file, and then fail if it is in doubt which deadline of a row is done")
@@ -170,6 +172,7 @@ func (o *importOptions) parseFlags(path string) (importer.Options, error) {
 		ShouldSkipUndated:   o.shouldSkipUndated,
 		ShouldCancelMissing: o.shouldCancelMissing,
 		IsOffline:           o.dry.IsClient(),
+		Command:             formatCommand(o.Args),
 		Now:                 o.Clock.Now(),
 	}
 	if err := o.applyTo(options.Defaults); err != nil {

@@ -15,15 +15,23 @@ import (
 
 func TestImport_SeparatesListsWithTheSameIDs(t *testing.T) {
 	t.Parallel()
-	certificates := importRun{flags: "--import-name certs", file: "ID,Title,Due\n1,VPN,2027-03-01\n"}
-	licenses := importRun{flags: "--import-name licenses", file: "ID,Title,Due\n1,IDE,2027-09-01\n"}
+	certificates := importRun{flags: "--import-name certs", file: "ID,Title,Due\n101,VPN,2027-03-01\n"}
+	licenses := importRun{flags: "--import-name licenses", file: "ID,Title,Due\n101,IDE,2027-09-01\n"}
 	again := importRun{licenses.flags, licenses.file, 0, "1 unchanged"}
-	const both = "1 2027-03-01, licenses-1 2027-09-01"
+	const both = "101 2027-03-01, licenses-101 2027-09-01"
 	runImportCases(t, map[string]importCase{
 		"two lists":    {[]importRun{certificates, licenses, again, certificates}, both},
 		"renamed file": {[]importRun{certificates, licenses, {"--import-name copy", licenses.file, cmdutil.ExitFailed, "--import-name licenses"}}, both},
 		"adopted":      {[]importRun{certificates, licenses, {"--import-name copy --adopt", licenses.file, 0, "1 to update"}}, both},
-		"same name":    {[]importRun{certificates, {certificates.flags, licenses.file, 0, "row 2: both the title and the date change"}}, "1 2027-09-01"},
+		"same name":    {[]importRun{certificates, {certificates.flags, licenses.file, 0, `title "VPN" -> "IDE"|!Warning: row 2`}}, "101 2027-09-01"},
+		"row numbers and a shared title": {
+			[]importRun{numbered("VPN,2027-03-01"), numbered("IDE,2027-09-01", "VPN,2027-04-01").withFlags("--import-name other")},
+			"ide 2027-09-01, other-vpn 2027-04-01, vpn 2027-03-01",
+		},
+		"row numbers and a renamed file": {
+			[]importRun{numbered("VPN,2027-03-01"), {"--import-name copy", numbered("VPN,2027-03-01").file, cmdutil.ExitFailed, "--import-name stdin"}},
+			"vpn 2027-03-01",
+		},
 	})
 }
 
@@ -34,10 +42,11 @@ func TestImport_KeepsOrNamesTheItemOfARenamedRow(t *testing.T) {
 	const rename = "--rename renw-vpn=renew-vpn"
 	runImportCases(t, map[string]importCase{
 		"warning": {
-			[]importRun{first, complete, {file: corrected, output: `Warning: row 2 ("Renew VPN")|("Renw VPN", Completed)|` + rename}},
-			"renew-vpn 2026-11-01, " + done,
+			[]importRun{first, {file: corrected, output: `Warning: row 2 ("Renew VPN")|("Renw VPN", Active)|` + rename}},
+			"renew-vpn 2026-11-01, renw-vpn 2026-11-01",
 		},
-		"flag": {[]importRun{first, complete, {rename, corrected, 0, "!gets a new item"}, {rename, corrected, 0, "1 unchanged"}, {file: corrected}}, done},
+		"refusal": {[]importRun{first, complete, importRun{file: corrected}.refusedWith(rename)}, done},
+		"flag":    {[]importRun{first, complete, {rename, corrected, 0, "!gets a new item"}, {rename, corrected, 0, "1 unchanged"}, {file: corrected}}, done},
 		"flag after the duplicate": {
 			[]importRun{first, {file: corrected}, {rename, corrected, cmdutil.ExitUsage, "delete it"}}, "renew-vpn 2026-11-01, renw-vpn 2026-11-01",
 		},
@@ -73,8 +82,8 @@ func TestImport_KeepsOrNamesTheItemOfARenamedRow(t *testing.T) {
 			[]importRun{first, complete, {file: "ID,Title,Due\n6,Renw VPN,2027-11-01\n7,Renw VPN,2026-11-01\n"}}, "6 2027-11-01, " + done,
 		},
 		"ID of a finished item reused": {[]importRun{
-			{file: "ID,Title,Due\n1,A,2027-01-01\n"}, {file: "cancel 1 --yes"}, {file: "ID,Title,Due\n1,B,2027-01-01\n", output: "row 2: the item stays"},
-		}, "1 2027-01-01 Cancelled"},
+			{file: "ID,Title,Due\n7,A,2027-01-01\n"}, {file: "cancel 7 --yes"}, {file: "ID,Title,Due\n7,B,2027-01-01\n", output: "row 2: the item stays"},
+		}, "7 2027-01-01 Cancelled"},
 	})
 }
 

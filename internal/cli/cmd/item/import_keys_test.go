@@ -22,10 +22,10 @@ func TestImport_IdentifiesRowsByTitleIfAnExportsIDsAreUnusable(t *testing.T) {
 	const blank = "Title,Due,Issue key\nRenew A,2027-03-01,OPS-1\nRenew B,2027-04-01,\n"
 	cases["name column"] = importOnce("", "Name,Title,Due,Task ID\na,Renew A,2027-03-01,\nb,Renew B,2027-04-01,7\n", "", "a 2027-03-01, b 2027-04-01")
 	cases["titles repeat too"] = importOnce("", blank+"Renew A,2027-05-01,OPS-3\n", "", "ops-1 2027-03-01, ops-3 2027-05-01, renew-b 2027-04-01")
-	cases["nothing identifies a row"] = rejectImport("", blank+"Renew B,2027-05-01,\n", `row 4, column C ("Issue key")|row 3 has the same title`)
+	cases["nothing identifies a row"] = rejectImport("", blank+"Renew B,2027-04-01,\n", `row 4, column C ("Issue key")|row 3 has the same title`)
 	cases["chosen column"] = rejectImport("--column id=IssueKey", blank, "row 3, column C|the cell is empty")
 	cases["ID column"] = rejectImport("", strings.Replace(blank, "Issue key", "ID", 1), "row 3, column C|the cell is empty")
-	cases["no cluster"] = importOnce("--dry-run=client", blank, "Warning: the generated names change|/renew-a created", "")
+	cases["no cluster"] = rejectImport("--dry-run=client", blank, "row 3: |no lasting names|--column id=")
 	cases["undated row skipped"] = importOnce("--skip-undated", "Title,Due,Task ID\nA,2027-03-01,7\nB,,\n", "!repeated", "7 2027-03-01")
 	runImportCases(t, cases)
 }
@@ -35,6 +35,7 @@ func TestImport_KeepsItemsWhenAnExportsIDsBecomeUnusable(t *testing.T) {
 	const header, a = "Title,Due,Issue key\n", "Renew A,2027-03-01,OPS-1\n"
 	complete := importRun{file: header + a + "Renew B,2027-04-01,OPS-2\n"}
 	blank := importRun{flags: "--cancel-missing", file: header + a + "Renew B,2027-04-01,\n", output: "0 to create"}
+	retitled := importRun{file: header + "Renew C,2027-05-01,OPS-1\nOrder A,2027-03-01,OPS-1\nRenew B,2027-04-01,OPS-2\n"}
 	const byID, byTitle = "ops-1 2027-03-01, ops-2 2027-04-01", "renew-a 2027-03-01, renew-b 2027-04-01"
 	runImportCases(t, map[string]importCase{
 		"ID removed":      {[]importRun{complete, blank, {file: complete.file, output: "0 to create"}}, byID},
@@ -47,7 +48,9 @@ func TestImport_KeepsItemsWhenAnExportsIDsBecomeUnusable(t *testing.T) {
 			[]importRun{complete, {file: header + "Renew C,2027-05-01,OPS-1\n" + a + "Renew B,2027-04-01,OPS-2\n"}}, byID + ", renew-c 2027-05-01",
 		},
 		"row copied and its original retitled": {
-			[]importRun{complete, {file: header + "Renew C,2027-05-01,OPS-1\nOrder A,2027-03-01,OPS-1\nRenew B,2027-04-01,OPS-2\n"}},
+			[]importRun{
+				complete, {file: "ack ops-1"}, retitled.refusedWith("--rename ops-1=order-a"), retitled.withFlags("--rename ops-1=order-a"), retitled,
+			},
 			byID + ", renew-c 2027-05-01",
 		},
 		"ID removed from one of two equal titles": {[]importRun{
@@ -103,7 +106,7 @@ func TestImport_IsNotRefusedBecauseOfAnOptionalColumn(t *testing.T) {
 	runImportCases(t, map[string]importCase{
 		"text as a link":                 importOnce("", "Title,Due,Card URL\nA,2027-03-01,see the wiki\n", `Note: row 2: ignored the cell in "Card URL" (C)`, want),
 		"long description":               importOnce("", "Title,Due,Card Description\nA,2027-03-01,"+strings.Repeat("x", 20_000)+"\n", "ignored the cell", want),
-		"repeated header":                importOnce("", "Title,Due,Task ID,Task ID,Resolved,Resolved\nA,2027-03-01,1,2,,\n", `ignored "Task ID" (D), "Resolved" (E)`, "1 2027-03-01"),
+		"repeated header":                importOnce("", "Title,Due,Task ID,Task ID,Resolved,Resolved\nA,2027-03-01,11,12,,\n", `ignored "Task ID" (D), "Resolved" (E)`, "11 2027-03-01"),
 		"row without a title and a date": importOnce("", "Title,Due,Task ID,Closed\nA,2027-03-01,a,\n,,next: 8,0\n", "skipped row 3", want),
 		"values that are also headers":   importOnce("", "Name,Expires,Kind,Result\nA,2027-03-01,User,Closed\n", "", want),
 		"chosen link":                    rejectImport("--column link=CardURL", "Title,Due,Card URL\nA,2027-03-01,see the wiki\n", "row 2: cannot use the cell"),

@@ -57,7 +57,7 @@ func (s *sheet) edit() {
 		// Few dates, so that rows share them. Most are ambiguous.
 		due := time.Date(2027, time.Month(1+s.random.IntN(3)), []int{4, 5, 20}[s.random.IntN(3)], 9, 0, 0, 0, time.UTC)
 		isUS := due.Day() > 12 && s.random.IntN(3) == 0
-		s.rows = append(s.rows, &sheetRow{id: fmt.Sprint(s.serial), title: fmt.Sprint("Task ", s.serial), due: due, isUS: isUS})
+		s.rows = append(s.rows, &sheetRow{id: fmt.Sprint("T", s.serial), title: fmt.Sprint("Task ", s.serial), due: due, isUS: isUS})
 	case action == 3:
 		i := s.random.IntN(len(s.rows))
 		s.rows = slices.Delete(s.rows, i, i+1)
@@ -139,7 +139,7 @@ func TestImport_RandomEditsMoveSilenceAndRepeatNothing(t *testing.T) {
 	for seed := range sheets {
 		s := &sheet{
 			t: t, shell: clitest.NewShell(t, interceptor.Funcs{}), random: rand.New(rand.NewPCG(seed, 1)),
-			rows:     []*sheetRow{{id: "0", title: "Task 0", due: time.Date(2027, 2, 10, 9, 0, 0, 0, time.UTC)}},
+			rows:     []*sheetRow{{id: "T0", title: "Task 0", due: time.Date(2027, 2, 10, 9, 0, 0, 0, time.UTC)}},
 			idHeader: "Ref", dueHeader: []string{"Due", "Due", "Expires"}[seed%3],
 		}
 		runImport(t, s.shell, importInZone+" --date-format DMY", s.format(), cmdutil.ExitOK)
@@ -164,6 +164,9 @@ func TestImport_RandomEditsMoveSilenceAndRepeatNothing(t *testing.T) {
 func (s *sheet) importAndCheck(command, step string) {
 	s.shell.Input = s.format()
 	_, output, code := s.shell.Run(command)
+	if len(findCommands(output)) > 0 {
+		_, output, code = s.shell.Run(command + s.settle(output))
+	}
 	where := fmt.Sprintf("%s, on %s:\n%s%s", step, s.shell.Clock.Now().Format(time.DateOnly), s.shell.Input, output)
 	if code == cmdutil.ExitUsage && !s.hasWrongOrder() && strings.Contains(output, "if the column ends the task") && s.clearDoubts() {
 		s.importAndCheck(command, step)
@@ -193,6 +196,17 @@ func (s *sheet) importAndCheck(command, step string) {
 	if diff := cmp.Diff(before, listItemVersions(s.t, s.shell)); diff != "" || code != cmdutil.ExitOK {
 		s.t.Fatalf("the unchanged file gave exit code %d and changed items later:\n%s%s\nafter %s", code, diff, output, where)
 	}
+}
+
+// settle returns the flags that give the items in a refusal their true rows.
+func (s *sheet) settle(refusal string) (flags string) {
+	for _, match := range namedItemPattern.FindAllStringSubmatch(refusal, -1) {
+		flags += " --rename " + match[1] + "="
+		if i := slices.IndexFunc(s.rows, func(r *sheetRow) bool { return r.seenItem == match[1] }); i >= 0 {
+			flags += strings.ReplaceAll(s.rows[i].title, " ", "-")
+		}
+	}
+	return flags
 }
 
 // checkRow compares a row with its item, and sometimes completes the item.

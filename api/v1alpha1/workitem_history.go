@@ -162,6 +162,13 @@ type ActionRecord struct {
 	// +kubebuilder:validation:MinLength=0
 	// +kubebuilder:validation:MaxLength=253
 	PreviousAssignee *string `json:"previousAssignee,omitempty"`
+
+	// previousTitle is the title that the item had at a Completed, Cancelled or Rescheduled action. It
+	// is added when the title changes.
+	// +optional
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=256
+	PreviousTitle string `json:"previousTitle,omitempty"`
 }
 
 // DeliveryRecord is the result of a notification in the history of an item.
@@ -231,6 +238,12 @@ type ObservedSpec struct {
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="self.getFullYear() >= 1970 && self.getFullYear() <= 9999",message="snoozedUntil must be an RFC 3339 time such as 2026-12-01T09:00:00Z"
 	SnoozedUntil *metav1.Time `json:"snoozedUntil,omitempty"`
+
+	// title is the last observed value of spec.title.
+	// +optional
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=256
+	Title string `json:"title,omitempty"`
 
 	// recorded identifies the acknowledgement, completion and lastAction that the operator has observed.
 	// +optional

@@ -33,7 +33,9 @@ type declaration struct {
 // h.Observed, and then updates h.Observed for the next comparison.
 func recordActions(h *v1alpha1.History, item *v1alpha1.WorkItem, now time.Time) {
 	// The snooze is read from the spec, because no user acts when it lapses or applies again.
-	nextObserved := v1alpha1.ObservedSpec{DueTime: item.CurrentDueTime(), SnoozedUntil: deadline.RequestedSnoozeEnd(item)}
+	nextObserved := v1alpha1.ObservedSpec{
+		DueTime: item.CurrentDueTime(), SnoozedUntil: deadline.RequestedSnoozeEnd(item), Title: item.Spec.Title,
+	}
 	// First add the declarations: the actions that spec.acknowledgement, spec.completion and spec.lastAction describe.
 	var added []v1alpha1.ActionRecord
 	for _, declared := range listDeclarations(item, &h.Observed) {
@@ -65,8 +67,28 @@ func recordActions(h *v1alpha1.History, item *v1alpha1.WorkItem, now time.Time) 
 		// For example, a user has rescheduled the item, which removes the lapsed cancellation.
 		added = append(added, v1alpha1.ActionRecord{Type: v1alpha1.ActionReopened, By: move.By, Time: move.Time, DueTime: move.NewDueTime})
 	}
+	if h.Observed.Title != item.Spec.Title {
+		for i := range h.Actions {
+			keepTitle(&h.Actions[i], h.Observed.Title)
+		}
+		for i := range added {
+			if !added[i].DueTime.Equal(nextObserved.DueTime) { // The new title belongs to the current due time.
+				keepTitle(&added[i], h.Observed.Title)
+			}
+		}
+	}
 	appendActions(h, added, item, now)
 	h.Observed = nextObserved
+}
+
+// keepTitle stores a replaced title with an action that ends a deadline. The status of most items, whose title never changes,
+// therefore does not grow with each action.
+func keepTitle(action *v1alpha1.ActionRecord, title string) {
+	switch action.Type {
+	case v1alpha1.ActionCompleted, v1alpha1.ActionCancelled, v1alpha1.ActionRescheduled:
+		action.PreviousTitle = cmp.Or(action.PreviousTitle, title)
+	case v1alpha1.ActionAcknowledged, v1alpha1.ActionSnoozed, v1alpha1.ActionReopened, v1alpha1.ActionAssigned:
+	}
 }
 
 // findReturnToCancelled returns the added action that moves an item back to a due time whose cancellation still stands, or nil.

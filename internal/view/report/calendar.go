@@ -137,6 +137,9 @@ func (r *Report) describeEvent(item *Item) string {
 		}
 		heading := "Due " + r.formatDueTime(d) + " (" + zone + "): " + d.Outcome.Label()
 		heading += prefixIfSet(", snoozed until ", r.formatTime(d.SnoozedUntil, minuteLayout))
+		if d.Title != item.Title {
+			heading += ", as " + joinLines(d.Title)
+		}
 		lines := append([]string{heading}, r.describeActions(d)...)
 		paragraphs = append(paragraphs, strings.Join(lines, "\n"))
 	}

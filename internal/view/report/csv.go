@@ -59,7 +59,7 @@ func (r *Report) formatCells(row row) []string {
 		daysOverdue = strconv.Itoa(d.daysOverdue())
 	}
 	return []string{
-		item.Namespace, item.Name, item.Title, d.DescribeAssignee(), string(item.Priority), format(d.DueTime), d.Outcome.Label(),
+		item.Namespace, item.Name, d.Title, d.DescribeAssignee(), string(item.Priority), format(d.DueTime), d.Outcome.Label(),
 		format(d.OutcomeTime), apiutil.DescribeUser(d.By, d.LinkUser), d.Note, daysOverdue, format(d.NewDueTime),
 		strings.Join(d.listNotified(), ", "),
 		strings.Join(r.describeActions(d), "\n"), strings.Join(r.describeNotifications(d), "\n"), item.Description,

@@ -64,13 +64,14 @@ func listDeadlines(item *v1alpha1.WorkItem, h *v1alpha1.History, now time.Time) 
 		d.decideEarlier(toUTC(h.StartTime), isRenewed)
 		if h.DroppedActions > 0 && d.mayHaveLostOutcome(item, actions) {
 			*d = Deadline{
-				DueTime: d.DueTime, DueDay: d.DueDay, Calendar: calendar,
+				DueTime: d.DueTime, DueDay: d.DueDay, Calendar: calendar, Title: d.Title,
 				Outcome: OutcomeUnknown, Actions: d.Actions, Notifications: d.Notifications,
 			}
 		}
 	}
 	for i := range deadlines {
 		deadlines[i].decideAssignee(item, actions)
+		deadlines[i].Title = cmp.Or(deadlines[i].Title, item.Spec.Title)
 	}
 	slices.SortFunc(deadlines, func(a, b Deadline) int { return datetime.CompareZeroLast(a.DueTime, b.DueTime) })
 	return deadlines
@@ -90,7 +91,7 @@ func NewAction(actions []v1alpha1.ActionRecord, i int) Action {
 	return Action{
 		Type: a.Type, By: a.By, LinkUser: a.LinkUser, Note: apiutil.OmitLinkName(a.Note, a.LinkUser),
 		Time: toUTC(a.Time), Until: toUTC(a.Until), Assignee: a.Assignee, Undone: history.FindUndone(actions, i),
-		NewDueTime: toUTC(a.NewDueTime), dueTime: toUTC(a.DueTime), previousAssignee: a.PreviousAssignee,
+		NewDueTime: toUTC(a.NewDueTime), dueTime: toUTC(a.DueTime), previousAssignee: a.PreviousAssignee, previousTitle: a.PreviousTitle,
 		renewedUntil:  toUTC(findRenewedDueTime(actions, i)),
 		isRenewalMove: IsImpliedMove(actions, i) && a.DueTime.Before(a.NewDueTime),
 	}
@@ -240,7 +241,9 @@ func (d *Deadline) decideEarlier(historyStart time.Time, isRenewed bool) {
 	if finished.RecordedTime.Equal(historyStart) && d.Calendar.IsLate(d.DueTime, historyStart) {
 		finished.RecordedTime = time.Time{}
 	}
-	d.closeWith(cmp.Or(finished, moved))
+	ending := cmp.Or(finished, moved)
+	d.Title = cmp.Or(ending.previousTitle, moved.previousTitle)
+	d.closeWith(ending)
 }
 
 // closeWith sets the outcome from a completion, a cancellation or a change of the due time.

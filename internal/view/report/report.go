@@ -149,7 +149,7 @@ func (r *Report) listRows() []row {
 	var rows []row
 	for i := range r.Items {
 		if len(r.Items[i].Deadlines) == 0 { // A table can show the gap only in a row.
-			rows = append(rows, row{&r.Items[i], &Deadline{Outcome: OutcomeUnknown, IsAssigneeUnknown: true}})
+			rows = append(rows, row{&r.Items[i], &Deadline{Title: r.Items[i].Title, Outcome: OutcomeUnknown, IsAssigneeUnknown: true}})
 		}
 		for j := range r.Items[i].Deadlines {
 			rows = append(rows, row{&r.Items[i], &r.Items[i].Deadlines[j]})

@@ -30,7 +30,7 @@ func (r *Report) AddSchedule(s *v1alpha1.WorkItemSchedule) error {
 	items, err := r.existing.ListScheduledItems(s, window, r.ExportTime)
 	for i := range items {
 		item := newItem(&items[i])
-		d := &Deadline{DueTime: item.DueTime, Outcome: OutcomeOpen, Assignee: item.Assignee, IsCurrent: true}
+		d := &Deadline{DueTime: item.DueTime, Title: item.Title, Outcome: OutcomeOpen, Assignee: item.Assignee, IsCurrent: true}
 		if !r.passesFilter(&items[i], d) {
 			continue
 		}

@@ -84,6 +84,8 @@ type Coverage struct {
 type Deadline struct {
 	DueTime time.Time `json:"dueTime,omitzero"`
 	Outcome Outcome   `json:"outcome"`
+	// Title is the one that the item had when an earlier deadline ended, and otherwise its current one.
+	Title string `json:"title"`
 	// Assignee is the one at the due time, or at an earlier outcome. It is empty if there was none, or if it is unknown.
 	Assignee          string `json:"assignee,omitempty"`
 	IsAssigneeUnknown bool   `json:"assigneeUnknown,omitempty"`
@@ -125,6 +127,7 @@ type Action struct {
 
 	dueTime          time.Time
 	previousAssignee *string
+	previousTitle    string
 	// A renewal is recorded as two actions. Its completion has renewedUntil, and its move has isRenewalMove.
 	renewedUntil  time.Time
 	isRenewalMove bool

@@ -86,6 +86,9 @@ func compactItem(item *v1alpha1.WorkItem) {
 		in.Phase = intern(in.Phase)
 	}
 	if history := item.Status.History; history != nil {
+		if history.Observed.Title == item.Spec.Title {
+			history.Observed.Title = item.Spec.Title
+		}
 		history.Actions = shrink(history.Actions)
 		history.Deliveries = shrink(history.Deliveries)
 		for i := range history.Deliveries {

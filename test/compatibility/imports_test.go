@@ -39,6 +39,8 @@ type changedImport struct {
 	Step     string   `json:"step"`
 	ExitCode int      `json:"exitCode"`
 	Items    []string `json:"items"`
+	// IsOfflineOnly is set if the result differs only with --dry-run=client.
+	IsOfflineOnly bool `json:"offlineOnly"`
 }
 
 // importRecording has the results of a release by the arguments of each case. They depend on the time.
@@ -132,6 +134,9 @@ func checkFirstImport(t *testing.T, c importCase, released importResult, now tim
 // checkNextImport imports the file over the items of the release.
 func checkNextImport(t *testing.T, c importCase, released importResult, now time.Time) {
 	t.Helper()
+	if c.Changed != nil && c.Changed.IsOfflineOnly {
+		c.Changed = nil
+	}
 	isRefusedNow := c.Changed != nil && c.Changed.ExitCode != 0
 	if released.ExitCode != 0 || isRefusedNow {
 		return

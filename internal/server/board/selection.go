@@ -4,6 +4,7 @@
 package board
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"time"
@@ -77,6 +78,7 @@ var phasesByOutcome = map[report.Outcome]v1alpha1.WorkItemPhase{
 // now open and assigned to bob. The deadline that she met is completed, and is hers.
 func newEarlierEntry(item *v1alpha1.WorkItem, d *report.Deadline) itemquery.Entry {
 	earlier := *item
+	earlier.Spec.Title = cmp.Or(d.Title, item.Spec.Title)
 	if !d.IsAssigneeUnknown {
 		earlier.Spec.Assignee = d.Assignee
 	}

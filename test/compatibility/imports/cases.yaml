@@ -3,12 +3,15 @@
 - args: plain.csv --notify chat --remind 30d,7d --escalate 1h=pager --repeat 1d --label team=a --assignee sre
 - args: plain.csv --time-zone Europe/Berlin
 - args: statuses.csv
+  changed: {step: Manifests from a spreadsheet, exitCode: 2, offlineOnly: true}
 - args: completed-column.csv
 - args: semicolons.csv --column title=Was --column due=Ablauf --date-format DMY
 - args: ../../../internal/cli/cmd/item/testdata/import/half-converted.xlsx
 - args: ../../../internal/cli/cmd/item/testdata/import/half-pasted.xlsx
 - args: issue-key-blank.csv
+  changed: {step: Manifests from a spreadsheet, exitCode: 2, offlineOnly: true}
 - args: issue-key-repeated.csv
+  changed: {step: Manifests from a spreadsheet, exitCode: 2, offlineOnly: true}
 - args: card-url.csv
 - args: values-like-headers.csv
 - args: domains.csv

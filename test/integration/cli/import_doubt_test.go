@@ -37,7 +37,7 @@ func TestImportCompletesTheDeadlineThatWasMeant(t *testing.T) {
 	term.expect(done, 0, "2 unchanged")
 }
 
-func TestImportRefusesToRenumberANotifiedRow(t *testing.T) {
+func TestImportKeepsTheItemOfARenumberedRow(t *testing.T) {
 	t.Parallel()
 	const command = `\n' | kubectl workitem import - --import-name list --notify hook --yes`
 	const tidied = `printf 'ID,Title,Due\n1,VAT,2020-12-30` + command
@@ -47,7 +47,6 @@ func TestImportRefusesToRenumberANotifiedRow(t *testing.T) {
 	term.expect(`printf 'ID,Title,Due\n1,Audit,2090-01-20\n2,VAT,2020-12-30`+command, 0)
 	term.AwaitReported("2", v1alpha1.NotificationSent, 1)
 
-	term.expect(tidied, 1, "seem to be renumbered", "--column id=")
-	term.expect(tidied+" --column id=", 0, "0 to create", "Notifications sent immediately: 0")
+	term.expect(tidied, 0, "0 to create", "Notifications sent immediately: 0")
 	term.expect(tidied, 0, "0 to create, 0 to update, 1 unchanged")
 }

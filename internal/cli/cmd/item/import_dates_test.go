@@ -53,7 +53,24 @@ func describeItems(t *testing.T, s *clitest.Shell) string {
 	return strings.Join(texts, ", ")
 }
 
+// omitNames reduces the result of describeItems to the dates and states.
+func omitNames(items string) string {
+	var texts []string
+	for text := range strings.SplitSeq(items, ", ") {
+		_, rest, _ := strings.Cut(text, " ")
+		texts = append(texts, rest)
+	}
+	slices.Sort(texts)
+	return strings.Join(texts, ", ")
+}
+
 func runImportCases(t *testing.T, cases map[string]importCase) {
+	t.Helper()
+	runImportCasesAs(t, cases, func(items string) string { return items })
+}
+
+// runImportCasesAs compares the items after reducing their description.
+func runImportCasesAs(t *testing.T, cases map[string]importCase, reduce func(string) string) {
 	t.Helper()
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
@@ -72,7 +89,7 @@ func runImportCases(t *testing.T, cases map[string]importCase) {
 					}
 				}
 			}
-			if got := describeItems(t, s); got != tc.want {
+			if got := describeItems(t, s); reduce(got) != reduce(tc.want) {
 				t.Errorf("got the items %q, want %q", got, tc.want)
 			}
 		})
@@ -269,7 +286,7 @@ func TestImport_ReadsTheExportsOfOtherTools(t *testing.T) {
 			"billing-3-14-2027-11-30-00-pm 2027-03-14 23:30, billing-4-21-2027-1-00-00-am 2027-04-21 01:00, portal 2027-05-19 08:00"),
 		"both due columns": rejectImport("--column due=A+B", "Title,A,B\nX,2027-01-01,2027-02-01\n", "give each date its own row"),
 		"joined ID": {[]importRun{
-			{"--column due=SecretEndDate", secrets, cmdutil.ExitUsage, "id=HEADER+HEADER"},
+			{"--column due=SecretEndDate --dry-run=client", secrets, cmdutil.ExitUsage, "id=HEADER+HEADER"},
 			{"--column due=SecretEndDate --column id=ApplicationName+Nope", secrets, cmdutil.ExitUsage, `has no column "ApplicationName+Nope"`},
 			{"--column due=SecretEndDate --column id=ApplicationName+SecretEndDate --skip-undated", secrets, 0, "row 4: skipped"},
 		}, "billing-3-14-2027-11-30-00-pm 2027-03-14 23:30, billing-4-21-2027-1-00-00-am 2027-04-21 01:00"},

@@ -57,11 +57,11 @@ func TestImport_RemembersTheLatestChoiceOfAColumn(t *testing.T) {
 	const task = "Title,Due,Status\nA,2026-11-20,done\n"
 	first := importRun{flags: confirm, file: header + a}
 	runImportCases(t, map[string]importCase{
-		"new row":        {[]importRun{first, importWithoutDoubt("", header+b, "")}, "a" + done + ", b" + done},
+		"new row":        {[]importRun{first, importWithoutDoubt("", header+a+b, "")}, "a" + done + ", b" + done},
 		"column removed": {[]importRun{first, {file: "Title,Expires\nA,2026-11-20\n"}, importWithoutDoubt("", header+a, "")}, "a" + done},
 		"another import": {[]importRun{first, {"--import-name other", header + b, cmdutil.ExitUsage, confirm}}, "a" + done},
 		"removed rows have the old choice": {
-			[]importRun{{flags: confirm, file: header + a + b}, {flags: "--column completed-at=", file: header + c}, {file: header + c}},
+			[]importRun{{flags: confirm, file: header + a + b}, {flags: "--column completed-at= --rename a= --rename b=", file: header + c}, {file: header + c}},
 			"a" + done + ", b" + done + ", c 2026-11-20",
 		},
 		"a certain completion stays": {[]importRun{{file: task}, {flags: "--column status=", file: task}}, "a 2026-11-20 Completed"},

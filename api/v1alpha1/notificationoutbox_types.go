@@ -439,6 +439,13 @@ type NotificationOutboxStatus struct {
 	// +kubebuilder:validation:MaxLength=1024
 	Receipt string `json:"receipt,omitempty"`
 
+	// ticketIdentity tells the ticket of the receipt apart from another one with the same URL and number.
+	// It is a digest of the fields id and created_at, and is omitted if the tracker returned neither.
+	// +optional
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=64
+	TicketIdentity string `json:"ticketIdentity,omitempty"`
+
 	// finishedTime is when the phase became Sent, DeadLettered, Held or Superseded. The provider's
 	// ttlAfterFinished is measured from this time.
 	// +optional

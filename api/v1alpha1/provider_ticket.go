@@ -7,7 +7,8 @@ package v1alpha1
 const ProviderTicket ProviderType = "Ticket"
 
 // TicketProvider configures the REST API of an issue tracker. The first notification of a deadline
-// is sent to the URL with POST. The later ones are sent to URL/ID with updateMethod, and add a comment.
+// is sent to the URL with POST. The later ones check the ticket at URL/ID with GET, update it with
+// updateMethod, and add a comment.
 //
 // +kubebuilder:validation:XValidation:rule="has(self.updateBody) == has(self.comment)",message="updateBody and comment must be set together; copy both from the sample for your tracker"
 // +kubebuilder:validation:XValidation:rule="has(self.url) != has(self.urlFrom)",message="exactly one of url and urlFrom must be set; use urlFrom if the URL contains a credential"
@@ -54,7 +55,7 @@ type TicketProvider struct {
 
 	// comment configures the comment that follows each update. Trackers notify no one of an edit, so
 	// without it, users learn only that a ticket was opened or closed. With it, onEnd defaults to Notify and
-	// onAcknowledge to Notify, and each delivery attempt counts as two requests for rateLimit.
+	// onAcknowledge to Notify, and each delivery attempt counts as three requests for rateLimit instead of two.
 	// +optional
 	Comment *TicketComment `json:"comment,omitempty"`
 

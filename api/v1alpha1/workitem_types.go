@@ -552,6 +552,12 @@ type Intent struct {
 	// +kubebuilder:validation:MaxLength=1024
 	Receipt string `json:"receipt,omitempty"`
 
+	// ticketIdentity is the status.ticketIdentity of the NotificationOutbox.
+	// +optional
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=64
+	TicketIdentity string `json:"ticketIdentity,omitempty"`
+
 	// onEnd is Ignore if the notification triggered an incident that is not to be resolved. It stands
 	// in for the provider's spec.onEnd while the provider is missing, and is otherwise omitted.
 	// +optional

@@ -109,6 +109,9 @@ func (w *world) receive(e *exchange) *http.Response {
 	if state.lostChannel != "" && bytes.Contains(e.body, []byte(`"channel":"`+state.lostChannel+`"`)) {
 		return newResponse(http.StatusOK, `{"ok":false,"error":"channel_not_found"}`)
 	}
+	if response, isRead := w.readTicket(e); isRead {
+		return response // The mishaps are meant for the requests that write.
+	}
 	var next mishap
 	if len(state.mishaps) > 0 {
 		next, state.mishaps = state.mishaps[0], state.mishaps[1:]

@@ -113,6 +113,23 @@ func (w *world) observeTicketOutbox(obj client.Object) {
 	}
 }
 
+// newIssueResponse returns an issue. Its ID differs from its number, so the operator checks it before each update.
+func newIssueResponse(status, number int) *http.Response {
+	return newResponse(status, fmt.Sprintf(`{"id":%d,"number":%d}`, 9000+number, number))
+}
+
+// readTicket responds to a GET for an existing ticket. ok is false for any other request.
+func (w *world) readTicket(e *exchange) (response *http.Response, ok bool) {
+	number, err := strconv.Atoi(strings.TrimPrefix(e.path, w.repository.issuesPath()+"/"))
+	if e.method != http.MethodGet || err != nil || number > w.repository.tickets {
+		return nil, false
+	}
+	if w.receivers[oracle.Tracker].fault == oracle.FailRequests {
+		return newResponse(http.StatusBadGateway, ""), true
+	}
+	return newIssueResponse(http.StatusOK, number), true
+}
+
 // receiveTicket serves Gitea's API for issues. If shouldFail is true, a proxy replaces the response with an error.
 func (w *world) receiveTicket(e *exchange, shouldFail bool) *http.Response {
 	rest, isCurrentName := strings.CutPrefix(e.path, w.repository.issuesPath())
@@ -144,7 +161,7 @@ func (w *world) receiveTicket(e *exchange, shouldFail bool) *http.Response {
 	if r.Operation == oracle.CommentOnTicket {
 		return newResponse(http.StatusCreated, `{"id":1}`)
 	}
-	return newResponse(http.StatusCreated, fmt.Sprintf(`{"number":%d}`, r.Ticket))
+	return newIssueResponse(http.StatusCreated, r.Ticket)
 }
 
 // parseRequest decodes a request whose path continues with rest after issuesPath.

@@ -26,6 +26,8 @@ type Message struct {
 	IsFallback bool
 	// Thread is the outcome.Result.Receipt of an earlier message that this one follows up on, if any.
 	Thread string
+	// TicketIdentity is the outcome.Result.TicketIdentity of the ticket in Thread. If it is empty, the ticket is not checked.
+	TicketIdentity string
 	// Root is the receipt of the first message in Thread, if that must be edited to show this message too.
 	Root string
 	// IsFollowUp is true if the message only updates an earlier one and needs no action.

@@ -86,6 +86,7 @@ func detachCopy(item *v1alpha1.WorkItem) []v1alpha1.Intent {
 		in.PreviousKey = ""
 		in.IncidentKey = ""
 		in.Receipt = ""
+		in.TicketIdentity = ""
 		in.Outcome = ""
 		detached = append(detached, in)
 	}

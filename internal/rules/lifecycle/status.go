@@ -419,6 +419,7 @@ func syncWithOutbox(f Facts, d Decision, in *v1alpha1.Intent, ob *v1alpha1.Notif
 func copyTriggerResult(trigger *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox, provider intent.Capabilities) {
 	if provider.OpensIncidents || provider.UpdatesInPlace {
 		trigger.Receipt = ob.Status.Receipt
+		trigger.TicketIdentity = ob.Status.TicketIdentity
 	}
 	if ob.Status.Phase == v1alpha1.OutboxSuperseded && apiutil.MayHaveArrived(ob) {
 		// Superseded alone would suggest that nothing was sent. But an attempt may have arrived, and then needs its follow-up.

@@ -154,6 +154,7 @@ func RecordOutcome(
 	if res.IsComplete() {
 		st.SentTime = apiutil.Timestamp(now)
 		st.Receipt = apiutil.Truncate(res.Receipt, 1024)
+		st.TicketIdentity = res.TicketIdentity
 		finish(&ob.Spec, &st, v1alpha1.OutboxSent, provider, now)
 		setDelivered(&st, metav1.ConditionTrue, v1alpha1.ReasonSent, message, ob.Generation, now)
 		return st
@@ -161,6 +162,7 @@ func RecordOutcome(
 
 	if res.IsComment {
 		st.Receipt = res.Receipt // The ticket was updated, and only the comment is missing.
+		st.TicketIdentity = res.TicketIdentity
 	}
 	reason := res.Reason
 	mayBeDuplicated := res.Class == outcome.Ambiguous && !res.IsIdempotent // The update of a ticket is idempotent.

@@ -54,6 +54,20 @@ func FindTicket(f Facts) string {
 	return ""
 }
 
+// FindTicketIdentity returns the identity of the ticket with a receipt, or "" if it is unknown. The newest record counts, because
+// a ticket in a recreated repository can have the receipt of an earlier one.
+func FindTicketIdentity(f Facts, receipt string) string {
+	for _, s := range slices.Backward(listTicketSiblings(f)) {
+		if ob := s.outbox; ob != nil && ob.Status.Receipt == receipt && ob.Status.TicketIdentity != "" {
+			return ob.Status.TicketIdentity
+		}
+		if s.Receipt == receipt && s.TicketIdentity != "" {
+			return s.TicketIdentity
+		}
+	}
+	return ""
+}
+
 // listTicketSiblings returns the notifications that share an outbox's ticket, oldest first, including the outbox itself.
 // Unlike listSiblings, it also looks up the outboxes of finished intents, because a user may have replayed them.
 func listTicketSiblings(f Facts) []sibling {

@@ -57,7 +57,7 @@ func summarizeSent(ob *v1alpha1.NotificationOutbox) v1alpha1.NotificationOutboxS
 	delivered.Message = ""
 	summary := v1alpha1.NotificationOutboxStatus{
 		Conditions: []metav1.Condition{delivered}, Phase: st.Phase, Attempts: st.Attempts, Recipients: st.Recipients,
-		SentTime: st.SentTime, Receipt: st.Receipt, FinishedTime: st.FinishedTime, Decision: st.Decision,
+		SentTime: st.SentTime, Receipt: st.Receipt, TicketIdentity: st.TicketIdentity, FinishedTime: st.FinishedTime, Decision: st.Decision,
 	}
 	// DeliveredTo reads History, and must give the same result for the summary: follow-ups go to that recipient.
 	if to := DeliveredTo(ob); to != "" {

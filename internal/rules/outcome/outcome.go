@@ -81,6 +81,8 @@ type Result struct {
 	// Receipt is the provider's identifier of the accepted message, which later messages refer to; empty if it
 	// returned none. It is printed and stored, and has at most 1,024 bytes.
 	Receipt string
+	// TicketIdentity tells the ticket of Receipt apart from another one with the same URL and ID. It may be empty.
+	TicketIdentity string
 	// Recipients has the state of every recipient, including the results of earlier attempts. It is
 	// set only if the delivery is or was partial and this attempt has a result for each recipient.
 	Recipients []Recipient

@@ -26,19 +26,22 @@ const (
 	Retention = 25 * time.Hour
 )
 
-// ForAttempts returns the limit on a provider's delivery attempts, or nil if it has none. An attempt that updates a ticket and
-// comments on it makes two requests, so such a provider gets half of spec.rateLimit.
+// ForAttempts returns the limit on a provider's delivery attempts, or nil if it has none. An attempt for a ticket makes
+// several requests, so such a provider gets only a part of spec.rateLimit.
 func ForAttempts(provider *v1alpha1.NotificationProvider) *v1alpha1.RateLimit {
-	if provider.Spec.RateLimit == nil || !apiutil.CommentsOnTickets(provider) {
+	if provider.Spec.RateLimit == nil || !apiutil.TraitsOf(provider.Spec.Type).HasTickets {
 		return provider.Spec.RateLimit
 	}
-	limit := *provider.Spec.RateLimit
-	limit.Burst = max(cmp.Or(limit.Burst, limit.Requests)/2, 1)
-	if limit.Requests == 1 {
-		limit.Period.Duration *= 2
-	} else {
-		limit.Requests /= 2
+	perAttempt := int32(2) // The check and the update.
+	if apiutil.CommentsOnTickets(provider) {
+		perAttempt++
 	}
+	limit := *provider.Spec.RateLimit
+	limit.Burst = max(cmp.Or(limit.Burst, limit.Requests)/perAttempt, 1)
+	if limit.Requests < perAttempt {
+		limit.Period.Duration = Interval(limit) * time.Duration(perAttempt)
+	}
+	limit.Requests = max(limit.Requests/perAttempt, 1)
 	return &limit
 }
 

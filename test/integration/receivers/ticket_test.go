@@ -53,6 +53,9 @@ func TestTicketsInGitea(t *testing.T) {
 		"deleted issues":            testDeletedIssues,
 		"new URL with a backlog":    testMoveWithBacklog,
 
+		"new repository with the old name":   testNewRepositoryWithTheOldName,
+		"previous URL of another repository": testPreviousURLOfAnotherRepository,
+
 		"no comments, one closed issue":            testOneClosedIssue,
 		"no comments, restore before each step":    testRestoreBeforeEachStep,
 		"no comments, crash after the creation":    testCrashAfterCreation,

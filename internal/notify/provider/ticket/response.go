@@ -5,7 +5,6 @@ package ticket
 
 import (
 	"cmp"
-	"encoding/json"
 	"net/http"
 	"strings"
 	"time"
@@ -109,16 +108,11 @@ func (s *Sender) classifyCreation(response httpcall.Response) outcome.Result {
 	if result.Class != outcome.Accepted {
 		return result
 	}
-	var id string
-	switch value := httpcall.ParseMembers(response.Body)[s.cfg.IDField].(type) {
-	case json.Number:
-		id = value.String()
-	case string:
-		id = value
-	}
+	id := readScalar(httpcall.ParseMembers(response.Body)[s.cfg.IDField])
 	// A receipt is stored and printed, so it must not echo a credential.
 	if idPattern.MatchString(id) && s.Client.Redactor().RedactSecrets(id) == id {
 		result.Receipt = s.newReceipt(id)
+		result.TicketIdentity = s.readIdentity(response.Body).format()
 		result.Message += " and created the ticket " + id
 		return result
 	}

@@ -48,17 +48,17 @@ type Sender struct {
 
 // New returns a Sender that builds on the requests of base.
 func New(base httpcall.Sender, cfg Config) *Sender {
-	s := &Sender{Sender: base, cfg: cfg, urlHash: hashLocation(base.Client.Location())}
+	s := &Sender{Sender: base, cfg: cfg, urlHash: digest(base.Client.Location())}
 	s.apiURL = guessAPIURL(base.Client.Location(), cfg)
 	s.Classify = s.classifyCreation
 	for _, previous := range cfg.PreviousURLs {
-		s.previousHashes = append(s.previousHashes, hashLocation(httpcall.LocationOf(previous)))
+		s.previousHashes = append(s.previousHashes, digest(httpcall.LocationOf(previous)))
 	}
 	return s
 }
 
-func hashLocation(location string) string {
-	sum := sha256.Sum256([]byte(location))
+func digest(text string) string {
+	sum := sha256.Sum256([]byte(text))
 	return hex.EncodeToString(sum[:4])
 }
 
@@ -83,7 +83,7 @@ func (s *Sender) CanUpdate(receipt string) bool {
 func (s *Sender) Send(ctx context.Context, msg delivery.Message) outcome.Result {
 	var result outcome.Result
 	if id, exists := s.parseReceipt(msg.Thread); exists {
-		result = s.updateAndComment(ctx, msg, id)
+		result = s.updateOrReplace(ctx, msg, id)
 	} else {
 		result = s.create(ctx, msg)
 	}
@@ -101,6 +101,18 @@ func (s *Sender) create(ctx context.Context, msg delivery.Message) outcome.Resul
 			"spec.ticket.previousURLs and replay; otherwise update or close the ticket by hand")
 	}
 	return s.Sender.Send(ctx, msg)
+}
+
+// updateOrReplace creates a new ticket if the ID belongs to an unrelated one, as after a new repository has taken the name.
+func (s *Sender) updateOrReplace(ctx context.Context, msg delivery.Message, id string) outcome.Result {
+	result := s.updateAndComment(ctx, msg, id)
+	if isOtherTicket(result) && !msg.IsFollowUp {
+		return s.create(ctx, msg)
+	}
+	if result.Receipt != "" {
+		result.TicketIdentity = msg.TicketIdentity
+	}
+	return result
 }
 
 // updateAndComment sends the comment last, because only the update is safe to repeat.
@@ -136,18 +148,24 @@ func newExpressionFailure(field, id string) outcome.Result {
 }
 
 func (s *Sender) update(ctx context.Context, msg delivery.Message, id string) outcome.Result {
-	classify := func(response httpcall.Response) outcome.Result { return s.classifyUpdate(response, id) }
-	method := cmp.Or(s.cfg.UpdateMethod, http.MethodPatch)
-	result := s.request(ctx, method, id, msg, classify)
-	if result.Reason == outcome.ReasonTicketNotFound {
+	result := s.checkAndUpdate(ctx, msg, id)
+	if result.Reason == outcome.ReasonTicketNotFound && !isOtherTicket(result) {
 		if probe, hasFailed := s.probeRepository(ctx, msg); hasFailed {
 			result = probe
 		} else {
-			result = s.request(ctx, method, id, msg, classify) // The access may have returned just before the probe.
+			result = s.checkAndUpdate(ctx, msg, id) // The access may have returned just before the probe.
 		}
 	}
 	result.IsIdempotent = true
 	return result
+}
+
+func (s *Sender) checkAndUpdate(ctx context.Context, msg delivery.Message, id string) outcome.Result {
+	if result, isBlocked := s.checkIdentity(ctx, msg, id); isBlocked {
+		return result
+	}
+	classify := func(response httpcall.Response) outcome.Result { return s.classifyUpdate(response, id) }
+	return s.request(ctx, cmp.Or(s.cfg.UpdateMethod, http.MethodPatch), id, msg, classify)
 }
 
 // probeRepository finds out whether a failure concerns the whole repository, or only one ticket. Trackers respond alike to

@@ -1,0 +1,126 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package ticket
+
+import (
+	"context"
+	"encoding/json"
+	"net/http"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+)
+
+// minCutLength is less than what the client reads of a body. An incomplete body that is shorter has stalled.
+const minCutLength = 4096
+
+// identity has the digests of two fields that GitHub, GitLab and Gitea never change, even if the repository is renamed. The ID
+// alone starts again at 1 on a new server. A digest is empty if the tracker lacks the field, or if it follows a description
+// that is too long to be read.
+type identity struct{ id, creationTime string }
+
+func parseIdentity(stored string) identity {
+	id, creationTime, _ := strings.Cut(stored, ".")
+	return identity{id: id, creationTime: creationTime}
+}
+
+// format returns the value for status.ticketIdentity.
+func (i identity) format() string {
+	if i == (identity{}) {
+		return ""
+	}
+	return i.id + "." + i.creationTime
+}
+
+// differsFrom compares the fields that both identities have.
+func (i identity) differsFrom(other identity) bool {
+	differ := func(a, b string) bool { return a != "" && b != "" && a != b }
+	return differ(i.id, other.id) || differ(i.creationTime, other.creationTime)
+}
+
+// readIdentity returns the identity of the ticket in a response.
+func (s *Sender) readIdentity(body []byte) identity {
+	members := httpcall.ParseMembers(body)
+	var found identity
+	// If the field is part of the URL, every ticket at that URL has the same value.
+	if id := readScalar(members["id"]); id != "" && s.cfg.IDField != "id" {
+		found.id = digest(id)
+	}
+	// The text changes with the server's time zone, and a database may drop the fraction of a second.
+	if created, err := time.Parse(time.RFC3339, readScalar(members["created_at"])); err == nil {
+		found.creationTime = digest(strconv.FormatInt(created.Unix(), 10))
+	}
+	return found
+}
+
+// readScalar returns the text of a JSON number or string, and "" for any other value.
+func readScalar(value any) string {
+	switch value := value.(type) {
+	case json.Number:
+		return value.String()
+	case string:
+		return value
+	}
+	return ""
+}
+
+// checkIdentity reads a ticket before its update. If the update must not be sent, it returns the result of the attempt.
+func (s *Sender) checkIdentity(ctx context.Context, msg delivery.Message, id string) (result outcome.Result, isBlocked bool) {
+	if msg.TicketIdentity == "" {
+		return outcome.Result{}, false
+	}
+	msg.Key += ":check" // A gateway that stores keys would take the update for a retry of this request.
+	msg.Body = nil
+	classify := func(response httpcall.Response) outcome.Result {
+		checked := s.classifyCheck(response, id, parseIdentity(msg.TicketIdentity))
+		checked.Receipt = s.newReceipt(id) // With a receipt, the message does not quote the ticket, which may be a stranger's.
+		return checked
+	}
+	result = s.request(ctx, http.MethodGet, id, msg, classify)
+	if result.Class == outcome.Accepted {
+		return outcome.Result{}, false
+	}
+	result.Receipt = ""
+	return result, true
+}
+
+// classifyCheck returns an accepted result if the update may be sent.
+func (s *Sender) classifyCheck(response httpcall.Response, id string, own identity) outcome.Result {
+	result := classifyStatus(response)
+	if result.Class != outcome.Accepted {
+		isTemporary := result.Follow == outcome.FollowRetry && response.Status != http.StatusNotImplemented
+		if isTemporary {
+			return result
+		}
+		// If the ticket is missing or the token is invalid, the update fails too, and reports that. Otherwise the token or a
+		// gateway allows only writing, which must not stop the notifications.
+		return outcome.Result{Class: outcome.Accepted}
+	}
+	found := s.readIdentity(response.Body)
+	if found.differsFrom(own) {
+		return newOtherTicket(response.Status, id)
+	}
+	hasStalled := !response.IsComplete && len(response.Body) < minCutLength
+	if hasStalled && found != own {
+		return outcome.NotSent(outcome.ReasonTimeout, "the response stalled while the ticket "+id+" was read")
+	}
+	return result
+}
+
+func newOtherTicket(status int, id string) outcome.Result {
+	return outcome.Result{
+		Class: outcome.Rejected, Follow: outcome.FollowDeadLetter, Reason: outcome.ReasonTicketNotFound, HTTPStatus: status, HasAdvice: true,
+		Message: "the ticket " + id + " at the provider's URL is not the one that the operator created; if the repository was renamed, " +
+			"set spec.ticket.url and previousURLs, and replay; otherwise update or close the original ticket by hand",
+	}
+}
+
+// isOtherTicket reports whether a result is that of newOtherTicket. No missing ticket is reported with a successful status.
+func isOtherTicket(result outcome.Result) bool {
+	return result.Reason == outcome.ReasonTicketNotFound && result.HTTPStatus < http.StatusMultipleChoices
+}

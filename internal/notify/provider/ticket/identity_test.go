@@ -1,0 +1,100 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package ticket_test
+
+import (
+	"net/http"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+	"github.com/workitem-operator/workitem-operator/test/util/deliverytest"
+	"github.com/workitem-operator/workitem-operator/test/util/providertest"
+)
+
+const giteaIssue = `{"id":70,"number":17,"created_at":"2026-12-01T09:00:00Z"}`
+
+// sendAfterCreation creates a ticket, and sends a second message while the tracker responds to GET with read. It returns the
+// result and the methods of that message's requests.
+func sendAfterCreation(t *testing.T, creation string, read deliverytest.Response, isFollowUp bool) (outcome.Result, string) {
+	t.Helper()
+	server := deliverytest.StartServer(t, deliverytest.ServerOptions{})
+	issues := server.Endpoint("/issues", deliverytest.None, deliverytest.Always(deliverytest.Response{Body: creation}))
+	issue := server.Endpoint("/issues/17", deliverytest.None, func(call deliverytest.Call) deliverytest.Response {
+		if call.Method == http.MethodGet {
+			return read
+		}
+		return deliverytest.Response{}
+	})
+	sender := openWith(t, providertest.Target{URL: issues.URL()}, &v1alpha1.TicketProvider{})
+	msg := delivery.Message{Key: "k", Body: []byte("{}")}
+	first := sender.Send(t.Context(), msg)
+	msg.Thread = first.Receipt
+	msg.TicketIdentity = first.TicketIdentity
+	msg.IsFollowUp = isFollowUp
+	result := sender.Send(t.Context(), msg)
+	var methods []string
+	for _, call := range slices.Concat(issue.Calls(), issues.Calls()[1:]) {
+		methods = append(methods, call.Method)
+	}
+	if result.Class == outcome.Accepted && result.TicketIdentity != first.TicketIdentity {
+		t.Errorf("got the identity %q, want %q", result.TicketIdentity, first.TicketIdentity)
+	}
+	return result, strings.Join(methods, " ")
+}
+
+func TestOnlyTheCreatedTicketIsUpdated(t *testing.T) {
+	t.Parallel()
+	longText := strings.Repeat("x", 1<<15)
+	for name, tc := range map[string]struct{ creation, read, want string }{
+		"same ticket":        {giteaIssue, giteaIssue, "GET PATCH"},
+		"another repository": {giteaIssue, `{"id":71,"number":17,"created_at":"2026-12-01T09:00:00Z"}`, "GET POST"},
+		"another server":     {giteaIssue, `{"id":70,"number":17,"created_at":"2026-12-02T09:00:00Z"}`, "GET POST"},
+		"another time zone":  {giteaIssue, `{"id":70,"number":17,"created_at":"2026-12-01T10:00:00.123+01:00"}`, "GET PATCH"},
+		"long notes":         {giteaIssue, `{"id":70,"body":"` + longText + `"}`, "GET PATCH"},
+		"long stranger":      {giteaIssue, `{"id":71,"body":"` + longText + `"}`, "GET POST"},
+		"only a text ID":     {`{"id":"10000","number":17}`, `{"id":"10001","fields":{}}`, "GET POST"},
+		"wrapped ticket":     {giteaIssue, `{"issue":{"id":70}}`, "GET PATCH"},
+		"no identity":        {`{"number":17}`, giteaIssue, "PATCH"},
+	} {
+		result, methods := sendAfterCreation(t, tc.creation, deliverytest.Response{Body: tc.read}, false)
+		if methods != tc.want || result.Class != outcome.Accepted {
+			t.Errorf("%s: got %+v after %s, want it accepted after %s", name, result, methods, tc.want)
+		}
+	}
+}
+
+func TestFollowUpForAnUnrelatedTicketIsDeadLetteredWithoutQuotingIt(t *testing.T) {
+	t.Parallel()
+	result, methods := sendAfterCreation(t, giteaIssue, deliverytest.Response{Body: `{"id":71,"title":"Salaries"}`}, true)
+	if methods != "GET" || result.Follow != outcome.FollowDeadLetter || result.Reason != outcome.ReasonTicketNotFound {
+		t.Errorf("got %+v after %s, want TicketNotFound after GET", result, methods)
+	}
+	if strings.Contains(result.Message, "Salaries") || result.Receipt != "" {
+		t.Errorf("got %+v, want nothing of the other ticket", result)
+	}
+}
+
+func TestTemporaryFailureOfTheCheckDelaysTheUpdate(t *testing.T) {
+	t.Parallel()
+	for _, read := range []deliverytest.Response{{Status: 502}, {Status: 429}, {Status: 403, Body: "API rate limit exceeded"}, {Drop: true}} {
+		result, methods := sendAfterCreation(t, giteaIssue, read, true)
+		if methods != "GET" || result.Follow != outcome.FollowRetry || !result.IsIdempotent {
+			t.Errorf("%+v: got %+v after %s, want a retry after GET", read, result, methods)
+		}
+	}
+}
+
+func TestTokenThatCanOnlyWriteUpdatesItsTicket(t *testing.T) {
+	t.Parallel()
+	for _, status := range []int{400, 401, 403, 404, 405, 501} {
+		result, methods := sendAfterCreation(t, giteaIssue, deliverytest.Response{Status: status}, true)
+		if methods != "GET PATCH" || result.Class != outcome.Accepted {
+			t.Errorf("%d: got %+v after %s, want an accepted update", status, result, methods)
+		}
+	}
+}

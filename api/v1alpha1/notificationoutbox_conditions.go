@@ -46,6 +46,9 @@ const (
 	// ReasonNoLongerNotified means that the provider was removed from the WorkItem before it accepted the notification. Adding it again
 	// requeues the notification, unless an attempt may have been delivered.
 	ReasonNoLongerNotified = "NoLongerNotified"
+	// ReasonProviderReplaced means that the provider took the place of one that had been notified, while the item was acknowledged. Only
+	// the WorkItem reports it. It is terminal.
+	ReasonProviderReplaced = "ProviderReplaced"
 	// ReasonGivenUp means that the notification is no longer retried, although an attempt may have been delivered. The WorkItem reports it
 	// after a snooze, after the provider was removed, and after a completion or cancellation that was immediately undone. It is terminal.
 	ReasonGivenUp = "GivenUp"

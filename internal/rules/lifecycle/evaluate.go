@@ -63,6 +63,8 @@ type Decision struct {
 	// Added lists the transitions that fired earlier, each with the providers that an edit has added to it since. These
 	// providers are notified now.
 	Added []Firing
+	// Replacements lists the providers that take the place of notified ones during an acknowledgement, and are not notified now.
+	Replacements []v1alpha1.NotifyTarget
 	// HasChanged is true if the phase, occurrence or level differs from the committed status.
 	HasChanged bool
 	// NextCheck is when to evaluate the item again, or zero if time alone changes nothing.
@@ -164,6 +166,7 @@ func becomeOverdue(d *Decision, item *v1alpha1.WorkItem, providers Providers, no
 	}
 
 	applyAcknowledgement(d, item, now) // An acknowledgement pauses escalations and repeats, so it is applied first.
+	applyReplacements(d, item)
 	applyEscalations(d, item, now)
 	if !d.IsAcknowledged {
 		applyRepeats(d, item, providers, now)

@@ -178,7 +178,7 @@ func (w *world) commit(t fataler, st v1alpha1.WorkItemStatus, d lifecycle.Decisi
 		}
 		w.recorded[name] = true
 	}
-	want := 0
+	want := len(d.Replacements)
 	for _, fired := range slices.Concat(d.Fired, d.Added) {
 		want += len(fired.Notify)
 	}

@@ -246,6 +246,7 @@ func buildIntents(f Facts, d Decision, syncOutboxes bool) []v1alpha1.Intent {
 
 	firstNew := len(intents)
 	intents = appendFired(f, d, intents)
+	intents = appendReplacements(f, d, intents)
 	// Only a new repeat can join an incident. A committed repeat may have an outbox already, so its key must not change.
 	for i := firstNew; i < len(intents); i++ {
 		if in := &intents[i]; in.Transition == v1alpha1.TransitionRepeated {

@@ -138,6 +138,13 @@ type Clearing struct {
 	// +optional
 	Ticket TicketChange `json:"ticket,omitempty"`
 
+	// openedBy is the provider that opened the ticket, if it no longer exists and another one changes the
+	// ticket in its place.
+	// +optional
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=127
+	OpenedBy string `json:"openedBy,omitempty"`
+
 	// cause is Reassigned if the notification only announces a new assignee in a ticket. The reason
 	// is then Rescheduled. It is NotRenewed if the notification announces that a completion has ended
 	// an item's renewals.
@@ -558,7 +565,7 @@ type Intent struct {
 	// +kubebuilder:validation:MaxLength=64
 	TicketIdentity string `json:"ticketIdentity,omitempty"`
 
-	// onEnd is Ignore if the notification triggered an incident that is not to be resolved. It stands
+	// onEnd is Ignore if the notification opened an incident or a ticket that is to stay open. It stands
 	// in for the provider's spec.onEnd while the provider is missing, and is otherwise omitted.
 	// +optional
 	OnEnd EndPolicy `json:"onEnd,omitempty"`

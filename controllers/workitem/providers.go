@@ -8,6 +8,7 @@ import (
 	"errors"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider"
 	"github.com/workitem-operator/workitem-operator/internal/notify/sharing"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
@@ -27,6 +28,13 @@ func (p *reconciliation) observeProviders(ctx context.Context) error {
 		needsOutbox := intent.IsPending(in.Phase) && p.facts.Outboxes[in.OutboxName] == nil && !intent.IsSuppressed(p.item, in)
 		isNeeded[in.ProviderName] = isNeeded[in.ProviderName] || needsOutbox
 	}
+	for _, name := range lifecycle.ListSuccessors(p.item) {
+		if _, isListed := isNeeded[name]; !isListed {
+			isNeeded[name] = false
+		}
+	}
+	existing := map[string]*v1alpha1.NotificationProvider{}
+	p.facts.MayUpdateTicket = func(name, receipt string) bool { return provider.MayUpdateTicket(existing[name], receipt) }
 	for name := range isNeeded {
 		found, err := p.Providers.Find(ctx, p.item.Namespace, name)
 		switch {
@@ -44,6 +52,7 @@ func (p *reconciliation) observeProviders(ctx context.Context) error {
 			return err
 		}
 		if found != nil {
+			existing[name] = found
 			p.facts.ProviderConfigs[name] = lifecycle.ConfigOf(found)
 		}
 		capabilities := p.capabilitiesOf(name, found)

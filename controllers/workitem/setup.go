@@ -71,9 +71,9 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, ele
 	return controller.WatchesRawSource(election.TermSource(r.enqueueAll)).Complete(election.LeaderOnly(r))
 }
 
-// providerAvailabilityChanged accepts the creation and deletion of a provider, a change of spec.sharedWith, spec.onEnd or
-// spec.quiet, a change of its type or configuration fault, and a spec change that makes it possible to render notifications
-// for the provider. No other change affects items.
+// providerAvailabilityChanged accepts the creation and deletion of a provider, a change of spec.sharedWith, spec.onEnd,
+// spec.quiet or spec.ticket, a change of its type or configuration fault, and a spec change that makes it possible to render
+// notifications for the provider. No other change affects items.
 var providerAvailabilityChanged = predicate.Funcs{
 	UpdateFunc: func(e event.UpdateEvent) bool {
 		before, beforeOK := e.ObjectOld.(*v1alpha1.NotificationProvider)
@@ -95,6 +95,9 @@ var providerAvailabilityChanged = predicate.Funcs{
 		}
 		if !equality.Semantic.DeepEqual(before.Spec.Quiet, after.Spec.Quiet) {
 			return true
+		}
+		if !equality.Semantic.DeepEqual(before.Spec.Ticket, after.Spec.Ticket) {
+			return true // It may now have the URL of a ticket whose provider is missing.
 		}
 		wasInvalid := provider.Validate(before) != nil
 		return wasInvalid && provider.Validate(after) == nil
@@ -147,6 +150,9 @@ func outboxNames(obj client.Object) []string {
 func providerNames(obj client.Object) []string {
 	item := obj.(*v1alpha1.WorkItem)
 	names := lifecycle.ProviderNames(item)
+	if names == nil {
+		names = lifecycle.ListSuccessors(item)
+	}
 	for _, in := range item.Status.Notifications {
 		// A receipt may identify a ticket that must be closed when its provider is back.
 		needsProvider := intent.IsPending(in.Phase) || in.Receipt != ""

@@ -221,3 +221,23 @@ func CoversStep(item *v1alpha1.WorkItem, in *v1alpha1.Intent, index int) bool {
 func DueSince(item *v1alpha1.WorkItem, due time.Time) time.Time {
 	return datetime.Later(due, item.CreationTimestamp.Time)
 }
+
+// NamedProviders returns the distinct providers in an item's notify, reminders and escalations.
+func NamedProviders(item *v1alpha1.WorkItem) []string {
+	var names []string
+	add := func(targets []v1alpha1.NotifyTarget) {
+		for _, target := range targets {
+			if !slices.Contains(names, target.ProviderName) {
+				names = append(names, target.ProviderName)
+			}
+		}
+	}
+	add(item.Spec.Notify)
+	for _, reminder := range item.Spec.Reminders {
+		add(reminder.Notify)
+	}
+	for _, step := range item.Spec.Escalations {
+		add(step.Notify)
+	}
+	return names
+}

@@ -3,7 +3,12 @@
 
 package intent
 
-import "github.com/workitem-operator/workitem-operator/api/v1alpha1"
+import (
+	"slices"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+)
 
 // IsSameTicket reports whether two notifications belong to one ticket. Unlike a thread, a ticket lasts for all occurrences
 // of its deadline.
@@ -11,7 +16,59 @@ func IsSameTicket(a, b *v1alpha1.Intent) bool {
 	if a.Deadline == 0 {
 		return IsSameThread(a, b) // The deadline is unknown, so another occurrence may belong to another one.
 	}
-	return a.ProviderName == b.ProviderName && a.Deadline == b.Deadline
+	if a.Deadline != b.Deadline {
+		return false
+	}
+	return a.ProviderName == b.ProviderName || TicketOwner(a) == TicketOwner(b)
+}
+
+// TicketOwner returns the provider whose ticket a notification concerns. That is its own, unless it stands in for a missing one.
+func TicketOwner(in *v1alpha1.Intent) string {
+	if in.Cleared != nil && in.Cleared.OpenedBy != "" {
+		return in.Cleared.OpenedBy
+	}
+	return in.ProviderName
+}
+
+// HasTicketReceipt reports whether a notification has created or updated a ticket, whatever has become of its provider.
+func HasTicketReceipt(in *v1alpha1.Intent) bool {
+	_, _, isTicket := outcome.ParseTicketReceipt(in.Receipt)
+	return isTicket
+}
+
+// IsTicketTakenOver reports whether the item no longer names a provider, and another one has updated its ticket for a deadline.
+// That is the result of renaming the provider.
+func IsTicketTakenOver(item *v1alpha1.WorkItem, provider string, deadline int32) bool {
+	named := NamedProviders(item)
+	if slices.Contains(named, provider) {
+		return false
+	}
+	intents := item.Status.Notifications
+	for i, own := range slices.Backward(intents) {
+		if own.ProviderName != provider || own.Deadline != deadline || !HasTicketReceipt(&own) {
+			continue
+		}
+		for j := range intents {
+			other := &intents[j]
+			// An earlier provider counts if a user has undone the renaming.
+			isSuccessor := j > i || slices.Contains(named, other.ProviderName)
+			if isSuccessor && other.Deadline == deadline && hasSameTicketReceipt(&own, other) {
+				return true
+			}
+		}
+		return false
+	}
+	return false
+}
+
+func hasSameTicketReceipt(a, b *v1alpha1.Intent) bool {
+	if a.Receipt == b.Receipt {
+		return a.TicketIdentity == b.TicketIdentity
+	}
+	// The receipt changes with the repository's name.
+	idA, _, _ := outcome.ParseTicketReceipt(a.Receipt)
+	idB, _, _ := outcome.ParseTicketReceipt(b.Receipt)
+	return idA == idB && a.TicketIdentity != "" && a.TicketIdentity == b.TicketIdentity
 }
 
 // IsTicketChange reports whether an intent is a Cleared that updates, closes or reopens a ticket with comments.

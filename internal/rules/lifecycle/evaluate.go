@@ -225,20 +225,5 @@ func ProviderNames(item *v1alpha1.WorkItem) []string {
 	if !deadline.Of(item).IsActive() && !endsSeries(item) {
 		return nil
 	}
-	var names []string
-	add := func(targets []v1alpha1.NotifyTarget) {
-		for _, target := range targets {
-			if !slices.Contains(names, target.ProviderName) {
-				names = append(names, target.ProviderName)
-			}
-		}
-	}
-	add(item.Spec.Notify)
-	for _, reminder := range item.Spec.Reminders {
-		add(reminder.Notify)
-	}
-	for _, step := range item.Spec.Escalations {
-		add(step.Notify)
-	}
-	return names
+	return intent.NamedProviders(item)
 }

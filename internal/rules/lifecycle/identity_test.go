@@ -70,6 +70,9 @@ func (s *story) apply(t *testing.T, step string) {
 		s.capabilities[pager] = intent.Capabilities{HasUnknownSettings: true}
 	case "comments":
 		s.capabilities[pager] = trackerWithComments
+	case "new-provider":
+		s.providers[successor] = true
+		s.capabilities[successor] = trackerWithComments
 	case "collect":
 		clear(s.outboxes)
 	case "unreported":
@@ -119,6 +122,10 @@ func (s *story) edit(t *testing.T, verb string, at time.Time) {
 		s.item.Spec.Assignee = "user-" + strconv.FormatInt(s.item.Generation, 10)
 	case "unnotify":
 		s.item.Spec.Notify = nil
+	case "rename":
+		s.item.Spec.Notify = targets(successor)
+	case "ack":
+		s.item.Spec.Acknowledgement = &v1alpha1.Acknowledgement{Occurrence: s.item.Status.Occurrence, Phase: v1alpha1.PhaseOverdue}
 	case "source":
 		s.item.Labels = map[string]string{v1alpha1.LabelSource: "certificates"}
 	default:

@@ -349,6 +349,9 @@ func joinAlertingIncident(f Facts, d Decision, repeat *v1alpha1.Intent, committe
 // operator must not resolve, and empty otherwise. If the provider is gone, findCapabilities falls back to the intent's own
 // onEnd, so the value does not change.
 func findEndPolicy(f Facts, in *v1alpha1.Intent) v1alpha1.EndPolicy {
+	if intent.HasTicketReceipt(in) {
+		return in.OnEnd // See recordTicketEndPolicies.
+	}
 	if in.IncidentKey != "" && !findCapabilities(f, in).SendsResolved {
 		return v1alpha1.EndIgnore
 	}

@@ -63,6 +63,7 @@ func (w *world) facts(d lifecycle.Decision) lifecycle.Facts {
 	f := lifecycle.Facts{
 		Item: w.item, Now: w.now, Outboxes: map[string]*v1alpha1.NotificationOutbox{},
 		AbsentOutboxes: map[string]bool{}, MissingProviders: map[string]bool{}, Providers: w.knownCapabilities(),
+		MayUpdateTicket: func(string, string) bool { return true },
 	}
 	for _, name := range lifecycle.ProviderNames(w.item) {
 		if !w.providers[name] {

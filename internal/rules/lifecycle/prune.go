@@ -24,7 +24,7 @@ const maxFormerDueTimes = 16
 func prune(f Facts, d Decision, intents []v1alpha1.Intent) []v1alpha1.Intent {
 	isNeeded := findIncidentRecords(f, d, intents)
 	for _, t := range listTickets(f, intents) {
-		for _, in := range t.findRecords(f, d, isNeeded) {
+		for _, in := range t.findRecords(f, d, intents, isNeeded) {
 			isNeeded[in] = true
 		}
 	}
@@ -41,12 +41,12 @@ func prune(f Facts, d Decision, intents []v1alpha1.Intent) []v1alpha1.Intent {
 
 // findRecords returns the intents that the status must keep for a ticket, even if their occurrences have ended. isNeeded
 // has the intents that are kept for other reasons.
-func (t ticket) findRecords(f Facts, d Decision, isNeeded map[*v1alpha1.Intent]bool) []*v1alpha1.Intent {
+func (t ticket) findRecords(f Facts, d Decision, intents []v1alpha1.Intent, isNeeded map[*v1alpha1.Intent]bool) []*v1alpha1.Intent {
 	// The position of a failed follow-up shows whether its replay would overwrite a later update.
 	replayable := slices.DeleteFunc(slices.Clone(t), func(in *v1alpha1.Intent) bool { return !isReplayableFollowUp(f, in) })
 	hasKeptIntent := slices.ContainsFunc(t, func(in *v1alpha1.Intent) bool { return isNeeded[in] || !isReported(f, in) })
 	// For example, the item is renewed twice while its provider is missing. The first ticket must still be closed.
-	awaitsClosing := findCapabilities(f, t[0]).HasUnknownSettings && t.findState(f) == ticketOpen
+	awaitsClosing := t.isOrphaned(f, intents)
 	canContinue := (d.canReturnTo(t[0].Deadline) || awaitsClosing) && sumDeliveries(f, t).hasReceipt
 	if len(replayable) == 0 && !hasKeptIntent && !canContinue {
 		return nil

@@ -45,6 +45,8 @@ type Facts struct {
 	Providers Providers
 	// ProviderConfigs has the configuration of those that exist.
 	ProviderConfigs map[string]ProviderConfig
+	// MayUpdateTicket reports whether a provider may have the URL at which a receipt was issued. It is called only for ListSuccessors.
+	MayUpdateTicket func(provider, receipt string) bool
 	// CreateErrors holds the API server's error message for each outbox whose creation it denied, by name.
 	CreateErrors map[string]string
 	// StuckProvider is the provider of a notification whose outbox keeps failing to be created without a denial, or "".
@@ -280,6 +282,7 @@ func buildIntents(f Facts, d Decision, syncOutboxes bool) []v1alpha1.Intent {
 	recordIncidents(f, intents)
 
 	if syncOutboxes {
+		recordTicketEndPolicies(f, intents) // Not worth a write of its own.
 		intents = prune(f, d, intents)
 	}
 	return intents

@@ -24,10 +24,10 @@ func listTickets(f Facts, intents []v1alpha1.Intent) []ticket {
 			continue // The intent was stored without a number, for a deadline that has ended.
 		}
 		provider := findCapabilities(f, in)
-		if !provider.HasTickets && !provider.HasUnknownSettings {
+		if !provider.HasTickets && !provider.HasUnknownSettings && !intent.HasTicketReceipt(in) {
 			continue
 		}
-		index := slices.IndexFunc(tickets, func(t ticket) bool { return intent.IsSameTicket(t[0], in) })
+		index := slices.IndexFunc(tickets, func(t ticket) bool { return t.owner() == intent.TicketOwner(in) && t[0].Deadline == in.Deadline })
 		if index < 0 {
 			tickets = append(tickets, ticket{in})
 		} else {
@@ -37,6 +37,9 @@ func listTickets(f Facts, intents []v1alpha1.Intent) []ticket {
 	return tickets
 }
 
+// owner returns the provider that opened or continued the ticket.
+func (t ticket) owner() string { return intent.TicketOwner(t[0]) }
+
 // reconcileTickets adds the Cleared intents that keep each ticket with comments open while its deadline lasts, and that
 // announce moves, snoozes and reassignments.
 func reconcileTickets(f Facts, d Decision, intents []v1alpha1.Intent) []v1alpha1.Intent {
@@ -44,13 +47,17 @@ func reconcileTickets(f Facts, d Decision, intents []v1alpha1.Intent) []v1alpha1
 		supersedeNeedlessChange(f, d, &intents[i], intents)
 	}
 	for _, t := range listTickets(f, intents) {
-		provider := findCapabilities(f, t[0])
+		keeper, hasKeeper := t.findKeeper(f, intents)
+		if !hasKeeper || t.isBeingTakenOver(keeper, intents) {
+			continue
+		}
+		provider := findCapabilities(f, &v1alpha1.Intent{ProviderName: keeper})
 		if !provider.CommentsOnTickets || !provider.SendsResolved {
 			continue
 		}
 		change, isNeeded := t.findChange(f, d)
 		if isNeeded && t.mayGet(f, change) {
-			intents = append(intents, t.newChange(f, d, change, intents))
+			intents = append(intents, t.newChange(f, d, change, keeper, intents))
 		}
 	}
 	return intents
@@ -223,13 +230,17 @@ func stateAfterClearing(clearing *v1alpha1.Clearing) ticketState {
 	return ticketUnknown // Enabling comments must not announce an old snooze or move.
 }
 
-// newChange returns the Cleared intent for a change of the ticket.
-func (t ticket) newChange(f Facts, d Decision, change v1alpha1.TicketChange, intents []v1alpha1.Intent) v1alpha1.Intent {
+// newChange returns the Cleared intent with which a provider changes the ticket.
+func (t ticket) newChange(f Facts, d Decision, change v1alpha1.TicketChange, provider string, intents []v1alpha1.Intent) v1alpha1.Intent {
 	// The status forgets the sequence numbers of past occurrences, so a key in one of those could be used twice.
 	subject := *t[len(t)-1]
+	subject.ProviderName = provider
 	subject.Occurrence = max(subject.Occurrence, d.Occurrence)
 	in := newNumberedFollowUp(f, v1alpha1.TransitionCleared, &subject, intents)
 	in.Cleared = &v1alpha1.Clearing{Reason: v1alpha1.ClearRescheduled, Ticket: change}
+	if provider != t.owner() {
+		in.Cleared.OpenedBy = t.owner()
+	}
 	switch {
 	case change == v1alpha1.TicketClose:
 		in.Cleared.Reason = t.findClosingReason(f.Item, d)

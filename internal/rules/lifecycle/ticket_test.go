@@ -15,6 +15,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
@@ -49,9 +50,9 @@ var (
 	}})
 )
 
-// findOrCreateTicket logs the delivery of an outbox, and returns the number of its ticket.
+// findOrCreateTicket logs the delivery of an outbox, and returns the receipt of its ticket.
 func (w *world) findOrCreateTicket(f outbox.Facts) string {
-	number := outbox.FindTicket(f)
+	number, _, _ := outcome.ParseTicketReceipt(outbox.FindTicket(f))
 	if number == "" {
 		w.tickets++
 		number = strconv.Itoa(w.tickets)
@@ -62,7 +63,7 @@ func (w *world) findOrCreateTicket(f outbox.Facts) string {
 		name = cmp.Or(string(in.Cleared.Cause), string(in.Cleared.Ticket)+string(in.Cleared.Reason))
 	}
 	w.ticketLog = append(w.ticketLog, name+"#"+number)
-	return number
+	return outcome.FormatTicketReceipt(number, "ab")
 }
 
 func checkTickets(t *testing.T, provider intent.Capabilities, stories map[string]string) {

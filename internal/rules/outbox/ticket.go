@@ -31,10 +31,11 @@ func FindTicket(f Facts) string {
 		return ""
 	}
 	// A deadline can have several tickets, for example after a change of the provider's URL. The candidates are listed
-	// in order of preference: the ticket that the payload names, and then the others from newest to oldest.
+	// in order of preference: the ticket that the payload names, the provider's others from newest to oldest, and then those of
+	// former providers.
 	receipts := []string{f.Outbox.Spec.Payload.ReplyTo}
 	isGone := false
-	for _, s := range slices.Backward(listTicketSiblings(f)) {
+	for _, s := range slices.Backward(listTicketRecords(f)) {
 		if _, reason := s.result(); reason == outcome.ReasonTicketNotFound {
 			isGone = true
 		}
@@ -57,7 +58,7 @@ func FindTicket(f Facts) string {
 // FindTicketIdentity returns the identity of the ticket with a receipt, or "" if it is unknown. The newest record counts, because
 // a ticket in a recreated repository can have the receipt of an earlier one.
 func FindTicketIdentity(f Facts, receipt string) string {
-	for _, s := range slices.Backward(listTicketSiblings(f)) {
+	for _, s := range slices.Backward(listTicketRecords(f)) {
 		if ob := s.outbox; ob != nil && ob.Status.Receipt == receipt && ob.Status.TicketIdentity != "" {
 			return ob.Status.TicketIdentity
 		}
@@ -66,6 +67,30 @@ func FindTicketIdentity(f Facts, receipt string) string {
 		}
 	}
 	return ""
+}
+
+// listTicketRecords returns the notifications whose ticket an outbox may continue, the most relevant last. Before its siblings
+// come the deadline's notifications to providers that the item no longer names, because a user may have renamed one.
+func listTicketRecords(f Facts) []sibling {
+	if f.Item == nil {
+		return nil
+	}
+	own := FindIntent(f)
+	named := intent.NamedProviders(f.Item)
+	var former []sibling
+	for i := range f.Item.Status.Notifications {
+		in := &f.Item.Status.Notifications[i]
+		isOtherTicket := own.Deadline != 0 && in.Deadline == own.Deadline && !intent.IsSameTicket(in, own)
+		if !isOtherTicket || slices.Contains(named, in.ProviderName) {
+			continue
+		}
+		ob := findOutboxOf(f, in)
+		isGone := in.Reason == outcome.ReasonTicketNotFound
+		if isGone || intent.HasTicketReceipt(in) || (ob != nil && HasTicket(ob)) {
+			former = append(former, sibling{Intent: in, outbox: ob})
+		}
+	}
+	return append(former, listTicketSiblings(f)...)
 }
 
 // listTicketSiblings returns the notifications that share an outbox's ticket, oldest first, including the outbox itself.

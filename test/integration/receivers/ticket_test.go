@@ -55,6 +55,9 @@ func TestTicketsInGitea(t *testing.T) {
 
 		"new repository with the old name":   testNewRepositoryWithTheOldName,
 		"previous URL of another repository": testPreviousURLOfAnotherRepository,
+		"renamed provider":                   testRenamedProvider,
+		"renamed provider, acknowledged":     testRenamedProviderOfAcknowledgedItem,
+		"provider of another repository":     testProviderOfAnotherRepository,
 
 		"no comments, one closed issue":            testOneClosedIssue,
 		"no comments, restore before each step":    testRestoreBeforeEachStep,

@@ -7,12 +7,15 @@ import (
 	"cmp"
 	"fmt"
 	"net/url"
+	"slices"
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/webhook"
 	"github.com/workitem-operator/workitem-operator/internal/rules/message"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
 const mediaType = "application/json"
@@ -88,4 +91,18 @@ func (Type) Open(
 		return nil, err
 	}
 	return New(hook.Sender, cfg), nil
+}
+
+// MayUpdate reports whether a provider can have the URL at which a receipt was issued. A URL in a Secret can be any.
+func MayUpdate(p *v1alpha1.NotificationProvider, receipt string) bool {
+	spec := specOf(p)
+	if spec.URLFrom != nil {
+		return true
+	}
+	_, urlHash, _ := outcome.ParseTicketReceipt(receipt)
+	addresses := append([]v1alpha1.TicketURL{v1alpha1.TicketURL(spec.URL)}, spec.PreviousURLs...)
+	return slices.ContainsFunc(addresses, func(text v1alpha1.TicketURL) bool {
+		address, err := url.Parse(string(text))
+		return err == nil && digest(httpcall.LocationOf(address)) == urlHash
+	})
 }

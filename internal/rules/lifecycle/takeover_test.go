@@ -1,0 +1,61 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package lifecycle_test
+
+import (
+	"testing"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
+)
+
+// successor is the new name of a renamed provider.
+const successor = "tracker"
+
+func TestRenamedProviderContinuesTheTicket(t *testing.T) {
+	t.Parallel()
+	const renamed = " new-provider rename provider-missing "
+	checkTickets(t, trackerWithComments, map[string]string{
+		"day:10" + renamed + "complete":                                 "Overdue#1 Overdue#1 CloseCompleted#1", //nolint:dupword // One from each name.
+		"day:10 new-provider rename complete":                           "Overdue#1 Overdue#1 CloseCompleted#1", //nolint:dupword // One from each name.
+		"day:10 ack" + renamed + "collect complete":                     "Overdue#1 Acknowledged#1 CloseCompleted#1",
+		"day:3" + renamed + "complete":                                  "Reminder#1 CloseCompleted#1",
+		"day:3 new-provider rename complete":                            "Reminder#1 CloseCompleted#1",
+		"day:3" + renamed + "move:9 collect day:9 complete":             "Reminder#1 UpdateRescheduled#1 Reminder#1 Overdue#1 CloseCompleted#1",
+		"day:3" + renamed + "complete day:10 reopen":                    "Reminder#1 CloseCompleted#1 Overdue#1",
+		"day:3" + renamed + "renew:20 day:13":                           "Reminder#1 CloseCompleted#1 Reminder#2",
+		"day:3" + renamed + "day:10 renew:20 renew:30 renew:40":         "Reminder#1 Overdue#1 CloseCompleted#1",
+		"day:3" + renamed + "receiver-down day:10 complete receiver-up": "Reminder#1 CloseCompleted#1",
+		"day:10 provider-missing complete rename new-provider":          "Overdue#1 CloseCompleted#1",
+		"day:10 complete" + renamed:                                     "Overdue#1 CloseCompleted#1",
+		"day:10 complete" + renamed + "collect reopen":                  "Overdue#1 CloseCompleted#1 Overdue#1",
+	})
+}
+
+func TestTicketThatNoProviderCanCloseIsReported(t *testing.T) {
+	t.Parallel()
+	leavesOpen := trackerWithComments
+	leavesOpen.SendsResolved = false
+	for _, tc := range []struct {
+		provider   intent.Capabilities
+		steps      string
+		isReported bool
+	}{
+		{trackerWithComments, "day:10 provider-missing complete", true},
+		{trackerWithComments, "day:10 collect unnotify provider-missing renew:20 renew:30 renew:40", true},
+		{trackerWithoutComments, "day:10 collect provider-missing complete", true},
+		{trackerWithComments, "day:10 unnotify provider-missing", false},
+		{trackerWithComments, "day:10 complete provider-missing", false},
+		{trackerWithComments, "day:10 provider-missing complete comments", false},
+		{trackerWithComments, "day:10 new-provider rename provider-missing complete", false},
+		{leavesOpen, "day:10 collect provider-missing complete", false},
+	} {
+		degraded := meta.FindStatusCondition(runStory(t, tc.provider, tc.steps).item.Status.Conditions, v1alpha1.ConditionDegraded)
+		if got := degraded != nil && degraded.Reason == v1alpha1.ConditionIncidentUnresolved; got != tc.isReported {
+			t.Errorf("%s: got the condition %+v, want IncidentUnresolved to be %t", tc.steps, degraded, tc.isReported)
+		}
+	}
+}

@@ -94,7 +94,9 @@ func (r *Reconciler) enqueueSiblings(ctx context.Context, changed *v1alpha1.Noti
 	}
 	for i := range list.Items {
 		ob := &list.Items[i]
-		if ob.Name != changed.Name && ob.Spec.ProviderName == changed.Spec.ProviderName && !apiutil.IsFinished(&ob.Status) {
+		// The deletion resolve of a renamed provider replaces that of the former name.
+		isRelated := ob.Spec.ProviderName == changed.Spec.ProviderName || (outbox.IsDeletionResolve(ob) && outbox.IsDeletionResolve(changed))
+		if ob.Name != changed.Name && isRelated && !apiutil.IsFinished(&ob.Status) {
 			r.enqueueByUrgency(ctx, ob, q)
 		}
 	}

@@ -22,6 +22,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
 )
@@ -30,11 +31,11 @@ import (
 // is also the retry delay after a temporary failure.
 const deletionResolveTimeout = 5 * time.Second
 
-// createDeletionResolves gives each open incident the outbox that resolves it if the item is deleted. It runs before
-// the triggers get their outboxes, so that no crash leaves an incident without one. A failure must not stop them, so it
+// createDeletionResolves gives each open incident and ticket the outbox that resolves it if the item is deleted. It runs
+// before the triggers get their outboxes, so that no crash leaves an incident without one. A failure must not stop them, so it
 // is only reported.
 func (p *reconciliation) createDeletionResolves(ctx context.Context) {
-	missing := p.findMissingDeletionResolves(ctx)
+	missing := append(p.findMissingDeletionResolves(ctx), p.findMissingTicketClosings(ctx)...)
 	if len(missing) == 0 {
 		return
 	}
@@ -112,18 +113,42 @@ func (p *reconciliation) hasDeletionResolve(ctx context.Context, id intent.Ident
 // wasDeletionResolveSent reports whether a provider may have received a deletion resolve for an incident that the item
 // still needs. The dispatcher keeps that outbox until a restored status is adopted.
 func (p *reconciliation) wasDeletionResolveSent(ctx context.Context, providerName string) bool {
+	ticketKey := intent.TicketKey(intent.StatusUID(p.item), p.item.Status.Deadline, providerName)
+	if p.mayHaveArrived(ctx, intent.TicketDeletionIdentity(p.item.Name, ticketKey, providerName)) {
+		return true
+	}
 	return slices.ContainsFunc(p.item.Status.Notifications, func(in v1alpha1.Intent) bool {
 		if in.ProviderName != providerName || intent.IsFollowUp(in.Transition) || !intent.Applies(p.item, &in) {
 			return false
 		}
-		id := intent.DeletionIdentity(p.item.Name, intent.IncidentKey(&in), in.Occurrence, providerName)
-		key := client.ObjectKey{Namespace: p.item.Namespace, Name: id.Name()}
-		ob := &v1alpha1.NotificationOutbox{}
-		if err := p.Client.Get(ctx, key, ob); err != nil {
-			return false
-		}
-		return apiutil.MayHaveArrived(ob)
+		return p.mayHaveArrived(ctx, intent.DeletionIdentity(p.item.Name, intent.IncidentKey(&in), in.Occurrence, providerName))
 	})
+}
+
+func (p *reconciliation) mayHaveArrived(ctx context.Context, id intent.Identity) bool {
+	ob := kube.FindOutbox(ctx, p.Client, client.ObjectKey{Namespace: p.item.Namespace, Name: id.Name()})
+	return ob != nil && apiutil.MayHaveArrived(ob)
+}
+
+// findMissingTicketClosings is findMissingDeletionResolves for tickets.
+func (p *reconciliation) findMissingTicketClosings(ctx context.Context) (missing []*v1alpha1.NotificationOutbox) {
+	for _, closing := range lifecycle.ListTicketClosings(p.facts) {
+		if !p.hasDeletionResolve(ctx, closing.Identity) {
+			payload := provider.NewTicketClosing(closing.Key, message.NewItemEvent(p.item, p.ClusterName))
+			missing = append(missing, outbox.NewDeletionResolve(p.item.Namespace, closing.Identity, payload))
+		}
+	}
+	return missing
+}
+
+// observeAbandonedTickets records the tickets that a user has taken out of the operator's hands.
+func (p *reconciliation) observeAbandonedTickets(ctx context.Context) {
+	for _, closing := range lifecycle.ListTicketClosings(p.facts) {
+		ob := kube.FindOutbox(ctx, p.Client, client.ObjectKey{Namespace: p.item.Namespace, Name: closing.Identity.Name()})
+		if ob != nil && outbox.IsWaived(ob) {
+			p.facts.AbandonedTickets[closing.Key] = true
+		}
+	}
 }
 
 // submitDeletionResolves creates the outboxes that the current item needs. A cached item may predate the resolve of an

@@ -32,6 +32,7 @@ func (p *reconciliation) gatherFacts(ctx context.Context) error {
 		SharedNamesakes:  map[string][]string{},
 		NameConflicts:    map[string]bool{},
 		CreateErrors:     map[string]string{},
+		AbandonedTickets: map[string]bool{},
 		Providers:        lifecycle.Providers{},
 		ProviderConfigs:  map[string]lifecycle.ProviderConfig{},
 	}
@@ -46,6 +47,7 @@ func (p *reconciliation) gatherFacts(ctx context.Context) error {
 	if err := p.observeProviders(ctx); err != nil {
 		return err
 	}
+	p.observeAbandonedTickets(ctx)
 	p.evaluate()
 	p.reportMissingProviders()
 	if _, isSilenced := history.FindMoveAfterSnoozing(p.item, p.now); isSilenced {

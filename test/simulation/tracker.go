@@ -18,6 +18,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/test/simulation/oracle"
 )
 
@@ -175,7 +176,11 @@ func (r *repository) parseRequest(e *exchange, rest string) (request oracle.Tick
 	request.Key = key
 	request.Item = outbox.WorkItemRef.Name
 	request.Transition = string(outbox.Transition)
-	request.Committed = outbox.TransitionTime.Time
+	request.IsForDeletion = intent.IsDeletionKey(key)
+	request.Committed = request.At // No transition is committed for a deletion.
+	if !request.IsForDeletion {
+		request.Committed = outbox.TransitionTime.Time
+	}
 	if rest == "" {
 		request.Operation = oracle.CreateTicket
 		return request, e.method == http.MethodPost && request.Title != ""

@@ -4,6 +4,7 @@
 package upgrade
 
 import (
+	"errors"
 	"os"
 	"regexp"
 	"slices"
@@ -14,6 +15,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 )
 
@@ -143,4 +145,30 @@ func TestTicketsContinueAfterSwitchingToComments(t *testing.T) {
 	tt.wantTickets("tracked-completed", "open overdue")
 	tt.ChangeItem("tracked-renewed", remindNow)
 	tt.wantTickets("tracked-renewed", "closed", "open")
+}
+
+func TestDeletingAnItemClosesItsStoredTicket(t *testing.T) {
+	t.Parallel()
+	tt, _ := takeOverTickets(t, ticketTest.useSample)
+	const name = "tracked-open"
+	var dormant string
+	tt.Eventually("the ticket has a dormant outbox", framework.Soon, func() error {
+		for _, ob := range tt.Outboxes() {
+			if ob.Spec.WorkItemRef.Name == name && outbox.IsDormant(&ob) && ob.Status.Receipt != "" {
+				dormant = ob.Name
+				return nil
+			}
+		}
+		return errors.New("it has none")
+	})
+	tt.Await("deleting the item", tt.Client.Delete(t.Context(), tt.GetItem(name)))
+	tt.EventuallyOutbox(dormant, "is activated", framework.Soon, framework.HasReason(v1alpha1.ReasonResolvingAfterDeletion))
+	framework.ChangeStatus(tt.Env, &v1alpha1.NotificationOutbox{}, dormant, func(ob *v1alpha1.NotificationOutbox) {
+		ob.Status.NextAttemptTime = &ob.Status.Conditions[0].LastTransitionTime // Skips the wait for requests in flight.
+	})
+	tt.EventuallyOutbox(dormant, "is sent", framework.Soon, framework.HasReason(v1alpha1.ReasonSent))
+	isClosed := func(ticket issue) bool { return strings.Contains(ticket.Title, name) && ticket.State == "closed" }
+	if tickets := tt.services.tracker.list(); !slices.ContainsFunc(tickets, isClosed) {
+		t.Errorf("the tickets are %+v, want that of %s closed", tickets, name)
+	}
 }

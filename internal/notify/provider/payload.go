@@ -208,8 +208,11 @@ func RenderResolve(format v1alpha1.ProviderType, incidentKey string) (payload v1
 	return payload, true
 }
 
-// ParseResolve returns the key of the incident that an outbox resolves, or "" if its payload does anything else.
+// ParseResolve returns the key of the incident or ticket that an outbox resolves, or "" if its payload does anything else.
 func ParseResolve(ob *v1alpha1.NotificationOutbox) string {
+	if apiutil.TraitsOf(ob.Spec.Payload.Format).HasTickets {
+		return parseTicketClosing(ob).Ticket
+	}
 	key := apiutil.ReadDedupKey(ob)
 	if resolve, _ := RenderResolve(ob.Spec.Payload.Format, key); resolve.Body != ob.Spec.Payload.Body {
 		return ""

@@ -46,6 +46,9 @@ type Incident struct {
 // FindIncident returns the triggers of the incident with this key, and whether deleting the item could leave the incident
 // open. The intents are read oldest first, because a trigger that comes after a resolve opens the incident again.
 func FindIncident(item *v1alpha1.WorkItem, key string) Incident {
+	if IsTicketKey(key) {
+		return findTicket(item, key)
+	}
 	var triggers []*v1alpha1.Intent
 	// Both flags are needed. Once the item is completed, for example, a sent trigger no longer sets mayBeOpen. Its Cleared
 	// then sets awaitsResolve until it is delivered.

@@ -36,7 +36,7 @@ type Capabilities struct {
 	// CommentsOnTickets is true if each update adds a comment, and the ticket stays open until its deadline ends.
 	CommentsOnTickets bool
 	// WasResolvedByDeletion is true if the item was deleted and has just been restored, and the deletion may have
-	// resolved an incident at this provider that the item still needs.
+	// resolved an incident or closed a ticket at this provider that the item still needs.
 	WasResolvedByDeletion bool
 	// HasUnknownSettings is true if the provider is missing and is not known to open incidents. It may map assignees to
 	// recipients, or keep tickets.

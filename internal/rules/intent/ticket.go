@@ -74,6 +74,14 @@ func hasSameTicketReceipt(a, b *v1alpha1.Intent) bool {
 // IsTicketChange reports whether an intent is a Cleared that updates, closes or reopens a ticket with comments.
 func IsTicketChange(in *v1alpha1.Intent) bool { return in.Cleared != nil && in.Cleared.Ticket != "" }
 
+// ClosesTicket reports whether a notification to a Ticket provider closes its ticket.
+func ClosesTicket(in *v1alpha1.Intent) bool {
+	if IsTicketChange(in) {
+		return in.Cleared.Ticket == v1alpha1.TicketClose
+	}
+	return in.Transition == v1alpha1.TransitionCleared // Without comments, every Cleared does.
+}
+
 // WithdrawsTriggers reports whether an intent is a Cleared after which the notifications that it refers to no longer apply.
 // A comment that only gives a ticket its new date withdraws nothing: if a user corrects a missed date from 3 May to 1 May,
 // the overdue notification is still needed.

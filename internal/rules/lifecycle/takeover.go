@@ -97,7 +97,7 @@ func (t ticket) isOrphaned(f Facts, intents []v1alpha1.Intent) bool {
 		return false
 	}
 	record := t.findReceipt()
-	if record == nil || record.OnEnd == v1alpha1.EndIgnore {
+	if record == nil || record.OnEnd == v1alpha1.EndIgnore || f.AbandonedTickets[t.key(f.Item)] {
 		return false
 	}
 	return t.findState(f) == ticketOpen && !t.isTakenOver(f, intents)

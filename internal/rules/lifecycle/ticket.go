@@ -121,7 +121,8 @@ func (t ticket) findChange(f Facts, d Decision) (change v1alpha1.TicketChange, i
 	if d.notifies(t[0].ProviderName) {
 		return "", false // That notification opens the ticket and gives the date.
 	}
-	if t.findState(f) == ticketClosed {
+	wasClosedByDeletion := intent.IsRestored(f.Item) && f.Providers[t.owner()].WasResolvedByDeletion
+	if t.findState(f) == ticketClosed || wasClosedByDeletion {
 		return v1alpha1.TicketReopen, true
 	}
 	if t.hasNewDate(f, d) || isNewlySnoozed(f, d) || isReassigned(f.Item) {

@@ -50,6 +50,9 @@ func (e Event) describeState() string {
 		if e.isSeriesEnd() {
 			return "Not renewed"
 		}
+		if e.Data.Cause == causeDeleted {
+			return "Deleted"
+		}
 		if e.Data.Cause != "" {
 			return e.describeCause()
 		}

@@ -75,7 +75,7 @@ func awaitsDecision(f Facts) bool {
 	if phase == v1alpha1.OutboxHeld {
 		return true
 	}
-	isFailedResolve := phase == v1alpha1.OutboxDeadLettered && apiutil.IsResolve(f.Outbox)
+	isFailedResolve := phase == v1alpha1.OutboxDeadLettered && (apiutil.IsResolve(f.Outbox) || IsDeletionResolve(f.Outbox))
 	canReplay := f.Item != nil || IsDeletionResolve(f.Outbox) // Only a deletion resolve is sent without its item.
 	return isFailedResolve && canReplay
 }

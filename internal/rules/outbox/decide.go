@@ -68,8 +68,8 @@ type Facts struct {
 	ListRepeats func() []v1alpha1.NotificationOutbox
 	// CanUpdate reports whether a receipt identifies a ticket at the provider's current URL. If it is nil, every receipt does.
 	CanUpdate func(receipt string) bool
-	// ResolvedIncident is set for a deletion resolve. It is the incident key in the payload, or "" if the payload is not a
-	// resolve.
+	// ResolvedIncident is set for a deletion resolve. It is the incident key or ticket key in the payload, or "" if the
+	// payload is not a resolve.
 	ResolvedIncident string
 	// Now is the time of the decision.
 	Now time.Time

@@ -5,6 +5,7 @@ package outbox
 
 import (
 	"cmp"
+	"slices"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -41,6 +42,11 @@ func IsDeletionResolve(ob *v1alpha1.NotificationOutbox) bool {
 	return intent.IsDeletionKey(ob.Spec.IdempotencyKey)
 }
 
+// IsWaived reports whether a user has abandoned an outbox or marked it as sent.
+func IsWaived(ob *v1alpha1.NotificationOutbox) bool {
+	return ob.Status.Decision != nil && ob.Status.Decision.Action != v1alpha1.DecisionReplay
+}
+
 // EnqueueTime returns when an outbox began to wait for its delivery. That is its creation, except for a deletion resolve,
 // which is dormant until its item is deleted.
 func EnqueueTime(ob *v1alpha1.NotificationOutbox) metav1.Time {
@@ -62,7 +68,8 @@ func decideDeletionResolve(f Facts) Decision {
 	id := intent.DeletionIdentity(ob.Spec.WorkItemRef.Name, f.ResolvedIncident, ob.Spec.Occurrence, ob.Spec.ProviderName)
 	// Other outboxes are verified against their intent (I2), but a deletion resolve has none. Instead, its name and key
 	// must be those that the operator derives from the incident in its payload.
-	isValid := f.ResolvedIncident != "" && id.Name() == ob.Name && id.Key() == ob.Spec.IdempotencyKey
+	fitsFormat := intent.IsTicketKey(f.ResolvedIncident) == HasTicket(ob)
+	isValid := f.ResolvedIncident != "" && fitsFormat && id.Name() == ob.Name && id.Key() == ob.Spec.IdempotencyKey
 	if !isValid {
 		if apiutil.IsFinished(&ob.Status) {
 			return decideCollectionWithoutItem(f)
@@ -73,7 +80,7 @@ func decideDeletionResolve(f Facts) Decision {
 		return decideAfterDeletion(f)
 	}
 	incident := intent.FindIncident(f.Item, f.ResolvedIncident)
-	tracksIncident := len(incident.Triggers) > 0
+	tracksIncident := len(incident.Triggers) > 0 || hasReceiptOfTicket(f.Item, ob)
 	// id.WorkItemUID is the UID that the item had when it opened the incident. HasUID also accepts a UID from before a restore.
 	if !tracksIncident && !intent.HasUID(f.Item, id.WorkItemUID) {
 		return decideAfterDeletion(f) // An unrelated item has taken the name.
@@ -81,18 +88,31 @@ func decideDeletionResolve(f Facts) Decision {
 	return decideWhileItemExists(f, incident)
 }
 
+// hasReceiptOfTicket reports whether an item continues the ticket of a deletion resolve. Its UIDs need not show that: if one backup
+// is restored twice, the second item does not know the UID of the first.
+func hasReceiptOfTicket(item *v1alpha1.WorkItem, ob *v1alpha1.NotificationOutbox) bool {
+	return slices.ContainsFunc(item.Status.Notifications, func(in v1alpha1.Intent) bool {
+		if !intent.HasTicketReceipt(&in) || in.Receipt != ob.Status.Receipt {
+			return false
+		}
+		isUnchecked := in.TicketIdentity == "" || ob.Status.TicketIdentity == ""
+		return isUnchecked || in.TicketIdentity == ob.Status.TicketIdentity
+	})
+}
+
 // decideWhileItemExists keeps a deletion resolve dormant while the incident may be open. Once the incident needs no
 // resolve, the outbox is deleted.
 func decideWhileItemExists(f Facts, incident intent.Incident) Decision {
-	st := &f.Outbox.Status
 	// After an edit or a restore, the state of the incident is not certain until the controller has updated the status.
 	isStatusCurrent := f.Item.Status.ObservedGeneration == f.Item.Generation && !intent.IsRestored(f.Item)
 	if isStatusCurrent && !incident.NeedsDeletionResolve {
 		return requireUncachedItem(f, Decision{Action: Collect})
 	}
-	if st.Decision != nil && st.Decision.Action != v1alpha1.DecisionReplay {
-		// A user has abandoned the outbox or marked it as sent. It is kept, or the controller would create it again.
-		return Decision{Action: Ignore}
+	if IsWaived(f.Outbox) {
+		return Decision{Action: Ignore} // It is kept, or the controller would create it again.
+	}
+	if hasSuccessor(f) {
+		return requireUncachedItem(f, Decision{Action: Collect})
 	}
 	if IsDormant(f.Outbox) {
 		return WaitFor(CauseDormant, time.Time{})
@@ -122,6 +142,9 @@ func decideAfterDeletion(f Facts) Decision {
 	st := &f.Outbox.Status
 	if apiutil.IsFinished(st) {
 		return decideCollectionWithoutItem(f)
+	}
+	if receipt, _ := findReceiptToResolve(f); receipt == "" && HasTicket(f.Outbox) {
+		return requireUncachedItem(f, Decision{Action: Collect}) // The item was deleted before it had a ticket.
 	}
 	// A provider that is missing or has another type may be restored, so the outbox is kept; checkProvider then blocks it.
 	hasProvider := f.Provider != nil && f.Provider.Spec.Type == f.Outbox.Spec.Payload.Format
@@ -159,8 +182,9 @@ func activationEnd(f Facts) time.Time {
 // because the original is deleted with the item.
 func recordDormancy(f Facts) v1alpha1.NotificationOutboxStatus {
 	old := f.Outbox.Status.DeepCopy()
-	st := v1alpha1.NotificationOutboxStatus{Conditions: old.Conditions, Receipt: cmp.Or(old.Receipt, findTriggerReceipt(f))}
-	message := "dormant: resolves the incident " + f.ResolvedIncident + " if the WorkItem is deleted; no action is needed"
+	st := v1alpha1.NotificationOutboxStatus{Conditions: old.Conditions}
+	st.Receipt, st.TicketIdentity = findReceiptToResolve(f)
+	message := "dormant: resolves " + describeResolved(f) + " if the WorkItem is deleted; no action is needed"
 	if delivered := apiutil.DeliveredCondition(old); delivered.Reason == v1alpha1.ReasonAwaitingDeletion {
 		// Keep the stored message. Otherwise two operator versions with different wordings would overwrite each other.
 		message = delivered.Message
@@ -174,10 +198,53 @@ func recordActivation(f Facts, firstAttempt time.Time) v1alpha1.NotificationOutb
 	st := *f.Outbox.Status.DeepCopy()
 	st.Phase = v1alpha1.OutboxPending
 	st.NextAttemptTime = apiutil.TimestampRoundedUp(firstAttempt)
-	st.Receipt = cmp.Or(st.Receipt, findTriggerReceipt(f))
-	message := "the WorkItem was deleted; the incident " + f.ResolvedIncident + " is resolved once any request in flight has ended"
+	st.Receipt, st.TicketIdentity = findReceiptToResolve(f)
+	message := "the WorkItem was deleted; " + describeResolved(f) + " is resolved once any request in flight has ended"
 	setDelivered(&st, metav1.ConditionFalse, v1alpha1.ReasonResolvingAfterDeletion, message, f.Outbox.Generation, f.Now)
 	return st
+}
+
+func describeResolved(f Facts) string {
+	if HasTicket(f.Outbox) {
+		return "its ticket"
+	}
+	return "the incident " + f.ResolvedIncident
+}
+
+// findReceiptToResolve returns the receipt and the ticket identity that the status of a deletion resolve must have.
+func findReceiptToResolve(f Facts) (receipt, ticketIdentity string) {
+	st := &f.Outbox.Status
+	if !HasTicket(f.Outbox) {
+		return cmp.Or(st.Receipt, findTriggerReceipt(f)), ""
+	}
+	if f.Item == nil {
+		return st.Receipt, st.TicketIdentity
+	}
+	// The newest receipt counts, because a deadline gets another ticket if the first is gone.
+	for _, trigger := range slices.Backward(intent.FindIncident(f.Item, f.ResolvedIncident).Triggers) {
+		if ob := findOutboxOf(f, trigger); ob != nil && HasTicket(ob) && ob.Status.Receipt != "" {
+			return ob.Status.Receipt, ob.Status.TicketIdentity // The item may not have copied them yet.
+		}
+		if intent.HasTicketReceipt(trigger) {
+			return trigger.Receipt, trigger.TicketIdentity
+		}
+	}
+	return st.Receipt, st.TicketIdentity
+}
+
+// hasSuccessor reports whether the provider of a deletion resolve was renamed, and the new name has one for the same ticket.
+func hasSuccessor(f Facts) bool {
+	hasProvider := f.Provider != nil && f.Provider.Spec.Type == f.Outbox.Spec.Payload.Format
+	if hasProvider || !HasTicket(f.Outbox) || f.FindOutbox == nil {
+		return false
+	}
+	named := intent.NamedProviders(f.Item)
+	if slices.Contains(named, f.Outbox.Spec.ProviderName) {
+		return false
+	}
+	return slices.ContainsFunc(named, func(provider string) bool {
+		return f.FindOutbox(intent.TicketDeletionIdentity(f.Item.Name, f.ResolvedIncident, provider).Name()) != nil
+	})
 }
 
 // findTriggerReceipt returns the receipt of the notification that opened the incident, or "" if there is none yet. For

@@ -30,6 +30,9 @@ func FindTicket(f Facts) string {
 	if !HasTicket(f.Outbox) {
 		return ""
 	}
+	if IsDeletionResolve(f.Outbox) {
+		return f.Outbox.Status.Receipt
+	}
 	// A deadline can have several tickets, for example after a change of the provider's URL. The candidates are listed
 	// in order of preference: the ticket that the payload names, the provider's others from newest to oldest, and then those of
 	// former providers.
@@ -58,6 +61,9 @@ func FindTicket(f Facts) string {
 // FindTicketIdentity returns the identity of the ticket with a receipt, or "" if it is unknown. The newest record counts, because
 // a ticket in a recreated repository can have the receipt of an earlier one.
 func FindTicketIdentity(f Facts, receipt string) string {
+	if IsDeletionResolve(f.Outbox) {
+		return f.Outbox.Status.TicketIdentity
+	}
 	for _, s := range slices.Backward(listTicketRecords(f)) {
 		if ob := s.outbox; ob != nil && ob.Status.Receipt == receipt && ob.Status.TicketIdentity != "" {
 			return ob.Status.TicketIdentity
@@ -96,8 +102,8 @@ func listTicketRecords(f Facts) []sibling {
 // listTicketSiblings returns the notifications that share an outbox's ticket, oldest first, including the outbox itself.
 // Unlike listSiblings, it also looks up the outboxes of finished intents, because a user may have replayed them.
 func listTicketSiblings(f Facts) []sibling {
-	if f.Item == nil {
-		return nil
+	if f.Item == nil || IsDeletionResolve(f.Outbox) {
+		return nil // A deletion resolve is sent only if f.Item is gone or unrelated.
 	}
 	own := FindIntent(f)
 	var siblings []sibling
@@ -167,7 +173,7 @@ func awaitsDecisionOn(ob *v1alpha1.NotificationOutbox, other sibling) bool {
 // checkTicketOverwrite supersedes a replay or a follow-up that would overwrite what a later notification has written to the
 // ticket. For example, a snooze that is retried must not reopen the ticket that a completion has closed.
 func checkTicketOverwrite(f Facts) (Decision, bool) {
-	if !HasTicket(f.Outbox) {
+	if !HasTicket(f.Outbox) || IsDeletionResolve(f.Outbox) {
 		return Decision{}, false
 	}
 	isReplay := isReplayed(f.Outbox)
@@ -175,7 +181,7 @@ func checkTicketOverwrite(f Facts) (Decision, bool) {
 		return Decision{}, false // checkSuppression lets it pass only while it is accurate.
 	}
 	// A late closing would hide unfinished work, so it also yields to a reopening whose response was lost.
-	isClosing := !isReplay && closesTicket(FindIntent(f))
+	isClosing := !isReplay && intent.ClosesTicket(FindIntent(f))
 	for _, s := range slices.Backward(listTicketSiblings(f)) {
 		if s.outbox == f.Outbox || s.TransitionTime.Before(f.Outbox.Spec.TransitionTime) {
 			break // The time decides if the item no longer lists the outbox.
@@ -202,13 +208,6 @@ func (s sibling) mayHaveWrittenTicket() bool {
 	}
 	isAmbiguous := func(a v1alpha1.Attempt) bool { return a.Outcome == v1alpha1.OutcomeAmbiguous }
 	return s.outbox != nil && slices.ContainsFunc(s.outbox.Status.History, isAmbiguous)
-}
-
-func closesTicket(in *v1alpha1.Intent) bool {
-	if intent.IsTicketChange(in) {
-		return in.Cleared.Ticket == v1alpha1.TicketClose
-	}
-	return in.Transition == v1alpha1.TransitionCleared // Without comments, every Cleared does.
 }
 
 // shouldYieldCreation reports whether f.Outbox must wait so that a sibling can try to create the ticket first. The lower

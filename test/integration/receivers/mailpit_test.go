@@ -60,7 +60,7 @@ var (
 	numberInSubject = regexp.MustCompile(`#\d+\)$`)
 	// stateInText matches the states that begin the operator's texts, and Gitea's own notices, such as "closed #1".
 	stateInText = regexp.MustCompile(`(closed|reopened) #\d+|Reminder|[Oo]verdue|Escalation \d+|Rescheduled|Snoozed|Reopened|` +
-		`Acknowledged|Completed|Cancelled|Replaced|Reassigned`)
+		`Acknowledged|Completed|Cancelled|Replaced|Reassigned|Deleted`)
 )
 
 // listMail returns a user's mail about the repository, sorted. Each entry has the issue and the first state that the

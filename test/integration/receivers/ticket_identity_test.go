@@ -32,6 +32,14 @@ func (r *repository) addUnrelatedIssue() issue {
 	return r.wantIssues("open")[0]
 }
 
+// replaceRepository gives the repository's name to a new one, and returns the first issue of that.
+func (r *repository) replaceRepository() issue {
+	r.T.Helper()
+	r.gitea.write(r.T, http.MethodPatch, r.path(), map[string]any{"name": r.name + "-old"})
+	r.gitea.write(r.T, http.MethodPost, "/api/v1/user/repos", map[string]any{"name": r.name})
+	return r.addUnrelatedIssue()
+}
+
 func (r *repository) wantUnchanged(unrelated issue) {
 	r.T.Helper()
 	if got := r.listIssues()[0]; got != unrelated {
@@ -56,9 +64,7 @@ func testNewRepositoryWithTheOldName(t *testing.T, g *gitea) {
 	t.Helper()
 	r := g.newRepository(t, nil)
 	r.openIssue()
-	g.write(t, http.MethodPatch, r.path(), map[string]any{"name": r.name + "-old"})
-	g.write(t, http.MethodPost, "/api/v1/user/repos", map[string]any{"name": r.name})
-	unrelated := r.addUnrelatedIssue()
+	unrelated := r.replaceRepository()
 
 	r.ChangeItem(itemName, wrappers.DueIn(-time.Hour/2))
 	r.awaitDegraded(outcome.ReasonTicketNotFound)

@@ -58,6 +58,11 @@ func TestTicketsInGitea(t *testing.T) {
 		"renamed provider":                   testRenamedProvider,
 		"renamed provider, acknowledged":     testRenamedProviderOfAcknowledgedItem,
 		"provider of another repository":     testProviderOfAnotherRepository,
+		"deleted provider, abandoned issue":  testAbandonedIssueOfDeletedProvider,
+		"deleted item, restored":             testDeletedAndRestoredItem,
+		"deleted item, no comments":          testDeletedItemWithoutComments,
+		"deleted item, renamed provider":     testDeletedItemOfRenamedProvider,
+		"deleted item, unrelated issue":      testDeletedItemAndUnrelatedIssue,
 
 		"no comments, one closed issue":            testOneClosedIssue,
 		"no comments, restore before each step":    testRestoreBeforeEachStep,

@@ -78,6 +78,8 @@ const (
 	NewTicket          Check = "the next deadline has its own ticket"
 	OverdueHasTicket   Check = "an overdue item has an open ticket"
 	TicketClosed       Check = "a finished deadline has no open ticket"
+	ClosedWhenDeleted  Check = "a deleted item has no open ticket"
+	ClosedIfDeleted    Check = "a dormant outbox closes only the ticket of a deleted item"
 	NoLateClosing      Check = "no closing arrives after the reopening"
 )
 
@@ -102,7 +104,7 @@ var Checks = append([]Check{
 	IncidentAcknowledged, AlertsAgain, TriggeredAgain, HeldUntilReplayed, NoneWhileBlocked, NoneInQuietHours, WithinRateLimit,
 	CriticalFirst, GroupedByKind, EarlySnoozeEnds, RecipientReminded, RenewalNotified,
 	NewThread, SnoozeAnnounced, RenewalAnnounced, NoIncidentWhileSnoozed, WaitShown, OrdinaryIsQuiet,
-	DueTimeTrue, ResolvedWhenReplaced, AllAlertedAgain, EndFollowsReminder,
+	DueTimeTrue, ResolvedWhenReplaced, AllAlertedAgain, EndFollowsReminder, ClosedWhenDeleted, ClosedIfDeleted,
 }, ticketChecks...)
 
 // Violation is a failed check.

@@ -42,7 +42,8 @@ func (j *judge) checkTickets(history stages, requests []TicketRequest, formatTit
 	working := j.running.without(j.outages[Tracker]...).without(j.delays[Tracker]...)
 	for _, s := range history {
 		if s.work == nil {
-			continue // Deleting an item leaves its ticket as it is.
+			tj.checkDeletion(s.from, working)
+			continue
 		}
 		for _, at := range listSettledTimes(working.within(s.span)) {
 			tj.checkState(s, at)
@@ -77,6 +78,12 @@ func (j *ticketJudge) checkRequest(r TicketRequest, tickets []*ticket) {
 		j.verify(OnlyTriggersCreate, r.At, !r.isFollowUp(), "%s", r)
 	}
 	target := findTicket(tickets, r.Ticket)
+	if r.IsForDeletion {
+		// The tickets omit one that was created after a restored backup was taken.
+		wasDeleted := target == nil || j.hasOccurred(span{target.creation.Committed, r.At}, r.Item, Delete)
+		j.verify(ClosedIfDeleted, r.At, wasDeleted && r.State != "open", "%s", r)
+		return
+	}
 	if r.Operation != CreateTicket {
 		isOwn := target != nil && !target.creation.Committed.Before(j.stages.at(r.Committed).created)
 		j.verify(OwnTicketUpdated, r.At, isOwn, "%s", r)
@@ -103,6 +110,22 @@ func (j *ticketJudge) checkRequest(r TicketRequest, tickets []*ticket) {
 	}
 }
 
+// checkDeletion checks that the tickets of an item are closed after its deletion, even if a new item has taken its name.
+func (j *ticketJudge) checkDeletion(deleted time.Time, working spans) {
+	deadline, ok := working.within(span{deleted, never}).findRun(Grace)
+	if !ok || !j.live.has(deleted) {
+		return
+	}
+	arrived := slices.DeleteFunc(slices.Clone(j.requests), func(r TicketRequest) bool { return r.At.After(deadline) })
+	for _, t := range j.listTickets(arrived) {
+		// The dormant outbox must have got the ticket's number, and an earlier item with this name has its own check.
+		isKnown := !t.isLost && !t.isAheadOfBackup && j.wasObserved(later(t.creation.At, j.live.from), deleted)
+		if isKnown && !t.creation.Committed.Before(j.stages.at(deleted.Add(-1)).created) {
+			j.verify(ClosedWhenDeleted, deadline, !t.isOpen(), "%s is open after the deletion at %s", t, formatTime(deleted))
+		}
+	}
+}
+
 // checkCopies checks that the operator could not know of an earlier attempt to post a comment.
 func (j *ticketJudge) checkCopies(r TicketRequest, before []TicketRequest) {
 	if r.Operation != CommentOnTicket {
@@ -120,7 +143,7 @@ func (j *ticketJudge) checkCopies(r TicketRequest, before []TicketRequest) {
 
 // checkTitle is checkDueTime for a request to Tracker.
 func (j *ticketJudge) checkTitle(r TicketRequest) {
-	if r.Title == "" {
+	if r.Title == "" || r.IsForDeletion {
 		return
 	}
 	pending := span{r.Committed, r.At.Add(1)}

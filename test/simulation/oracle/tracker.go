@@ -37,6 +37,8 @@ type TicketRequest struct {
 	Ticket    int
 	// IsUnconfirmed is as in Request.
 	IsUnconfirmed bool
+	// IsForDeletion is true for a request of a dormant outbox.
+	IsForDeletion bool
 
 	// The remaining fields identify the notification.
 	Key, Item, Transition string

@@ -19,7 +19,8 @@ func isDeletionResolve(ob *v1alpha1.NotificationOutbox) bool {
 func (c *checker) checkResolvedAfterDeletion(ob *objectHistory[*v1alpha1.NotificationOutbox]) {
 	created := ob.first()
 	event := parseIncidentEvent(created.obj.Spec.Payload.Body)
-	if event.Action != actionResolve {
+	closesTicket := created.obj.Spec.Payload.Format == v1alpha1.ProviderTicket
+	if event.Action != actionResolve && !closesTicket {
 		c.addViolation("I2", "%s was sent without an intent, and it is not a resolve", created.obj.Name)
 		return
 	}
@@ -28,6 +29,9 @@ func (c *checker) checkResolvedAfterDeletion(ob *objectHistory[*v1alpha1.Notific
 		attempted = ob.versions[n].rv
 	}
 	isTrigger := func(in v1alpha1.Intent) bool {
+		if closesTicket {
+			return strings.Contains(in.IdempotencyKey, string(created.obj.Spec.WorkItemRef.UID)) || in.Receipt == ob.last().obj.Status.Receipt
+		}
 		return slices.Contains([]string{in.IncidentKey, in.PreviousKey, in.IdempotencyKey}, event.Key)
 	}
 	for _, item := range c.history.items {

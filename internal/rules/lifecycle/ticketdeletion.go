@@ -1,0 +1,46 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package lifecycle
+
+import (
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
+)
+
+// TicketClosing is the deletion resolve that a ticket needs.
+type TicketClosing struct {
+	// Key is the result of intent.TicketKey.
+	Key string
+	// Identity identifies the outbox.
+	Identity intent.Identity
+}
+
+// ListTicketClosings returns a closing for each ticket that deleting the item could leave open. A ticket needs one even if its
+// provider is missing, because the provider may return after the item is deleted.
+func ListTicketClosings(f Facts) []TicketClosing {
+	intents := f.Item.Status.Notifications
+	var closings []TicketClosing
+	for _, t := range listTickets(f, intents) {
+		provider := t.owner()
+		isWanted := t.isOrphaned(f, intents)
+		if keeper, hasKeeper := t.findKeeper(f, intents); hasKeeper {
+			provider = keeper
+			isWanted = findCapabilities(f, &v1alpha1.Intent{ProviderName: keeper}).SendsResolved
+		}
+		closing := t.newClosing(f.Item, provider)
+		if isWanted && intent.FindIncident(f.Item, closing.Key).NeedsDeletionResolve {
+			closings = append(closings, closing)
+		}
+	}
+	return closings
+}
+
+func (t ticket) newClosing(item *v1alpha1.WorkItem, provider string) TicketClosing {
+	key := t.key(item)
+	return TicketClosing{Key: key, Identity: intent.TicketDeletionIdentity(item.Name, key, provider)}
+}
+
+func (t ticket) key(item *v1alpha1.WorkItem) string {
+	return intent.TicketKey(item.UID, t[0].Deadline, t.owner())
+}

@@ -40,6 +40,9 @@ const (
 	LabelSchedule = GroupName + "/schedule"
 	// LabelEntry contains the name of the entry of the schedule's spec.each for which the item was created.
 	LabelEntry = GroupName + "/entry"
+	// LabelScheduledTime contains the due time of the schedule that an item stands for, in UTC, such as 20270115t0800. It is set when a
+	// schedule adopts or moves the item, whose name cannot change.
+	LabelScheduledTime = GroupName + "/scheduled-time"
 	// LabelSource contains the name of the WorkItemSource, and LabelObjectUID the UID of the object that the item tracks.
 	LabelSource    = GroupName + "/source"
 	LabelObjectUID = GroupName + "/object-uid"

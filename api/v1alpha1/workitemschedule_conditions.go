@@ -11,6 +11,10 @@ const ConditionMissedTimes = "MissedTimes"
 // absent otherwise, and does not affect Ready.
 const ConditionMisleading = "Misleading"
 
+// ConditionDuplicate is True while a WorkItemSchedule or WorkItemSource leaves items to another one that has the same spec. It is absent
+// otherwise, and does not affect Ready.
+const ConditionDuplicate = "Duplicate"
+
 // The reasons of a WorkItemSchedule's conditions, besides ReasonReconciled, ReasonSuspended, ReasonNobodyToNotify and
 // ReasonProviderNotFound.
 const (

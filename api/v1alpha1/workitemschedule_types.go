@@ -228,8 +228,8 @@ type StartedDueTime struct {
 
 // WorkItemScheduleStatus is the observed state of a WorkItemSchedule.
 type WorkItemScheduleStatus struct {
-	// conditions contains the Ready condition. Stalled, MissedTimes, ProviderMissing, Misleading and
-	// ItemsOutdated are present only while they are True. MissedTimes means that due times passed without
+	// conditions contains the Ready condition. Stalled, MissedTimes, ProviderMissing, Misleading,
+	// Duplicate and ItemsOutdated are present only while they are True. MissedTimes means that due times passed without
 	// items being created, for example because the operator was down. It is removed when the next items
 	// are created on time.
 	// +optional

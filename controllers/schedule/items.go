@@ -4,7 +4,6 @@
 package schedule
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -24,23 +23,28 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/recurrence"
 )
 
-var errNameTaken = errors.New("an item of another schedule has this name; rename the entry or the schedule")
+var errNameTaken = errors.New("an item of another schedule or due time has this name; rename the entry or the schedule")
 
 // listItems loads the schedule's items from the cache.
-func (p *reconciliation) listItems(ctx context.Context) error {
+func (p *reconciliation) listItems(ctx context.Context) (err error) {
+	p.items, err = p.listItemsOf(ctx, p.schedule)
+	return err
+}
+
+func (p *reconciliation) listItemsOf(ctx context.Context, s *v1alpha1.WorkItemSchedule) (map[string]*v1alpha1.WorkItem, error) {
 	var list v1alpha1.WorkItemList
-	err := p.Client.List(ctx, &list, client.InNamespace(p.schedule.Namespace),
-		client.MatchingLabels{v1alpha1.LabelSchedule: recurrence.LabelValue(p.schedule.Name)}, client.UnsafeDisableDeepCopy)
+	err := p.Client.List(ctx, &list, client.InNamespace(s.Namespace),
+		client.MatchingLabels{v1alpha1.LabelSchedule: recurrence.LabelValue(s.Name)}, client.UnsafeDisableDeepCopy)
 	if err != nil {
-		return fmt.Errorf("listing WorkItems: %w", err)
+		return nil, fmt.Errorf("listing WorkItems: %w", err)
 	}
-	p.items = make(map[string]*v1alpha1.WorkItem, len(list.Items))
+	items := make(map[string]*v1alpha1.WorkItem, len(list.Items))
 	for i := range list.Items {
-		if item := &list.Items[i]; recurrence.BelongsToSchedule(p.schedule, item) {
-			p.items[item.Name] = item
+		if item := &list.Items[i]; recurrence.BelongsToSchedule(s, item) {
+			items[item.Name] = item
 		}
 	}
-	return nil
+	return items, nil
 }
 
 // createDueItems creates the missing items of each due time. A rejected item does not block the others.
@@ -68,21 +72,21 @@ func (p *reconciliation) createDueItems(ctx context.Context) error {
 	return nil
 }
 
-// createItemsForDueTime creates the missing items of one due time. missing lists the entries whose items were rejected.
+// createItemsForDueTime creates the missing items of one due time. missing lists the entries that are not done.
 func (p *reconciliation) createItemsForDueTime(
 	ctx context.Context, due time.Time,
 ) (created []*v1alpha1.WorkItem, missing []v1alpha1.EntryName, err error) {
 	for _, pending := range p.plan.PendingEntries(due) {
 		entries, isComplete := p.expandEntry(ctx, pending, due)
 		for _, entry := range entries {
-			item, isNew, err := p.ensureItem(ctx, entry, due)
+			item, isDone, err := p.ensureItem(ctx, entry, due)
 			if err != nil {
 				return created, missing, err
 			}
-			if isRejected := item == nil; isRejected {
+			if !isDone {
 				isComplete = false
 			}
-			if isNew {
+			if item != nil {
 				created = append(created, item)
 			}
 		}
@@ -93,21 +97,28 @@ func (p *reconciliation) createItemsForDueTime(
 	return created, missing, nil
 }
 
-// ensureItem returns the item of an entry and a due time, which it creates if necessary. The item is nil if it was rejected.
+// ensureItem creates the item of an entry and a due time if necessary, and then returns it. isDone is false if the item was rejected,
+// or may still be needed although a twin has it.
 func (p *reconciliation) ensureItem(
 	ctx context.Context, entry v1alpha1.ScheduledFor, due time.Time,
-) (item *v1alpha1.WorkItem, isNew bool, err error) {
+) (created *v1alpha1.WorkItem, isDone bool, err error) {
+	slot := recurrence.NewSlot(entry.Name, due)
 	names := recurrence.NewItemNames(p.schedule.Name, entry.Name, due)
 	p.uncommitted[names.Usual] = true
 	p.uncommitted[names.Fallback] = true
-	if err := p.dropLostItems(ctx, names); err != nil {
+	if err := p.dropLostItems(ctx, slot); err != nil {
 		return nil, false, err
 	}
-	if p.hasItem(names) {
-		return cmp.Or(p.items[names.Usual], p.items[names.Fallback]), false, nil
+	if existing := p.findItem(slot); existing != nil {
+		p.uncommitted[existing.Name] = true
+		return nil, true, nil
 	}
-	item = recurrence.NewItem(p.schedule, entry, due)
-	isNew, err = p.createItem(ctx, item, entry)
+	isLeft, isSettled, err := p.leaveToTwin(ctx, slot)
+	if isLeft || err != nil {
+		return nil, isSettled, err
+	}
+	item := recurrence.NewItem(p.schedule, entry, due)
+	isNew, err := p.createItem(ctx, item, entry)
 	if errors.Is(err, errNameTaken) {
 		item = recurrence.NewItem(p.schedule, entry, due)
 		item.Name = names.Fallback
@@ -117,30 +128,45 @@ func (p *reconciliation) ensureItem(
 		p.recordRejection(item, "be created", err)
 		return nil, false, nil
 	}
-	return p.items[item.Name], isNew, err
+	if isNew {
+		return item, true, nil
+	}
+	return nil, p.findItem(slot) != nil, err
 }
 
-// dropLostItems removes the cached items with these names that do not exist. After an etcd restore, the schedule can be current
+// dropLostItems removes the cached items of a slot that do not exist. After an etcd restore, the schedule can be current
 // while the cache still shows a lost item. The status would then record its due time, and the item would never be created.
-func (p *reconciliation) dropLostItems(ctx context.Context, names recurrence.ItemNames) error {
-	for _, name := range []string{names.Usual, names.Fallback} {
-		if p.items[name] == nil {
-			continue
+func (p *reconciliation) dropLostItems(ctx context.Context, slot recurrence.Slot) error {
+	for item := p.findItem(slot); item != nil; item = p.findItem(slot) {
+		err := p.API.Get(ctx, client.ObjectKeyFromObject(item), &v1alpha1.WorkItem{})
+		if err == nil {
+			return nil
 		}
-		err := p.API.Get(ctx, client.ObjectKeyFromObject(p.items[name]), &v1alpha1.WorkItem{})
-		if kube.IsObjectNotFound(err) {
-			delete(p.items, name)
-			continue
+		if !kube.IsObjectNotFound(err) {
+			return fmt.Errorf("getting WorkItem %s: %w", item.Name, err)
 		}
-		if err != nil {
-			return fmt.Errorf("getting WorkItem %s: %w", name, err)
-		}
+		delete(p.items, item.Name)
 	}
 	return nil
 }
 
-func (p *reconciliation) hasItem(names recurrence.ItemNames) bool {
-	return p.items[names.Usual] != nil || p.items[names.Fallback] != nil
+// findItem returns the schedule's item for a slot, or nil.
+func (p *reconciliation) findItem(slot recurrence.Slot) *v1alpha1.WorkItem {
+	names := recurrence.NewItemNames(p.schedule.Name, slot.Entry, slot.Due)
+	for _, name := range []string{names.Usual, names.Fallback} {
+		if item := p.items[name]; item != nil && standsFor(item, slot) {
+			return item
+		}
+	}
+	if item := p.slots[slot]; item != nil {
+		return p.items[item.Name]
+	}
+	return nil
+}
+
+// standsFor reports whether an item that has one of the names of a slot is still the item of that slot.
+func standsFor(item *v1alpha1.WorkItem, slot recurrence.Slot) bool {
+	return !recurrence.IsTransferred(item) || recurrence.SlotOf(item) == slot
 }
 
 func formatCreatedMessage(created []*v1alpha1.WorkItem, due time.Time) string {
@@ -167,7 +193,7 @@ func (p *reconciliation) createItem(ctx context.Context, item *v1alpha1.WorkItem
 		p.items[item.Name] = item
 		return true, nil
 	case apierrors.IsAlreadyExists(err):
-		return false, p.resolveNameConflict(ctx, item)
+		return false, p.resolveNameConflict(ctx, item, recurrence.NewSlot(entry.Name, item.Spec.DueTime.Time))
 	case kube.IsRejection(err), kube.IsUnserved(err): // Only the schedule can show that its item is missing.
 		p.recordRejection(item, "be created", err)
 		return false, nil
@@ -191,9 +217,9 @@ func (p *reconciliation) prepareCreation(ctx context.Context, item *v1alpha1.Wor
 	return true
 }
 
-// resolveNameConflict handles AlreadyExists: it accepts the existing item if it belongs to the schedule, returns
-// errNameTaken if it belongs to another, and records a rejection otherwise.
-func (p *reconciliation) resolveNameConflict(ctx context.Context, item *v1alpha1.WorkItem) error {
+// resolveNameConflict handles AlreadyExists: it accepts the existing item if it is the slot's, returns
+// errNameTaken if it belongs to another slot or schedule, and records a rejection otherwise.
+func (p *reconciliation) resolveNameConflict(ctx context.Context, item *v1alpha1.WorkItem, slot recurrence.Slot) error {
 	live := &v1alpha1.WorkItem{}
 	err := p.API.Get(ctx, client.ObjectKeyFromObject(item), live)
 	if kube.IsObjectNotFound(err) { // It was created and has since been deleted.
@@ -203,7 +229,7 @@ func (p *reconciliation) resolveNameConflict(ctx context.Context, item *v1alpha1
 	if err != nil {
 		return fmt.Errorf("getting WorkItem %s: %w", item.Name, err)
 	}
-	if recurrence.BelongsToSchedule(p.schedule, live) {
+	if recurrence.BelongsToSchedule(p.schedule, live) && standsFor(live, slot) {
 		p.items[item.Name] = live
 		return nil
 	}

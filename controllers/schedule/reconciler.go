@@ -5,6 +5,7 @@ package schedule
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"time"
 
@@ -83,6 +84,8 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	switch {
 	case kube.IsObjectNotFound(err): // The schedule was deleted during the reconcile.
 		return ctrl.Result{}, nil
+	case errors.Is(err, errStaleCache):
+		return ctrl.Result{RequeueAfter: staleCacheDelay}, nil
 	case apierrors.IsConflict(err):
 		logf.FromContext(ctx).V(1).Info("WorkItemSchedule was modified concurrently, retrying")
 		metrics.RecordConflict(v1alpha1.KindWorkItemSchedule)
@@ -104,6 +107,14 @@ type reconciliation struct {
 	invalid error
 	// items are the schedule's items by name, both cached and newly created.
 	items map[string]*v1alpha1.WorkItem
+	// slots has the items that existed after the transfers.
+	slots map[recurrence.Slot]*v1alpha1.WorkItem
+	// neighbors are the other schedules in the namespace, and orphans are the items of its deleted ones.
+	neighbors []v1alpha1.WorkItemSchedule
+	orphans   []v1alpha1.WorkItem
+	// twins are the neighbors with the same spec. duplicateOf names one to which the schedule leaves items, if any.
+	twins       []twin
+	duplicateOf string
 	// uncommitted holds the names of items whose creation is not yet recorded in the status. If deleted now, they would
 	// be recreated.
 	uncommitted map[string]bool
@@ -132,8 +143,8 @@ func (p *reconciliation) requeueBy(t time.Time) {
 
 func (p *reconciliation) run(ctx context.Context) error {
 	steps := []func(context.Context) error{
-		p.decideDueTimes, p.listItems, p.createDueItems, p.finishDigests, p.protectItems, p.mergeTemplates, p.deleteExpired,
-		p.checkProviders,
+		p.decideDueTimes, p.listOrphans, p.listItems, p.listTwins, p.transferItems, p.createDueItems,
+		p.finishDigests, p.protectItems, p.mergeTemplates, p.deleteExpired, p.checkProviders,
 	}
 	for _, step := range steps {
 		if err := step(ctx); err != nil {

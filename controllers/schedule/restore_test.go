@@ -25,8 +25,12 @@ func TestItemLostInAnEtcdRestoreIsCreatedWhileTheCacheStillShowsIt(t *testing.T)
 	l.accepts = quota(10)
 	lost := recurrence.NewItem(l.schedule(), v1alpha1.ScheduledFor{}, noon.Add(-3*time.Hour))
 	staleCache := interceptor.NewClient(l.client.(client.WithWatch), interceptor.Funcs{
-		List: func(_ context.Context, _ client.WithWatch, list client.ObjectList, _ ...client.ListOption) error {
-			list.(*v1alpha1.WorkItemList).Items = []v1alpha1.WorkItem{*lost}
+		List: func(ctx context.Context, c client.WithWatch, list client.ObjectList, options ...client.ListOption) error {
+			items, isOfItems := list.(*v1alpha1.WorkItemList)
+			if !isOfItems {
+				return c.List(ctx, list, options...)
+			}
+			items.Items = []v1alpha1.WorkItem{*lost}
 			return nil
 		},
 	})

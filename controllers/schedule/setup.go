@@ -15,6 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
+	logf "sigs.k8s.io/controller-runtime/pkg/log"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
@@ -40,6 +41,18 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager) err
 	return ctrl.NewControllerManagedBy(mgr).
 		Named("workitemschedule").
 		For(&v1alpha1.WorkItemSchedule{}, builder.WithPredicates(predicate.Or(planChanged, awaitedRestore))).
+		Watches(&v1alpha1.WorkItemSchedule{}, handler.Funcs{
+			UpdateFunc: func(ctx context.Context, e event.UpdateEvent, q requestQueue) {
+				if e.ObjectNew.GetDeletionTimestamp() != nil || e.ObjectNew.GetUID() != e.ObjectOld.GetUID() {
+					r.enqueueNeighbors(ctx, e.ObjectOld, haveSameTitle, q)
+				} else {
+					r.enqueueNeighbors(ctx, e.ObjectOld, areTwins, q)
+				}
+			},
+			DeleteFunc: func(ctx context.Context, e event.DeleteEvent, q requestQueue) {
+				r.enqueueNeighbors(ctx, e.Object, haveSameTitle, q)
+			},
+		}, builder.WithPredicates(planChanged)).
 		Watches(&v1alpha1.WorkItem{}, handler.Funcs{
 			CreateFunc: func(ctx context.Context, e event.CreateEvent, q requestQueue) { r.enqueueScheduleOf(ctx, e.Object, q) },
 			UpdateFunc: func(ctx context.Context, e event.UpdateEvent, q requestQueue) {
@@ -93,17 +106,48 @@ var sharingChanged = predicate.Funcs{
 
 type requestQueue = workqueue.TypedRateLimitingInterface[reconcile.Request]
 
-// enqueueScheduleOf enqueues the schedule that an item belongs to, after debounceDelay.
+// enqueueScheduleOf enqueues the schedule that an item belongs to and that schedule's twins, after debounceDelay.
 func (r *Reconciler) enqueueScheduleOf(ctx context.Context, item client.Object, q requestQueue) {
 	label := item.GetLabels()[v1alpha1.LabelSchedule]
 	if label == "" {
 		return
 	}
 	// The label of a schedule with a long name is shortened, so it cannot be used as the name.
-	requests := kube.ListRequests(ctx, r.Client, &v1alpha1.WorkItemScheduleList{}, client.InNamespace(item.GetNamespace()))
-	for _, req := range requests {
-		if recurrence.LabelValue(req.Name) == label {
-			q.AddAfter(req, debounceDelay)
+	schedules := r.listSchedules(ctx, item.GetNamespace())
+	for i := range schedules {
+		if recurrence.LabelValue(schedules[i].Name) != label {
+			continue
+		}
+		for j := range schedules {
+			if i == j || areTwins(&schedules[i], &schedules[j]) {
+				q.AddAfter(reconcile.Request{NamespacedName: client.ObjectKeyFromObject(&schedules[j])}, debounceDelay)
+			}
 		}
 	}
+}
+
+// enqueueNeighbors enqueues the other schedules that a change of a schedule affects.
+func (r *Reconciler) enqueueNeighbors(
+	ctx context.Context, changed client.Object, isAffected func(a, b *v1alpha1.WorkItemSchedule) bool, q requestQueue,
+) {
+	schedules := r.listSchedules(ctx, changed.GetNamespace())
+	for i := range schedules {
+		if s := &schedules[i]; s.Name != changed.GetName() && isAffected(changed.(*v1alpha1.WorkItemSchedule), s) {
+			q.Add(reconcile.Request{NamespacedName: client.ObjectKeyFromObject(s)})
+		}
+	}
+}
+
+// haveSameTitle reports whether one schedule may adopt the items of the other.
+func haveSameTitle(a, b *v1alpha1.WorkItemSchedule) bool {
+	return a.Spec.Template.Spec.Title == b.Spec.Template.Spec.Title
+}
+
+// listSchedules returns the schedules of a namespace for an event handler. They share memory with the cache.
+func (r *Reconciler) listSchedules(ctx context.Context, namespace string) []v1alpha1.WorkItemSchedule {
+	var list v1alpha1.WorkItemScheduleList
+	if err := r.Client.List(ctx, &list, client.InNamespace(namespace), client.UnsafeDisableDeepCopy); err != nil {
+		logf.FromContext(ctx).Error(err, "Failed to list the WorkItemSchedules affected by a watch event")
+	}
+	return list.Items
 }

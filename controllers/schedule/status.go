@@ -28,6 +28,8 @@ const maxStarted = 100
 // Event reasons and actions. A Warning Event about a condition uses that condition's reason.
 const (
 	reasonItemsCreated     = "ItemsMade"
+	reasonItemAdopted      = "ItemAdopted"
+	reasonItemMoved        = "ItemMoved"
 	reasonDigestReplaced   = "DigestReplaced"
 	reasonAssigneesOmitted = "AssigneesOmitted"
 	reasonDueTimesChanged  = "DueTimesChanged"
@@ -61,6 +63,7 @@ func (p *reconciliation) commitStatus(ctx context.Context) error {
 	logf.FromContext(ctx).V(1).Info("Updated status of WorkItemSchedule", "openItems", after.Status.OpenItems, "next", p.plan.Next)
 	problems := []string{
 		v1alpha1.ConditionStalled, v1alpha1.ConditionMissedTimes, v1alpha1.ConditionProviderMissing, v1alpha1.ConditionMisleading,
+		v1alpha1.ConditionDuplicate,
 	}
 	for _, kind := range problems {
 		current := meta.FindStatusCondition(after.Status.Conditions, kind)
@@ -167,6 +170,11 @@ func (p *reconciliation) setConditions(st *v1alpha1.WorkItemScheduleStatus) {
 	} else {
 		meta.RemoveStatusCondition(&st.Conditions, v1alpha1.ConditionProviderMissing)
 	}
+	if p.duplicateOf != "" {
+		set(v1alpha1.ConditionDuplicate, metav1.ConditionTrue, v1alpha1.ConditionDuplicate, p.describeDuplicate())
+	} else {
+		meta.RemoveStatusCondition(&st.Conditions, v1alpha1.ConditionDuplicate)
+	}
 	if len(p.outdated) > 0 {
 		set(v1alpha1.ConditionItemsOutdated, metav1.ConditionTrue, v1alpha1.ConditionItemsOutdated, p.describeOutdatedItems())
 	} else {
@@ -207,9 +215,7 @@ func (p *reconciliation) computeReadiness() (ready metav1.ConditionStatus, reaso
 func (p *reconciliation) describeMissedTimes() string {
 	var times []string
 	for _, due := range p.plan.Missed {
-		lacksItem := func(entry v1alpha1.ScheduledFor) bool {
-			return !p.hasItem(recurrence.NewItemNames(p.schedule.Name, entry.Name, due))
-		}
+		lacksItem := func(entry v1alpha1.ScheduledFor) bool { return !p.hasSharedItem(entry.Name, due) }
 		if slices.ContainsFunc(p.plan.PendingEntries(due), lacksItem) {
 			times = append(times, due.UTC().Format(time.RFC3339))
 		}

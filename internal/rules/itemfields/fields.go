@@ -25,6 +25,9 @@ const (
 	Assignee    = "spec/assignee"
 )
 
+// Zone is the path of spec.timeZone.
+const Zone = "spec/timeZone"
+
 // Accessor reads and copies one field.
 type Accessor struct {
 	// Hash is empty if the field is not set.
@@ -40,7 +43,7 @@ var specFields = map[string]Accessor{
 	Assignee:           accessSpec(func(s *itemSpec) *string { return &s.Assignee }),
 	"spec/links":       accessSpec(func(s *itemSpec) *[]v1alpha1.Link { return &s.Links }),
 	"spec/priority":    accessSpec(func(s *itemSpec) *v1alpha1.WorkItemPriority { return &s.Priority }),
-	"spec/timeZone":    accessSpec(func(s *itemSpec) *string { return &s.TimeZone }),
+	Zone:               accessSpec(func(s *itemSpec) *string { return &s.TimeZone }),
 	"spec/allDay":      accessSpec(func(s *itemSpec) *bool { return &s.AllDay }),
 	"spec/notify":      accessSpec(func(s *itemSpec) *[]v1alpha1.NotifyTarget { return &s.Notify }),
 	"spec/reminders":   accessSpec(func(s *itemSpec) *[]v1alpha1.Reminder { return &s.Reminders }),

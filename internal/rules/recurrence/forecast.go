@@ -151,8 +151,14 @@ type ItemIndex map[types.NamespacedName]string
 
 // Add records an item if it is from a schedule.
 func (index ItemIndex) Add(item metav1.Object) {
-	if label := item.GetLabels()[v1alpha1.LabelSchedule]; label != "" {
-		index[types.NamespacedName{Namespace: item.GetNamespace(), Name: item.GetName()}] = label
+	label := item.GetLabels()[v1alpha1.LabelSchedule]
+	if label == "" {
+		return
+	}
+	index[types.NamespacedName{Namespace: item.GetNamespace(), Name: item.GetName()}] = label
+	if due, isTransferred := transferredTime(item); isTransferred { // It replaces the item that would have this name.
+		names := NewItemNames(label, item.GetLabels()[v1alpha1.LabelEntry], due)
+		index[types.NamespacedName{Namespace: item.GetNamespace(), Name: names.Fallback}] = label
 	}
 }
 

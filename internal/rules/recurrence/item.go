@@ -118,6 +118,7 @@ func renderItem(s *v1alpha1.WorkItemSchedule, entry v1alpha1.ScheduledFor, due t
 	meta.Name = ItemName(s.Name, entry.Name, due)
 	meta.Namespace = s.Namespace
 	delete(meta.Labels, v1alpha1.LabelDigest) // A template must not turn an ordinary item into a digest.
+	delete(meta.Labels, v1alpha1.LabelScheduledTime)
 	delete(meta.Annotations, v1alpha1.AnnotationLastApplied)
 	delete(meta.Annotations, v1alpha1.AnnotationReapplyTemplate)
 	meta.Labels[v1alpha1.LabelSchedule] = LabelValue(s.Name)
@@ -148,7 +149,8 @@ func ProviderNames(s *v1alpha1.WorkItemSchedule) []string {
 	return lifecycle.ProviderNames(renderItem(s, v1alpha1.ScheduledFor{}, time.Time{}))
 }
 
-// BelongsToSchedule reports whether an item has a schedule's label, and a name that ItemName could return for that schedule.
+// BelongsToSchedule reports whether an item has a schedule's label, and either was transferred or has a name that ItemName could
+// return for that schedule.
 func BelongsToSchedule(s *v1alpha1.WorkItemSchedule, item *v1alpha1.WorkItem) bool {
 	if item.Namespace != s.Namespace || item.Labels[v1alpha1.LabelSchedule] != LabelValue(s.Name) {
 		return false
@@ -156,6 +158,9 @@ func BelongsToSchedule(s *v1alpha1.WorkItemSchedule, item *v1alpha1.WorkItem) bo
 	prefix, hasDueTime := cutDueTimeSuffix(item.Name)
 	if !hasDueTime {
 		return false
+	}
+	if IsTransferred(item) {
+		return true
 	}
 	if prefix == shortenName(s.Name, maxPrefixLength) {
 		return true // The name has the form SCHEDULE-TIME.
@@ -190,7 +195,7 @@ func ListOutdatedItems(s *v1alpha1.WorkItemSchedule, items map[string]*v1alpha1.
 		return nil
 	}
 	for name, item := range items {
-		due, _ := time.Parse(nameTimeLayout, getDueTimeSuffix(name)) // BelongsToSchedule has validated the suffix.
+		due := SlotOf(item).Due
 		isOutdated := due.After(now) && !rule.isDueTime(due)
 		if isOutdated && item.Spec.State != v1alpha1.StateCancelled {
 			names = append(names, name)
@@ -203,11 +208,19 @@ func ListOutdatedItems(s *v1alpha1.WorkItemSchedule, items map[string]*v1alpha1.
 // ExpiryTime returns when a schedule's item may be deleted, or zero if it must be kept. An item expires only after it is
 // completed or cancelled, and its notifications have finished.
 func ExpiryTime(s *v1alpha1.WorkItemSchedule, item *v1alpha1.WorkItem) time.Time {
+	if !BelongsToSchedule(s, item) {
+		return time.Time{}
+	}
+	return retentionEnd(s, item)
+}
+
+// retentionEnd is ExpiryTime for an item that need not belong to the schedule yet.
+func retentionEnd(s *v1alpha1.WorkItemSchedule, item *v1alpha1.WorkItem) time.Time {
 	keep, err := datetime.ParseLeadTime(s.Spec.KeepFinished)
 	if err != nil {
 		return time.Time{} // spec.keepFinished is unset or invalid.
 	}
-	if !BelongsToSchedule(s, item) || deadline.Of(item).IsActive() {
+	if deadline.Of(item).IsActive() {
 		return time.Time{}
 	}
 	isTerminal := item.Status.Phase == v1alpha1.PhaseCompleted || item.Status.Phase == v1alpha1.PhaseCancelled

@@ -64,7 +64,7 @@ func findEntry(s *v1alpha1.WorkItemSchedule, item *v1alpha1.WorkItem) (_ v1alpha
 }
 
 func isItemOfEntry(s *v1alpha1.WorkItemSchedule, item *v1alpha1.WorkItem, entry v1alpha1.ScheduledFor) bool {
-	if label := item.Labels[v1alpha1.LabelEntry]; label != "" {
+	if label := item.Labels[v1alpha1.LabelEntry]; label != "" || IsTransferred(item) {
 		return label == entry.Name
 	}
 	due, _ := time.Parse(nameTimeLayout, getDueTimeSuffix(item.Name)) // BelongsToSchedule has validated the suffix.
@@ -90,11 +90,21 @@ func MergeTemplate(s *v1alpha1.WorkItemSchedule, item *v1alpha1.WorkItem) (merge
 	if !shouldReapply && !shouldFollowTemplate(s, item) {
 		return item, false // A schedule can have years of finished items, which need no copy.
 	}
-	merged = item.DeepCopy()
-	delete(merged.Annotations, v1alpha1.AnnotationReapplyTemplate)
-	if !shouldFollowTemplate(s, item) {
-		return merged, false
+	if shouldFollowTemplate(s, item) {
+		merged, isOutdated = mergeFields(s, item, func(string) bool { return shouldReapply })
+	} else {
+		merged = item.DeepCopy()
 	}
+	delete(merged.Annotations, v1alpha1.AnnotationReapplyTemplate)
+	return merged, isOutdated
+}
+
+// mergeFields returns a copy of an open item that has the template's value in each field that shouldCopy selects and no user has
+// edited. isOutdated is true if another unedited field differs from the template.
+func mergeFields(
+	s *v1alpha1.WorkItemSchedule, item *v1alpha1.WorkItem, shouldCopy func(path string) bool,
+) (merged *v1alpha1.WorkItem, isOutdated bool) {
+	merged = item.DeepCopy()
 	entry, hasEntry := findEntry(s, item)
 	desired := renderTemplate(s, entry)
 	applied, isRecorded := readApplied(item)
@@ -118,7 +128,7 @@ func MergeTemplate(s *v1alpha1.WorkItemSchedule, item *v1alpha1.WorkItem) (merge
 			applied[path] = cmp.Or(applied[path], desiredHash)
 			continue
 		}
-		if !shouldReapply {
+		if !shouldCopy(path) {
 			isOutdated = true
 			continue
 		}

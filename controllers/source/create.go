@@ -184,6 +184,13 @@ func (s *objectSync) reserveCapacity(ctx context.Context, item *v1alpha1.WorkIte
 	return true, nil
 }
 
+// recountCapacity makes the next reservation count the items of a namespace.
+func (st *sourceState) recountCapacity(namespace string) {
+	st.mu.Lock()
+	defer st.mu.Unlock()
+	st.namespaceState(namespace).remaining = 0
+}
+
 // releaseReservation undoes reserveCapacity.
 func (st *sourceState) releaseReservation(item types.NamespacedName) {
 	st.mu.Lock()

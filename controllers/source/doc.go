@@ -12,6 +12,9 @@
 // controller checks the API server for items missing from the cache. It lists a namespace's items at most once a
 // minute, and reads an object's items individually if the cache lacks any of them.
 //
+// Of several sources with the same spec, only one has items for an object. A source adopts the items of a deleted one that
+// are for the same work, so a rename repeats nothing.
+//
 // The feeds watch the kinds that sources name, namespaces and the metadata of CRDs. Of Secrets they watch only the
 // metadata. A source with spec.certificates has separate feeds, which keep only certificates and safe metadata.
 //

@@ -40,6 +40,8 @@ type objectResult struct {
 	replaced []string
 	// hidden describes an expiry that has no item because of an expired certificate.
 	hidden string
+	// twin names the source with the same spec that has the object's items.
+	twin string
 	// noDate wraps datesource.ErrNoDate if the object has no date.
 	noDate error
 	err    error
@@ -54,6 +56,8 @@ type objectSync struct {
 	object    *datesource.Object
 	task      *datesource.Task
 	items     []*v1alpha1.WorkItem
+	// sources are all sources that are not being deleted, oldest first.
+	sources []*v1alpha1.WorkItemSource
 
 	result       objectResult
 	requeueAfter time.Duration
@@ -73,6 +77,9 @@ func (r *Reconciler) reconcileObject(ctx context.Context, state *sourceState, re
 		shouldSync := true // The items of an object that is gone are withdrawn.
 		if object != nil {
 			shouldSync, err = s.evaluateObject(ctx, object)
+		}
+		if shouldSync && s.result.isSelected {
+			shouldSync, err = s.resolveOwnership(ctx)
 		}
 		if shouldSync {
 			err = s.syncItems(ctx)
@@ -188,25 +195,40 @@ func (s *objectSync) loadItems(ctx context.Context) error {
 		return err
 	}
 	s.state.markCached(items)
-	s.items = slices.DeleteFunc(items, func(item *v1alpha1.WorkItem) bool { return item.DeletionTimestamp != nil })
+	s.items = slices.DeleteFunc(items, isBeingDeleted)
 	if slices.ContainsFunc(s.items, func(item *v1alpha1.WorkItem) bool { return s.versions.IsStale(item, s.Clock.Now()) }) {
 		return errStaleCache
+	}
+	if err := s.loadSources(ctx); err != nil {
+		return err
+	}
+	if !s.hasSource(s.state.source.Name) {
+		return errStaleCache // The source was deleted, and must not replace an item that its successor has adopted.
 	}
 	others, err := s.listItemsOfOtherSources(ctx)
 	s.object.SetItems(s.items, others, s.Clock.Now())
 	return err
 }
 
+func (s *objectSync) loadSources(ctx context.Context) error {
+	var list v1alpha1.WorkItemSourceList
+	if err := s.Client.List(ctx, &list, client.UnsafeDisableDeepCopy); err != nil {
+		return fmt.Errorf("listing WorkItemSources: %w", err)
+	}
+	for i := range list.Items {
+		if src := &list.Items[i]; src.DeletionTimestamp == nil {
+			s.sources = append(s.sources, src)
+		}
+	}
+	slices.SortFunc(s.sources, func(a, b *v1alpha1.WorkItemSource) int { return apiutil.CompareAge(a, b) })
+	return nil
+}
+
 // listItemsOfOtherSources returns the items that other sources of the same resource have for the object.
 func (s *objectSync) listItemsOfOtherSources(ctx context.Context) ([]*v1alpha1.WorkItem, error) {
-	var sources v1alpha1.WorkItemSourceList
-	if err := s.Client.List(ctx, &sources, client.UnsafeDisableDeepCopy); err != nil {
-		return nil, fmt.Errorf("listing WorkItemSources: %w", err)
-	}
 	var all []*v1alpha1.WorkItem
 	own := s.state.source
-	for i := range sources.Items {
-		other := &sources.Items[i]
+	for _, other := range s.sources {
 		if other.Name == own.Name || formatResource(other) != formatResource(own) {
 			continue
 		}

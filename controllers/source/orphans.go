@@ -35,7 +35,7 @@ func (r *Reconciler) warnIfOrphaned(ctx context.Context, req ctrl.Request, sourc
 		return ctrl.Result{}, nil
 	}
 	message := fmt.Sprintf("WorkItemSource %s does not exist, so this item is no longer updated and keeps its current due time; "+
-		"restore the source, set the label %s to its new name, or cancel the item", source, v1alpha1.LabelSource)
+		"restore the source under any name, or cancel the item", source)
 	isDue, recheck := r.warnings.shouldEmit(req.NamespacedName, message, r.Clock.Now())
 	if isDue {
 		for _, item := range items {

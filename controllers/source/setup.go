@@ -29,7 +29,7 @@ import (
 )
 
 const (
-	// indexSource indexes items under two keys: "SOURCE" and "SOURCE/OBJECT".
+	// indexSource indexes items under three keys: "SOURCE", "SOURCE/OBJECT" and the result of objectUIDKey.
 	indexSource = "metadata.labels.source"
 	// workers is the number of concurrent reconciles.
 	workers = 8
@@ -65,14 +65,38 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager) err
 		Named("workitemsource").
 		// Status changes count too: a reconcile that compared with a stale status must be repeated.
 		For(&v1alpha1.WorkItemSource{}).
+		Watches(&v1alpha1.WorkItemSource{}, handler.Funcs{UpdateFunc: r.onSourceUpdate, DeleteFunc: r.onSourceDelete}).
 		Watches(&v1alpha1.WorkItem{}, handler.EnqueueRequestsFromMapFunc(mapItemToObject), builder.WithPredicates(relevantItemChanges)).
 		WatchesRawSource(crsource.Func(r.startFeeds)).
 		WithOptions(kube.ControllerOptions(workers)).
 		Complete(r)
 }
 
+type requestQueue = workqueue.TypedRateLimitingInterface[reconcile.Request]
+
+// onSourceUpdate enqueues the objects that a source's twins have left to it, once its spec is no longer theirs.
+func (r *Reconciler) onSourceUpdate(ctx context.Context, e event.UpdateEvent, queue requestQueue) {
+	before := e.ObjectOld.(*v1alpha1.WorkItemSource)
+	after := e.ObjectNew.(*v1alpha1.WorkItemSource)
+	if before.DeletionTimestamp == nil && after.DeletionTimestamp != nil {
+		r.onSourceDelete(ctx, event.DeleteEvent{Object: before}, queue)
+		return
+	}
+	if !isSameSpec(before, after) {
+		wasTwin := func(peer *v1alpha1.WorkItemSource) bool { return equality.Semantic.DeepEqual(peer.Spec, before.Spec) }
+		r.enqueueObjectsOfPeers(before.Name, wasTwin, queue)
+	}
+}
+
+// onSourceDelete enqueues the objects whose items another source may adopt.
+func (r *Reconciler) onSourceDelete(_ context.Context, e event.DeleteEvent, queue requestQueue) {
+	deleted := e.Object.(*v1alpha1.WorkItemSource)
+	hasSameResource := func(peer *v1alpha1.WorkItemSource) bool { return formatResource(peer) == formatResource(deleted) }
+	r.enqueueObjectsOfPeers(deleted.Name, hasSameResource, queue)
+}
+
 // startFeeds connects the feeds to the controller's queue and starts them.
-func (r *Reconciler) startFeeds(ctx context.Context, queue workqueue.TypedRateLimitingInterface[reconcile.Request]) error {
+func (r *Reconciler) startFeeds(ctx context.Context, queue requestQueue) error {
 	r.queue = queue
 	r.feeds.onStateChange = func(source string) { queue.Add(newSourceRequest(source)) }
 	r.feeds.onObjectChange = r.enqueueAffectedObjects
@@ -114,8 +138,13 @@ func indexItemBySource(obj client.Object) []string {
 	if source == "" {
 		return nil
 	}
-	return []string{source, source + "/" + obj.GetAnnotations()[v1alpha1.AnnotationObject]}
+	return []string{
+		source, source + "/" + obj.GetAnnotations()[v1alpha1.AnnotationObject], objectUIDKey(obj.GetLabels()[v1alpha1.LabelObjectUID]),
+	}
 }
+
+// objectUIDKey returns the key of indexSource for an object's items from all sources.
+func objectUIDKey(uid string) string { return "/" + uid }
 
 func mapItemToObject(_ context.Context, obj client.Object) []reconcile.Request {
 	source := obj.GetLabels()[v1alpha1.LabelSource]

@@ -38,6 +38,7 @@ var problemConditions = []string{
 	v1alpha1.ConditionNamespacesNotFound,
 	v1alpha1.ConditionCertificatesReplaced,
 	v1alpha1.ConditionExpiryHidden,
+	v1alpha1.ConditionDuplicate,
 }
 
 // updateStatus writes the status of a source if it has changed, at a limited rate.

@@ -34,6 +34,8 @@ type summary struct {
 	hidden []string
 	// overLimit lists the objects that exceed their namespace's limit, and retryable lists those that now fit.
 	overLimit, retryable []types.NamespacedName
+	// twin is an example of a source with the same spec that has the items of some objects.
+	twin string
 	// missingField is an example of why an object has no date.
 	missingField string
 	// missingNamespaces lists the entries of spec.certificates.namespaces that do not exist.
@@ -86,6 +88,7 @@ func (s *summary) addResult(request types.NamespacedName, result objectResult) {
 	if errors.Is(result.noDate, datesource.ErrMissingField) {
 		s.missingField = max(s.missingField, result.noDate.Error()) // The example must not depend on the order of the results.
 	}
+	s.twin = max(s.twin, result.twin)
 	for _, certificate := range result.replaced {
 		if s.replaced[certificate] == nil {
 			s.replaced[certificate] = sets.New[string]()
@@ -138,6 +141,10 @@ func (s *summary) describeProblems(src *v1alpha1.WorkItemSource) map[string]stri
 	}
 	if len(s.hidden) > 0 {
 		problems[v1alpha1.ConditionExpiryHidden] = s.describeHidden()
+	}
+	if s.twin != "" {
+		problems[v1alpha1.ConditionDuplicate] = "WorkItemSource " + s.twin + " has the same spec, so no second item is created for " +
+			"its objects; delete one of the sources, and the other adopts its items, or change one if both need items"
 	}
 	return problems
 }

@@ -14,6 +14,7 @@ import (
 // Event reasons and actions that do not come from a condition.
 const (
 	reasonDateGone       = "DateGone"
+	reasonItemAdopted    = "ItemAdopted"
 	reasonItemFailed     = "WorkItemFailed"
 	reasonSourceNotFound = "SourceNotFound"
 	actionCancel         = "Cancel"

@@ -53,7 +53,7 @@ func (s *Source) PlanSteps(o *Object, task *Task, items []*v1alpha1.WorkItem, no
 	}
 	var allTasks, tasks []*Task
 	if task != nil {
-		allTasks = append([]*Task{task}, task.others...)
+		allTasks = task.withOthers()
 		var untilNextTask time.Duration
 		tasks, untilNextTask = selectTasks(allTasks, usable, now)
 		steps.requeueWithin(untilNextTask)

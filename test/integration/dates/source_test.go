@@ -352,13 +352,13 @@ func TestItemLimitPerNamespace(t *testing.T) {
 	})
 }
 
-// Two sources for one object create one item each, and a second manager creates no duplicates.
+// Two different sources for one object create one item each, and a second manager creates no duplicates.
 func TestTwoManagersCreateOneItemPerSourceAndObject(t *testing.T) {
 	env := framework.New(t)
 	installCertificateCRD(env, certManager)
 	startSources(env)
 	startSources(env)
-	a, b := createSource(env, "a", nil), createSource(env, "b", nil)
+	a, b := createSource(env, "a", nil), createSource(env, "b", notifyChat)
 	for i := range 20 {
 		createCertificate(env, certManager, fmt.Sprintf("web-%d", i), day(i))
 	}

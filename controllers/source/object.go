@@ -71,6 +71,8 @@ func (r *Reconciler) reconcileObject(ctx context.Context, state *sourceState, re
 		s.object = state.toRuleObject(object)
 	} else if moved := state.objects[0].getObject("", name); moved != nil {
 		s.object = state.toRuleObject(moved) // spec.itemNamespace has changed, so the object must not count as deleted.
+		// The item here may have stood in for one in the current namespace, until a user reopened or deleted it.
+		kube.EnqueueLowestPriority(r.queue, state.objectRequest(moved.Unstructured))
 	}
 	err := s.loadItems(ctx)
 	if err == nil {
@@ -205,9 +207,23 @@ func (s *objectSync) loadItems(ctx context.Context) error {
 	if !s.hasSource(s.state.source.Name) {
 		return errStaleCache // The source was deleted, and must not replace an item that its successor has adopted.
 	}
+	former, err := s.listFormerItems(ctx)
+	if err != nil {
+		return err
+	}
+	s.object.SetFormerItems(former)
 	others, err := s.listItemsOfOtherSources(ctx)
 	s.object.SetItems(s.items, others, s.Clock.Now())
 	return err
+}
+
+// listFormerItems returns the items that the source has for a cluster-scoped object in other namespaces.
+func (s *objectSync) listFormerItems(ctx context.Context) ([]*v1alpha1.WorkItem, error) {
+	if isClusterScoped := s.state.objects[0].getObject("", s.object.Name) != nil; !isClusterScoped {
+		return nil, nil
+	}
+	items, err := s.listItems(ctx, s.state.source.Name+"/"+s.object.Name)
+	return slices.DeleteFunc(items, func(item *v1alpha1.WorkItem) bool { return item.Namespace == s.namespace || isBeingDeleted(item) }), err
 }
 
 func (s *objectSync) loadSources(ctx context.Context) error {

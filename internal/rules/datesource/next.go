@@ -113,6 +113,13 @@ func (steps *Steps) keepItem(o *Object, item *v1alpha1.WorkItem, now time.Time) 
 // task's current item and is updated. If none is suitable, a new item is created. The other items are kept or withdrawn.
 func (s *Source) planTask(steps *Steps, o *Object, task *Task, items []*v1alpha1.WorkItem, now time.Time) {
 	current := findCurrentItem(task, items)
+	needsItem := current == nil || isWithdrawn(current)
+	if needsItem && s.isFinishedElsewhere(o, task, items) {
+		for _, item := range items {
+			s.planObsoleteItem(steps, o, item, now)
+		}
+		return
+	}
 	isReturning := current != nil && s.wasDateReplaced(current)
 	for _, item := range items {
 		if item == current {

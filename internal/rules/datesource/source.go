@@ -140,6 +140,8 @@ type Object struct {
 	// latestItem is the item of the variable item. ownItems and otherItems are the arguments of SetItems.
 	latestItem           *v1alpha1.WorkItem
 	ownItems, otherItems []*v1alpha1.WorkItem
+	// finishedElsewhere has the finished ones among the arguments of SetFormerItems.
+	finishedElsewhere []*v1alpha1.WorkItem
 	// hasFinishedItem is set if a user has completed or cancelled one of the items.
 	hasFinishedItem bool
 }

@@ -18,6 +18,7 @@ import (
 // The current time is available only as item.reconcileTime, so an expression cannot read the time before the object has an item.
 // That is deliberate. An item's name contains its first date, so replicas that computed different dates would create duplicates.
 func (o *Object) SetItems(ownItems, otherItems []*v1alpha1.WorkItem, now time.Time) {
+	ownItems = slices.Concat(o.finishedElsewhere, ownItems) // Only such an item may have the date, which must not change.
 	o.item = nil
 	o.otherSources = nil
 	o.now = now

@@ -26,6 +26,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
+	"github.com/workitem-operator/workitem-operator/internal/rules/itemfields"
 )
 
 const (
@@ -155,7 +156,7 @@ func mapItemToObject(_ context.Context, obj client.Object) []reconcile.Request {
 	return []reconcile.Request{newObjectRequest(source, obj.GetNamespace(), object)}
 }
 
-// relevantItemChanges filters out status-only updates, unless the item is cancelled.
+// relevantItemChanges filters out status-only updates, unless the item is cancelled or has lost a provider.
 var relevantItemChanges = predicate.Funcs{
 	UpdateFunc: func(e event.UpdateEvent) bool {
 		item, ok := e.ObjectNew.(*v1alpha1.WorkItem)
@@ -171,6 +172,9 @@ var relevantItemChanges = predicate.Funcs{
 		}
 		if item.Spec.State == v1alpha1.StateCancelled {
 			return true // The status shows when a withdrawn item may be deleted.
+		}
+		if itemfields.LacksProvider(item) && !itemfields.LacksProvider(old) {
+			return true // The template may have the provider's new name.
 		}
 		return !maps.Equal(item.Labels, old.Labels) || !maps.Equal(item.Annotations, old.Annotations)
 	},

@@ -55,9 +55,9 @@ func ListAppliedAnnotations(item *v1alpha1.WorkItem) (keys []string) {
 // AnnotationLastApplied. A field that differs from its recorded hash was edited by a user, and keeps the user's value.
 // A change by a mutating webhook looks the same.
 //
-// If reapply is false, mergeFields copies only the fields whose expression has a new result. It postpones changes of the
-// template, because adding a provider to the template would otherwise send a notification for every overdue item at once.
-// isOutdated is true if a change was postponed.
+// If reapply is false, mergeFields copies only the fields whose expression has a new result, and the providers of an item that
+// lacks one. It postpones other changes of the template, because adding a provider to the template would otherwise send a
+// notification for every overdue item at once. isOutdated is true if a change was postponed.
 func (s *Source) mergeFields(item *v1alpha1.WorkItem, task *Task, reapply bool) (isOutdated bool) {
 	desired := s.renderTemplate(task)
 	applied, isRecorded := readLastApplied(item)
@@ -83,7 +83,7 @@ func (s *Source) mergeFields(item *v1alpha1.WorkItem, task *Task, reapply bool) 
 		// An item of the format 0e26efe has no recorded results, so every result seems new. Ignore these results, because an
 		// upgrade of the operator must not change the item's spec.
 		hasResultChanged := isRecorded && hasNewResult[path]
-		if reapply || hasResultChanged {
+		if reapply || hasResultChanged || itemfields.NeedsRepair(item, path) {
 			field.Copy(item, desired)
 			applied.Fields[path] = desiredHash
 		} else if currentHash != desiredHash {

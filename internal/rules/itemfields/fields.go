@@ -28,6 +28,13 @@ const (
 // Zone is the path of spec.timeZone.
 const Zone = "spec/timeZone"
 
+// The fields that can name providers.
+const (
+	notify      = "spec/notify"
+	reminders   = "spec/reminders"
+	escalations = "spec/escalations"
+)
+
 // Accessor reads and copies one field.
 type Accessor struct {
 	// Hash is empty if the field is not set.
@@ -45,10 +52,10 @@ var specFields = map[string]Accessor{
 	"spec/priority":    accessSpec(func(s *itemSpec) *v1alpha1.WorkItemPriority { return &s.Priority }),
 	Zone:               accessSpec(func(s *itemSpec) *string { return &s.TimeZone }),
 	"spec/allDay":      accessSpec(func(s *itemSpec) *bool { return &s.AllDay }),
-	"spec/notify":      accessSpec(func(s *itemSpec) *[]v1alpha1.NotifyTarget { return &s.Notify }),
-	"spec/reminders":   accessSpec(func(s *itemSpec) *[]v1alpha1.Reminder { return &s.Reminders }),
+	notify:             accessSpec(func(s *itemSpec) *[]v1alpha1.NotifyTarget { return &s.Notify }),
+	reminders:          accessSpec(func(s *itemSpec) *[]v1alpha1.Reminder { return &s.Reminders }),
 	"spec/repeatEvery": accessSpec(func(s *itemSpec) *string { return &s.RepeatEvery }),
-	"spec/escalations": accessSpec(func(s *itemSpec) *[]v1alpha1.EscalationStep { return &s.Escalations }),
+	escalations:        accessSpec(func(s *itemSpec) *[]v1alpha1.EscalationStep { return &s.Escalations }),
 }
 
 // accessSpec returns the accessor for the spec field whose address the argument returns.

@@ -82,7 +82,7 @@ func shouldFollowTemplate(s *v1alpha1.WorkItemSchedule, item *v1alpha1.WorkItem)
 
 // MergeTemplate compares an item of a schedule with the template, and returns the copy to store. The template's values are
 // copied only if the item has AnnotationReapplyTemplate, because a new provider would otherwise be notified of every overdue
-// item at once. A field that a user has edited is never copied.
+// item at once. The exception is the providers of an item that lacks one. A field that a user has edited is never copied.
 //
 // isOutdated is true if the annotation would change the returned item.
 func MergeTemplate(s *v1alpha1.WorkItemSchedule, item *v1alpha1.WorkItem) (merged *v1alpha1.WorkItem, isOutdated bool) {
@@ -91,7 +91,7 @@ func MergeTemplate(s *v1alpha1.WorkItemSchedule, item *v1alpha1.WorkItem) (merge
 		return item, false // A schedule can have years of finished items, which need no copy.
 	}
 	if shouldFollowTemplate(s, item) {
-		merged, isOutdated = mergeFields(s, item, func(string) bool { return shouldReapply })
+		merged, isOutdated = mergeFields(s, item, func(path string) bool { return shouldReapply || itemfields.NeedsRepair(item, path) })
 	} else {
 		merged = item.DeepCopy()
 	}

@@ -39,11 +39,12 @@ type Config struct {
 // revoked token.
 type Source struct {
 	field  string
-	grant  clientcredentials.Config
 	client *httpcall.Client
 	// fetching is a lock that a cancelled request can stop waiting for.
 	fetching chan struct{}
-	cached   atomic.Pointer[oauth2.Token]
+	// grant is guarded by fetching. Its AuthStyle is set once a token was issued.
+	grant  clientcredentials.Config
+	cached atomic.Pointer[oauth2.Token]
 }
 
 // NewSource returns a Source. It makes no request.
@@ -110,7 +111,7 @@ func (s *Source) getToken(ctx context.Context) (token *oauth2.Token, wasCached b
 		return cached, true, nil
 	}
 	ctx = context.WithValue(ctx, oauth2.HTTPClient, s.client.HTTPClient())
-	token, err = s.grant.Token(ctx)
+	token, err = s.fetchToken(ctx)
 	if err != nil {
 		return nil, false, err
 	}
@@ -119,6 +120,39 @@ func (s *Source) getToken(ctx context.Context) (token *oauth2.Token, wasCached b
 	}
 	s.cached.Store(token)
 	return token, false, nil
+}
+
+// fetchToken tries both ways to send the credentials until one has worked. The library does that too, but returns only the
+// second error: a 503 for the style that the endpoint accepts would look like wrong credentials.
+func (s *Source) fetchToken(ctx context.Context) (*oauth2.Token, error) {
+	if s.grant.AuthStyle != oauth2.AuthStyleAutoDetect {
+		return s.grant.Token(ctx)
+	}
+	var failure error
+	for _, style := range []oauth2.AuthStyle{oauth2.AuthStyleInHeader, oauth2.AuthStyleInParams} {
+		s.grant.AuthStyle = style
+		token, err := s.grant.Token(ctx)
+		if err == nil {
+			return token, nil
+		}
+		if failure == nil || !isTemporary(failure) {
+			failure = err
+		}
+	}
+	s.grant.AuthStyle = oauth2.AuthStyleAutoDetect
+	return nil, failure
+}
+
+// isTemporary reports whether a failed token request may succeed with the same settings.
+func isTemporary(err error) bool {
+	response, hasResponded := errors.AsType[*oauth2.RetrieveError](err)
+	if !hasResponded {
+		return true
+	}
+	if response.ErrorCode == "temporarily_unavailable" {
+		return true
+	}
+	return httpcall.FromStatus(response.Response.StatusCode).Follow == outcome.FollowRetry
 }
 
 // classifyError returns the result of an attempt whose token request failed.
@@ -132,8 +166,7 @@ func (s *Source) classifyError(err error) outcome.Result {
 		// The rest of the body is left out: it might contain a token.
 		status := response.Response.StatusCode
 		cause = strings.TrimSpace(fmt.Sprintf("HTTP %d %s %s", status, response.ErrorCode, response.ErrorDescription))
-		isTemporary := httpcall.FromStatus(status).Follow == outcome.FollowRetry || response.ErrorCode == "temporarily_unavailable"
-		if !isTemporary {
+		if !isTemporary(err) {
 			result.Follow = outcome.FollowPause
 			result.Reason = outcome.ReasonUnauthorized
 			result.HasAdvice = true

@@ -11,6 +11,7 @@ import (
 	"net/url"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -137,6 +138,37 @@ func TestAddressGuardAppliesToTheTokenEndpoint(t *testing.T) {
 		source, endpoint := newSource(t, network, issueTokens(3600))
 		if _, got := attempt(t.Context(), source, 200); got.Reason != outcome.ReasonAddressForbidden || len(endpoint.Calls()) > 0 {
 			t.Errorf("got %+v", got)
+		}
+	}
+}
+
+// A token endpoint accepts credentials either in the header or in the form, and rejects the other style.
+func TestTemporaryFailureOfEitherAuthStyleIsRetried(t *testing.T) {
+	t.Parallel()
+	for _, wantsHeader := range []bool{true, false} {
+		for _, failure := range []deliverytest.Response{
+			respondJSON(503, ""), respondJSON(429, ""), respondJSON(400, `{"error":"temporarily_unavailable"}`), {Drop: true},
+		} {
+			own := deliverytest.Sequence(failure, respondJSON(200, `{"access_token":"token","expires_in":1}`))
+			var ownCalls atomic.Int32
+			source, endpoint := newSource(t, loopback, func(call deliverytest.Call) deliverytest.Response {
+				if hasHeader := call.Header.Get("Authorization") != ""; hasHeader != wantsHeader {
+					return respondJSON(401, `{"error":"invalid_client"}`)
+				}
+				call.NthForKey = int(ownCalls.Add(1))
+				return own(call)
+			})
+			if _, got := attempt(t.Context(), source, 200); got.Reason != outcome.ReasonTokenUnavailable || got.Follow != outcome.FollowRetry {
+				t.Errorf("header %t, %+v: got %+v, want a retry", wantsHeader, failure, got)
+			}
+			if token, got := attempt(t.Context(), source, 200); token != "token" {
+				t.Errorf("header %t, %+v: the retry got %+v, want a token", wantsHeader, failure, got)
+			}
+			before := len(endpoint.Calls())
+			attempt(t.Context(), source, 200)
+			if n := len(endpoint.Calls()) - before; n != 1 {
+				t.Errorf("header %t: the next token took %d requests, want 1", wantsHeader, n)
+			}
 		}
 	}
 }

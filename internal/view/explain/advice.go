@@ -170,6 +170,10 @@ func (e explainer) adviseOnDeadLetter(ob *v1alpha1.NotificationOutbox) (do, comm
 		return "The ticket was updated, but the comment was rejected. Unlock the ticket or correct spec.ticket.comment.path, " +
 				"then replay. If spec.ticket.comment.body was wrong, a replay cannot succeed: correct it, and add this comment by hand.",
 			outbox.ReplayCommand(ob)
+	case reason == outcome.ReasonIdempotencyKeyConflict && !apiutil.MayHaveArrived(ob):
+		// Receivers also respond with 422 to an invalid request, and this one cannot have got the key from an earlier attempt.
+		return "The receiver rejected the request, and no earlier attempt had an effect. Fix the cause that its response names, " +
+			"then replay the notification. A replay sends the same payload.", outbox.ReplayCommand(ob)
 	case reason == outcome.ReasonIdempotencyKeyConflict:
 		return "The receiver has already seen the idempotency key " + ob.Spec.IdempotencyKey +
 			" with a different payload. If it processed that request, mark this notification as sent.", outbox.MarkSentCommand(ob)

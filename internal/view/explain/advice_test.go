@@ -39,3 +39,25 @@ func TestAdviceToSnoozeSaysThatEscalationStartsAgain(t *testing.T) {
 		})
 	}
 }
+
+func TestKeyConflictWithoutAnEarlierArrivalIsARejection(t *testing.T) {
+	t.Parallel()
+	invalid := httpcall.FromStatus(422)
+	invalid.Message += ": the field channel is required"
+	for name, earlier := range map[string][]outcome.Result{
+		"first attempt":     nil,
+		"after a rejection": {httpcall.FromStatus(429), outcome.NotSent(outcome.ReasonConnectionRefused, "refused")},
+	} {
+		s := newOverdueStage(makeWebhookProvider().Keyed(time.Hour).Obj())
+		for _, result := range append(earlier, invalid) {
+			s.AdvanceTime(time.Minute).RunAttempt(replicaA, "hook", result, 0)
+		}
+		got := getFinding(t, explain.Build(&s.Snapshot), firstNotification)
+		if !strings.Contains(got.Why, outcome.ReasonIdempotencyKeyConflict) || !strings.Contains(got.Why, "the field channel is required") {
+			t.Errorf("%s: got %q, want the reason and the response", name, got.Why)
+		}
+		if !strings.Contains(got.Do, "rejected the request") || strings.Contains(got.Do, "as sent") || !strings.Contains(got.Command, "outbox replay") {
+			t.Errorf("%s: got %q and %q, want a rejection and a replay", name, got.Do, got.Command)
+		}
+	}
+}

@@ -632,8 +632,9 @@ func TestAdviceMatchesFailure(t *testing.T) {
 			do: "Fix the receiver", command: "outbox replay",
 		},
 		"idempotency key conflict": {
-			stage: newOverdueStage(makeWebhookProvider().Keyed(time.Hour).Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(422), 0),
-			do:    "mark this notification as sent", command: "outbox resolve renew-overdue-1-",
+			stage: newOverdueStage(makeWebhookProvider().Keyed(time.Hour).Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(500), 0).
+				AdvanceTime(time.Hour).RunAttempt(replicaA, "hook", httpcall.FromStatus(422), 0),
+			do: "mark this notification as sent", command: "outbox resolve renew-overdue-1-",
 		},
 		"the receiver caches a 500 for the key": {stage: repeated, do: "a replay cannot succeed", command: "--mark sent"},
 		"the receiver times out": {

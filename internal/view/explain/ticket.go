@@ -14,7 +14,8 @@ import (
 func adviseOnHeldTicket(ob *v1alpha1.NotificationOutbox, reason string) string {
 	advice := adviseClosingTicket(ob)
 	if reason == outcome.ReasonUnclearAnswer {
-		advice += "Fix spec.ticket.idField, or the URL if the response is not from the tracker. "
+		advice += "If the response was incomplete, increase spec.timeout. " +
+			"Otherwise fix spec.ticket.idField, or the URL if the response is not from the tracker. "
 	}
 	return advice + "Then replay the notification."
 }

@@ -23,7 +23,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-// bodyTimeout limits the wait for a response body.
+// bodyTimeout limits the wait for a response body that cannot change the result.
 const bodyTimeout = time.Second
 
 // errBodyTimeout cancels a request whose response headers arrived but whose body stalls.
@@ -33,6 +33,7 @@ var errBodyTimeout = errors.New("timed out reading the response body")
 type Client struct {
 	url         *url.URL
 	urlIsSecret bool
+	awaitsBody  bool
 	hasBraces   bool
 	method      string
 	parameter   string
@@ -101,6 +102,14 @@ func (c *Client) Close() { c.transport.CloseIdleConnections() }
 // Redactor returns the redactor for the Client's secrets.
 func (c *Client) Redactor() *delivery.Redactor { return c.redactor }
 
+// AwaitingBody returns a Client for a Classifier that reads the body. It shares the connections of c, and waits for a late body
+// that can change the result. To find that out, it also calls the Classifier without the body.
+func (c *Client) AwaitingBody() *Client {
+	out := *c
+	out.awaitsBody = true
+	return &out
+}
+
 // Request is the part of an HTTP request that varies between attempts.
 type Request struct {
 	// Method overrides the Client's method.
@@ -128,6 +137,8 @@ type Response struct {
 	Body []byte
 	// IsComplete reports that Body was read to its end.
 	IsComplete bool
+	// isInterrupted reports that reading Body failed. A body that is only too long is neither complete nor interrupted.
+	isInterrupted bool
 }
 
 // bodyRecorder copies what is read of a response body into a Response.
@@ -141,6 +152,7 @@ func (r bodyRecorder) Read(p []byte) (int, error) {
 	n, err := r.from.Read(p)
 	r.to.Body = append(r.to.Body, p[:n]...)
 	r.to.IsComplete = errors.Is(err, io.EOF)
+	r.to.isInterrupted = err != nil && !r.to.IsComplete
 	return n, err
 }
 
@@ -186,12 +198,26 @@ func (c *Client) Post(ctx context.Context, r Request, classify Classifier) outco
 		return c.classifyError(ctx, tracker, err)
 	}
 	defer func() { _ = resp.Body.Close() }()
-	// A body that stalls blocks its reader, and only cancelling the request ends that read.
-	bodyCtx, done := context.WithTimeoutCause(ctx, bodyTimeout, errBodyTimeout)
-	defer done()
-	stopCancelOnTimeout := context.AfterFunc(bodyCtx, func() { cancel(context.Cause(bodyCtx)) })
-	defer stopCancelOnTimeout()
+	if !c.awaitsBody || !needsBody(req.Method, resp.StatusCode, classify) {
+		// A body that stalls blocks its reader, and only cancelling the request ends that read.
+		timer := time.AfterFunc(bodyTimeout, func() { cancel(errBodyTimeout) })
+		defer timer.Stop()
+	}
 	return c.classifyResponse(resp, r.Time, classify)
+}
+
+// needsBody reports whether the body of a response is worth waiting for until the request's own timeout.
+func needsBody(method string, status int, classify Classifier) bool {
+	byStatus := FromStatus(status)
+	if byStatus.Class != outcome.Accepted {
+		// The body can show that a rejection is temporary, like GitHub's 403 for a rate limit, or what to fix.
+		return byStatus.Follow != outcome.FollowRetry && byStatus.Reason != outcome.ReasonRedirected
+	}
+	if method == http.MethodGet {
+		return true
+	}
+	// Slack confirms a message in the body, and a tracker names the new ticket there.
+	return classify(Response{Status: status}).Class != outcome.Accepted
 }
 
 func (c *Client) newRequest(r Request) *http.Request {
@@ -226,6 +252,11 @@ func (c *Client) classifyResponse(resp *http.Response, now time.Time, classify C
 		excerpt = c.redactor.Excerpt(bodyRecorder{from: resp.Body, to: &response})
 	}
 	result := classify(response)
+	if result.Reason == outcome.ReasonUnclearAnswer && response.isInterrupted {
+		// The classifier would blame what the body lacks, such as the field with a ticket's ID.
+		result.Message = outcome.StatusMessage(response.Status) +
+			", but the body of the response did not arrive in full; if the receiver needs more time, increase spec.timeout"
+	}
 	if c.proxy != nil && c.url.Scheme == "http" && result.Class != outcome.Accepted {
 		// A forwarded response is indistinguishable from one that the proxy generated.
 		result.Message += " (possibly from the proxy " + c.proxy.Host + ")"

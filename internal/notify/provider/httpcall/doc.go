@@ -8,7 +8,7 @@
 //
 // A response counts as soon as its headers arrive, even if the body is truncated, endless or slow. The client reads
 // the start of the body, both to classify the response and to show users why the receiver rejected a request. It waits
-// for the body for at most one second, and never after the context is done.
+// for the body for at most one second, and never after the context is done. See Client.AwaitingBody for a longer wait.
 //
 // # No automatic retries
 //

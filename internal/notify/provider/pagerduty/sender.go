@@ -42,7 +42,7 @@ func New(service httpcall.Config, routingKeys string) (delivery.Sender, error) {
 	}
 	s := Sender{keys: keys}
 	s.Sender = httpcall.Sender{
-		Client: client,
+		Client: client.AwaitingBody(),
 		Request: func(msg delivery.Message) (httpcall.Request, error) {
 			key, _, _ := s.selectRoutingKey(msg)
 			body, err := httpcall.PrependMembers(msg.Body, httpcall.Member{Name: "routing_key", Value: key})

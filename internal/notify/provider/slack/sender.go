@@ -63,7 +63,7 @@ func New(cfg Config) (*Sender, error) {
 		return nil, err
 	}
 	s := &Sender{channel: cfg.Channel, hasQuietFollowUps: cfg.HasQuietFollowUps, editsMessages: cfg.EditsMessages}
-	s.Sender = httpcall.Sender{Client: client, Request: s.buildRequest, Classify: s.classifyResponse}
+	s.Sender = httpcall.Sender{Client: client.AwaitingBody(), Request: s.buildRequest, Classify: s.classifyResponse}
 	return s, nil
 }
 

@@ -28,7 +28,7 @@ func New(workflow httpcall.Config) (delivery.Sender, error) {
 	if err != nil {
 		return nil, fmt.Errorf("configuring the workflow: %w", err)
 	}
-	return httpcall.Sender{Client: client, Request: buildRequest, Classify: classifyResponse}, nil
+	return httpcall.Sender{Client: client.AwaitingBody(), Request: buildRequest, Classify: classifyResponse}, nil
 }
 
 // isConnector reports whether a URL belongs to a legacy connector, which workflows replaced.

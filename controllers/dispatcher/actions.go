@@ -57,6 +57,9 @@ func (r *Reconciler) queueIfUrgent(f outbox.Facts, d outbox.Decision) {
 func (r *Reconciler) wait(ctx context.Context, f outbox.Facts, d outbox.Decision) error {
 	if d.Cause == outbox.CauseRetention && f.Outbox.Status.Phase == v1alpha1.OutboxSent {
 		r.tracker.release(f.Outbox)
+		if outbox.HasStoredBody(f.Outbox) {
+			return r.clearStoredBody(ctx, f)
+		}
 		return requeueAt(d.At, f.Now)
 	}
 	st, next := outbox.RecordWait(f, d)

@@ -89,6 +89,7 @@ type Reconciler struct {
 	peers          *peers
 	groups         flowcontrol.Groups
 	probes         probes
+	clearings      pacer
 	rejectedWrites kube.RejectedWrites
 	// startTime is when the reconciler was added to its manager.
 	startTime time.Time

@@ -182,7 +182,8 @@ func (t *testOptions) resolveEndpoint(
 	}
 	provider.ApplyDefaults(p)
 	reader := &secretReader{Reader: c}
-	resolver := endpoint.NewResolver(reader, t.factory.Clock, delivery.Network{Guard: guard, UserAgent: "workitem-operator/" + version.Get().Version})
+	network := delivery.Network{Guard: guard, UserAgent: "workitem-operator/" + version.Get().Version, QuotesAccepted: true}
+	resolver := endpoint.NewResolver(reader, t.factory.Clock, network)
 	ep, err := resolver.Resolve(ctx, p, endpoint.Now)
 	if reader.denied != nil {
 		return nil, ep, reader.denied

@@ -43,6 +43,8 @@ type Client struct {
 	// proxy is nil if the transport connects directly to the receiver.
 	proxy     *url.URL
 	transport *http.Transport
+	// quotesAccepted is delivery.Network.QuotesAccepted.
+	quotesAccepted bool
 }
 
 // New returns a Client. Its errors describe the invalid configuration without revealing the URL, header values or
@@ -83,16 +85,17 @@ func New(cfg Config) (*Client, error) {
 		configureProxy(transport, proxy, header.Get("User-Agent"))
 	}
 	return &Client{
-		url:         u,
-		urlIsSecret: cfg.URLIsSecret,
-		header:      header,
-		redactor:    cfg.newRedactor(u, proxy),
-		method:      cmp.Or(cfg.Method, http.MethodPost),
-		guard:       guard,
-		proxy:       proxy,
-		transport:   transport,
-		parameter:   cfg.Parameter,
-		hasBraces:   strings.ContainsAny(cfg.URL, "{}"),
+		url:            u,
+		urlIsSecret:    cfg.URLIsSecret,
+		header:         header,
+		redactor:       cfg.newRedactor(u, proxy),
+		method:         cmp.Or(cfg.Method, http.MethodPost),
+		guard:          guard,
+		proxy:          proxy,
+		transport:      transport,
+		parameter:      cfg.Parameter,
+		hasBraces:      strings.ContainsAny(cfg.URL, "{}"),
+		quotesAccepted: cfg.Network.QuotesAccepted,
 	}, nil
 }
 
@@ -246,8 +249,7 @@ func (c *Client) classifyResponse(resp *http.Response, now time.Time, classify C
 	response := Response{Status: resp.StatusCode, RetryAfter: ParseRetryAfter(resp.Header.Get("Retry-After"), now)}
 	excerpt := ""
 	// The body of a 101 is the connection itself, so reading it might never end. Every other body is read so that the
-	// connection can be reused. The excerpt is shown even on success, because some receivers report failures with a
-	// 200.
+	// connection can be reused.
 	if resp.StatusCode != http.StatusSwitchingProtocols {
 		excerpt = c.redactor.Excerpt(bodyRecorder{from: resp.Body, to: &response})
 	}
@@ -265,6 +267,9 @@ func (c *Client) classifyResponse(resp *http.Response, now time.Time, classify C
 		// Omit the body, which only links to the same location.
 		result.Message = c.describeRedirect(result.Message, resp)
 		return result
+	}
+	if result.Class == outcome.Accepted && !c.quotesAccepted {
+		return result // The message is stored, and the body can hold secrets that the redactor does not know, such as a session.
 	}
 	wasBodyParsed := result.Receipt != ""
 	if excerpt != "" && !wasBodyParsed {

@@ -10,6 +10,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/test/util/deliverytest"
 )
 
@@ -23,10 +24,20 @@ func resultMessage(t *testing.T, cfg httpcall.Config, response deliverytest.Resp
 	return strings.ReplaceAll(got.Message, server.URL(), "{server}")
 }
 
-// Some receivers respond with 200 and report the failure in the body.
-func TestMessageIncludesBodyOf200Response(t *testing.T) {
+func TestMessageOmitsBodyOfAcceptedRequest(t *testing.T) {
 	t.Parallel()
-	token := httpcall.Config{Secrets: []string{"hunter2222"}}
+	for _, status := range []int{200, 201, 202, 207} {
+		got := resultMessage(t, httpcall.Config{}, deliverytest.Response{Status: status, Body: `{"session":"tok-4711"}`})
+		if want := outcome.StatusMessage(status); got != want {
+			t.Errorf("%q, want %q", got, want)
+		}
+	}
+}
+
+// Some receivers respond with 200 and report the failure in the body.
+func TestMessageIncludesBodyOf200ResponseOnRequest(t *testing.T) {
+	t.Parallel()
+	token := httpcall.Config{Secrets: []string{"hunter2222"}, Network: delivery.Network{QuotesAccepted: true}}
 	for name, tc := range map[string]struct{ body, want string }{
 		"a failure": {"Webhook message delivery failed with error:\r\n\tHTTP error 429", "the receiver returned HTTP 200: Webhook message delivery failed with error:   HTTP error 429"},
 		"empty":     {"", "the receiver returned HTTP 200"},

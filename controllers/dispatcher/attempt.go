@@ -147,6 +147,7 @@ func (r *Reconciler) startJob(ctx context.Context, f outbox.Facts, held *heldCla
 			r.workers.unlock(f.Outbox.UID)
 		}
 	}()
+	isOutOfOrder := outbox.IsOutOfOrder(f) // Once the attempt is counted, the siblings seem to wait for it.
 	j, err = r.countAttempt(ctx, f, held)
 	if j == nil {
 		return nil, err
@@ -155,6 +156,7 @@ func (r *Reconciler) startJob(ctx context.Context, f outbox.Facts, held *heldCla
 	j.began = f.Now
 	j.claimed = r.Clock.Now()
 	j.previous = f.Outbox
+	j.isOutOfOrder = isOutOfOrder
 	j.message.Thread = r.findThread(ctx, f, j.start.Recipient)
 	j.message.Root = outbox.FindRootToEdit(f, j.message.Thread)
 	addTicket(&j.message, f)

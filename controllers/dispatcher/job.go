@@ -30,6 +30,8 @@ type job struct {
 	provider         *v1alpha1.NotificationProvider
 	held             *heldClaim
 	start            outbox.RunningAttempt
+	// isOutOfOrder is the result of outbox.IsOutOfOrder before or after the request.
+	isOutOfOrder bool
 	// message is sent unless the job shares its request with others.
 	message delivery.Message
 	// began is the start of the reconcile that prepared the attempt, and claimed is when the attempt was ready.

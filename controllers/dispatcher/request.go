@@ -174,10 +174,21 @@ func (r *Reconciler) recordOutcomes(ctx context.Context, req *providerRequest, s
 func (r *Reconciler) recordOutcome(ctx context.Context, j *job, res outcome.Result, now time.Time) {
 	// The claim is renewed for as long as the write fails. Those renewals must not push the retry past the retry deadline.
 	claimEnds := j.held.endsAt()
+	j.isOutOfOrder = j.isOutOfOrder || r.wasOvertakenInFlight(ctx, j)
 	write := func(ctx context.Context, base *v1alpha1.NotificationOutbox) (*v1alpha1.NotificationOutbox, error) {
 		return r.recordOnce(ctx, j, base, res, now, claimEnds)
 	}
 	r.retryWrite(ctx, j, string(res.Class), write)
+}
+
+// wasOvertakenInFlight reports whether a sibling may have arrived during the request of a Cleared. For example, siblings do not
+// wait for a replay.
+func (r *Reconciler) wasOvertakenInFlight(ctx context.Context, j *job) bool {
+	if j.outbox.Spec.Transition != v1alpha1.TransitionCleared {
+		return false
+	}
+	f, err := r.gatherFacts(ctx, j.outbox)
+	return err == nil && outbox.IsOutOfOrder(f) // A started cache returns no errors.
 }
 
 // recordOnce writes an outcome on top of base. If base is an old version, it returns the one to
@@ -186,6 +197,9 @@ func (r *Reconciler) recordOnce(
 	ctx context.Context, j *job, base *v1alpha1.NotificationOutbox, res outcome.Result, now, claimEnds time.Time,
 ) (*v1alpha1.NotificationOutbox, error) {
 	st := outbox.RecordOutcome(base, j.provider, j.start, res, now, claimEnds)
+	if j.isOutOfOrder {
+		st = outbox.RecordOutOfOrder(st)
+	}
 	st = outbox.RestampFinish(st, r.Clock.Now())
 	updated, err := r.updateStatus(ctx, base, st)
 	if apierrors.IsConflict(err) {

@@ -162,6 +162,9 @@ func checkReplaced(f Facts) (Decision, bool) {
 	if self.isReplaceable(f.Outbox.Spec.Payload.Format) && slices.ContainsFunc(siblings[ownIndex+1:], self.isReplacedBy) {
 		return outdated, true
 	}
+	if slices.ContainsFunc(siblings[ownIndex+1:], self.isOvertakenBy) {
+		return outdated, true
+	}
 	// A reassignment causes a repeat for the new assignee, whom an earlier sibling may already have reached.
 	if self.Cause == v1alpha1.RepeatReassigned && wasNewAssigneeNotified(f, self, siblings[:ownIndex]) {
 		message := "the previous notification was already delivered to the recipient for the new assignee"

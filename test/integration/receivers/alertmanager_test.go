@@ -21,11 +21,17 @@ type alert struct {
 	EndsAt              time.Time
 }
 
-func TestAlertmanagerFiresAndResolvesAlerts(t *testing.T) {
-	t.Parallel()
-	am, env := newServer(t, "prometheus-alertmanager", false), framework.New(t)
+func startAlertmanager(t *testing.T) *server {
+	t.Helper()
+	am := newServer(t, "prometheus-alertmanager", false)
 	am.start("/-/ready", "--config.file="+am.writeFile("config.yml", "{route: {receiver: none}, receivers: [{name: none}]}"),
 		"--storage.path="+am.dir, "--web.listen-address="+am.address, "--cluster.listen-address=", "--log.level=warn")
+	return am
+}
+
+func TestAlertmanagerFiresAndResolvesAlerts(t *testing.T) {
+	t.Parallel()
+	am, env := startAlertmanager(t), framework.New(t)
 	wantAlerts := func(want ...string) map[string]alert {
 		t.Helper()
 		var all []alert

@@ -171,6 +171,7 @@ func becomeOverdue(d *Decision, item *v1alpha1.WorkItem, providers Providers, no
 	if !d.IsAcknowledged {
 		applyRepeats(d, item, providers, now)
 		retriggerResolved(d, item, providers)
+		repeatAfterLateCleared(d, item)
 	}
 	applyDayEnd(d, item, now)
 }

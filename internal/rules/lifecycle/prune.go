@@ -32,7 +32,7 @@ func prune(f Facts, d Decision, intents []v1alpha1.Intent) []v1alpha1.Intent {
 	for i := range intents {
 		in := &intents[i]
 		canRemove := isReported(f, in) && !isNeeded[in] && !hasLastNumber(d, in, intents[i+1:])
-		if !canRemove {
+		if !canRemove || mayCauseRepeat(f, d, in) {
 			kept = append(kept, *in)
 		}
 	}

@@ -247,6 +247,7 @@ func buildIntents(f Facts, d Decision, syncOutboxes bool) []v1alpha1.Intent {
 	}
 	rekeyRestored(f.Item, intents)
 	adoptIntents(f.Item, d, intents)
+	settleLateCleared(d, intents)
 
 	firstNew := len(intents)
 	intents = appendFired(f, d, intents)

@@ -54,7 +54,7 @@ func dropPayload(ob *v1alpha1.NotificationOutbox) {
 func summarizeSent(ob *v1alpha1.NotificationOutbox) v1alpha1.NotificationOutboxStatus {
 	st := &ob.Status
 	delivered := apiutil.DeliveredCondition(&ob.Status)
-	delivered.Message = ""
+	delivered.Message = TrimSentMessage(delivered.Message)
 	summary := v1alpha1.NotificationOutboxStatus{
 		Conditions: []metav1.Condition{delivered}, Phase: st.Phase, Attempts: st.Attempts, Recipients: st.Recipients,
 		SentTime: st.SentTime, Receipt: st.Receipt, TicketIdentity: st.TicketIdentity, FinishedTime: st.FinishedTime, Decision: st.Decision,

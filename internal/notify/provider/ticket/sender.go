@@ -50,6 +50,7 @@ type Sender struct {
 func New(base httpcall.Sender, cfg Config) *Sender {
 	s := &Sender{Sender: base, cfg: cfg, urlHash: digest(base.Client.Location())}
 	s.apiURL = guessAPIURL(base.Client.Location(), cfg)
+	s.Client = base.Client.AwaitingBody()
 	s.Classify = s.classifyCreation
 	for _, previous := range cfg.PreviousURLs {
 		s.previousHashes = append(s.previousHashes, digest(httpcall.LocationOf(previous)))

@@ -760,6 +760,13 @@ spec:
                 x-kubernetes-validations:
                 - message: serverErrorsSince must be an RFC 3339 time such as 2026-12-01T09:00:00Z
                   rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
+              ticketIdentity:
+                description: |-
+                  ticketIdentity tells the ticket of the receipt apart from another one with the same URL and number.
+                  It is a digest of the fields id and created_at, and is omitted if the tracker returned neither.
+                maxLength: 64
+                minLength: 1
+                type: string
             type: object
             x-kubernetes-map-type: atomic
         required:

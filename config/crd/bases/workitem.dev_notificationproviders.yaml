@@ -1148,7 +1148,7 @@ spec:
                     description: |-
                       comment configures the comment that follows each update. Trackers notify no one of an edit, so
                       without it, users learn only that a ticket was opened or closed. With it, onEnd defaults to Notify and
-                      onAcknowledge to Notify, and each delivery attempt counts as two requests for rateLimit.
+                      onAcknowledge to Notify, and each delivery attempt counts as three requests for rateLimit instead of two.
                     properties:
                       body:
                         description: |-

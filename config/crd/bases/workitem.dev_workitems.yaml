@@ -1176,6 +1176,13 @@ spec:
                           maxLength: 253
                           minLength: 0
                           type: string
+                        previousTitle:
+                          description: |-
+                            previousTitle is the title that the item had at a Completed, Cancelled or Rescheduled action. It
+                            is added when the title changes.
+                          maxLength: 256
+                          minLength: 1
+                          type: string
                         recordedTime:
                           description: recordedTime is when the operator recorded
                             the action.
@@ -1356,6 +1363,11 @@ spec:
                         - message: snoozedUntil must be an RFC 3339 time such as 2026-12-01T09:00:00Z
                           rule: self.getFullYear() >= 1970 && self.getFullYear() <=
                             9999
+                      title:
+                        description: title is the last observed value of spec.title.
+                        maxLength: 256
+                        minLength: 1
+                        type: string
                     type: object
                   startTime:
                     description: startTime is when the operator began to record the
@@ -1499,6 +1511,13 @@ spec:
                           - Reassigned
                           - NotRenewed
                           type: string
+                        openedBy:
+                          description: |-
+                            openedBy is the provider that opened the ticket, if it no longer exists and another one changes the
+                            ticket in its place.
+                          maxLength: 127
+                          minLength: 1
+                          type: string
                         outboxName:
                           description: |-
                             outboxName is the name of the NotificationOutbox whose incident this notification resolves. It
@@ -1570,7 +1589,7 @@ spec:
                       type: integer
                     onEnd:
                       description: |-
-                        onEnd is Ignore if the notification triggered an incident that is not to be resolved. It stands
+                        onEnd is Ignore if the notification opened an incident or a ticket that is to stay open. It stands
                         in for the provider's spec.onEnd while the provider is missing, and is otherwise omitted.
                       enum:
                       - Notify
@@ -1638,6 +1657,12 @@ spec:
                         receipt identifies the incident, ticket or editable message of the notification. It is needed to
                         update that when the NotificationOutbox no longer exists, for example after a restore.
                       maxLength: 1024
+                      minLength: 1
+                      type: string
+                    ticketIdentity:
+                      description: ticketIdentity is the status.ticketIdentity of
+                        the NotificationOutbox.
+                      maxLength: 64
                       minLength: 1
                       type: string
                     transition:

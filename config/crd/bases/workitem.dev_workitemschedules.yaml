@@ -776,8 +776,8 @@ spec:
             properties:
               conditions:
                 description: |-
-                  conditions contains the Ready condition. Stalled, MissedTimes, ProviderMissing, Misleading and
-                  ItemsOutdated are present only while they are True. MissedTimes means that due times passed without
+                  conditions contains the Ready condition. Stalled, MissedTimes, ProviderMissing, Misleading,
+                  Duplicate and ItemsOutdated are present only while they are True. MissedTimes means that due times passed without
                   items being created, for example because the operator was down. It is removed when the next items
                   are created on time.
                 items:

@@ -732,7 +732,7 @@ spec:
                   True. ObjectsFailed is True while some objects cannot be processed, LimitReached while a
                   namespace has more dates than limitPerNamespace, ItemsOutdated while open items have values
                   from an earlier template, NamespacesNotFound while certificates.namespaces lists a missing one,
-                  ExpiryHidden while an expired certificate hides a later one,
+                  ExpiryHidden while an expired certificate hides a later one, Duplicate while another source with the same spec has the items,
                   and CertificatesReplaced while a certificate has no open item because a later one replaces it.
                   Degraded is present while dates may lack an item, and gives the most severe cause.
                 items:

@@ -763,6 +763,13 @@ spec:
                 x-kubernetes-validations:
                 - message: serverErrorsSince must be an RFC 3339 time such as 2026-12-01T09:00:00Z
                   rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
+              ticketIdentity:
+                description: |-
+                  ticketIdentity tells the ticket of the receipt apart from another one with the same URL and number.
+                  It is a digest of the fields id and created_at, and is omitted if the tracker returned neither.
+                maxLength: 64
+                minLength: 1
+                type: string
             type: object
             x-kubernetes-map-type: atomic
         required:
@@ -1929,7 +1936,7 @@ spec:
                     description: |-
                       comment configures the comment that follows each update. Trackers notify no one of an edit, so
                       without it, users learn only that a ticket was opened or closed. With it, onEnd defaults to Notify and
-                      onAcknowledge to Notify, and each delivery attempt counts as two requests for rateLimit.
+                      onAcknowledge to Notify, and each delivery attempt counts as three requests for rateLimit instead of two.
                     properties:
                       body:
                         description: |-
@@ -4250,6 +4257,13 @@ spec:
                           maxLength: 253
                           minLength: 0
                           type: string
+                        previousTitle:
+                          description: |-
+                            previousTitle is the title that the item had at a Completed, Cancelled or Rescheduled action. It
+                            is added when the title changes.
+                          maxLength: 256
+                          minLength: 1
+                          type: string
                         recordedTime:
                           description: recordedTime is when the operator recorded
                             the action.
@@ -4430,6 +4444,11 @@ spec:
                         - message: snoozedUntil must be an RFC 3339 time such as 2026-12-01T09:00:00Z
                           rule: self.getFullYear() >= 1970 && self.getFullYear() <=
                             9999
+                      title:
+                        description: title is the last observed value of spec.title.
+                        maxLength: 256
+                        minLength: 1
+                        type: string
                     type: object
                   startTime:
                     description: startTime is when the operator began to record the
@@ -4573,6 +4592,13 @@ spec:
                           - Reassigned
                           - NotRenewed
                           type: string
+                        openedBy:
+                          description: |-
+                            openedBy is the provider that opened the ticket, if it no longer exists and another one changes the
+                            ticket in its place.
+                          maxLength: 127
+                          minLength: 1
+                          type: string
                         outboxName:
                           description: |-
                             outboxName is the name of the NotificationOutbox whose incident this notification resolves. It
@@ -4644,7 +4670,7 @@ spec:
                       type: integer
                     onEnd:
                       description: |-
-                        onEnd is Ignore if the notification triggered an incident that is not to be resolved. It stands
+                        onEnd is Ignore if the notification opened an incident or a ticket that is to stay open. It stands
                         in for the provider's spec.onEnd while the provider is missing, and is otherwise omitted.
                       enum:
                       - Notify
@@ -4712,6 +4738,12 @@ spec:
                         receipt identifies the incident, ticket or editable message of the notification. It is needed to
                         update that when the NotificationOutbox no longer exists, for example after a restore.
                       maxLength: 1024
+                      minLength: 1
+                      type: string
+                    ticketIdentity:
+                      description: ticketIdentity is the status.ticketIdentity of
+                        the NotificationOutbox.
+                      maxLength: 64
                       minLength: 1
                       type: string
                     transition:
@@ -5789,8 +5821,8 @@ spec:
             properties:
               conditions:
                 description: |-
-                  conditions contains the Ready condition. Stalled, MissedTimes, ProviderMissing, Misleading and
-                  ItemsOutdated are present only while they are True. MissedTimes means that due times passed without
+                  conditions contains the Ready condition. Stalled, MissedTimes, ProviderMissing, Misleading,
+                  Duplicate and ItemsOutdated are present only while they are True. MissedTimes means that due times passed without
                   items being created, for example because the operator was down. It is removed when the next items
                   are created on time.
                 items:
@@ -6809,7 +6841,7 @@ spec:
                   True. ObjectsFailed is True while some objects cannot be processed, LimitReached while a
                   namespace has more dates than limitPerNamespace, ItemsOutdated while open items have values
                   from an earlier template, NamespacesNotFound while certificates.namespaces lists a missing one,
-                  ExpiryHidden while an expired certificate hides a later one,
+                  ExpiryHidden while an expired certificate hides a later one, Duplicate while another source with the same spec has the items,
                   and CertificatesReplaced while a certificate has no open item because a later one replaces it.
                   Degraded is present while dates may lack an item, and gives the most severe cause.
                 items:

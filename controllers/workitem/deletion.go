@@ -143,9 +143,12 @@ func (p *reconciliation) findMissingTicketClosings(ctx context.Context) (missing
 
 // observeAbandonedTickets records the tickets that a user has taken out of the operator's hands.
 func (p *reconciliation) observeAbandonedTickets(ctx context.Context) {
+	find := func(name string) *v1alpha1.NotificationOutbox {
+		return kube.FindOutbox(ctx, p.Client, client.ObjectKey{Namespace: p.item.Namespace, Name: name})
+	}
+	p.facts.HasOutbox = func(name string) bool { return find(name) != nil }
 	for _, closing := range lifecycle.ListTicketClosings(p.facts) {
-		ob := kube.FindOutbox(ctx, p.Client, client.ObjectKey{Namespace: p.item.Namespace, Name: closing.Identity.Name()})
-		if ob != nil && outbox.IsWaived(ob) {
+		if ob := find(closing.Identity.Name()); ob != nil && outbox.IsWaived(ob) {
 			p.facts.AbandonedTickets[closing.Key] = true
 		}
 	}

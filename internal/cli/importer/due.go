@@ -111,7 +111,9 @@ func (e *Entry) resolveDueDay(item *v1alpha1.WorkItem) *Entry {
 		return e.withDueTime(apiutil.Timestamp(v1alpha1.DateOf(e.dueDay).In(deadline.CalendarOf(item).Zone)))
 	}
 	d := deadline.Of(item)
-	if completion := cmp.Or(d.Completion, d.Previous); completion != nil && isOnDay(completion.DueTime, e.startOfDay) {
+	// With a time of day, the cell rather means a later hour of the completed day that is still open.
+	isForOpenHour := e.dueDay.IsZero() && d.IsActive() && isOnDay(d.Due, e.startOfDay)
+	if completion := cmp.Or(d.Completion, d.Previous); completion != nil && isOnDay(completion.DueTime, e.startOfDay) && !isForOpenHour {
 		return e.withDueTime(completion.DueTime.DeepCopy())
 	}
 	if !d.IsActive() && isOnDay(d.Due, e.startOfDay) {

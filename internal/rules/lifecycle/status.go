@@ -47,6 +47,8 @@ type Facts struct {
 	ProviderConfigs map[string]ProviderConfig
 	// MayUpdateTicket reports whether a provider may have the URL at which a receipt was issued. It is called only for ListSuccessors.
 	MayUpdateTicket func(provider, receipt string) bool
+	// HasOutbox reports whether an outbox without an intent exists, such as a deletion resolve. It may be nil.
+	HasOutbox func(name string) bool
 	// AbandonedTickets is the set of ticket keys whose deletion resolve a user has abandoned or marked as sent.
 	AbandonedTickets map[string]bool
 	// CreateErrors holds the API server's error message for each outbox whose creation it denied, by name.

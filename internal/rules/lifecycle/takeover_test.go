@@ -10,6 +10,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
 // successor is the new name of a renamed provider.
@@ -56,6 +57,19 @@ func TestTicketThatNoProviderCanCloseIsReported(t *testing.T) {
 		degraded := meta.FindStatusCondition(runStory(t, tc.provider, tc.steps).item.Status.Conditions, v1alpha1.ConditionDegraded)
 		if got := degraded != nil && degraded.Reason == v1alpha1.ConditionIncidentUnresolved; got != tc.isReported {
 			t.Errorf("%s: got the condition %+v, want IncidentUnresolved to be %t", tc.steps, degraded, tc.isReported)
+		}
+	}
+}
+
+// The dispatcher deletes the closing of the former name while the successor has one, so the item would create it again and again.
+func TestDeletedSuccessorKeepsTheClosingOfATicket(t *testing.T) {
+	t.Parallel()
+	item := runStory(t, trackerWithComments, "day:3 new-provider rename provider-missing").item
+	for _, exists := range []bool{true, false} {
+		facts := lifecycle.Facts{Item: item, HasOutbox: func(string) bool { return exists }}
+		closings := lifecycle.ListTicketClosings(facts)
+		if len(closings) != 1 || (closings[0].Identity.ProviderName == successor) != exists {
+			t.Errorf("the successor has an outbox: %t; got %+v, want one closing, and the successor's only then", exists, closings)
 		}
 	}
 }

@@ -4,6 +4,8 @@
 package lifecycle
 
 import (
+	"slices"
+
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
@@ -22,18 +24,31 @@ func ListTicketClosings(f Facts) []TicketClosing {
 	intents := f.Item.Status.Notifications
 	var closings []TicketClosing
 	for _, t := range listTickets(f, intents) {
-		provider := t.owner()
+		closing := t.findOrphanClosing(f)
 		isWanted := t.isOrphaned(f, intents)
 		if keeper, hasKeeper := t.findKeeper(f, intents); hasKeeper {
-			provider = keeper
+			closing = t.newClosing(f.Item, keeper)
 			isWanted = findCapabilities(f, &v1alpha1.Intent{ProviderName: keeper}).SendsResolved
 		}
-		closing := t.newClosing(f.Item, provider)
 		if isWanted && intent.FindIncident(f.Item, closing.Key).NeedsDeletionResolve {
 			closings = append(closings, closing)
 		}
 	}
 	return closings
+}
+
+// findOrphanClosing returns the closing of a ticket that no provider can change. A successor that has since been deleted keeps its
+// outbox, beside which the dispatcher would delete one for the owner.
+func (t ticket) findOrphanClosing(f Facts) TicketClosing {
+	named := intent.NamedProviders(f.Item)
+	if f.HasOutbox != nil && !slices.Contains(named, t.owner()) {
+		for _, provider := range named {
+			if closing := t.newClosing(f.Item, provider); f.HasOutbox(closing.Identity.Name()) {
+				return closing
+			}
+		}
+	}
+	return t.newClosing(f.Item, t.owner())
 }
 
 func (t ticket) newClosing(item *v1alpha1.WorkItem, provider string) TicketClosing {

@@ -42,7 +42,7 @@ func listOrphanedTickets(item *v1alpha1.WorkItem, f Facts) []Problem {
 			continue
 		}
 		id, _, _ := outcome.ParseTicketReceipt(t.findReceipt().Receipt)
-		abandon := AbandonCommand(item.Namespace, t.newClosing(item, t.owner()).Identity.Name())
+		abandon := AbandonCommand(item.Namespace, t.findOrphanClosing(f).Identity.Name())
 		message := conditions.TicketOrphaned.With(t.owner(), id, abandon)
 		problems = append(problems, Problem{Reason: v1alpha1.ConditionIncidentUnresolved, Message: message})
 	}

@@ -42,6 +42,9 @@ func TestImport_AFinishedItemStaysFinishedAtAnotherHour(t *testing.T) {
 		"completed":       {[]importRun{day, {file: "complete a"}, evening, evening}, completed},
 		"cancelled":       {[]importRun{day, {file: "cancel a --yes"}, evening, evening}, "a 2026-11-20 Cancelled"},
 		"done in the row": {[]importRun{file("2026-11-20,,done"), file("2026-11-20,16:00,done")}, "a 2026-11-20 Completed"},
+		"open again on that day": {[]importRun{
+			file("2026-12-02,08:00,"), {file: "complete a --next 2026-12-02T16:00:00Z"}, file("2026-12-02,17:00,"),
+		}, "a 2026-12-02 17:00"},
 		"open":            {[]importRun{day, evening}, "a 2026-11-20 16:00"},
 		"another day":     {[]importRun{day, {file: "complete a"}, file("2026-11-21,16:00,")}, "a 2026-11-21 16:00"},
 	})

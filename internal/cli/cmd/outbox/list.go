@@ -27,7 +27,7 @@ func newListCommand(f *cmdutil.Factory) *cobra.Command {
 		Long: `List the notifications in a namespace, or those of one work item. Notifications that need manual action come
 first, then pending notifications, then the rest.
 
-Dormant notifications, which resolve an incident if its work item is deleted, are listed only with
+Dormant notifications, which resolve an incident or close a ticket if its work item is deleted, are listed only with
 --reason AwaitingDeletion and without a work item name.`,
 		Example: `  # List the notifications in all namespaces
   kubectl workitem outbox list -A

@@ -35,10 +35,13 @@ func (p *parser) checkOtherDateColumns(table *spreadsheet.Table) error {
 	}
 	due := p.columns.index[FieldDue]
 	isEndDate := strings.HasPrefix(extractHeaderName(p.columns.readHeader(FieldDue)), "enddate")
-	var undated []spreadsheet.Row
+	var undated, endAtMidnight []spreadsheet.Row
 	for _, row := range table.Rows {
 		if isEndDate && newDateCell(row.Cell(due)).text == "" {
 			undated = append(undated, row)
+		}
+		if isEndDate && midnightPattern.MatchString(" "+p.columns.readCell(row, FieldTime).Text) {
+			endAtMidnight = append(endAtMidnight, row)
 		}
 	}
 	for column, header := range table.Header.Cells {
@@ -48,7 +51,9 @@ func (p *parser) checkOtherDateColumns(table *spreadsheet.Table) error {
 		isRival := table.IsHidden[due] || dueHeaderPattern.MatchString(normalizeHeader(header.Text))
 		// A calendar has no end date for an event of one day. A contract with only a start date has no deadline.
 		isEventDate := slices.Contains([]string{"date", "eventdate"}, extractHeaderName(header.Text))
-		if (isRival && hasDates(table.Rows, column)) || (isEventDate && hasDates(undated, column)) {
+		// Outlook ends an all-day event at the start of the next day.
+		isEventStart := extractHeaderName(header.Text) == "startdate" && hasDates(endAtMidnight, column)
+		if (isRival && hasDates(table.Rows, column)) || (isEventDate && hasDates(undated, column)) || isEventStart {
 			return fmt.Errorf("row %d: both %s and %s can have the due dates; choose one with %s or %s", table.Header.Number,
 				p.columns.describe(due), p.columns.describe(column),
 				formatColumnFlag(FieldDue, p.columns.readHeader(FieldDue)), formatColumnFlag(FieldDue, header.Text))

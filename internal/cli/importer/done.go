@@ -167,8 +167,8 @@ func (p *parser) findFinishingCell(entry *Entry) decision {
 	// Neither a planned date nor a placeholder contradicts a status such as "open".
 	isNoCompletion := len(p.findPlannedDates(entry, FieldCompletedAt)) > 0 || isPlaceholderDate(completedAt)
 	if impliedState != notFinished && status.Text != "" && !isNoCompletion {
-		return p.refuseCell(FieldCompletedAt, "shows the work as finished, but the status does not; correct one of them, or ignore the "+
-			"column with "+formatColumnFlag(FieldCompletedAt, ""))
+		return p.refuseCell(FieldCompletedAt, "shows the work as finished, but the status does not; correct one of them, or pass "+
+			formatColumnFlag(FieldStatus, "")+" if the date decides, or "+formatColumnFlag(FieldCompletedAt, "")+" if the status does")
 	}
 	if impliedState == v1alpha1.StateCompleted {
 		return decision{state: impliedState, field: FieldCompletedAt}

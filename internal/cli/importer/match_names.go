@@ -9,7 +9,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
-// nameNewItems chooses the item name for each row that has no item in this import. The name is usually the row's key.
+// nameNewItems chooses the item name for each row that has no item in this import. The name is the row's key, or its title if
+// the key is a row number.
 //
 // If an item outside the import seems to be the same task, the row gets its name, to avoid a duplicate. NewPlan then rejects the
 // row, or adopts the item if --adopt is set. The row also gets that item's record, which shows how its date was read.
@@ -22,22 +23,23 @@ func (m *matcher) nameNewItems() {
 	isWanted := map[string]bool{}
 	for _, r := range m.rows {
 		isGiven[r.Item.Name] = true
-		isWanted[r.key] = true
+		isWanted[m.preferredName(r)] = true
 	}
 	foreign := groupBy(m.outside, func(c *candidate) [2]string { return [2]string{c.key, c.title} })
 	attempts := map[string]int{}
 	for _, r := range listFree(m.rows) {
-		name := r.key
+		preferred := m.preferredName(r)
+		name := preferred
 		same := foreign[[2]string{r.key, r.title}]
 		if same != nil && !isGiven[same[0].item.Name] {
 			name = same[0].item.Name
 		} else if isGiven[name] || !m.canTakeName(r, existing[name]) {
 			// For the import "certs" and the key vpn, this tries certs-vpn, then certs-vpn-2, and so on.
 			for existing[name] != nil || isGiven[name] || isWanted[name] {
-				attempts[r.key]++
-				name = makeSlug(m.Name + " " + r.key)
-				if attempts[r.key] > 1 {
-					name = makeSlug(m.Name + " " + r.key + " " + strconv.Itoa(attempts[r.key]))
+				attempts[preferred]++
+				name = makeSlug(m.Name + " " + preferred)
+				if attempts[preferred] > 1 {
+					name = makeSlug(m.Name + " " + preferred + " " + strconv.Itoa(attempts[preferred]))
 				}
 			}
 		}
@@ -49,7 +51,14 @@ func (m *matcher) nameNewItems() {
 	}
 }
 
-// canTakeName reports whether a row's key is free as a name, or belongs to the same task outside the import. item has that name.
+func (m *matcher) preferredName(r *row) string {
+	if m.choices.Numbering.isByRow() {
+		return r.title
+	}
+	return r.key
+}
+
+// canTakeName reports whether a row's preferred name is free, or belongs to the same task outside the import. item has that name.
 func (m *matcher) canTakeName(r *row, item *v1alpha1.WorkItem) bool {
 	if item == nil {
 		return true
@@ -59,6 +68,9 @@ func (m *matcher) canTakeName(r *row, item *v1alpha1.WorkItem) bool {
 	}
 	if m.ShouldAdopt {
 		return true
+	}
+	if m.choices.Numbering.isByRow() {
+		return false // Numbered lists can share a title.
 	}
 	// An ID such as 101 occurs in many lists, so it also needs the same title.
 	return r.keyField != FieldID || hasTitle(item, m.readTitle(r.Entry))

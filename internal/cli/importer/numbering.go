@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"fmt"
 	"strconv"
+	"strings"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
@@ -27,7 +28,7 @@ func (p *parser) decideNumbering() error {
 	stored := len(filter(p.Existing, func(item v1alpha1.WorkItem) bool { return item.Labels[v1alpha1.LabelImport] == p.Name }))
 	hasNumbers, hasKeys := false, false
 	for i := range p.Entries {
-		text := p.columns.readCell(p.Entries[i].cells, field).Text
+		text := strings.TrimRight(p.columns.readCell(p.Entries[i].cells, field).Text, ".)") // As in a list with "1." or "1)".
 		_, err := strconv.ParseUint(text, 10, 64)
 		hasNumbers = hasNumbers || err == nil
 		hasKeys = hasKeys || (text != "" && !isRowNumber(text, max(len(p.Entries), stored)))

@@ -4,10 +4,12 @@
 package importer
 
 import (
+	"errors"
 	"fmt"
 	"regexp"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/workitem-operator/workitem-operator/internal/cli/spreadsheet"
 )
@@ -98,8 +100,9 @@ func (c columns) addTime(due spreadsheet.Cell, row spreadsheet.Row) spreadsheet.
 		return due
 	}
 	remedy := " in " + c.describe(c.index[FieldTime]) + "; correct it, or ignore that column with " + formatColumnFlag(FieldTime, "")
+	_, clockErr := parseDue("2006-01-02 "+clock.Text, time.UTC, 0)
 	switch {
-	case !clockPattern.MatchString(clock.Text):
+	case !clockPattern.MatchString(clock.Text) || errors.Is(clockErr, errNotADate):
 		due.Problem = spreadsheet.Quote(clock.Text) + " is no time of day such as 14:30" + remedy
 	case !day.hasTimeOfDay():
 		return spreadsheet.Cell{Text: day.text + " " + clock.Text}

@@ -73,7 +73,7 @@ var (
 func parseStatus(cell spreadsheet.Cell, header string) (state v1alpha1.WorkItemState, isKnown bool) {
 	text := strings.ReplaceAll(strings.ToLower(cell.Text), "’", "'")
 	switch {
-	case isChecked(cell, header) || slices.Contains(completedWords, text):
+	case isChecked(cell, header) || slices.Contains(completedWords, strings.Trim(text, " .!✓✔✅☑\ufe0f")):
 		return v1alpha1.StateCompleted, true
 	case slices.Contains(cancelledWords, text):
 		return v1alpha1.StateCancelled, true

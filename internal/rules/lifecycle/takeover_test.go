@@ -68,7 +68,7 @@ func TestDeletedSuccessorKeepsTheClosingOfATicket(t *testing.T) {
 	for _, exists := range []bool{true, false} {
 		facts := lifecycle.Facts{Item: item, HasOutbox: func(string) bool { return exists }}
 		closings := lifecycle.ListTicketClosings(facts)
-		if len(closings) != 1 || (closings[0].Identity.ProviderName == successor) != exists {
+		if len(closings) != 1 || (closings[0].Identity.Provider == successor) != exists {
 			t.Errorf("the successor has an outbox: %t; got %+v, want one closing, and the successor's only then", exists, closings)
 		}
 	}

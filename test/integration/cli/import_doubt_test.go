@@ -45,7 +45,7 @@ func TestImportKeepsTheItemOfARenumberedRow(t *testing.T) {
 	term.Provider("hook", nil)
 	term.StartManager()
 	term.expect(`printf 'ID,Title,Due\n1,Audit,2090-01-20\n2,VAT,2020-12-30`+command, 0)
-	term.AwaitReported("2", v1alpha1.NotificationSent, 1)
+	term.AwaitReported("vat", v1alpha1.NotificationSent, 1)
 
 	term.expect(tidied, 0, "0 to create", "Notifications sent immediately: 0")
 	term.expect(tidied, 0, "0 to create, 0 to update, 1 unchanged")

@@ -27,7 +27,7 @@ func TestImport_DropsNoDetail(t *testing.T) {
 		"emptied row": {[]importRun{
 			{file: "ID,Title,Due\n1,A,2027-03-01\n2,B,2027-03-01\n"},
 			{flags: "--cancel-missing", file: "ID,Title,Due\n1,A,2027-03-01\n2,,\n", output: "row 3: skipped"},
-		}, "1 2027-03-01, 2 2027-03-01"},
+		}, "a 2027-03-01, b 2027-03-01"},
 	}
 	for name, tc := range map[string]struct{ header, cell, want string }{
 		"link in text":     {"Link", "see https://x.test/a", "url: https://x.test/a"},

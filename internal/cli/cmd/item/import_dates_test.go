@@ -53,24 +53,7 @@ func describeItems(t *testing.T, s *clitest.Shell) string {
 	return strings.Join(texts, ", ")
 }
 
-// omitNames reduces the result of describeItems to the dates and states.
-func omitNames(items string) string {
-	var texts []string
-	for text := range strings.SplitSeq(items, ", ") {
-		_, rest, _ := strings.Cut(text, " ")
-		texts = append(texts, rest)
-	}
-	slices.Sort(texts)
-	return strings.Join(texts, ", ")
-}
-
 func runImportCases(t *testing.T, cases map[string]importCase) {
-	t.Helper()
-	runImportCasesAs(t, cases, func(items string) string { return items })
-}
-
-// runImportCasesAs compares the items after reducing their description.
-func runImportCasesAs(t *testing.T, cases map[string]importCase, reduce func(string) string) {
 	t.Helper()
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
@@ -89,7 +72,7 @@ func runImportCasesAs(t *testing.T, cases map[string]importCase, reduce func(str
 					}
 				}
 			}
-			if got := describeItems(t, s); reduce(got) != reduce(tc.want) {
+			if got := describeItems(t, s); got != tc.want {
 				t.Errorf("got the items %q, want %q", got, tc.want)
 			}
 		})

@@ -26,11 +26,11 @@ func TestImport_SeparatesListsWithTheSameIDs(t *testing.T) {
 		"same name":    {[]importRun{certificates, {certificates.flags, licenses.file, 0, `title "VPN" -> "IDE"|!Warning: row 2`}}, "101 2027-09-01"},
 		"row numbers and a shared title": {
 			[]importRun{numbered("VPN,2027-03-01"), numbered("IDE,2027-09-01", "VPN,2027-04-01").withFlags("--import-name other")},
-			"1 2027-03-01, 2 2027-04-01, other-1 2027-09-01",
+			"ide 2027-09-01, other-vpn 2027-04-01, vpn 2027-03-01",
 		},
 		"row numbers and a renamed file": {
 			[]importRun{numbered("VPN,2027-03-01"), {"--import-name copy", numbered("VPN,2027-03-01").file, cmdutil.ExitFailed, "--import-name stdin"}},
-			"1 2027-03-01",
+			"vpn 2027-03-01",
 		},
 	})
 }

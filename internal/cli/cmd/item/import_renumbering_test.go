@@ -76,23 +76,26 @@ func TestImport_DecidesOnceWhetherIDsAreRowNumbers(t *testing.T) {
 			{file: header + "4,A,2027-01-01\n"}, {file: "complete 4"}, {file: header + "4,B,2027-01-01\n3,C,2027-02-01\n", output: "!row numbers"},
 		}, "3 2027-02-01, 4 2027-01-01" + completedToday},
 		"row numbers with a later gap and a letter": {[]importRun{
-			numbered("A,2027-01-01"), {file: "complete 1"}, {file: header + "1,B,2027-02-01\n1a,C,2027-03-01\n90,A,2027-01-01\n", output: "row numbers"},
-		}, "1 2027-01-01" + completedToday + ", 1a 2027-03-01, stdin-1 2027-02-01"},
+			numbered("A,2027-01-01"), {file: "complete a"}, {file: header + "1,B,2027-02-01\n1a,C,2027-03-01\n90,A,2027-01-01\n", output: "row numbers"},
+		}, "a 2027-01-01" + completedToday + ", b 2027-02-01, c 2027-03-01"},
 		"row numbers replaced by keys": {[]importRun{
 			numbered("A,2027-01-01", "A,2027-02-01"),
-			{file: "complete 1"},
+			{file: "complete a"},
 			{file: header + "OPS-1,A,2027-02-01\nOPS-2,A,2027-01-01\n", output: "0 to create"},
 			{file: header + "OPS-1,B,2027-02-01\nOPS-2,C,2027-01-01\n", output: "0 to create"},
-		}, "1 2027-01-01" + completedToday + ", 2 2027-02-01"},
+		}, "a 2027-01-01" + completedToday + ", stdin-a 2027-02-01"},
 		"declared as keys after a row was removed": {[]importRun{
 			numbered("A,2027-01-01", "B,2027-02-01"),
 			numbered("B,2027-02-01"),
 			numbered("B,2027-02-01").withFlags("--column id=ID"),
 			numbered("A,2027-03-01").printing("0 to create"),
-		}, "1 2027-01-01, 2 2027-03-01"},
+		}, "a 2027-01-01, b 2027-03-01"},
+		"numbers with a dot": {[]importRun{
+			{file: header + "1.,A,2027-01-01\n2.,B,2027-02-01\n"}, {file: "complete a"}, {file: header + "1.,B,2027-02-01\n"},
+		}, "a 2027-01-01" + completedToday + ", b 2027-02-01"},
 		"numbers in the name column": {[]importRun{
-			{file: "Name,Title,Due\n1,A,2027-01-01\n"}, {file: "complete 1"}, {file: "Name,Title,Due\n1,B,2026-12-20\n2,A,2027-01-01\n"},
-		}, "1 2027-01-01" + completedToday + ", stdin-1 2026-12-20"},
+			{file: "Name,Title,Due\n1,A,2027-01-01\n"}, {file: "complete a"}, {file: "Name,Title,Due\n1,B,2026-12-20\n2,A,2027-01-01\n"},
+		}, "a 2027-01-01" + completedToday + ", b 2026-12-20"},
 	})
 }
 
@@ -101,7 +104,7 @@ func TestImport_KeepsAnActionWithItsRenumberedRow(t *testing.T) {
 	const jan, mar, jun, ambiguous = "Backup,2027-01-15", "Backup,2027-03-15", "Backup,2027-06-15", "Backup,03/04/2027"
 	const bob, cy, ada = "Training,2026-11-30,bob", "Training,2026-11-30,cy", "Training,2026-11-30,ada"
 	const march, training = "backup 2027-03-15" + completedToday, "training 2026-11-30" + completedToday
-	cases, byTitle := map[string]importCase{}, map[string]importCase{}
+	cases := map[string]importCase{}
 	for name, tc := range map[string]struct {
 		before, after importRun
 		item, want    string
@@ -116,30 +119,29 @@ func TestImport_KeepsAnActionWithItsRenumberedRow(t *testing.T) {
 			"backup", "backup 2027-04-03" + completedToday + ", stdin-backup 2027-03-04",
 		},
 		"owner inserted": {
-			numbered(bob, cy), numbered(ada, "training,2026-11-30,CY", "Training,2026-11-30,Bob").printing(` (row 4): assignee "bob" -> "Bob"`),
+			numbered(bob, cy), numbered(ada, "training,2026-11-30,CY", "Training,2026-11-30,Bob").printing(`training (row 4): assignee "bob" -> "Bob"`),
 			"training", "stdin-training 2026-11-30, stdin-training-2 2026-11-30, " + training,
 		},
 		"only owner replaced": {numbered(bob), numbered(cy), "training", training},
 	} {
-		again := tc.after.printing("0 to create, 0 to update")
-		cases[name] = importCase{[]importRun{tc.before, {file: "complete 1"}, tc.after, again}, tc.want}
-		withoutIDs := tc.before.withFlags(tc.before.flags + " --column id=")
-		byTitle[name+" without IDs"] = importCase{[]importRun{withoutIDs, {file: "complete " + tc.item}, tc.after, again}, tc.want}
+		for _, flags := range []string{"", " --column id="} {
+			runs := []importRun{tc.before.withFlags(tc.before.flags + flags), {file: "complete " + tc.item}, tc.after, tc.after.printing("0 to create, 0 to update")}
+			cases[name+flags] = importCase{runs, tc.want}
+		}
 	}
 	cases["times of day"] = importCase{
-		[]importRun{numbered(mar+" 08:00", mar+" 17:00"), {file: "complete 1"}, numbered(mar+" 17:00", mar+" 08:00")},
+		[]importRun{numbered(mar+" 08:00", mar+" 17:00"), {file: "complete backup"}, numbered(mar+" 17:00", mar+" 08:00")},
 		"backup 2027-03-15 08:00" + completedToday + ", stdin-backup 2027-03-15 17:00",
 	}
 	cases["notes"] = importCase{
-		[]importRun{numbered(mar+",,,db1", mar+",,,db2"), {file: "complete 1"}, numbered(mar+",,,db2", mar+",,,db1").printing("!description ")},
+		[]importRun{numbered(mar+",,,db1", mar+",,,db2"), {file: "complete backup"}, numbered(mar+",,,db2", mar+",,,db1").printing("!description ")},
 		march + ", stdin-backup 2027-03-15",
 	}
 	cases["assigned in the cluster"] = importCase{
-		[]importRun{numbered(bob, cy), {file: "assign 1 --to dee"}, {file: "complete 1"}, numbered(cy, bob).printing("0 to create")},
+		[]importRun{numbered(bob, cy), {file: "assign training --to dee"}, {file: "complete training"}, numbered(cy, bob).printing("0 to create")},
 		"stdin-training 2026-11-30, " + training,
 	}
-	runImportCases(t, byTitle)
-	runImportCasesAs(t, cases, omitNames) // These items are named after their first row number.
+	runImportCases(t, cases)
 }
 
 func TestImport_RefusesAnUnclearRowUntilItIsSettled(t *testing.T) {
@@ -189,13 +191,7 @@ func TestImport_RefusesAnUnclearRowUntilItIsSettled(t *testing.T) {
 					t.Parallel()
 					s := clitest.NewShell(t, clitest.FakeOperator(nil))
 					runImport(t, s, importInZone+flags, tc.before.file, cmdutil.ExitOK)
-					action := strings.Fields(tc.action)
-					reduce := func(items string) string { return items }
-					if hasIDs := flags == ""; hasIDs { // The items are then named after their first row number.
-						action[1] = map[bool]string{false: "1", true: "2"}[action[1] == "step-2"]
-						reduce = omitNames
-					}
-					runImport(t, s, strings.Join(action, " "), "", cmdutil.ExitOK)
+					runImport(t, s, tc.action, "", cmdutil.ExitOK)
 					before := listItemVersions(t, s)
 
 					s.Input = tc.after.file
@@ -211,7 +207,7 @@ func TestImport_RefusesAnUnclearRowUntilItIsSettled(t *testing.T) {
 					runImport(t, s, commands[answer], tc.after.file, cmdutil.ExitOK)
 					runImport(t, s, commands[answer], tc.after.file, cmdutil.ExitOK, "0 to create, 0 to update")
 					runImport(t, s, importInZone, tc.after.file, cmdutil.ExitOK, "0 to create, 0 to update")
-					if got := describeItems(t, s); reduce(got) != reduce(want) {
+					if got := describeItems(t, s); got != want {
 						t.Errorf("got the items %q, want %q", got, want)
 					}
 				})
@@ -232,17 +228,17 @@ func findCommands(message string) (commands []string) {
 
 func TestImport_AsksOnlyOnceAboutEqualRows(t *testing.T) {
 	t.Parallel()
-	const row, want = "Backup,2027-03-15", "1 2027-03-15" + completedToday + ", 2 2027-03-15"
-	two, one, complete := numbered(row, row), numbered(row), importRun{file: "complete 1"}
+	const row, want = "Backup,2027-03-15", "backup 2027-03-15" + completedToday + ", stdin-backup 2027-03-15"
+	two, one, complete := numbered(row, row), numbered(row), importRun{file: "complete backup"}
 	runImportCases(t, map[string]importCase{
-		"renumbered": {[]importRun{two, complete, numbered("VAT,2027-01-05", row, row)}, want + ", stdin-1 2027-01-05"},
+		"renumbered": {[]importRun{two, complete, numbered("VAT,2027-01-05", row, row)}, want + ", vat 2027-01-05"},
 		"one removed": {[]importRun{
-			two, complete, one.refusedWith("--rename 1= "), one.withFlags("--rename 1="), one.printing("1 unchanged|!still active"),
+			two, complete, one.refusedWith("--rename backup= "), one.withFlags("--rename backup="), one.printing("1 unchanged|!still active"),
 		}, want},
 		"one removed without an action": {
-			[]importRun{two, one, complete, one.printing("1 unchanged|but still active: 2")}, want,
+			[]importRun{two, one, complete, one.printing("1 unchanged|but still active: stdin-backup")}, want,
 		},
-		"one added":   {[]importRun{one, complete, two.refusedWith("--rename 1=backup@2"), two.withFlags("--rename 1=Backup@2"), two}, want},
+		"one added":   {[]importRun{one, complete, two.refusedWith("--rename backup=backup@2"), two.withFlags("--rename backup=Backup@2"), two}, want},
 		"without IDs": rejectImport("--column id=", two.file, "row 2 gives the same item name"),
 	})
 }
@@ -252,19 +248,19 @@ func TestImport_RejectsARenameThatNamesNoSingleRow(t *testing.T) {
 	first, moved := numbered("A,2027-01-01", "A,2027-02-01"), numbered("A,2027-01-02", "A,2027-02-02")
 	cases := map[string]importCase{}
 	for flags, want := range map[string]string{
-		"--rename 1=a":                        "as in a@2",
-		"--rename 1=b@2":                      "no row has",
-		"--rename 1=a@4":                      "no row has",
+		"--rename a=a":                        "as in a@2",
+		"--rename a=b@2":                      "no row has",
+		"--rename a=a@4":                      "no row has",
 		"--rename b=":                         "has no item b",
-		"--rename 1=a@2 --rename 2=a@2": "also given to the item 1",
-		"--rename 1=a@2 --rename 1=a@3":       "two rows",
+		"--rename a=a@2 --rename stdin-a=a@2": "also given to the item a",
+		"--rename a=a@2 --rename a=a@3":       "two rows",
 	} {
-		cases[flags] = importCase{[]importRun{first, {flags, moved.file, cmdutil.ExitUsage, want}}, "1 2027-01-01, 2 2027-02-01"}
+		cases[flags] = importCase{[]importRun{first, {flags, moved.file, cmdutil.ExitUsage, want}}, "a 2027-01-01, stdin-a 2027-02-01"}
 	}
-	cases["IDs"] = importCase{[]importRun{first, moved.withFlags("--rename 1=1 --rename 2=2")}, "1 2027-01-02, 2 2027-02-02"}
+	cases["IDs"] = importCase{[]importRun{first, moved.withFlags("--rename a=1 --rename stdin-a=2")}, "a 2027-01-02, stdin-a 2027-02-02"}
 	cases["title that ends with the number"] = importCase{
-		[]importRun{first, numbered("A,2027-01-02", "A,2027-02-01", "A 2,2027-03-01").withFlags("--rename 1=a@2")},
-		"1 2027-01-02, 2 2027-02-01, 3 2027-03-01",
+		[]importRun{first, numbered("A,2027-01-02", "A,2027-02-01", "A 2,2027-03-01").withFlags("--rename a=a@2")},
+		"a 2027-01-02, a-2 2027-03-01, stdin-a 2027-02-01",
 	}
 	const keyed = "ID,Title,Due\nOPS-1,A,2027-01-01\n"
 	cases["item with a key"] = importCase{[]importRun{{file: keyed}, {"--rename ops-1=", keyed, cmdutil.ExitUsage, "still has its row"}}, "ops-1 2027-01-01"}
@@ -284,7 +280,7 @@ func TestImport_PrintsACommandThatIsSafeToPaste(t *testing.T) {
 	}
 }
 
-// The format a163f13e does not record that the name of an item is a row number.
+// The format a163f13e names an item after its row number, and does not record that it is one.
 func TestImport_KeepsItemsThatAreNamedAfterRowNumbers(t *testing.T) {
 	t.Parallel()
 	const mar, jun = "Backup,2027-03-15", "Backup,2027-06-15"
@@ -294,7 +290,7 @@ func TestImport_KeepsItemsThatAreNamedAfterRowNumbers(t *testing.T) {
 		want string
 	}{
 		"same file":    {numbered(mar, jun), stored},
-		"row inserted": {numbered("Backup,2027-01-15", mar, jun), stored + ", stdin-1 2027-01-15"},
+		"row inserted": {numbered("Backup,2027-01-15", mar, jun), stored + ", backup 2027-01-15"},
 		"IDs ignored":  {numbered(jun, mar).withFlags("--column id="), stored},
 		"IDs declared": {numbered("Restore,2027-03-15", jun).withFlags("--column id=ID"), stored},
 		"keys entered": {importRun{file: "ID,Title,Due\nOPS-1," + jun + "\nOPS-2," + mar + "\n"}, stored},

@@ -15,21 +15,22 @@ func TestImport_JoinsATimeToItsDate(t *testing.T) {
 	const file = "Title,Due Date,Time" + row
 	withTime := func(cell string) string { return "Title,Due,Time\nA,2027-02-09," + cell + "\n" }
 	runImportCases(t, map[string]importCase{
-		"Time":            importOnce("", file, `time="Time"`, timed),
-		"Due time":        importOnce("", "Title,Due date,Due time"+row, "", timed),
-		"End time":        importOnce("", "Title,Start time,End date,End time\nA,06:00,2027-02-09,07:30\n", "", timed),
-		"joined":          importOnce("--column due=Tag+Uhrzeit", "Title,Tag,Uhrzeit"+row, "", timed),
-		"chosen":          importOnce("--column time=Uhrzeit", "Title,Due,Uhrzeit"+row, "", timed),
-		"before the date": importOnce("", "Title,Time,Due\nA,7:30 AM,2027-02-09\n", "", timed),
-		"day first":       importOnce("", "Title,Due,Time\nA,13/02/2027,5pm\n", "", "a 2027-02-13 17:00"),
-		"in both":         importOnce("", "Title,Due,Time\nA,2027-02-09 07:30,07:30\n", "", timed),
-		"of another date": importOnce("", "Title,Created,Time,Due\nA,2026-11-01,07:30,2027-02-09\n", "", day),
-		"all day":         importOnce("", withTime("All day"), "", day),
-		"ignored":         {[]importRun{{flags: "--column time=", file: file}, {file: file, output: "1 unchanged"}}, day},
-		"effort":          rejectImport("", withTime("2h"), "no time of day|--column time="),
-		"range":           rejectImport("", withTime("10:00-11:00"), "time range"),
-		"two times":       rejectImport("", "Title,Due,Time\nA,2027-02-09 08:00,07:30\n", "a second time of day"),
-		"of either date":  rejectImport("", "Time,Title,Created,Due\n07:30,A,2026-11-01,2027-02-09\n", "--column time=Time"),
+		"Time":              importOnce("", file, `time="Time"`, timed),
+		"Due time":          importOnce("", "Title,Due date,Due time"+row, "", timed),
+		"End time":          importOnce("", "Title,Start time,End date,End time\nA,06:00,2027-02-09,07:30\n", "", timed),
+		"joined":            importOnce("--column due=Tag+Uhrzeit", "Title,Tag,Uhrzeit"+row, "", timed),
+		"chosen":            importOnce("--column time=Uhrzeit", "Title,Due,Uhrzeit"+row, "", timed),
+		"before the date":   importOnce("", "Title,Time,Due\nA,7:30 AM,2027-02-09\n", "", timed),
+		"day first":         importOnce("", "Title,Due,Time\nA,13/02/2027,5pm\n", "", "a 2027-02-13 17:00"),
+		"in both":           importOnce("", "Title,Due,Time\nA,2027-02-09 07:30,07:30\n", "", timed),
+		"of another date":   importOnce("", "Title,Created,Time,Due\nA,2026-11-01,07:30,2027-02-09\n", "", day),
+		"all day":           importOnce("", withTime("All day"), "", day),
+		"ignored":           {[]importRun{{flags: "--column time=", file: file}, {file: file, output: "1 unchanged"}}, day},
+		"effort":            rejectImport("", withTime("2h"), "no time of day|--column time="),
+		"range with spaces": rejectImport("", withTime("10:00 - 11:00"), "no time of day|--column time="),
+		"range":             rejectImport("", withTime("10:00-11:00"), "time range"),
+		"two times":         rejectImport("", "Title,Due,Time\nA,2027-02-09 08:00,07:30\n", "a second time of day"),
+		"of either date":    rejectImport("", "Time,Title,Created,Due\n07:30,A,2026-11-01,2027-02-09\n", "--column time=Time"),
 	})
 }
 
@@ -45,8 +46,8 @@ func TestImport_AFinishedItemStaysFinishedAtAnotherHour(t *testing.T) {
 		"open again on that day": {[]importRun{
 			file("2026-12-02,08:00,"), {file: "complete a --next 2026-12-02T16:00:00Z"}, file("2026-12-02,17:00,"),
 		}, "a 2026-12-02 17:00"},
-		"open":            {[]importRun{day, evening}, "a 2026-11-20 16:00"},
-		"another day":     {[]importRun{day, {file: "complete a"}, file("2026-11-21,16:00,")}, "a 2026-11-21 16:00"},
+		"open":        {[]importRun{day, evening}, "a 2026-11-20 16:00"},
+		"another day": {[]importRun{day, {file: "complete a"}, file("2026-11-21,16:00,")}, "a 2026-11-21 16:00"},
 	})
 }
 
@@ -58,6 +59,7 @@ func TestImport_RefusesACalendarWhoseEventsLackAnEndDate(t *testing.T) {
 		"refused":       rejectImport("", calendar, "--column due=Date"),
 		"not skipped":   rejectImport("--skip-undated", calendar, "--column due=Date"),
 		"settled":       importOnce("--column due=Date", calendar, "", "show 2027-03-16 10:00, tax 2027-04-06 08:00"),
+		"all-day event": rejectImport("", "Subject,Start Date,End Date,End Time\nTax,2027-03-31,2027-04-01,12:00:00 AM\n", `"due=Start Date"`),
 		"all end dates": importOnce("", show, "", "show 2027-03-19"),
 		"contracts":     importOnce("", "Title,Start Date,End Date\nA,2026-01-01,2027-03-19\nB,2026-01-01,\n", "", "a 2027-03-19, b"),
 	})
@@ -73,6 +75,7 @@ func TestImport_RefusesAStatusThatMayMeanFinished(t *testing.T) {
 		"another, ignored":   importOnce("--column status=", file("Event Status", "Cancelled"), "", open),
 		"a second status":    importOnce("", file("Status,Payment status", "Open,Completed"), "", open),
 		"unknown":            importOnce("", file("Status", "Waiting for vendor"), "counts as not finished", open),
+		"with a check mark":  importOnce("", file("Status", "Done ✅"), "", open+" Completed"),
 		"negated":            importOnce("", file("Status", "Not done"), "!Warning: row", open),
 		"date beside open":   rejectImport("", file("Status,Closed", "Open,2026-11-19"), "--column completed-at="),
 		"impossible date":    rejectImport("", file("Closed", "2026-02-30"), "does not exist"),

@@ -64,9 +64,12 @@ type storedImport struct {
 	Items  []v1alpha1.WorkItem `json:"items"`
 }
 
-// importCommand returns the command line of a case. A later --time-zone overrides the first.
+// importCommand returns the command line of a case. Its time zone is UTC, unless it names one.
 func importCommand(args, flags string) string {
-	return "import --time-zone UTC imports/" + args + " " + flags
+	if !strings.Contains(args, "--time-zone") {
+		args += " --time-zone UTC"
+	}
+	return "import imports/" + args + " " + flags
 }
 
 const printManifests = "--dry-run=client -o json"

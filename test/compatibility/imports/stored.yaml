@@ -18,7 +18,7 @@
     spec:
       dueTime: '2026-12-01T09:00:00Z'
       title: Renew GA
-- args: training.csv
+- args: training.csv --column completed-at=
   commit: 2d021a5c
   reason: The date on which a training was completed does not complete its expiry.
   time: '2027-01-01T11:46:46Z'
@@ -54,13 +54,13 @@
     spec:
       dueTime: '2027-03-01T09:00:00Z'
       title: Fire warden
-- args: training-completed.csv
+- args: training-completed.csv --column status=
   commit: 3b38408
-  reason: A date long before an expiry does not complete it, even in a status column.
+  reason: The user has settled that the date of a training does not complete its expiry.
   time: '2027-01-01T11:46:34Z'
   want:
   - 2026-11-20T09:00:00Z Active
-  - 2026-11-21T09:00:00Z Completed
+  - 2026-11-21T09:00:00Z Active
   items:
   - apiVersion: workitem.dev/v1alpha1
     kind: WorkItem
@@ -96,13 +96,13 @@
       dueTime: '2026-11-21T09:00:00Z'
       state: Completed
       title: Certificate
-- args: training-completed.csv
+- args: training-completed.csv --column status=
   commit: 2d021a5c
-  reason: A date long before an expiry does not complete it, even in a status column.
+  reason: The user has settled that the date of a training does not complete its expiry.
   time: '2027-01-01T11:46:46Z'
   want:
   - 2026-11-20T09:00:00Z Active
-  - 2026-11-21T09:00:00Z Completed
+  - 2026-11-21T09:00:00Z Active
   items:
   - apiVersion: workitem.dev/v1alpha1
     kind: WorkItem
@@ -138,7 +138,7 @@
       dueTime: '2026-11-21T09:00:00Z'
       state: Completed
       title: Certificate
-- args: date-completed.csv
+- args: date-completed.csv --column completed-at=
   commit: 2d021a5c
   reason: Last year's date of completion does not complete this year's deadline.
   time: '2027-01-01T11:46:46Z'
@@ -228,9 +228,9 @@
     spec:
       dueTime: '2027-03-02T02:00:00Z'
       title: Freeze
-- args: closed-on.csv
+- args: closed-on-corrected.csv --import-name closed-on
   commit: 3b38408
-  reason: A date that is followed by text completes its row, and a placeholder does not.
+  reason: A date from which the user has removed a remark completes its row, and a placeholder does not.
   time: '2027-01-01T11:46:34Z'
   want:
   - 2026-11-20T09:00:00Z Active
@@ -282,9 +282,9 @@
     spec:
       dueTime: '2026-11-20T09:00:00Z'
       title: D
-- args: closed-on.csv
+- args: closed-on-corrected.csv --import-name closed-on
   commit: 2d021a5c
-  reason: A date that is followed by text completes its row, and a placeholder does not.
+  reason: A date from which the user has removed a remark completes its row, and a placeholder does not.
   time: '2027-01-01T11:46:46Z'
   want:
   - 2026-11-20T09:00:00Z Active
@@ -353,9 +353,9 @@
       dueTime: '2026-11-20T09:00:00Z'
       state: Completed
       title: D
-- args: closed-on.csv
+- args: closed-on-corrected.csv --import-name closed-on
   commit: 8bcdf6fc
-  reason: A date that is followed by text completes its row, and a placeholder does not.
+  reason: A date from which the user has removed a remark completes its row, and a placeholder does not.
   time: '2027-01-01T11:46:53Z'
   want:
   - 2026-11-20T09:00:00Z Active

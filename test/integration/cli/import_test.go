@@ -39,6 +39,6 @@ func TestImportAgainKeepsUserActions(t *testing.T) {
 		t.Errorf("the completion was lost: %+v", item.Spec)
 	}
 	term.expect("TZ=America/New_York kubectl workitem import expiries.csv", 0, "0 to update, 3 unchanged")
-	term.expect(`printf 'Name,Expires,Status\nDomain example.com,2090-06-15,done\n' | kubectl workitem import - --import-name expiries --yes`, 0,
+	term.expect(`printf 'Name,Expires,Status\nDomain example.com,2090-06-15,done\n' | kubectl workitem import - --import-name expiries --column status=Status --yes`, 0,
 		`state "Active" -> "Completed"`, "still active: vpn-certificate")
 }

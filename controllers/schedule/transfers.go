@@ -119,7 +119,8 @@ func (p *reconciliation) transferItem(ctx context.Context, transfer recurrence.T
 	due := transfer.To.Due.Format(time.RFC3339)
 	if recurrence.BelongsToSchedule(p.schedule, live) {
 		// If an edit brings the former time back, it needs a new item.
-		isFormerTime := func(started v1alpha1.StartedDueTime) bool { return started.DueTime.Time.Equal(recurrence.SlotOf(live).Due) }
+		former := recurrence.SlotOf(live).Due
+		isFormerTime := func(started v1alpha1.StartedDueTime) bool { return started.DueTime.Time.Equal(former) }
 		p.plan.Started = slices.DeleteFunc(p.plan.Started, isFormerTime)
 		p.Events.Eventf(p.schedule, after, corev1.EventTypeNormal, reasonItemMoved, actionFollow,
 			"WorkItem %s now stands for the due time %s", after.Name, due)

@@ -59,7 +59,7 @@ func TestImport_RefusesACalendarWhoseEventsLackAnEndDate(t *testing.T) {
 		"refused":       rejectImport("", calendar, "--column due=Date"),
 		"not skipped":   rejectImport("--skip-undated", calendar, "--column due=Date"),
 		"settled":       importOnce("--column due=Date", calendar, "", "show 2027-03-16 10:00, tax 2027-04-06 08:00"),
-		"all-day event": rejectImport("", "Subject,Start Date,End Date,End Time\nTax,2027-03-31,2027-04-01,12:00:00 AM\n", `"due=Start Date"`),
+		"all-day event": rejectImport("", "Start Date,End Time,Subject,End Date\n2027-03-31,12:00:00 AM,Tax,2027-04-01\n", `"due=Start Date"`),
 		"all end dates": importOnce("", show, "", "show 2027-03-19"),
 		"contracts":     importOnce("", "Title,Start Date,End Date\nA,2026-01-01,2027-03-19\nB,2026-01-01,\n", "", "a 2027-03-19, b"),
 	})
@@ -94,7 +94,7 @@ func TestImport_SkipsOnlyRowsWithoutADate(t *testing.T) {
 	t.Parallel()
 	const start = "Title,Due\nA,2027-02-09\nB,TBD\nC,\n"
 	cases := map[string]importCase{"placeholders": importOnce("--skip-undated", start, "rows 3-4: skipped", "a 2027-02-09")}
-	for _, cell := range []string{"9 Febuary 2027", "2027-02-19 (est.)", "end of March", "46000"} {
+	for _, cell := range []string{"9 Febbruary 2027", "2027-02-19 (est.)", "end of March", "46000"} {
 		cases[cell] = importCase{runs: []importRun{{"--skip-undated", start + "D," + cell + "\n", cmdutil.ExitUsage, "row 5, column B"}}}
 	}
 	runImportCases(t, cases)

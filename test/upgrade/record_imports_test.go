@@ -15,7 +15,7 @@ func importFiles(runPlugin plugin) {
 }
 
 func importContracts(runPlugin plugin, file string) {
-	runPlugin("import", "testdata/imports/"+file, "--import-name=contracts", "--cancel-missing",
+	runPlugin("import", "testdata/imports/"+file, "--import-name=contracts", "--cancel-missing", "--column=status=Status",
 		"--notify=plain", "--remind=30d", "--time-zone=Europe/Berlin", "--yes")
 }
 

@@ -143,6 +143,9 @@ func NotificationLabel(key string) string {
 	asReminder := &v1alpha1.Intent{Transition: v1alpha1.TransitionReminder, IdempotencyKey: key}
 	if before, due, ok := intent.ParseReminder(asReminder); ok {
 		label := provider + "/reminder-" + datetime.FormatPeriod(before) + "-" + due.Format("20060102T1504")
+		if due.Second() != 0 {
+			label += due.Format("05") // A move by seconds gives another reminder.
+		}
 		if n := intent.ResendNumber(key); n > 0 {
 			label += "-resend-" + strconv.Itoa(n)
 		}

@@ -77,6 +77,9 @@ func TestLabelsAreDistinct(t *testing.T) {
 		"hook/reminder-36h-20270301T0900": {
 			Transition: v1alpha1.TransitionReminder, Detail: intent.ReminderDetail(36*time.Hour, time.Date(2027, 3, 1, 9, 0, 0, 0, time.UTC)), Occurrence: 1, Provider: "hook",
 		},
+		"hook/reminder-36h-20270301T090030": {
+			Transition: v1alpha1.TransitionReminder, Detail: intent.ReminderDetail(36*time.Hour, time.Date(2027, 3, 1, 9, 0, 30, 0, time.UTC)), Occurrence: 1, Provider: "hook",
+		},
 	} {
 		if got := snapshot.NotificationLabel(id.Key()); got != want {
 			t.Errorf("got label %q, want %q", got, want)

@@ -29,7 +29,8 @@ func TestTwoProcessesShareTwoHundredItems(t *testing.T) {
 	// Requests are blocked, so that a single process cannot claim all items.
 	gate := wire.NewGate()
 	t.Cleanup(gate.Open)
-	provider := env.Provider("ops", holdResponses(gate), wrappers.MaxInFlight(10))
+	// On a slow machine, the first requests are blocked until the last item is created. They must not time out.
+	provider := env.Provider("ops", holdResponses(gate), wrappers.MaxInFlight(10), wrappers.Timeout(5*time.Minute))
 	processes := []*framework.Process{env.StartProcess(), env.StartProcess()}
 	due := time.Now().Add(15 * time.Second)
 	for n := range items {

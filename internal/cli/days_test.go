@@ -134,7 +134,7 @@ func (s *dayStory) checkDay(day time.Time) {
 	s.Width = 200
 	s.setNoon(day.AddDate(0, 0, -3))
 	s.expect("list", s.run("list --due-from "+text+" --due-to "+text), " "+text+" ")
-	others := s.run("list --due-to "+formatDay(day.AddDate(0, 0, -1))) + s.run("list --due-from "+formatDay(day.AddDate(0, 0, 1)))
+	others := s.run("list --phase Open,Overdue --due-to "+formatDay(day.AddDate(0, 0, -1))) + s.run("list --due-from "+formatDay(day.AddDate(0, 0, 1)))
 	if others != "" {
 		s.t.Errorf("want %s on no other day in %s, got\n%s", text, s.reader, others)
 	}

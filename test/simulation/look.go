@@ -24,6 +24,8 @@ type viewReader struct {
 	*session
 	oracle.Views
 
+	// itemZone decides the item's days on the board.
+	itemZone *time.Location
 	// err has the errors of all views so far.
 	err error
 }
@@ -32,7 +34,7 @@ type viewReader struct {
 func (l *longRun) look(ctx context.Context, s longStep) error {
 	item := l.readItem()
 	formerDue := l.journal.Entries[s.count%len(l.journal.Entries)].After.Due
-	v := &viewReader{session: l.newSession(s.user)}
+	v := &viewReader{session: l.newSession(s.user), itemZone: cmp.Or(l.journal.DayZone, l.journal.Zone, time.UTC)}
 	v.Month = time.Date(formerDue.Year(), formerDue.Month(), 1, 0, 0, 0, 0, time.UTC)
 	v.readList(ctx)
 	v.readExplanation(ctx)
@@ -44,7 +46,7 @@ func (l *longRun) look(ctx context.Context, s longStep) error {
 		v.readAnswerPage(ctx, link)
 	}
 	err := v.visitBoard(ctx, func(b browser) error {
-		v.readBoard(b, item.CurrentDueTime().In(cmp.Or(l.journal.DayZone, time.UTC)))
+		v.readBoard(b, item.CurrentDueTime().In(v.itemZone))
 		return nil
 	})
 	if err := errors.Join(v.err, err); err != nil {
@@ -80,7 +82,6 @@ var (
 	statePattern     = regexp.MustCompile(`<p class="state[^>]*>([^<]*)`)
 	duePattern       = regexp.MustCompile(`Due <time datetime="([^"]*)"`)
 	upcomingPattern  = regexp.MustCompile(`(?s)<h2>Upcoming notifications</h2>(.*?)</section>`)
-	rowPattern       = regexp.MustCompile(`(?s)<tr class="row(.*?)</tr>`)
 	headingPattern   = regexp.MustCompile(`<th scope="rowgroup"[^>]*><h2>([^<]*) <`)
 	dateCellPattern  = regexp.MustCompile(`<td class="date">(.*?)</td>`)
 	phasePattern     = regexp.MustCompile(`<span class="phase">([^<]*)`)
@@ -144,13 +145,19 @@ func (v *viewReader) readTimeline(ctx context.Context) {
 
 func (v *viewReader) readCalendar(ctx context.Context) {
 	text := v.run(ctx, "export", "-o", "ics")
-	if day := dayEventPattern.FindStringSubmatch(text); day != nil {
-		v.Items = append(v.Items, oracle.ItemView{Name: "the calendar", Day: strings.Join(day[1:], "-")})
-		return
+	view := oracle.ItemView{Name: "the calendar"}
+	for _, day := range dayEventPattern.FindAllStringSubmatch(text, -1) {
+		view.Days = append(view.Days, strings.Join(day[1:], "-"))
 	}
-	start, err := time.Parse("20060102T150405Z", findGroup(eventPattern, text))
-	v.err = errors.Join(v.err, err)
-	v.Items = append(v.Items, oracle.ItemView{Name: "the calendar", Dates: []time.Time{start}})
+	for _, event := range eventPattern.FindAllStringSubmatch(text, -1) {
+		start, err := time.Parse("20060102T150405Z", event[1])
+		v.err = errors.Join(v.err, err)
+		view.Dates = append(view.Dates, start)
+	}
+	if view.Days == nil && view.Dates == nil {
+		v.err = errors.Join(v.err, errors.New("the calendar has no event"))
+	}
+	v.Items = append(v.Items, view)
 }
 
 func (v *viewReader) readAnswerPage(ctx context.Context, link string) {
@@ -174,9 +181,15 @@ func (v *viewReader) readBoard(browse browser, due time.Time) {
 	}
 	v.readItemPage("the board's item page", v.get(browse, boardItemPath))
 	list := v.get(browse, "/"+filter(due, due))
-	row := findGroup(rowPattern, list)
+	// The day can also have other deadlines of the item, whose links have another ID.
+	before, after, _ := strings.Cut(list, ` id="`+strings.TrimPrefix(boardItemPath, "/")+`"`)
+	row, _, _ := strings.Cut(after, "</tr>")
+	heading := ""
+	for _, match := range headingPattern.FindAllStringSubmatch(before, -1) {
+		heading = match[1]
+	}
 	// Only a snoozed or finished row names its state. For the others, the user reads the heading, such as Overdue or Later.
-	state := cmp.Or(findGroup(phasePattern, row), findGroup(headingPattern, list))
+	state := cmp.Or(findGroup(phasePattern, row), heading)
 	if row != "" && state == "" {
 		v.err = errors.Join(v.err, errors.New("the board's list shows no state"))
 	}
@@ -187,7 +200,7 @@ func (v *viewReader) readBoard(browse browser, due time.Time) {
 	v.MonthDownload = v.readRows(v.get(browse, "/report.csv"+filter(v.Month, v.Month.AddDate(0, 1, -1))), time.UTC)
 }
 
-// readRows parses a CSV report whose times are in a zone.
+// readRows parses a CSV report for a reader in a zone.
 func (v *viewReader) readRows(text string, zone *time.Location) []oracle.Row {
 	records, err := csv.NewReader(strings.NewReader(text)).ReadAll()
 	if err != nil || len(records) == 0 {
@@ -196,9 +209,17 @@ func (v *viewReader) readRows(text string, zone *time.Location) []oracle.Row {
 	}
 	dueColumn := slices.Index(records[0], "Due")
 	outcomeColumn := slices.Index(records[0], "Outcome")
+	zoneColumn := slices.Index(records[0], "Time zone")
 	var rows []oracle.Row
 	for _, record := range records[1:] {
-		rows = append(rows, oracle.Row{Due: record[dueColumn], Zone: zone, Outcome: record[outcomeColumn]})
+		row := oracle.Row{Due: record[dueColumn], Zone: zone, Outcome: record[outcomeColumn]}
+		if name := record[zoneColumn]; name != zone.String() {
+			row.Zone = v.itemZone
+			if name != v.itemZone.String() {
+				v.err = errors.Join(v.err, fmt.Errorf("a row has the time zone %s", name))
+			}
+		}
+		rows = append(rows, row)
 	}
 	return rows
 }

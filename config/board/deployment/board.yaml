@@ -148,6 +148,9 @@ spec:
         - mountPath: /etc/workitem/board
           name: secrets
           readOnly: true
+        # A large workbook is written here instead of into memory.
+        - mountPath: /tmp
+          name: scratch
       enableServiceLinks: false
       securityContext:
         runAsNonRoot: true
@@ -166,6 +169,8 @@ spec:
       - name: secrets
         secret:
           secretName: workitem-operator-board
+      - name: scratch
+        emptyDir: {}
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget

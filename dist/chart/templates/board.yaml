@@ -159,6 +159,8 @@ spec:
         - name: secrets
           mountPath: /etc/workitem/board
           readOnly: true
+        - name: scratch
+          mountPath: /tmp
         {{- if $tls }}
         - name: certificate
           mountPath: /etc/workitem/tls
@@ -168,6 +170,8 @@ spec:
       - name: secrets
         secret:
           secretName: {{ include "workitem.text" $board.secretName | default $name | quote }}
+      - name: scratch
+        emptyDir: {}
       {{- if $tls }}
       - name: certificate
         secret:

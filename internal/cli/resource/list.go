@@ -55,6 +55,9 @@ func NewClusterListing(f *cmdutil.Factory, cmd *cobra.Command, t *printers.Table
 	return l
 }
 
+// IsSnapshotTable reports whether the output is a table that no changes follow.
+func (l *Listing) IsSnapshotTable() bool { return l.output.IsTable() && !l.watch }
+
 // Print reads and prints list, then watches for changes if --watch is set. sortItems is called before printing and may
 // also remove items.
 func (l *Listing) Print(ctx context.Context, list client.ObjectList, sortItems func()) error {

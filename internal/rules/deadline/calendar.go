@@ -101,34 +101,37 @@ func (c Calendar) DaysUntil(due, now time.Time) int {
 	return int((dueDay.Unix() - today.Unix()) / secondsPerDay)
 }
 
-// Range returns the first and last due time that a reader's inclusive date range selects. For an all-day item, those are the same
-// days in its own zone, so 1 April in Sydney is in Berlin's second quarter. A zero bound stays zero.
-func (c Calendar) Range(from, to time.Time) (first, last time.Time) {
-	if !c.IsAllDay {
-		return from, to
+// InOwnZone returns a time in the zone that decides a deadline's day in lists and reports: the item's, or else the reader's.
+func (c Calendar) InOwnZone(at time.Time, reader *time.Location) time.Time {
+	return at.In(cmp.Or(c.Zone, reader))
+}
+
+// DaysLate returns the number of calendar days from a due time to a later time. Work with a time of day is less than a day late for
+// the first 24 hours.
+func (c Calendar) DaysLate(due, at time.Time, reader *time.Location) int {
+	if !c.IsAllDay && at.Sub(due) < 24*time.Hour {
+		return 0
 	}
-	if !from.IsZero() {
-		first = datetime.StartOfDay(from, c.Zone)
-	}
-	if !to.IsZero() {
-		last = datetime.EndOfDay(to, c.Zone)
-	}
-	return first, last
+	c.Zone = cmp.Or(c.Zone, reader)
+	return -c.DaysUntil(due, at)
 }
 
 // ExactBounds marks the bounds of a range that are times, such as "now", instead of days.
 type ExactBounds struct{ From, To bool }
 
-// Range is like Calendar.Range, but does not widen an exact bound to its day.
+// Range returns the first and last due time that a reader's inclusive range selects. A day is that day in the item's own zone, so
+// 1 April in Sydney is in Berlin's second quarter. A zero bound stays zero.
 func (e ExactBounds) Range(c Calendar, from, to time.Time) (first, last time.Time) {
-	first, last = c.Range(from, to)
-	if e.From {
-		first = from
+	if c.Zone == nil {
+		return from, to
 	}
-	if e.To {
-		last = to
+	if !e.From && !from.IsZero() {
+		from = datetime.StartOfDay(from, c.Zone)
 	}
-	return first, last
+	if !e.To && !to.IsZero() {
+		to = datetime.EndOfDay(to, c.Zone)
+	}
+	return from, to
 }
 
 // UnknownZone is a field with a time zone that is ignored, for example because it is misspelled.

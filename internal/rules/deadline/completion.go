@@ -20,7 +20,7 @@ import (
 //	Compared with                      It is the same work if the new due time is
 //	a completed due time               later by less than half of the renewal interval, or than maxCorrection without one
 //	a completed and renewed due time   also, if it is nearer to the completed due time than to the renewed one
-//	a due time that a user set         less than maxCorrection away; this only hides a warning and a row of the report
+//	a due time that a user set         less than maxCorrection away; this only hides a warning
 //
 // The report counts two completions of one piece of work once; see Recorded.IsRepeatedBy.
 

@@ -93,26 +93,11 @@ const MaxSkipped = 100
 // ListSkipped returns the due times that a late renewal to next skips, earliest first and in the item's Zone. They follow
 // the current due time, have passed, and are on a day before next. If there are MaxSkipped, there may be more.
 func ListSkipped(item *v1alpha1.WorkItem, next *metav1.Time, now time.Time) []time.Time {
-	every, ok := findInterval(item)
-	if !ok || next == nil {
+	series := SeriesAfter(item, apiutil.TimeOf(item.CurrentDueTime()).In(now.Location()))
+	if series == nil || next == nil {
 		return nil
 	}
-	if item.Spec.Renewal.From == v1alpha1.RenewFromCompletion {
-		return nil // Such an item has no fixed dates.
-	}
-	zone := Zone(item, now.Location())
-	due := item.CurrentDueTime().In(zone)
-	anchor := findAnchor(item, every, due)
-	nextDay := datetime.StartOfDay(next.In(zone), zone)
-	var skipped []time.Time
-	for len(skipped) < MaxSkipped {
-		due = findFirstAfter(anchor, every, due)
-		if due.After(now) || !due.Before(nextDay) {
-			break
-		}
-		skipped = append(skipped, due)
-	}
-	return skipped
+	return series.ListSkipped(next.Time, now, MaxSkipped)
 }
 
 func findInterval(item *v1alpha1.WorkItem) (every datetime.Interval, ok bool) {
@@ -175,14 +160,21 @@ func isLastDayOfMonth(t time.Time) bool {
 
 // findFirstAfter returns the first time that is one or more intervals after start, and later than limit.
 func findFirstAfter(start time.Time, every datetime.Interval, limit time.Time) time.Time {
-	// tooEarly becomes the largest number of intervals that does not end after limit. Months differ in length, so a
-	// binary search finds that number instead of a division.
+	return every.After(start, countIntervals(start, every, limit)+1)
+}
+
+// countIntervals returns the largest number of intervals from start that does not end after limit.
+func countIntervals(start time.Time, every datetime.Interval, limit time.Time) int {
+	if every.After(start, 1).After(limit) {
+		return 0 // The usual case needs no search.
+	}
+	// Months differ in length, so a binary search finds the number instead of a division.
 	const largestStep = 1 << 21 // Together, the steps reach the year 9999 even if the interval is one day.
-	tooEarly := 0
+	count := 0
 	for step := largestStep; step > 0; step /= 2 {
-		if !every.After(start, tooEarly+step).After(limit) {
-			tooEarly += step
+		if !every.After(start, count+step).After(limit) {
+			count += step
 		}
 	}
-	return every.After(start, tooEarly+1)
+	return count
 }

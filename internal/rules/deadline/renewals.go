@@ -10,33 +10,72 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 )
 
-// ForecastRenewals returns the due times that spec.renewal gives an active item after its current one, up to and including end.
-// It assumes that each is completed when it is due, and a missed one now.
-func ForecastRenewals(item *v1alpha1.WorkItem, end, now time.Time) []time.Time {
+// Series is the due times that spec.renewal gives after one of an item's due times.
+type Series struct {
+	every datetime.Interval
+	// The series starts with the interval after anchor and offset intervals.
+	anchor           time.Time
+	offset           int
+	isFromCompletion bool
+}
+
+// SeriesAfter returns the series that follows a due time, or nil if the item does not renew. Days are counted in the item's Zone,
+// which defaults to that of due.
+func SeriesAfter(item *v1alpha1.WorkItem, due time.Time) *Series {
 	every, ok := findInterval(item)
-	if !ok || !Of(item).IsActive() {
+	if !ok {
 		return nil
 	}
-	zone := Zone(item, now.Location())
-	due := item.CurrentDueTime().In(zone)
-	completedAt := datetime.Later(due, now).In(zone)
-
-	var times []time.Time
+	due = due.In(Zone(item, due.Location()))
 	if item.Spec.Renewal.From == v1alpha1.RenewFromCompletion {
-		start := datetime.AtTimeOfDay(completedAt, due)
-		for next := every.After(start, 1); !next.After(end); next = every.After(next, 1) {
-			times = append(times, next)
-		}
-		return times
+		return &Series{every: every, anchor: due, isFromCompletion: true}
 	}
 	anchor := findAnchor(item, every, due)
-	for n := 1; ; n++ {
-		next := every.After(anchor, n)
-		if next.After(end) {
-			return times
-		}
-		if next.After(completedAt) {
-			times = append(times, next)
-		}
+	return &Series{every: every, anchor: anchor, offset: countIntervals(anchor, every, due)}
+}
+
+// IfOpenUntil returns the series for a due time that is not completed before the given time. It differs only if the intervals count
+// from the completion.
+func (s Series) IfOpenUntil(at time.Time) Series {
+	if s.isFromCompletion && at.After(s.anchor) {
+		s.anchor = datetime.AtTimeOfDay(at.In(s.anchor.Location()), s.anchor)
 	}
+	return s
+}
+
+// At returns the nth due time, counted from 1.
+func (s Series) At(n int) time.Time { return s.every.After(s.anchor, s.offset+n) }
+
+// CountUpTo returns the number of due times up to and including a time.
+func (s Series) CountUpTo(limit time.Time) int {
+	return max(countIntervals(s.anchor, s.every, limit)-s.offset, 0)
+}
+
+// ListSkipped returns the due times that a renewal to next skips if it is made at the given time. They have passed, and are on
+// a day before next, unless that is zero. It returns at most limit.
+func (s Series) ListSkipped(next, at time.Time, limit int) []time.Time {
+	s = s.IfOpenUntil(at)
+	zone := s.anchor.Location()
+	nextDay := datetime.StartOfDay(next.In(zone), zone)
+	var skipped []time.Time
+	for n := 1; n <= limit; n++ {
+		due := s.At(n)
+		hasReachedNext := !next.IsZero() && !due.Before(nextDay)
+		if due.After(at) || hasReachedNext {
+			break
+		}
+		skipped = append(skipped, due)
+	}
+	return skipped
+}
+
+// PeriodNumber returns the number of whole intervals from the year 0 to a due time. It grows by one along a series.
+func (s Series) PeriodNumber(due time.Time) int {
+	const monthsPerYear, secondsPerDay, daysUntil1970 = 12, 24 * 60 * 60, 719_528
+	day := datetime.StartOfDay(due.In(s.anchor.Location()), time.UTC)
+	months, days := s.every.Length()
+	if months > 0 {
+		return (day.Year()*monthsPerYear + int(day.Month()) - 1) / months
+	}
+	return (int(day.Unix()/secondsPerDay) + daysUntil1970) / days
 }

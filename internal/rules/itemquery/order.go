@@ -61,9 +61,9 @@ func compareByKey(key SortKey, a, b Entry) int {
 	case SortByName:
 		return strings.Compare(a.Item.Name, b.Item.Name)
 	case SortByTitle:
-		return compareText(a.Item.Spec.Title, b.Item.Spec.Title)
+		return compareText(a.Title, b.Title)
 	case SortByAssignee:
-		return compareText(a.Item.Spec.Assignee, b.Item.Spec.Assignee)
+		return compareText(a.Assignee, b.Assignee)
 	case SortByCreated:
 		return a.Item.CreationTimestamp.Compare(b.Item.CreationTimestamp.Time)
 	case SortByUrgency:
@@ -83,14 +83,13 @@ func compareUrgency(a, b Entry) int {
 	return cmp.Or(CompareDue(a, b), comparePriority(a, b))
 }
 
-// RankPhase returns the sort order of a phase: overdue, then open or scheduled, then completed or cancelled.
+// RankPhase returns the sort order of a phase: overdue, then open or scheduled, then finished.
 func RankPhase(phase v1alpha1.WorkItemPhase) int {
-	switch phase {
-	case v1alpha1.PhaseOverdue:
+	if phase == v1alpha1.PhaseOverdue {
 		return 0
-	case v1alpha1.PhaseCompleted, v1alpha1.PhaseCancelled:
+	}
+	if slices.Contains(FinishedPhases, phase) {
 		return 2
-	case v1alpha1.PhaseOpen:
 	}
 	return 1
 }

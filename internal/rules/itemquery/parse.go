@@ -54,6 +54,7 @@ func Parse(params map[string][]string, validPhases []v1alpha1.WorkItemPhase, now
 	const startOfDay, endOfDay = 0, 24*time.Hour - time.Second
 	p := &parser{params: params}
 	q := Query{
+		Now:          now,
 		Words:        strings.Fields(fold(p.readText(ParamSearch))),
 		Phases:       p.parsePhases(validPhases),
 		Priorities:   parseChoices(p, ParamPriority, Priorities),
@@ -65,6 +66,8 @@ func Parse(params map[string][]string, validPhases []v1alpha1.WorkItemPhase, now
 	if !q.DueTo.IsZero() && q.DueTo.Before(q.DueFrom) {
 		p.reject(ParamDueTo, p.readText(ParamDueTo), "it is before the start of the range; use a later time")
 	}
+	q.Exact.From = !q.DueFrom.IsZero() && !datetime.IsDay(p.readText(ParamDueFrom))
+	q.Exact.To = !q.DueTo.IsZero() && !datetime.IsDay(p.readText(ParamDueTo))
 	q.SortBy, q.IsDescending = p.parseOrder()
 	return q, p.err
 }

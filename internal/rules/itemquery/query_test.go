@@ -53,6 +53,14 @@ func parse(t *testing.T, text string) (itemquery.Query, error) {
 	return itemquery.Parse(values, itemquery.ItemPhases, now)
 }
 
+func selectEntries(q *itemquery.Query, entries []itemquery.Entry) (selected []itemquery.Entry) {
+	for _, entry := range entries {
+		selected = append(selected, q.Select(&itemquery.Timeline{Current: entry}).Entries...)
+	}
+	slices.SortFunc(selected, q.Compare)
+	return selected
+}
+
 func TestSelectFiltersAndSorts(t *testing.T) {
 	t.Parallel()
 	for text, want := range map[string]string{
@@ -94,7 +102,7 @@ func TestSelectFiltersAndSorts(t *testing.T) {
 			continue
 		}
 		var names []string
-		for _, entry := range q.Select(makeEntries()) {
+		for _, entry := range selectEntries(&q, makeEntries()) {
 			names = append(names, entry.Item.Name)
 		}
 		if got := strings.Join(names, " "); got != want {
@@ -154,7 +162,7 @@ func TestOrderDoesNotDependOnTheInput(t *testing.T) {
 	reversed := slices.Clone(entries)
 	slices.Reverse(reversed)
 	for _, key := range itemquery.SortKeys {
-		if q := (itemquery.Query{SortBy: key}); !slices.Equal(q.Select(entries), q.Select(reversed)) {
+		if q := (itemquery.Query{SortBy: key}); !slices.Equal(selectEntries(&q, entries), selectEntries(&q, reversed)) {
 			t.Errorf("the order by %s depends on the input", key)
 		}
 	}

@@ -32,6 +32,23 @@ type Window struct {
 	Limit int
 }
 
+// maxForecast bounds the scheduled work that one schedule adds to a list or a calendar.
+const maxForecast = 2000
+
+// WindowOf returns the window with all scheduled work that a query can select. It widens exact bounds to whole hours, so that "now"
+// does not give another window every second.
+func WindowOf(q *itemquery.Query, selector labels.Selector) Window {
+	w := Window{Selector: selector, From: q.DueFrom, To: q.ForecastEnd(), Exact: q.Exact, HasNext: true, Limit: maxForecast}
+	w.Exact.To = q.Exact.To || q.DueTo.IsZero()
+	if w.Exact.From {
+		w.From = w.From.Truncate(time.Hour)
+	}
+	if w.Exact.To && !w.To.IsZero() {
+		w.To = w.To.Truncate(time.Hour).Add(time.Hour - time.Second)
+	}
+	return w
+}
+
 // includes reports whether the window selects a due time. isNext is true for the schedule's next due time, which a window with
 // HasNext selects even if it is after To.
 func (w Window) includes(due time.Time, isNext bool) bool {

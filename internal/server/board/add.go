@@ -162,7 +162,7 @@ func (a *addition) hasOffers(team string) bool { return len(a.listOffers(team)) 
 func (a *addition) listOffers(team string) []boarditem.Offer {
 	var items []*v1alpha1.WorkItem
 	for _, entry := range a.board.loadInventory().entries {
-		if entry.Item.Namespace == team && !isScheduled(entry) {
+		if entry.Item.Namespace == team && !entry.IsScheduled() {
 			items = append(items, entry.Item)
 		}
 	}

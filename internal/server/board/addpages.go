@@ -66,7 +66,7 @@ func (a *addition) showPreview(err error) (int, ui.Page) {
 	status, message := a.explain(err)
 	item := a.buildItem(boarditem.Settings{})
 	page := ui.DeadlinePreview{
-		Frame:    a.board.buildUserFrame(a.user),
+		Frame:    a.board.buildUserFrame(a.req, a.user),
 		Failure:  message,
 		Warnings: a.listWarnings(item),
 		Title:    item.Spec.Title,
@@ -109,7 +109,7 @@ func (a *addition) showPreview(err error) (int, ui.Page) {
 func (a *addition) listWarnings(item *v1alpha1.WorkItem) []string {
 	warnings := []string{describeDoubtfulDate(item, a.Time), a.describeDoubtfulOwner(a.team)}
 	isNamesake := func(e itemquery.Entry) bool {
-		return e.Item.Namespace == a.team && !isFinished(e) && strings.EqualFold(e.Item.Spec.Title, item.Spec.Title)
+		return e.Item.Namespace == a.team && !e.IsFinished() && strings.EqualFold(e.Item.Spec.Title, item.Spec.Title)
 	}
 	if slices.ContainsFunc(a.board.loadInventory().entries, isNamesake) {
 		warnings = append(warnings, "The team already has an open deadline with this title. To correct that one, open it from the list.")

@@ -77,7 +77,7 @@ func TestBoard_ListsOverdueItemsFirst(t *testing.T) {
 	if status != http.StatusOK {
 		t.Errorf("got status %d", status)
 	}
-	assertContainsInOrder(t, page, "2 overdue, 2 unacknowledged", "items/ops/d-very-late", "2 hours late", "items/ops/c-late", "items/ops/e-soon", "items/ops/b-later", "1 completed or cancelled deadline")
+	assertContainsInOrder(t, page, "2 overdue, 2 unacknowledged", "items/ops/d-very-late", "2 hours late", "items/ops/c-late", "items/ops/e-soon", "items/ops/b-later", "1 finished deadline")
 	if strings.Contains(page, "f-elsewhere") {
 		t.Error("the board shows an item from another namespace")
 	}

@@ -46,7 +46,7 @@ func TestWholeDayIsDueTodayUntilItEndsInItsZone(t *testing.T) {
 		makeAllDay("begun", "America/Los_Angeles", 31), makeAllDay("ending", "Pacific/Pago_Pago", 30),
 		makeContract("timed", day(31).Add(4*time.Hour))))
 
-	expectTexts(t, get(""), "1 overdue, 1 unacknowledged, 3 due today", "1 day late", ">30 Nov<", "!29 Nov")
+	expectTexts(t, get(""), "1 overdue, 1 unacknowledged, 4 due today", "1 day late", ">30 Nov<", "!29 Nov")
 	if got := strings.Count(get(""), "<h2>Due today"); got != 1 {
 		t.Errorf("got %d headings for today, want 1", got)
 	}

@@ -7,6 +7,7 @@ import (
 	"context"
 	"io"
 	"maps"
+	"mime"
 	"net/http"
 	"time"
 
@@ -17,8 +18,8 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/kube/lister"
-	"github.com/workitem-operator/workitem-operator/internal/rules/itemquery"
 	"github.com/workitem-operator/workitem-operator/internal/view/report"
+	"github.com/workitem-operator/workitem-operator/internal/view/workbook"
 )
 
 // download is a file format in which the team board exports the items that match the filters.
@@ -40,9 +41,10 @@ const maxListsByNamespace = 10
 const calendarPath = "calendar.ics"
 
 var downloads = []download{
-	{"report.html", "Report", "To read or print", "text/html", (*report.Report).WriteHTML},
-	{"report.csv", "Spreadsheet", "A CSV file", "text/csv", writeCSV},
-	{calendarPath, "Calendar", "With schedules, without later renewals", "text/calendar", (*report.Report).WriteCalendar},
+	{"report.html", "Report", "To read or print", "text/html; charset=utf-8", (*report.Report).WriteHTML},
+	{"report.xlsx", "Spreadsheet", "For Excel or LibreOffice", workbook.ContentType, workbook.Write},
+	{"report.csv", "CSV file", "For other programs", "text/csv; charset=utf-8", writeCSV},
+	{calendarPath, "Calendar", "One event for each deadline", "text/calendar; charset=utf-8", (*report.Report).WriteCalendar},
 }
 
 func writeCSV(r *report.Report, w io.Writer) error { return r.WriteCSV(w, ',') }
@@ -66,8 +68,8 @@ func (t *teamBoard) sendDownload(
 	if err != nil {
 		return err
 	}
-	w.Header().Set("Content-Type", file.contentType+"; charset=utf-8")
-	w.Header().Set("Content-Disposition", `attachment; filename="`+file.path+`"`)
+	w.Header().Set("Content-Type", file.contentType)
+	w.Header().Set("Content-Disposition", mime.FormatMediaType("attachment", map[string]string{"filename": nameFile(file, &v.query)}))
 	w.Header().Set("Cache-Control", "no-store")
 	w.Header().Set("X-Content-Type-Options", "nosniff")
 	_, _ = io.Copy(w, content) // An error means that the client has disconnected.
@@ -86,16 +88,14 @@ func (t *teamBoard) export(ctx context.Context, file download, inv *inventory, v
 		return nil, ctx.Err()
 	}
 
-	selected := newSelection(viewer, v, inv.now)
 	out := report.New(report.Options{
-		Now:        inv.now,
-		TimeZone:   report.FindZoneName(inv.now),
-		Selector:   labels.Everything(),
-		Period:     selected.period,
-		StartsNow:  v.isNow(itemquery.ParamDueFrom),
-		Scope:      selected.describe(t.describeUser(viewer.Name)),
-		UserPrefix: t.userPrefix,
-		Filter:     selected.isMatch,
+		Query:        v.query,
+		TimeZone:     report.FindZoneName(inv.now),
+		HasScheduled: file.path == calendarPath,
+		Selector:     labels.Everything(),
+		Scope:        t.describeSelection(viewer, v),
+		UserPrefix:   t.userPrefix,
+		Filter:       viewer.isListed,
 	})
 
 	// The items come from the API server, because the mirror omits their histories.
@@ -122,6 +122,12 @@ func (t *teamBoard) export(ctx context.Context, file download, inv *inventory, v
 		out.CheckRetention(f.schedule) // Adds a warning if the schedule's keepFinished may have deleted items.
 		if file.path != calendarPath {
 			continue // Only the calendar includes scheduled work.
+		}
+		if f.idle != nil {
+			if f.idle.HasProblem {
+				out.MarkUpcomingIncomplete()
+			}
+			continue // The list omits its work too.
 		}
 		// An error means that some of this schedule's items are missing. The rest of the calendar is still exported.
 		if err := out.AddSchedule(f.schedule); err != nil {

@@ -68,7 +68,7 @@ func (f *itemForm) isSubmitted() bool { return f.req.Method == http.MethodPost }
 
 func (f *itemForm) buildFields() ui.DeadlineForm {
 	page := ui.DeadlineForm{
-		Frame: f.board.buildUserFrame(f.user), Values: f.Values, Problems: f.problems, Hidden: map[string]string{fieldToken: f.token},
+		Frame: f.board.buildUserFrame(f.req, f.user), Values: f.Values, Problems: f.problems, Hidden: map[string]string{fieldToken: f.token},
 	}
 	for _, priority := range boarditem.Priorities {
 		name := string(priority)

@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"net/http"
 	"net/url"
+	"strconv"
 	"strings"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -24,16 +25,18 @@ func (b *server) buildFrame(homeURL string) ui.Frame {
 	return ui.Frame{HomeURL: homeURL, Zone: report.FindZoneName(b.Clock.Now())}
 }
 
-// buildUserFrame returns the frame for a signed-in user.
-func (t *teamBoard) buildUserFrame(user *signin.User) ui.Frame {
+// buildUserFrame returns the frame for a signed-in user. Its links keep the filters of the list from which the user came.
+func (t *teamBoard) buildUserFrame(req *http.Request, user *signin.User) ui.Frame {
 	frame := t.buildFrame("/")
 	frame.Login = t.describeUser(user.Name)
 	frame.User = cmp.Or(user.DisplayName, frame.Login)
-	frame.Views = []ui.Choice{
-		{Label: "Mine", Value: "/?" + paramMine + "=true"},
-		{Label: "Team", Value: "/?" + paramMine + "=false"},
-		{Label: "Months", Value: "/" + monthsPath},
+	list, _ := url.ParseQuery(req.URL.Query().Get(paramList)) // A malformed query only loses filters.
+	list.Del(paramPage)
+	link := func(label, path string, isMine bool) ui.Choice {
+		list.Set(paramMine, strconv.FormatBool(isMine))
+		return ui.Choice{Label: label, Value: "/" + path + "?" + list.Encode()}
 	}
+	frame.Views = []ui.Choice{link("Mine", listPath, true), link("Team", listPath, false), link("Months", monthsPath, false)}
 	return frame
 }
 

@@ -6,7 +6,6 @@ package board
 import (
 	"slices"
 
-	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/itemquery"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 )
@@ -21,10 +20,11 @@ const (
 	groupMonth    group = "Next 30 days"
 	groupLater    group = "Later"
 	groupUndated  group = "No due date"
+	groupMissed   group = "Missed or skipped"
 	groupFinished group = "Finished"
 )
 
-var groupOrder = []group{groupOverdue, groupToday, groupWeek, groupMonth, groupLater, groupUndated, groupFinished}
+var groupOrder = []group{groupOverdue, groupToday, groupWeek, groupMonth, groupLater, groupUndated, groupMissed, groupFinished}
 
 // sortByGroup makes the entries of each group adjacent, and keeps their order within it. Urgency alone does not do that: in the
 // morning, an item at 08:00 comes before an all-day item that notifies at 09:00.
@@ -40,16 +40,12 @@ func (inv *inventory) sortByGroup(entries []itemquery.Entry, isDescending bool) 
 	return slices.Concat(groups...)
 }
 
-// countDaysUntil counts in the time zone in which an entry's date is shown.
-func (inv *inventory) countDaysUntil(e itemquery.Entry) int {
-	now := deadline.CalendarOf(e.Item).In(inv.now, inv.now.Location())
-	return ui.CountDays(now, e.Due)
-}
-
 // findGroup returns the group of an entry. It counts calendar days, so that one date is not split between two upcoming groups.
 func (inv *inventory) findGroup(e itemquery.Entry) group {
 	switch {
-	case isFinished(e):
+	case e.Phase == itemquery.PhaseMissed || e.Phase == itemquery.PhaseSkipped:
+		return groupMissed
+	case e.IsFinished():
 		return groupFinished
 	case inv.isOverdue(e):
 		return groupOverdue

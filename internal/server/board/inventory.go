@@ -4,7 +4,6 @@
 package board
 
 import (
-	"iter"
 	"maps"
 	"slices"
 	"strconv"
@@ -13,7 +12,6 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
-	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/itemquery"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
@@ -23,10 +21,12 @@ import (
 // schedules have yet to create. Requests share one inventory and must not modify it.
 type inventory struct {
 	now time.Time
-	// entries are the existing items and the next item that each schedule will create, sorted by urgency.
+	// timelines are those of the existing items, sorted by urgency.
+	timelines []itemquery.Timeline
+	// entries are the current deadlines of the existing items, and the next work of each schedule.
 	entries []itemquery.Entry
-	// later holds the items that schedules will create after those in entries.
-	later []itemquery.Entry
+	// isListed selects the deadlines that the user may see and has asked for.
+	isListed func(itemquery.Entry) bool
 	// schedules are sorted by namespace and name.
 	schedules []*forecast
 }
@@ -41,22 +41,69 @@ func (b *server) loadInventory() *inventory {
 		return b.inventory
 	}
 	objects := b.items.Objects()
-	inv := &inventory{now: now, entries: make([]itemquery.Entry, 0, len(objects))}
+	inv := &inventory{now: now, timelines: make([]itemquery.Timeline, 0, len(objects)), isListed: func(itemquery.Entry) bool { return true }}
 	for _, obj := range objects {
-		item, ok := obj.(*v1alpha1.WorkItem)
+		item, ok := obj.(*mirroredItem)
 		if !ok {
 			continue
 		}
-		if apiutil.IsDigest(item) {
+		if apiutil.IsDigest(item.WorkItem) {
 			continue // A digest summarizes other items and is not a task.
 		}
-		inv.entries = append(inv.entries, itemquery.NewEntry(item, now))
+		inv.timelines = append(inv.timelines, item.timeline.At(now))
 	}
-	b.addScheduledWork(inv)
-	byUrgency := &itemquery.Query{} // A query without a sort key sorts by urgency.
-	slices.SortFunc(inv.entries, byUrgency.Compare)
+	byUrgency := &itemquery.Query{Now: now} // A query without a sort key sorts by urgency.
+	slices.SortFunc(inv.timelines, func(x, y itemquery.Timeline) int { return byUrgency.Compare(x.Current, y.Current) })
+	for i := range inv.timelines {
+		inv.entries = append(inv.entries, inv.timelines[i].Current)
+	}
+	inv.schedules = b.listForecasts(now)
+	for _, f := range inv.schedules {
+		planned, _ := b.selectPlanned(f, byUrgency)
+		inv.entries = append(inv.entries, planned...)
+	}
 	b.inventory = inv
 	return inv
+}
+
+// matches are the deadlines that a query selects, and the reasons why there may be more.
+type matches struct {
+	entries []itemquery.Entry
+	// gaps counts the items whose history may lack matching deadlines.
+	gaps int
+	// truncated has the recurring work that has too many dates.
+	truncated []truncation
+}
+
+// truncation is the first due time of recurring work that is omitted.
+type truncation struct {
+	title string
+	from  time.Time
+}
+
+// findMatches returns the listed deadlines that a query selects.
+func (b *server) findMatches(inv *inventory, q *itemquery.Query) matches {
+	var found matches
+	add := func(title string, selected []itemquery.Entry, omittedFrom time.Time) {
+		selected = slices.DeleteFunc(selected, func(e itemquery.Entry) bool { return !inv.isListed(e) })
+		found.entries = append(found.entries, selected...)
+		if len(selected) > 0 && !omittedFrom.IsZero() {
+			found.truncated = append(found.truncated, truncation{title: title, from: omittedFrom})
+		}
+	}
+	for i := range inv.timelines {
+		timeline := &inv.timelines[i]
+		selected := q.Select(timeline)
+		add(timeline.Current.Title, selected.Entries, selected.OmittedFrom)
+		if q.MayLack(timeline) && inv.isListed(timeline.Current) {
+			found.gaps++
+		}
+	}
+	for _, f := range inv.schedules {
+		planned, omittedFrom := b.selectPlanned(f, q)
+		add(f.schedule.Spec.Template.Spec.Title, planned, omittedFrom)
+	}
+	return found
 }
 
 // filterFor returns a copy of the inventory with only the entries and schedules that a viewer's overview includes.
@@ -65,7 +112,8 @@ func (inv *inventory) filterFor(viewer *viewer) *inventory {
 	return &inventory{
 		now:       inv.now,
 		entries:   filter(inv.entries, viewer.isListed),
-		later:     filter(inv.later, viewer.isListed),
+		timelines: inv.timelines,
+		isListed:  viewer.isListed,
 		schedules: filter(inv.schedules, isScheduleListed),
 	}
 }
@@ -85,39 +133,11 @@ func (inv *inventory) listIdleSchedules() (idle []ui.IdleSchedule) {
 	return idle
 }
 
-// forecastMatches returns the entries that match a view, including all scheduled work and the later dates of renewing items.
-// Those dates are not cached, because a weekly item has more than 50, and the default list shows none.
-func (inv *inventory) forecastMatches(v *view) iter.Seq[itemquery.Entry] {
-	return func(yield func(itemquery.Entry) bool) {
-		for _, entry := range slices.Concat(inv.entries, inv.later) {
-			for _, dated := range append(inv.listRenewals(entry), entry) {
-				if v.isMatch(dated) && !yield(dated) {
-					return
-				}
-			}
-		}
-	}
-}
-
-// listRenewals returns the later dates of a renewing item as scheduled work, up to the end of the final month.
-func (inv *inventory) listRenewals(e itemquery.Entry) []itemquery.Entry {
-	if !isRenewing(e) {
-		return nil
-	}
-	zone := deadline.CalendarOf(e.Item).In(e.Due, inv.now.Location()).Location()
-	end := datetime.EndOfDay(endOfFinalMonth(inv.now), zone)
-	var renewals []itemquery.Entry
-	for _, due := range deadline.ForecastRenewals(e.Item, end, inv.now) {
-		renewals = append(renewals, itemquery.Entry{Item: e.Item, Phase: itemquery.PhaseScheduled, Due: due})
-	}
-	return renewals
-}
-
 func isRenewing(e itemquery.Entry) bool {
-	return !isScheduled(e) && !isFinished(e) && deadline.HasRenewalInterval(e.Item)
+	return !e.IsScheduled() && !e.IsFinished() && deadline.HasRenewalInterval(e.Item)
 }
 
-// count returns the number of inv.entries for which isCounted is true. The scheduled work in inv.later is not counted.
+// count returns the number of inv.entries for which isCounted is true.
 func (inv *inventory) count(isCounted func(itemquery.Entry) bool) (n int) {
 	for _, entry := range inv.entries {
 		if isCounted(entry) {
@@ -138,12 +158,14 @@ func (inv *inventory) findTeams() map[string]bool {
 	return teams
 }
 
-// summarizeOverdue counts the overdue work, as in "3 overdue, 2 unacknowledged, 1 snoozed". It returns "" if there is none.
-// The board never claims that nothing is overdue, because the user may lack a role, or own work under another name.
-func (inv *inventory) summarizeOverdue() string {
+// summarizeOverdue counts the overdue work of the chosen teams, as in "3 overdue, 2 unacknowledged, 1 snoozed". It returns "" if
+// there is none. The board never claims that nothing is overdue, because the user may lack a role, or own work under
+// another name.
+func (inv *inventory) summarizeOverdue(q *itemquery.Query) string {
 	var parts []string
 	add := func(label string, isCounted func(itemquery.Entry) bool) {
-		if n := inv.count(isCounted); n > 0 {
+		n := inv.count(func(e itemquery.Entry) bool { return q.HasNamespace(e.Item.Namespace) && isCounted(e) })
+		if n > 0 {
 			parts = append(parts, strconv.Itoa(n)+" "+label)
 		}
 	}
@@ -165,22 +187,28 @@ func (inv *inventory) isOverdue(e itemquery.Entry) bool {
 	if e.Phase == v1alpha1.PhaseOverdue {
 		return true
 	}
-	if isFinished(e) || e.Due.IsZero() {
+	if e.IsFinished() || e.Due.IsZero() {
 		return false
 	}
 	return !e.Due.After(inv.now)
 }
 
-// isDueToday reports whether it is the day of unfinished all-day work.
+// isDueToday reports whether it is the day of unfinished work that is still on time.
 func (inv *inventory) isDueToday(e itemquery.Entry) bool {
-	return !isFinished(e) && deadline.CalendarOf(e.Item).IsDueToday(e.Due, inv.now)
+	if e.IsFinished() || e.Due.IsZero() || inv.countDaysUntil(e) != 0 {
+		return false
+	}
+	return deadline.CalendarOf(e.Item).IsAllDay || e.Due.After(inv.now)
 }
 
-func isFinished(e itemquery.Entry) bool {
-	return e.Phase == v1alpha1.PhaseCompleted || e.Phase == v1alpha1.PhaseCancelled
+// countDaysUntil counts in the time zone that decides an entry's day.
+func (inv *inventory) countDaysUntil(e itemquery.Entry) int {
+	return ui.CountDays(inv.nowInZoneOf(e), e.Due)
 }
 
-func isScheduled(e itemquery.Entry) bool { return e.Phase == itemquery.PhaseScheduled }
+func (inv *inventory) nowInZoneOf(e itemquery.Entry) time.Time {
+	return deadline.CalendarOf(e.Item).InOwnZone(inv.now, inv.now.Location())
+}
 
 func isImportant(e itemquery.Entry) bool {
 	return e.Priority() == v1alpha1.PriorityCritical || e.Priority() == v1alpha1.PriorityHigh

@@ -104,7 +104,7 @@ func (b *server) evictItemPages() {
 // succeeded, the user gets the earlier page with a warning. A deleted item always gets an error page.
 func (b *server) cachedResponse(entry *itemPage, key client.ObjectKey, listURL string) (int, ui.Page) {
 	frame := b.buildFrame(overviewLink)
-	frame.Views = []ui.Choice{{Label: "List", Value: listURL}, {Label: "Months", Value: overviewLink + monthsPath}}
+	frame.Views = []ui.Choice{{Label: "List", Value: listURL}, {Label: "Months", Value: overviewLink + monthsPath + strings.TrimPrefix(listURL, overviewLink)}}
 	page := entry.page
 	page.Frame = frame
 	page.BoardURL = listURL
@@ -139,7 +139,7 @@ func (b *server) isStale(entry *itemPage, key client.ObjectKey) bool {
 		return b.Clock.Since(entry.attemptTime) >= pendingRefreshInterval // Retry the failed read.
 	}
 	age := b.Clock.Since(entry.readTime)
-	mirrored := lookup[*v1alpha1.WorkItem](b.items, key)
+	mirrored := b.findItem(key)
 	if mirrored == nil || mirrored.ResourceVersion != entry.resourceVersion {
 		// The item has changed, or the mirror cannot show whether it has, as for an item outside the board's label selector.
 		return age >= minRefreshInterval

@@ -17,16 +17,8 @@ import (
 // pageSize is the number of rows on a page.
 const pageSize = 100
 
-// buildList returns the requested page of the matching entries, or nil if none matches.
-func (b *server) buildList(ctx context.Context, inv *inventory, v *view) *ui.List {
-	// By default, only the next item of each schedule is listed, because one daily schedule would fill several pages. A user who
-	// filters by due time sees the later items too.
-	var entries []itemquery.Entry
-	if v.query.HasDueRange() {
-		entries = slices.Collect(inv.forecastMatches(v))
-	} else {
-		entries = filter(inv.entries, v.isMatch)
-	}
+// buildList returns the requested page of the matching entries, or nil if there are none.
+func (b *server) buildList(ctx context.Context, inv *inventory, v *view, entries []itemquery.Entry) *ui.List {
 	slices.SortFunc(entries, v.query.Compare)
 	if len(entries) == 0 {
 		return nil

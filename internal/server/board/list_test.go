@@ -63,7 +63,7 @@ func TestListGroupsDeadlinesByDueDate(t *testing.T) {
 
 	assertOutline(t, get("?phase=All"), "Overdue (2)", "now", "snoozed", "Next 7 days (1)", "day-7", "Next 30 days (2)", "day-8", "day-30",
 		"Later (1)", "day-31", "No due date (1)", "undated", "Finished (1)", "done")
-	assertOutline(t, get("?due-to=2026-12-08&sort-by=-urgency"), "Next 7 days (1)", "day-7", "Overdue (2)", "snoozed", "now")
+	assertOutline(t, get("?due-to=2026-12-08&sort-by=-urgency"), "Finished (1)", "done", "Next 7 days (1)", "day-7", "Overdue (2)", "snoozed", "now")
 	assertOutline(t, get("?sort-by=title"), "day-30", "day-31", "day-7", "day-8", "now", "snoozed", "undated")
 }
 
@@ -87,7 +87,7 @@ func TestOwnerStartsOnTheirOwnDeadlines(t *testing.T) {
 	for _, path := range []string{findLink(t, start, "Team"), findLink(t, get("months"), "Team"), cleared, "?priority=Normal", "?reload=true"} {
 		assertOutline(t, get(path), "Overdue (1)", "other", "Next 7 days (1)", "own")
 	}
-	for path, want := range map[string]int{"report.csv": 2, findLink(t, start, "Spreadsheet"): 1} {
+	for path, want := range map[string]int{"report.csv": 2, findLink(t, start, "CSV file"): 1} {
 		if rows := summarizeRows(t, get(path)); len(rows) != want {
 			t.Errorf("%s has %q, want %d rows", path, rows, want)
 		}

@@ -78,9 +78,10 @@ func (b *server) startOutboxMirror(ctx context.Context, namespace string) {
 		List:    &v1alpha1.NotificationOutboxList{},
 		Options: &client.ListOptions{Namespace: namespace, FieldSelector: inspect.UnfinishedOutboxes},
 	}
-	b.outboxes = newMirror(outboxes, &v1alpha1.NotificationOutbox{}, b.Clock, func(ob *v1alpha1.NotificationOutbox) {
+	b.outboxes = newMirror(outboxes, &v1alpha1.NotificationOutbox{}, b.Clock, func(ob *v1alpha1.NotificationOutbox) client.Object {
 		// Drop the message, which can be 20 kB. The delivery status needs the format, to compare it with the provider's type.
 		ob.Spec.Payload = v1alpha1.Payload{Format: ob.Spec.Payload.Format}
+		return ob
 	})
 	b.Warn(inspect.IncompleteStatusWarning, b.outboxes.Start(ctx)) // Warn does nothing if Start succeeds.
 }

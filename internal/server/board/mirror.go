@@ -47,9 +47,9 @@ type mirror struct {
 }
 
 // newMirror returns a mirror of the objects that source selects. example is an empty object of their type. To save memory, the
-// mirror removes the managed fields from each object, and then calls trim to remove any other fields that the board does not
-// need. It does so page by page, so a list never holds all objects in full.
-func newMirror[T client.Object](source *lister.ListWatcher, example T, clk clock.PassiveClock, trim func(T)) *mirror {
+// mirror removes the managed fields from each object, and then stores the result of trim, which removes any other fields that the
+// board does not need. It does so page by page, so a list never holds all objects in full.
+func newMirror[T client.Object](source *lister.ListWatcher, example T, clk clock.PassiveClock, trim func(T) client.Object) *mirror {
 	m := &mirror{source: source, clock: clk, firstList: make(chan error, 1)}
 	listWatch := &cache.ListWatch{ListWithContextFunc: m.listPage, WatchFuncWithContext: m.startWatch}
 	m.informer = kube.NewReportingInformer(listWatch, example, 0, cache.Indexers{}, m.recordWatch) // 0 disables periodic resyncs.
@@ -60,7 +60,7 @@ func newMirror[T client.Object](source *lister.ListWatcher, example T, clk clock
 	_ = m.informer.SetTransform(func(obj any) (any, error) {
 		if typed, ok := obj.(T); ok {
 			trimManagedFields(typed)
-			trim(typed)
+			return trim(typed), nil
 		}
 		return obj, nil
 	})

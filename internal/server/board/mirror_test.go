@@ -39,7 +39,7 @@ func TestMirror_IsStaleFromAWatchWithoutResponseUntilTheLastPage(t *testing.T) {
 		},
 	})
 	source := &lister.ListWatcher{Client: c, List: &v1alpha1.WorkItemList{}, Options: &client.ListOptions{}}
-	m := newMirror(source, &v1alpha1.WorkItem{}, clock.RealClock{}, func(*v1alpha1.WorkItem) {})
+	m := newMirror(source, &v1alpha1.WorkItem{}, clock.RealClock{}, func(item *v1alpha1.WorkItem) client.Object { return item })
 	expectStale := func(step string, want bool) {
 		t.Helper()
 		if _, cause := m.StaleSince(); (cause != nil) != want {
@@ -91,7 +91,7 @@ func TestMirror_ReplacesAndReportsOnlyAStalledRequest(t *testing.T) {
 					t.Fatal(err)
 				}
 				source := &lister.ListWatcher{Client: c, List: &v1alpha1.WorkItemList{}, Options: &client.ListOptions{}}
-				m := newMirror(source, &v1alpha1.WorkItem{}, clock.RealClock{}, func(*v1alpha1.WorkItem) {})
+				m := newMirror(source, &v1alpha1.WorkItem{}, clock.RealClock{}, func(item *v1alpha1.WorkItem) client.Object { return item })
 				go func() { _ = m.Start(server.WithLogger(t.Context())) }()
 				wasStale := false
 				for range stall.RecoveryTime / time.Second {

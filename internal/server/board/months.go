@@ -4,91 +4,129 @@
 package board
 
 import (
+	"strconv"
 	"time"
 
+	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/itemquery"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 )
 
 const (
-	// monthCount is the number of months that are shown: the current one and the 12 after it.
-	monthCount  = 13
-	monthLayout = "January 2006"
+	monthsPerYear = 12
+	monthLayout   = "January 2006"
+	// maxYears is how far the months view goes forward and back.
+	maxYears = 100
 )
 
-// endOfFinalMonth returns the last second of the final month that the board shows, in the time zone of now.
-func endOfFinalMonth(now time.Time) time.Time {
-	startOfNext := time.Date(now.Year(), now.Month()+monthCount, 1, 0, 0, 0, 0, now.Location())
-	return startOfNext.Add(-time.Second)
+// monthRange is the months of one page, counted from the current one.
+type monthRange struct {
+	now         time.Time
+	first, last int
 }
 
-// buildMonths returns the table that counts the matching work by due time. It has a row for the overdue work, one for each
-// month, and one for all later work.
-//
-// Finished items never match: for this page, parseView ignores the phase parameter and selects activePhases.
-func buildMonths(inv *inventory, v *view) *ui.Months {
-	overdue := ui.Period{
-		Label:     "Overdue",
-		IsOverdue: true,
-		URL:       v.buildURL(listPath, map[string]string{itemquery.ParamDueTo: "now"}),
+// newMonthRange returns twelve months. The first page also has the current one, so that it shows a whole year ahead.
+func newMonthRange(now time.Time, years int) monthRange {
+	r := monthRange{now: now, first: years * monthsPerYear, last: (years + 1) * monthsPerYear}
+	if years < 0 {
+		r.last--
 	}
-	upcoming := listPeriods(inv.now, v)
-	for entry := range inv.forecastMatches(v) {
-		if entry.Due.IsZero() {
-			continue
+	if years > 0 {
+		r.first++
+	}
+	return r
+}
+
+// firstDay returns the first day of a month, as a date in UTC.
+func (r monthRange) firstDay(month int) time.Time {
+	return time.Date(r.now.Year(), r.now.Month()+time.Month(month), 1, 0, 0, 0, 0, time.UTC)
+}
+
+func (r monthRange) lastDay(month int) time.Time { return r.firstDay(month+1).AddDate(0, 0, -1) }
+
+// findMonth returns the month of an entry's day in its own zone.
+func (r monthRange) findMonth(e itemquery.Entry) int {
+	due := deadline.CalendarOf(e.Item).InOwnZone(e.Due, r.now.Location())
+	month := (due.Year()-r.now.Year())*monthsPerYear + int(due.Month()-r.now.Month())
+	return max(month, r.first) // 31 March is still today in Honolulu when April begins in Berlin.
+}
+
+// buildMonths returns the table that counts the matching deadlines by month. Past years count all deadlines. The other pages
+// count the unfinished ones, and end with a row for later work. The first page starts with a row for overdue work.
+func (b *server) buildMonths(inv *inventory, v *view) (*ui.Months, matches) {
+	months := newMonthRange(inv.now, v.years)
+	zone := inv.now.Location()
+	query := v.query
+	query.HasForecast = true
+	query.DueTo = datetime.EndOfDay(months.lastDay(months.last), zone)
+	if v.years != 0 {
+		query.DueFrom = datetime.StartOfDay(months.firstDay(months.first), zone)
+	}
+	out := &ui.Months{Caption: "Unfinished work by month"}
+	phases := unfinishedPhases
+	if v.years < 0 {
+		out.Caption = "All deadlines by month"
+		query.Phases = allPhases
+		phases = itemquery.AllPhases
+	}
+	links := v.withoutListParams()
+	linkTo := func(from, to string) string {
+		return links.buildURL(listPath, map[string]string{itemquery.ParamPhase: phases, itemquery.ParamDueFrom: from, itemquery.ParamDueTo: to})
+	}
+
+	for month := months.first; month <= months.last; month++ {
+		from := months.firstDay(month).Format(time.DateOnly)
+		if month == 0 {
+			from = "now" // The first row counts the overdue work.
 		}
-		period := &overdue
-		if !inv.isOverdue(entry) {
-			due := deadline.CalendarOf(entry.Item).In(entry.Due, inv.now.Location())
-			period = &upcoming[findPeriodIndex(due, inv.now)]
-		}
-		period.Total++
-		if isImportant(entry) {
-			period.Important++
-		}
-		if isScheduled(entry) {
-			period.Scheduled++
+		url := linkTo(from, months.lastDay(month).Format(time.DateOnly))
+		out.Periods = append(out.Periods, ui.Period{Label: months.firstDay(month).Format(monthLayout), URL: url})
+	}
+	overdue := ui.Period{Label: "Overdue", IsOverdue: true, URL: links.buildURL(listPath, map[string]string{itemquery.ParamDueTo: "now"})}
+	found := b.findMatches(inv, &query)
+	for _, entry := range found.entries {
+		if v.years == 0 && inv.isOverdue(entry) {
+			countIn(&overdue, entry)
+		} else {
+			countIn(&out.Periods[months.findMonth(entry)-months.first], entry)
 		}
 	}
-	out := &ui.Months{Periods: append([]ui.Period{overdue}, upcoming...)}
+	if v.years == 0 {
+		out.Periods = append([]ui.Period{overdue}, out.Periods...)
+	}
 	for _, period := range out.Periods {
 		out.Largest = max(out.Largest, period.Total)
 	}
-	return out
-}
 
-// findPeriodIndex returns the row for a future due time, as an index into the result of listPeriods: 0 for the current month,
-// 1 for the next month, and so on.
-func findPeriodIndex(due, now time.Time) int {
-	monthsAhead := (due.Year()-now.Year())*12 + int(due.Month()-now.Month())
-	monthsAhead = max(monthsAhead, 0)   // 31 March is still today in Honolulu when April begins in Berlin.
-	return min(monthsAhead, monthCount) // The last row is "Later".
-}
-
-// listPeriods returns a row for each month and a last row, "Later". The caller fills in the counts. Each row links to the list
-// view, filtered to the dates of that row.
-func listPeriods(now time.Time, v *view) []ui.Period {
-	periods := make([]ui.Period, monthCount+1)
-	for i := range periods {
-		isCurrentMonth := i == 0
-		isLater := i == monthCount
-		// Use noon, because daylight saving time skips midnight in some time zones.
-		firstDay := time.Date(now.Year(), now.Month()+time.Month(i), 1, 12, 0, 0, 0, now.Location())
-
-		// The link sets no phase, so that a download from the list has the month's finished deadlines too.
-		filters := map[string]string{itemquery.ParamDueFrom: firstDay.Format(time.DateOnly)}
-		if isCurrentMonth {
-			filters[itemquery.ParamDueFrom] = "now" // The first row counts the overdue work.
+	if v.years >= 0 {
+		firstDay := months.firstDay(months.last + 1)
+		later := ui.Period{Label: "Later", URL: linkTo(firstDay.Format(time.DateOnly), "")}
+		query.DueFrom, query.DueTo = datetime.StartOfDay(firstDay, zone), time.Time{}
+		for _, entry := range b.findMatches(inv, &query).entries {
+			countIn(&later, entry)
 		}
-		if isLater {
-			periods[i].Label = "Later"
-		} else {
-			periods[i].Label = firstDay.Format(monthLayout)
-			lastDay := firstDay.AddDate(0, 1, -1)
-			filters[itemquery.ParamDueTo] = lastDay.Format(time.DateOnly)
-		}
-		periods[i].URL = v.buildURL(listPath, filters)
+		out.Periods = append(out.Periods, later)
 	}
-	return periods
+	out.PreviousURL = v.buildYearURL(v.years - 1)
+	out.NextURL = v.buildYearURL(v.years + 1)
+	return out, found
+}
+
+func countIn(period *ui.Period, e itemquery.Entry) {
+	period.Total++
+	if isImportant(e) {
+		period.Important++
+	}
+	if e.IsScheduled() {
+		period.Scheduled++
+	}
+}
+
+// buildYearURL returns the link to a page of the months view, or "" if there is no such page.
+func (v *view) buildYearURL(years int) string {
+	if max(years, -years) > maxYears {
+		return ""
+	}
+	return v.buildURL(monthsPath, map[string]string{paramYears: strconv.Itoa(years)})
 }

@@ -8,6 +8,7 @@ import (
 	"crypto/sha256"
 	"fmt"
 	"maps"
+	"net/http"
 	"slices"
 	"strings"
 	"time"
@@ -27,7 +28,7 @@ type noAccessKey [sha256.Size]byte
 // explainNoAccess returns the "No access" page, or nil if the user may list items somewhere. The board cannot list namespaces
 // or role bindings, so it checks the whole cluster, the namespaces that it has objects of, and the requested namespace, which
 // may be empty.
-func (t *teamBoard) explainNoAccess(ctx context.Context, user *signin.User, requested string) (ui.Page, error) {
+func (t *teamBoard) explainNoAccess(req *http.Request, user *signin.User, requested string) (ui.Page, error) {
 	namespaces := map[string]bool{}
 	for _, cached := range slices.Concat(t.items.Objects(), t.schedules.Objects()) {
 		if obj, ok := cached.(metav1.Object); ok {
@@ -39,7 +40,7 @@ func (t *teamBoard) explainNoAccess(ctx context.Context, user *signin.User, requ
 	}
 	isBoardEmpty := len(namespaces) == 0 // Never for a link to an item, where it would reveal that the item does not exist.
 	namespaces[metav1.NamespaceAll] = true
-	readable, err := t.access.filterNamespaces(ctx, user, itemsResource, namespaces)
+	readable, err := t.access.filterNamespaces(req.Context(), user, itemsResource, namespaces)
 	if err != nil || len(readable) > 0 {
 		return nil, err
 	}
@@ -48,7 +49,7 @@ func (t *teamBoard) explainNoAccess(ctx context.Context, user *signin.User, requ
 		t.logNoAccess(user)
 	}
 	page := ui.NoAccess{
-		Frame:        t.buildUserFrame(user),
+		Frame:        t.buildUserFrame(req, user),
 		IsBoardEmpty: isBoardEmpty,
 		User:         user.Name,
 		Groups:       user.Groups,

@@ -23,12 +23,14 @@ func (b *server) serveOverview(ctx context.Context, inv *inventory, v *view, par
 	out := ui.Board{
 		Title:       "All deadlines",
 		Scope:       b.scope,
-		Summary:     inv.summarizeOverdue(),
+		Summary:     inv.summarizeOverdue(&v.query),
 		Warning:     b.describeStaleMirrors(),
 		Toolbar:     v.buildToolbar(parseErr),
 		IsReloading: v.params.Has(paramReload),
 		ReloadURL:   v.buildReloadToggleURL(),
 	}
+	owners := b.listOwnersOf(inv)
+	out.Toolbar.Owners = owners
 	out.Toolbar.Teams = v.buildTeamMenu(inv.listTeams())
 	if parseErr != nil {
 		resetURL := v.withoutFilters().buildURL(v.path, map[string]string{itemquery.ParamSortBy: ""})
@@ -36,18 +38,21 @@ func (b *server) serveOverview(ctx context.Context, inv *inventory, v *view, par
 		return http.StatusBadRequest, out
 	}
 	out.URL = v.buildCurrentURL()
+	var found matches
 	if v.path == monthsPath {
 		out.Title = "Deadlines by month"
-		out.Months = buildMonths(inv, v)
+		out.Months, found = b.buildMonths(inv, v)
 		out.Notes = noteUndatedItems(inv, v)
 	} else {
-		out.List = b.buildList(ctx, inv, v)
+		found = b.findMatches(inv, &v.query)
+		out.List = b.buildList(ctx, inv, v, found.entries)
 		if out.List == nil {
 			out.Empty = explainEmptyList(v)
 		}
 		out.Notes = noteFinishedItems(inv, v)
 	}
-	out.Hints = listFilterHints(inv, v)
+	out.Notes = append(out.Notes, noteOmissions(found)...)
+	out.Hints = append(noteHiddenOverdue(inv, v), noteOtherOwners(owners, v)...)
 	out.Alerts = noteStalledSchedules(inv)
 	out.IdleSchedules = inv.listIdleSchedules()
 	out.Notes = append(out.Notes, b.listScheduleNotes(inv, v)...)
@@ -81,27 +86,34 @@ func explainEmptyList(v *view) *ui.EmptyList {
 	return &ui.EmptyList{Title: "No open deadlines"}
 }
 
-// listFilterHints reports how the filters could mislead: they hide overdue work, or name an owner that may be misspelled.
-func listFilterHints(inv *inventory, v *view) (hints []ui.Note) {
-	hidden := inv.count(func(e itemquery.Entry) bool { return inv.isOverdue(e) && !v.isMatch(e) })
-	if hidden > 0 {
-		hints = append(hints, ui.Note{
-			ID:       "hidden",
-			Text:     "The filters hide " + apiutil.Pluralize(hidden, "overdue deadline", "overdue deadlines") + ".",
-			LinkText: "Show all overdue",
-			URL:      v.withoutFilters().buildURL(listPath, map[string]string{itemquery.ParamDueTo: "now"}),
-		})
+// noteHiddenOverdue returns a hint if the filters hide overdue work, and nil otherwise.
+func noteHiddenOverdue(inv *inventory, v *view) []ui.Note {
+	hidden := inv.count(func(e itemquery.Entry) bool { return inv.isOverdue(e) && !v.query.IsMatch(e) })
+	if hidden == 0 {
+		return nil
 	}
+	return []ui.Note{{
+		ID:       "hidden",
+		Text:     "The filters hide " + apiutil.Pluralize(hidden, "overdue deadline", "overdue deadlines") + ".",
+		LinkText: "Show all overdue",
+		URL:      v.withoutFilters().buildURL(listPath, map[string]string{itemquery.ParamDueTo: "now"}),
+	}}
+}
 
-	assignee := v.query.Assignee
-	isNameGiven := assignee != nil && *assignee != "" // An empty name selects the unassigned items.
-	if isNameGiven && inv.count(v.query.HasAssignee) == 0 {
-		hints = append(hints, ui.Note{
-			ID:   "assignee",
-			Text: "No deadline has the owner “" + *assignee + "”. Check the spelling, or search for part of a name.",
+// noteOmissions returns the reasons why matching deadlines may be missing.
+func noteOmissions(found matches) (notes []ui.Note) {
+	if found.gaps > 0 {
+		histories := apiutil.Pluralize(found.gaps, "item has a gap in its history", "items have gaps in their histories")
+		notes = append(notes, ui.Note{ID: "gaps", Text: "Past deadlines may be missing, because " + histories + ". Reports mark these."})
+	}
+	for i, truncated := range found.truncated {
+		from := truncated.from.UTC().Format(time.RFC3339) // The page shows a UTC timestamp in the board's time zone.
+		notes = append(notes, ui.Note{
+			ID:   "truncated-" + strconv.Itoa(i),
+			Text: "“" + truncated.title + "” has too many dates to show. Its work is omitted from " + from + ".",
 		})
 	}
-	return hints
+	return notes
 }
 
 // noteStalledSchedules returns an alert if any schedules fail to create their items, and nil otherwise.
@@ -132,27 +144,30 @@ func noteUndatedItems(inv *inventory, v *view) []ui.Note {
 		ID:       "undated",
 		Text:     "Not counted: " + apiutil.Pluralize(n, "deadline", "deadlines") + " without a due date.",
 		LinkText: "List them first",
-		URL:      v.buildURL(listPath, map[string]string{itemquery.ParamSortBy: "-" + string(itemquery.SortByDue)}),
+		URL:      v.withoutListParams().buildURL(listPath, map[string]string{itemquery.ParamSortBy: "-" + string(itemquery.SortByDue)}),
 	}}
 }
 
-// noteFinishedItems returns a note for the list view, which omits completed and cancelled items by default. The note gives the
-// number of such items that match the filters. The result is nil if there are none.
+// noteFinishedItems returns a note for the list view, which omits finished deadlines by default. The note gives the number of
+// those that match the filters. The result is nil if there are none.
 func noteFinishedItems(inv *inventory, v *view) []ui.Note {
-	if v.params.Has(itemquery.ParamPhase) {
-		return nil // The user has chosen which phases to list, so the default does not apply.
+	if !slices.Equal(v.query.Phases, activePhases) {
+		return nil // The user has chosen other phases, or a period.
 	}
 	finished := v.query
-	finished.Phases = []v1alpha1.WorkItemPhase{v1alpha1.PhaseCompleted, v1alpha1.PhaseCancelled}
-	n := inv.count(finished.IsMatch)
+	finished.Phases = itemquery.FinishedPhases
+	n := 0
+	for i := range inv.timelines {
+		n += len(filter(finished.Select(&inv.timelines[i]).Entries, inv.isListed))
+	}
 	if n == 0 {
 		return nil
 	}
 	return []ui.Note{{
 		ID:       "finished",
-		Text:     "Not listed: " + apiutil.Pluralize(n, "completed or cancelled deadline", "completed or cancelled deadlines") + ".",
-		LinkText: "Show finished",
-		URL:      v.buildURL(listPath, map[string]string{itemquery.ParamPhase: finishedPhases}),
+		Text:     "Not listed: " + apiutil.Pluralize(n, "finished deadline", "finished deadlines") + ".",
+		LinkText: "Show them too",
+		URL:      v.buildURL(listPath, map[string]string{itemquery.ParamPhase: itemquery.AllPhases}),
 	}}
 }
 
@@ -166,7 +181,7 @@ func (b *server) listScheduleNotes(inv *inventory, v *view) (notes []ui.Note) {
 		message := b.describeMirrorFailure(cause)
 		notes = append(notes, ui.Note{ID: "unread", Text: "The upcoming work of schedules may be missing: " + message + "."})
 	}
-	if inv.count(isScheduled) == 0 && inv.count(isRenewing) == 0 {
+	if inv.count(itemquery.Entry.IsScheduled) == 0 && inv.count(isRenewing) == 0 {
 		return notes // There is no scheduled work to omit.
 	}
 	if v.path == listPath && !v.query.HasDueRange() {
@@ -175,23 +190,11 @@ func (b *server) listScheduleNotes(inv *inventory, v *view) (notes []ui.Note) {
 			Text: "Only the next date of recurring work is listed. Filter by due date to see more.",
 		})
 	}
-	// The months view, and a list that is filtered by due time, use the whole forecast of each schedule. A forecast ends with the
-	// final month, or earlier if it reaches maxScheduledItems.
-	finalMonth := endOfFinalMonth(inv.now).Format(monthLayout)
-	notes = append(notes, ui.Note{
-		ID:   "later",
-		Text: "Scheduled work after " + finalMonth + " is omitted, unless it is the next of its schedule.",
-	})
-	for i, f := range inv.schedules {
-		if f.OmittedFrom.IsZero() {
-			continue // This forecast was not cut off at maxScheduledItems.
-		}
-		title := f.schedule.Spec.Template.Spec.Title
-		from := f.OmittedFrom.UTC().Format(time.RFC3339) // The page shows a UTC timestamp in the board's time zone.
-		notes = append(notes, ui.Note{
-			ID:   "truncated-" + strconv.Itoa(i),
-			Text: "The schedule “" + title + "” has too many dates to show. Its work is omitted from " + from + ".",
-		})
+	if v.path == listPath && v.query.DueTo.IsZero() {
+		return append(notes, ui.Note{ID: "later", Text: "Recurring work is listed for one year. Set “Due to” to see more."})
+	}
+	if v.path == monthsPath && v.years >= 0 {
+		return append(notes, ui.Note{ID: "later", Text: "“Later” counts one more year of recurring work."})
 	}
 	return notes
 }

@@ -59,8 +59,8 @@ func TestBoard_ReportsWhatTheFiltersHide(t *testing.T) {
 	if strings.Contains(page, "filters hide") {
 		t.Error("the page of all overdue items reports hidden ones")
 	}
-	page = assertPage(t, b, "?search=done", 0, "No deadlines match", "Not listed: 1 completed or cancelled deadline.")
-	assertPage(t, b, findLink(t, page, "Show finished"), 1, "a-done", "Completed")
+	page = assertPage(t, b, "?search=done", 0, "No deadlines match", "Not listed: 1 finished deadline.")
+	assertPage(t, b, findLink(t, page, "Show them too"), 1, "a-done", "Completed")
 	assertPage(t, b, findLink(t, page, "Clear filters"), 5, "b-later", "undated", "No due date")
 	assertPage(t, b, "?assignee=adda", 0, "The filters hide 2 overdue deadlines.", "No deadline has the owner “adda”")
 	assertPage(t, b, "months", 15, "Not counted: 1 deadline without a due date.")
@@ -122,10 +122,9 @@ func TestBoard_ShowsScheduledWorkThatHasNoItem(t *testing.T) {
 	created := recurrence.NewItem(s, s.Spec.Each[0], time.Date(2026, 12, 15, 12, 0, 0, 0, time.UTC))
 	b := newBoard(t, interceptor.Funcs{}, s, created)
 
-	assertPage(t, b, "", 3, "items/ops/"+created.Name, "Scheduled", "for web", "2026-12-15T12:00:00Z",
-		"Scheduled", "for db", "2027-01-15T12:00:00Z", "Only the next date of recurring work is listed.")
+	assertPage(t, b, "", 2, "items/ops/"+created.Name, "Scheduled", "for web", "2026-12-15T12:00:00Z", "Only the next date of recurring work is listed.")
 	months := assertPage(t, b, "months", 15, "December 2026", "<td>2</td><td>0</td><td>1</td>", "December 2027", "<td>2</td><td>0</td><td>2</td>",
-		"Later", "<td>0</td>", "Scheduled work after December 2027 is omitted")
+		"Later", "<td>24</td>", "“Later” counts one more year")
 	assertPage(t, b, findLink(t, months, "December 2026"), 2)
 	assertPage(t, b, findLink(t, months, "March 2027"), 2, "2027-03-15T12:00:00Z")
 	assertPage(t, b, findLink(t, assertPage(t, b, "months?assignee=ada", 15), "March 2027"), 1, "for db")
@@ -137,7 +136,7 @@ func TestBoard_ForecastFollowsTheClock(t *testing.T) {
 	b := newBoard(t, interceptor.Funcs{}, makeSchedule("tick", "*/10 * * * *"))
 	assertPage(t, b, "", 1, "in 10 minutes", "2026-12-01T09:10:00Z")
 	b.Clock.(*clocktesting.FakeClock).Step(25 * time.Minute)
-	assertPage(t, b, "", 1, "1 overdue", "Not created by its schedule yet", "5 minutes late", "2026-12-01T09:20:00Z")
+	assertPage(t, b, "", 2, "1 overdue", "Not created by its schedule yet", "5 minutes late", "2026-12-01T09:20:00Z", "in 5 minutes")
 }
 
 func TestBoard_DoesNotForecastIdleSchedules(t *testing.T) {
@@ -157,7 +156,7 @@ func TestBoard_DoesNotForecastIdleSchedules(t *testing.T) {
 func TestBoard_BoundsTheForecastOfAFrequentSchedule(t *testing.T) {
 	t.Parallel()
 	b := newBoard(t, interceptor.Funcs{}, makeSchedule("tick", "* * * * *"))
-	assertPage(t, b, "months", 15, "December 2026", "<td>2000</td>", "The schedule “Title of tick” has too many dates", "2026-12-02T18:21:00Z")
+	assertPage(t, b, "months", 15, "December 2026", "<td>2000</td>", "“Title of tick” has too many dates", "2026-12-02T18:21:00Z")
 }
 
 func TestBoard_AppliesTheSelectorToTheItemsOfSchedules(t *testing.T) {
@@ -237,7 +236,7 @@ func TestBoard_ShowsTheDueTimeAndTheSnoozeSeparately(t *testing.T) {
 	assertPage(t, b, "?phase=Overdue", 0, "The filters hide 1 overdue deadline.")
 
 	b = newBoard(t, interceptor.Funcs{}, append(sampleItems(), makeSnoozedItem("late", -13, 7), makeSnoozedItem("early", 3, 7))...)
-	assertPage(t, b, "", 6, ">3 overdue, 2 unacknowledged, 1 snoozed<")
+	assertPage(t, b, "", 6, ">3 overdue, 2 unacknowledged, 1 snoozed, 2 due today<")
 }
 
 func TestBoard_CountsSnoozedItemsByTheirDueTime(t *testing.T) {

@@ -41,7 +41,7 @@ func TestOnlyTheHTMLReportHasTheWordingOfTheItemPage(t *testing.T) {
 	} {
 		expectTexts(t, get("report.html?phase=All&search="+name), texts...)
 	}
-	spreadsheet := get("report.csv?search=lease")
+	spreadsheet := get("report.csv?phase=All&search=lease")
 	for _, want := range []string{"Completed by ada", "Rescheduled to 2027-11-20", "Overdue notification sent"} {
 		if !strings.Contains(spreadsheet, want) {
 			t.Errorf("the spreadsheet lacks %q:\n%s", want, spreadsheet)
@@ -60,10 +60,10 @@ func TestDownloadDividesWholeDaysAtNowAsTheListDoes(t *testing.T) {
 		makeAllDay("tomorrow", "Pacific/Pago_Pago", 31), makeContract("timed", day(31).Add(-time.Hour)), done))
 
 	for filters, want := range map[string]string{
-		"due-to=now":   "done ended timed",
-		"due-to=Now":   "done ended timed",
+		"due-to=now":   "ended timed",
+		"due-to=Now":   "ended timed",
 		"due-to=today": "begun done ended ending notified timed tomorrow",
-		"due-from=now": "begun done ended ending notified timed tomorrow", // A period also has the work that is still overdue.
+		"due-from=now": "begun ending notified tomorrow",
 	} {
 		var names []string
 		for _, row := range summarizeRows(t, get("report.csv?"+filters)) {

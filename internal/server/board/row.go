@@ -5,6 +5,7 @@ package board
 
 import (
 	"context"
+	"strconv"
 	"time"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -35,15 +36,16 @@ func (b *server) buildRows(ctx context.Context, inv *inventory, entries []itemqu
 	return rows
 }
 
-// buildRow returns the row of an existing item, or of an item that a schedule has yet to create. The caller holds b.mu.
+// buildRow returns the row of a deadline. The caller holds b.mu.
 func (b *server) buildRow(ctx context.Context, inv *inventory, entry itemquery.Entry) ui.Row {
 	item := entry.Item
 	calendar := deadline.CalendarOf(item)
 	row := ui.Row{
-		Title:     item.Spec.Title,
-		Subject:   item.Labels[v1alpha1.LabelEntry],
-		IsOverdue: inv.isOverdue(entry),
-		Owner:     b.describeUser(item.Spec.Assignee),
+		Title:       entry.Title,
+		IsScheduled: entry.IsScheduled(),
+		Subject:     item.Labels[v1alpha1.LabelEntry],
+		IsOverdue:   inv.isOverdue(entry),
+		Owner:       b.describeUser(entry.Assignee),
 	}
 	if b.allNamespaces {
 		row.Team = item.Namespace
@@ -55,16 +57,16 @@ func (b *server) buildRow(ctx context.Context, inv *inventory, entry itemquery.E
 		row.Due = ui.NewDueDay(calendar, entry.Due, inv.now)
 	}
 	switch {
-	case isFinished(entry):
+	case entry.IsFinished():
 		row.Outcome = string(entry.Phase)
 	case entry.Due.IsZero():
 		row.Distance = "No due date"
-	case inv.isDueToday(entry):
+	case calendar.IsDueToday(entry.Due, inv.now):
 		row.Distance = ui.DueToday
 	default:
-		row.Distance = ui.DescribeDueDistance(calendar, entry.Due, inv.now)
+		row.Distance = ui.DescribeDueDistance(calendar, entry.Due, inv.nowInZoneOf(entry))
 	}
-	if isScheduled(entry) {
+	if entry.Kind == itemquery.Planned {
 		if !entry.Due.After(inv.now) {
 			row.Problem = "Not created by its schedule yet"
 		}
@@ -72,6 +74,11 @@ func (b *server) buildRow(ctx context.Context, inv *inventory, entry itemquery.E
 	}
 
 	row.Link = "items/" + item.Namespace + "/" + item.Name
+	row.ID = row.Link
+	if entry.Kind != itemquery.Current {
+		row.ID += "@" + strconv.Itoa(entry.Index)
+		return row
+	}
 	d := deadline.Of(item)
 	if d.IsSnoozedAt(inv.now) {
 		row.SnoozeEnd = ui.NewDueDay(calendar, d.SnoozeEnd.Time, inv.now)
@@ -127,7 +134,7 @@ func (b *server) describeDeliveryProblem(entry itemquery.Entry, notice diagnosis
 	if notice == diagnosis.NoticePending && len(listDelayedProviders(entry.Item, now)) > 0 {
 		return "Notification waiting"
 	}
-	if isFinished(entry) || entry.Due.IsZero() {
+	if entry.IsFinished() || entry.Due.IsZero() {
 		return ""
 	}
 	if notice == diagnosis.NoticeNobody {

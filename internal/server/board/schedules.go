@@ -11,20 +11,22 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/lru"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/itemquery"
 	"github.com/workitem-operator/workitem-operator/internal/rules/recurrence"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 )
 
 const (
-	// maxScheduledItems bounds the forecast of one schedule, which can be due every minute.
-	maxScheduledItems = 2000
 	// forecastTTL is the longest time for which the forecast of an unchanged schedule is reused.
 	forecastTTL = time.Hour
+	// cachedWindows fits the default list, the two ranges of Months, and the lists of two periods.
+	cachedWindows = 5
 )
 
 // forecast is the work that one schedule has yet to create.
@@ -32,10 +34,15 @@ type forecast struct {
 	// schedule is the object in the mirror from which the forecast was built.
 	schedule *v1alpha1.WorkItemSchedule
 	expires  time.Time
-	// Forecast is empty if idle is set.
-	recurrence.Forecast
+	// windows maps a windowKey to its recurrence.Forecast, because an open page asks for the same range every few seconds.
+	windows *lru.Cache
 	// idle explains why the schedule is not creating items. It is nil if the schedule is creating them.
 	idle *ui.IdleSchedule
+}
+
+type windowKey struct {
+	from, to int64
+	exact    deadline.ExactBounds
 }
 
 // isCurrent reports whether the forecast can be reused for s, the schedule that the mirror has now.
@@ -45,9 +52,9 @@ func (f *forecast) isCurrent(s *v1alpha1.WorkItemSchedule, now time.Time) bool {
 	return isUnchanged && now.Before(f.expires)
 }
 
-// addScheduledWork adds all schedules to the inventory, with the items that they have yet to create. Each schedule's forecast of
-// those items is cached in b.forecasts until the schedule changes or the forecast expires. The caller holds b.mu.
-func (b *server) addScheduledWork(inv *inventory) {
+// listForecasts returns the forecasts of all schedules, sorted by namespace and name. Each is cached in b.forecasts until the
+// schedule changes or the forecast expires. The caller holds b.mu.
+func (b *server) listForecasts(now time.Time) []*forecast {
 	forecasts := map[client.ObjectKey]*forecast{}
 	for _, obj := range b.schedules.Objects() {
 		s, ok := obj.(*v1alpha1.WorkItemSchedule)
@@ -56,68 +63,70 @@ func (b *server) addScheduledWork(inv *inventory) {
 		}
 		key := client.ObjectKeyFromObject(s)
 		f := b.forecasts[key]
-		if f == nil || !f.isCurrent(s, inv.now) {
-			f = b.buildForecast(s, inv.now)
+		if f == nil || !f.isCurrent(s, now) {
+			f = b.buildForecast(s, now)
 		}
 		forecasts[key] = f
-		b.addForecast(inv, f)
 	}
 	b.forecasts = forecasts // This drops the forecasts of deleted schedules.
-	inv.schedules = slices.SortedFunc(maps.Values(forecasts), func(x, y *forecast) int {
+	return slices.SortedFunc(maps.Values(forecasts), func(x, y *forecast) int {
 		return cmp.Or(cmp.Compare(x.schedule.Namespace, y.schedule.Namespace), cmp.Compare(x.schedule.Name, y.schedule.Name))
 	})
 }
 
-// addForecast adds the items that one schedule has yet to create to the inventory. The earliest item goes to inv.entries, and the
-// others go to inv.later. If spec.each lists ada and bob, the schedule creates separate items for them, and the earliest item of
-// each goes to inv.entries.
-func (b *server) addForecast(inv *inventory, f *forecast) {
+// selectPlanned returns the matching items that a schedule has yet to create. omittedFrom is zero unless there are too many.
+func (b *server) selectPlanned(f *forecast, q *itemquery.Query) (planned []itemquery.Entry, omittedFrom time.Time) {
+	if f.idle != nil || !q.HasNamespace(f.schedule.Namespace) {
+		return nil, time.Time{}
+	}
 	// scheduleOf returns the name of the schedule that created an item, or "" if the item is missing or has no schedule.
 	scheduleOf := func(itemName string) string {
-		item := lookup[*v1alpha1.WorkItem](b.items, client.ObjectKey{Namespace: f.schedule.Namespace, Name: itemName})
+		item := b.findItem(client.ObjectKey{Namespace: f.schedule.Namespace, Name: itemName})
 		if item == nil {
 			return ""
 		}
 		return item.Labels[v1alpha1.LabelSchedule]
 	}
-	// f.Work is sorted by due time, so the first work seen for an entry of spec.each is its earliest. All work for one entry
-	// shares a Template pointer, so that pointer identifies the entry.
-	seenTemplates := map[*v1alpha1.WorkItem]bool{}
-	for _, work := range f.Work {
+	found, _ := f.findWork(recurrence.WindowOf(q, b.selector), q.Now) // An invalid schedule is idle.
+	for _, work := range found.Work {
 		// Choose returns the name that the item has or will get. Another schedule may have taken the usual name.
 		itemName := work.Names.Choose(scheduleOf)
 		if scheduleOf(itemName) != "" {
 			continue // The item already exists and has its own entry. The schedule's status does not record the item yet.
 		}
-		entry := itemquery.Entry{Item: work.Template, Phase: itemquery.PhaseScheduled, Due: work.Due}
-		if seenTemplates[work.Template] {
-			inv.later = append(inv.later, entry)
-			continue
+		if entry := itemquery.NewPlannedEntry(work.Template, work.Due); q.IsMatch(entry) {
+			planned = append(planned, entry)
 		}
-		seenTemplates[work.Template] = true
-		inv.entries = append(inv.entries, entry)
 	}
+	return planned, found.OmittedFrom
 }
 
-// buildForecast returns the items that a schedule will create, up to the end of the last month in the months view. The schedule's
-// next due time is always included, even if it is years away. If the schedule is not creating items, the forecast has the reason
-// instead.
+func (f *forecast) findWork(window recurrence.Window, now time.Time) (recurrence.Forecast, error) {
+	key := windowKey{from: window.From.Unix(), to: window.To.Unix(), exact: window.Exact}
+	cached, _ := f.windows.Get(key)
+	if work, ok := cached.(recurrence.Forecast); ok {
+		return work, nil
+	}
+	work, err := recurrence.ForecastWork(f.schedule, window, now)
+	f.windows.Add(key, work)
+	return work, err
+}
+
+// buildForecast returns the forecast of a schedule, with the reason if the schedule is not creating items.
 func (b *server) buildForecast(s *v1alpha1.WorkItemSchedule, now time.Time) *forecast {
-	f := &forecast{schedule: s, expires: now.Add(forecastTTL)}
+	f := &forecast{schedule: s, expires: now.Add(forecastTTL), windows: lru.New(cachedWindows)}
 	if !recurrence.HasSelectedWork(s, b.selector) {
 		// The schedule creates only digests, or items that the board's label selector excludes. The board ignores such a
 		// schedule, even if it is suspended or stalled.
 		return f
 	}
-	window := recurrence.Window{Selector: b.selector, To: endOfFinalMonth(now), HasNext: true, Limit: maxScheduledItems}
-	work, specErr := recurrence.ForecastWork(s, window, now)
+	work, specErr := f.findWork(recurrence.WindowOf(&itemquery.Query{Now: now}, b.selector), now)
 	f.idle = describeIdleSchedule(s, specErr)
 	if f.idle != nil {
 		f.idle.Title = s.Spec.Template.Spec.Title
 		f.idle.Name = b.formatName(s.Namespace, s.Name)
 		return f
 	}
-	f.Forecast = work
 	// The forecast becomes outdated when the planner creates the next items, at work.Expires. If there are no next items,
 	// that time is zero, and Earlier ignores it.
 	f.expires = apiutil.Earlier(f.expires, work.Expires)

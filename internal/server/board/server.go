@@ -60,14 +60,14 @@ func (b *server) startMirrors(ctx context.Context, options *client.ListOptions) 
 	b.selector = options.LabelSelector
 
 	items := &lister.ListWatcher{Client: b.Client, List: &v1alpha1.WorkItemList{}, Options: options}
-	b.items = newMirror(items, &v1alpha1.WorkItem{}, b.Clock, trimHistory)
+	b.items = newMirror(items, &v1alpha1.WorkItem{}, b.Clock, b.summarizeItem)
 
 	// The label selector is meant for items, so all schedules are listed. buildForecast applies the selector to the items that
 	// each schedule will create.
 	schedules := &lister.ListWatcher{
 		Client: b.Client, List: &v1alpha1.WorkItemScheduleList{}, Options: &client.ListOptions{Namespace: options.Namespace},
 	}
-	b.schedules = newMirror(schedules, &v1alpha1.WorkItemSchedule{}, b.Clock, func(*v1alpha1.WorkItemSchedule) {})
+	b.schedules = newMirror(schedules, &v1alpha1.WorkItemSchedule{}, b.Clock, func(s *v1alpha1.WorkItemSchedule) client.Object { return s })
 
 	if err := b.items.Start(ctx); err != nil {
 		return err

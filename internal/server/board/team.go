@@ -83,7 +83,7 @@ func (t *teamBoard) serveUser(w http.ResponseWriter, req *http.Request, user *si
 		return // routeUser has sent a download or a redirect.
 	}
 	if notice, isNotice := page.(ui.Notice); isNotice {
-		notice.Frame = t.buildUserFrame(user)
+		notice.Frame = t.buildUserFrame(req, user)
 		isTemporary := status == http.StatusServiceUnavailable || status == http.StatusTooManyRequests
 		if isTemporary && req.Method == http.MethodPost {
 			_ = req.ParseForm() // A malformed form has nothing to keep.

@@ -39,18 +39,25 @@ func (allowAll) Create(
 	return review, nil
 }
 
-// openTeam returns a function that gets a page as the user ada. The board has the cluster and the clock of the shell.
-func openTeam(t *testing.T, sh *clitest.Shell) func(path string) string {
+// openTeamHandler returns the board for the user ada. It has the cluster and the clock of the shell.
+func openTeamHandler(t *testing.T, sh *clitest.Shell) http.HandlerFunc {
 	t.Helper()
 	o := board.TeamOptions{
 		Options:    board.Options{Client: sh.Client, Clock: sh.Clock, Warn: func(string, error) {}},
 		SessionKey: []byte("0123456789abcdef0123456789abcdef"),
 		Reviewer:   auth.New(nil, allowAll{}),
 	}
-	handler, err := board.OpenTeam(t.Context(), o, &signin.User{Name: "oidc:ada", Aliases: []string{"ada"}})
+	handler, err := board.OpenTeam(t.Context(), o, &signin.User{Name: "oidc:ada", Aliases: []string{"ada", "Ada Lovelace"}})
 	if err != nil {
 		t.Fatal(err)
 	}
+	return handler
+}
+
+// openTeam returns a function that gets a page of openTeamHandler.
+func openTeam(t *testing.T, sh *clitest.Shell) func(path string) string {
+	t.Helper()
+	handler := openTeamHandler(t, sh)
 	return func(path string) string {
 		t.Helper()
 		w := httptest.NewRecorder()
@@ -139,8 +146,7 @@ func TestDownloadOfAPeriodHasTheDeadlinesOfTheExport(t *testing.T) {
 	get := openTeam(t, sh)
 	want := []string{
 		"cancelled 11-04 Cancelled", "completed 11-03 Completed late", "corrected 11-06 Completed on time", "corrected 11-07 Overdue",
-		"lost 11-09 Completed on time", "moved 11-02 Rescheduled", "renewed 11-20 Completed on time",
-		"renewed 12-05 Open", // It was reassigned in November.
+		"lost 11-09 Completed on time", "moved 11-02 Missed", "renewed 11-20 Completed on time",
 		"snoozed 11-21 Overdue", "undone 11-05 Overdue",
 		"weekly 11-01 Completed on time", "weekly 11-08 Completed on time", "weekly 11-15 Overdue",
 	}
@@ -174,11 +180,11 @@ func TestDownloadOfAPeriodAppliesOtherFiltersToEachDeadline(t *testing.T) {
 	for filters, want := range map[string]string{
 		"search=renewed&phase=Completed": "renewed 11-20 Completed on time",
 		"search=renewed&mine=true":       "renewed 11-20 Completed on time",
-		"assignee=bob":                   "renewed 12-05 Open",
+		"assignee=bob":                   "",
 		"priority=High&phase=Completed":  "weekly 11-01 Completed on time, weekly 11-08 Completed on time",
 		"phase=Cancelled":                "cancelled 11-04 Cancelled",
 		"phase=Overdue":                  "corrected 11-07 Overdue, undone 11-05 Overdue, weekly 11-15 Overdue",
-		"search=moved":                   "moved 11-02 Rescheduled",
+		"search=moved":                   "moved 11-02 Missed",
 		"acknowledged=true":              "",
 	} {
 		rows := summarizeRows(t, get("report.csv?due-from=2026-11-01&due-to=2026-11-30&"+filters))
@@ -188,11 +194,11 @@ func TestDownloadOfAPeriodAppliesOtherFiltersToEachDeadline(t *testing.T) {
 	}
 }
 
-func TestDownloadWithoutAPeriodHasTheListedItems(t *testing.T) {
+func TestDownloadWithoutAPeriodHasTheListedDeadlines(t *testing.T) {
 	t.Parallel()
 	sh := clitest.NewShell(t, interceptor.Funcs{}, makeContracts()...)
 	sh.Clock.SetTime(day(35))
-	want := []string{"renewed 11-20 Completed on time", "renewed 12-05 Open"}
+	want := []string{"renewed 12-05 Open"}
 	if diff := cmp.Diff(want, summarizeRows(t, openTeam(t, sh)("report.csv?assignee=bob"))); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
@@ -229,17 +235,19 @@ func TestPeriodCanBeDownloadedAfterAllItsItemsWereRenewed(t *testing.T) {
 	t.Parallel()
 	get := openTeam(t, clitest.NewShell(t, interceptor.Funcs{}, renew(makeContract("renewed", day(20)), day(19), day(400))))
 	page := get("?due-from=2026-11-01&due-to=2026-11-30")
-	assertContainsInOrder(t, page, "deadlines of this period", "No deadlines match")
+	assertContainsInOrder(t, page, "The deadlines in this list", "renewed", "Completed")
 	assertContainsInOrder(t, get(findLink(t, page, "Report")), "2026-11-01 to 2026-11-30", "Status: All", "ops/renewed", "Completed on time")
 }
 
-func TestDownloadOfAMonthHasItsFinishedDeadlines(t *testing.T) {
+func TestMonthLeadsToItsFinishedDeadlinesToo(t *testing.T) {
 	t.Parallel()
 	renewed := renew(makeContract("renewed", day(50)), day(19), day(400))
 	get := openTeam(t, clitest.NewShell(t, interceptor.Funcs{}, renewed, makeContract("untouched", day(51))))
 	december := get(findLink(t, get("months"), "December 2026"))
+	assertContainsInOrder(t, december, "Status: Unfinished", "untouched", "Not listed: 1 finished deadline.")
+	december = get(findLink(t, december, "Show them too"))
 	want := []string{"renewed 12-20 Completed on time", "untouched 12-21 Open"}
-	if diff := cmp.Diff(want, summarizeRows(t, get(findLink(t, december, "Spreadsheet")))); diff != "" {
+	if diff := cmp.Diff(want, summarizeRows(t, get(findLink(t, december, "CSV file")))); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
 }

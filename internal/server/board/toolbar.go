@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -16,8 +17,12 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 )
 
-// finishedPhases is the value of the status filter that selects finished items.
-const finishedPhases = "Completed,Cancelled"
+// The values of the status filter that select several phases.
+const (
+	unfinishedPhases = "Overdue,Open,Scheduled"
+	finishedPhases   = "Completed,Cancelled,Missed,Skipped,Unknown"
+	missedPhases     = "Missed,Skipped"
+)
 
 // listFields returns the empty fields of the Filters menu. The first choice of a field turns it off.
 func listFields() []ui.Field {
@@ -26,15 +31,17 @@ func listFields() []ui.Field {
 		priorities = append(priorities, ui.Choice{Label: string(priority), Value: string(priority)})
 	}
 	return []ui.Field{
-		{Name: itemquery.ParamAssignee, Label: "Owner", Type: "text"},
+		{Name: itemquery.ParamAssignee, Label: "Owner", Type: "text", HasOwners: true},
 		{Name: itemquery.ParamPhase, Label: "Status", Choices: []ui.Choice{
-			{Label: "Unfinished"},
+			{Label: "Unfinished, or all in a period"},
+			{Label: "Unfinished", Value: unfinishedPhases},
 			{Label: "Overdue, not snoozed", Value: string(v1alpha1.PhaseOverdue)},
 			{Label: "Upcoming or snoozed", Value: string(v1alpha1.PhaseOpen)},
 			{Label: "Scheduled", Value: string(itemquery.PhaseScheduled)},
 			{Label: "Finished", Value: finishedPhases},
 			{Label: "Completed", Value: string(v1alpha1.PhaseCompleted)},
 			{Label: "Cancelled", Value: string(v1alpha1.PhaseCancelled)},
+			{Label: string(groupMissed), Value: missedPhases},
 			{Label: "All", Value: itemquery.AllPhases},
 		}},
 		{Name: itemquery.ParamPriority, Label: "Priority", Choices: priorities},
@@ -76,7 +83,11 @@ func (v *view) buildToolbar(parseErr error) ui.Toolbar {
 	}
 
 	// Submitting the form replaces all URL parameters, so hidden fields carry over those that links have set.
-	for _, name := range []string{paramMine, paramTeam} {
+	carried := []string{paramMine, paramTeam}
+	if v.path == monthsPath {
+		carried = slices.Concat(carried, listOnlyParams, []string{paramYears})
+	}
+	for _, name := range carried {
 		if v.params.Has(name) {
 			toolbar.Hidden = append(toolbar.Hidden, ui.Field{Name: name, Value: v.params.Get(name)})
 		}

@@ -11,6 +11,8 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
+	"github.com/workitem-operator/workitem-operator/internal/rules/itemquery"
+	"github.com/workitem-operator/workitem-operator/internal/view/report"
 )
 
 // trimManagedFields saves memory in a mirror. An item keeps the fields until the operator has observed its last edit, because
@@ -20,6 +22,27 @@ func trimManagedFields(obj client.Object) {
 		return
 	}
 	obj.SetManagedFields(nil)
+}
+
+// mirroredItem is an item in a mirror. Its timeline takes the place of its history.
+type mirroredItem struct {
+	*v1alpha1.WorkItem
+
+	timeline itemquery.Timeline
+}
+
+func (b *server) summarizeItem(item *v1alpha1.WorkItem) client.Object {
+	timeline := report.NewTimeline(item, b.Clock.Now())
+	trimHistory(item)
+	return &mirroredItem{WorkItem: item, timeline: timeline}
+}
+
+// findItem returns an item from the mirror, or nil if it is not there.
+func (b *server) findItem(key client.ObjectKey) *v1alpha1.WorkItem {
+	if mirrored := lookup[*mirroredItem](b.items, key); mirrored != nil {
+		return mirrored.WorkItem
+	}
+	return nil
 }
 
 // trimHistory saves memory in a mirror, unless the item's row needs the history to show a problem or to know that one has ended.

@@ -42,7 +42,7 @@ func (t *teamBoard) serveUserItem(
 		page.Link = &ui.Link{Title: "Back to the deadline", URL: keepList(req, formatItemPath(key))}
 		response.Page = page
 	case ui.Confirmation:
-		page.Frame = t.buildUserFrame(user)
+		page.Frame = t.buildUserFrame(req, user)
 		response.Page = page
 	case ui.Item:
 		if page.Result == nil {
@@ -51,7 +51,7 @@ func (t *teamBoard) serveUserItem(
 			t.redirectToItem(w, req, key, *page.Result)
 			return 0, nil, nil
 		}
-		page.Frame = t.buildUserFrame(user)
+		page.Frame = t.buildUserFrame(req, user)
 		page.ListURL = findListURL(req)
 		if permitted.CanEdit {
 			page.EditURL = t.findEditURL(req, response.Item)
@@ -64,7 +64,7 @@ func (t *teamBoard) serveUserItem(
 
 // explainMissingItem returns the same page for a missing and a forbidden item, so that a user cannot find out which items exist.
 func (t *teamBoard) explainMissingItem(req *http.Request, user *signin.User, key client.ObjectKey) (ui.Page, error) {
-	page, err := t.explainNoAccess(req.Context(), user, key.Namespace)
+	page, err := t.explainNoAccess(req, user, key.Namespace)
 	if page != nil || err != nil {
 		return page, err
 	}
@@ -87,7 +87,7 @@ func (t *teamBoard) findVisibleItem(ctx context.Context, user *signin.User, key 
 	if err != nil || !readable[key.Namespace] {
 		return nil, err
 	}
-	if item := lookup[*v1alpha1.WorkItem](t.items, key); item != nil {
+	if item := t.findItem(key); item != nil {
 		return item, nil
 	}
 

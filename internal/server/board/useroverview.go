@@ -20,7 +20,7 @@ func (t *teamBoard) serveUserOverview(w http.ResponseWriter, req *http.Request, 
 		return 0, nil, err
 	}
 	if len(viewer.itemNamespaces) == 0 {
-		page, err := t.explainNoAccess(ctx, user, req.URL.Query().Get(paramTeam))
+		page, err := t.explainNoAccess(req, user, req.URL.Query().Get(paramTeam))
 		if err != nil {
 			return 0, nil, err
 		}
@@ -34,11 +34,12 @@ func (t *teamBoard) serveUserOverview(w http.ResponseWriter, req *http.Request, 
 
 	v, parseErr := parseView(path, req.URL.RawQuery, inv.now)
 	inv = viewer.selectEntries(inv, v)
+	t.addOwnerAliases(&v.query, inv, viewer)
 	if isDownload && parseErr == nil {
 		return 0, nil, t.sendDownload(ctx, w, file, inv, viewer, v)
 	}
 	status, page := t.serveOverview(ctx, inv, v, parseErr)
-	page.Frame = t.buildUserFrame(user)
+	page.Frame = t.buildUserFrame(req, user)
 	viewer.personalize(&page, v)
 	if t.canAdd(ctx, user, viewer.itemNamespaces) {
 		page.NewURL = "/" + newPath + v.encodeReturnQuery()

@@ -6,6 +6,7 @@ package board
 import (
 	"cmp"
 	"errors"
+	"fmt"
 	"maps"
 	"net/url"
 	"slices"
@@ -14,8 +15,6 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
-	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/itemquery"
 )
 
@@ -28,17 +27,20 @@ const (
 	paramReload = "reload"
 	// paramMine selects the items of the signed-in user.
 	paramMine = "mine"
+	// paramYears turns the pages of the months view. 0 is the one with the current month.
+	paramYears = "years"
 	// paramTeam selects the items of one or more namespaces.
 	paramTeam = "namespace"
 )
 
 var (
-	// activePhases are listed unless the user selects others.
+	// activePhases are listed unless the user selects others, or a period.
 	activePhases = []v1alpha1.WorkItemPhase{v1alpha1.PhaseOverdue, v1alpha1.PhaseOpen, itemquery.PhaseScheduled}
-	allPhases    = append(slices.Clone(activePhases), v1alpha1.PhaseCompleted, v1alpha1.PhaseCancelled)
+	allPhases    = slices.Concat(activePhases, itemquery.FinishedPhases)
 	// filterParams are the parameters that "Clear filters" removes.
 	filterParams = append(slices.Clone(itemquery.FilterParams), paramTeam)
-	// listOnlyParams are ignored by the months view, whose rows already divide the work by phase and due time.
+	// listOnlyParams are ignored by the months view, whose rows already divide the work by phase and due time. Its links back
+	// to the list keep them.
 	listOnlyParams = []string{itemquery.ParamPhase, itemquery.ParamDueFrom, itemquery.ParamDueTo, itemquery.ParamSortBy}
 )
 
@@ -46,11 +48,11 @@ var (
 // the URL.
 type view struct {
 	path string
-	// params has one value for each URL parameter that applies to the view and is not blank.
+	// params has one value for each URL parameter that is not blank.
 	params url.Values
 	query  itemquery.Query
 	page   int
-	now    time.Time
+	years  int
 	// isStart is true for the URL of the list without a query.
 	isStart bool
 }
@@ -58,7 +60,7 @@ type view struct {
 // parseView returns the view that a URL selects. If the URL is invalid, parseView returns a partly filled view with the error,
 // because the error page still shows the navigation links and the filter form.
 func parseView(path, rawQuery string, now time.Time) (*view, error) {
-	v := &view{path: path, params: url.Values{}, page: 1, now: now}
+	v := &view{path: path, params: url.Values{}, page: 1}
 	v.isStart = path == listPath && rawQuery == ""
 	if _, isDownload := findDownload(path); isDownload {
 		// A download takes the same filters as the list. If they are invalid, the user gets the list with the error instead of a file.
@@ -67,7 +69,7 @@ func parseView(path, rawQuery string, now time.Time) (*view, error) {
 	params, err := url.ParseQuery(rawQuery) // After an error, params still has the well-formed parameters.
 	for name, values := range params {
 		text := strings.TrimSpace(strings.Join(values, ",")) // phase=Open&phase=Overdue means phase=Open,Overdue.
-		if text != "" && v.isApplicable(name) {
+		if text != "" {
 			v.params.Set(name, text)
 		}
 	}
@@ -80,7 +82,21 @@ func parseView(path, rawQuery string, now time.Time) (*view, error) {
 			return v, &itemquery.ValueError{Param: paramPage, Value: text, Remedy: "use a number from 1"}
 		}
 	}
-	v.query, err = itemquery.Parse(v.params, allPhases, now)
+	if text := v.params.Get(paramYears); text != "" {
+		v.years, err = strconv.Atoi(text)
+		if err != nil || max(v.years, -v.years) > maxYears {
+			return v, &itemquery.ValueError{Param: paramYears, Value: text, Remedy: fmt.Sprintf("use a number from -%d to %[1]d", maxYears)}
+		}
+	}
+	applicable := maps.Clone(v.params)
+	maps.DeleteFunc(applicable, func(name string, _ []string) bool { return !v.isApplicable(name) })
+	v.query, err = itemquery.Parse(applicable, allPhases, now)
+	v.query.IsOpenAllDay = true
+	// Without a range, only the next date of recurring work is listed, because one daily schedule would fill several pages.
+	v.query.HasForecast = v.query.HasDueRange()
+	if len(v.query.Phases) == 0 && v.query.IsPeriod() {
+		v.query.Phases = allPhases // Its report would otherwise show that nothing was completed.
+	}
 	if len(v.query.Phases) == 0 {
 		v.query.Phases = activePhases
 	}
@@ -88,37 +104,6 @@ func parseView(path, rawQuery string, now time.Time) (*view, error) {
 		v.query.Namespaces = strings.Split(strings.ToLower(teams), ",")
 	}
 	return v, err
-}
-
-// isMatch reports whether an entry passes the filters. The board's links use the bound "now" to separate overdue work from the
-// rest, so for an all-day item it lies between yesterday and today in the item's time zone.
-func (v *view) isMatch(e itemquery.Entry) bool {
-	calendar := deadline.CalendarOf(e.Item)
-	if !calendar.IsAllDay {
-		return v.query.IsMatch(e)
-	}
-	query := v.query
-	e = withShownPhase(e, v.now)
-	if v.isNow(itemquery.ParamDueFrom) {
-		query.DueFrom = query.DueFrom.In(calendar.Zone)
-	}
-	if v.isNow(itemquery.ParamDueTo) {
-		today := datetime.StartOfDay(query.DueTo.In(calendar.Zone), calendar.Zone)
-		query.DueTo = today.Add(-time.Second)
-	}
-	return query.IsMatch(e)
-}
-
-// withShownPhase returns an entry for the status filter, for which all-day work is not overdue on its day.
-func withShownPhase(e itemquery.Entry, now time.Time) itemquery.Entry {
-	if e.Phase == v1alpha1.PhaseOverdue && deadline.CalendarOf(e.Item).IsDueToday(e.Due, now) {
-		e.Phase = v1alpha1.PhaseOpen
-	}
-	return e
-}
-
-func (v *view) isNow(param string) bool {
-	return strings.EqualFold(strings.TrimSpace(v.params.Get(param)), "now")
 }
 
 // isApplicable reports whether the view uses a URL parameter.
@@ -131,6 +116,9 @@ func (v *view) isApplicable(param string) bool {
 func (v *view) buildURL(path string, changes map[string]string) string {
 	params := maps.Clone(v.params)
 	params.Del(paramPage)
+	if path != monthsPath {
+		params.Del(paramYears)
+	}
 	for name, value := range changes {
 		if value == "" {
 			params.Del(name)
@@ -182,7 +170,18 @@ func (v *view) encodeReturnQuery() string {
 	return "?" + url.Values{paramList: {v.params.Encode()}}.Encode()
 }
 
-func (v *view) hasFilters() bool { return slices.ContainsFunc(filterParams, v.params.Has) }
+func (v *view) hasFilters() bool {
+	return slices.ContainsFunc(filterParams, func(name string) bool { return v.params.Has(name) && v.isApplicable(name) })
+}
+
+// withoutListParams returns a copy of the months view whose links lead to lists of what it counts.
+func (v *view) withoutListParams() *view {
+	counted := &view{path: v.path, params: maps.Clone(v.params)}
+	for _, name := range listOnlyParams {
+		counted.params.Del(name)
+	}
+	return counted
+}
 
 // sortKey returns the key by which the list is sorted.
 func (v *view) sortKey() itemquery.SortKey { return cmp.Or(v.query.SortBy, itemquery.SortByUrgency) }

@@ -52,14 +52,16 @@ func (user *viewer) isListed(e itemquery.Entry) bool {
 	if !user.itemNamespaces[e.Item.Namespace] {
 		return false
 	}
-	if isScheduled(e) && !user.scheduleNamespaces[e.Item.Namespace] {
+	if e.Kind == itemquery.Planned && !user.scheduleNamespaces[e.Item.Namespace] {
 		return false // The entry previews a future item, so it would reveal a schedule that the user may not list.
 	}
 	return !user.isMineOnly || user.isOwner(e)
 }
 
-func (user *viewer) isOwner(e itemquery.Entry) bool {
-	isAssignee := func(name string) bool { return apiutil.IsSameAssignee(name, e.Item.Spec.Assignee) }
+func (user *viewer) isOwner(e itemquery.Entry) bool { return user.isNamed(e.Assignee) }
+
+func (user *viewer) isNamed(assignee string) bool {
+	isAssignee := func(name string) bool { return apiutil.IsSameAssignee(name, assignee) }
 	return isAssignee(user.Name) || slices.ContainsFunc(user.Aliases, isAssignee)
 }
 
@@ -68,7 +70,7 @@ func (user *viewer) isOwner(e itemquery.Entry) bool {
 func (user *viewer) selectEntries(all *inventory, v *view) *inventory {
 	team := all.filterFor(user)
 	if v.isStart {
-		user.isMineOnly = slices.ContainsFunc(team.entries, func(e itemquery.Entry) bool { return user.isOwner(e) && !isFinished(e) })
+		user.isMineOnly = slices.ContainsFunc(team.entries, func(e itemquery.Entry) bool { return user.isOwner(e) && !e.IsFinished() })
 	} else {
 		user.isMineOnly = v.params.Get(paramMine) == "true"
 	}
@@ -142,12 +144,12 @@ func (user *viewer) listViews(v *view) []ui.Choice {
 	}
 }
 
-// addDownloads adds the links that export the list with its current filters. An empty list has them too, because a period can
-// have deadlines although all its items were renewed.
+// addDownloads adds the links that export the list with its current filters. An empty list has them too, because a report also
+// shows what was still overdue from earlier periods.
 func addDownloads(toolbar *ui.Toolbar, v *view) {
-	toolbar.DownloadHint = "The deadlines in this list. For a whole period, such as a year, first set its dates under Filters."
-	if v.query.HasDueRange() {
-		toolbar.DownloadHint = "The deadlines of this period that match the filters, even if they have since been renewed."
+	toolbar.DownloadHint = "The deadlines in this list. Only the calendar has the scheduled ones, and it omits those without a date."
+	if !v.query.HasDueRange() {
+		toolbar.DownloadHint += " For a whole period, such as a year, first set its dates under Filters."
 	}
 	for _, file := range downloads {
 		toolbar.Downloads = append(toolbar.Downloads, ui.Download{Label: file.label, Hint: file.hint, URL: v.buildURL(file.path, nil)})

@@ -19,8 +19,8 @@ func TestDownloadsDescribeTheirFiltersInTheBoardsWords(t *testing.T) {
 	get := openTeam(t, clitest.NewShell(t, interceptor.Funcs{}, makeContracts()...))
 	for filters, want := range map[string]string{
 		"mine=true": "deadlines owned by ada · Status: Unfinished",
-		"namespace=ops&search=lease&assignee=bob&phase=Completed,Cancelled&sort-by=due": "deadlines visible to ada · Team: ops · " +
-			"Search: lease · Owner: bob · Status: Finished",
+		"namespace=ops&search=lease&assignee=bob&phase=Missed,Skipped&sort-by=due": "deadlines visible to ada · Team: ops · " +
+			"Search: lease · Owner: bob · Status: Missed or skipped",
 		"due-from=2026-11-01&acknowledged=false": "deadlines visible to ada · Status: All · Due from: 1 Nov 2026 · Acknowledged: No",
 	} {
 		expectTexts(t, get("report.html?"+filters), want+"</p>")
@@ -31,7 +31,7 @@ func TestDownloadsDescribeTheirFiltersInTheBoardsWords(t *testing.T) {
 	}
 }
 
-func TestReportShowsTheTimesOfAWholeDayInItsZone(t *testing.T) {
+func TestReportShowsTheTimesOfAnItemInItsZone(t *testing.T) {
 	t.Parallel()
 	evening := makeAllDay("evening", "America/Los_Angeles", 20)
 	edit(evening, evening.Spec.DueTime.Add(12*time.Hour), func(a deadline.Author) { deadline.Complete(evening, evening.Spec.DueTime, a) })
@@ -41,7 +41,7 @@ func TestReportShowsTheTimesOfAWholeDayInItsZone(t *testing.T) {
 
 	expectTexts(t, get("report.html?phase=All&search=evening"),
 		">2026-11-20 21:00<", "2026-11-20 21:00 Completed by ada", "Times in America/Los_Angeles", "!2026-11-21")
-	expectTexts(t, get("report.html?search=timed"), "2026-11-20 09:00", "!Times in")
+	expectTexts(t, get("report.html?search=timed"), "2026-11-20 01:00", "Times in America/Los_Angeles")
 	expectTexts(t, get("report.html?search=local"), "!Times in")
 }
 

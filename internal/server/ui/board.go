@@ -59,7 +59,7 @@ type Board struct {
 	URL string
 	// Title names the view. Scope, such as "Namespace ops", may be empty.
 	Title, Scope string
-	// Summary counts the overdue work, regardless of the filters. It may be empty.
+	// Summary counts the overdue work of the chosen teams, regardless of the other filters. It may be empty.
 	Summary string
 	// Warning reports that the data is stale or incomplete. It is empty otherwise.
 	Warning string
@@ -96,6 +96,8 @@ type Toolbar struct {
 	Teams *TeamMenu
 	// Fields are in the Filters menu. Hidden are submitted with them.
 	Fields, Hidden []Field
+	// Owners are the names that the field for the owner suggests.
+	Owners []string
 	// Applied has a link for each field that is set, which clears that field.
 	Applied []Link
 	// ResetURL removes all filters. It is empty if none is set.
@@ -121,6 +123,8 @@ type Field struct {
 	Type      string
 	Choices   []Choice
 	IsInvalid bool
+	// HasOwners makes the field suggest the Owners of its Toolbar.
+	HasOwners bool
 }
 
 // Note is a sentence, optionally followed by a link. ID must be stable, so that a refresh can restore the focus.
@@ -166,13 +170,15 @@ type Column struct {
 	Order string
 }
 
-// Row is one item on a Board.
+// Row is one deadline on a Board.
 type Row struct {
-	// Link is the URL of the item's page. It is empty if a schedule has yet to create the item.
-	Link string
+	// Link is the URL of the item's page. It is empty if a schedule has yet to create the item. ID tells the links of
+	// one item's deadlines apart.
+	Link, ID    string
+	IsScheduled bool
 	// Subject distinguishes the items of a schedule with spec.each, which can share a title and a due time.
 	Title, Subject string
-	// Outcome is Completed or Cancelled for a finished item. Other items have a Distance, such as "in 3 days".
+	// Outcome, such as Completed, is that of a finished deadline. Others have a Distance, such as "in 3 days".
 	Outcome, Distance string
 	IsOverdue         bool
 	// Due is nil without a due time, and SnoozeEnd without a snooze.
@@ -199,9 +205,12 @@ func NewDay(at, now time.Time) *Day {
 	return &Day{At: at.In(now.Location()), Label: DescribeDay(at, now)}
 }
 
-// Months counts the unfinished work by due time.
+// Months counts deadlines by due time.
 type Months struct {
-	Periods []Period
+	Caption string
+	// PreviousURL and NextURL lead to the adjacent years. They are empty where there is no such page.
+	PreviousURL, NextURL string
+	Periods              []Period
 	// Largest is the highest Total, which scales the bars.
 	Largest int
 }

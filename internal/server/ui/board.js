@@ -38,6 +38,7 @@
   };
   setInterval(refresh, 2000);
   document.addEventListener("visibilitychange", refresh);
+  addEventListener("pageshow", event => event.persisted && document.getElementById("filters")?.reset());
 
   const findOpenMenu = () => document.querySelector(".dropdown[open]");
   const closeMenuOnLeaving = event => {

@@ -42,11 +42,15 @@ func DescribeDueDistance(c deadline.Calendar, due, now time.Time) string {
 
 // NewDueDay labels a due time. A whole day is never "Today", because the reader's today may be another day.
 func NewDueDay(c deadline.Calendar, due, now time.Time) *Day {
-	if !c.IsAllDay {
-		return NewDay(due, now)
+	own := c.InOwnZone(due, now.Location())
+	if c.IsAllDay {
+		return &Day{At: own, Label: formatShortDate(own, now), IsAllDay: true}
 	}
-	at := c.In(due, nil)
-	return &Day{At: at, Label: formatShortDate(at, now), IsAllDay: true}
+	day := NewDay(due, now)
+	if own.Day() != day.At.Day() {
+		day.Label = formatShortDate(own, now) + own.Format(" MST") // Lists and reports select it by this day.
+	}
+	return day
 }
 
 // DescribeInZone returns a suffix for a time that a page shows, such as " (15 January, 09:00 in Australia/Sydney)". Without it,

@@ -20,7 +20,7 @@ import (
 func makeListPage(summary string, titles ...string) ui.Board {
 	group := ui.Group{Label: "Overdue"}
 	for _, title := range titles {
-		group.Rows = append(group.Rows, ui.Row{Link: title, Title: title})
+		group.Rows = append(group.Rows, ui.Row{Link: title, ID: title, Title: title})
 	}
 	return ui.Board{
 		Frame:         ui.Frame{User: "Ada", Zone: "UTC"},

@@ -19,7 +19,7 @@ func TestDayThatAManifestAdoptsWithAnotherHourHasOneRow(t *testing.T) {
 	}{
 		"later hour":   {renewed().move("2026-03-02", "2026-06-01 17:00"), nil},
 		"earlier hour": {renewed().move("2026-03-02", "2026-06-01 00:00"), nil},
-		"missed first": {renewed().move("2026-06-01 10:00", "2026-06-01 17:00"), []string{"06-01 Rescheduled +0d"}},
+		"missed first": {renewed().move("2026-06-01 10:00", "2026-06-01 17:00"), []string{"06-01 Missed +0d"}},
 	} {
 		got := summarizeDeadlines(newReport(t, "", tc.story.renew("2026-06-03 18:00", "2027-09-01")))
 		want := slices.Concat([]string{"03-01 CompletedOnTime ada"}, tc.want, []string{"06-01 CompletedLate ada +2d", "09-01 Open"})

@@ -4,6 +4,7 @@
 package report
 
 import (
+	"fmt"
 	"io"
 	"regexp"
 	"slices"
@@ -11,7 +12,6 @@ import (
 	"time"
 
 	ics "github.com/arran4/golang-ical"
-	"github.com/google/uuid"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
@@ -26,19 +26,22 @@ var calendarPriorities = map[v1alpha1.WorkItemPriority]int{
 // tagPattern matches the start of an HTML tag.
 var tagPattern = regexp.MustCompile(`<([a-zA-Z/!?])`)
 
-// WriteCalendar writes an iCalendar file with one event per item, at its current due time. It omits items without one.
+// WriteCalendar writes an iCalendar file with one event for each deadline that has a due time.
 func (r *Report) WriteCalendar(w io.Writer) error {
 	calendar := ics.NewCalendar()
 	calendar.SetProductId("-//workitem.dev//kubectl workitem//EN")
 	calendar.SetName(r.nameCalendar())
 	description := r.describeLimits()
+	if gaps := r.Summary.ItemsWithGaps; gaps > 0 {
+		description += fmt.Sprintf(" Items with known gaps in their history: %d.", gaps)
+	}
 	if r.lacksUpcoming {
 		description += " Upcoming due times of one or more schedules are missing."
 	}
 	calendar.SetDescription(description)
 	calendar.SetXWRCalDesc(description)
-	for _, item := range r.listDatedItems() {
-		calendar.AddVEvent(r.newEvent(&item))
+	for _, row := range r.listDatedRows() {
+		calendar.AddVEvent(r.inZoneOf(row.Item).newEvent(row.Item, row.Deadline))
 	}
 	if len(calendar.Components) == 0 {
 		addUTCZone(calendar) // RFC 5545 requires a component, and calendars do not display this one.
@@ -61,16 +64,11 @@ func addUTCZone(calendar *ics.Calendar) {
 }
 
 // CountEvents returns the number of events in the calendar.
-func (r *Report) CountEvents() int { return len(r.listDatedItems()) }
+func (r *Report) CountEvents() int { return len(r.listDatedRows()) }
 
-func (r *Report) listDatedItems() []Item {
-	return slices.DeleteFunc(slices.Concat(r.Items, r.upcoming), func(item Item) bool { return item.DueTime.IsZero() })
-}
-
-// newEventUID depends only on the namespace and name. These survive rescheduling and a restore, and are known before a
-// schedule creates the item. Changing it would duplicate the events in users' calendars.
-func newEventUID(item *Item) string {
-	return uuid.NewSHA1(uuid.NameSpaceURL, []byte("https://workitem.dev/workitems/"+item.Namespace+"/"+item.Name)).String()
+func (r *Report) listDatedRows() []row {
+	rows := listRows(slices.Concat(r.Items, r.upcoming))
+	return slices.DeleteFunc(rows, func(row row) bool { return row.Deadline.DueTime.IsZero() })
 }
 
 // sequence increases with the time of the export, because calendars replace an event only with one of a higher sequence. An
@@ -80,47 +78,46 @@ func (r *Report) sequence() int {
 	return int(max(0, r.ExportTime.Unix()-startOf2020))
 }
 
-func (r *Report) newEvent(item *Item) *ics.VEvent {
-	event := ics.NewEvent(newEventUID(item))
+// summaryPrefixes marks the outcomes for which events have no status.
+var summaryPrefixes = map[Outcome]string{
+	OutcomeCompletedOnTime: "Completed: ", OutcomeCompletedLate: "Completed: ", OutcomeCompleted: "Completed: ",
+	OutcomeMissed: "Missed: ", OutcomeSkipped: "Skipped: ", OutcomeRescheduled: "Rescheduled: ",
+}
+
+func (r *Report) newEvent(item *Item, d *Deadline) *ics.VEvent {
+	event := ics.NewEvent(d.eventUID)
 	event.SetDtStampTime(r.ExportTime)
 	event.SetSequence(r.sequence())
-	setEventTime(event, item)
+	setEventTime(event, d)
 	event.SetTimeTransparency(ics.TransparencyTransparent)
 	event.SetPriority(calendarPriorities[item.Priority])
-	summary := joinLines(item.Title)
+	event.SetSummary(summaryPrefixes[d.Outcome] + joinLines(d.Title))
 	status := ics.ObjectStatusConfirmed
-	switch item.State {
-	case v1alpha1.StateCompleted: // Events have no such status.
-		if !item.hasOutlivedCompletion {
-			summary = "Completed: " + summary
-		}
-	case v1alpha1.StateCancelled:
+	if d.Outcome == OutcomeCancelled {
 		status = ics.ObjectStatusCancelled
-	case v1alpha1.StateActive:
 	}
-	event.SetSummary(summary)
 	event.SetStatus(status)
-	description := cleanText(r.describeEvent(item))
+	description := cleanText(r.describeEvent(item, d))
 	// Some calendars render HTML in a description. An invisible word joiner keeps a tag from being one.
 	event.SetDescription(tagPattern.ReplaceAllString(description, "<\u2060$1"))
 	return event
 }
 
-func setEventTime(event *ics.VEvent, item *Item) {
-	if !item.calendar.IsAllDay {
-		event.SetStartAt(item.DueTime)
+func setEventTime(event *ics.VEvent, d *Deadline) {
+	if !d.Calendar.IsAllDay {
+		event.SetStartAt(d.DueTime)
 		event.SetProperty(ics.ComponentPropertyDuration, "PT15M")
 		return
 	}
-	day := datetime.StartOfDay(item.calendar.In(item.DueTime, nil), time.UTC)
+	day := datetime.StartOfDay(d.Calendar.In(d.DueTime, nil), time.UTC)
 	event.SetAllDayStartAt(day)
 	event.SetAllDayEndAt(day.AddDate(0, 0, 1)) // The end is exclusive.
 }
 
-func (r *Report) describeEvent(item *Item) string {
+func (r *Report) describeEvent(item *Item, d *Deadline) string {
 	facts := []string{"WorkItem: " + item.Namespace + "/" + item.Name}
-	if item.Assignee != "" {
-		facts = append(facts, "Assignee: "+item.Assignee)
+	if assignee := r.describeOwner(d.Assignee, d.IsAssigneeUnknown); assignee != "" {
+		facts = append(facts, "Assignee: "+assignee)
 	}
 	if item.schedule != "" {
 		facts = append(facts, "The schedule "+item.schedule+" has not created this item yet.")
@@ -128,21 +125,14 @@ func (r *Report) describeEvent(item *Item) string {
 	for _, link := range item.Links {
 		facts = append(facts, strings.TrimSpace(link.Title+" "+link.URL))
 	}
-	paragraphs := []string{item.Description, strings.Join(facts, "\n")}
-	for i := range item.Deadlines {
-		d := &item.Deadlines[i]
-		zone := r.TimeZone
-		if d.Calendar.IsAllDay {
-			zone = "all day; times in " + zone
-		}
-		heading := "Due " + r.formatDueTime(d) + " (" + zone + "): " + d.Outcome.Label()
-		heading += prefixIfSet(", snoozed until ", r.formatTime(d.SnoozedUntil, minuteLayout))
-		if d.Title != item.Title {
-			heading += ", as " + joinLines(d.Title)
-		}
-		lines := append([]string{heading}, r.describeActions(d)...)
-		paragraphs = append(paragraphs, strings.Join(lines, "\n"))
+	zone := r.TimeZone
+	if d.Calendar.IsAllDay {
+		zone = "all day; times in " + zone
 	}
-	paragraphs = append(paragraphs, strings.TrimSpace(r.describeGaps(item)+" "+r.Notice))
+	heading := "Due " + r.formatDue(d.Calendar, d.DueTime) + " (" + zone + "): " + d.Outcome.Label()
+	heading += prefixIfSet(", snoozed until ", r.formatMinute(d.SnoozedUntil))
+	lines := append([]string{heading}, r.describeActions(d)...)
+	limits := strings.TrimSpace(r.describeGaps(item) + " " + r.Notice)
+	paragraphs := []string{item.Description, strings.Join(facts, "\n"), strings.Join(lines, "\n"), limits}
 	return strings.TrimSpace(strings.Join(paragraphs, "\n\n"))
 }

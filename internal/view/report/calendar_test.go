@@ -65,12 +65,12 @@ func summarizeEvents(t *testing.T, r *report.Report, properties ...string) []str
 	return lines
 }
 
-func TestCalendarHasOneEventPerDatedItem(t *testing.T) {
+func TestCalendarHasOneEventPerDatedDeadline(t *testing.T) {
 	t.Parallel()
 	r := newReport(t, "", newStory("open", "2027-03-01"), newStory("undated", ""),
 		newStory("done", "2026-03-01").complete("2026-02-01", "ada", ""), newStory("old", "2026-04-01").cancel("2026-02-01", "bob"))
 	want := []string{
-		"20270301T090000Z CONFIRMED Renew open", "20260301T090000Z CONFIRMED Completed: Renew done", "20260401T090000Z CANCELLED Renew old",
+		"20260301T090000Z CONFIRMED Completed: Renew done", "20260401T090000Z CANCELLED Renew old", "20270301T090000Z CONFIRMED Renew open",
 	}
 	if diff := cmp.Diff(want, summarizeEvents(t, r, "DTSTART", "STATUS", "SUMMARY")); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
@@ -90,9 +90,9 @@ func TestReschedulingMovesTheEvent(t *testing.T) {
 	t.Parallel()
 	const uid = "cd4980b5-d38d-567a-bf29-6a452d373402" // Calendars that users have imported contain this value.
 	s := newStory("x", "2027-03-01")
-	got := summarizeEvents(t, newReport(t, "2027-03", s), "UID", "DTSTART")
+	got := summarizeEvents(t, newReport(t, "2027", s), "UID", "DTSTART")
 	s.move("2027-01-10", "2027-08-01").item.UID = "restored"
-	got = append(got, summarizeEvents(t, newReport(t, "2027-03", s), "UID", "DTSTART")...)
+	got = append(got, summarizeEvents(t, newReport(t, "2027", s), "UID", "DTSTART")...)
 	if diff := cmp.Diff([]string{uid + " 20270301T090000Z", uid + " 20270801T090000Z"}, got); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
@@ -178,10 +178,12 @@ func TestUpcomingEventsAreBoundedAndFiltered(t *testing.T) {
 		"a selected entry":  {schedule: newSchedule(monthly, each), selector: labels.Set{v1alpha1.LabelEntry: "shop"}, want: 12},
 		"suspended":         {schedule: newSchedule(monthly, func(s *v1alpha1.WorkItemSchedule) { s.Spec.Suspend = true })},
 		"a digest":          {schedule: newSchedule(monthly, func(s *v1alpha1.WorkItemSchedule) { s.Spec.Digest = &v1alpha1.Digest{} })},
-		"every minute":      {schedule: newSchedule("* * * * *", nil), want: 400, wantError: "only the first 400"},
+		"every minute":      {schedule: newSchedule("* * * * *", nil), want: 2000, wantError: "only the first 2000"},
 		"invalid":           {schedule: newSchedule("soon", nil), wantError: "schedule ops/review: "},
 	} {
-		r := report.New(report.Options{Now: exportTime, Selector: labels.SelectorFromSet(tt.selector), Period: report.Period{To: tt.to}})
+		query := report.Period{To: tt.to}.Query(exportTime)
+		query.HasForecast = true
+		r := report.New(report.Options{Query: query, HasScheduled: true, Selector: labels.SelectorFromSet(tt.selector)})
 		message := ""
 		if err := r.AddSchedule(tt.schedule); err != nil {
 			message = err.Error()

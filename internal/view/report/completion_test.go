@@ -25,7 +25,7 @@ func TestCompletionDoesNotCountForALaterDueTime(t *testing.T) {
 		"the next date has passed": {patched().move("2026-03-04", "2027-01-10"), []string{first, "01-10 Overdue +5d"}, "Renew x"},
 		"moved twice": {
 			patched().move("2026-03-04", "2026-06-01").move("2026-06-02", "2027-09-01"),
-			[]string{first, "06-01 Rescheduled +1d", "09-01 Open"},
+			[]string{first, "06-01 Missed +1d", "09-01 Open"},
 			"Renew x",
 		},
 		"the next date is completed late": {
@@ -35,7 +35,7 @@ func TestCompletionDoesNotCountForALaterDueTime(t *testing.T) {
 		},
 		"moved back": {
 			patched().move("2026-03-04", "2027-09-01").move("2026-03-05", "2026-03-01"),
-			[]string{first, "09-01 Rescheduled"},
+			[]string{first},
 			"Completed: Renew x",
 		},
 	} {
@@ -43,7 +43,8 @@ func TestCompletionDoesNotCountForALaterDueTime(t *testing.T) {
 		if diff := cmp.Diff(tt.want, summarizeDeadlines(r)); diff != "" {
 			t.Errorf("%s (-want +got):\n%s", name, diff)
 		}
-		if got := readText(t, parseCalendar(t, r)[0], "SUMMARY"); got != tt.event {
+		events := parseCalendar(t, r)
+		if got := readText(t, events[len(events)-1], "SUMMARY"); got != tt.event {
 			t.Errorf("%s: got the event %q, want %q", name, got, tt.event)
 		}
 	}

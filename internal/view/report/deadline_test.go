@@ -68,7 +68,8 @@ func TestSpecFillsTheGapsOfAHistory(t *testing.T) {
 		"the move was dropped from the history": {
 			due().reschedule("2026-03-03", "2027-09-01").reassignOften(history.MaxActions), []string{"03-01 Rescheduled"},
 		},
-		"moved, and the history is lost": {due().reschedule("2026-03-03", "2027-09-01").loseHistory(), []string{"03-01 Rescheduled"}},
+		"moved, and the history is lost":         {due().reschedule("2026-03-03", "2027-09-01").loseHistory(), []string{"03-01 Rescheduled"}},
+		"moved in time, and the history is lost": {due().reschedule("2026-02-03", "2026-03-20").loseHistory(), []string{"03-20 Overdue +301d"}},
 		"renewed twice, and the history is lost": {
 			due().renew("2026-03-01", "2026-03-20").renew("2026-03-20", "2027-09-01").loseHistory(), []string{"03-20 CompletedOnTime ada"},
 		},
@@ -83,7 +84,7 @@ func TestSnoozedDeadlineIsCountedAsOverdueInEveryFormat(t *testing.T) {
 	t.Parallel()
 	r := newReport(t, "", newStory("x", "2027-01-02").snooze("2027-01-14", "2027-01-22"))
 	page := render(t, r.WriteHTML)
-	for _, want := range []string{`<dt>Overdue</dt><dd class="overdue">1</dd>`, "13d past due", "until 2027-01-22 10:00"} {
+	for _, want := range []string{`<dt>Overdue</dt><dd class="overdue">1</dd>`, "13 days past due", "until 2027-01-22 10:00"} {
 		if !strings.Contains(page, want) {
 			t.Errorf("the page lacks %q:\n%s", want, page)
 		}
@@ -117,11 +118,11 @@ func TestHistoryNamesWhatWasUndone(t *testing.T) {
 		},
 		"Acknowledgement released by bob": {acknowledged.reopen(release), renewed},
 		"Renewal undone by bob": {
-			due().renew("2026-03-02", "2027-09-01").reopen(undoRenewal), []string{"03-01 Overdue +320d", "09-01 Rescheduled"},
+			due().renew("2026-03-02", "2027-09-01").reopen(undoRenewal), []string{"03-01 Overdue +320d"},
 		},
 		"Completion undone by bob": {
 			due().complete("2026-03-02", "ada", "").reopen(reopen).reschedule("2026-03-06", "2027-09-01"),
-			[]string{"03-01 Rescheduled +5d", "09-01 Open"},
+			[]string{"03-01 Missed +5d", "09-01 Open"},
 		},
 	} {
 		r := newReport(t, "", tt.story)

@@ -34,32 +34,32 @@ func TestWorkThatWasCompletedForItsFormerDateTooHasOneCompletedRow(t *testing.T)
 	monthly := func() story {
 		return once().edit("2026-02-01", func(item *v1alpha1.WorkItem) { item.Spec.Renewal = &v1alpha1.Renewal{Every: "1mo"} })
 	}
-	const done, moved = " CompletedOnTime ada", " Rescheduled bob"
+	const done = " CompletedOnTime ada"
 	for name, tc := range map[string]struct {
 		story story
 		want  []string
 	}{
 		"an extension": {
 			once().extend("2026-03-01", "2026-03-15").completeFor("2026-03-02", first).completeFor("2026-03-02", "2026-03-15"),
-			[]string{"03-10" + moved, "03-15" + done},
+			[]string{"03-15" + done},
 		},
 		"a long extension": {
 			once().extend("2026-03-01", "2026-09-15").completeFor("2026-03-02", first).completeFor("2026-03-03", "2026-09-15"),
-			[]string{"03-10" + moved, "09-15" + done},
+			[]string{"09-15" + done},
 		},
 		"two extensions, and both old messages": {
 			once().extend("2026-03-01", "2026-03-15").extend("2026-03-02", "2026-03-20").
 				completeFor("2026-03-03", first).completeFor("2026-03-04", "2026-03-15").completeFor("2026-03-05", "2026-03-20"),
-			[]string{"03-10" + moved, "03-15" + moved, "03-20" + done},
+			[]string{"03-20" + done},
 		},
 		"a second extension between the completions": {
 			once().extend("2026-03-01", "2026-03-15").completeFor("2026-03-02", first).
 				extend("2026-03-03", "2026-03-20").completeFor("2026-03-05", "2026-03-20"),
-			[]string{"03-10" + moved, "03-15" + moved, "03-20" + done},
+			[]string{"03-20" + done},
 		},
 		"a manifest's correction": {
 			monthly().move("2026-03-01", "2026-03-15").completeFor("2026-03-02", first).completeFor("2026-03-02", "2026-03-15"),
-			[]string{"03-10 Rescheduled", "03-15" + done},
+			[]string{"03-15" + done},
 		},
 		"only the former date is completed": {
 			once().extend("2026-03-01", "2027-09-15").completeFor("2026-03-02", first),

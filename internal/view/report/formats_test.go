@@ -91,12 +91,12 @@ func TestCSVHasOneRowPerDeadline(t *testing.T) {
 	want := map[string]string{
 		"Namespace": "ops", "Name": "certificate", "Title": "Renew certificate", "Assignee": "Zoë", "Priority": "Normal",
 		"Due": "2026-12-10 10:00:00", "Outcome": "Completed late", "Outcome time": "2026-12-12 16:00:00",
-		"By": "a recipient (via mail link)", "Note": "Waited for the CA", "Days overdue": "3", "New due": "",
+		"By": "a recipient (via mail link)", "Note": "Waited for the CA", "Days overdue": "2", "New due": "",
 		"Notified": "mail (ada@example.com)", "Actions": "2026-12-12 16:00 Completed by a recipient (via mail link): Waited for the CA",
 		"Notifications": "2026-12-10 10:00 Overdue notification sent to mail (ada@example.com)\n" +
 			"2026-12-12 10:00 Last of 2 repeats sent to mail (ada@example.com)",
 		"Description": "", "Labels": "team=sre", "Time zone": "Europe/Berlin", "History gaps": "", "Notice": report.Notice,
-		"Current assignee": "Zoë", "Snoozed until": "", "Due day": "", "New due day": "",
+		"Current assignee": "Zoë", "Snoozed until": "", "Due day": "", "New due day": "", "Assignee when due": "Zoë", "Moved from": "",
 	}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)

@@ -30,17 +30,6 @@ func (d *Deadline) mayHaveLostOutcome(item *v1alpha1.WorkItem, actions []Action)
 	return slices.ContainsFunc(actions, func(a Action) bool { return slices.Contains(signsOfFinishing, a.Type) })
 }
 
-// mayLackDeadlines reports whether an item may have had deadlines that belong in the report, and that its history no longer has.
-func (r *Report) mayLackDeadlines(item *v1alpha1.WorkItem, h *v1alpha1.History) bool {
-	if !r.options.Period.From.Before(gapEnd(item, h)) {
-		return false
-	}
-	// A report of only the completed deadlines has the gap too.
-	return slices.ContainsFunc([]Outcome{OutcomeCompleted, OutcomeCancelled, OutcomeRescheduled}, func(outcome Outcome) bool {
-		return r.passesFilter(item, &Deadline{Outcome: outcome, IsAssigneeUnknown: true})
-	})
-}
-
 // gapEnd returns the time before which whole deadlines may be missing from a history, or zero if there is no sign of that.
 func gapEnd(item *v1alpha1.WorkItem, h *v1alpha1.History) time.Time {
 	// The spec has only the last completion. A spec.dueTime before that shows that there were other due times.

@@ -14,7 +14,6 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/duration"
 
-	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 )
 
@@ -24,53 +23,59 @@ var htmlTemplate string
 // WriteHTML writes a page that needs no other file and no script.
 func (r *Report) WriteHTML(w io.Writer) error {
 	page, err := template.New("report").Funcs(template.FuncMap{
-		"formatTime":    (*Report).formatMinute,
-		"formatDueTime": r.formatDueTime,
-		"inZoneOf":      r.inZoneOf,
-		"formatOverdue": formatOverdue,
-		"describeUser":  r.describeUser,
-		"listEntries":   (*Report).listEntries,
-		"describeGaps":  (*Report).describeGaps,
-		"lower":         func(o Outcome) string { return strings.ToLower(string(o)) },
+		"formatTime":     (*Report).formatMinute,
+		"formatDue":      (*Report).formatDue,
+		"inZoneOf":       r.inZoneOf,
+		"formatOverdue":  r.formatOverdue,
+		"describeUser":   r.describeUser,
+		"describeOwners": r.describeOwners,
+		"listEntries":    (*Report).listEntries,
+		"describeGaps":   (*Report).describeGaps,
+		"reportZone":     func() string { return r.TimeZone },
+		"lower":          func(o Outcome) string { return strings.ToLower(string(o)) },
 	}).Parse(htmlTemplate)
 	if err != nil {
 		return err
 	}
-	rows := r.listRows()
+	rows := listRows(r.Items)
 	snoozed := 0
 	for _, row := range rows {
 		if !row.Deadline.SnoozedUntil.IsZero() {
 			snoozed++
 		}
 	}
-	shown := outcomes
-	if r.Summary.Outcomes[OutcomeUnknown] > 0 {
-		shown = append(slices.Clone(outcomes), OutcomeUnknown)
-	}
+	usualOutcomes := []Outcome{OutcomeCompletedOnTime, OutcomeCompletedLate, OutcomeMissed, OutcomeOverdue, OutcomeOpen, OutcomeCancelled}
+	shown := slices.DeleteFunc(append(slices.Clone(outcomes), OutcomeUnknown), func(o Outcome) bool {
+		return r.Summary.Outcomes[o] == 0 && !slices.Contains(usualOutcomes, o)
+	})
 	return page.Execute(w, map[string]any{
-		"Report": r, "Scope": r.describeScope(), "Period": r.describePeriod(), "Rows": rows, "Outcomes": shown, "Snoozed": snoozed,
+		"Report": r, "Scope": r.describeScope(), "Period": r.describePeriod(), "Outcomes": shown, "Snoozed": snoozed,
+		"Rows": rows, "EarlierRows": listRows(r.EarlierOverdue),
 	})
 }
 
-// inZoneOf returns the report that formats the times of an item's row. For an all-day item, they are in the zone of its day.
-// Otherwise, work that was done on its evening in Los Angeles would be "on time" a day late in Berlin.
-func (r *Report) inZoneOf(item *Item) *Report {
-	if !item.calendar.IsAllDay {
-		return r
+// describeOwners returns a text such as "bob (ada when due), now eve", or "" if no one has had the deadline.
+func (r *Report) describeOwners(row row) string {
+	d := row.Deadline
+	owner := r.describeOwner(d.Assignee, d.IsAssigneeUnknown)
+	whenDue := r.describeOwner(d.AssigneeWhenDue, d.IsAssigneeWhenDueUnknown)
+	current := r.omitPrefix(row.Item.Assignee)
+	if cmp.Or(owner, whenDue, current) == "" {
+		return ""
 	}
-	zoned := *r
-	zoned.options.Now = r.options.Now.In(item.calendar.Zone)
-	zoned.TimeZone = item.calendar.Zone.String()
-	return &zoned
+	text := cmp.Or(owner, "none")
+	if whenDue != owner {
+		text += " (" + cmp.Or(whenDue, "none") + " when due)"
+	}
+	if current != owner {
+		text += ", now " + cmp.Or(current, "none")
+	}
+	return text
 }
 
-func (r *Report) describeUser(by string, linkUser *v1alpha1.LinkUser) string {
-	return apiutil.DescribeUser(strings.TrimPrefix(by, r.options.UserPrefix), linkUser)
-}
-
-func formatOverdue(d *Deadline) string {
-	if d.Calendar.IsAllDay {
-		return apiutil.Pluralize(d.daysOverdue(), "day", "days")
+func (r *Report) formatOverdue(d *Deadline) string {
+	if days := d.daysOverdue(r.zone()); days > 0 {
+		return apiutil.Pluralize(days, "day", "days")
 	}
 	return duration.HumanDuration(time.Duration(d.OverdueSeconds) * time.Second)
 }
@@ -89,12 +94,12 @@ func (r *Report) listEntries(d *Deadline) []entry {
 		text := r.formatMinute(n.Time) + " " + n.Describe(d.Calendar, d.DueTime)
 		entries = append(entries, entry{Text: text, IsNotification: true, time: n.Time})
 	}
-	formatDue := func(due time.Time) string { return d.Calendar.Format(due, r.options.Now.Location(), dueLayout) }
+	formatDue := func(due time.Time) string { return r.formatDue(d.Calendar, due) }
 	for _, a := range d.Actions {
-		if a.isRenewalMove { // The move of an undo stays, because it explains the row of the abandoned due time.
+		if a.isRenewalMove {
 			continue
 		}
-		a.By = strings.TrimPrefix(a.By, r.options.UserPrefix)
+		a = r.withShownNames(a)
 		a.Note = apiutil.OmitLinkName(a.Note, a.LinkUser)
 		text := r.formatAction(a, a.Describe(r.formatMinute, formatDue))
 		entries = append(entries, entry{Text: text, time: cmp.Or(a.findTime(), r.ExportTime)})

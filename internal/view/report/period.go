@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
-	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
+	"github.com/workitem-operator/workitem-operator/internal/rules/itemquery"
 )
 
 // PeriodExamples lists example values of ParsePeriod, for help and error messages.
@@ -76,26 +76,18 @@ func ParseBound(text string, now time.Time) (Period, error) {
 	return Period{From: at, To: at}, nil
 }
 
-func (p Period) in(zone *time.Location) Period {
-	return Period{From: p.From.In(zone), To: p.To.In(zone)}
-}
-
-// forDueTimes returns the period in which an item's due times count. For an all-day item, it has the same days in the item's zone.
-func (p Period) forDueTimes(calendar deadline.Calendar) Period {
-	if p.To.IsZero() {
-		p.From, _ = calendar.Range(p.From, p.To)
-		return p
+// Query returns the query that selects all deadlines of the period. A bound at midnight in the zone of now stands for a day.
+func (p Period) Query(now time.Time) itemquery.Query {
+	zone := now.Location()
+	isExact := func(bound time.Time) bool { return !bound.Equal(datetime.StartOfDay(bound.In(zone), zone)) }
+	q := itemquery.Query{Now: now}
+	if !p.From.IsZero() {
+		q.DueFrom = p.From.In(zone)
+		q.Exact.From = isExact(p.From)
 	}
-	first, last := calendar.Range(p.From, p.To.Add(-time.Second))
-	return Period{From: first, To: last.Add(time.Second)}
-}
-
-func (p Period) isUnbounded() bool { return p.From.IsZero() && p.To.IsZero() }
-
-// hasTime reports whether a time is set and falls in the period.
-func (p Period) hasTime(at time.Time) bool { return !at.IsZero() && p.hasOverlap(at, at) }
-
-// hasOverlap reports whether any time from first to last falls in the period.
-func (p Period) hasOverlap(first, last time.Time) bool {
-	return !last.Before(p.From) && (p.To.IsZero() || first.Before(p.To))
+	if !p.To.IsZero() {
+		q.DueTo = p.To.In(zone).Add(-time.Nanosecond)
+		q.Exact.To = isExact(p.To)
+	}
+	return q
 }

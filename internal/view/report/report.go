@@ -6,6 +6,7 @@ package report
 import (
 	"cmp"
 	"encoding/json"
+	"fmt"
 	"io"
 	"slices"
 	"time"
@@ -18,6 +19,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/history"
+	"github.com/workitem-operator/workitem-operator/internal/rules/itemquery"
 	"github.com/workitem-operator/workitem-operator/internal/rules/recurrence"
 )
 
@@ -29,20 +31,18 @@ const recordingDelay = time.Minute
 
 // Options describes what a report covers.
 type Options struct {
-	// Now is the time of the export in the report's time zone, and TimeZone is the name of that zone.
-	Now      time.Time
+	// Query selects the deadlines. Its Now is the time of the export in the report's time zone, and TimeZone names that zone.
+	Query    itemquery.Query
 	TimeZone string
-	Period   Period
-	// StartsNow is true if the period starts at the present moment instead of on a date. For an all-day item, it then starts
-	// with the current day in the item's zone, which may be the reader's yesterday.
-	StartsNow bool
+	// HasScheduled adds the deadlines that schedules and renewals will set. Only a calendar shows them.
+	HasScheduled bool
 	// Namespace and Selector are those of the list request. An empty Namespace means all.
 	Namespace string
 	Selector  labels.Selector
-	// Filter, if set, selects among the deadlines of the period, and Scope then describes the selection.
-	Filter func(*v1alpha1.WorkItem, *Deadline) bool
+	// Filter, if set, selects among the matching deadlines. Scope describes it and the query.
+	Filter func(itemquery.Entry) bool
 	Scope  string
-	// UserPrefix is the sign-in prefix of the board, which the HTML report omits from user names.
+	// UserPrefix is the sign-in prefix of the board. Only JSON keeps it in the names of users.
 	UserPrefix string
 }
 
@@ -50,10 +50,9 @@ type Options struct {
 func New(o Options) *Report {
 	r := &Report{
 		FormatVersion: 1,
-		ExportTime:    o.Now.UTC().Truncate(time.Second),
+		ExportTime:    o.Query.Now.UTC().Truncate(time.Second),
 		TimeZone:      o.TimeZone,
-		From:          o.Period.From.UTC(),
-		To:            o.Period.To.UTC(),
+		From:          o.Query.DueFrom.UTC().Truncate(time.Second),
 		Namespace:     o.Namespace,
 		Selector:      o.Selector.String(),
 		Notice:        Notice,
@@ -61,6 +60,9 @@ func New(o Options) *Report {
 		Items:         []Item{},
 		options:       o,
 		existing:      recurrence.ItemIndex{},
+	}
+	if !o.Query.DueTo.IsZero() {
+		r.To = o.Query.DueTo.UTC().Truncate(time.Second).Add(time.Second) // Due times are whole seconds.
 	}
 	for _, outcome := range outcomes {
 		r.Summary.Outcomes[outcome] = 0
@@ -74,14 +76,42 @@ func (r *Report) AddItem(source *v1alpha1.WorkItem) {
 	if apiutil.IsDigest(source) {
 		return
 	}
+	query := &r.options.Query
 	h := history.Of(source, r.ExportTime)
+	deadlines := listDeadlines(source, h, query.Now)
+	timeline := newTimeline(source, h, deadlines, query.Now)
 	item := newItem(source)
-	item.hasOutlivedCompletion = hasOutlivedCompletion(source, r.ExportTime)
 	item.History = newCoverage(source, h)
-	item.Deadlines = r.selectDeadlines(source, h)
-	if len(item.Deadlines) == 0 && !r.mayLackDeadlines(source, h) {
-		return
+	r.addEarlierOverdue(item, &timeline, deadlines)
+
+	selected := query.Select(&timeline)
+	upcoming := item
+	for _, entry := range selected.Entries {
+		if !r.passesFilter(entry) {
+			continue
+		}
+		d := findDeadline(entry, deadlines)
+		d.eventUID = newEventUID(entry, &timeline, deadlines)
+		if !entry.IsScheduled() {
+			item.Deadlines = append(item.Deadlines, d)
+		} else if r.options.HasScheduled {
+			upcoming.Deadlines = append(upcoming.Deadlines, d)
+		}
 	}
+	if len(upcoming.Deadlines) > 0 {
+		r.upcoming = append(r.upcoming, upcoming)
+	}
+	if r.passesFilter(timeline.Current) {
+		r.warnAboutOmission(&item, selected.OmittedFrom)
+	}
+	mayLackDeadlines := query.MayLack(&timeline) && r.passesFilter(timeline.Current)
+	if len(item.Deadlines) > 0 || mayLackDeadlines {
+		r.count(item)
+	}
+}
+
+func (r *Report) count(item Item) {
+	slices.SortStableFunc(item.Deadlines, compareDueTimes)
 	r.Items = append(r.Items, item)
 	r.Summary.Items++
 	if item.History.StartsLate || item.History.Truncated {
@@ -93,26 +123,46 @@ func (r *Report) AddItem(source *v1alpha1.WorkItem) {
 	}
 }
 
-// selectDeadlines returns the deadlines of an item that are in the period and pass the filter. It decides for every format, in
-// the plugin and on the board. A caller must not select items by their current due time first, because a renewal moves
-// that out of the period.
-func (r *Report) selectDeadlines(item *v1alpha1.WorkItem, h *v1alpha1.History) []Deadline {
-	period := r.options.Period.in(r.options.Now.Location())
-	if r.options.StartsNow {
-		period.From = deadline.CalendarOf(item).In(period.From, nil)
+// warnAboutOmission adds a warning if the report lacks an item's dates from a time on. The zero time means that it has all.
+func (r *Report) warnAboutOmission(item *Item, from time.Time) {
+	if from.IsZero() || (from.After(r.ExportTime) && !r.options.HasScheduled) {
+		return
 	}
-	selected := []Deadline{}
-	for _, d := range listDeadlines(item, h, r.ExportTime) {
-		if d.isIn(period) && r.passesFilter(item, &d) {
-			selected = append(selected, d)
-		}
-	}
-	return selected
+	r.Warnings = append(r.Warnings, fmt.Sprintf("The dates of %s/%s from %s on are missing, because it has more than %d; "+
+		"export a shorter period.", item.Namespace, item.Name, r.inZoneOf(item).formatMinute(from), itemquery.MaxRenewals))
 }
 
-func (r *Report) passesFilter(item *v1alpha1.WorkItem, d *Deadline) bool {
-	return r.options.Filter == nil || r.options.Filter(item, d)
+// addEarlierOverdue adds the deadlines that were due before the period, and were overdue at its start or still are.
+func (r *Report) addEarlierOverdue(item Item, timeline *itemquery.Timeline, deadlines []Deadline) {
+	start, _ := r.options.Query.DueRange(item.calendar)
+	anyDate := r.options.Query
+	anyDate.DueFrom, anyDate.DueTo = time.Time{}, time.Time{}
+	for i, d := range deadlines {
+		if d.OverdueSeconds == 0 || !d.DueTime.Before(start) {
+			continue
+		}
+		if d.Outcome != OutcomeOverdue && d.overdueUntil().Before(start) {
+			continue
+		}
+		entry := timeline.Current
+		if i < len(timeline.Past) {
+			entry = timeline.Past[i]
+		}
+		if anyDate.IsMatch(entry) && r.passesFilter(entry) {
+			item.Deadlines = append(item.Deadlines, d)
+		}
+	}
+	if len(item.Deadlines) > 0 {
+		r.EarlierOverdue = append(r.EarlierOverdue, item)
+		r.earlierCount += len(item.Deadlines)
+	}
 }
+
+func (r *Report) passesFilter(e itemquery.Entry) bool {
+	return r.options.Filter == nil || r.options.Filter(e)
+}
+
+func (r *Report) zone() *time.Location { return r.options.Query.Now.Location() }
 
 func newItem(source *v1alpha1.WorkItem) Item {
 	spec := &source.Spec
@@ -121,7 +171,7 @@ func newItem(source *v1alpha1.WorkItem) Item {
 	return Item{
 		Namespace: source.Namespace, Name: source.Name, Title: spec.Title, Description: spec.Description, Assignee: spec.Assignee,
 		Priority: cmp.Or(spec.Priority, v1alpha1.PriorityNormal), Labels: source.Labels, Links: spec.Links, State: source.Wanted(),
-		DueTime: due, DueDay: formatDay(calendar, due), TimeZone: spec.TimeZone, calendar: calendar,
+		DueTime: due, DueDay: formatDay(calendar, due), TimeZone: spec.TimeZone, calendar: calendar, Deadlines: []Deadline{},
 	}
 }
 
@@ -144,15 +194,17 @@ type row struct {
 	Deadline *Deadline
 }
 
-// listRows returns the deadlines of all items by due time.
-func (r *Report) listRows() []row {
+// listRows returns the deadlines of items by due time.
+func listRows(items []Item) []row {
 	var rows []row
-	for i := range r.Items {
-		if len(r.Items[i].Deadlines) == 0 { // A table can show the gap only in a row.
-			rows = append(rows, row{&r.Items[i], &Deadline{Title: r.Items[i].Title, Outcome: OutcomeUnknown, IsAssigneeUnknown: true}})
+	for i := range items {
+		item := &items[i]
+		if len(item.Deadlines) == 0 { // A table can show the gap only in a row.
+			gap := &Deadline{Title: item.Title, Outcome: OutcomeUnknown, IsAssigneeUnknown: true, IsAssigneeWhenDueUnknown: true}
+			rows = append(rows, row{item, gap})
 		}
-		for j := range r.Items[i].Deadlines {
-			rows = append(rows, row{&r.Items[i], &r.Items[i].Deadlines[j]})
+		for j := range item.Deadlines {
+			rows = append(rows, row{item, &item.Deadlines[j]})
 		}
 	}
 	slices.SortStableFunc(rows, func(a, b row) int { return datetime.CompareZeroLast(a.Deadline.DueTime, b.Deadline.DueTime) })

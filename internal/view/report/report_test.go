@@ -116,16 +116,20 @@ func (s story) loseHistory() story {
 // newReport returns a report in the time zone of Berlin. An empty period means all dates.
 func newReport(t *testing.T, period string, stories ...story) *report.Report {
 	t.Helper()
-	o := report.Options{
-		Now: exportTime.In(loadZone(t, "Europe/Berlin")), TimeZone: "Europe/Berlin", Namespace: "ops", Selector: labels.Everything(),
-	}
+	now := exportTime.In(loadZone(t, "Europe/Berlin"))
+	var bounds report.Period
 	if period != "" {
 		var err error
-		o.Period, err = report.ParsePeriod(period, o.Now)
+		bounds, err = report.ParsePeriod(period, now)
 		if err != nil {
 			t.Fatal(err)
 		}
 	}
+	o := report.Options{
+		Query: bounds.Query(now), TimeZone: "Europe/Berlin", Namespace: "ops", Selector: labels.Everything(),
+		HasScheduled: true, UserPrefix: "oidc:",
+	}
+	o.Query.HasForecast = true
 	r := report.New(o)
 	for _, s := range stories {
 		r.AddItem(s.item)
@@ -161,14 +165,21 @@ func TestEachDeadlineHasItsOwnOutcome(t *testing.T) {
 		},
 		"completed at the due time": {due().complete("2026-03-01", "ada", ""), []string{"03-01 CompletedOnTime ada"}},
 		"cancelled":                 {due().cancel("2026-03-05", "bob"), []string{"03-01 Cancelled bob +4d"}},
-		"moved while overdue":       {due().move("2026-03-04", "2027-01-10"), []string{"03-01 Rescheduled +3d", "01-10 Overdue +5d"}},
+		"moved while overdue":       {due().move("2026-03-04", "2027-01-10"), []string{"03-01 Missed +3d", "01-10 Overdue +5d"}},
 		"moved back": {
 			due().move("2026-02-01", "2026-04-01").move("2026-02-02", "2026-03-01").complete("2026-02-03", "ada", ""),
-			[]string{"03-01 CompletedOnTime ada", "04-01 Rescheduled"},
+			[]string{"03-01 CompletedOnTime ada"},
+		},
+		"moved in time, with its notification": {
+			due().notify("2026-02-01", nil).move("2026-02-02", "2026-03-02").move("2026-02-03", "2027-09-01"), []string{"09-01 Open notified"},
+		},
+		"a missed date is corrected to an earlier one": {due().move("2026-03-04", "2026-02-28"), []string{"02-28 Overdue +321d"}},
+		"the date is removed after it has passed": {
+			due().edit("2026-03-04", func(item *v1alpha1.WorkItem) { item.Spec.DueTime = nil }), []string{"03-01 Missed +3d", "01-01 Open"},
 		},
 		"a reopened completion does not count": {
 			due().complete("2026-02-01", "ada", "").setState("2026-02-02", v1alpha1.StateActive).move("2026-02-03", "2027-09-01"),
-			[]string{"03-01 Rescheduled", "09-01 Open"},
+			[]string{"09-01 Open"},
 		},
 		"a snooze does not extend the deadline": {
 			due().edit("2026-03-01", func(item *v1alpha1.WorkItem) { item.Spec.SnoozedUntil = metaAt("2026-04-01") }).
@@ -182,7 +193,7 @@ func TestEachDeadlineHasItsOwnOutcome(t *testing.T) {
 		"completed without a due time": {newStory("x", "").complete("2026-02-01", "ada", ""), []string{"01-01 Completed ada"}},
 		"a notification without a due time": {
 			due().notify("2026-03-01", func(d *v1alpha1.DeliveryRecord) { d.DueTime = nil }).move("2026-03-02", "2027-09-01"),
-			[]string{"03-01 Rescheduled +1d notified", "09-01 Open"},
+			[]string{"03-01 Missed +1d notified", "09-01 Open"},
 		},
 		"lost history, completion in the spec": {
 			due().complete("2026-03-02", "ada", "").move("2026-03-03", "2027-09-01").loseHistory(),
@@ -210,10 +221,10 @@ func TestPeriodSelectsDeadlines(t *testing.T) {
 		done("in-last-minute", "2026-12-31 22:59", "2026-09-01"),
 		newStory("due-just-after", "2026-12-31 23:00"),
 		done("overdue-until-just-before", "2026-08-01", "2026-09-30 21:59"),
-		done("in-overdue-throughout", "2026-08-01", "2027-01-10"),
-		newStory("in-still-overdue", "2026-08-01"),
-		done("in-completed-early", "2027-06-01", "2026-11-01"),
-		newStory("in-reminded", "2027-06-01").notify("2026-12-01", nil),
+		done("earlier-overdue-throughout", "2026-08-01", "2027-01-10"),
+		newStory("earlier-still-overdue", "2026-08-01"),
+		done("completed-early", "2027-06-01", "2026-11-01"),
+		newStory("reminded", "2027-06-01").notify("2026-12-01", nil),
 		done("in-second-deadline", "2026-03-01", "2026-02-01").move("2026-02-02", "2026-11-01"),
 		newStory("undated", ""),
 		newStory("snoozed-long-ago", "2027-06-01").
@@ -225,8 +236,15 @@ func TestPeriodSelectsDeadlines(t *testing.T) {
 			t.Errorf("the report has %s with %d deadlines", item.Name, len(item.Deadlines))
 		}
 	}
-	if r.Summary.Items != 7 || r.Summary.Deadlines != 7 || r.Summary.Outcomes[report.OutcomeOverdue] != 2 {
-		t.Errorf("got %+v, want 7 items and deadlines, of which 2 are overdue", r.Summary)
+	if r.Summary.Items != 3 || r.Summary.Deadlines != 3 || r.Summary.Outcomes[report.OutcomeOverdue] != 1 {
+		t.Errorf("got %+v, want 3 items and deadlines, of which 1 is overdue", r.Summary)
+	}
+	var earlier []string
+	for _, item := range r.EarlierOverdue {
+		earlier = append(earlier, item.Name)
+	}
+	if diff := cmp.Diff([]string{"earlier-overdue-throughout", "earlier-still-overdue"}, earlier); diff != "" {
+		t.Errorf("the section of earlier periods (-want +got):\n%s", diff)
 	}
 }
 

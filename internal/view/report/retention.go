@@ -22,7 +22,7 @@ func (r *Report) CheckRetention(s *v1alpha1.WorkItemSchedule) {
 		return
 	}
 	cutoff := r.ExportTime.Add(-keep.Longest())
-	if !r.options.Period.From.Before(cutoff) {
+	if !r.From.Before(cutoff) {
 		return
 	}
 	warning := fmt.Sprintf("Items of the schedule %s/%s that were finished before %s may be missing, because "+
@@ -35,7 +35,7 @@ func (r *Report) CheckRetention(s *v1alpha1.WorkItemSchedule) {
 func (r *Report) CheckSourceRetention(s *v1alpha1.WorkItemSource) {
 	keep := datesource.RecordRetention(&s.Spec)
 	cutoff := r.ExportTime.Add(-keep)
-	if !r.options.Period.From.Before(cutoff) {
+	if !r.From.Before(cutoff) {
 		return
 	}
 	if keep >= datesource.DefaultKeepWithdrawn && s.CreationTimestamp.After(cutoff) {

@@ -4,37 +4,28 @@
 package report
 
 import (
-	"time"
-
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
+	"github.com/workitem-operator/workitem-operator/internal/rules/itemquery"
 	"github.com/workitem-operator/workitem-operator/internal/rules/recurrence"
 )
 
-// maxUpcoming limits the due times of one schedule. A year of a daily schedule fits.
-const maxUpcoming = 400
-
-// AddSchedule adds the items that a schedule has yet to create to the calendar. A period without an end lasts a year. Call it after
-// all calls of AddItem. The error explains why some or all of them are missing.
+// AddSchedule adds the matching items that a schedule has yet to create to the calendar. Call it after all calls of AddItem. The
+// error explains why some or all of them are missing.
 func (r *Report) AddSchedule(s *v1alpha1.WorkItemSchedule) error {
-	period := r.options.Period.in(r.options.Now.Location())
-	if period.To.IsZero() {
-		period.To = datetime.Later(period.From, r.ExportTime).AddDate(1, 0, 0)
-	}
-	window := recurrence.Window{
-		Selector: r.options.Selector,
-		From:     period.From,
-		To:       period.To.Add(-time.Nanosecond), // A Period excludes its end.
-		Limit:    maxUpcoming * len(recurrence.Entries(s)),
-	}
-	items, err := r.existing.ListScheduledItems(s, window, r.ExportTime)
-	for i := range items {
-		item := newItem(&items[i])
-		d := &Deadline{DueTime: item.DueTime, Title: item.Title, Outcome: OutcomeOpen, Assignee: item.Assignee, IsCurrent: true}
-		if !r.passesFilter(&items[i], d) {
+	query := &r.options.Query
+	planned, err := r.existing.ListScheduledItems(s, recurrence.WindowOf(query, r.options.Selector), r.ExportTime)
+	for i := range planned {
+		item := newItem(&planned[i])
+		entry := itemquery.NewPlannedEntry(&planned[i], item.DueTime)
+		if !query.IsMatch(entry) || !r.passesFilter(entry) {
 			continue
 		}
+		d := newDeadline(item.calendar, item.DueTime, outcomeScheduled)
+		d.Title = item.Title
+		d.Assignee = item.Assignee
+		d.eventUID = formatEventUID(&planned[i], "")
 		item.schedule = s.Name
+		item.Deadlines = []Deadline{d}
 		r.upcoming = append(r.upcoming, item)
 	}
 	return err

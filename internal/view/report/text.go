@@ -18,10 +18,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-const (
-	minuteLayout  = "2006-01-02 15:04"
-	secondsPerDay = 24 * 60 * 60
-)
+const minuteLayout = "2006-01-02 15:04"
 
 var dueLayout = deadline.Layout{Day: time.DateOnly, Time: minuteLayout}
 
@@ -36,16 +33,49 @@ func (r *Report) formatTime(at time.Time, layout string) string {
 	if at.IsZero() {
 		return ""
 	}
-	return at.In(r.options.Now.Location()).Format(layout)
+	return at.In(r.zone()).Format(layout)
 }
 
 func (r *Report) formatMinute(at time.Time) string { return r.formatTime(at, minuteLayout) }
 
-func (r *Report) formatDueTime(d *Deadline) string {
-	if d.DueTime.IsZero() {
-		return "not set"
+// formatDue returns the day of an all-day item, or else the time. It returns "" for the zero time.
+func (r *Report) formatDue(calendar deadline.Calendar, due time.Time) string {
+	if due.IsZero() {
+		return ""
 	}
-	return d.Calendar.Format(d.DueTime, r.options.Now.Location(), dueLayout)
+	return calendar.Format(due, r.zone(), dueLayout)
+}
+
+// inZoneOf returns the report that formats the times of an item's row. They are in the zone that decides its day. Otherwise, work
+// that was done on its evening in Los Angeles would be "on time" a day late in Berlin.
+func (r *Report) inZoneOf(item *Item) *Report {
+	zone := item.calendar.Zone
+	if zone == nil {
+		return r
+	}
+	zoned := *r
+	zoned.options.Query.Now = r.options.Query.Now.In(zone)
+	zoned.TimeZone = zone.String()
+	return &zoned
+}
+
+func (r *Report) omitPrefix(user string) string {
+	return strings.TrimPrefix(user, r.options.UserPrefix)
+}
+
+func (r *Report) describeUser(by string, linkUser *v1alpha1.LinkUser) string {
+	return apiutil.DescribeUser(r.omitPrefix(by), linkUser)
+}
+
+func (r *Report) describeOwner(name string, isUnknown bool) string {
+	return r.omitPrefix(describeAssignee(name, isUnknown))
+}
+
+// withShownNames returns an action whose users are named as on the board.
+func (r *Report) withShownNames(a Action) Action {
+	a.By = r.omitPrefix(a.By)
+	a.Assignee = r.omitPrefix(a.Assignee)
+	return a
 }
 
 // formatDay returns the day of an all-day item's due time, and otherwise "".
@@ -79,7 +109,7 @@ func (r *Report) describePeriod() string {
 		return r.formatTime(at, minuteLayout)
 	}
 	switch {
-	case r.options.Period.isUnbounded():
+	case !r.options.Query.HasDueRange():
 		return "All dates"
 	case r.To.IsZero():
 		return "From " + format(r.From, 0)
@@ -110,7 +140,7 @@ func (r *Report) describeGaps(item *Item) string {
 func (r *Report) describeActions(d *Deadline) []string {
 	lines := make([]string, len(d.Actions))
 	for i, a := range d.Actions {
-		lines[i] = r.formatAction(a, a.Summarize(r.formatMinute))
+		lines[i] = r.formatAction(a, r.withShownNames(a).Summarize(r.formatMinute))
 	}
 	return lines
 }
@@ -213,17 +243,19 @@ func (n Notification) describeRecipient() string {
 	return n.Provider + " (" + n.Recipient + ")"
 }
 
-// DescribeAssignee returns the assignee of the deadline, or "" if it had none.
-func (d *Deadline) DescribeAssignee() string {
-	if d.IsAssigneeUnknown {
-		return "(unknown)"
-	}
-	return d.Assignee
+// describeLimits returns the notice and the warnings for a format that has no section for earlier periods.
+func (r *Report) describeLimits() string {
+	limits := append([]string{r.Notice}, r.Warnings...)
+	return strings.Join(limits, " ") + prefixIfSet(" ", r.DescribeEarlierOverdue())
 }
 
-// describeLimits returns the notice and the warnings.
-func (r *Report) describeLimits() string {
-	return strings.Join(append([]string{r.Notice}, r.Warnings...), " ")
+// DescribeEarlierOverdue returns a sentence for the readers of a format that omits EarlierOverdue, or "" if that is empty.
+func (r *Report) DescribeEarlierOverdue() string {
+	if r.earlierCount == 0 {
+		return ""
+	}
+	return "Not in this period: " + apiutil.Pluralize(r.earlierCount, "earlier deadline that was", "earlier deadlines that were") +
+		" still overdue; see the HTML report or the workbook."
 }
 
 // listNotified returns the distinct recipients of the notifications that were sent.

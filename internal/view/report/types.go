@@ -27,13 +27,17 @@ type Report struct {
 	Warnings []string `json:"warnings,omitempty"`
 	Summary  Summary  `json:"summary"`
 	Items    []Item   `json:"items"`
+	// EarlierOverdue has the deadlines of earlier periods that were still overdue in this one. The summary does not count them.
+	EarlierOverdue []Item `json:"overdueFromEarlierPeriods,omitempty"`
 
 	options Options
 	// existing includes the upcoming items and those outside the period.
 	existing recurrence.ItemIndex
-	// upcoming has the items that schedules will create.
+	// upcoming has the deadlines that schedules and renewals will set.
 	upcoming      []Item
 	lacksUpcoming bool
+	// earlierCount is the number of deadlines in EarlierOverdue.
+	earlierCount int
 }
 
 // Summary has the counts of a report.
@@ -64,8 +68,6 @@ type Item struct {
 	TimeZone string `json:"timeZone,omitempty"`
 
 	calendar deadline.Calendar
-	// hasOutlivedCompletion is true if State is Completed only because of an earlier due time.
-	hasOutlivedCompletion bool
 	// schedule is set if the item does not exist yet.
 	schedule string
 }
@@ -80,15 +82,20 @@ type Coverage struct {
 	DroppedNotifications int32     `json:"droppedNotifications,omitempty"`
 }
 
-// Deadline is one due time that an item has had, and what became of it.
+// Deadline is one deadline that an item has had, and what became of it.
 type Deadline struct {
 	DueTime time.Time `json:"dueTime,omitzero"`
 	Outcome Outcome   `json:"outcome"`
 	// Title is the one that the item had when an earlier deadline ended, and otherwise its current one.
 	Title string `json:"title"`
-	// Assignee is the one at the due time, or at an earlier outcome. It is empty if there was none, or if it is unknown.
-	Assignee          string `json:"assignee,omitempty"`
-	IsAssigneeUnknown bool   `json:"assigneeUnknown,omitempty"`
+	// MovedFrom is the first due time of a deadline that was moved in time.
+	MovedFrom time.Time `json:"movedFrom,omitzero"`
+	// Assignee is the one when the deadline ended, or else the current one. AssigneeWhenDue is the one at the due time, or at an
+	// earlier outcome. Each is empty if there was none, or if it is unknown.
+	Assignee                 string `json:"assignee,omitempty"`
+	IsAssigneeUnknown        bool   `json:"assigneeUnknown,omitempty"`
+	AssigneeWhenDue          string `json:"assigneeWhenDue,omitempty"`
+	IsAssigneeWhenDueUnknown bool   `json:"assigneeWhenDueUnknown,omitempty"`
 	// OutcomeTime, By, Note and NewDueTime come from the action that completed, cancelled or rescheduled the deadline.
 	OutcomeTime    time.Time          `json:"outcomeTime,omitzero"`
 	By             string             `json:"by,omitempty"`
@@ -100,13 +107,16 @@ type Deadline struct {
 	SnoozedUntil  time.Time      `json:"snoozedUntil,omitzero"`
 	Actions       []Action       `json:"actions"`
 	Notifications []Notification `json:"notifications"`
-	// IsCurrent is true for the due time that the item has now.
-	IsCurrent bool `json:"-"`
 	// DueDay and NewDueDay are the days of an all-day item.
 	DueDay    string `json:"dueDay,omitempty"`
 	NewDueDay string `json:"newDueDay,omitempty"`
 	// Calendar is that of the item.
 	Calendar deadline.Calendar `json:"-"`
+
+	// ending is the action that has decided the outcome.
+	ending Action
+	// eventUID identifies the deadline in calendars.
+	eventUID string
 }
 
 // Action is a user action. It repeats the fields of the API, so that a change there does not change the export.
@@ -125,6 +135,8 @@ type Action struct {
 	// Calendar is that of the item.
 	Calendar deadline.Calendar `json:"-"`
 
+	// number counts the recorded actions from 1. It is 0 for an action that only the item's state implies.
+	number           int
 	dueTime          time.Time
 	previousAssignee *string
 	previousTitle    string
@@ -153,15 +165,23 @@ const (
 	OutcomeCompletedOnTime Outcome = "CompletedOnTime"
 	OutcomeCompletedLate   Outcome = "CompletedLate"
 	// OutcomeCompleted means that there is no due time, or that the time of completion is unknown.
-	OutcomeCompleted   Outcome = "Completed"
-	OutcomeCancelled   Outcome = "Cancelled"
+	OutcomeCompleted Outcome = "Completed"
+	OutcomeCancelled Outcome = "Cancelled"
+	// OutcomeMissed is a deadline that was moved after it had passed.
+	OutcomeMissed Outcome = "Missed"
+	// OutcomeSkipped is a date of a renewing item that passed while an earlier one was still open.
+	OutcomeSkipped Outcome = "Skipped"
+	// OutcomeRescheduled is a deadline that was moved at an unknown time, so that it may have been missed.
 	OutcomeRescheduled Outcome = "Rescheduled"
 	OutcomeOverdue     Outcome = "Overdue"
 	OutcomeOpen        Outcome = "Open"
 	// OutcomeUnknown means that the history has dropped how the deadline ended. A summary has it only if it occurs.
 	OutcomeUnknown Outcome = "Unknown"
+	// outcomeScheduled occurs only in calendars.
+	outcomeScheduled Outcome = "Scheduled"
 )
 
 var outcomes = []Outcome{
-	OutcomeCompletedOnTime, OutcomeCompletedLate, OutcomeCompleted, OutcomeOverdue, OutcomeOpen, OutcomeRescheduled, OutcomeCancelled,
+	OutcomeCompletedOnTime, OutcomeCompletedLate, OutcomeCompleted, OutcomeMissed, OutcomeSkipped,
+	OutcomeOverdue, OutcomeOpen, OutcomeRescheduled, OutcomeCancelled,
 }

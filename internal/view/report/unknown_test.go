@@ -40,7 +40,7 @@ func TestADeadlineHasTheAssigneeOfItsTime(t *testing.T) {
 	s := newStory("x", "2026-03-01")
 	s.item.Spec.Assignee, s.item.Status.Assignee = "ada", "ada"
 	s.complete("2026-03-10", "ada", "").edit("2026-04-01", assign("bob")).move("2026-04-02", "2026-09-01").
-		move("2026-08-01", "2027-09-01").edit("2026-08-15", assign("eve"))
+		move("2026-09-02", "2027-09-01").edit("2026-09-15", assign("eve"))
 	check := func(want string) {
 		t.Helper()
 		_, rows := renderCSV(t, newReport(t, "", s), ',')

@@ -22,7 +22,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wire"
 )
 
-var overviews = []string{"/", "/?phase=all&due-to=365d", "/?mine=true", "/months", "/report.html", "/report.csv", "/calendar.ics"}
+var overviews = []string{"/", "/?phase=all&due-to=365d", "/?mine=true", "/months", "/report.html", "/report.csv", "/report.xlsx", "/calendar.ics"}
 
 func (s *site) createSchedule(name string, isSuspended bool) {
 	s.T.Helper()

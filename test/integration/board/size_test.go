@@ -70,7 +70,7 @@ func TestManyItemsWithHistories(t *testing.T) {
 		s.Await("the first watch", s.api.Wire.WaitFor(s.Within(startTimeout), 1, wire.Is("watch", "workitems")))
 		s.Await("the relist", s.api.ExpireWatches(s.Within(startTimeout), "workitems"))
 	})
-	for _, path := range []string{"/report.csv", "/report.html", "/calendar.ics"} {
+	for _, path := range []string{"/report.csv?phase=All", "/report.xlsx?phase=All", "/report.html?phase=All", "/calendar.ics?phase=All"} {
 		if reads, _ := measure(path, func() { v.fetchAndDiscard(s.url + path) }); reads >= *seededItems {
 			t.Errorf("%s: got %d reads, want no read per item", path, reads)
 		}

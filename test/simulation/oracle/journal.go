@@ -107,8 +107,8 @@ type Views struct {
 
 // ItemView is what one view shows of the current deadline.
 type ItemView struct {
-	// Day is the date that the view shows without a time, if it does.
-	Day  string
+	// Days are the dates that the view shows without a time, if it does. The due day must be among them.
+	Days []string
 	Name string
 	// State is the view's own word, or empty if the view has none.
 	State string
@@ -123,7 +123,7 @@ type ItemView struct {
 	Text string
 }
 
-// Row is a deadline in a report. Due is the text of its cell, which is a time in Zone.
+// Row is a deadline in a report. Due is the text of its cell, which is a time or a day in Zone.
 type Row struct {
 	Due, Outcome string
 	Zone         *time.Location

@@ -36,7 +36,7 @@ func (j *journalJudge) checkViews(e Entry, earlier []Entry) {
 }
 
 func (j *journalJudge) dayOf(t time.Time) string {
-	return t.In(cmp.Or(j.DayZone, time.UTC)).Format(time.DateOnly)
+	return t.In(cmp.Or(j.DayZone, j.Zone, time.UTC)).Format(time.DateOnly)
 }
 
 func (j *journalJudge) isSameDay(a, b time.Time) bool {
@@ -60,9 +60,9 @@ func (j *journalJudge) checkItemView(e Entry, view ItemView) {
 	if item.State == Active && item.Due.Before(e.At) {
 		j.record(check, e.At, !strings.HasPrefix(view.RelativeDue, "in "), "%s shows a missed date as due %s", view.Name, view.RelativeDue)
 	}
-	if view.Day != "" {
-		isDueDay := j.DayZone != nil && view.Day == j.dayOf(item.Due)
-		j.record(check, e.At, isDueDay, "%s shows the day %s for the due time %s", view.Name, view.Day, formatDate(item.Due))
+	if view.Days != nil {
+		hasDueDay := j.DayZone != nil && slices.Contains(view.Days, j.dayOf(item.Due))
+		j.record(check, e.At, hasDueDay, "%s shows the days %s for the due time %s", view.Name, view.Days, formatDate(item.Due))
 	}
 	if view.State == "Due today" && j.DayZone != nil {
 		j.record(ViewsAgree, e.At, j.isDueToday(e), "%s shows an item that is %s as due today", view.Name, item)
@@ -126,9 +126,9 @@ func (j *journalJudge) listOutcomes(look Entry, earlier []Entry) map[time.Time]s
 				lastCompleted = e.After.Due
 			}
 		}
-		changesOnlyTodaysHour := j.isDueToday(e) && j.isSameDay(e.Before.Due, e.After.Due)
-		if e.Before.State == Active && e.Before.Due.Before(e.At) && !changesOnlyTodaysHour {
-			outcomes[e.Before.Due] = anyOutcome // A date that was missed stays in reports, even if it is moved.
+		isCorrection := e.After.Due.Before(e.Before.Due) || j.isSameDay(e.Before.Due, e.After.Due)
+		if e.Before.State == Active && e.Before.Due.Before(e.At) && !j.isDueToday(e) && !isCorrection {
+			outcomes[e.Before.Due] = anyOutcome // A date that was missed stays in reports, even if it is postponed.
 		}
 		if e.completesDeadline() {
 			lastCompleted = e.Before.Due
@@ -153,7 +153,10 @@ func (j *journalJudge) listOutcomes(look Entry, earlier []Entry) map[time.Time]s
 	return outcomes
 }
 
-func (r Row) isDue(due time.Time) bool { return r.Due == due.In(r.Zone).Format(time.DateTime) }
+func (r Row) isDue(due time.Time) bool {
+	shown := due.In(r.Zone)
+	return r.Due == shown.Format(time.DateTime) || r.Due == shown.Format(time.DateOnly)
+}
 
 func (j *journalJudge) checkRow(e Entry, name string, rows []Row, due time.Time, outcome string) {
 	hasRow := slices.ContainsFunc(rows, func(r Row) bool { return r.isDue(due) && strings.HasPrefix(r.Outcome, outcome) })

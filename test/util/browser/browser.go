@@ -18,6 +18,7 @@ import (
 	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
+	"k8s.io/apimachinery/pkg/util/wait"
 
 	"github.com/workitem-operator/workitem-operator/test/util/prerequisite"
 )
@@ -100,6 +101,21 @@ func Submit(tab context.Context, t *testing.T) {
 	t.Helper()
 	if _, err := chromedp.RunResponse(tab, chromedp.KeyEvent(kb.Enter)); err != nil {
 		t.Fatal(err)
+	}
+}
+
+// GoBack presses Back, and waits for the earlier page, which must have another URL. Unlike chromedp.NavigateBack, it does not need
+// a load event, which a page from the back/forward cache lacks.
+func GoBack(tab context.Context, t *testing.T) {
+	t.Helper()
+	left := Evaluate[string](tab, t, "location.href")
+	_, _ = chromedp.Run(tab, chromedp.Evaluate[chromedp.Void]("history.back()")) // The next page can discard the result.
+	err := wait.PollUntilContextTimeout(tab, 20*time.Millisecond, 2*time.Minute, true, func(ctx context.Context) (bool, error) {
+		shown, err := chromedp.Run(ctx, chromedp.Evaluate[string](`document.readyState === "complete" ? location.href : ""`))
+		return err == nil && shown != "" && shown != left, nil // A script fails while the page is replaced.
+	})
+	if err != nil {
+		t.Fatalf("going back from %s: %v", left, err)
 	}
 }
 

@@ -30,25 +30,25 @@ func NewCommand(f *cmdutil.Factory) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "export",
 		Short: "Export deadlines and their history as a report or calendar",
-		Long: `Export work items as CSV, JSON, iCalendar or a self-contained HTML report.
+		Long: `Export deadlines as CSV, an xlsx workbook, JSON, iCalendar or a self-contained HTML report.
 
 The export has one record for each deadline that an item has had, with its outcome, the actions of users and the
-recipients who were notified. A deadline belongs to a period if it was due or overdue during the period, or has an
-action or notification in it. Without a period, all deadlines are exported.
+recipients who were notified. A deadline belongs to the period of its due day, in its own time zone. Without a period,
+all deadlines are exported. What was still overdue from earlier periods has its own section, except in CSV and iCalendar.
 
-A calendar has one event per item, at its current due time, and the upcoming due times of schedules. Events keep
-their UID, so importing a later export moves them. Thunderbird rejects events that it already has, so
-subscribe to the file there.
+A calendar has one event per deadline, including those that schedules and renewals will set. Events keep their UID,
+so importing a later export updates them. Thunderbird rejects events that it already has, so subscribe to the file
+there.
 
 ` + report.Notice,
 		Example: `  # Write last quarter's report for an auditor
   kubectl workitem export -A --period last-quarter --output-file report.html
 
   # Export one team's deadlines for a spreadsheet
-  kubectl workitem export -l team=sre --from -3mo --to today > sre.csv
+  kubectl workitem export -l team=sre --period 2026 --output-file sre.xlsx
 
-  # Export overdue and upcoming work as a calendar
-  kubectl workitem export --from today --output-file deadlines.ics`,
+  # Export the last year and the next as a calendar
+  kubectl workitem export --from -1y --output-file deadlines.ics`,
 		Args:              cobra.NoArgs,
 		ValidArgsFunction: cobra.NoFileCompletions,
 	}
@@ -66,6 +66,9 @@ func runExport(ctx context.Context, f *cmdutil.Factory, o *options) error {
 	write, err := o.resolveFormat()
 	if err != nil {
 		return err
+	}
+	if o.format == "xlsx" && o.file == "" && f.TerminalWidth(f.Out) > 0 {
+		return cmdutil.UsageErrorf("a terminal cannot show a workbook; use --output-file report.xlsx")
 	}
 	selection, err := o.resolveSelection(f)
 	if err != nil {
@@ -89,6 +92,9 @@ func runExport(ctx context.Context, f *cmdutil.Factory, o *options) error {
 	}
 	if len(r.Items) == 0 && r.CountEvents() == 0 {
 		f.Notef("no work items match this selection. %s", report.Notice)
+	}
+	if omitted := r.DescribeEarlierOverdue(); omitted != "" && (o.format == "csv" || o.format == "ics") {
+		fmt.Fprintln(f.MessageWriter(), omitted)
 	}
 	var out bytes.Buffer
 	if err := write(r, &out); err != nil {

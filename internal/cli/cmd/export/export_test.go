@@ -70,7 +70,7 @@ func TestInvalidFlagsNameTheRemedy(t *testing.T) {
 		"--from 2026-12-02 --to 2026-12-01": "the period is empty",
 		"--time-zone Berlin":                "use Europe/Berlin",
 		"-o report.html":                    "use --output-file",
-		"--output-file report.xlsx":         "specify -o",
+		"--output-file report.pdf":          "specify -o",
 		"--separator |":                     "';'",
 		"-l a=b=c":                          "invalid label selector",
 	} {
@@ -85,7 +85,7 @@ func TestTheExtensionSelectsTheFormat(t *testing.T) {
 	sh, dir := clitest.NewShell(t, interceptor.Funcs{}, newItems()...), t.TempDir()
 	for args, want := range map[string]string{
 		"a.csv": "\ufeffNamespace,", "b.csv --separator ;": "\ufeffNamespace;", "a.json": "{", "a.ics": "BEGIN:VCALENDAR\r\n",
-		"a.HTML": "<!DOCTYPE html>", "a.txt -o json": "{",
+		"a.HTML": "<!DOCTYPE html>", "a.txt -o json": "{", "a.xlsx": "PK",
 	} {
 		out, errOut, code := sh.Run("export --output-file " + filepath.Join(dir, args))
 		content, err := os.ReadFile(filepath.Join(dir, strings.Fields(args)[0]))

@@ -14,7 +14,9 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/view/report"
+	"github.com/workitem-operator/workitem-operator/internal/view/workbook"
 )
 
 // options are the flags of the command.
@@ -36,7 +38,7 @@ func (o *options) addFlags(flags *pflag.FlagSet) {
 	flags.StringVar(&o.to, "to", "", "last `date` of the period, which is included, or the time at which it ends")
 	flags.StringVar(&o.timeZone, "time-zone", "", "time `zone` of the period and the report, such as Europe/Berlin; local by default")
 	flags.StringVarP(&o.format, "output", "o", "",
-		"`format`: csv, json, ics or html; defaults to the extension of --output-file, or csv")
+		"`format`: csv, xlsx, json, ics or html; defaults to the extension of --output-file, or csv")
 	flags.StringVar(&o.file, "output-file", "", "write to this `file` instead of standard output, replacing it atomically")
 	flags.StringVar(&o.separator, "separator", ",",
 		"CSV field `separator`: a comma, or a semicolon for Excel in locales with a decimal comma")
@@ -49,6 +51,7 @@ func (o *options) resolveFormat() (writer, error) {
 	}
 	writers := map[string]writer{
 		"csv":  func(r *report.Report, w io.Writer) error { return r.WriteCSV(w, rune(o.separator[0])) },
+		"xlsx": workbook.Write,
 		"json": (*report.Report).WriteJSON,
 		"ics":  (*report.Report).WriteCalendar,
 		"html": (*report.Report).WriteHTML,
@@ -58,13 +61,13 @@ func (o *options) resolveFormat() (writer, error) {
 		o.format = strings.ToLower(extension)
 		if writers[o.format] == nil {
 			return nil, cmdutil.UsageErrorf(
-				"cannot infer the format of %q: use the extension .csv, .json, .ics or .html, or specify -o", o.file)
+				"cannot infer the format of %q: use the extension .csv, .xlsx, .json, .ics or .html, or specify -o", o.file)
 		}
 	}
 	o.format = cmp.Or(o.format, "csv")
 	if writers[o.format] == nil {
 		return nil, cmdutil.UsageErrorf(
-			"invalid output format %q: use csv, json, ics or html; to name a file, use --output-file", o.format)
+			"invalid output format %q: use csv, xlsx, json, ics or html; to name a file, use --output-file", o.format)
 	}
 	return writers[o.format], nil
 }
@@ -76,12 +79,15 @@ func (o *options) resolveSelection(f *cmdutil.Factory) (selection report.Options
 	if err != nil {
 		return selection, err
 	}
-	selection.Now = now.In(zone)
-	selection.TimeZone = report.FindZoneName(selection.Now)
-	selection.Period, err = o.resolvePeriod(selection.Now)
+	now = now.In(zone)
+	period, err := o.resolvePeriod(now)
 	if err != nil {
 		return selection, err
 	}
+	selection = report.Options{
+		Query: period.Query(now), TimeZone: report.FindZoneName(now), HasScheduled: o.format == "ics", UserPrefix: apiutil.DefaultSignInPrefix,
+	}
+	selection.Query.HasForecast = selection.HasScheduled
 	selection.Selector, err = labels.Parse(o.selector)
 	if err != nil {
 		return selection, cmdutil.UsageErrorf("invalid label selector: %w", err)

@@ -28,7 +28,8 @@ func TestImport_RefusesIgnoredColumnsThatChangeTheResult(t *testing.T) {
 func TestImport_RefusesAReportThatItWouldMisread(t *testing.T) {
 	t.Parallel()
 	source := clitest.NewShell(t, clitest.FakeOperator(nil))
-	runImport(t, source, importInZone, "Title,Due,Status\nA,2026-11-01,done\nB,2026-11-02,cancelled\nC,2026-11-03,\n", cmdutil.ExitOK)
+	runImport(t, source, "import - --import-name stdin --yes --time-zone America/New_York",
+		"Title,Due,Status\nA,2026-11-01,done\nB,2026-11-02,cancelled\nC,2026-11-03,\n", cmdutil.ExitOK)
 	report, errOut, code := source.Run("export -o csv --time-zone America/New_York")
 	if code != cmdutil.ExitOK {
 		t.Fatal(errOut)

@@ -38,10 +38,14 @@ sorted by due time. --sort-by selects another order; urgency puts the overdue it
 
 An item must match every filter. With --watch, the change after which an item no longer matches is also printed.
 
+For a range of days, a range with --phase, or a phase such as Missed or All, the table also has the past deadlines of
+each item, named NAME@DAY. Missed means moved after it had passed. Skipped is a date of a renewing item that passed
+while an earlier one was open. A deadline belongs to its day in its own time zone, as in "export".
+
 PHASE and --phase reflect the latest edit and the current time, even if the operator has not recorded them yet.
 PHASE is <none> until the operator first sees the item. It shows Digest instead of Overdue for a schedule's digest
 that is being sent, which is listed with the open items. With --scheduled, it shows Scheduled for an item that does
-not exist yet.
+not exist yet, and for a later renewal.
 
 DUE shows when the work is due. A snooze does not change it: a late item is Open until the time in SNOOZED UNTIL.
 
@@ -107,8 +111,9 @@ func NewListCommand(f *cmdutil.Factory) *cobra.Command {
 		}
 		items := &v1alpha1.WorkItemList{}
 		arrange := func() {
-			query.addScheduledItems(f, l, items)
-			query.sortAndLimit(f, items)
+			query.addScheduledItems(f, l)
+			query.omitUnrequested(f, l)
+			query.sortAndLimit(f, items, l.IsSnapshotTable())
 		}
 		if err := l.Print(cmd.Context(), items, arrange); err != nil {
 			return err
@@ -198,16 +203,24 @@ func itemTable(f *cmdutil.Factory, pending *inspect.PendingOutboxes, forecaster 
 			now := f.Clock.Now()
 			d := deadline.Of(item)
 			title := display.Sanitize(item.Spec.Title)
-			notified := diagnosis.NoticeNotDue
-			if item.Status.Phase != itemquery.PhaseScheduled {
+			var notified diagnosis.Notice
+			if item.Status.Phase == itemquery.PhaseScheduled {
+				notified = diagnosis.NoticeNotDue
+			} else if !isOtherDeadline(item) {
 				notified = forecaster.Notified(item, pending.ForItem(item), now)
+			}
+			var next lifecycle.Upcoming
+			var problems []string
+			if !isOtherDeadline(item) {
+				next = forecaster.Next(item, now)
+				problems = explain.ListProblems(item, now)
 			}
 			return []any{
 				item.Name,
 				formatPhase(item, now),
 				printers.OrNone(item.Spec.Priority),
 				formatDue(item, now),
-				formatNext(forecaster.Next(item, now), now),
+				formatNext(next, now),
 				printers.OrNone(display.Sanitize(item.Spec.Assignee)),
 				display.AcknowledgedBy(item, now),
 				printers.OrNone(notified),
@@ -218,7 +231,7 @@ func itemTable(f *cmdutil.Factory, pending *inspect.PendingOutboxes, forecaster 
 				title,
 				formatAcknowledgementExpiry(item, now),
 				formatSnoozeEnd(d, now),
-				printers.OrNone(strings.Join(explain.ListProblems(item, now), ",")),
+				printers.OrNone(strings.Join(problems, ",")),
 				title,
 				formatDueDay(item),
 			}
@@ -236,6 +249,9 @@ func formatPhase(item *v1alpha1.WorkItem, now time.Time) string {
 
 // displayPhase returns the phase to show for an item. The filters and the board use the entry's phase as well.
 func displayPhase(entry itemquery.Entry) v1alpha1.WorkItemPhase {
+	if entry.Kind != itemquery.Current {
+		return entry.Phase
+	}
 	item := entry.Item
 	isDigestBeingSent := apiutil.IsDigest(item) && item.Status.Phase == v1alpha1.PhaseOverdue && deadline.Of(item).IsActive()
 	if isDigestBeingSent {

@@ -17,9 +17,9 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
-	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/itemquery"
 	"github.com/workitem-operator/workitem-operator/internal/rules/recurrence"
+	"github.com/workitem-operator/workitem-operator/internal/view/report"
 )
 
 // listQuery applies the filter, sort and limit flags of "list".
@@ -27,6 +27,13 @@ type listQuery struct {
 	query itemquery.Query
 	clock clock.PassiveClock
 	limit uint
+	// entries are the matching deadlines of the items that were listed. isWatching is set after they were printed.
+	entries    []itemquery.Entry
+	isWatching bool
+	// hasPast is set if the filters ask for the past deadlines of items too.
+	hasPast bool
+	// gaps counts the items whose history may lack matching deadlines, and truncated those with too many renewals.
+	gaps, truncated int
 	// matched holds the items that matched when they were last seen.
 	matched map[client.ObjectKey]bool
 	// isAssigneeKnown is set once an item has passed the assignee filter.
@@ -37,11 +44,14 @@ type listQuery struct {
 	existing     recurrence.ItemIndex
 }
 
+// listPhases are the values of --phase. --scheduled adds another.
+var listPhases = slices.Concat(itemquery.ItemPhases, itemquery.PastPhases)
+
 func addQueryFlags(cmd *cobra.Command) *listQuery {
 	q := &listQuery{matched: map[client.ObjectKey]bool{}, existing: recurrence.ItemIndex{}}
 	flags := cmd.Flags()
 	flags.String(itemquery.ParamSearch, "", "filter by `words` that must all occur in the name, title, description or assignee")
-	flags.StringSlice(itemquery.ParamPhase, nil, "filter by `phases`: "+itemquery.FormatChoices(itemquery.ItemPhases))
+	flags.StringSlice(itemquery.ParamPhase, nil, "filter by `phases`: "+itemquery.FormatChoices(listPhases))
 	flags.StringSlice(itemquery.ParamPriority, nil, "filter by `priorities`: "+itemquery.FormatChoices(itemquery.Priorities))
 	flags.String(itemquery.ParamAssignee, "", "filter by assignee `name`; none selects unassigned items")
 	flags.Bool(itemquery.ParamAcknowledged, false, "list only acknowledged items; --acknowledged=false lists the others")
@@ -51,9 +61,9 @@ func addQueryFlags(cmd *cobra.Command) *listQuery {
 	flags.String(itemquery.ParamSortBy, "",
 		"sort by `key`: "+itemquery.FormatChoices(itemquery.SortKeys)+"; a leading - reverses the order")
 	flags.BoolVar(&q.hasScheduled, "scheduled", false,
-		"also list the items that schedules will create: the next ones, or all up to --due-to")
+		"also list the next items that schedules will create, or all scheduled items and renewals up to --due-to")
 	flags.UintVar(&q.limit, "limit", 0, "list at most this `number` of items, after sorting; 0 lists all")
-	cmdutil.CompleteChoices(cmd, itemquery.ParamPhase, itemquery.ItemPhases...)
+	cmdutil.CompleteChoices(cmd, itemquery.ParamPhase, listPhases...)
 	cmdutil.CompleteChoices(cmd, itemquery.ParamPriority, itemquery.Priorities...)
 	cmdutil.CompleteChoices(cmd, itemquery.ParamSortBy, itemquery.SortKeys...)
 	return q
@@ -81,7 +91,7 @@ func (q *listQuery) parseFlags(flags *pflag.FlagSet, clk clock.PassiveClock) err
 	}
 	var err error
 	q.clock = clk
-	phases := itemquery.ItemPhases
+	phases := listPhases
 	if q.hasScheduled {
 		phases = append(slices.Clone(phases), itemquery.PhaseScheduled)
 	}
@@ -89,9 +99,21 @@ func (q *listQuery) parseFlags(flags *pflag.FlagSet, clk clock.PassiveClock) err
 	if invalid, ok := errors.AsType[*itemquery.ValueError](err); ok {
 		return cmdutil.UsageErrorf("invalid --%s value %q: %s", invalid.Param, invalid.Value, invalid.Remedy)
 	}
-	q.query.Exact.From = !datetime.IsDay(flags.Lookup(itemquery.ParamDueFrom).Value.String())
-	q.query.Exact.To = !datetime.IsDay(flags.Lookup(itemquery.ParamDueTo).Value.String())
+	q.query.HasForecast = !q.query.DueTo.IsZero()
+	q.hasPast = asksForPast(&q.query)
+	if !q.hasPast && len(q.query.Phases) == 0 {
+		q.query.Phases = append(slices.Clone(itemquery.ItemPhases), itemquery.PhaseScheduled)
+	}
 	return err
+}
+
+// asksForPast reports whether a query is about deadlines instead of items. A range such as "up to 30d" is about the work to do.
+func asksForPast(q *itemquery.Query) bool {
+	hasPastPhase := slices.ContainsFunc(q.Phases, func(phase v1alpha1.WorkItemPhase) bool {
+		return slices.Contains(itemquery.PastPhases, phase)
+	})
+	hasRangeAndPhase := q.HasDueRange() && len(q.Phases) > 0
+	return q.IsPeriod() || hasRangeAndPhase || hasPastPhase
 }
 
 // shouldPrint reports whether an item matches or has just stopped matching. As with a label selector, a watch prints
@@ -103,9 +125,16 @@ func (q *listQuery) shouldPrint(obj client.Object) bool {
 	}
 	q.existing.Add(item)
 	key := client.ObjectKeyFromObject(item)
-	entry := itemquery.NewEntry(item, q.clock.Now())
-	q.isAssigneeKnown = q.isAssigneeKnown || q.query.HasAssignee(entry)
-	if q.query.IsMatch(entry) {
+	q.query.Now = q.clock.Now()
+	newTimeline := itemquery.NewTimeline
+	if q.hasPast {
+		newTimeline = report.NewTimeline
+	}
+	timeline := newTimeline(item, q.query.Now)
+	if !q.isWatching {
+		q.addDeadlines(&timeline)
+	}
+	if q.query.IsMatch(timeline.Current) {
 		q.matched[key] = true
 		return true
 	}
@@ -114,12 +143,24 @@ func (q *listQuery) shouldPrint(obj client.Object) bool {
 	return wasMatch
 }
 
-// sortAndLimit orders and shortens the filtered list, and reports why it may be shorter than the user expects.
-func (q *listQuery) sortAndLimit(f *cmdutil.Factory, list *v1alpha1.WorkItemList) {
-	entries := make([]itemquery.Entry, len(list.Items))
-	for i := range list.Items {
-		entries[i] = itemquery.NewEntry(&list.Items[i], q.clock.Now())
+func (q *listQuery) addDeadlines(timeline *itemquery.Timeline) {
+	selected := q.query.Select(timeline)
+	q.entries = append(q.entries, selected.Entries...)
+	if !selected.OmittedFrom.IsZero() {
+		q.truncated++
 	}
+	if q.hasPast && q.query.MayLack(timeline) {
+		q.gaps++
+	}
+	isAssigned := q.query.HasAssignee(timeline.Current) || slices.ContainsFunc(timeline.Past, q.query.HasAssignee)
+	q.isAssigneeKnown = q.isAssigneeKnown || isAssigned
+}
+
+// sortAndLimit fills the list with the matching deadlines, and reports why it may be shorter than the user expects.
+func (q *listQuery) sortAndLimit(f *cmdutil.Factory, list *v1alpha1.WorkItemList, isTable bool) {
+	entries := q.entries
+	q.entries = nil
+	q.isWatching = true
 	if q.query.SortBy == "" {
 		slices.SortFunc(entries, compareByPhaseAndDue)
 	} else {
@@ -131,7 +172,10 @@ func (q *listQuery) sortAndLimit(f *cmdutil.Factory, list *v1alpha1.WorkItemList
 	}
 	list.Items = make([]v1alpha1.WorkItem, len(entries))
 	for i, entry := range entries {
-		list.Items[i] = *entry.Item
+		list.Items[i] = toListedItem(entry, q.query.Now.Location())
+		if isTable {
+			list.Items[i].Spec.Assignee = entry.Assignee // A finished item may have been reassigned since.
+		}
 	}
 	// Assignees are free text, so a misspelled one cannot be told apart from one who has no items.
 	assignee := q.query.Assignee

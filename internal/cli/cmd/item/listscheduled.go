@@ -9,16 +9,11 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 
-	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
-	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/itemquery"
 	"github.com/workitem-operator/workitem-operator/internal/rules/recurrence"
 )
-
-// maxScheduledItems bounds the work of one schedule.
-const maxScheduledItems = 2000
 
 // loadSchedules reads the schedules if their work is requested, or would fall into a requested range of due times.
 func (q *listQuery) loadSchedules(ctx context.Context, f *cmdutil.Factory, l *resource.Listing) error {
@@ -43,30 +38,21 @@ func (q *listQuery) loadSchedules(ctx context.Context, f *cmdutil.Factory, l *re
 	return err
 }
 
-// addScheduledItems adds the matching items that schedules have yet to create, or mentions them if they were not requested.
-func (q *listQuery) addScheduledItems(f *cmdutil.Factory, l *resource.Listing, list *v1alpha1.WorkItemList) {
+// addScheduledItems adds the matching items that schedules have yet to create.
+func (q *listQuery) addScheduledItems(f *cmdutil.Factory, l *resource.Listing) {
 	selector, _ := labels.Parse(l.Selector) // Listing.Print has already rejected an invalid selector.
-	window := recurrence.Window{
-		Selector: selector, From: q.query.DueFrom, To: q.query.DueTo, Exact: q.query.Exact, HasNext: true, Limit: maxScheduledItems,
-	}
-	var matching []v1alpha1.WorkItem
+	window := recurrence.WindowOf(&q.query, selector)
 	for i := range q.schedules {
 		items, err := q.existing.ListScheduledItems(&q.schedules[i], window, q.clock.Now())
 		if q.hasScheduled {
 			f.Warn("the list lacks scheduled work", err)
 		}
-		for _, item := range items {
-			entry := itemquery.NewEntry(&item, q.clock.Now())
+		for j := range items {
+			entry := itemquery.NewPlannedEntry(&items[j], items[j].CurrentDueTime().Time)
 			q.isAssigneeKnown = q.isAssigneeKnown || q.query.HasAssignee(entry)
 			if q.query.IsMatch(entry) {
-				matching = append(matching, item)
+				q.entries = append(q.entries, entry)
 			}
 		}
-	}
-	if q.hasScheduled {
-		list.Items = append(list.Items, matching...)
-	} else if len(matching) > 0 {
-		count := apiutil.Pluralize(len(matching), "more item", "more items")
-		f.Notef("schedules will create %s in this range; add --scheduled to list them", count)
 	}
 }

@@ -36,7 +36,7 @@ func TestList_ShowsScheduledWorkOnRequest(t *testing.T) {
 	schedule := &v1alpha1.WorkItemSchedule{ObjectMeta: metav1.ObjectMeta{Namespace: "ops", Name: "review", CreationTimestamp: metav1.NewTime(clitest.Now)}}
 	schedule.Spec.Schedule, schedule.Spec.Template.Spec.Title = "0 9 * * FRI", "Review"
 	s := clitest.NewShell(t, interceptor.Funcs{}, schedule)
-	runImport(t, s, "list --due-to 14d", "", cmdutil.ExitOK, "schedules will create 2 more items in this range; add --scheduled")
+	runImport(t, s, "list --due-to 14d", "", cmdutil.ExitOK, "schedules and renewals will add 2 more deadlines to this range; add --scheduled")
 	runImport(t, s, "list --scheduled", "", cmdutil.ExitOK, "review-20261204t0900   Scheduled")
 	runImport(t, s, "list --scheduled --watch", "", cmdutil.ExitUsage, "cannot be combined")
 	for flags, want := range map[string]int{"": 1, "--due-to 14d": 2, "--due-to 1d": 0, "--phase Scheduled": 1, "--due-to 14d -l team=a": 0, "--due-to 14d --search other": 0} {

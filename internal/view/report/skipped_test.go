@@ -1,0 +1,38 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package report_test
+
+import (
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+)
+
+func TestDatesThatPassedWhileAnEarlierOneWasOpenAreSkipped(t *testing.T) {
+	t.Parallel()
+	monthly := func() story { return newStory("x", "2026-10-31").renewEvery("1mo") }
+	fromCompletion := monthly()
+	fromCompletion.item.Spec.Renewal.From = v1alpha1.RenewFromCompletion
+	const november, december = "11-30 Skipped", "12-31 Skipped"
+	for name, tt := range map[string]struct {
+		story story
+		want  []string
+	}{
+		"still open":      {monthly(), []string{"10-31 Overdue +76d", november, december}},
+		"renewed":         {monthly().renew("2027-01-05", "2027-01-31"), []string{"10-31 CompletedLate ada +66d", november, december}},
+		"moved":           {monthly().extend("2027-01-05", "2027-01-20"), []string{"10-31 Missed bob +66d", november, december}},
+		"cancelled":       {monthly().cancel("2026-12-05", "bob"), []string{"10-31 Cancelled bob +35d", november}},
+		"caught up":       {monthly().renew("2027-01-05", "2026-11-30"), []string{"10-31 CompletedLate ada +66d", "11-30 Overdue +46d", december}},
+		"from completion": {fromCompletion, []string{"10-31 Overdue +76d"}},
+		"the interval was longer then": {
+			newStory("x", "2026-10-31").renew("2027-01-05", "2027-10-31").renewEvery("1mo"), []string{"10-31 CompletedLate ada +66d"},
+		},
+	} {
+		if diff := cmp.Diff(tt.want, summarizeDeadlines(newReport(t, "2026-Q4", tt.story))); diff != "" {
+			t.Errorf("%s (-want +got):\n%s", name, diff)
+		}
+	}
+}

@@ -62,6 +62,10 @@ func (p *parser) checkOtherDateColumns(table *spreadsheet.Table) error {
 	return nil
 }
 
+func hasValues(rows []spreadsheet.Row, column int) bool {
+	return slices.ContainsFunc(rows, func(row spreadsheet.Row) bool { return !row.Cell(column).IsEmpty() })
+}
+
 // hasDates reports whether any row has a date in a column. A number such as 46000 does not count: a workbook can store a date
 // that way, but the number could also be an amount.
 func hasDates(rows []spreadsheet.Row, column int) bool {

@@ -28,19 +28,22 @@ func (m Mapping) mapColumns(table *spreadsheet.Table) (columns, error) {
 	header := table.Header
 	mapped := columns{header: header, index: map[Field]int{}, parts: map[Field][]int{}, isOptional: map[Field]bool{}}
 	candidates := m.findCandidates(header)
+	isJoined := map[Field]bool{}
 	// For these two fields, the user can choose several columns, as in --column id=App+Key.
 	for _, field := range []Field{FieldID, FieldDue} {
-		if candidates[field] != nil {
-			continue // A column whose header is "App+Key" takes precedence over the columns App and Key.
-		}
-		if parts := findParts(m[field], header); parts != nil {
-			mapped.parts[field] = parts
-			candidates[field] = parts[:1] // Pass on only the first, because assign treats several candidates as a conflict.
+		// A column whose header is "App+Key" takes precedence over the columns App and Key.
+		if candidates[field] == nil {
+			candidates[field] = findParts(m[field], header)
+			isJoined[field] = candidates[field] != nil
 		}
 	}
-	mapped.separateTimeColumn(table, candidates)
+	separateTimeColumn(table, candidates)
 	for _, field := range Fields {
 		found := preferVisible(table, candidates[field])
+		if isJoined[field] {
+			mapped.parts[field] = candidates[field]
+			found = candidates[field][:1] // Pass on only the first, because assign treats several candidates as a conflict.
+		}
 		if err := mapped.assign(field, found, m); err != nil {
 			return mapped, err
 		}
@@ -75,19 +78,30 @@ func (m Mapping) mapColumns(table *spreadsheet.Table) (columns, error) {
 // with the value "Domain" could be mistaken for the header row. A workbook with a sheet of tasks and a sheet of domains could
 // have two tables to import, which is an error.
 func (c columns) useDomainAsTitle() {
-	column := slices.IndexFunc(c.header.Cells, func(cell spreadsheet.Cell) bool {
-		name := extractHeaderName(cell.Text)
-		return name == "domain" || name == "domainname"
-	})
-	if column >= 0 {
+	if column := c.findNamed("domain", "domainname"); column >= 0 {
 		c.index[FieldTitle] = column
 	}
+}
+
+// findNamed returns the first column that has one of the normalized headers, or else -1, whose cells are all empty.
+func (c columns) findNamed(names ...string) int {
+	return slices.IndexFunc(c.header.Cells, func(cell spreadsheet.Cell) bool { return slices.Contains(names, extractHeaderName(cell.Text)) })
+}
+
+// findUnused is like findNamed, but skips the columns that a field has.
+func (c columns) findUnused(name string) int {
+	for column, header := range c.header.Cells {
+		if extractHeaderName(header.Text) == name && !c.isUsed(column) {
+			return column
+		}
+	}
+	return -1
 }
 
 // preferVisible returns the candidate columns that are visible, from left to right. If all are hidden, it returns them all.
 func preferVisible(table *spreadsheet.Table, candidates []int) []int {
 	sorted := slices.Sorted(slices.Values(candidates))
-	visible := slices.DeleteFunc(slices.Clone(sorted), func(column int) bool { return table.IsHidden[column] })
+	visible := filter(sorted, func(column int) bool { return !table.IsHidden[column] })
 	if len(visible) == 0 {
 		return sorted
 	}
@@ -121,12 +135,11 @@ func (c columns) assign(field Field, found []int, mapping Mapping) error {
 }
 
 func (c columns) newConflictError(field Field, first, second int) error {
+	remedy := "rename one, or choose with --column " + string(field) + "=HEADER"
 	if field == FieldDue {
-		return fmt.Errorf("row %d: both %s and %s can be the due column; choose with --column due=HEADER, or use due=HEADER+HEADER if "+
-			"each row has only one of them", c.header.Number, c.describe(first), c.describe(second))
+		remedy = "choose with --column due=HEADER, or use due=HEADER+HEADER if each row has only one of them"
 	}
-	return fmt.Errorf("row %d: both %s and %s can be the %s column; rename one, or choose with --column %s=HEADER",
-		c.header.Number, c.describe(first), c.describe(second), field, field)
+	return fmt.Errorf("row %d: both %s and %s can be the %s column; %s", c.header.Number, c.describe(first), c.describe(second), field, remedy)
 }
 
 // findParts returns the columns that a choice such as "App+Key" names. It returns nil unless each part names exactly one column.
@@ -226,16 +239,11 @@ func (c columns) findKeyField() Field {
 
 // listUsedFields returns the fields that parseRow reads, and that the preview lists as used.
 func (c columns) listUsedFields() []Field {
-	used := make([]Field, 0, len(Fields))
-	for _, field := range Fields {
-		if field == FieldName && c.has(FieldID) {
-			continue // The ID gives the key. The name is only a fallback, for example for a row whose ID is unusable.
-		}
-		if c.has(field) {
-			used = append(used, field)
-		}
-	}
-	return used
+	return filter(Fields, func(field Field) bool {
+		// If the ID gives the key, the name is only a fallback, for example for a row whose ID is unusable.
+		isFallback := field == FieldName && c.has(FieldID)
+		return c.has(field) && !isFallback
+	})
 }
 
 func (c columns) isUsed(column int) bool {
@@ -261,26 +269,4 @@ func (c columns) describeAll() string {
 		}
 	}
 	return strings.Join(headers, ", ")
-}
-
-// summarize describes the columns that are read, and those that are ignored. It omits an ignored column that is entirely empty.
-func (c columns) summarize(rows []spreadsheet.Row) (used, ignored []string) {
-	for _, field := range c.listUsedFields() {
-		used = append(used, string(field)+"="+spreadsheet.Quote(c.readHeader(field)))
-	}
-
-	var hasContent [spreadsheet.MaxColumns]bool
-	for _, row := range append([]spreadsheet.Row{c.header}, rows...) {
-		for column, cell := range row.Cells {
-			if !cell.IsEmpty() {
-				hasContent[column] = true
-			}
-		}
-	}
-	for column := range hasContent {
-		if hasContent[column] && !c.isUsed(column) {
-			ignored = append(ignored, c.describe(column))
-		}
-	}
-	return used, ignored
 }

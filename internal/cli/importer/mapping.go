@@ -66,17 +66,8 @@ var knownHeaders = map[Field][]string{
 // lastResortHeaders apply if a table has none of a field's knownHeaders. listHeaders has the exceptions.
 var lastResortHeaders = map[Field][]string{
 	FieldTitle:       {"cardname", "applicationname", "displayname", "user", "cycle"},
-	FieldDue:         {buildUTCHeaders()},
+	FieldDue:         {strings.Join(listKnownHeaders(FieldDue), "utc ") + "utc"}, // As in "Due date UTC".
 	FieldCompletedAt: {"completed", "done"},
-}
-
-// buildUTCHeaders returns one group with each known due header followed by "utc", to match a header such as "Due date UTC".
-func buildUTCHeaders() string {
-	var headers []string
-	for _, header := range listKnownHeaders(FieldDue) {
-		headers = append(headers, header+"utc")
-	}
-	return strings.Join(headers, " ")
 }
 
 // listKnownHeaders returns the headers of all groups of a field.

@@ -29,11 +29,8 @@ func hasOnlyTimes(rows []spreadsheet.Row, column int) bool {
 
 // separateTimeColumn takes the time of day out of the columns that compete for the due date, such as "Due date" and "Due time", or
 // that the user has joined with +.
-func (c columns) separateTimeColumn(table *spreadsheet.Table, candidates map[Field][]int) {
+func separateTimeColumn(table *spreadsheet.Table, candidates map[Field][]int) {
 	found := candidates[FieldDue]
-	if c.parts[FieldDue] != nil {
-		found = c.parts[FieldDue]
-	}
 	if len(found) < 2 {
 		return
 	}
@@ -44,32 +41,19 @@ func (c columns) separateTimeColumn(table *spreadsheet.Table, candidates map[Fie
 	if candidates[FieldTime] == nil {
 		candidates[FieldTime] = []int{found[at]}
 	}
-	dates := slices.Delete(slices.Clone(found), at, at+1)
-	candidates[FieldDue] = dates
-	if c.parts[FieldDue] != nil {
-		c.parts[FieldDue] = dates
-		candidates[FieldDue] = dates[:1]
-	}
+	candidates[FieldDue] = slices.Delete(found, at, at+1)
 }
 
 // findTimeColumn looks for the time of day of the due column: "End time" for "End date", or else "Time". It fails if that can as
 // well belong to another date.
 func (c columns) findTimeColumn(table *spreadsheet.Table) error {
-	findUnused := func(name string) int {
-		for column, header := range c.header.Cells {
-			if extractHeaderName(header.Text) == name && !c.isUsed(column) {
-				return column
-			}
-		}
-		return -1
-	}
 	dueName := extractHeaderName(c.readHeader(FieldDue))
-	if column := findUnused(strings.TrimSuffix(dueName, "date") + "time"); column >= 0 && hasOnlyTimes(table.Rows, column) {
+	if column := c.findUnused(strings.TrimSuffix(dueName, "date") + "time"); hasOnlyTimes(table.Rows, column) {
 		c.index[FieldTime] = column
 		return nil
 	}
-	column := findUnused("time")
-	if column < 0 || !slices.ContainsFunc(table.Rows, func(row spreadsheet.Row) bool { return !row.Cell(column).IsEmpty() }) {
+	column := c.findUnused("time")
+	if !hasValues(table.Rows, column) {
 		return nil
 	}
 	due := c.index[FieldDue]

@@ -15,8 +15,7 @@ import (
 // listDroppedWarnings names each due time that a user has set and that a changed row replaces. The list is not shortened,
 // because each one is a date that no longer notifies.
 func (p *Plan) listDroppedWarnings() (warnings []string) {
-	for i := range p.Changes {
-		change := &p.Changes[i]
+	for _, change := range p.Changes {
 		dropped := change.findDroppedDueTime()
 		if dropped == nil {
 			continue

@@ -25,7 +25,7 @@ func TestPreviewCountsTheReminderOfAnEarlierDay(t *testing.T) {
 		item.Status = lifecycle.NextStatus(lifecycle.Facts{Item: item, Now: january(1)}, reminded).Status
 
 		item.Spec.DueTime = apiutil.Timestamp(january(day))
-		plan := importer.Plan{Changes: []importer.Change{{Operation: importer.Updated, After: item}}}
+		plan := importer.Plan{Changes: []*importer.Change{{Operation: importer.Updated, After: item}}}
 		if got := plan.CountNotifications(nil, nil, january(2))[v1alpha1.TransitionReminder]; got != want {
 			t.Errorf("a move to day %d gives %d reminders, want %d", day, got, want)
 		}

@@ -62,15 +62,6 @@ func (im *Import) canUseDayZone(item *v1alpha1.WorkItem, entry *Entry, base *rec
 	return isStated || base.LocalDue == ""
 }
 
-// listWholeDayDifferences returns the change of an item's calendar, if there is one.
-func (c *Change) listWholeDayDifferences() []Difference {
-	before, after := formatWholeDay(c.Before), formatWholeDay(c.After)
-	if before == after {
-		return nil
-	}
-	return []Difference{{wholeDayName, before, after}}
-}
-
 func formatWholeDay(item *v1alpha1.WorkItem) string {
 	if calendar := deadline.CalendarOf(item); calendar.IsAllDay {
 		return "in " + calendar.Zone.String()

@@ -17,9 +17,9 @@ import (
 // assignee, it can only check the form of the cell.
 func (im *Import) ListOwnerWarnings(plan *Plan, providers lifecycle.Providers) []string {
 	var warnings rowMessages
-	for i := range plan.Changes {
-		entry := plan.Changes[i].Entry
-		item := plan.Changes[i].After
+	for _, change := range plan.Changes {
+		entry := change.Entry
+		item := change.After
 		owner := item.Spec.Assignee
 		if owner == "" || !deadline.Of(item).IsActive() {
 			continue

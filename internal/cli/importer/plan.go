@@ -6,7 +6,6 @@ package importer
 import (
 	"cmp"
 	"fmt"
-	"slices"
 
 	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -44,9 +43,9 @@ type Change struct {
 // Plan is the effect of an import on a namespace.
 type Plan struct {
 	// Changes is in the order of the rows.
-	Changes []Change
+	Changes []*Change
 	// Cancellations has the import's active items that have no row, if Options.ShouldCancelMissing is set.
-	Cancellations []Change
+	Cancellations []*Change
 	// Missing names those items if it is not set.
 	Missing []string
 
@@ -96,35 +95,24 @@ func (im *Import) NewPlan() (*Plan, []error) {
 
 // PlanChange returns the effect of a row on its item. existing is nil if the row has no item yet, which plans a creation. entry
 // is nil if the item has no row any more, which plans a cancellation.
-func (im *Import) PlanChange(entry *Entry, existing *v1alpha1.WorkItem) (Change, error) {
+func (im *Import) PlanChange(entry *Entry, existing *v1alpha1.WorkItem) (*Change, error) {
 	if existing == nil {
-		return im.planCreation(entry), nil
+		// Merge the row into an empty item, so that the item gets the record that the next import needs.
+		after := &v1alpha1.WorkItem{ObjectMeta: metav1.ObjectMeta{Name: entry.Item.Name, Namespace: entry.Item.Namespace}}
+		kept := im.merge(after, entry)
+		return &Change{Entry: entry, Operation: Created, After: after, Kept: kept, now: metav1.NewTime(im.Now)}, nil
 	}
 	existing = lifecycle.WithMovedActions(existing, im.Now)
 	if entry == nil {
 		return im.planCancellation(existing), nil
 	}
-	return im.planUpdate(entry, existing)
-}
-
-// planCreation merges a row into an empty item, so that the item gets the record that the next import needs.
-func (im *Import) planCreation(entry *Entry) Change {
-	after := &v1alpha1.WorkItem{}
-	after.Name = entry.Item.Name
-	after.Namespace = entry.Item.Namespace
-	kept := im.merge(after, entry)
-	return Change{Entry: entry, Operation: Created, Before: nil, After: after, Kept: kept, now: metav1.NewTime(im.Now)}
-}
-
-// planUpdate merges a row into a copy of its item.
-func (im *Import) planUpdate(entry *Entry, existing *v1alpha1.WorkItem) (Change, error) {
 	if err := im.checkOwner(existing); err != nil {
-		return Change{}, fmt.Errorf("row %d: work item %s %w", entry.Row, existing.Name, err)
+		return nil, fmt.Errorf("row %d: work item %s %w", entry.Row, existing.Name, err)
 	}
 	after := existing.DeepCopy()
 	kept := im.merge(after, entry)
 	im.recordCancellation(existing, after)
-	change := Change{Entry: entry, Operation: Updated, Before: existing, After: after, Kept: kept, now: metav1.NewTime(im.Now)}
+	change := &Change{Entry: entry, Operation: Updated, Before: existing, Kept: kept, now: metav1.NewTime(im.Now)}
 	change.After = lifecycle.WithMovedActions(after, im.Now)
 	if equality.Semantic.DeepEqual(existing, after) {
 		change.Operation = Unchanged
@@ -134,11 +122,11 @@ func (im *Import) planUpdate(entry *Entry, existing *v1alpha1.WorkItem) (Change,
 
 // planCancellation cancels an item whose row was removed from the file. It sets IsMissing in the item's record, so that a later
 // import reopens the item if the row returns.
-func (im *Import) planCancellation(item *v1alpha1.WorkItem) Change {
+func (im *Import) planCancellation(item *v1alpha1.WorkItem) *Change {
 	// After a write conflict, the command calls PlanChange with the latest version of the item. By then, a user may have finished
 	// the item, or another import may have adopted it.
 	if !deadline.Of(item).IsActive() || item.Labels[v1alpha1.LabelImport] != im.Name {
-		return Change{Operation: Unchanged, Before: item, After: item}
+		return &Change{Operation: Unchanged, Before: item, After: item}
 	}
 	after := item.DeepCopy()
 	deadline.Cancel(after)
@@ -146,7 +134,7 @@ func (im *Import) planCancellation(item *v1alpha1.WorkItem) Change {
 	lastImport := readRecord(item)
 	lastImport.IsMissing = true
 	lastImport.writeTo(after)
-	return Change{Operation: Cancelled, Before: item, After: after}
+	return &Change{Operation: Cancelled, Before: item, After: after}
 }
 
 // recordCancellation names the due time that a change cancels, if spec.state alone would stand for an earlier one.
@@ -201,23 +189,16 @@ func (c *Change) ListDifferences() []Difference {
 			before = cmp.Or(before, string(v1alpha1.PriorityNormal))
 			after = cmp.Or(after, string(v1alpha1.PriorityNormal))
 		}
-		if before != after {
-			differences = append(differences, Difference{field.name, before, after})
-		}
+		differences = append(differences, Difference{field.name, before, after})
 	}
-	return slices.Concat(differences, c.listWholeDayDifferences(), c.completionDifferences())
-}
-
-// completionDifferences returns the changes to an item's completion that its state does not show.
-func (c *Change) completionDifferences() []Difference {
-	if c.Before.Wanted() != c.After.Wanted() {
-		return nil
+	differences = append(differences, Difference{wholeDayName, formatWholeDay(c.Before), formatWholeDay(c.After)})
+	// A change to the completion is listed only if the state does not show it.
+	if c.Before.Wanted() == c.After.Wanted() {
+		before := cmp.Or(deadline.LastCompletion(c.Before), &v1alpha1.Completion{})
+		after := cmp.Or(deadline.LastCompletion(c.After), &v1alpha1.Completion{})
+		differences = append(differences,
+			Difference{"completion.dueTime", apiutil.FormatTimestamp(before.DueTime), apiutil.FormatTimestamp(after.DueTime)},
+			Difference{"completion.time", apiutil.FormatTimestamp(before.Time), apiutil.FormatTimestamp(after.Time)})
 	}
-	before := cmp.Or(deadline.LastCompletion(c.Before), &v1alpha1.Completion{})
-	after := cmp.Or(deadline.LastCompletion(c.After), &v1alpha1.Completion{})
-	differences := []Difference{
-		{"completion.dueTime", apiutil.FormatTimestamp(before.DueTime), apiutil.FormatTimestamp(after.DueTime)},
-		{"completion.time", apiutil.FormatTimestamp(before.Time), apiutil.FormatTimestamp(after.Time)},
-	}
-	return slices.DeleteFunc(differences, func(d Difference) bool { return d.Before == d.After })
+	return filter(differences, func(d Difference) bool { return d.Before != d.After })
 }

@@ -20,10 +20,10 @@ const maxCandidates = 200
 // listRenameWarnings warns about the new rows that may already have an item, for example because the user has corrected a title.
 // The user decides with --rename whether to keep that item. The import cannot decide: the row for a rotated secret looks like a
 // renamed row too, but needs its own item and notifications.
-func (im *Import) listRenameWarnings(changes []Change) (warnings []string) {
+func (im *Import) listRenameWarnings(changes []*Change) (warnings []string) {
 	index := im.indexLookalikes()
 	var furtherRows []int // After maxErrors warnings, the remaining rows share one.
-	for _, change := range filter(changes, func(c Change) bool { return c.Operation == Created }) {
+	for _, change := range filter(changes, func(c *Change) bool { return c.Operation == Created }) {
 		warning := index.describeLookalike(change.Entry)
 		if warning == "" {
 			continue

@@ -24,7 +24,7 @@ import (
 
 // divideOwnershipOfAll divides the ownership of every item, and returns the first error. It includes unchanged items,
 // which an interrupted import may have written.
-func (o *importOptions) divideOwnershipOfAll(ctx context.Context, changes []importer.Change) error {
+func (o *importOptions) divideOwnershipOfAll(ctx context.Context, changes []*importer.Change) error {
 	if o.dry.IsEnabled() {
 		return nil
 	}

@@ -49,7 +49,7 @@ func (o *importOptions) printPreview(ctx context.Context, table *spreadsheet.Tab
 		o.Notef("%s", note)
 	}
 	owners := im.ListOwnerWarnings(plan, providers)
-	for _, warning := range slices.Concat(warnings, im.Warnings, owners, plan.ListWarnings(), plan.ListDoubts()) {
+	for _, warning := range slices.Concat(warnings, im.Warnings, owners, plan.ListWarnings()) {
 		fmt.Fprintln(out, "Warning: "+warning)
 	}
 }
@@ -74,8 +74,7 @@ func printUpdates(out io.Writer, plan *importer.Plan) {
 	printed := 0
 	omitted := 0
 	omittedFields := map[string]int{}
-	for i := range plan.Changes {
-		change := &plan.Changes[i]
+	for _, change := range plan.Changes {
 		if change.Operation != importer.Updated {
 			continue
 		}
@@ -142,8 +141,8 @@ func formatCounts[K ~string](counts map[K]int) string {
 
 func listProviderNames(plan *importer.Plan) []string {
 	var names []string
-	for i := range plan.Changes {
-		names = append(names, lifecycle.ProviderNames(plan.Changes[i].After)...)
+	for _, change := range plan.Changes {
+		names = append(names, lifecycle.ProviderNames(change.After)...)
 	}
 	slices.Sort(names)
 	return slices.Compact(names)
@@ -159,8 +158,7 @@ func listPlanNotes(plan *importer.Plan) (notes []string) {
 		notes = append(notes, spreadsheet.FormatRows(finished)+": completed or cancelled in the file, so no notification is sent")
 	}
 	var kept, behind []string
-	for i := range plan.Changes {
-		change := &plan.Changes[i]
+	for _, change := range plan.Changes {
 		item := change.After
 		if d := deadline.Of(item); d.IsActive() && d.Origin != deadline.FromManifest {
 			behind = append(behind, fmt.Sprintf("%s (due %s)", item.Name, printers.Timestamp(d.Due)))

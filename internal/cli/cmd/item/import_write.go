@@ -34,7 +34,7 @@ func (o *importOptions) applyPlan(ctx context.Context, im *importer.Import, plan
 	done, err := o.writeChanges(ctx, im, plan.Changes, &written)
 	// Nothing is cancelled after a failure: if the item of a rotated key was not created, that of the old key must stay active.
 	if err == nil {
-		var cancelled []importer.Change
+		var cancelled []*importer.Change
 		cancelled, err = o.writeChanges(ctx, im, plan.Cancellations, &written)
 		done = append(done, cancelled...)
 	}
@@ -54,8 +54,8 @@ func (o *importOptions) applyPlan(ctx context.Context, im *importer.Import, plan
 
 // writeChanges returns the changes that were written or need no write, in their order.
 func (o *importOptions) writeChanges(
-	ctx context.Context, im *importer.Import, changes []importer.Change, written *atomic.Int64,
-) ([]importer.Change, error) {
+	ctx context.Context, im *importer.Import, changes []*importer.Change, written *atomic.Int64,
+) ([]*importer.Change, error) {
 	isDone := make([]bool, len(changes))
 	// The writes use ctx, so that those in flight finish after another one fails and their results are known.
 	group, failed := errgroup.WithContext(ctx)
@@ -69,7 +69,7 @@ func (o *importOptions) writeChanges(
 			if failed.Err() != nil {
 				return ctx.Err() // This is nil if another write has failed. Wait then returns that write's error.
 			}
-			if err := o.writeChange(ctx, im, &changes[i]); err != nil {
+			if err := o.writeChange(ctx, im, changes[i]); err != nil {
 				return err
 			}
 			isDone[i] = true
@@ -78,7 +78,7 @@ func (o *importOptions) writeChanges(
 		})
 	}
 	err := group.Wait()
-	var done []importer.Change
+	var done []*importer.Change
 	for i := range changes {
 		if isDone[i] {
 			done = append(done, changes[i])
@@ -110,7 +110,7 @@ func (o *importOptions) writeChange(ctx context.Context, im *importer.Import, ch
 		if err != nil {
 			return err
 		}
-		*change = next
+		*change = *next
 	}
 	switch {
 	case isNamespaceMissing(err):
@@ -144,7 +144,7 @@ func isNamespaceMissing(err error) bool {
 	return details != nil && details.Kind == "namespaces"
 }
 
-func (o *importOptions) printItems(changes []importer.Change) (err error) {
+func (o *importOptions) printItems(changes []*importer.Change) (err error) {
 	var show func(runtime.Object) error
 	for _, change := range changes {
 		// The default output names the operation, so each item needs its own printer. Other formats keep the first, because YAML

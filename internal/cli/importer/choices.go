@@ -127,7 +127,7 @@ func (p *parser) isDoneDenied(entry *Entry) bool {
 	if p.unfiltered == nil || !entry.lastImport.isDone() {
 		return false
 	}
-	ignored := p.unfiltered.decideDone(entry)
+	ignored := p.unfiltered.decideDone(entry, p.unfiltered.readDoneCells(entry))
 	return ignored.isRejected()
 }
 

@@ -6,6 +6,7 @@ package importer
 import (
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -36,9 +37,7 @@ const (
 type decision struct {
 	// state is Completed, Cancelled or notFinished.
 	state v1alpha1.WorkItemState
-	// refusal is why the row can be read either way, and how to settle that. It is empty if the state is certain.
-	refusal string
-	// field is the column whose cell seems to mean done, or empty.
+	// field is the column whose cell seems to finish the row, or empty.
 	field Field
 	// isConfirmed is set if the user has chosen that column, which confirms that it ends the task.
 	isConfirmed bool
@@ -49,64 +48,66 @@ type decision struct {
 // isRejected reports whether a row is not finished although a cell seems to mean done.
 func (d decision) isRejected() bool { return d.field != "" && d.state == notFinished }
 
-// refuseCell returns the decision for a cell that only an edit can settle.
-func (p *parser) refuseCell(field Field, problem string) decision {
-	return decision{field: field, refusal: p.columns.describe(p.columns.index[field]) + " " + problem}
+// refuseCell rejects the file because of a cell that only an edit can settle, and returns the decision for its row.
+func (p *parser) refuseCell(entry *Entry, field Field, problem string) decision {
+	p.refusals.addText(entry.Row, p.columns.describe(p.columns.index[field])+" "+problem)
+	return decision{field: field}
 }
 
 // decideDone decides whether a row is done. An unchanged row has the same state in every import, whatever today's date is.
 // Which deadline was done depends on the item; see mergeCompletion.
-func (p *parser) decideDone(entry *Entry) decision {
-	found := p.findFinishingCell(entry)
+func (p *parser) decideDone(entry *Entry, cells doneCells) decision {
+	found := p.findFinishingCell(entry, cells)
 	if found.state != v1alpha1.StateCompleted {
 		return found
 	}
 	field := found.field
 	open := decision{field: field, isConfirmed: p.Mapping[field] != ""}
-	cell := p.columns.readCell(entry.cells, field)
-	dates := p.listDoneDates(entry, field)
-	isPlanned := len(p.findPlannedDates(entry, field)) > 0
-	if isPlaceholderDate(cell) {
-		p.warn(entry.Row, placeholderCompletion)
+	cell := cells[field]
+	isPlanned := len(cell.planned) > 0
+	if isPlaceholderDate(cell.Cell) {
+		p.rowWarnings.add(entry.Row, placeholderCompletion)
 		return open
 	}
-	if p.hasRemark(entry, field) {
-		return p.refuseCell(field, "has text after the date, which may mean that the work is not done; move the text to another column")
+	if cell.hasRemark {
+		return p.refuseCell(entry, field, "has text after the date, which may mean that the work is not done; move the text to another column")
 	}
-	if len(dates) == 0 && looksLikeDate(cell) {
-		return p.refuseCell(field, "has a date that does not exist, or contradicts the column's order or time zone; correct or clear it")
+	if len(cell.dates) == 0 && looksLikeDate(cell.Cell) {
+		return p.refuseCell(entry, field, "has a date that does not exist, or contradicts the column's order or time zone; correct or clear it")
 	}
 	if isPlanned && field == FieldCompletedAt {
 		if p.IsOffline {
-			return p.refuseCell(field, "has a planned date, which would complete the item in manifests that are generated after it; clear "+
+			return p.refuseCell(entry, field, "has a planned date, which would complete the item in manifests that are generated after it; clear "+
 				"the cell, or ignore the column with "+formatColumnFlag(field, ""))
 		}
-		p.warn(entry.Row, plannedCompletion)
+		p.rowWarnings.add(entry.Row, plannedCompletion)
 		return open
 	}
 	// Beside "Next due", the date is that of the previous deadline. If an earlier import has completed the item nevertheless,
 	// reopening it would notify again, so the user decides.
-	isPrevious := !open.isConfirmed && len(dates) > 0 && p.hasNextHeader() && !p.hasPlannedHeader(field)
-	if isPrevious && !p.isUnchangedSinceDone(entry) {
-		if !isPlanned {
-			open.earlierDate = onlyDate(dates)
+	isPrevious := !open.isConfirmed && len(cell.dates) > 0 && p.hasNextHeader() && !p.hasPlannedHeader(field)
+	if isPrevious && !entry.isUnchangedSinceDone(cells.completionDate()) {
+		if !isPlanned && len(cell.dates) == 1 {
+			open.earlierDate = &cell.dates[0]
 		}
 		return open
 	}
 	done := open
 	done.state = v1alpha1.StateCompleted
-	if p.Mapping[FieldCompletedAt] != "" && len(p.listDoneDates(entry, FieldCompletedAt)) > 0 {
+	if p.Mapping[FieldCompletedAt] != "" && len(cells[FieldCompletedAt].dates) > 0 {
 		done.isConfirmed = true // A status only repeats what the chosen column says.
 	}
-	if doubt := p.findDoubt(entry, field, dates); doubt != "" && !done.isConfirmed {
-		open.refusal = p.describeReadings(field, doubt)
+	if doubt := p.findDoubt(entry, field, cell); doubt != "" && !done.isConfirmed {
+		p.refusals.addText(entry.Row, p.describeReadings(field, doubt))
 		return open
 	}
 	return done
 }
 
-// findDoubt returns why a cell that seems to mean done may not end its task, or "". dates are the days that the cell can mean.
-func (p *parser) findDoubt(entry *Entry, field Field, dates []parsedDate) string {
+// findDoubt returns why a cell that seems to mean done may not end its task, or "".
+func (p *parser) findDoubt(entry *Entry, field Field, cell doneCell) string {
+	isEarly := slices.ContainsFunc(cell.dates, func(date parsedDate) bool { return date.isLongBefore(entry.Item.Spec.DueTime) })
+	isAmbiguous := len(cell.dates) > 1
 	switch {
 	case p.hasPlannedHeader(field):
 		return "the header marks the completion as planned"
@@ -114,11 +115,13 @@ func (p *parser) findDoubt(entry *Entry, field Field, dates []parsedDate) string
 		return "the due column has the next deadline, which follows the completion"
 	case expiryHeaderPattern.MatchString(normalizeHeader(p.columns.readHeader(FieldDue))):
 		return "the completion may be the start of a validity period, as for a training"
-	case isAnyLongBefore(dates, entry.Item.Spec.DueTime):
-		return describeEarly(dates)
-	case len(dates) > 1 && len(p.findPlannedDates(entry, field)) > 0:
+	case isEarly && isAmbiguous:
+		return "day and month of the date of completion are ambiguous without --date-format"
+	case isEarly:
+		return fmt.Sprintf("the date of completion is more than %d days before the due date", maxDaysEarly)
+	case isAmbiguous && len(cell.planned) > 0:
 		return "the date of completion may be in the future, because its day and month are ambiguous without --date-format"
-	case len(dates) > 0 && p.hasUnclearHeader(field):
+	case len(cell.dates) > 0 && p.hasUnclearHeader(field):
 		return "the remark in the header may give the date of completion another meaning"
 	}
 	return ""
@@ -144,44 +147,41 @@ func (p *parser) describeReadings(field Field, doubt string) string {
 	return refusal
 }
 
-// findFinishingCell returns what a row's cells seem to mean, and for a completion the column that decides. A status that is not empty
+// findFinishingCell returns what a row's cells seem to mean, and for a finished row the column that decides. A status that is not empty
 // always decides.
-func (p *parser) findFinishingCell(entry *Entry) decision {
-	status := p.columns.readCell(entry.cells, FieldStatus)
+func (p *parser) findFinishingCell(entry *Entry, cells doneCells) decision {
+	status := cells[FieldStatus].Cell
 	state, isStatusKnown := parseStatus(status, p.columns.readHeader(FieldStatus))
-	if state == v1alpha1.StateCancelled {
-		return decision{state: state}
-	}
-	if state == v1alpha1.StateCompleted {
+	if state != notFinished {
 		return decision{state: state, field: FieldStatus}
 	}
 	const unclearWords = `has a word for done or cancelled among others, as in "Cancelled by client"; write only "done", ` +
 		`"cancelled" or "open"`
 	if mentionsFinishing(status) {
-		return p.refuseCell(FieldStatus, unclearWords)
+		return p.refuseCell(entry, FieldStatus, unclearWords)
 	}
 	// parseStatus accepts a date or a check mark as done only in a column with a header such as "Completed". Pass that header,
 	// because the real one can be any text.
-	completedAt := p.columns.readCell(entry.cells, FieldCompletedAt)
+	completedAt := cells[FieldCompletedAt].Cell
 	impliedState, isCompletedAtKnown := parseStatus(completedAt, "completed")
 	// Neither a planned date nor a placeholder contradicts a status such as "open".
-	isNoCompletion := len(p.findPlannedDates(entry, FieldCompletedAt)) > 0 || isPlaceholderDate(completedAt)
+	isNoCompletion := len(cells[FieldCompletedAt].planned) > 0 || isPlaceholderDate(completedAt)
 	if impliedState != notFinished && status.Text != "" && !isNoCompletion {
-		return p.refuseCell(FieldCompletedAt, "shows the work as finished, but the status does not; correct one of them, or pass "+
+		return p.refuseCell(entry, FieldCompletedAt, "shows the work as finished, but the status does not; correct one of them, or pass "+
 			formatColumnFlag(FieldStatus, "")+" if the date decides, or "+formatColumnFlag(FieldCompletedAt, "")+" if the status does")
 	}
-	if impliedState == v1alpha1.StateCompleted {
+	if impliedState != notFinished {
 		return decision{state: impliedState, field: FieldCompletedAt}
 	}
-	if impliedState == notFinished && mentionsFinishing(completedAt) {
-		return p.refuseCell(FieldCompletedAt, unclearWords)
+	if mentionsFinishing(completedAt) {
+		return p.refuseCell(entry, FieldCompletedAt, unclearWords)
 	}
 	if !isStatusKnown {
-		p.warn(entry.Row, unknownStatus, spreadsheet.Quote(status.Text))
+		p.rowWarnings.add(entry.Row, unknownStatus, spreadsheet.Quote(status.Text))
 	} else if !isCompletedAtKnown {
-		p.warn(entry.Row, unknownStatus, spreadsheet.Quote(completedAt.Text))
+		p.rowWarnings.add(entry.Row, unknownStatus, spreadsheet.Quote(completedAt.Text))
 	}
-	return decision{state: impliedState}
+	return decision{state: notFinished}
 }
 
 func (p *parser) hasNextHeader() bool {
@@ -195,34 +195,15 @@ func (p *parser) hasPlannedHeader(field Field) bool {
 // hasUnclearHeader reports whether a column has a header such as "Completion date (baseline)".
 func (p *parser) hasUnclearHeader(field Field) bool {
 	header := p.columns.readHeader(field)
-	if !hasUnknownRemark(header) || strings.Contains(strings.ToLower(header), "actual") {
-		return false
-	}
+	isActual := strings.Contains(strings.ToLower(header), "actual")
 	zone, _ := findHeaderZone(header, p.Zone, p.Now.Year())
-	return zone == nil
+	return hasUnknownRemark(header) && !isActual && zone == nil
 }
 
-// isUnchangedSinceDone reports whether the last import read the row as done, with the same dates.
-func (p *parser) isUnchangedSinceDone(entry *Entry) bool {
-	last := &entry.lastImport
-	isMoved := entry.localDue != "" && entry.localDue != last.LocalDue
-	if !last.isDone() || isMoved {
-		return false
-	}
-	date := p.completionDate(entry)
-	return date == nil || date.local == last.LocalDone
-}
-
-func describeEarly(dates []parsedDate) string {
-	if len(dates) > 1 {
-		return "day and month of the date of completion are ambiguous without --date-format"
-	}
-	return fmt.Sprintf("the date of completion is more than %d days before the due date", maxDaysEarly)
-}
-
-func onlyDate(dates []parsedDate) *parsedDate {
-	if len(dates) != 1 {
-		return nil
-	}
-	return &dates[0]
+// isUnchangedSinceDone reports whether the last import read the row as done, with the same dates. done may be nil.
+func (e *Entry) isUnchangedSinceDone(done *parsedDate) bool {
+	last := &e.lastImport
+	isMoved := e.localDue != "" && e.localDue != last.LocalDue
+	isRedated := done != nil && done.local != last.LocalDone
+	return last.isDone() && !isMoved && !isRedated
 }

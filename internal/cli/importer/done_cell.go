@@ -6,6 +6,9 @@ package importer
 import (
 	"regexp"
 	"slices"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/internal/cli/spreadsheet"
 )
@@ -50,4 +53,97 @@ func isPlaceholderDate(cell spreadsheet.Cell) bool {
 	return slices.ContainsFunc(newDateCell(date).listDays(), func(day string) bool {
 		return day < firstRealDay || day > lastRealDay || slices.Contains(shortPlaceholders, day)
 	})
+}
+
+// doneCell is a row's cell for one of the doneFields.
+type doneCell struct {
+	spreadsheet.Cell
+
+	// dates is usually the one date that the cell means. It has several if the order of day and month is unknown, and none if the
+	// cell does not start with a valid date.
+	dates []parsedDate
+	// hasRemark is set if other text follows the date.
+	hasRemark bool
+	// planned has the local times of the dates that were entered in advance. A date that is in the future in one import stays
+	// planned in later imports, because the item's record remembers it. Otherwise, the row would count as done as soon as the day
+	// has passed, whether or not the work was done.
+	planned []string
+}
+
+type doneCells map[Field]doneCell
+
+func (p *parser) readDoneCells(entry *Entry) doneCells {
+	cells := doneCells{}
+	for field, column := range p.doneColumns {
+		cell := doneCell{Cell: p.columns.readCell(entry.cells, field)}
+		// Try the whole cell first. It may end with an abbreviation that only the import's time zone defines, such as IST.
+		cell.dates = p.parseDoneDates(entry, column, newDateCell(cell.Cell))
+		if day := trimRemark(cell.Cell); len(cell.dates) == 0 && day.Text != cell.Text {
+			cell.hasRemark = true
+			cell.dates = p.parseDoneDates(entry, column, newDateCell(day))
+		}
+		for _, date := range cell.dates {
+			// Today's date is not in the future, even if the import runs before the default time of day.
+			isInFuture := date.earliest().After(p.Now)
+			wasInFuture := slices.Contains(entry.lastImport.PlannedDone, date.local)
+			if isInFuture || wasInFuture {
+				cell.planned = append(cell.planned, date.local)
+			}
+		}
+		cells[field] = cell
+	}
+	return cells
+}
+
+// completionDate returns the date in the completed-at column, or else in the status column. It returns nil if neither cell has
+// a valid, unambiguous date without a remark. A remark can change the meaning, as in "2026-11-19 to 21".
+func (cells doneCells) completionDate() *parsedDate {
+	for _, cell := range []doneCell{cells[FieldCompletedAt], cells[FieldStatus]} {
+		if len(cell.dates) == 1 && !cell.hasRemark {
+			return &cell.dates[0]
+		}
+	}
+	return nil
+}
+
+func (p *parser) parseDoneDates(entry *Entry, column *dateColumn, cell dateCell) []parsedDate {
+	if cell.text == "" {
+		return nil
+	}
+	date, err := p.parseDate(column, cell, unknownOrder)
+	if err == nil {
+		return []parsedDate{date}
+	}
+	// The column gave no usable order for this cell. Try each order that the other dates have not ruled out.
+	var dates []parsedDate
+	for _, order := range column.listPossibleOrders(cell.style) {
+		date, err := p.parseDate(column, cell, order)
+		if err != nil {
+			continue
+		}
+		if date.local == entry.lastImport.LocalDone {
+			// The last import read the cell as this date. It knew the order, for example from --date-format.
+			return []parsedDate{date}
+		}
+		dates = append(dates, date)
+	}
+	return dates
+}
+
+// earliest returns the time of a date, or the start of its day if the cell has no time of day.
+func (d parsedDate) earliest() time.Time {
+	if d.isDay {
+		return d.day
+	}
+	return d.at.Time
+}
+
+// isLongBefore reports whether a date is more than maxDaysEarly calendar days before a due time. It is false if due is nil.
+func (d parsedDate) isLongBefore(due *metav1.Time) bool {
+	if due == nil {
+		return false
+	}
+	// d.day is the start of a day, so it takes one more day to reach the end of the last day that is allowed.
+	endOfLastDay := d.day.AddDate(0, 0, maxDaysEarly+1)
+	return !due.Time.Before(endOfLastDay)
 }

@@ -28,33 +28,20 @@ const notFinished v1alpha1.WorkItemState = ""
 func (p *parser) setStatus(entry *Entry) {
 	// mergeFields treats a field that is not in filled as the value of a flag. No flag sets the state, so always list it.
 	entry.filled = append(entry.filled, FieldStatus)
-	entry.decision = p.decideDone(entry)
-	entry.plannedDone = p.findPlannedDates(entry, FieldCompletedAt)
-	if entry.decision.refusal != "" {
-		p.refusals.addText(entry.Row, entry.decision.refusal)
-	}
+	cells := p.readDoneCells(entry)
+	entry.decision = p.decideDone(entry, cells)
+	entry.plannedDone = cells[FieldCompletedAt].planned
 	entry.isDoneDenied = p.isDoneDenied(entry)
 	entry.Item.Spec.State = entry.decision.state
 	if entry.decision.state != v1alpha1.StateCompleted {
 		return
 	}
 	var at *metav1.Time
-	if date := p.completionDate(entry); date != nil {
+	if date := cells.completionDate(); date != nil {
 		entry.localDone = date.local
 		at = p.findCompletionTime(entry, *date)
 	}
 	deadline.Complete(entry.Item, entry.Item.Spec.DueTime, newAuthor(at))
-}
-
-// completionDate returns the date in the completed-at column, or else in the status column. It returns nil if neither cell has
-// a valid, unambiguous date without a remark. A remark can change the meaning, as in "2026-11-19 to 21".
-func (p *parser) completionDate(entry *Entry) *parsedDate {
-	for _, field := range []Field{FieldCompletedAt, FieldStatus} {
-		if dates := p.listDoneDates(entry, field); len(dates) == 1 && !p.hasRemark(entry, field) {
-			return &dates[0]
-		}
-	}
-	return nil
 }
 
 // findCompletionTime returns when the work was done. It returns nil if the date is in the future, or if it is before 1970, which
@@ -69,7 +56,7 @@ func (p *parser) findCompletionTime(entry *Entry, done parsedDate) *metav1.Time 
 		at = due
 	}
 	if at.After(p.Now.Add(maxZoneOffset)) {
-		p.refuse(entry.Row, "the row is done, but its date of completion is in the future; correct the date, or if the work is only "+
+		p.refusals.add(entry.Row, "the row is done, but its date of completion is in the future; correct the date, or if the work is only "+
 			"planned, clear the date and the status")
 		return nil
 	}

@@ -12,23 +12,15 @@ import (
 
 // findHandedOver returns the items that --adopt takes back after a user has removed their import label, for example to edit them on
 // the board. It returns nil if the import still has an item, which then has its settings.
-func (p *parser) findHandedOver() []*v1alpha1.WorkItem {
-	if !p.ShouldAdopt {
+func (p *parser) findHandedOver() (items []*v1alpha1.WorkItem) {
+	if !p.ShouldAdopt || len(p.listOwnItems()) > 0 {
 		return nil
 	}
-	hasRow := map[string]bool{}
-	for i := range p.Entries {
-		hasRow[p.Entries[i].Item.Name] = true
-	}
-	var items []*v1alpha1.WorkItem
+	rowsByName := groupBy(p.Entries, func(entry *Entry) string { return entry.Item.Name })
 	for i := range p.Existing {
 		item := &p.Existing[i]
-		owner := item.Labels[v1alpha1.LabelImport]
-		if owner == p.Name {
-			return nil
-		}
 		wasImported := item.Annotations[v1alpha1.AnnotationLastImported] != ""
-		if owner == "" && wasImported && hasRow[item.Name] {
+		if item.Labels[v1alpha1.LabelImport] == "" && wasImported && rowsByName[item.Name] != nil {
 			items = append(items, item)
 		}
 	}
@@ -37,13 +29,10 @@ func (p *parser) findHandedOver() []*v1alpha1.WorkItem {
 
 // resumeFrom restores the time zone and the choices with which items were imported. The flags of this run still win.
 func (o *Options) resumeFrom(items []*v1alpha1.WorkItem) {
-	o.isResumed = true
+	o.resumed = items
 	for _, item := range items {
 		if calendar := deadline.CalendarOf(item); calendar.IsAllDay && o.Zone == time.Local {
 			o.Zone = calendar.Zone
-		}
-		if recorded := readRecord(item).Choices; recorded.Revision > o.resumedChoices.Revision {
-			o.resumedChoices = recorded
 		}
 	}
 }

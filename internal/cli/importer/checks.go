@@ -34,15 +34,12 @@ func (p *parser) checkOtherDateColumns(table *spreadsheet.Table) error {
 		return nil // The user has decided with --column.
 	}
 	due := p.columns.index[FieldDue]
-	isEndDate := strings.HasPrefix(extractHeaderName(p.columns.readHeader(FieldDue)), "enddate")
 	var undated, endAtMidnight []spreadsheet.Row
-	for _, row := range table.Rows {
-		if isEndDate && newDateCell(row.Cell(due)).text == "" {
-			undated = append(undated, row)
-		}
-		if isEndDate && midnightPattern.MatchString(" "+p.columns.readCell(row, FieldTime).Text) {
-			endAtMidnight = append(endAtMidnight, row)
-		}
+	if strings.HasPrefix(extractHeaderName(p.columns.readHeader(FieldDue)), "enddate") {
+		undated = filter(table.Rows, func(row spreadsheet.Row) bool { return newDateCell(row.Cell(due)).text == "" })
+		endAtMidnight = filter(table.Rows, func(row spreadsheet.Row) bool {
+			return midnightPattern.MatchString(" " + p.columns.readCell(row, FieldTime).Text)
+		})
 	}
 	for column, header := range table.Header.Cells {
 		if p.columns.isUsed(column) || table.IsHidden[column] {
@@ -102,43 +99,28 @@ func (p *parser) checkQuotes(table *spreadsheet.Table) error {
 // cell to 2027-03-04. It leaves the second as text, because there is no month 13. So both kinds of cells in the due column are
 // the sign. A correct date such as 2027-04-20 does not disprove it, because the user may have pasted the other dates later.
 func (p *parser) checkConvertedDates() {
-	var converted []*Entry
-	hasUnconverted := false
-	for i := range p.Entries {
-		entry := &p.Entries[i]
-		if entry.isLeftAsText() {
-			hasUnconverted = true
-		}
-		if entry.canBeSwapped() {
-			converted = append(converted, entry)
-		}
-	}
-	if !hasUnconverted {
+	if !slices.ContainsFunc(p.Entries, (*Entry).isLeftAsText) {
 		return
 	}
-	for _, entry := range converted {
-		p.refuse(entry.Row, "day and month may be swapped, such as %s for %s, because a spreadsheet program seems to have converted only "+
+	for _, entry := range filter(p.Entries, (*Entry).canBeSwapped) {
+		p.refusals.add(entry.Row, "day and month may be swapped, such as %s for %s, because a spreadsheet program seems to have converted only "+
 			"the dates with a day up to 12; check these cells, and then write all dates like 2027-03-01",
-			extractDay(entry.localDue), swapDayAndMonth(entry.localDue))
+			extractDay(entry.due.local), swapDayAndMonth(entry.due.local))
 	}
 }
 
 // isLeftAsText reports whether a row's due cell is like 13/04/2027: it has only numbers, and its day is above 12. A spreadsheet
 // program that takes the 13 for a month cannot convert such a cell to a date.
 func (e *Entry) isLeftAsText() bool {
-	if !e.dueCell.isOrderDependent() || e.dueCell.hasMonthName() {
-		return false
-	}
-	// If localDue is raw text (see formatLocalTime), due is the zero time, and the result is false.
-	due, _ := time.Parse(time.DateTime, e.localDue)
-	return due.Day() > monthsPerYear
+	const monthsPerYear = 12
+	hasOnlyNumbers := e.dueCell.isOrderDependent() && !strings.HasSuffix(e.dueCell.style, "Jan")
+	due, _ := time.Parse(time.DateTime, e.due.local) // Raw text (see formatLocalTime) gives the zero time, whose day is 1.
+	return hasOnlyNumbers && due.Day() > monthsPerYear
 }
 
 // canBeSwapped reports whether a row's due cell is like 2027-03-04: the year comes first, as in a date that a spreadsheet program
 // has converted, and swapping day and month gives another valid date.
 func (e *Entry) canBeSwapped() bool {
-	isConverted := !e.dueCell.isOrderDependent() && isYearFirst(e.dueCell.text)
-	return isConverted && swapDayAndMonth(e.localDue) != ""
+	isYearFirst := strings.Index(e.dueCell.text, "-") == len("2006")
+	return isYearFirst && !e.dueCell.isOrderDependent() && swapDayAndMonth(e.due.local) != ""
 }
-
-func isYearFirst(text string) bool { return strings.Index(text, "-") == len("2006") }

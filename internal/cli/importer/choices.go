@@ -34,12 +34,8 @@ type choices struct {
 
 // currentChoices returns the latest choices of an import, updated with the flags of this run.
 func currentChoices(options Options) choices {
-	latest := options.resumedChoices
-	for i := range options.Existing {
-		item := &options.Existing[i]
-		if item.Labels[v1alpha1.LabelImport] != options.Name {
-			continue
-		}
+	var latest choices
+	for _, item := range slices.Concat(options.listOwnItems(), options.resumed) {
 		if recorded := readRecord(item).Choices; recorded.Revision > latest.Revision {
 			latest = recorded
 		}

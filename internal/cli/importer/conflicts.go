@@ -15,24 +15,24 @@ import (
 // conflict is an item that may or may not belong to a row without a key.
 type conflict struct {
 	item *candidate
-	row  *row
+	row  *Entry
 	// isRowTaken is set if an earlier conflict has the same row. Only one of the items can have it.
 	isRowTaken bool
 }
 
 // findConflicts examines the rows and items that their title and day did not pair. Some have since been paired by their title.
-func findConflicts(rows []*row, items []*candidate) (conflicts []conflict) {
-	byDay := groupBy(rows, func(r *row) string { return r.day })
+func findConflicts(rows []*Entry, items []*candidate) (conflicts []conflict) {
+	byDay := groupBy(rows, func(r *Entry) string { return r.day })
 	delete(byDay, "")
-	actedOn := filter(rows, func(r *row) bool { return !r.isFree() && r.match.isActedOn() })
-	actedOnByDay := groupBy(actedOn, func(r *row) string { return r.day })
+	actedOn := filter(rows, func(r *Entry) bool { return !r.isFree() && r.match.isActedOn() })
+	actedOnByDay := groupBy(actedOn, func(r *Entry) string { return r.day })
 	delete(actedOnByDay, "")
-	freeByTitle := groupBy(listFree(rows), (*row).onlyTitle)
-	freeByTitleAndDay := groupBy(listFree(rows), (*row).titleAndDay)
-	isTaken := map[*row]bool{}
+	freeByTitle := groupBy(listFree(rows), (*Entry).onlyTitle)
+	freeByTitleAndDay := groupBy(listFree(rows), (*Entry).titleAndDay)
+	isTaken := map[*Entry]bool{}
 	for _, c := range items {
 		// The row may be the same task with another owner or day, which would notify twice.
-		var namesakes []*row
+		var namesakes []*Entry
 		if c.isFree() {
 			namesakes = limit(freeByTitleAndDay[c.titleAndDay()])
 		}
@@ -44,14 +44,14 @@ func findConflicts(rows []*row, items []*candidate) (conflicts []conflict) {
 		if c.isActedOn() {
 			onItsDay = byDay[c.day]
 		}
-		retitled := filter(limit(onItsDay), func(r *row) bool { return r.title != c.title })
-		slices.SortStableFunc(retitled, func(a, b *row) int { return countCommon(b.title, c.title) - countCommon(a.title, c.title) })
+		retitled := filter(limit(onItsDay), func(r *Entry) bool { return r.title != c.title })
+		slices.SortStableFunc(retitled, func(a, b *Entry) int { return countCommon(b.title, c.title) - countCommon(a.title, c.title) })
 
 		suspects := slices.Concat(namesakes, retitled)
 		if len(suspects) == 0 {
 			continue
 		}
-		r := suspects[max(0, slices.IndexFunc(suspects, func(r *row) bool { return !isTaken[r] }))]
+		r := suspects[max(0, slices.IndexFunc(suspects, func(r *Entry) bool { return !isTaken[r] }))]
 		conflicts = append(conflicts, conflict{item: c, row: r, isRowTaken: isTaken[r]})
 		isTaken[r] = true
 	}
@@ -63,7 +63,7 @@ func limit[T any](values []T) []T { return values[:min(len(values), maxCandidate
 
 // describeConflicts returns an error for each conflict, and one with the commands that settle them all.
 func (im *Import) describeConflicts() (errs []error) {
-	isSuspect := map[*row]bool{}
+	isSuspect := map[*Entry]bool{}
 	for _, c := range im.conflicts {
 		isSuspect[c.row] = true
 	}
@@ -110,7 +110,7 @@ func describeTask(title string, t traits) string {
 }
 
 // formatRename returns the flag that gives an item to a row, or to no row if r is nil.
-func formatRename(name string, r *row) string {
+func formatRename(name string, r *Entry) string {
 	if r == nil {
 		return "--rename " + name + "="
 	}

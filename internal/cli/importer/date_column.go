@@ -25,24 +25,20 @@ type dateColumn struct {
 	earlierOrders map[string]DateOrder
 	// fittingOrders has, for each style, the orders that fit all of its dates.
 	fittingOrders map[string][]DateOrder
-	// inferredOrders lists the orders that inferDate chose for an ambiguous date. The preview reports them.
-	inferredOrders []DateOrder
-	// zone is the time zone in the header, or nil.
-	zone *time.Location
+	// notes reports the orders that inferDate chose for an ambiguous date.
+	notes []string
+	// zone is the time zone of the dates if a header states one, or nil. zoneName is its name in the column's own header.
+	zone     *time.Location
+	zoneName string
 }
 
 // newDateColumn finds out which orders of day, month and year fit the cells of a column. Each style, such as 03/04/2027 or
 // 03.04.2027, is examined separately. flagOrder is the value of --date-format, or unknownOrder.
 func newDateColumn(cells []dateCell, flagOrder DateOrder, now time.Time) *dateColumn {
-	cellsByStyle := map[string][]dateCell{}
-	for _, cell := range cells {
-		// A cell without readings, such as 2027-04-03 or the impossible 31/02/2027, says nothing about the order.
-		if len(cell.readings) > 0 {
-			cellsByStyle[cell.style] = append(cellsByStyle[cell.style], cell)
-		}
-	}
+	// A cell without readings, such as 2027-04-03 or the impossible 31/02/2027, says nothing about the order.
+	evidence := filter(cells, func(cell dateCell) bool { return len(cell.readings) > 0 })
 	fittingOrders := map[string][]DateOrder{}
-	for style, cellsOfStyle := range cellsByStyle {
+	for style, cellsOfStyle := range groupBy(evidence, func(cell dateCell) string { return cell.style }) {
 		fittingOrders[style] = findFittingOrders(cellsOfStyle, now)
 	}
 	return &dateColumn{chosen: flagOrder, chosenBy: "--date-format " + string(flagOrder), fittingOrders: fittingOrders}
@@ -50,13 +46,9 @@ func newDateColumn(cells []dateCell, flagOrder DateOrder, now time.Time) *dateCo
 
 // findFittingOrders returns the orders in which all cells are valid dates. For example, 13/04/2027 rules out MonthFirst.
 func findFittingOrders(cells []dateCell, now time.Time) []DateOrder {
-	var fitting []DateOrder
-	for _, order := range dateOrders {
-		hasInvalidDate := slices.ContainsFunc(cells, func(cell dateCell) bool { return cell.readings[order] == "" })
-		if !hasInvalidDate {
-			fitting = append(fitting, order)
-		}
-	}
+	fitting := filter(dateOrders, func(order DateOrder) bool {
+		return !slices.ContainsFunc(cells, func(cell dateCell) bool { return cell.readings[order] == "" })
+	})
 	// YearFirst fits almost any column with two-digit years: 13/04/27 can be read as 2013-04-27. Such columns would always be
 	// ambiguous. So drop YearFirst if it gives a deadline many years ago, while another order gives only plausible dates.
 	isPlausible := func(order DateOrder) bool { return !hasImplausibleDate(cells, order, now) }
@@ -70,11 +62,7 @@ func findFittingOrders(cells []dateCell, now time.Time) []DateOrder {
 func hasImplausibleDate(cells []dateCell, order DateOrder, now time.Time) bool {
 	const maxYearsAgo = 5
 	return slices.ContainsFunc(cells, func(cell dateCell) bool {
-		text := cell.readings[order]
-		if text == "" {
-			return false
-		}
-		at, _, err := datetime.Parse(text, time.UTC)
+		at, _, err := datetime.Parse(cell.readings[order], time.UTC)
 		return err == nil && at.Year() < now.Year()-maxYearsAgo
 	})
 }
@@ -122,8 +110,9 @@ func (c *dateColumn) inferDate(cell dateCell) (string, DateOrder, error) {
 	// If the cell alone would be ambiguous, remember the order, so that the preview can show what was assumed.
 	datesInAnyOrder, _ := cell.listReadings(dateOrders)
 	isDecidedByOtherRows := len(datesInAnyOrder) > 1
-	if isDecidedByOtherRows && !slices.Contains(c.inferredOrders, order) {
-		c.inferredOrders = append(c.inferredOrders, order)
+	note := "read ambiguous dates as " + string(order) + ", which fits all rows; to change that, use --date-format"
+	if isDecidedByOtherRows && !slices.Contains(c.notes, note) {
+		c.notes = append(c.notes, note)
 	}
 
 	if len(possibleOrders) > 1 {

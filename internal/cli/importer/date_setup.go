@@ -11,59 +11,36 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/spreadsheet"
 )
 
-// prepareDates decides how the dates of each column are read.
+// prepareDates decides how the dates of each column are read. It fails if the due header states another order than --date-format.
+// It also fails if that header has a remark such as "(Pacific)", which may be a time zone but is not recognized.
 func (p *parser) prepareDates() error {
-	var dueCells []dateCell
-	for i := range p.Entries {
-		dueCells = append(dueCells, p.Entries[i].dueCell)
-	}
-	if err := p.prepareDueColumn(dueCells); err != nil {
-		return err
-	}
-	p.doneColumns = map[Field]*dateColumn{
-		FieldStatus:      p.newDoneColumn(FieldStatus, dueCells),
-		FieldCompletedAt: p.newDoneColumn(FieldCompletedAt, dueCells),
-	}
-	return nil
-}
-
-// prepareDueColumn sets p.dueColumn, which knows the date order and the time zone of the due dates. It fails if the header states
-// another order than --date-format. It also fails if the header has a remark such as "(Pacific)", which may be a time zone but is
-// not recognized.
-func (p *parser) prepareDueColumn(cells []dateCell) error {
 	header := p.columns.readHeader(FieldDue)
-	column, zoneName := p.newColumnWithHeader(header, cells)
-	// p.DateOrder is the value of --date-format. column.chosen differs from it only if the header states another order, as in
+	p.dueColumn = p.readDateColumn(FieldDue)
+	// p.DateOrder is the value of --date-format. The chosen order differs from it only if the header states another one, as in
 	// "Due (dd/mm/yyyy)".
-	if p.DateOrder != unknownOrder && column.chosen != p.DateOrder {
+	if p.DateOrder != unknownOrder && p.dueColumn.chosen != p.DateOrder {
 		return fmt.Errorf("the header %s contradicts --date-format %s; fix the header or omit the flag",
 			spreadsheet.Quote(header), p.DateOrder)
 	}
-	column.earlierOrders = p.findEarlierOrders()
-	p.dueColumn = column
-	p.HeaderZone = zoneName
+	p.dueColumn.earlierOrders = p.findEarlierOrders()
+	p.HeaderZone = p.dueColumn.zoneName
 
-	mayNameUnknownZone := zoneName == "" && hasUnknownRemark(header)
+	mayNameUnknownZone := p.HeaderZone == "" && hasUnknownRemark(header)
 	isSettled := p.IsZoneChosen && p.Mapping.isSpecified(FieldDue)
 	// For a date without a time, the zone makes little difference.
-	if mayNameUnknownZone && !isSettled && slices.ContainsFunc(cells, dateCell.hasTimeOfDay) {
+	hasTimes := slices.ContainsFunc(p.Entries, func(entry *Entry) bool { return entry.dueCell.hasTimeOfDay() })
+	if mayNameUnknownZone && !isSettled && hasTimes {
 		return fmt.Errorf("the remark in the header %s may be a time zone; write UTC or a name such as America/New_York instead, or "+
 			"ignore it with %s and --time-zone", spreadsheet.Quote(header), formatColumnFlag(FieldDue, header))
 	}
+	p.doneColumns = map[Field]*dateColumn{FieldStatus: p.newDoneColumn(FieldStatus), FieldCompletedAt: p.newDoneColumn(FieldCompletedAt)}
 	return nil
 }
 
 // newDoneColumn returns the date order and the time zone for a column that can have dates of completion. field is FieldStatus or
 // FieldCompletedAt. What the column's header does not state is taken from the due column.
-//
-// dueCells are extra evidence for the order: the due date 13/04/2027 shows that the day comes first in this column too.
-func (p *parser) newDoneColumn(field Field, dueCells []dateCell) *dateColumn {
-	cells := slices.Clone(dueCells)
-	for i := range p.Entries {
-		cell := p.columns.readCell(p.Entries[i].cells, field)
-		cells = append(cells, newDateCell(cell), newDateCell(trimRemark(cell))) // listDoneDates can read either.
-	}
-	column, _ := p.newColumnWithHeader(p.columns.readHeader(field), cells)
+func (p *parser) newDoneColumn(field Field) *dateColumn {
+	column := p.readDateColumn(field)
 	column.chosen = cmp.Or(column.chosen, p.dueColumn.chosen)
 	column.zone = cmp.Or(column.zone, p.dueColumn.zone)
 
@@ -77,17 +54,24 @@ func (p *parser) newDoneColumn(field Field, dueCells []dateCell) *dateColumn {
 	return column
 }
 
-// newColumnWithHeader returns a column with the date order and the time zone that its header states, as in "Due (dd/mm/yyyy)" or
-// "Due (UTC)". zoneName is empty if the header states no zone. The header takes precedence over --date-format, because the flag
-// applies to the whole file.
-func (p *parser) newColumnWithHeader(header string, cells []dateCell) (column *dateColumn, zoneName string) {
-	column = newDateColumn(cells, p.DateOrder, p.Now)
+// readDateColumn returns a column with the date order and the time zone that its header states, as in "Due (dd/mm/yyyy)" or
+// "Due (UTC)". The header takes precedence over --date-format, because the flag applies to the whole file.
+func (p *parser) readDateColumn(field Field) *dateColumn {
+	var cells []dateCell
+	for _, entry := range p.Entries {
+		cells = append(cells, entry.dueCell) // The due date 13/04/2027 shows that the day comes first in other columns too.
+		if field != FieldDue {
+			cells = append(cells, newDateCell(trimRemark(p.columns.readCell(entry.cells, field))))
+		}
+	}
+	column := newDateColumn(cells, p.DateOrder, p.Now)
+	header := p.columns.readHeader(field)
 	if order := findHeaderOrder(header); order != unknownOrder {
 		column.chosen = order
 		column.chosenBy = "the header; fix the cell, or write the year first"
 	}
-	column.zone, zoneName = findHeaderZone(header, p.Zone, p.Now.Year())
-	return column, zoneName
+	column.zone, column.zoneName = findHeaderZone(header, p.Zone, p.Now.Year())
+	return column
 }
 
 // findEarlierOrders returns the order of day and month in which earlier imports read most due dates. The map has one entry for
@@ -96,40 +80,25 @@ func (p *parser) newColumnWithHeader(header string, cells []dateCell) (column *d
 // Suppose that only the row with 13/04/2027 showed that the day comes first, and the user has deleted that row. A new row with
 // 03/04/2027 then still means 3 April.
 func (p *parser) findEarlierOrders() map[string]DateOrder {
-	recorded := orderVotes{}
-	inferred := orderVotes{} // For old records, which have the due date but not its order.
-	for i := range p.Entries {
-		entry := &p.Entries[i]
-		recorded.add(entry.lastImport.DateStyle, entry.lastImport.DateOrder)
-		inferred.add(entry.dueCell.style, entry.lastImport.inferOrder(entry.dueCell))
+	recorded := map[string][]DateOrder{}
+	inferred := map[string][]DateOrder{} // For old records, which have the due date but not its order.
+	for _, entry := range p.Entries {
+		last := entry.lastImport
+		recorded[last.DateStyle] = append(recorded[last.DateStyle], last.DateOrder)
+		inferred[entry.dueCell.style] = append(inferred[entry.dueCell.style], last.inferOrder(entry.dueCell))
 	}
-	ofRemovedRows := orderVotes{}
-	for _, item := range p.missing {
-		lastImport := readRecord(item)
-		ofRemovedRows.add(lastImport.DateStyle, lastImport.DateOrder)
+	ofRemovedRows := map[string][]DateOrder{}
+	for _, c := range p.missing {
+		ofRemovedRows[c.last.DateStyle] = append(ofRemovedRows[c.last.DateStyle], c.last.DateOrder)
 	}
 
-	// For each style, the first of these sources that has any votes decides.
+	// For each style, the first of these sources that has an order decides.
 	orders := map[string]DateOrder{}
-	for _, votes := range []orderVotes{recorded, ofRemovedRows, inferred} {
-		for style, counts := range votes {
-			if orders[style] == unknownOrder {
-				orders[style] = slices.MaxFunc(dateOrders, func(a, b DateOrder) int { return counts[a] - counts[b] })
-			}
+	for _, source := range []map[string][]DateOrder{recorded, ofRemovedRows, inferred} {
+		for style, votes := range source {
+			slices.Sort(votes) // A tie must not depend on the order of the rows.
+			orders[style] = cmp.Or(orders[style], mostCommon(votes))
 		}
 	}
 	return orders
-}
-
-// orderVotes counts the dates of each style and order.
-type orderVotes map[string]map[DateOrder]int
-
-func (v orderVotes) add(style string, order DateOrder) {
-	if order == unknownOrder {
-		return
-	}
-	if v[style] == nil {
-		v[style] = map[DateOrder]int{}
-	}
-	v[style][order]++
 }

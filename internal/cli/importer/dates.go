@@ -123,9 +123,6 @@ func findReadings(text string) (style string, readings map[DateOrder]string) {
 // isOrderDependent reports whether a cell is written like 03/04/27, which can be read only in a given order.
 func (d dateCell) isOrderDependent() bool { return d.style != "" }
 
-// hasMonthName reports whether an order-dependent cell is written like 03-Apr-27.
-func (d dateCell) hasMonthName() bool { return strings.HasSuffix(d.style, "Jan") }
-
 func (d dateCell) hasTimeOfDay() bool { return strings.Contains(d.text, ":") }
 
 // isDate reports whether a cell is a valid date in at least one order of day, month and year.
@@ -139,19 +136,6 @@ func isDate(cell spreadsheet.Cell) bool {
 // as one.
 func isPlainNumber(cell spreadsheet.Cell) bool {
 	return cell.Date != "" && plainNumberPattern.MatchString(cell.Text)
-}
-
-// findOrders returns the orders in which a cell means the day of localTime. For the cell 03/04/2027 and the time "2027-04-03
-// 09:00:00", the result is DayFirst. A cell such as 2027-04-03 means the same in every order, so it gives all orders if the day
-// matches, and otherwise none.
-func (d dateCell) findOrders(localTime string) []DateOrder {
-	var orders []DateOrder
-	for _, order := range dateOrders {
-		if day, ok := d.readDay(order); ok && strings.HasPrefix(localTime, day) {
-			orders = append(orders, order)
-		}
-	}
-	return orders
 }
 
 // listDays returns the distinct days that a cell can mean, in the form 2006-01-02.
@@ -199,17 +183,14 @@ func formatDay(year, month, day string) (text string, ok bool) {
 	return "", false
 }
 
-var (
-	errNumber   = errors.New("the value is a number; format the column as dates and save the file again")
-	errNotADate = errors.New("the value is not a date; use a date such as 2027-03-01 or 2027-03-01 09:00, or TBD if there is none")
-)
+var errNotADate = errors.New("the value is not a date; use a date such as 2027-03-01 or 2027-03-01 09:00, or TBD if there is none")
 
 // parseDue parses a date whose order is clear, such as 2027-04-03 or "3 Apr 2027 14:00". zone and timeOfDay are the defaults for
 // a text that lacks them. Relative dates such as "monday" or 14d are rejected, because every import would move the deadline.
 func parseDue(text string, zone *time.Location, timeOfDay time.Duration) (time.Time, error) {
 	at, _, err := datetime.Parse(text, zone)
 	if numberPattern.MatchString(text) {
-		return at, errNumber
+		return at, errors.New("the value is a number; format the column as dates and save the file again")
 	}
 	if errors.Is(err, datetime.ErrFormat) {
 		return at, errNotADate

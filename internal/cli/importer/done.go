@@ -196,14 +196,13 @@ func (p *parser) hasPlannedHeader(field Field) bool {
 func (p *parser) hasUnclearHeader(field Field) bool {
 	header := p.columns.readHeader(field)
 	isActual := strings.Contains(strings.ToLower(header), "actual")
-	zone, _ := findHeaderZone(header, p.Zone, p.Now.Year())
-	return hasUnknownRemark(header) && !isActual && zone == nil
+	return hasUnknownRemark(header) && !isActual && p.doneColumns[field].zoneName == ""
 }
 
 // isUnchangedSinceDone reports whether the last import read the row as done, with the same dates. done may be nil.
 func (e *Entry) isUnchangedSinceDone(done *parsedDate) bool {
 	last := &e.lastImport
-	isMoved := e.localDue != "" && e.localDue != last.LocalDue
+	isMoved := e.due.local != "" && e.due.local != last.LocalDue
 	isRedated := done != nil && done.local != last.LocalDone
 	return last.isDone() && !isMoved && !isRedated
 }

@@ -7,7 +7,6 @@ import (
 	"cmp"
 	"errors"
 	"regexp"
-	"slices"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -19,8 +18,6 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 )
-
-const monthsPerYear = 12
 
 // dayRangePattern matches "Oct 26-28", "10/26-28" and "26-28 Oct". In the first two, the last day would be read as a year.
 // It does not match 5/10-28, which is how dates are written in Scandinavia.
@@ -59,22 +56,17 @@ func (p *parser) setDue(entry *Entry, cell spreadsheet.Cell) error {
 		return err
 	}
 	p.checkDue(entry, cell, due)
-	entry.startOfDay = due.day
+	entry.due = due
 	entry.Item.Spec.DueTime = due.at
 	entry.Item.Spec.AllDay = due.isAllDay
 	entry.Item.Spec.TimeZone = cmdutil.NameZone(due.day)
-	entry.localDue = due.local
-	entry.dateOrder = due.order
-	if due.isDay {
-		entry.dueDay = due.day
-	}
-	entry.zoneName = entry.Item.Spec.TimeZone
 	entry.filled = append(entry.filled, FieldDue)
 	return nil
 }
 
 // setZoneName gives an entry the time zone of the due column unless its cell names one, and stores it with the renewal interval.
 func (p *parser) setZoneName(entry *Entry) {
+	entry.zoneName = entry.Item.Spec.TimeZone
 	if entry.zoneName == "" {
 		entry.zoneName = cmdutil.NameZone(p.Now.In(cmp.Or(p.dueColumn.zone, p.Zone)))
 	}
@@ -84,21 +76,21 @@ func (p *parser) setZoneName(entry *Entry) {
 }
 
 // isOnDueDay reports whether a row's due cell has no time of day, and names the day of the given time.
-func (e *Entry) isOnDueDay(at *metav1.Time) bool { return isOnDay(at, e.dueDay) }
+func (e *Entry) isOnDueDay(at *metav1.Time) bool { return e.due.isDay && e.due.isOnDayOf(at) }
 
-// isOnDay reports whether a time, which may be nil, is on the day with the given start, which may be zero.
-func isOnDay(at *metav1.Time, start time.Time) bool {
-	if start.IsZero() || at == nil {
+// isOnDayOf reports whether a date, which may be zero, is on the day of a time, which may be nil.
+func (d parsedDate) isOnDayOf(at *metav1.Time) bool {
+	if d.day.IsZero() || at == nil {
 		return false
 	}
-	zone := start.Location()
-	return datetime.StartOfDay(at.In(zone), zone).Equal(start)
+	zone := d.day.Location()
+	return datetime.StartOfDay(at.In(zone), zone).Equal(d.day)
 }
 
 // namesDayOf reports whether a row's due cell has no time of day, and names the day in an item's manifest.
 func (e *Entry) namesDayOf(item *v1alpha1.WorkItem) bool {
 	if e.fitsDueDate(item) {
-		return item.Spec.DueDate.Day() == v1alpha1.DateOf(e.dueDay)
+		return item.Spec.DueDate.Day() == v1alpha1.DateOf(e.due.day)
 	}
 	return e.isOnDueDay(item.Spec.ManifestDueTime())
 }
@@ -108,24 +100,22 @@ func (e *Entry) namesDayOf(item *v1alpha1.WorkItem) bool {
 // set for that day.
 func (e *Entry) resolveDueDay(item *v1alpha1.WorkItem) *Entry {
 	if e.fitsDueDate(item) {
-		return e.withDueTime(apiutil.Timestamp(v1alpha1.DateOf(e.dueDay).In(deadline.CalendarOf(item).Zone)))
+		return e.withDueTime(apiutil.Timestamp(v1alpha1.DateOf(e.due.day).In(deadline.CalendarOf(item).Zone)))
 	}
 	d := deadline.Of(item)
 	// With a time of day, the cell rather means a later hour of the completed day that is still open.
-	isForOpenHour := e.dueDay.IsZero() && d.IsActive() && isOnDay(d.Due, e.startOfDay)
-	if completion := cmp.Or(d.Completion, d.Previous); completion != nil && isOnDay(completion.DueTime, e.startOfDay) && !isForOpenHour {
-		return e.withDueTime(completion.DueTime.DeepCopy())
+	isForOpenHour := !e.due.isDay && d.IsActive() && e.due.isOnDayOf(d.Due)
+	if completion := cmp.Or(d.Completion, d.Previous); completion != nil && e.due.isOnDayOf(completion.DueTime) && !isForOpenHour {
+		return e.withDueTime(completion.DueTime)
 	}
-	if !d.IsActive() && isOnDay(d.Due, e.startOfDay) {
-		return e.withDueTime(d.Due.DeepCopy())
+	if !d.IsActive() && e.due.isOnDayOf(d.Due) {
+		return e.withDueTime(d.Due)
 	}
-	var known []*metav1.Time
-	if d.Origin != deadline.FromManifest {
-		known = append(known, d.Due)
+	if d.Origin != deadline.FromManifest && e.isOnDueDay(d.Due) {
+		return e.withDueTime(d.Due)
 	}
-	known = append(known, d.Dropped)
-	if i := slices.IndexFunc(known, e.isOnDueDay); i >= 0 {
-		return e.withDueTime(known[i].DeepCopy())
+	if e.isOnDueDay(d.Dropped) {
+		return e.withDueTime(d.Dropped)
 	}
 	return e
 }
@@ -133,7 +123,7 @@ func (e *Entry) resolveDueDay(item *v1alpha1.WorkItem) *Entry {
 func (e *Entry) withDueTime(due *metav1.Time) *Entry {
 	changed := *e
 	changed.Item = e.Item.DeepCopy()
-	changed.Item.Spec.DueTime = due
+	changed.Item.Spec.DueTime = due.DeepCopy()
 	return &changed
 }
 
@@ -145,15 +135,15 @@ func (e *Entry) fitsDueDate(item *v1alpha1.WorkItem) bool {
 // checkDue reports a due date that is valid, but may not be what the user meant.
 func (p *parser) checkDue(entry *Entry, cell spreadsheet.Cell, due parsedDate) {
 	if isPlainNumber(cell) {
-		p.refuse(entry.Row, "the due cell is a number without a date format, such as %s; if it means %s, format the cell as a date",
+		p.refusals.add(entry.Row, "the due cell is a number without a date format, such as %s; if it means %s, format the cell as a date",
 			cell.Text, extractDay(due.local))
 	}
 	if problem := datetime.CheckTimeRange(entry.dueCell.text); problem != "" {
-		p.refuse(entry.Row, "in a due time such as %s, %s", spreadsheet.Quote(cell.Text), problem)
+		p.refusals.add(entry.Row, "in a due time such as %s, %s", spreadsheet.Quote(cell.Text), problem)
 	}
 	const maxYearsAgo, maxYearsAhead = 15, 50
 	if years := due.at.Year() - p.Now.Year(); years < -maxYearsAgo || years > maxYearsAhead {
-		p.warn(entry.Row, "a date such as %s is decades away; check its year", due.at.Format(time.DateOnly))
+		p.rowWarnings.add(entry.Row, "a date such as %s is decades away; check its year", due.at.Format(time.DateOnly))
 	}
 }
 
@@ -204,12 +194,9 @@ func formatLocalTime(text string, timeOfDay time.Duration) string {
 // returns "" if that is the same day or does not exist.
 func swapDayAndMonth(local string) string {
 	at, err := time.Parse(time.DateTime, local)
-	if err != nil {
+	if err != nil || at.Day() == int(at.Month()) {
 		return ""
 	}
-	year, month, day := at.Date()
-	if day == int(month) || day > monthsPerYear {
-		return ""
-	}
-	return time.Date(year, time.Month(day), int(month), 0, 0, 0, 0, time.UTC).Format(time.DateOnly)
+	swapped, _ := formatDay(at.Format("2006"), at.Format("2"), at.Format("1")) // A day above 12 is no month, which gives "".
+	return swapped
 }

@@ -35,16 +35,12 @@ func (p *parser) checkZoneColumn(column int) {
 		appliedZone = "the local time zone"
 	}
 	appliedZone = cmp.Or(p.HeaderZone, appliedZone)
-	for i := range p.Entries {
-		entry := &p.Entries[i]
+	for _, entry := range p.Entries {
 		statedZone := entry.cells.Cell(column).Text
-		if statedZone == "" || entry.localDue == "" {
+		if statedZone == "" || entry.due.local == "" || p.isDueSameIn(entry, statedZone) {
 			continue
 		}
-		if p.isDueSameIn(entry, statedZone) {
-			continue
-		}
-		p.refuse(entry.Row, "%s is ignored, so the dates would be read in %s instead of %s; use --time-zone, write the zone into each "+
+		p.refusals.add(entry.Row, "%s is ignored, so the dates would be read in %s instead of %s; use --time-zone, write the zone into each "+
 			"date, or rename the column",
 			p.columns.describe(column), appliedZone, spreadsheet.Quote(statedZone))
 	}
@@ -57,7 +53,7 @@ func (p *parser) isDueSameIn(entry *Entry, zoneName string) bool {
 	if !ok {
 		return false
 	}
-	text, _, err := p.dueColumn.resolve(entry.dueCell, entry.dateOrder)
+	text, _, err := p.dueColumn.resolve(entry.dueCell, entry.due.order)
 	if err != nil {
 		return false
 	}
@@ -70,11 +66,10 @@ func (p *parser) checkStatusColumn(column int) {
 	if p.Mapping.isSpecified(FieldStatus) {
 		return // The user has decided with --column.
 	}
-	for i := range p.Entries {
-		entry := &p.Entries[i]
+	for _, entry := range p.Entries {
 		cell := entry.cells.Cell(column)
 		if entry.decision.state == notFinished && mentionsFinishing(cell) {
-			p.refuse(entry.Row, "%s has a value such as %s, but is not read, so the row would notify; read it with %s, or ignore it with %s",
+			p.refusals.add(entry.Row, "%s has a value such as %s, but is not read, so the row would notify; read it with %s, or ignore it with %s",
 				p.columns.describe(column), spreadsheet.Quote(cell.Text),
 				formatColumnFlag(FieldStatus, p.columns.header.Cell(column).Text), formatColumnFlag(FieldStatus, p.columns.readHeader(FieldStatus)))
 		}

@@ -5,7 +5,6 @@ package importer
 
 import (
 	"fmt"
-	"slices"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/spreadsheet"
@@ -30,11 +29,16 @@ func hasText(cell spreadsheet.Cell) bool { return cell.Text != "" && cell.Proble
 // column, such as "Issue key". Depending on the table, it replaces only the unusable IDs, or ignores the whole column.
 //
 // skipped has the rows that are not imported. They need keys too, so that their items do not count as missing.
-func (p *parser) replaceUnusableIDs(skipped []Entry) error {
+func (p *parser) replaceUnusableIDs(skipped []*Entry) error {
 	if !p.columns.isOptional[FieldID] {
 		return nil // In a column "ID", or one chosen with --column, an empty or repeated ID is an error.
 	}
-	unusableRows := p.findRowsWithUnusableIDs()
+	byID := groupBy(p.Entries, func(entry *Entry) string { return entry.id })
+	isUnusable := func(entry *Entry) bool { return entry.id == "" || len(byID[entry.id]) > 1 }
+	var unusableRows []int
+	for _, entry := range filter(p.Entries, isUnusable) {
+		unusableRows = append(unusableRows, entry.Row)
+	}
 	cause := fmt.Sprintf("%s: %s is empty or repeated", spreadsheet.FormatRows(unusableRows), p.columns.describe(p.columns.index[FieldID]))
 	if len(unusableRows) > 0 && p.IsOffline {
 		// The names would change once the column is complete, and applying the manifests would then duplicate the items.
@@ -42,20 +46,19 @@ func (p *parser) replaceUnusableIDs(skipped []Entry) error {
 	}
 	// A column with empty or repeated values is probably not meant as an ID. For example, it may name the ticket for a renewal.
 	// Ignore the whole column if the titles can tell the rows apart, and no earlier import has used the IDs.
-	byTitle := groupBy(p.Entries, func(entry Entry) string { return p.deriveTitleKey(&entry) })
+	byTitle := groupBy(p.Entries, p.deriveTitleKey)
 	isColumnIgnored := len(unusableRows) > 0 && len(byTitle) == len(p.Entries) && !p.hasItemsWithIDs()
 
-	for i := range p.Entries {
-		entry := &p.Entries[i]
-		if _, isUnusable := slices.BinarySearch(unusableRows, entry.Row); isUnusable || isColumnIgnored {
+	for _, entry := range p.Entries {
+		if isUnusable(entry) || isColumnIgnored {
 			p.replaceID(entry)
 		}
 		if isColumnIgnored {
 			entry.id = "" // The item must not record it as a copied ID.
 		}
 	}
-	for i := range skipped {
-		if entry := &skipped[i]; entry.id == "" || isColumnIgnored {
+	for _, entry := range skipped {
+		if entry.id == "" || isColumnIgnored {
 			p.replaceID(entry)
 		}
 	}
@@ -82,17 +85,6 @@ func (p *parser) findTitleField(entry *Entry) Field {
 	return FieldTitle
 }
 
-// findRowsWithUnusableIDs returns the numbers of the rows whose ID is empty or repeated, in ascending order.
-func (p *parser) findRowsWithUnusableIDs() (rows []int) {
-	byID := groupBy(p.Entries, func(entry Entry) string { return entry.id })
-	for i := range p.Entries {
-		if entry := &p.Entries[i]; entry.id == "" || len(byID[entry.id]) > 1 {
-			rows = append(rows, entry.Row)
-		}
-	}
-	return rows
-}
-
 // deriveTitleKey returns the key that a row would have without its ID.
 func (p *parser) deriveTitleKey(entry *Entry) string {
 	cell := p.columns.readCell(entry.cells, p.findTitleField(entry))
@@ -104,29 +96,23 @@ func (p *parser) deriveTitleKey(entry *Entry) string {
 func (p *parser) hasItemsWithIDs() bool {
 	rowByID := map[string]*Entry{}
 	rowByTitle := map[string]*Entry{}
-	for i := range p.Entries {
-		entry := &p.Entries[i]
+	for _, entry := range p.Entries {
 		rowByID[entry.id] = entry
 		rowByTitle[p.readTitle(entry)] = entry
 	}
 	for i := range p.Existing {
 		item := &p.Existing[i]
 		key := findKey(item)
-		isInImport := item.Labels[v1alpha1.LabelImport] == p.Name
 
 		// The item's key is the ID of a row. That is enough for an item of this import. An item outside it may come from the same
 		// file under an earlier file name, or from an unrelated list with the same IDs. So its title must match too.
-		if row := rowByID[key]; row != nil {
-			if isInImport || hasTitle(item, p.readTitle(row)) {
-				return true
-			}
+		if row := rowByID[key]; row != nil && (p.owns(item) || hasTitle(item, p.readTitle(row))) {
+			return true
 		}
 		// The item has the title of a row, but its key does not come from that title. For example, the item "VPN" has the key
 		// ops-1. So the row had the ID OPS-1 in an earlier import.
-		if row := rowByTitle[item.Spec.Title]; row != nil {
-			if isInImport && key != p.deriveTitleKey(row) {
-				return true
-			}
+		if row := rowByTitle[item.Spec.Title]; row != nil && p.owns(item) && key != p.deriveTitleKey(row) {
+			return true
 		}
 	}
 	return false

@@ -15,7 +15,7 @@ import (
 type matcher struct {
 	*parser
 
-	rows, skipped []*row
+	skipped []*Entry
 	// items has the import's items, sorted by name, and outside has the other items that were ever imported.
 	items, outside []*candidate
 }
@@ -23,7 +23,7 @@ type matcher struct {
 // matchItems links each row to its existing item, or else chooses the name of a new item. The import's items that no row claims
 // are stored in p.missing. skipped has the rows that are not imported. They claim their items too, so that --cancel-missing does
 // not cancel those items.
-func (p *parser) matchItems(skipped []Entry) error {
+func (p *parser) matchItems(skipped []*Entry) error {
 	if err := p.decideNumbering(); err != nil {
 		return err
 	}
@@ -32,7 +32,7 @@ func (p *parser) matchItems(skipped []Entry) error {
 		return err
 	}
 	m.claimCopies()
-	m.claimByKey(m.rows)
+	m.claimByKey(m.Entries)
 	m.claimByKey(m.skipped)
 	m.claimByFormerKey()
 	p.conflicts = m.claimByContent()
@@ -42,11 +42,7 @@ func (p *parser) matchItems(skipped []Entry) error {
 	m.keepSkipped()
 	m.nameNewItems()
 	m.rememberTwins()
-	for _, c := range listFree(m.items) {
-		if c.item.Labels[v1alpha1.LabelImport] == p.Name {
-			p.missing = append(p.missing, c.item)
-		}
-	}
+	p.missing = filter(listFree(m.items), func(c *candidate) bool { return p.owns(c.item) })
 	return nil
 }
 
@@ -54,7 +50,7 @@ func (p *parser) matchItems(skipped []Entry) error {
 func findKey(item *v1alpha1.WorkItem) string { return cmp.Or(readRecord(item).Key, item.Name) }
 
 // claim links a row to an item.
-func (r *row) claim(c *candidate) {
+func (r *Entry) claim(c *candidate) {
 	r.match = c
 	c.match = r
 	r.Item.Name = c.item.Name
@@ -66,9 +62,9 @@ func (r *row) claim(c *candidate) {
 }
 
 // claimByKey links each row that has a key to the item with that key.
-func (m *matcher) claimByKey(rows []*row) {
+func (m *matcher) claimByKey(rows []*Entry) {
 	itemsByKey := groupBy(m.items, (*candidate).rowKey)
-	for key, group := range groupBy(listFree(rows), (*row).rowKey) {
+	for key, group := range groupBy(listFree(rows), (*Entry).rowKey) {
 		r := group[0]
 		// A row without its ID can still have a name, but may share that with another row.
 		hasUniqueName := r.isIDReplaced && len(group) == 1 && !m.isTitleColumn(r.keyField)
@@ -98,8 +94,8 @@ func dropOutdated(items []*candidate) []*candidate {
 func (m *matcher) claimCopies() {
 	originals := groupBy(m.items, (*candidate).rowKey)
 	copies := groupBy(m.items, func(c *candidate) string { return c.last.CopiedID })
-	rowsByKey := groupBy(m.rows, (*row).rowKey)
-	for _, r := range listFree(m.rows) {
+	rowsByKey := groupBy(m.Entries, (*Entry).rowKey)
+	for _, r := range listFree(m.Entries) {
 		hasRowTitle := func(c *candidate) bool { return c.title == r.title }
 		if r.isKeyless || r.id == "" || slices.ContainsFunc(originals[r.id], hasRowTitle) {
 			continue
@@ -123,8 +119,8 @@ func (m *matcher) claimCopies() {
 // rounded form such as 1.209E+15, or only a column of names.
 func (m *matcher) claimByFormerKey() {
 	itemsByKey := groupBy(listOpen(m.items), (*candidate).rowKey)
-	rows := filter(listFree(m.rows), func(r *row) bool { return r.keyField == FieldID && !r.isKeyless })
-	formerKey := func(r *row) string {
+	rows := filter(listFree(m.Entries), func(r *Entry) bool { return r.keyField == FieldID && !r.isKeyless })
+	formerKey := func(r *Entry) string {
 		if rounded := m.columns.readCell(r.cells, FieldID).Rounded; rounded != "" && itemsByKey[deriveName(rounded)] != nil {
 			return deriveName(rounded)
 		}
@@ -139,7 +135,7 @@ func (m *matcher) claimByFormerKey() {
 			continue
 		}
 		if len(group) > 1 {
-			group = filter(group, func(r *row) bool { return r.day == items[0].day })
+			group = filter(group, func(r *Entry) bool { return r.day == items[0].day })
 		}
 		if len(group) == 1 {
 			group[0].claim(items[0])
@@ -150,8 +146,8 @@ func (m *matcher) claimByFormerKey() {
 // keepSkipped keeps the remaining items that may belong to a skipped row. A row that was emptied has only its number left.
 func (m *matcher) keepSkipped() {
 	rows := listFree(m.skipped)
-	byTitle := groupBy(rows, (*row).rowTitle)
-	untitledByKey := groupBy(byTitle[deriveName("")], func(r *row) string { return r.id })
+	byTitle := groupBy(rows, (*Entry).rowTitle)
+	untitledByKey := groupBy(byTitle[deriveName("")], func(r *Entry) string { return r.id })
 	for _, c := range listFree(m.items) {
 		if namesakes := byTitle[c.title]; namesakes != nil && (c.isKeyless || namesakes[0].isKeyless) {
 			c.match = namesakes[0]

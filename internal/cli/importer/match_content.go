@@ -11,19 +11,19 @@ import (
 
 // claimByContent matches the rows without a key, and returns the items about which only the user can decide.
 func (m *matcher) claimByContent() []conflict {
-	keyless := filter(m.rows, func(r *row) bool { return r.isKeyless })
-	keyed := filter(listFree(m.rows), func(r *row) bool { return !r.isKeyless })
+	keyless := filter(m.Entries, func(r *Entry) bool { return r.isKeyless })
+	keyed := filter(listFree(m.Entries), func(r *Entry) bool { return !r.isKeyless })
 	// A row with a new key is a new task, unless its item is from a time when the file had no keys.
 	formerlyKeyless := filter(m.items, func(c *candidate) bool { return c.isKeyless })
-	hadKeys := len(formerlyKeyless) < len(m.items) || len(keyed) < len(m.rows)
+	hadKeys := len(formerlyKeyless) < len(m.items) || len(keyed) < len(m.Entries)
 	conflicts := filter(pairByContent(keyed, formerlyKeyless), func(c conflict) bool { return !hadKeys || c.item.key == c.row.key })
 	return append(conflicts, pairByContent(keyless, m.items)...)
 }
 
 // pairByContent pairs rows and items by their title and day, and then by a title that occurs only once.
-func pairByContent(rows []*row, items []*candidate) []conflict {
-	pairGroups(rows, items, traits.all, func(rows []*row, items []*candidate) bool { return len(rows) == len(items) })
-	pairGroups(rows, items, traits.withoutDetails, func(rows []*row, items []*candidate) bool {
+func pairByContent(rows []*Entry, items []*candidate) []conflict {
+	pairGroups(rows, items, traits.all, func(rows []*Entry, items []*candidate) bool { return len(rows) == len(items) })
+	pairGroups(rows, items, traits.withoutDetails, func(rows []*Entry, items []*candidate) bool {
 		isUnique := len(rows) == 1 && len(items) == 1
 		return isUnique || !slices.ContainsFunc(items, (*candidate).isActedOn)
 	})
@@ -41,9 +41,9 @@ func listOpen(items []*candidate) []*candidate {
 }
 
 // pairUnique pairs a row and an item if no other row or item, with or without a partner, has the same selected traits.
-func pairUnique(rows []*row, items []*candidate, selected func(traits) traits) {
+func pairUnique(rows []*Entry, items []*candidate, selected func(traits) traits) {
 	itemGroups := groupBy(items, func(c *candidate) traits { return selected(c.traits) })
-	for key, group := range groupBy(rows, func(r *row) traits { return selected(r.traits) }) {
+	for key, group := range groupBy(rows, func(r *Entry) traits { return selected(r.traits) }) {
 		alike := itemGroups[key]
 		if len(group) == 1 && len(alike) == 1 && group[0].isFree() && len(listOpen(alike)) == 1 {
 			group[0].claim(alike[0])
@@ -53,9 +53,9 @@ func pairUnique(rows []*row, items []*candidate, selected func(traits) traits) {
 
 // pairGroups pairs the free rows and items that have the same selected traits, if isSafe accepts their group. Nothing else tells
 // the members of a group apart, so they keep the order of their numbers.
-func pairGroups(rows []*row, items []*candidate, selected func(traits) traits, isSafe func([]*row, []*candidate) bool) {
+func pairGroups(rows []*Entry, items []*candidate, selected func(traits) traits, isSafe func([]*Entry, []*candidate) bool) {
 	itemGroups := groupBy(listOpen(items), func(c *candidate) traits { return selected(c.traits) })
-	for key, group := range groupBy(listFree(rows), func(r *row) traits { return selected(r.traits) }) {
+	for key, group := range groupBy(listFree(rows), func(r *Entry) traits { return selected(r.traits) }) {
 		alike := itemGroups[key]
 		if len(alike) > len(group) {
 			alike = dropRemovedTwins(alike)
@@ -63,7 +63,7 @@ func pairGroups(rows []*row, items []*candidate, selected func(traits) traits, i
 		if !isSafe(group, alike) {
 			continue
 		}
-		slices.SortStableFunc(group, func(a, b *row) int { return compareNumbers(a.key, b.key) })
+		slices.SortStableFunc(group, func(a, b *Entry) int { return compareNumbers(a.key, b.key) })
 		slices.SortStableFunc(alike, func(a, b *candidate) int { return compareNumbers(a.key, b.key) })
 		for i := range min(len(group), len(alike)) {
 			group[i].claim(alike[i])
@@ -74,7 +74,7 @@ func pairGroups(rows []*row, items []*candidate, selected func(traits) traits, i
 // rememberTwins notes the items without a row that look exactly like an item with one, so that the next import does not ask again.
 func (m *matcher) rememberTwins() {
 	removed := groupBy(listFree(m.items), (*candidate).withoutDetails)
-	for _, r := range m.rows {
+	for _, r := range m.Entries {
 		if !r.isKeyless {
 			continue
 		}

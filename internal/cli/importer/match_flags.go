@@ -35,12 +35,12 @@ func ParseRenames(texts []string) (map[string]string, error) {
 
 // indexReferences returns the rows by each text that can name them in --rename, and chooses the one that messages show. A row's
 // number comes with its title, so that a flag from an older version of the file cannot name another task.
-func (m *matcher) indexReferences() map[string][]*row {
-	index := groupBy(m.rows, (*row).rowTitle)
-	maps.Copy(index, groupBy(m.rows, (*row).rowKey))
-	for _, r := range m.rows {
+func (m *matcher) indexReferences() map[string][]*Entry {
+	index := groupBy(m.Entries, (*Entry).rowTitle)
+	maps.Copy(index, groupBy(m.Entries, (*Entry).rowKey))
+	for _, r := range m.Entries {
 		numbered := fmt.Sprintf("%s@%d", r.title, r.Row)
-		index[numbered] = []*row{r}
+		index[numbered] = []*Entry{r}
 		r.reference = r.key
 		if r.isKeyless {
 			r.reference = r.title
@@ -61,7 +61,7 @@ func (m *matcher) applyRenames() error {
 	maps.Copy(items, groupBy(m.items, func(c *candidate) string { return c.item.Name }))
 	for _, name := range slices.Sorted(maps.Keys(m.Renames)) {
 		reference := m.Renames[name]
-		var r *row
+		var r *Entry
 		var err error
 		if reference != "" {
 			r, err = m.findRow(rows, reference)
@@ -78,7 +78,7 @@ func (m *matcher) applyRenames() error {
 
 var numberedTitlePattern = regexp.MustCompile(`^(.+)(@\d+)$`)
 
-func (m *matcher) findRow(rows map[string][]*row, reference string) (*row, error) {
+func (m *matcher) findRow(rows map[string][]*Entry, reference string) (*Entry, error) {
 	found := rows[deriveName(reference)]
 	if parts := numberedTitlePattern.FindStringSubmatch(reference); parts != nil {
 		found = rows[deriveName(parts[1])+parts[2]] // As a name, step@4 would be the title "Step 4".
@@ -93,7 +93,7 @@ func (m *matcher) findRow(rows map[string][]*row, reference string) (*row, error
 }
 
 // applyRename gives the item in named to a row, or to no row if r is nil.
-func (m *matcher) applyRename(name string, named []*candidate, r *row, byKey map[string][]*candidate) error {
+func (m *matcher) applyRename(name string, named []*candidate, r *Entry, byKey map[string][]*candidate) error {
 	if len(named) != 1 {
 		// After --rename a=b and then b=c, the item has the name a and the key c. Repeating the second command has no effect.
 		if r != nil && slices.ContainsFunc(byKey[r.key], func(c *candidate) bool { return c.item.Name != c.key }) {
@@ -118,7 +118,7 @@ func (m *matcher) applyRename(name string, named []*candidate, r *row, byKey map
 
 // checkRenames rejects a --rename that contradicts a key, or that would leave a duplicate of the row behind.
 func (m *matcher) checkRenames() error {
-	keyed := groupBy(filter(m.rows, func(r *row) bool { return !r.isKeyless }), (*row).rowKey)
+	keyed := groupBy(filter(m.Entries, func(r *Entry) bool { return !r.isKeyless }), (*Entry).rowKey)
 	leftByKey := groupBy(listOpen(m.items), (*candidate).rowKey)
 	leftByContent := groupBy(listOpen(m.items), (*candidate).withoutDetails)
 	for _, c := range filter(m.items, func(c *candidate) bool { return c.isSettled }) {

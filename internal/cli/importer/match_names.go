@@ -15,19 +15,16 @@ import (
 // If an item outside the import seems to be the same task, the row gets its name, to avoid a duplicate. NewPlan then rejects the
 // row, or adopts the item if --adopt is set. The row also gets that item's record, which shows how its date was read.
 func (m *matcher) nameNewItems() {
-	existing := map[string]*v1alpha1.WorkItem{}
-	for i := range m.Existing {
-		existing[m.Existing[i].Name] = &m.Existing[i]
-	}
+	existing := m.existingByName
 	isGiven := map[string]bool{}
 	isWanted := map[string]bool{}
-	for _, r := range m.rows {
+	for _, r := range m.Entries {
 		isGiven[r.Item.Name] = true
 		isWanted[m.preferredName(r)] = true
 	}
 	foreign := groupBy(m.outside, func(c *candidate) [2]string { return [2]string{c.key, c.title} })
 	attempts := map[string]int{}
-	for _, r := range listFree(m.rows) {
+	for _, r := range listFree(m.Entries) {
 		preferred := m.preferredName(r)
 		name := preferred
 		same := foreign[[2]string{r.key, r.title}]
@@ -51,7 +48,7 @@ func (m *matcher) nameNewItems() {
 	}
 }
 
-func (m *matcher) preferredName(r *row) string {
+func (m *matcher) preferredName(r *Entry) string {
 	if m.choices.Numbering.isByRow() {
 		return r.title
 	}
@@ -59,11 +56,11 @@ func (m *matcher) preferredName(r *row) string {
 }
 
 // canTakeName reports whether a row's preferred name is free, or belongs to the same task outside the import. item has that name.
-func (m *matcher) canTakeName(r *row, item *v1alpha1.WorkItem) bool {
+func (m *matcher) canTakeName(r *Entry, item *v1alpha1.WorkItem) bool {
 	if item == nil {
 		return true
 	}
-	if item.Labels[v1alpha1.LabelImport] == m.Name {
+	if m.owns(item) {
 		return false // The item belongs to another row, for example after --rename.
 	}
 	if m.ShouldAdopt {
@@ -73,5 +70,5 @@ func (m *matcher) canTakeName(r *row, item *v1alpha1.WorkItem) bool {
 		return false // Numbered lists can share a title.
 	}
 	// An ID such as 101 occurs in many lists, so it also needs the same title.
-	return r.keyField != FieldID || hasTitle(item, m.readTitle(r.Entry))
+	return r.keyField != FieldID || hasTitle(item, m.readTitle(r))
 }

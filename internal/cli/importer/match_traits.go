@@ -24,13 +24,6 @@ func (t traits) withoutDetails() traits { return traits{title: t.title, day: t.d
 func (t traits) titleAndDay() traits    { return traits{title: t.title, day: t.day} }
 func (t traits) onlyTitle() traits      { return traits{title: t.title} }
 
-// row is an entry while it is matched.
-type row struct {
-	*Entry
-	traits
-	match *candidate
-}
-
 // candidate is an item with the traits that its row had in the last import.
 type candidate struct {
 	traits
@@ -41,27 +34,31 @@ type candidate struct {
 	isKeyless bool
 	// isSettled is set if --rename has decided about the item.
 	isSettled bool
-	match     *row
+	match     *Entry
 }
 
-func (r *row) rowKey() string       { return r.key }
+func (r *Entry) rowKey() string     { return r.key }
 func (c *candidate) rowKey() string { return c.key }
-func (r *row) isFree() bool         { return r.match == nil }
+func (r *Entry) isFree() bool       { return r.match == nil }
 func (c *candidate) isFree() bool   { return c.match == nil }
 
-func newMatcher(p *parser, skipped []Entry) *matcher {
-	m := &matcher{parser: p}
-	m.rows = m.newRows(p.Entries)
-	m.skipped = m.newRows(skipped)
+func newMatcher(p *parser, skipped []*Entry) *matcher {
+	m := &matcher{parser: p, skipped: skipped}
 	// A record has only the hashes of the cells, and a user may have edited the item. So prefer the text of a row with that hash.
 	titles, owners := map[string]string{}, map[string]string{}
-	for _, r := range slices.Concat(m.rows, m.skipped) {
-		titles[hashText(m.readTitle(r.Entry))] = r.title
+	for _, r := range slices.Concat(m.Entries, m.skipped) {
+		r.isKeyless = r.isIDReplaced || m.isTitleColumn(r.keyField) || m.choices.Numbering.isByRow()
+		r.title = deriveName(m.readTitle(r))
+		owner := collapseWhitespace(m.columns.readCell(r.cells, FieldAssignee).Text)
+		r.owner = m.foldOwner(owner)
+		titles[hashText(m.readTitle(r))] = r.title
 		titles[r.title] = r.title
-		owners[hashText(m.readOwner(r.Entry))] = r.owner
+		owners[hashText(owner)] = r.owner
 	}
+	p.existingByName = map[string]*v1alpha1.WorkItem{}
 	for i := range p.Existing {
 		item := &p.Existing[i]
+		p.existingByName[item.Name] = item
 		c := &candidate{item: item, last: readRecord(item), key: findKey(item)}
 		c.title = cmp.Or(titles[c.last.Cells[titleName]], titles[c.key], deriveName(item.Spec.Title))
 		owner, isInFile := owners[cmp.Or(c.last.Cells[assigneeName], c.last.Flags[assigneeName])]
@@ -75,7 +72,7 @@ func newMatcher(p *parser, skipped []Entry) *matcher {
 		}
 		c.details += c.last.Cells[string(FieldDescription)]
 		c.isKeyless = c.key == c.title || m.hadRowNumber(c)
-		if item.Labels[v1alpha1.LabelImport] == p.Name {
+		if p.owns(item) {
 			m.items = append(m.items, c)
 		} else if item.Labels[v1alpha1.LabelImport] != "" || len(c.last.Cells) > 0 {
 			m.outside = append(m.outside, c)
@@ -92,7 +89,7 @@ func (m *matcher) addAdoptable() {
 	if !m.ShouldAdopt {
 		return
 	}
-	rowsByTitle := groupBy(m.rows, (*row).rowTitle)
+	rowsByTitle := groupBy(m.Entries, (*Entry).rowTitle)
 	ownByTitle := groupBy(m.items, (*candidate).rowTitle)
 	for _, c := range m.outside {
 		rows := rowsByTitle[c.title]
@@ -100,20 +97,6 @@ func (m *matcher) addAdoptable() {
 			m.items = append(m.items, c)
 		}
 	}
-}
-
-func (m *matcher) newRows(entries []Entry) []*row {
-	rows := make([]*row, len(entries))
-	for i := range entries {
-		entry := &entries[i]
-		entry.isKeyless = entry.isIDReplaced || m.isTitleColumn(entry.keyField) || m.choices.Numbering.isByRow()
-		rows[i] = &row{Entry: entry, traits: traits{title: deriveName(m.readTitle(entry)), owner: m.foldOwner(m.readOwner(entry))}}
-	}
-	return rows
-}
-
-func (m *matcher) readOwner(entry *Entry) string {
-	return collapseWhitespace(m.columns.readCell(entry.cells, FieldAssignee).Text)
 }
 
 // foldOwner returns "" for the value of --assignee, which an empty cell gives too.
@@ -126,17 +109,13 @@ func (m *matcher) foldOwner(owner string) string {
 
 // readDays completes the traits of the rows. If the order of 03/04/2027 is unknown, it takes the day that an item with the title has.
 func (m *matcher) readDays() {
-	cells := make([]dateCell, len(m.rows))
-	for i, r := range m.rows {
-		cells[i] = r.dueCell
-	}
-	column, _ := m.newColumnWithHeader(m.columns.readHeader(FieldDue), cells)
+	column := m.readDateColumn(FieldDue)
 	column.earlierOrders = map[string]DateOrder{}
 	for _, c := range m.items {
 		column.earlierOrders[c.last.DateStyle] = c.last.DateOrder
 	}
 	stored := groupBy(m.items, (*candidate).titleAndDay)
-	for _, r := range m.rows {
+	for _, r := range m.Entries {
 		text, _, err := column.resolve(r.dueCell, unknownOrder)
 		if err == nil && text != "" {
 			r.details = formatLocalTime(text, m.TimeOfDay)
@@ -150,10 +129,6 @@ func (m *matcher) readDays() {
 		}
 		if description := m.columns.readCell(r.cells, FieldDescription).Text; description != "" {
 			r.details += hashText(description)
-		}
-		// Without a cluster, a repeated title has no lasting name.
-		if m.isTitleColumn(r.keyField) && !m.IsOffline {
-			r.keySuffix = " " + r.day + " " + r.owner
 		}
 	}
 }
@@ -169,6 +144,18 @@ func groupBy[T any, K comparable](values []T, keyOf func(T) K) map[K][]T {
 
 func filter[T any](values []T, shouldKeep func(T) bool) []T {
 	return slices.DeleteFunc(slices.Clone(values), func(value T) bool { return !shouldKeep(value) })
+}
+
+// mostCommon returns the value that occurs most often and is not empty, or "".
+func mostCommon[T ~string](values []T) (best T) {
+	counts := map[T]int{}
+	for _, value := range values {
+		counts[value]++
+		if value != "" && (best == "" || counts[value] > counts[best]) {
+			best = value
+		}
+	}
+	return best
 }
 
 func listFree[T interface{ isFree() bool }](values []T) []T { return filter(values, T.isFree) }

@@ -33,7 +33,7 @@ func (im *Import) merge(item *v1alpha1.WorkItem, entry *Entry) (kept []string) {
 
 	// An unchanged due cell leaves the due time alone, unless the user asks to read the cell in another time zone. Decide this
 	// first: a zone applies only to an active item, and mergeCompletion may complete the item.
-	isDueUnchanged := entry.localDue == base.LocalDue && !im.shouldApplyZone(item, &base)
+	isDueUnchanged := entry.due.local == base.LocalDue && !im.shouldApplyZone(item, &base)
 	formerDue := item.CurrentDueTime()
 	resolved := entry.resolveDueDay(item)
 	// A row that is done and has a later due date completes the old due time. Handle that before mergeFields replaces that time.
@@ -134,21 +134,18 @@ func (im *Import) shouldApplyZone(item *v1alpha1.WorkItem, base *record) bool {
 	return im.IsZoneChosen
 }
 
-// updateRenewalZone replaces the time zone of an item's renewal interval if the user has given the import another zone.
+// updateRenewalZone replaces the time zone of an item's renewal interval if the header or --time-zone names another zone than
+// the last import used.
 func (im *Import) updateRenewalZone(item *v1alpha1.WorkItem, entry *Entry, base *record) {
 	renewal := item.Spec.Renewal
 	if renewal == nil || renewal.TimeZone == "" {
 		return // Without a zone of its own, an interval uses the one in the record.
 	}
-	if im.hasNewZone(base) {
+	isNewZone := im.IsZoneChosen && im.Zone.String() != cmp.Or(base.HeaderZone, base.TimeZone)
+	if im.HeaderZone != "" {
+		isNewZone = im.HeaderZone != base.HeaderZone
+	}
+	if isNewZone {
 		renewal.TimeZone = entry.zoneName
 	}
-}
-
-// hasNewZone reports whether the header or --time-zone names another time zone than the last import used.
-func (im *Import) hasNewZone(base *record) bool {
-	if im.HeaderZone != "" {
-		return im.HeaderZone != base.HeaderZone
-	}
-	return im.IsZoneChosen && im.Zone.String() != cmp.Or(base.HeaderZone, base.TimeZone)
 }

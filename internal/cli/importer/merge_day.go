@@ -16,10 +16,10 @@ const wholeDayName = "allDay"
 // mergeWholeDay makes an item all-day if its due cell has no time of day. It never changes spec.dueTime, and keeps a user's edit of
 // the two fields until the cell or its zone changes. Call it after mergeFields, and before base remembers the cell.
 func (im *Import) mergeWholeDay(item *v1alpha1.WorkItem, entry *Entry, base *record) {
-	if entry.localDue == "" {
+	if entry.due.local == "" {
 		return // The item keeps its due time if the cell is emptied.
 	}
-	isCellChanged := entry.localDue != base.LocalDue
+	isCellChanged := entry.due.local != base.LocalDue
 	if !entry.Item.Spec.AllDay {
 		if wasDay := base.Cells[wholeDayName] != ""; wasDay || isCellChanged {
 			item.Spec.AllDay = false
@@ -49,8 +49,8 @@ func (im *Import) canUseDayZone(item *v1alpha1.WorkItem, entry *Entry, base *rec
 		return isStated && entry.Item.Spec.TimeZone != "" // Its day is the same in every zone.
 	}
 	shownDay := deadline.CalendarOf(item).Day(item.Spec.ManifestDueTime().Time)
-	showsOtherDay := shownDay != "" && shownDay != entry.dueDay.Format(time.DateOnly)
-	if showsOtherDay && entry.localDue != base.LocalDue {
+	showsOtherDay := shownDay != "" && shownDay != entry.due.day.Format(time.DateOnly)
+	if showsOtherDay && entry.due.local != base.LocalDue {
 		return true // For example, a new date was read as 09:00 in Los Angeles, which is the next day in the item's Sydney.
 	}
 	if entry.Item.Spec.TimeZone == "" {

@@ -61,7 +61,7 @@ func updateCompletionTime(item *v1alpha1.WorkItem, entry *Entry) {
 func (r *record) applyDoneToPreviousDeadline(item *v1alpha1.WorkItem, entry *Entry, isDateNew bool, now time.Time) {
 	// The new date is compared with the last import and with the item. If a user has already moved the item to the new date in
 	// the cluster, only the first comparison shows a move. Local times start with the year, so they can be compared as text.
-	isLaterThanLastImport := r.LocalDue != "" && entry.localDue > r.LocalDue
+	isLaterThanLastImport := r.LocalDue != "" && entry.due.local > r.LocalDue
 	isLaterThanItem := r.isMovedLater(item, entry)
 	if !isLaterThanLastImport && !isLaterThanItem {
 		return
@@ -96,9 +96,8 @@ func (r *record) keepPreviousCompletion(item *v1alpha1.WorkItem, entry *Entry) {
 	}
 }
 
-// applyEarlierDate completes an item's previous deadline with a date of completion that is too early for the row's new one. For
-// example, "due 2026-11-20" becomes "due 2027-11-20, completed 2026-11-18". The date is more than maxDaysEarly days before the
-// deadline of 2027, so it completes only the deadline of 2026.
+// applyEarlierDate completes an item's previous deadline with the date of completion beside a column such as "Next due". For
+// example, "next due 2026-11-20" becomes "next due 2027-11-20, completed 2026-11-18", which completes only the deadline of 2026.
 func (r *record) applyEarlierDate(item *v1alpha1.WorkItem, entry *Entry) {
 	done := entry.decision.earlierDate
 	if done != nil && r.LocalDue == "" && !done.isLongBefore(entry.Item.Spec.DueTime) {
@@ -124,7 +123,7 @@ func (r *record) applyEarlierDate(item *v1alpha1.WorkItem, entry *Entry) {
 
 // isMovedLater reports whether a row's due cell has changed since the last import, to a time after the item's current due time.
 func (r *record) isMovedLater(item *v1alpha1.WorkItem, entry *Entry) bool {
-	return entry.localDue != r.LocalDue && isLater(entry.Item.CurrentDueTime(), item.CurrentDueTime())
+	return entry.due.local != r.LocalDue && isLater(entry.Item.CurrentDueTime(), item.CurrentDueTime())
 }
 
 // formatState returns the state of an item or a row as the text that the merge compares and hashes. An unfinished item has the

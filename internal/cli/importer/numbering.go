@@ -8,8 +8,6 @@ import (
 	"fmt"
 	"strconv"
 	"strings"
-
-	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
 // numbering is the decision whether the numbers in the key column are keys or row numbers. It is zero if there are no numbers.
@@ -25,10 +23,10 @@ func (n numbering) isByRow() bool { return n.Header != "" && !n.AreKeys }
 // numbers as their list grows.
 func (p *parser) decideNumbering() error {
 	field := p.columns.findKeyField()
-	stored := len(filter(p.Existing, func(item v1alpha1.WorkItem) bool { return item.Labels[v1alpha1.LabelImport] == p.Name }))
+	stored := len(p.listOwnItems())
 	hasNumbers, hasKeys := false, false
-	for i := range p.Entries {
-		text := strings.TrimRight(p.columns.readCell(p.Entries[i].cells, field).Text, ".)") // As in a list with "1." or "1)".
+	for _, entry := range p.Entries {
+		text := strings.TrimRight(p.columns.readCell(entry.cells, field).Text, ".)") // As in a list with "1." or "1)".
 		_, err := strconv.ParseUint(text, 10, 64)
 		hasNumbers = hasNumbers || err == nil
 		hasKeys = hasKeys || (text != "" && !isRowNumber(text, max(len(p.Entries), stored)))

@@ -58,15 +58,10 @@ func (im *Import) NewPlan() (*Plan, []error) {
 	if len(im.conflicts) > 0 {
 		return nil, im.describeConflicts()
 	}
-	byName := make(map[string]*v1alpha1.WorkItem, len(im.Existing))
-	for i := range im.Existing {
-		byName[im.Existing[i].Name] = &im.Existing[i]
-	}
 	plan := &Plan{}
 	var errs []error
-	for i := range im.Entries {
-		entry := &im.Entries[i]
-		change, err := im.PlanChange(entry, byName[entry.Item.Name])
+	for _, entry := range im.Entries {
+		change, err := im.PlanChange(entry, im.existingByName[entry.Item.Name])
 		if err != nil {
 			errs = append(errs, err)
 		}
@@ -79,14 +74,14 @@ func (im *Import) NewPlan() (*Plan, []error) {
 	if len(errs) > 0 {
 		return nil, errs
 	}
-	for _, item := range im.missing {
-		if !deadline.Of(item).IsActive() {
+	for _, c := range im.missing {
+		if !deadline.Of(c.item).IsActive() {
 			continue
 		}
 		if im.ShouldCancelMissing {
-			plan.Cancellations = append(plan.Cancellations, im.planCancellation(item))
+			plan.Cancellations = append(plan.Cancellations, im.planCancellation(c.item))
 		} else {
-			plan.Missing = append(plan.Missing, item.Name)
+			plan.Missing = append(plan.Missing, c.item.Name)
 		}
 	}
 	plan.renameWarnings = im.listRenameWarnings(plan.Changes)
@@ -125,7 +120,7 @@ func (im *Import) PlanChange(entry *Entry, existing *v1alpha1.WorkItem) (*Change
 func (im *Import) planCancellation(item *v1alpha1.WorkItem) *Change {
 	// After a write conflict, the command calls PlanChange with the latest version of the item. By then, a user may have finished
 	// the item, or another import may have adopted it.
-	if !deadline.Of(item).IsActive() || item.Labels[v1alpha1.LabelImport] != im.Name {
+	if !deadline.Of(item).IsActive() || !im.owns(item) {
 		return &Change{Operation: Unchanged, Before: item, After: item}
 	}
 	after := item.DeepCopy()

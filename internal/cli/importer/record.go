@@ -17,7 +17,7 @@ type record struct {
 	// Cells and Flags have the hash of the value that each field last had in the file or in a flag.
 	Cells map[string]string `json:"cells,omitempty"`
 	Flags map[string]string `json:"flags,omitempty"`
-	// LocalDue and LocalDone are the latest values of Entry.localDue and Entry.localDone.
+	// LocalDue and LocalDone are the latest values of Entry.due.local and Entry.localDone.
 	LocalDue  string `json:"localDue,omitempty"`
 	LocalDone string `json:"localDone,omitempty"`
 	// PlannedDone is the latest value of Entry.plannedDone.
@@ -67,7 +67,11 @@ func (r *record) inferOrder(cell dateCell) DateOrder {
 	if !isAmbiguous || r.LocalDue == "" {
 		return unknownOrder
 	}
-	if orders := cell.findOrders(r.LocalDue); len(orders) == 1 {
+	orders := filter(dateOrders, func(order DateOrder) bool {
+		day, ok := cell.readDay(order)
+		return ok && day == extractDay(r.LocalDue)
+	})
+	if len(orders) == 1 {
 		return orders[0]
 	}
 	return unknownOrder
@@ -96,18 +100,18 @@ func (r *record) rememberKey(entry *Entry) {
 		r.CopiedID = entry.id
 	}
 	r.RemovedTwins = entry.removedTwins
-	r.IsUndated = entry.isKeyless && entry.localDue == "" && r.LocalDue != ""
+	r.IsUndated = entry.isKeyless && entry.due.local == "" && r.LocalDue != ""
 }
 
 // rememberDue records the date in a row's due cell, and how it was read.
 func (r *record) rememberDue(entry *Entry) {
-	if entry.localDue == "" {
+	if entry.due.local == "" {
 		return // The item keeps its due time if the cell is emptied, so the record does too.
 	}
-	r.LocalDue = entry.localDue
-	r.DateOrder = entry.dateOrder
+	r.LocalDue = entry.due.local
+	r.DateOrder = entry.due.order
 	r.DateStyle = ""
-	if entry.dateOrder != unknownOrder {
+	if entry.due.order != unknownOrder {
 		r.DateStyle = entry.dueCell.style
 	}
 }
@@ -142,21 +146,10 @@ func (r *record) rememberFlag(name, hash string) {
 
 // FindTimeZone returns the time zone that a user chose with --time-zone in an earlier run of an import, or "". Each item records
 // the zone. If the items disagree, the most common zone wins.
-func FindTimeZone(importName string, items []v1alpha1.WorkItem) string {
-	counts := map[string]int{}
-	mostCommon := ""
-	for i := range items {
-		if items[i].Labels[v1alpha1.LabelImport] != importName {
-			continue
-		}
-		zone := readRecord(&items[i]).TimeZone
-		if zone == "" {
-			continue
-		}
-		counts[zone]++
-		if counts[zone] > counts[mostCommon] {
-			mostCommon = zone
-		}
+func (o *Options) FindTimeZone() string {
+	var zones []string
+	for _, item := range o.listOwnItems() {
+		zones = append(zones, readRecord(item).TimeZone)
 	}
-	return mostCommon
+	return mostCommon(zones)
 }

@@ -44,8 +44,8 @@ func (im *Import) listRenameWarnings(changes []*Change) (warnings []string) {
 // lookalikes indexes the items that a new row may duplicate.
 type lookalikes struct {
 	// removed has the import's items without a row, with the latest due time first. byDate and byTitle have the same items.
-	removed         []*v1alpha1.WorkItem
-	byDate, byTitle map[string][]*v1alpha1.WorkItem
+	removed         []*candidate
+	byDate, byTitle map[string][]*candidate
 	// foreign has the items outside this import.
 	foreign map[dateAndTitle]*v1alpha1.WorkItem
 }
@@ -53,24 +53,23 @@ type lookalikes struct {
 type dateAndTitle struct{ localDue, title string }
 
 func (im *Import) indexLookalikes() *lookalikes {
-	removed := filter(im.missing, func(item *v1alpha1.WorkItem) bool {
-		_, isSettled := im.Renames[item.Name]
-		last := readRecord(item)
-		return !isSettled && !last.isCancelledAsMissing(item)
+	removed := filter(im.missing, func(c *candidate) bool {
+		_, isSettled := im.Renames[c.item.Name]
+		return !isSettled && !c.last.isCancelledAsMissing(c.item)
 	})
-	slices.SortStableFunc(removed, func(a, b *v1alpha1.WorkItem) int {
-		return apiutil.TimeOf(b.CurrentDueTime()).Compare(apiutil.TimeOf(a.CurrentDueTime()))
+	slices.SortStableFunc(removed, func(a, b *candidate) int {
+		return apiutil.TimeOf(b.item.CurrentDueTime()).Compare(apiutil.TimeOf(a.item.CurrentDueTime()))
 	})
 	index := &lookalikes{
 		removed: removed,
-		byDate:  groupBy(removed, func(item *v1alpha1.WorkItem) string { return readRecord(item).LocalDue }),
-		byTitle: groupBy(removed, func(item *v1alpha1.WorkItem) string { return strings.ToLower(item.Spec.Title) }),
+		byDate:  groupBy(removed, func(c *candidate) string { return c.last.LocalDue }),
+		byTitle: groupBy(removed, func(c *candidate) string { return strings.ToLower(c.item.Spec.Title) }),
 		foreign: map[dateAndTitle]*v1alpha1.WorkItem{},
 	}
 	delete(index.byDate, "")
 	for i := range im.Existing {
 		item := &im.Existing[i]
-		if localDue := readRecord(item).LocalDue; localDue != "" && item.Labels[v1alpha1.LabelImport] != im.Name {
+		if localDue := readRecord(item).LocalDue; localDue != "" && !im.owns(item) {
 			index.foreign[dateAndTitle{localDue, item.Spec.Title}] = item
 		}
 	}
@@ -85,7 +84,7 @@ func (l *lookalikes) describeLookalike(entry *Entry) string {
 			"add --rename %s=%s", entry.Row, spreadsheet.Quote(title),
 			item.Name, spreadsheet.Quote(item.Spec.Title), item.Wanted(), item.Name, entry.reference)
 	}
-	if item := l.foreign[dateAndTitle{entry.localDue, title}]; item != nil {
+	if item := l.foreign[dateAndTitle{entry.due.local, title}]; item != nil {
 		return fmt.Sprintf("row %d (%s) gets a new item, although %s has the same title and date; if this file replaces that "+
 			"item's list, use --import-name %s", entry.Row, spreadsheet.Quote(title), item.Name, item.Labels[v1alpha1.LabelImport])
 	}
@@ -96,23 +95,23 @@ func (l *lookalikes) describeLookalike(entry *Entry) string {
 // same date or the same title is preferred to one with a similar title.
 func (l *lookalikes) findPredecessor(entry *Entry) *v1alpha1.WorkItem {
 	title := entry.Item.Spec.Title
-	alike := slices.Concat(limit(l.byDate[entry.localDue]), limit(l.byTitle[strings.ToLower(title)]))
+	alike := slices.Concat(limit(l.byDate[entry.due.local]), limit(l.byTitle[strings.ToLower(title)]))
 	// With another ID, a similar title is too weak a sign: "Rotate key A" and "Rotate key B" are different tasks.
 	hasID := entry.keyField == FieldID && !entry.isKeyless
 	if len(alike) == 0 && !hasID {
 		// A row that is due over a month after a finished item is a new deadline, and should notify.
 		monthBeforeRow := apiutil.TimeOf(entry.Item.CurrentDueTime()).AddDate(0, -1, 0)
-		alike = filter(limit(l.removed), func(item *v1alpha1.WorkItem) bool {
-			isSimilar := 4*countCommon(title, item.Spec.Title) >= 3*max(len(title), len(item.Spec.Title))
-			return isSimilar && (deadline.Of(item).IsActive() || !apiutil.TimeOf(item.CurrentDueTime()).Before(monthBeforeRow))
+		alike = filter(limit(l.removed), func(c *candidate) bool {
+			isSimilar := 4*countCommon(title, c.item.Spec.Title) >= 3*max(len(title), len(c.item.Spec.Title))
+			return isSimilar && (deadline.Of(c.item).IsActive() || !apiutil.TimeOf(c.item.CurrentDueTime()).Before(monthBeforeRow))
 		})
 	}
 	if len(alike) == 0 {
 		return nil
 	}
-	return slices.MaxFunc(alike, func(a, b *v1alpha1.WorkItem) int {
-		return countCommon(title, a.Spec.Title) - countCommon(title, b.Spec.Title)
-	})
+	return slices.MaxFunc(alike, func(a, b *candidate) int {
+		return countCommon(title, a.item.Spec.Title) - countCommon(title, b.item.Spec.Title)
+	}).item
 }
 
 // countCommon measures how similar two texts are. It returns the number of equal bytes at their start plus the number at their

@@ -51,7 +51,7 @@ func (p *parser) findCompletionTime(entry *Entry, done parsedDate) *metav1.Time 
 	due := entry.Item.CurrentDueTime()
 	// A date without a time gets the default time of day, such as 09:00. Work that was due at 08:00 on the same day would then
 	// seem late, so use the due time instead.
-	isDoneOnDueDay := done.isDay && strings.HasPrefix(entry.localDue, extractDay(done.local))
+	isDoneOnDueDay := done.isDay && strings.HasPrefix(entry.due.local, extractDay(done.local))
 	if isDoneOnDueDay && isLater(at, due) {
 		at = due
 	}

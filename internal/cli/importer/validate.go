@@ -30,12 +30,7 @@ func validateItem(item *v1alpha1.WorkItem) field.ErrorList {
 	errs := schema.Validate(obj)
 	// If a field such as spec.title is invalid, the validator adds an error without a path, which only says that the CEL rules
 	// were skipped. Drop that error. Errors without a path are returned only if there are no others.
-	var withField field.ErrorList
-	for _, err := range errs {
-		if strings.Contains(err.Field, ".") {
-			withField = append(withField, err)
-		}
-	}
+	withField := filter(errs, func(err *field.Error) bool { return strings.Contains(err.Field, ".") })
 	if len(withField) > 0 {
 		return withField
 	}
@@ -56,51 +51,30 @@ func validateDefaults(options Options) (errs []error) {
 	return errs
 }
 
-// validateRow checks a row's item against the WorkItem schema, and records each error at the cell that caused it. dropCell
-// reports an invalid detail, such as a link, whose field then gets the default.
+// validateRow checks a row's item against the WorkItem schema, and reports each error at the cell that caused it. An invalid
+// detail, such as a link, then gets the default.
 func (p *parser) validateRow(entry *Entry) {
 	for _, violation := range validateItem(entry.Item) {
 		if strings.HasPrefix(violation.Field, "spec.completion") {
 			continue // The completion has a copy of the due time, whose error is reported for spec.dueTime.
 		}
-		cause := describeViolation(violation)
-		invalidField, hasColumn := findFieldWithColumn(violation.Field)
-		if !hasColumn {
+		cause := errors.New(describeViolation(violation))
+		at := slices.IndexFunc(specFields, func(f itemField) bool { return strings.HasPrefix(violation.Field, "spec."+f.name) })
+		if at < 0 || specFields[at].column == "" {
 			// No single cell caused the error, so report it at the cell that identifies the row.
-			p.addError(entry.cells, entry.keyField, errors.New(cause))
+			p.addError(entry.cells, entry.keyField, cause)
 			continue
 		}
-		isDetail := p.isDetail(invalidField.column) && slices.Contains(entry.filled, invalidField.column)
-		if !isDetail {
-			p.addError(entry.cells, invalidField.column, errors.New(cause))
-			continue
-		}
-		isTrimmed := invalidField.column == FieldLink && p.trimLinks(entry)
-		if !isTrimmed {
-			p.dropCell(entry.Row, invalidField.column, cause)
-			p.resetField(entry, invalidField)
-		}
-		// Validate the corrected item again. The validator can skip the CEL rules for an invalid item, so there may be more
-		// errors.
-		p.validateRow(entry)
-		return
-	}
-}
-
-// findFieldWithColumn returns the field that contains a path such as spec.links[0].url, if a column can set that field.
-func findFieldWithColumn(path string) (itemField, bool) {
-	for _, candidate := range specFields {
-		if candidate.column != "" && strings.HasPrefix(path, "spec."+candidate.name) {
-			return candidate, true
+		invalid := specFields[at]
+		p.reportCell(entry, invalid.column, cause)
+		isDetail := p.columns.isOptional[invalid.column] || slices.Contains(detailFields, invalid.column)
+		if isDetail && slices.Contains(entry.filled, invalid.column) {
+			invalid.set(entry.Item, p.Defaults.DeepCopy())
+			entry.filled = filter(entry.filled, func(filled Field) bool { return filled != invalid.column })
+			p.validateRow(entry) // The validator can skip the CEL rules for an invalid item, so there may be more errors.
+			return
 		}
 	}
-	return itemField{}, false
-}
-
-// resetField gives a field of an entry its default, as if its cell were empty.
-func (p *parser) resetField(entry *Entry, invalid itemField) {
-	invalid.set(entry.Item, p.Defaults.DeepCopy())
-	entry.markEmpty(invalid.column)
 }
 
 // describeViolation returns the message of a schema error without the value, which can be long or contain control characters.

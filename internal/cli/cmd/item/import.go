@@ -123,8 +123,7 @@ func (o *importOptions) run(ctx context.Context, path string) error {
 	}
 	options.Defaults.Namespace = o.namespace
 	options.Existing = existing
-	earlierZone := importer.FindTimeZone(options.Name, existing)
-	if zone, ok := v1alpha1.LoadZone(earlierZone); ok && !options.IsZoneChosen {
+	if zone, ok := v1alpha1.LoadZone(options.FindTimeZone()); ok && !options.IsZoneChosen {
 		options.Zone = zone
 	}
 	im, errs := importer.Parse(table, options)

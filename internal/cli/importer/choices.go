@@ -42,18 +42,14 @@ func currentChoices(options Options) choices {
 	}
 	current := Mapping{}
 	for _, field := range rememberedFields {
-		if options.Mapping.isSpecified(field) {
-			current[field] = options.Mapping[field]
-			continue
-		}
 		header, isRecorded := latest.Columns[field]
 		isReassigned := len(options.Mapping.listFieldsChosenFor(header)) > 0
-		if isRecorded && !isReassigned {
+		if options.Mapping.isSpecified(field) {
+			current[field] = options.Mapping[field]
+		} else if isRecorded && !isReassigned {
 			current[field] = header
 		}
-	}
-	for _, field := range keyFields {
-		if !current.isIgnored(field) {
+		if slices.Contains(keyFields, field) && !current.isIgnored(field) {
 			delete(current, field)
 		}
 	}

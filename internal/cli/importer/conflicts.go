@@ -22,11 +22,10 @@ type conflict struct {
 
 // findConflicts examines the rows and items that their title and day did not pair. Some have since been paired by their title.
 func findConflicts(rows []*Entry, items []*candidate) (conflicts []conflict) {
-	byDay := groupBy(rows, func(r *Entry) string { return r.day })
-	delete(byDay, "")
-	actedOn := filter(rows, func(r *Entry) bool { return !r.isFree() && r.match.isActedOn() })
+	dated := filter(rows, func(r *Entry) bool { return r.day != "" })
+	byDay := groupBy(dated, func(r *Entry) string { return r.day })
+	actedOn := filter(dated, func(r *Entry) bool { return !r.isFree() && r.match.isActedOn() })
 	actedOnByDay := groupBy(actedOn, func(r *Entry) string { return r.day })
-	delete(actedOnByDay, "")
 	freeByTitle := groupBy(listFree(rows), (*Entry).onlyTitle)
 	freeByTitleAndDay := groupBy(listFree(rows), (*Entry).titleAndDay)
 	isTaken := map[*Entry]bool{}

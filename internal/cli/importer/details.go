@@ -6,7 +6,6 @@ package importer
 import (
 	"regexp"
 	"slices"
-	"strings"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/spreadsheet"
@@ -20,7 +19,7 @@ var detailFields = []Field{FieldAssignee, FieldPriority, FieldDescription, Field
 
 // hasPlaceholder reports whether a cell has a text such as n/a instead of a priority or a link.
 func hasPlaceholder(field Field, cell spreadsheet.Cell) bool {
-	if _, isPriority := priorities[strings.ToLower(cell.Text)]; isPriority || cell.Link != "" {
+	if _, err := parsePriority(cell.Text); err == nil || cell.Link != "" {
 		return false
 	}
 	return (field == FieldPriority || field == FieldLink) && placeholderPattern.MatchString(cell.Text)

@@ -53,10 +53,7 @@ func (p *parser) isDueSameIn(entry *Entry, zoneName string) bool {
 	if !ok {
 		return false
 	}
-	text, _, err := p.dueColumn.resolve(entry.dueCell, entry.due.order)
-	if err != nil {
-		return false
-	}
+	text, _, _ := p.dueColumn.resolve(entry.dueCell, entry.due.order) // setDue has resolved the cell without an error.
 	due, err := parseDue(text, zone, p.TimeOfDay)
 	return err == nil && due.Equal(entry.Item.Spec.DueTime.Time)
 }

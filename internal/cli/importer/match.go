@@ -35,13 +35,14 @@ func (p *parser) matchItems(skipped []*Entry) error {
 	m.claimByKey(m.Entries)
 	m.claimByKey(m.skipped)
 	m.claimByFormerKey()
-	p.conflicts = m.claimByContent()
+	keyless := filter(m.Entries, func(r *Entry) bool { return r.isKeyless })
+	p.conflicts = m.claimByContent(keyless)
 	if err := m.checkRenames(); err != nil {
 		return err
 	}
 	m.keepSkipped()
 	m.nameNewItems()
-	m.rememberTwins()
+	m.rememberTwins(keyless)
 	p.missing = filter(listFree(m.items), func(c *candidate) bool { return p.owns(c.item) })
 	return nil
 }

@@ -10,8 +10,7 @@ import (
 )
 
 // claimByContent matches the rows without a key, and returns the items about which only the user can decide.
-func (m *matcher) claimByContent() []conflict {
-	keyless := filter(m.Entries, func(r *Entry) bool { return r.isKeyless })
+func (m *matcher) claimByContent(keyless []*Entry) []conflict {
 	keyed := filter(listFree(m.Entries), func(r *Entry) bool { return !r.isKeyless })
 	// A row with a new key is a new task, unless its item is from a time when the file had no keys.
 	formerlyKeyless := filter(m.items, func(c *candidate) bool { return c.isKeyless })
@@ -72,12 +71,9 @@ func pairGroups(rows []*Entry, items []*candidate, selected func(traits) traits,
 }
 
 // rememberTwins notes the items without a row that look exactly like an item with one, so that the next import does not ask again.
-func (m *matcher) rememberTwins() {
+func (m *matcher) rememberTwins(keyless []*Entry) {
 	removed := groupBy(listFree(m.items), (*candidate).withoutDetails)
-	for _, r := range m.Entries {
-		if !r.isKeyless {
-			continue
-		}
+	for _, r := range keyless {
 		for _, twin := range limit(removed[r.withoutDetails()]) {
 			r.removedTwins = append(r.removedTwins, twin.item.Name)
 		}

@@ -15,7 +15,6 @@ import (
 // If an item outside the import seems to be the same task, the row gets its name, to avoid a duplicate. NewPlan then rejects the
 // row, or adopts the item if --adopt is set. The row also gets that item's record, which shows how its date was read.
 func (m *matcher) nameNewItems() {
-	existing := m.existingByName
 	isGiven := map[string]bool{}
 	isWanted := map[string]bool{}
 	for _, r := range m.Entries {
@@ -30,9 +29,9 @@ func (m *matcher) nameNewItems() {
 		same := foreign[[2]string{r.key, r.title}]
 		if same != nil && !isGiven[same[0].item.Name] {
 			name = same[0].item.Name
-		} else if isGiven[name] || !m.canTakeName(r, existing[name]) {
+		} else if isGiven[name] || !m.canTakeName(r, m.existingByName[name]) {
 			// For the import "certs" and the key vpn, this tries certs-vpn, then certs-vpn-2, and so on.
-			for existing[name] != nil || isGiven[name] || isWanted[name] {
+			for m.existingByName[name] != nil || isGiven[name] || isWanted[name] {
 				attempts[preferred]++
 				name = makeSlug(m.Name + " " + preferred)
 				if attempts[preferred] > 1 {
@@ -42,7 +41,7 @@ func (m *matcher) nameNewItems() {
 		}
 		isGiven[name] = true
 		r.Item.Name = name
-		if adopted := existing[name]; adopted != nil {
+		if adopted := m.existingByName[name]; adopted != nil {
 			r.lastImport = readRecord(adopted)
 		}
 	}

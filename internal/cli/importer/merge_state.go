@@ -48,7 +48,7 @@ func (r *record) mergeCompletion(item *v1alpha1.WorkItem, entry *Entry, now time
 func updateCompletionTime(item *v1alpha1.WorkItem, entry *Entry) {
 	// A completion that belongs to an earlier deadline or was undone keeps its time.
 	completion := deadline.Of(item).Completion
-	if completion != nil && completion.Note == completionNote {
+	if completion != nil && completion.Note == apiutil.ImportedCompletionNote {
 		deadline.Complete(item, completion.DueTime, newAuthor(deadline.LastCompletion(entry.Item).Time))
 	}
 }
@@ -169,13 +169,13 @@ func reopen(item *v1alpha1.WorkItem) {
 }
 
 // isCompletedByUser reports whether an item has a completion that does not come from an import. An import marks its own with
-// completionNote.
+// apiutil.ImportedCompletionNote.
 func isCompletedByUser(item *v1alpha1.WorkItem) bool {
 	completion := deadline.LastCompletion(item)
 	if completion == nil {
 		return item.Spec.State == v1alpha1.StateCompleted // An import always records a completion, but kubectl patch does not.
 	}
-	return completion.Note != completionNote
+	return completion.Note != apiutil.ImportedCompletionNote
 }
 
 // complete completes an item for its current due time. If a correction of that due time has dropped a renewal, the item is
@@ -191,7 +191,7 @@ func complete(item *v1alpha1.WorkItem, at *metav1.Time) {
 // newAuthor returns the author of an imported completion. It names no user, because the file does not say who did the work. at
 // is nil if the file does not say when.
 func newAuthor(at *metav1.Time) deadline.Author {
-	return deadline.Author{Note: completionNote, Time: apiutil.TimeOf(at)}
+	return deadline.Author{Note: apiutil.ImportedCompletionNote, Time: apiutil.TimeOf(at)}
 }
 
 // isLater reports whether both times are set, and a is after b.

@@ -4,6 +4,7 @@
 package importer
 
 import (
+	"cmp"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -44,10 +45,7 @@ func (r *record) applyDoneToUnfinishedDeadline(item *v1alpha1.WorkItem, entry *E
 	if !d.IsActive() || d.Origin != deadline.FromManifest {
 		return // A user has decided about the item.
 	}
-	unfinished := r.UnfinishedDue
-	if unfinished == nil {
-		unfinished = unfinishedInHistory(item) // Not every stored record has it.
-	}
+	unfinished := cmp.Or(r.UnfinishedDue, unfinishedInHistory(item)) // Not every stored record has it.
 	if !isLater(due, unfinished) {
 		return
 	}

@@ -10,15 +10,11 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 )
 
-const (
-	// maxZoneOffset is how far in the future today's date can seem to be, because of time zones and the default time of day.
-	maxZoneOffset  = 24 * time.Hour
-	completionNote = apiutil.ImportedCompletionNote
-)
+// maxZoneOffset is how far in the future today's date can seem to be, because of time zones and the default time of day.
+const maxZoneOffset = 24 * time.Hour
 
 // notFinished is the state of a row whose work is not known to be finished. merge treats it like an empty cell, so it reopens only
 // an item that an earlier import has finished.

@@ -14,23 +14,11 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 )
 
-var priorities = map[string]v1alpha1.WorkItemPriority{
-	"low":         v1alpha1.PriorityLow,
-	"lowest":      v1alpha1.PriorityLow,
-	"minor":       v1alpha1.PriorityLow,
-	"trivial":     v1alpha1.PriorityLow,
-	"normal":      v1alpha1.PriorityNormal,
-	"medium":      v1alpha1.PriorityNormal,
-	"none":        v1alpha1.PriorityNormal,
-	"no priority": v1alpha1.PriorityNormal,
-	"undefined":   v1alpha1.PriorityNormal,
-	"high":        v1alpha1.PriorityHigh,
-	"major":       v1alpha1.PriorityHigh,
-	"important":   v1alpha1.PriorityHigh,
-	"critical":    v1alpha1.PriorityCritical,
-	"highest":     v1alpha1.PriorityCritical,
-	"blocker":     v1alpha1.PriorityCritical,
-	"urgent":      v1alpha1.PriorityCritical,
+var priorityWords = map[v1alpha1.WorkItemPriority][]string{
+	v1alpha1.PriorityLow:      {"low", "lowest", "minor", "trivial"},
+	v1alpha1.PriorityNormal:   {"normal", "medium", "none", "no priority", "undefined"},
+	v1alpha1.PriorityHigh:     {"high", "major", "important"},
+	v1alpha1.PriorityCritical: {"critical", "highest", "blocker", "urgent"},
 }
 
 // collapseWhitespace trims a text, and replaces each run of spaces, tabs and line breaks with one space.
@@ -40,11 +28,12 @@ func collapseWhitespace(text string) string {
 
 func parsePriority(text string) (v1alpha1.WorkItemPriority, error) {
 	word := strings.TrimLeft(strings.ToLower(text), "0123456789 -.") // As in "1 - Critical".
-	priority, ok := priorities[word]
-	if !ok {
-		return "", errors.New("the priority must be Low, Normal, Medium, High or Critical")
+	for priority, words := range priorityWords {
+		if slices.Contains(words, word) {
+			return priority, nil
+		}
 	}
-	return priority, nil
+	return "", errors.New("the priority must be Low, Normal, Medium, High or Critical")
 }
 
 var (

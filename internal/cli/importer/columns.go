@@ -20,13 +20,15 @@ type columns struct {
 	parts map[Field][]int
 	// isOptional marks the fields whose unusable cells are ignored.
 	isOptional map[Field]bool
+	// resolution is the column in which a Jira export shows that closed work was not done, or -1.
+	resolution int
 }
 
 // mapColumns finds the column of each field, by the user's --column flags and by the known headers. It fails if several columns
 // compete for a field, if a chosen column does not exist, or if there is no column for the title or the due date.
 func (m Mapping) mapColumns(table *spreadsheet.Table) (columns, error) {
 	header := table.Header
-	mapped := columns{header: header, index: map[Field]int{}, parts: map[Field][]int{}, isOptional: map[Field]bool{}}
+	mapped := columns{header: header, index: map[Field]int{}, parts: map[Field][]int{}, isOptional: map[Field]bool{}, resolution: -1}
 	candidates := m.findCandidates(header)
 	isJoined := map[Field]bool{}
 	// For these two fields, the user can choose several columns, as in --column id=App+Key.
@@ -47,6 +49,11 @@ func (m Mapping) mapColumns(table *spreadsheet.Table) (columns, error) {
 		if err := mapped.assign(field, found, m); err != nil {
 			return mapped, err
 		}
+	}
+	resolution := mapped.findNamed("resolution")
+	hasCancellation := slices.ContainsFunc(table.Rows, func(row spreadsheet.Row) bool { return isCancellation(row.Cell(resolution)) })
+	if hasCancellation && mapped.has(FieldStatus) {
+		mapped.resolution = resolution
 	}
 
 	// Without a title column, the name column provides the title. The last resort is a column "Domain", as in a registrar's list
@@ -247,7 +254,7 @@ func (c columns) listUsedFields() []Field {
 }
 
 func (c columns) isUsed(column int) bool {
-	return slices.ContainsFunc(c.listUsedFields(), func(field Field) bool {
+	return column == c.resolution || slices.ContainsFunc(c.listUsedFields(), func(field Field) bool {
 		return c.index[field] == column || slices.Contains(c.parts[field], column)
 	})
 }

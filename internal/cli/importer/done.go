@@ -152,6 +152,13 @@ func (p *parser) describeReadings(field Field, doubt string) string {
 func (p *parser) findFinishingCell(entry *Entry, cells doneCells) decision {
 	status := cells[FieldStatus].Cell
 	state, isStatusKnown := parseStatus(status, p.columns.readHeader(FieldStatus))
+	resolution := entry.cells.Cell(p.columns.resolution)
+	// A row that was imported as done stays so. Otherwise, it would cancel an item that a user has reopened or renewed since.
+	if state == v1alpha1.StateCompleted && isCancellation(resolution) && !entry.lastImport.isDone() {
+		p.rowNotes.add(entry.Row, "cancelled, because %s has a value such as %s",
+			p.columns.describe(p.columns.resolution), spreadsheet.Quote(resolution.Text))
+		state = v1alpha1.StateCancelled
+	}
 	if state != notFinished {
 		return decision{state: state, field: FieldStatus}
 	}

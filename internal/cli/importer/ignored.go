@@ -12,8 +12,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/spreadsheet"
 )
 
-// checkIgnoredColumns checks the columns with a time zone, an outcome or another status. The import does not read them, but the user may expect
-// that it does, for example when importing the CSV report of the command "export".
+// checkIgnoredColumns checks the columns with a time zone, an outcome or another status. The import does not read them, but the
+// user may expect that it does, for example when importing the CSV report of the command "export".
 func (p *parser) checkIgnoredColumns() {
 	for column, cell := range p.columns.header.Cells {
 		if p.columns.isUsed(column) {

@@ -70,6 +70,11 @@ func parseStatus(cell spreadsheet.Cell, header string) (state v1alpha1.WorkItemS
 	return notFinished, slices.Contains(activeWords, text)
 }
 
+func isCancellation(cell spreadsheet.Cell) bool {
+	state, _ := parseStatus(cell, "")
+	return state == v1alpha1.StateCancelled
+}
+
 // mentionsFinishing reports whether a cell has a word for done or cancelled, as in "Cancelled by client", and is no known status of
 // open work.
 func mentionsFinishing(cell spreadsheet.Cell) bool {

@@ -92,6 +92,26 @@ func TestImport_DateInAChosenColumnCompletesThePreviousDeadline(t *testing.T) {
 	}
 }
 
+func TestImport_ResolutionCancelsAClosedRow(t *testing.T) {
+	t.Parallel()
+	const header = "Summary,Status,Resolution,Resolved,Due date\n"
+	const declined = header + "A,Closed,Won't Do,2026-10-01,2026-10-05\n"
+	runImportCases(t, map[string]importCase{
+		"not done": importOnce("", declined+"B,Done,Duplicate,,2026-10-06\nC,Closed,Fixed,2026-10-02,2026-10-07\nD,Open,,,2026-10-08\n",
+			`rows 2-3: cancelled, because "Resolution" (C) has a value such as "Won't Do"|!ignored`,
+			"a 2026-10-05 Cancelled, b 2026-10-06 Cancelled, c 2026-10-07 Completed 10-02, d 2026-10-08"),
+		"status chosen": importOnce("--column status=Status", declined, "", "a 2026-10-05 Cancelled"),
+		"reopened":      importOnce("", header+"A,Reopened,Won't Do,,2026-10-05\n", "", "a 2026-10-05"),
+		"free text": importOnce("", header+"A,Closed,Removed the duplicate,,2026-10-05\n", `ignored "Resolution" (C)`,
+			"a 2026-10-05 Completed"),
+		"closed later": {[]importRun{{file: header + "A,Open,,,2026-10-05\n"}, {file: declined}}, "a 2026-10-05 Cancelled"},
+		"reopened by a user": {
+			[]importRun{{file: header + "A,Closed,,2026-10-01,2026-10-05\n"}, {file: "reopen a"}, {file: declined, output: "1 unchanged"}},
+			"a 2026-10-05",
+		},
+	})
+}
+
 func TestImport_WarnsIfASnoozeHidesAChangedDate(t *testing.T) {
 	t.Parallel()
 	for date, want := range map[string]string{"2026-11-20": "the changed date ends the item's snooze", "2027-06-15": "the item is snoozed"} {

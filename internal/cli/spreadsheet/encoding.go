@@ -16,6 +16,9 @@ import (
 	"golang.org/x/text/transform"
 )
 
+// padding is what some programs add to the end of a file: NUL characters, or the DOS end-of-file character.
+const padding = "\x00\x1a"
+
 // decodeText converts a file to UTF-8 with line feeds. name is the encoding of a file without a byte order mark, or empty for UTF-8.
 func decodeText(data []byte, name string) (string, error) {
 	chosen := encoding.Nop
@@ -30,12 +33,25 @@ func decodeText(data []byte, name string) (string, error) {
 	if err != nil {
 		return "", fmt.Errorf("decoding the text: %w", err)
 	}
-	// Some programs pad a file or end it with the DOS end-of-file character.
-	text := strings.TrimRight(string(decoded), "\x00\x1a")
+	// A file with a byte order mark is decoded as that says, and only loses the mark.
+	if isNonASCIIUTF8(data) && !bytes.Equal(decoded, bytes.TrimPrefix(data, []byte("\ufeff"))) {
+		return "", fmt.Errorf("the file is valid UTF-8, so --encoding %s would garble its non-ASCII characters; omit the flag, or if "+
+			"the file does have that encoding, save it as CSV UTF-8", name)
+	}
+	text := strings.TrimRight(string(decoded), padding)
 	text = strings.NewReplacer("\r\r\n", "\n", "\r\n", "\n", "\r", "\n").Replace(text)
 	// Decoders substitute this character for invalid bytes, but a UTF-8 file can also have it as text.
 	mayHaveReplacement := utf8.Valid(data) && bytes.ContainsRune(data, utf8.RuneError)
 	return text, checkText(text, mayHaveReplacement)
+}
+
+// isNonASCIIUTF8 reports whether a file is UTF-8 text with a character such as é. Text in another encoding is hardly ever that.
+func isNonASCIIUTF8(data []byte) bool {
+	data = bytes.TrimRight(data, padding)
+	if bytes.IndexByte(data, 0) >= 0 {
+		return false // UTF-16 has NUL bytes, and its other bytes can be valid UTF-8 by chance.
+	}
+	return utf8.Valid(data) && utf8.RuneCount(data) < len(data)
 }
 
 // checkText rejects the result of decoding a file that is no table, or that has another encoding.

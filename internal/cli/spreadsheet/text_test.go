@@ -96,6 +96,26 @@ func TestReadGuessesNoEncoding(t *testing.T) {
 	}
 }
 
+func TestReadRejectsAnotherEncodingForUTF8(t *testing.T) {
+	t.Parallel()
+	for _, name := range []string{"windows-1252", "windows-1250", "shift_jis"} {
+		if got := describeFile("title,due\nCafé,x\x00", Options{Encoding: name}); !strings.Contains(got, "the file is valid UTF-8") {
+			t.Errorf("%s: got %q, want an error that the file is UTF-8", name, got)
+		}
+	}
+	for _, tc := range []struct{ encoding, content, want string }{
+		{"utf8", "title,due\nCafé,x", "2:Café|x"},
+		{"windows-1252", "title,due\nCafe,x", "2:Cafe|x"},
+		// The bytes of these two files happen to be valid UTF-8.
+		{"iso-2022-jp", "title,due\n\x1b$B$\"\x1b(B,x", "2:あ|x"},
+		{"utf-16le", "t\x00i\x00t\x00l\x00e\x00,\x00d\x00u\x00e\x00\n\x00\xc3\x80,\x00x\x00", "2:胃|x"},
+	} {
+		if got := describeFile(tc.content, Options{Encoding: tc.encoding}); got != tc.want {
+			t.Errorf("%s: got %q, want %q", tc.encoding, got, tc.want)
+		}
+	}
+}
+
 var textSamples = map[string]string{
 	"title,due\na\ufffd,x":                                        "2:a\ufffd|x",
 	"\n\ntitle\tdue\n\n\n\t\"x\ny\"\nb\t z":                       "6:|x\ny\n7:b|z",

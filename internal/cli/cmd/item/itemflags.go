@@ -76,6 +76,9 @@ func (o *itemFlags) applyTo(item *v1alpha1.WorkItem) (err error) {
 		spec.Links = append(spec.Links, v1alpha1.Link{Title: strings.TrimSpace(title), URL: strings.TrimSpace(url)})
 	}
 	for _, name := range o.notify {
+		if strings.TrimSpace(name) == "" {
+			return cmdutil.UsageErrorf("--notify has an empty entry; check for an unset variable, or remove the extra comma")
+		}
 		spec.Notify = addTarget(spec.Notify, name)
 	}
 	if o.repeat != "" {
@@ -157,6 +160,9 @@ func parseReminders(texts []string) ([]v1alpha1.Reminder, error) {
 	indexByLength := map[datetime.LeadTime]int{}
 	for _, text := range texts {
 		before, provider, named := strings.Cut(strings.TrimSpace(text), "=")
+		if named && provider == "" {
+			return nil, cmdutil.UsageErrorf("invalid --remind value %q: use PERIOD or PERIOD=PROVIDER, such as 1d=pager", text)
+		}
 		length, err := datetime.ParseLeadTime(before)
 		if err != nil {
 			return nil, cmdutil.UsageErrorf("invalid --remind value %q: %w", text, err)
@@ -183,8 +189,8 @@ func parseReminders(texts []string) ([]v1alpha1.Reminder, error) {
 func parseEscalations(texts []string) ([]v1alpha1.EscalationStep, error) {
 	var all []v1alpha1.EscalationStep
 	for _, text := range texts {
-		span, provider, named := strings.Cut(strings.TrimSpace(text), "=")
-		if !named {
+		span, provider, _ := strings.Cut(strings.TrimSpace(text), "=")
+		if provider == "" {
 			return nil, cmdutil.UsageErrorf("invalid --escalate value %q: use DELAY=PROVIDER, such as 1h=pager", text)
 		}
 		after, err := datetime.ParseDuration(span)

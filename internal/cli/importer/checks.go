@@ -103,8 +103,8 @@ func (p *parser) checkConvertedDates() {
 		return
 	}
 	for _, entry := range filter(p.Entries, (*Entry).canBeSwapped) {
-		p.refusals.add(entry.Row, "day and month may be swapped, such as %s for %s, because a spreadsheet program seems to have converted only "+
-			"the dates with a day up to 12; check these cells, and then write all dates like 2027-03-01",
+		p.refusals.add(entry.Row, "day and month may be swapped, such as %s for %s, because a spreadsheet program seems to have "+
+			"converted only the dates with a day up to 12; check these cells, and then write all dates like 2027-03-01",
 			extractDay(entry.due.local), swapDayAndMonth(entry.due.local))
 	}
 }

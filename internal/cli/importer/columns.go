@@ -146,7 +146,8 @@ func (c columns) newConflictError(field Field, first, second int) error {
 	if field == FieldDue {
 		remedy = "choose with --column due=HEADER, or use due=HEADER+HEADER if each row has only one of them"
 	}
-	return fmt.Errorf("row %d: both %s and %s can be the %s column; %s", c.header.Number, c.describe(first), c.describe(second), field, remedy)
+	return fmt.Errorf("row %d: both %s and %s can be the %s column; %s",
+		c.header.Number, c.describe(first), c.describe(second), field, remedy)
 }
 
 // findParts returns the columns that a choice such as "App+Key" names. It returns nil unless each part names exactly one column.

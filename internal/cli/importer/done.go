@@ -70,15 +70,17 @@ func (p *parser) decideDone(entry *Entry, cells doneCells) decision {
 		return open
 	}
 	if cell.hasRemark {
-		return p.refuseCell(entry, field, "has text after the date, which may mean that the work is not done; move the text to another column")
+		return p.refuseCell(entry, field,
+			"has text after the date, which may mean that the work is not done; move the text to another column")
 	}
 	if len(cell.dates) == 0 && looksLikeDate(cell.Cell) {
-		return p.refuseCell(entry, field, "has a date that does not exist, or contradicts the column's order or time zone; correct or clear it")
+		return p.refuseCell(entry, field,
+			"has a date that does not exist, or contradicts the column's order or time zone; correct or clear it")
 	}
 	if isPlanned && field == FieldCompletedAt {
 		if p.IsOffline {
-			return p.refuseCell(entry, field, "has a planned date, which would complete the item in manifests that are generated after it; clear "+
-				"the cell, or ignore the column with "+formatColumnFlag(field, ""))
+			return p.refuseCell(entry, field, "has a planned date, which would complete the item in manifests that are generated after "+
+				"it; clear the cell, or ignore the column with "+formatColumnFlag(field, ""))
 		}
 		p.rowWarnings.add(entry.Row, plannedCompletion)
 		return open

@@ -40,8 +40,8 @@ func (p *parser) checkZoneColumn(column int) {
 		if statedZone == "" || entry.due.local == "" || p.isDueSameIn(entry, statedZone) {
 			continue
 		}
-		p.refusals.add(entry.Row, "%s is ignored, so the dates would be read in %s instead of %s; use --time-zone, write the zone into each "+
-			"date, or rename the column",
+		p.refusals.add(entry.Row, "%s is ignored, so the dates would be read in %s instead of %s; use --time-zone, write the zone "+
+			"into each date, or rename the column",
 			p.columns.describe(column), appliedZone, spreadsheet.Quote(statedZone))
 	}
 }
@@ -66,8 +66,8 @@ func (p *parser) checkStatusColumn(column int) {
 	for _, entry := range p.Entries {
 		cell := entry.cells.Cell(column)
 		if entry.decision.state == notFinished && mentionsFinishing(cell) {
-			p.refusals.add(entry.Row, "%s has a value such as %s, but is not read, so the row would notify; read it with %s, or ignore it with %s",
-				p.columns.describe(column), spreadsheet.Quote(cell.Text),
+			p.refusals.add(entry.Row, "%s has a value such as %s, but is not read, so the row would notify; read it with %s, or "+
+				"ignore it with %s", p.columns.describe(column), spreadsheet.Quote(cell.Text),
 				formatColumnFlag(FieldStatus, p.columns.header.Cell(column).Text), formatColumnFlag(FieldStatus, p.columns.readHeader(FieldStatus)))
 		}
 	}

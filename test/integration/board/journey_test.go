@@ -213,8 +213,8 @@ func runJourney(t *testing.T, d device) {
 	ada.typeDate("Due to", renewed)
 	browser.Submit(ada.tab, t)
 	ada.open("Download")
-	ada.see("deadlines of this period")
-	ada.focus("Spreadsheet")
+	ada.see("The deadlines in this list")
+	ada.focus("CSV file")
 	sheet := ada.download()
 	for _, want := range []string{"'" + title, corrected.Format(time.DateOnly), "Completed on time", renewed.Format(time.DateOnly)} {
 		if !strings.Contains(sheet, want) {

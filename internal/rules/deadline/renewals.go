@@ -69,6 +69,11 @@ func (s Series) ListSkipped(next, at time.Time, limit int) []time.Time {
 	return skipped
 }
 
+// IsNear reports whether a due time follows another by less than half an interval, so that both stand for one date of the series.
+func (s Series) IsNear(first, second time.Time) bool {
+	return second.Sub(first) < s.every.After(first, 1).Sub(first)/2
+}
+
 // PeriodNumber returns the number of whole intervals from the year 0 to a due time. It grows by one along a series.
 func (s Series) PeriodNumber(due time.Time) int {
 	const monthsPerYear, secondsPerDay, daysUntil1970 = 12, 24 * 60 * 60, 719_528

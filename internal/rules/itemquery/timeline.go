@@ -52,8 +52,18 @@ type Selection struct {
 // Select returns the matching deadlines of an item: past, skipped, current and projected. Every list and report uses it.
 func (q *Query) Select(t *Timeline) Selection {
 	var selected Selection
-	for _, past := range t.Past {
-		if q.IsMatch(past) {
+	// A search is the slowest filter, and most deadlines have the texts of the one before.
+	var compared *Entry
+	hasProperties := false
+	for i, past := range t.Past {
+		if !q.hasPhase(past.Phase) || !q.isInDueRange(past) {
+			continue
+		}
+		if compared == nil || past.Title != compared.Title || past.Assignee != compared.Assignee {
+			compared = &t.Past[i]
+			hasProperties = q.hasProperties(past)
+		}
+		if hasProperties {
 			selected.Entries = append(selected.Entries, past)
 		}
 	}

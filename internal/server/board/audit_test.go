@@ -6,6 +6,7 @@ package board_test
 import (
 	"cmp"
 	"encoding/csv"
+	"fmt"
 	"html"
 	"net/http"
 	"net/http/httptest"
@@ -311,4 +312,14 @@ func TestDownloadIsNamedAfterItsTeamAndPeriod(t *testing.T) {
 			t.Errorf("%s: got %q, want the name %s", path, got, want)
 		}
 	}
+}
+
+func TestAFarDateListsABoundedNumberOfRenewals(t *testing.T) {
+	t.Parallel()
+	var items []client.Object
+	for i := range 130 {
+		items = append(items, makeRenewing(fmt.Sprint("daily-", i), "1d", day(70)))
+	}
+	page := openTeam(t, newAuditShell(t, items...))("?due-to=2099-12-31")
+	expectTexts(t, page, "of 50130 deadlines", "Only 50000 of 52000 scheduled dates are listed", "too many dates as well", `!id="truncated-5"`)
 }

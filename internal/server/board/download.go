@@ -18,6 +18,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/kube/lister"
+	"github.com/workitem-operator/workitem-operator/internal/rules/itemquery"
 	"github.com/workitem-operator/workitem-operator/internal/view/report"
 	"github.com/workitem-operator/workitem-operator/internal/view/workbook"
 )
@@ -88,14 +89,15 @@ func (t *teamBoard) export(ctx context.Context, file download, inv *inventory, v
 		return nil, ctx.Err()
 	}
 
+	var limit scheduledLimit
 	out := report.New(report.Options{
-		Query:        v.query,
-		TimeZone:     report.FindZoneName(inv.now),
-		HasScheduled: file.path == calendarPath,
-		Selector:     labels.Everything(),
-		Scope:        t.describeSelection(viewer, v),
-		UserPrefix:   t.userPrefix,
-		Filter:       viewer.isListed,
+		Query:      v.query,
+		TimeZone:   report.FindZoneName(inv.now),
+		IsCalendar: file.path == calendarPath,
+		Selector:   labels.Everything(),
+		Scope:      t.describeSelection(viewer, v),
+		UserPrefix: t.userPrefix,
+		Filter:     func(e itemquery.Entry) bool { return viewer.isListed(e) && limit.admit(e) },
 	})
 
 	// The items come from the API server, because the mirror omits their histories.
@@ -133,6 +135,9 @@ func (t *teamBoard) export(ctx context.Context, file download, inv *inventory, v
 		if err := out.AddSchedule(f.schedule); err != nil {
 			out.MarkUpcomingIncomplete()
 		}
+	}
+	if limit.isExceeded() {
+		out.MarkUpcomingIncomplete()
 	}
 
 	return spool(func(w io.Writer) error { return file.write(out, w) })

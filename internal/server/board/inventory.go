@@ -17,12 +17,12 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 )
 
-// inventory is all work at one point in time: the existing items and the scheduled work. Scheduled work means the items that
-// schedules have yet to create. Requests share one inventory and must not modify it.
+// inventory is all work at one point in time: the existing items and the scheduled work. Scheduled work means the dates that
+// schedules and renewals have yet to set. Requests share one inventory and must not modify it.
 type inventory struct {
 	now time.Time
 	// timelines are those of the existing items, sorted by urgency.
-	timelines []itemquery.Timeline
+	timelines []*itemquery.Timeline
 	// entries are the current deadlines of the existing items, and the next work of each schedule.
 	entries []itemquery.Entry
 	// isListed selects the deadlines that the user may see and has asked for.
@@ -41,7 +41,7 @@ func (b *server) loadInventory() *inventory {
 		return b.inventory
 	}
 	objects := b.items.Objects()
-	inv := &inventory{now: now, timelines: make([]itemquery.Timeline, 0, len(objects)), isListed: func(itemquery.Entry) bool { return true }}
+	inv := &inventory{now: now, timelines: make([]*itemquery.Timeline, 0, len(objects)), isListed: func(itemquery.Entry) bool { return true }}
 	for _, obj := range objects {
 		item, ok := obj.(*mirroredItem)
 		if !ok {
@@ -50,12 +50,12 @@ func (b *server) loadInventory() *inventory {
 		if apiutil.IsDigest(item.WorkItem) {
 			continue // A digest summarizes other items and is not a task.
 		}
-		inv.timelines = append(inv.timelines, item.timeline.At(now))
+		inv.timelines = append(inv.timelines, new(item.timeline.At(now)))
 	}
 	byUrgency := &itemquery.Query{Now: now} // A query without a sort key sorts by urgency.
-	slices.SortFunc(inv.timelines, func(x, y itemquery.Timeline) int { return byUrgency.Compare(x.Current, y.Current) })
-	for i := range inv.timelines {
-		inv.entries = append(inv.entries, inv.timelines[i].Current)
+	slices.SortFunc(inv.timelines, func(x, y *itemquery.Timeline) int { return byUrgency.Compare(x.Current, y.Current) })
+	for _, timeline := range inv.timelines {
+		inv.entries = append(inv.entries, timeline.Current)
 	}
 	inv.schedules = b.listForecasts(now)
 	for _, f := range inv.schedules {
@@ -66,53 +66,14 @@ func (b *server) loadInventory() *inventory {
 	return inv
 }
 
-// matches are the deadlines that a query selects, and the reasons why there may be more.
-type matches struct {
-	entries []itemquery.Entry
-	// gaps counts the items whose history may lack matching deadlines.
-	gaps int
-	// truncated has the recurring work that has too many dates.
-	truncated []truncation
-}
-
-// truncation is the first due time of recurring work that is omitted.
-type truncation struct {
-	title string
-	from  time.Time
-}
-
-// findMatches returns the listed deadlines that a query selects.
-func (b *server) findMatches(inv *inventory, q *itemquery.Query) matches {
-	var found matches
-	add := func(title string, selected []itemquery.Entry, omittedFrom time.Time) {
-		selected = slices.DeleteFunc(selected, func(e itemquery.Entry) bool { return !inv.isListed(e) })
-		found.entries = append(found.entries, selected...)
-		if len(selected) > 0 && !omittedFrom.IsZero() {
-			found.truncated = append(found.truncated, truncation{title: title, from: omittedFrom})
-		}
-	}
-	for i := range inv.timelines {
-		timeline := &inv.timelines[i]
-		selected := q.Select(timeline)
-		add(timeline.Current.Title, selected.Entries, selected.OmittedFrom)
-		if q.MayLack(timeline) && inv.isListed(timeline.Current) {
-			found.gaps++
-		}
-	}
-	for _, f := range inv.schedules {
-		planned, omittedFrom := b.selectPlanned(f, q)
-		add(f.schedule.Spec.Template.Spec.Title, planned, omittedFrom)
-	}
-	return found
-}
-
 // filterFor returns a copy of the inventory with only the entries and schedules that a viewer's overview includes.
 func (inv *inventory) filterFor(viewer *viewer) *inventory {
+	isReadable := func(t *itemquery.Timeline) bool { return viewer.itemNamespaces[t.Current.Item.Namespace] }
 	isScheduleListed := func(f *forecast) bool { return viewer.scheduleNamespaces[f.schedule.Namespace] }
 	return &inventory{
 		now:       inv.now,
 		entries:   filter(inv.entries, viewer.isListed),
-		timelines: inv.timelines,
+		timelines: filter(inv.timelines, isReadable),
 		isListed:  viewer.isListed,
 		schedules: filter(inv.schedules, isScheduleListed),
 	}

@@ -54,7 +54,7 @@ func (r monthRange) findMonth(e itemquery.Entry) int {
 
 // buildMonths returns the table that counts the matching deadlines by month. Past years count all deadlines. The other pages
 // count the unfinished ones, and end with a row for later work. The first page starts with a row for overdue work.
-func (b *server) buildMonths(inv *inventory, v *view) (*ui.Months, matches) {
+func (b *server) buildMonths(inv *inventory, v *view, omitted *omissions) *ui.Months {
 	months := newMonthRange(inv.now, v.years)
 	zone := inv.now.Location()
 	query := v.query
@@ -84,14 +84,13 @@ func (b *server) buildMonths(inv *inventory, v *view) (*ui.Months, matches) {
 		out.Periods = append(out.Periods, ui.Period{Label: months.firstDay(month).Format(monthLayout), URL: url})
 	}
 	overdue := ui.Period{Label: "Overdue", IsOverdue: true, URL: links.buildURL(listPath, map[string]string{itemquery.ParamDueTo: "now"})}
-	found := b.findMatches(inv, &query)
-	for _, entry := range found.entries {
+	b.visitMatches(inv, &query, omitted, func(entry itemquery.Entry) {
 		if v.years == 0 && inv.isOverdue(entry) {
 			countIn(&overdue, entry)
 		} else {
 			countIn(&out.Periods[months.findMonth(entry)-months.first], entry)
 		}
-	}
+	})
 	if v.years == 0 {
 		out.Periods = append([]ui.Period{overdue}, out.Periods...)
 	}
@@ -103,14 +102,12 @@ func (b *server) buildMonths(inv *inventory, v *view) (*ui.Months, matches) {
 		firstDay := months.firstDay(months.last + 1)
 		later := ui.Period{Label: "Later", URL: linkTo(firstDay.Format(time.DateOnly), "")}
 		query.DueFrom, query.DueTo = datetime.StartOfDay(firstDay, zone), time.Time{}
-		for _, entry := range b.findMatches(inv, &query).entries {
-			countIn(&later, entry)
-		}
+		b.visitMatches(inv, &query, omitted, func(entry itemquery.Entry) { countIn(&later, entry) })
 		out.Periods = append(out.Periods, later)
 	}
 	out.PreviousURL = v.buildYearURL(v.years - 1)
 	out.NextURL = v.buildYearURL(v.years + 1)
-	return out, found
+	return out
 }
 
 func countIn(period *ui.Period, e itemquery.Entry) {

@@ -7,8 +7,6 @@ import (
 	"context"
 	"net/http"
 	"slices"
-	"strconv"
-	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/inspect"
@@ -38,20 +36,19 @@ func (b *server) serveOverview(ctx context.Context, inv *inventory, v *view, par
 		return http.StatusBadRequest, out
 	}
 	out.URL = v.buildCurrentURL()
-	var found matches
+	var omitted omissions
 	if v.path == monthsPath {
 		out.Title = "Deadlines by month"
-		out.Months, found = b.buildMonths(inv, v)
+		out.Months = b.buildMonths(inv, v, &omitted)
 		out.Notes = noteUndatedItems(inv, v)
 	} else {
-		found = b.findMatches(inv, &v.query)
-		out.List = b.buildList(ctx, inv, v, found.entries)
+		out.List = b.buildList(ctx, inv, v, b.listMatches(inv, &v.query, &omitted))
 		if out.List == nil {
 			out.Empty = explainEmptyList(v)
 		}
 		out.Notes = noteFinishedItems(inv, v)
 	}
-	out.Notes = append(out.Notes, noteOmissions(found)...)
+	out.Notes = append(out.Notes, omitted.listNotes()...)
 	out.Hints = append(noteHiddenOverdue(inv, v), noteOtherOwners(owners, v)...)
 	out.Alerts = noteStalledSchedules(inv)
 	out.IdleSchedules = inv.listIdleSchedules()
@@ -100,22 +97,6 @@ func noteHiddenOverdue(inv *inventory, v *view) []ui.Note {
 	}}
 }
 
-// noteOmissions returns the reasons why matching deadlines may be missing.
-func noteOmissions(found matches) (notes []ui.Note) {
-	if found.gaps > 0 {
-		histories := apiutil.Pluralize(found.gaps, "item has a gap in its history", "items have gaps in their histories")
-		notes = append(notes, ui.Note{ID: "gaps", Text: "Past deadlines may be missing, because " + histories + ". Reports mark these."})
-	}
-	for i, truncated := range found.truncated {
-		from := truncated.from.UTC().Format(time.RFC3339) // The page shows a UTC timestamp in the board's time zone.
-		notes = append(notes, ui.Note{
-			ID:   "truncated-" + strconv.Itoa(i),
-			Text: "“" + truncated.title + "” has too many dates to show. Its work is omitted from " + from + ".",
-		})
-	}
-	return notes
-}
-
 // noteStalledSchedules returns an alert if any schedules fail to create their items, and nil otherwise.
 func noteStalledSchedules(inv *inventory) []ui.Note {
 	stalled := filter(inv.listIdleSchedules(), func(s ui.IdleSchedule) bool { return s.HasProblem })
@@ -157,8 +138,8 @@ func noteFinishedItems(inv *inventory, v *view) []ui.Note {
 	finished := v.query
 	finished.Phases = itemquery.FinishedPhases
 	n := 0
-	for i := range inv.timelines {
-		n += len(filter(finished.Select(&inv.timelines[i]).Entries, inv.isListed))
+	for _, timeline := range inv.timelines {
+		n += len(filter(finished.Select(timeline).Entries, inv.isListed))
 	}
 	if n == 0 {
 		return nil
@@ -171,8 +152,8 @@ func noteFinishedItems(inv *inventory, v *view) []ui.Note {
 	}}
 }
 
-// listScheduleNotes returns notes that explain which scheduled work is missing from the page. Scheduled work means the items that
-// schedules have yet to create. Without the notes, a user could assume that the page shows all of them.
+// listScheduleNotes returns notes that explain which scheduled work is missing from the page. Without them, a user could
+// assume that the page shows all of it.
 func (b *server) listScheduleNotes(inv *inventory, v *view) (notes []ui.Note) {
 	if !slices.Contains(v.query.Phases, itemquery.PhaseScheduled) {
 		return nil // The user has filtered out scheduled work.

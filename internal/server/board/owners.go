@@ -13,6 +13,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/itemquery"
 	"github.com/workitem-operator/workitem-operator/internal/server/signin"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
+	"github.com/workitem-operator/workitem-operator/internal/view/report"
 )
 
 // listOwners returns the distinct assignees of a namespace's items and the user, sorted. Forms suggest them, and
@@ -41,9 +42,10 @@ func (b *server) listOwnersOf(inv *inventory) []string {
 		}
 	}
 	add(inv.entries)
-	for i := range inv.timelines {
-		add(inv.timelines[i].Past)
+	for _, timeline := range inv.timelines {
+		add(timeline.Past)
 	}
+	delete(owners, report.UnknownAssignee)
 	var names []string
 	for owner := range owners {
 		names = append(names, b.describeUser(owner))

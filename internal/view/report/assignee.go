@@ -12,6 +12,9 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 )
 
+// UnknownAssignee is shown in place of an assignee whom the history has not recorded.
+const UnknownAssignee = "(unknown)"
+
 // decideAssignees finds who had the deadline when it ended, and who had it when it passed.
 func (d *Deadline) decideAssignees(item *v1alpha1.WorkItem, actions []Action) {
 	d.Assignee, d.IsAssigneeUnknown = findAssigneeBefore(item, actions, func(assignment Action) bool {
@@ -52,7 +55,7 @@ func findAssigneeBefore(item *v1alpha1.WorkItem, actions []Action, isLater func(
 // describeAssignee returns the name of an assignee, or "" if there was none.
 func describeAssignee(name string, isUnknown bool) string {
 	if isUnknown {
-		return "(unknown)"
+		return UnknownAssignee
 	}
 	return name
 }

@@ -31,12 +31,12 @@ func (r *Report) WriteCalendar(w io.Writer) error {
 	calendar := ics.NewCalendar()
 	calendar.SetProductId("-//workitem.dev//kubectl workitem//EN")
 	calendar.SetName(r.nameCalendar())
-	description := r.describeLimits()
+	description := r.describeLimits() + prefixIfSet(" ", r.DescribeEarlierOverdue())
 	if gaps := r.Summary.ItemsWithGaps; gaps > 0 {
 		description += fmt.Sprintf(" Items with known gaps in their history: %d.", gaps)
 	}
 	if r.lacksUpcoming {
-		description += " Upcoming due times of one or more schedules are missing."
+		description += " Upcoming due times of one or more renewals or schedules are missing."
 	}
 	calendar.SetDescription(description)
 	calendar.SetXWRCalDesc(description)

@@ -183,7 +183,7 @@ func TestUpcomingEventsAreBoundedAndFiltered(t *testing.T) {
 	} {
 		query := report.Period{To: tt.to}.Query(exportTime)
 		query.HasForecast = true
-		r := report.New(report.Options{Query: query, HasScheduled: true, Selector: labels.SelectorFromSet(tt.selector)})
+		r := report.New(report.Options{Query: query, IsCalendar: true, Selector: labels.SelectorFromSet(tt.selector)})
 		message := ""
 		if err := r.AddSchedule(tt.schedule); err != nil {
 			message = err.Error()

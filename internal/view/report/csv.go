@@ -25,7 +25,7 @@ func (r *Report) WriteCSV(w io.Writer, separator rune) error {
 		return err
 	}
 	texts := make([]string, len(Columns))
-	for cells := range r.Table(r.Items) {
+	for cells := range r.listTable(r.Items, r.describeLimits()+prefixIfSet(" ", r.DescribeEarlierOverdue())) {
 		for i, cell := range cells {
 			texts[i] = escapeFormulas(cell.Text, separator)
 		}

@@ -41,7 +41,7 @@ func listDeadlines(item *v1alpha1.WorkItem, h *v1alpha1.History, now time.Time) 
 		d := &deadlines[i]
 		d.decideAssignees(item, actions)
 		d.Title = cmp.Or(d.Title, item.Spec.Title)
-		skipped = append(skipped, d.listSkipped(item, actions, now.Location())...)
+		skipped = append(skipped, d.listSkipped(item, deadlines, now.Location())...)
 	}
 	past := slices.Concat(deadlines[1:], skipped)
 	slices.SortStableFunc(past, compareDueTimes)

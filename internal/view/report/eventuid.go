@@ -15,20 +15,38 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/itemquery"
 )
 
-// newEventUID identifies a deadline from when it is projected until after it has ended, also if it is moved in time. Changing the
-// result would duplicate the events in users' calendars. deadlines is the result of listDeadlines.
-func newEventUID(e itemquery.Entry, t *itemquery.Timeline, deadlines []Deadline) string {
-	isFirst := e.Index == 0 && (t.GapEnd.IsZero() || e.Kind == itemquery.Current)
-	if isFirst {
-		return formatEventUID(e.Item, "") // This is known before a schedule creates the item.
+// newEventUIDs returns the function that identifies an item's deadlines by their index in its timeline. A UID holds from when the
+// deadline is projected until after it has ended, also if it is moved in time. Changing the result would duplicate the events in
+// users' calendars. deadlines is the result of listDeadlines.
+func newEventUIDs(t *itemquery.Timeline, deadlines []Deadline) func(index int) string {
+	item := t.Current.Item
+	series := deadline.SeriesAfter(item, deadlines[0].firstDueTime())
+	fragments := make([]string, len(deadlines))
+	number := 0
+	for i := range deadlines {
+		due := deadlines[i].firstDueTime()
+		isExtension := series != nil && i > 0 && deadlines[i-1].Outcome == OutcomeMissed && series.IsNear(deadlines[i-1].DueTime, due)
+		if series == nil || isExtension {
+			fragments[i] = "#" + due.Format(time.RFC3339)
+			continue
+		}
+		// The dates of a renewing item shift when one of them is moved, so they are numbered. The numbers start from the date of
+		// the oldest deadline instead of from 0, so that they stay when the history drops it.
+		number++
+		if i == 0 {
+			number = series.PeriodNumber(due)
+		}
+		fragments[i] = "#" + strconv.Itoa(number)
 	}
-	// The dates of a renewing item shift when one of them is moved, so they are numbered. The numbers start from the date of the
-	// oldest deadline instead of from 0, so that they stay when the history drops it.
-	oldest := deadlines[0].firstDueTime()
-	if series := deadline.SeriesAfter(e.Item, oldest); series != nil {
-		return formatEventUID(e.Item, "#"+strconv.Itoa(series.PeriodNumber(oldest)+e.Index))
+	if t.GapEnd.IsZero() || len(deadlines) == 1 {
+		fragments[0] = "" // This UID is known before a schedule creates the item.
 	}
-	return formatEventUID(e.Item, "#"+deadlines[e.Index].firstDueTime().Format(time.RFC3339))
+	return func(index int) string {
+		if index < len(fragments) {
+			return formatEventUID(item, fragments[index])
+		}
+		return formatEventUID(item, "#"+strconv.Itoa(number+1+index-len(fragments)))
+	}
 }
 
 func (d *Deadline) firstDueTime() time.Time { return cmp.Or(d.MovedFrom, d.DueTime) }

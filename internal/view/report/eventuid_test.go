@@ -5,6 +5,7 @@ package report_test
 
 import (
 	"maps"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -55,5 +56,15 @@ func TestMovingALaterDeadlineAddsNoEvent(t *testing.T) {
 		if len(events) != 2 {
 			t.Errorf("%s: got the events %v, want 2", name, events)
 		}
+	}
+}
+
+func TestExtendingAMissedDateKeepsTheEventsOfLaterOnes(t *testing.T) {
+	t.Parallel()
+	s := newStory("x", "2027-01-10").renewEvery("1mo")
+	before := summarizeEvents(t, newReport(t, "2027-03", s), "UID")
+	after := summarizeEvents(t, newReport(t, "2027-03", s.extend("2027-01-12", "2027-01-20")), "UID")
+	if len(before) != 1 || !slices.Equal(before, after) {
+		t.Errorf("March had the events %q and has %q, want the same one", before, after)
 	}
 }

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/itemquery"
 )
 
@@ -18,7 +19,11 @@ import (
 const PeriodExamples = "last-quarter, this-month, next-year, 2026-Q4, 2026-12 or 2026"
 
 // Period is a time range that includes From and excludes To. A zero time leaves that side unbounded.
-type Period struct{ From, To time.Time }
+type Period struct {
+	From, To time.Time
+	// Exact marks the bounds that are times instead of the ends of days.
+	Exact deadline.ExactBounds
+}
 
 var (
 	relativePattern = regexp.MustCompile(`^(last|this|next)[- ](month|quarter|year)$`)
@@ -55,14 +60,15 @@ func newPeriod(year, index, length int, zone *time.Location) Period {
 }
 
 // ParseBound parses one end of a period in the time zone of now. A date or "today" gives that whole day. For a time, or
-// a period from now such as 3mo, From equals To.
+// a period from now such as 3mo, From equals To, and both are exact.
 func ParseBound(text string, now time.Time) (Period, error) {
 	text = strings.TrimSpace(text)
 	if strings.EqualFold(text, "today") {
 		text = now.Format(time.DateOnly)
 	}
+	exact := deadline.ExactBounds{From: true, To: true}
 	if at, err := datetime.ParseRelativeBound(text, now); !errors.Is(err, datetime.ErrFormat) {
-		return Period{From: at, To: at}, err
+		return Period{From: at, To: at, Exact: exact}, err
 	}
 	at, isDay, err := datetime.Parse(text, now.Location())
 	switch {
@@ -73,21 +79,14 @@ func ParseBound(text string, now time.Time) (Period, error) {
 	case isDay:
 		return Period{From: datetime.StartOfDay(at, now.Location()), To: datetime.StartOfDay(at.AddDate(0, 0, 1), now.Location())}, nil
 	}
-	return Period{From: at, To: at}, nil
+	return Period{From: at, To: at, Exact: exact}, nil
 }
 
-// Query returns the query that selects all deadlines of the period. A bound at midnight in the zone of now stands for a day.
+// Query returns the query that selects all deadlines of the period. now is in the reader's time zone.
 func (p Period) Query(now time.Time) itemquery.Query {
-	zone := now.Location()
-	isExact := func(bound time.Time) bool { return !bound.Equal(datetime.StartOfDay(bound.In(zone), zone)) }
-	q := itemquery.Query{Now: now}
-	if !p.From.IsZero() {
-		q.DueFrom = p.From.In(zone)
-		q.Exact.From = isExact(p.From)
-	}
+	q := itemquery.Query{Now: now, DueFrom: p.From.In(now.Location()), Exact: p.Exact}
 	if !p.To.IsZero() {
-		q.DueTo = p.To.In(zone).Add(-time.Nanosecond)
-		q.Exact.To = isExact(p.To)
+		q.DueTo = p.To.In(now.Location()).Add(-time.Nanosecond)
 	}
 	return q
 }

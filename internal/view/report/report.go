@@ -34,8 +34,8 @@ type Options struct {
 	// Query selects the deadlines. Its Now is the time of the export in the report's time zone, and TimeZone names that zone.
 	Query    itemquery.Query
 	TimeZone string
-	// HasScheduled adds the deadlines that schedules and renewals will set. Only a calendar shows them.
-	HasScheduled bool
+	// IsCalendar adds what only WriteCalendar needs: the UIDs, and the deadlines that schedules and renewals will set.
+	IsCalendar bool
 	// Namespace and Selector are those of the list request. An empty Namespace means all.
 	Namespace string
 	Selector  labels.Selector
@@ -86,16 +86,20 @@ func (r *Report) AddItem(source *v1alpha1.WorkItem) {
 
 	selected := query.Select(&timeline)
 	upcoming := item
+	eventUID := func(int) string { return "" }
+	if r.options.IsCalendar {
+		eventUID = newEventUIDs(&timeline, deadlines)
+	}
 	for _, entry := range selected.Entries {
-		if !r.passesFilter(entry) {
+		if (entry.IsScheduled() && !r.options.IsCalendar) || !r.passesFilter(entry) {
 			continue
 		}
 		d := findDeadline(entry, deadlines)
-		d.eventUID = newEventUID(entry, &timeline, deadlines)
-		if !entry.IsScheduled() {
-			item.Deadlines = append(item.Deadlines, d)
-		} else if r.options.HasScheduled {
+		d.eventUID = eventUID(entry.Index)
+		if entry.IsScheduled() {
 			upcoming.Deadlines = append(upcoming.Deadlines, d)
+		} else {
+			item.Deadlines = append(item.Deadlines, d)
 		}
 	}
 	if len(upcoming.Deadlines) > 0 {
@@ -123,13 +127,15 @@ func (r *Report) count(item Item) {
 	}
 }
 
-// warnAboutOmission adds a warning if the report lacks an item's dates from a time on. The zero time means that it has all.
+// warnAboutOmission adds a warning if the report lacks an item's dates from a time on. The zero time means that it has all. One
+// warning stands for all items, because a table repeats it in every row.
 func (r *Report) warnAboutOmission(item *Item, from time.Time) {
-	if from.IsZero() || (from.After(r.ExportTime) && !r.options.HasScheduled) {
+	if from.IsZero() || r.hasOmission || (from.After(r.ExportTime) && !r.options.IsCalendar) {
 		return
 	}
-	r.Warnings = append(r.Warnings, fmt.Sprintf("The dates of %s/%s from %s on are missing, because it has more than %d; "+
-		"export a shorter period.", item.Namespace, item.Name, r.inZoneOf(item).formatMinute(from), itemquery.MaxRenewals))
+	r.hasOmission = true
+	r.Warnings = append(r.Warnings, fmt.Sprintf("Dates are missing, because renewing items such as %s/%s have more than %d; "+
+		"export a shorter period.", item.Namespace, item.Name, itemquery.MaxRenewals))
 }
 
 // addEarlierOverdue adds the deadlines that were due before the period, and were overdue at its start or still are.

@@ -127,7 +127,7 @@ func newReport(t *testing.T, period string, stories ...story) *report.Report {
 	}
 	o := report.Options{
 		Query: bounds.Query(now), TimeZone: "Europe/Berlin", Namespace: "ops", Selector: labels.Everything(),
-		HasScheduled: true, UserPrefix: "oidc:",
+		IsCalendar: true, UserPrefix: "oidc:",
 	}
 	o.Query.HasForecast = true
 	r := report.New(o)

@@ -27,8 +27,12 @@ func TestDatesThatPassedWhileAnEarlierOneWasOpenAreSkipped(t *testing.T) {
 		"cancelled":       {monthly().cancel("2026-12-05", "bob"), []string{"10-31 Cancelled bob +35d", november}},
 		"caught up":       {monthly().renew("2027-01-05", "2026-11-30"), []string{"10-31 CompletedLate ada +66d", "11-30 Overdue +46d", december}},
 		"from completion": {fromCompletion, []string{"10-31 Overdue +76d"}},
-		"the interval was longer then": {
-			newStory("x", "2026-10-31").renew("2027-01-05", "2027-10-31").renewEvery("1mo"), []string{"10-31 CompletedLate ada +66d"},
+		"renewed to a chosen date": {
+			monthly().renew("2027-01-05", "2027-06-30"), []string{"10-31 CompletedLate ada +66d", november, december},
+		},
+		"renewed, and then moved back": {
+			monthly().renew("2027-01-05", "2027-01-31").extend("2027-01-06", "2026-11-30"),
+			[]string{"10-31 CompletedLate ada +66d", "11-30 Overdue +46d", december},
 		},
 	} {
 		if diff := cmp.Diff(tt.want, summarizeDeadlines(newReport(t, "2026-Q4", tt.story))); diff != "" {

@@ -39,9 +39,10 @@ type Cell struct {
 }
 
 // Table returns a row for each deadline of items, which are Items or EarlierOverdue.
-func (r *Report) Table(items []Item) iter.Seq[[]Cell] {
+func (r *Report) Table(items []Item) iter.Seq[[]Cell] { return r.listTable(items, r.describeLimits()) }
+
+func (r *Report) listTable(items []Item, limits string) iter.Seq[[]Cell] {
 	return func(yield func([]Cell) bool) {
-		limits := r.describeLimits()
 		for _, row := range listRows(items) {
 			if !yield(r.inZoneOf(row.Item).listCells(row.Item, row.Deadline, limits)) {
 				return

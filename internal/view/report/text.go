@@ -243,10 +243,9 @@ func (n Notification) describeRecipient() string {
 	return n.Provider + " (" + n.Recipient + ")"
 }
 
-// describeLimits returns the notice and the warnings for a format that has no section for earlier periods.
+// describeLimits returns the notice and the warnings.
 func (r *Report) describeLimits() string {
-	limits := append([]string{r.Notice}, r.Warnings...)
-	return strings.Join(limits, " ") + prefixIfSet(" ", r.DescribeEarlierOverdue())
+	return strings.Join(append([]string{r.Notice}, r.Warnings...), " ")
 }
 
 // DescribeEarlierOverdue returns a sentence for the readers of a format that omits EarlierOverdue, or "" if that is empty.

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 	"github.com/workitem-operator/workitem-operator/internal/rules/itemquery"
@@ -47,8 +48,8 @@ func newTimeline(item *v1alpha1.WorkItem, h *v1alpha1.History, deadlines []Deadl
 	return t
 }
 
-// listSkipped returns the dates of a renewing item that passed before this deadline ended.
-func (d *Deadline) listSkipped(item *v1alpha1.WorkItem, actions []Action, reader *time.Location) []Deadline {
+// listSkipped returns the dates of a renewing item that passed before this deadline ended, up to the next of all its deadlines.
+func (d *Deadline) listSkipped(item *v1alpha1.WorkItem, all []Deadline, reader *time.Location) []Deadline {
 	if d.OutcomeTime.IsZero() || d.OverdueSeconds == 0 {
 		return nil
 	}
@@ -57,15 +58,10 @@ func (d *Deadline) listSkipped(item *v1alpha1.WorkItem, actions []Action, reader
 		return nil
 	}
 	var next time.Time
-	for _, a := range actions {
-		if a.Type == v1alpha1.ActionRescheduled && a.dueTime.Equal(d.DueTime) {
-			next = a.NewDueTime
+	for i := range all {
+		if all[i].DueTime.After(d.DueTime) {
+			next = apiutil.Earlier(next, all[i].DueTime)
 		}
-	}
-	// The history does not record the interval. A renewal that led far beyond the present series was made with a longer one.
-	const maxDatesAhead = 2
-	if !d.ending.renewedUntil.IsZero() && series.CountUpTo(next) > series.CountUpTo(d.OutcomeTime)+maxDatesAhead {
-		return nil
 	}
 	var skipped []Deadline
 	for _, due := range series.ListSkipped(next, d.OutcomeTime, itemquery.MaxRenewals) {

@@ -23,7 +23,7 @@ type Report struct {
 	Namespace     string    `json:"namespace,omitempty"`
 	Selector      string    `json:"selector,omitempty"`
 	Notice        string    `json:"notice"`
-	// Warnings names the reasons why whole items may be missing.
+	// Warnings names the reasons why items or dates may be missing.
 	Warnings []string `json:"warnings,omitempty"`
 	Summary  Summary  `json:"summary"`
 	Items    []Item   `json:"items"`
@@ -38,6 +38,8 @@ type Report struct {
 	lacksUpcoming bool
 	// earlierCount is the number of deadlines in EarlierOverdue.
 	earlierCount int
+	// hasOmission is set if an item has more than itemquery.MaxRenewals dates.
+	hasOmission bool
 }
 
 // Summary has the counts of a report.

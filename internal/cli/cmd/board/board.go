@@ -27,7 +27,7 @@ func NewCommand(f *cmdutil.Factory) *cobra.Command {
 		SuggestFor: []string{"dashboard", "ui", "serve", "proxy", "web"},
 		Short:      "Serve a read-only web dashboard of work items",
 		Long: `Serve a read-only web dashboard of overdue and upcoming work, including the work that schedules will create.
-You can search, filter and sort the items, and see how many are due in each of the next 12 months. The page for
+You can search, filter and sort the items, and see how many are due in each month. The page for
 each item shows its description, history and notifications.
 
 The command prints the URL of the board and runs until you interrupt it. It reads the cluster with your

@@ -85,9 +85,9 @@ func (o *options) resolveSelection(f *cmdutil.Factory) (selection report.Options
 		return selection, err
 	}
 	selection = report.Options{
-		Query: period.Query(now), TimeZone: report.FindZoneName(now), HasScheduled: o.format == "ics", UserPrefix: apiutil.DefaultSignInPrefix,
+		Query: period.Query(now), TimeZone: report.FindZoneName(now), IsCalendar: o.format == "ics", UserPrefix: apiutil.DefaultSignInPrefix,
 	}
-	selection.Query.HasForecast = selection.HasScheduled
+	selection.Query.HasForecast = selection.IsCalendar
 	selection.Selector, err = labels.Parse(o.selector)
 	if err != nil {
 		return selection, cmdutil.UsageErrorf("invalid label selector: %w", err)
@@ -111,6 +111,7 @@ func (o *options) resolvePeriod(now time.Time) (period report.Period, err error)
 			return period, cmdutil.UsageErrorf("invalid --from value %q: %w", o.from, err)
 		}
 		period.From = first.From
+		period.Exact.From = first.Exact.From
 	}
 	if o.to != "" {
 		last, err := report.ParseBound(o.to, now)
@@ -118,6 +119,7 @@ func (o *options) resolvePeriod(now time.Time) (period report.Period, err error)
 			return period, cmdutil.UsageErrorf("invalid --to value %q: %w", o.to, err)
 		}
 		period.To = last.To
+		period.Exact.To = last.Exact.To
 		if !period.To.After(period.From) {
 			return period, cmdutil.UsageErrorf("the period is empty: --to %s must be later than --from %s", o.to, o.from)
 		}

@@ -204,16 +204,15 @@ func itemTable(f *cmdutil.Factory, pending *inspect.PendingOutboxes, forecaster 
 			d := deadline.Of(item)
 			title := display.Sanitize(item.Spec.Title)
 			var notified diagnosis.Notice
-			if item.Status.Phase == itemquery.PhaseScheduled {
-				notified = diagnosis.NoticeNotDue
-			} else if !isOtherDeadline(item) {
-				notified = forecaster.Notified(item, pending.ForItem(item), now)
-			}
 			var next lifecycle.Upcoming
 			var problems []string
 			if !isOtherDeadline(item) {
+				notified = forecaster.Notified(item, pending.ForItem(item), now)
 				next = forecaster.Next(item, now)
 				problems = explain.ListProblems(item, now)
+			}
+			if item.Status.Phase == itemquery.PhaseScheduled {
+				notified = diagnosis.NoticeNotDue
 			}
 			return []any{
 				item.Name,
@@ -241,6 +240,9 @@ func itemTable(f *cmdutil.Factory, pending *inspect.PendingOutboxes, forecaster 
 
 // formatPhase returns the PHASE column.
 func formatPhase(item *v1alpha1.WorkItem, now time.Time) string {
+	if isOtherDeadline(item) {
+		return string(item.Status.Phase)
+	}
 	if now.Before(apiutil.RestoreDeadline(item, item.Status.ObservedGeneration)) {
 		return v1alpha1.ReasonAwaitingRestore
 	}

@@ -29,7 +29,7 @@ type Timeline struct {
 func NewTimeline(item *v1alpha1.WorkItem, now time.Time) Timeline {
 	t := Timeline{Current: NewEntry(item, now)}
 	if !t.Current.IsFinished() {
-		t.Renewals = deadline.SeriesAfter(item, t.Current.Due.In(now.Location()))
+		t.Renewals = deadline.SeriesAfter(item, t.Current.Due.UTC()) // An item without a zone renews in UTC.
 	}
 	return t
 }

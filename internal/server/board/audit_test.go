@@ -126,6 +126,9 @@ func TestListHasRenewedMovedAndSkippedDeadlines(t *testing.T) {
 	rows := regexp.MustCompile(`(?m)^\S+@\S+ +\S+`).FindAllString(table, -1)
 	expectRows(t, "list", strings.Fields(strings.Join(rows, " ")),
 		"dec-renew@2026-12-10", "Completed", "skip@2026-12-15", "Skipped", "dec-moved@2026-12-20", "Missed", "stuck@2026-12-20", "Skipped")
+	if completed, _, _ := sh.Run("list --phase Completed"); !strings.Contains(completed, "dec-renew@2026-12-10") {
+		t.Errorf("the completed deadlines lack the renewed one:\n%s", completed)
+	}
 	if names, note, _ := sh.Run("list -o name" + flags); names != "" || !strings.Contains(note, "omits 4 past deadlines") {
 		t.Errorf("got the names %q and the note %q, want only a note about the past deadlines", names, note)
 	}

@@ -17,7 +17,7 @@ const UnknownAssignee = "(unknown)"
 
 // decideAssignees finds who had the deadline when it ended, and who had it when it passed.
 func (d *Deadline) decideAssignees(item *v1alpha1.WorkItem, actions []Action) {
-	d.Assignee, d.IsAssigneeUnknown = findAssigneeBefore(item, actions, func(assignment Action) bool {
+	d.Assignee, d.IsAssigneeUnknown = findAssigneeBefore(item.Spec.Assignee, actions, func(assignment Action) bool {
 		if d.ending.number == 0 {
 			return false // The deadline has not ended, or the history does not show when.
 		}
@@ -26,8 +26,13 @@ func (d *Deadline) decideAssignees(item *v1alpha1.WorkItem, actions []Action) {
 		return assignment.number > d.ending.number || isSameEdit
 	})
 
+	d.decideAssigneeWhenDue(item.Spec.Assignee, actions)
+}
+
+// decideAssigneeWhenDue finds who had the deadline when it passed. last is the assignee after all actions.
+func (d *Deadline) decideAssigneeWhenDue(last string, actions []Action) {
 	at := apiutil.Earlier(d.end(), d.OutcomeTime)
-	d.AssigneeWhenDue, d.IsAssigneeWhenDueUnknown = findAssigneeBefore(item, actions, func(assignment Action) bool {
+	d.AssigneeWhenDue, d.IsAssigneeWhenDueUnknown = findAssigneeBefore(last, actions, func(assignment Action) bool {
 		if at.IsZero() || d.Outcome == OutcomeOpen {
 			return false // That time is unknown, or has not come yet.
 		}
@@ -35,8 +40,8 @@ func (d *Deadline) decideAssignees(item *v1alpha1.WorkItem, actions []Action) {
 	})
 }
 
-// findAssigneeBefore returns the assignee whom the first later assignment has replaced, or else the current one.
-func findAssigneeBefore(item *v1alpha1.WorkItem, actions []Action, isLater func(Action) bool) (name string, isUnknown bool) {
+// findAssigneeBefore returns the assignee whom the first later assignment has replaced, or else last.
+func findAssigneeBefore(last string, actions []Action, isLater func(Action) bool) (name string, isUnknown bool) {
 	var lastAssignee *string
 	for _, a := range actions {
 		if a.Type != v1alpha1.ActionAssigned {
@@ -49,7 +54,7 @@ func findAssigneeBefore(item *v1alpha1.WorkItem, actions []Action, isLater func(
 		replaced := cmp.Or(a.previousAssignee, lastAssignee) // The format 3b38408 does not record whom it replaced.
 		return ptr.Deref(replaced, ""), replaced == nil
 	}
-	return item.Spec.Assignee, false
+	return last, false
 }
 
 // describeAssignee returns the name of an assignee, or "" if there was none.

@@ -15,8 +15,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 )
 
-// listDeadlines returns the deadlines that an item has had: the past ones by due time, and then the current one. now is in the
-// reader's time zone.
+// listDeadlines returns the deadlines that an item has had: the past ones by due time, and then the current one.
 func listDeadlines(item *v1alpha1.WorkItem, h *v1alpha1.History, now time.Time) []Deadline {
 	actions := listActions(item, h)
 	deadlines := divideHistory(item, actions, h.Deliveries)
@@ -41,7 +40,7 @@ func listDeadlines(item *v1alpha1.WorkItem, h *v1alpha1.History, now time.Time) 
 		d := &deadlines[i]
 		d.decideAssignees(item, actions)
 		d.Title = cmp.Or(d.Title, item.Spec.Title)
-		skipped = append(skipped, d.listSkipped(item, deadlines, now.Location())...)
+		skipped = append(skipped, d.listSkipped(item, deadlines)...)
 	}
 	past := slices.Concat(deadlines[1:], skipped)
 	slices.SortStableFunc(past, compareDueTimes)

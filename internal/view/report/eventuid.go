@@ -5,6 +5,7 @@ package report
 
 import (
 	"cmp"
+	"slices"
 	"strconv"
 	"time"
 
@@ -20,12 +21,21 @@ import (
 // users' calendars. deadlines is the result of listDeadlines.
 func newEventUIDs(t *itemquery.Timeline, deadlines []Deadline) func(index int) string {
 	item := t.Current.Item
-	series := deadline.SeriesAfter(item, deadlines[0].firstDueTime())
+	// The current deadline is last, but can be followed by skipped dates if it is finished.
+	byDueTime := make([]int, len(deadlines))
+	for i := range byDueTime {
+		byDueTime[i] = i
+	}
+	slices.SortStableFunc(byDueTime, func(a, b int) int { return compareDueTimes(deadlines[a], deadlines[b]) })
+	oldest := byDueTime[0]
+	series := deadline.SeriesAfter(item, deadlines[oldest].firstDueTime())
 	fragments := make([]string, len(deadlines))
 	number := 0
-	for i := range deadlines {
+	previous := &Deadline{}
+	for _, i := range byDueTime {
 		due := deadlines[i].firstDueTime()
-		isExtension := series != nil && i > 0 && deadlines[i-1].Outcome == OutcomeMissed && series.IsNear(deadlines[i-1].DueTime, due)
+		isExtension := series != nil && previous.Outcome == OutcomeMissed && series.IsNear(previous.DueTime, due)
+		previous = &deadlines[i]
 		if series == nil || isExtension {
 			fragments[i] = "#" + due.Format(time.RFC3339)
 			continue
@@ -33,13 +43,13 @@ func newEventUIDs(t *itemquery.Timeline, deadlines []Deadline) func(index int) s
 		// The dates of a renewing item shift when one of them is moved, so they are numbered. The numbers start from the date of
 		// the oldest deadline instead of from 0, so that they stay when the history drops it.
 		number++
-		if i == 0 {
+		if i == oldest {
 			number = series.PeriodNumber(due)
 		}
 		fragments[i] = "#" + strconv.Itoa(number)
 	}
 	if t.GapEnd.IsZero() || len(deadlines) == 1 {
-		fragments[0] = "" // This UID is known before a schedule creates the item.
+		fragments[oldest] = "" // This UID is known before a schedule creates the item.
 	}
 	return func(index int) string {
 		if index < len(fragments) {

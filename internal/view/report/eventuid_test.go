@@ -68,3 +68,13 @@ func TestExtendingAMissedDateKeepsTheEventsOfLaterOnes(t *testing.T) {
 		t.Errorf("March had the events %q and has %q, want the same one", before, after)
 	}
 }
+
+func TestEndingASeriesKeepsTheEventsOfItsSkippedDates(t *testing.T) {
+	t.Parallel()
+	s := newStory("x", "2026-10-10").renewEvery("1mo")
+	before := summarizeEvents(t, newReport(t, "2026", s), "UID", "DTSTART")
+	after := summarizeEvents(t, newReport(t, "2026", s.cancel("2027-01-05", "bob")), "UID", "DTSTART")
+	if len(before) != 3 || !slices.Equal(before, after) {
+		t.Errorf("the calendar had the events %q and has %q, want the same three", before, after)
+	}
+}

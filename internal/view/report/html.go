@@ -50,7 +50,7 @@ func (r *Report) WriteHTML(w io.Writer) error {
 	})
 	return page.Execute(w, map[string]any{
 		"Report": r, "Scope": r.describeScope(), "Period": r.describePeriod(), "Outcomes": shown, "Snoozed": snoozed,
-		"Rows": rows, "EarlierRows": listRows(r.EarlierOverdue),
+		"Rows": rows, "EarlierRows": listRows(r.EarlierOverdue), "Missed": OutcomeMissed, "Skipped": OutcomeSkipped,
 	})
 }
 

@@ -40,3 +40,21 @@ func TestDatesThatPassedWhileAnEarlierOneWasOpenAreSkipped(t *testing.T) {
 		}
 	}
 }
+
+func TestASkippedDateNamesWhoHadItThen(t *testing.T) {
+	t.Parallel()
+	assign := func(name string) func(*v1alpha1.WorkItem) {
+		return func(item *v1alpha1.WorkItem) { item.Spec.Assignee = name }
+	}
+	s := newStory("x", "2026-10-15").renewEvery("1mo").edit("2026-02-01", assign("ada")).edit("2026-12-01", assign("bob"))
+	for _, state := range []string{"open", "renewed"} {
+		var got []string
+		for _, d := range newReport(t, "2026", s).Items[0].Deadlines {
+			got = append(got, d.AssigneeWhenDue)
+		}
+		if diff := cmp.Diff([]string{"ada", "ada", "bob"}, got); diff != "" {
+			t.Errorf("%s (-want +got):\n%s", state, diff)
+		}
+		s.renew("2027-01-05", "2027-01-15")
+	}
+}

@@ -13,7 +13,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/itemquery"
 )
 
-// NewTimeline returns all deadlines of an item: past, skipped, current and projected. now is in the reader's time zone.
+// NewTimeline returns all deadlines of an item: past, skipped, current and projected.
 func NewTimeline(item *v1alpha1.WorkItem, now time.Time) itemquery.Timeline {
 	h := history.Of(item, now)
 	return newTimeline(item, h, listDeadlines(item, h, now), now)
@@ -49,11 +49,11 @@ func newTimeline(item *v1alpha1.WorkItem, h *v1alpha1.History, deadlines []Deadl
 }
 
 // listSkipped returns the dates of a renewing item that passed before this deadline ended, up to the next of all its deadlines.
-func (d *Deadline) listSkipped(item *v1alpha1.WorkItem, all []Deadline, reader *time.Location) []Deadline {
+func (d *Deadline) listSkipped(item *v1alpha1.WorkItem, all []Deadline) []Deadline {
 	if d.OutcomeTime.IsZero() || d.OverdueSeconds == 0 {
 		return nil
 	}
-	series := deadline.SeriesAfter(item, d.DueTime.In(reader))
+	series := deadline.SeriesAfter(item, d.DueTime)
 	if series == nil {
 		return nil
 	}
@@ -75,7 +75,7 @@ func (d *Deadline) repeatAt(due time.Time, outcome Outcome) Deadline {
 	later := newDeadline(d.Calendar, due, outcome)
 	later.Title = d.Title
 	later.Assignee, later.IsAssigneeUnknown = d.Assignee, d.IsAssigneeUnknown
-	later.AssigneeWhenDue, later.IsAssigneeWhenDueUnknown = d.Assignee, d.IsAssigneeUnknown
+	later.decideAssigneeWhenDue(d.Assignee, d.Actions)
 	return later
 }
 

@@ -38,7 +38,7 @@ sorted by due time. --sort-by selects another order; urgency puts the overdue it
 
 An item must match every filter. With --watch, the change after which an item no longer matches is also printed.
 
-For a range of days, a range with --phase, or a phase such as Missed or All, the table also has the past deadlines of
+For a range of days, a finished phase such as Completed, or --phase All, the table also has the past deadlines of
 each item, named NAME@DAY. Missed means moved after it had passed. Skipped is a date of a renewing item that passed
 while an earlier one was open. A deadline belongs to its day in its own time zone, as in "export".
 

@@ -109,11 +109,8 @@ func (q *listQuery) parseFlags(flags *pflag.FlagSet, clk clock.PassiveClock) err
 
 // asksForPast reports whether a query is about deadlines instead of items. A range such as "up to 30d" is about the work to do.
 func asksForPast(q *itemquery.Query) bool {
-	hasPastPhase := slices.ContainsFunc(q.Phases, func(phase v1alpha1.WorkItemPhase) bool {
-		return slices.Contains(itemquery.PastPhases, phase)
-	})
-	hasRangeAndPhase := q.HasDueRange() && len(q.Phases) > 0
-	return q.IsPeriod() || hasRangeAndPhase || hasPastPhase
+	isFinished := func(phase v1alpha1.WorkItemPhase) bool { return slices.Contains(itemquery.FinishedPhases, phase) }
+	return q.IsPeriod() || slices.ContainsFunc(q.Phases, isFinished)
 }
 
 // shouldPrint reports whether an item matches or has just stopped matching. As with a label selector, a watch prints

@@ -12,6 +12,7 @@ import (
 
 	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -59,6 +60,10 @@ func TestNamespaceDeletion(t *testing.T) {
 		inside.Item(fmt.Sprintf("item-%d", n), wrappers.Notify(provider))
 	}
 	inside.AwaitReported("item-0", v1alpha1.NotificationSent, 1)
+	if err := w.Client.Delete(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: system}}); !apierrors.IsForbidden(err) {
+		t.Fatalf("got %v, want the policy to keep the operator's namespace", err)
+	}
+	kubectl(t, "", "label", "namespace", system, "workitem.dev/protected-")
 	w.deleteNamespace(system, "namespace with items and the manager deleted")
 }
 

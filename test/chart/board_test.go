@@ -20,6 +20,7 @@ func TestBoardMatchesKustomize(t *testing.T) {
 	rendered := render(t, "--set", boardValues)
 	want, got := parseObjects(t, kustomized), parseObjects(t, rendered)
 	removeReleaseLabels(got)
+	omitProtection(want)
 	for key := range want {
 		switch {
 		case got[key] == nil && !strings.HasPrefix(key, "Namespace"):

@@ -25,6 +25,12 @@ func TestChartPassesLint(t *testing.T) {
 	}
 }
 
+// omitProtection removes the policy that keeps the data. The chart needs none, because Helm keeps the CRDs and the namespace.
+func omitProtection(objects map[string]*unstructured.Unstructured) {
+	delete(objects, "ValidatingAdmissionPolicy /workitem-operator-protection")
+	delete(objects, "ValidatingAdmissionPolicyBinding /workitem-operator-protection")
+}
+
 // TestChartMatchesKustomize compares every object for each installation variant in config/. Four differences are
 // expected: Helm creates the namespace, an annotation instead of a policy keeps the CRDs on uninstall, the chart's
 // admission policies name its exact accounts, and its objects have the labels of the release.
@@ -49,8 +55,7 @@ func TestChartMatchesKustomize(t *testing.T) {
 				maps.Copy(want, parseObjects(t, strings.ReplaceAll(built, "$(ANSWER_URL)", "https://workitems.example.com")))
 			}
 			delete(want, "Namespace /"+namespace)
-			delete(want, "ValidatingAdmissionPolicy /workitem-operator-protection")
-			delete(want, "ValidatingAdmissionPolicyBinding /workitem-operator-protection")
+			omitProtection(want)
 			got := parseObjects(t, render(t, values...))
 			removeReleaseLabels(got)
 			for key, obj := range got {

@@ -51,14 +51,14 @@ func (p *parser) matchItems(skipped []*Entry) error {
 func findKey(item *v1alpha1.WorkItem) string { return cmp.Or(readRecord(item).Key, item.Name) }
 
 // claim links a row to an item.
-func (r *Entry) claim(c *candidate) {
-	r.match = c
-	c.match = r
-	r.Item.Name = c.item.Name
-	r.lastImport = c.last
-	if r.isIDReplaced && !c.isKeyless {
+func (e *Entry) claim(c *candidate) {
+	e.match = c
+	c.match = e
+	e.Item.Name = c.item.Name
+	e.lastImport = c.last
+	if e.isIDReplaced && !c.isKeyless {
 		// The item keeps a key such as ops-1, so that the row finds it again after the user has restored the ID OPS-1.
-		r.key = c.key
+		e.key = c.key
 	}
 }
 

@@ -37,9 +37,9 @@ type candidate struct {
 	match     *Entry
 }
 
-func (r *Entry) rowKey() string     { return r.key }
+func (e *Entry) rowKey() string     { return e.key }
 func (c *candidate) rowKey() string { return c.key }
-func (r *Entry) isFree() bool       { return r.match == nil }
+func (e *Entry) isFree() bool       { return e.match == nil }
 func (c *candidate) isFree() bool   { return c.match == nil }
 
 func newMatcher(p *parser, skipped []*Entry) *matcher {

@@ -15,6 +15,8 @@ const maxLink = 1024
 var (
 	// linkPattern matches the scheme, the host and the port. It excludes credentials, which every message would show.
 	linkPattern = regexp.MustCompile(`^(?i:https?)://([\w.-]+|\[[[:xdigit:]:.]+\])(:\d+)?([/?#]|$)`)
+	// bareFragmentPattern matches a fragment right after the host. The CRD accepts that address only with a slash between them.
+	bareFragmentPattern = regexp.MustCompile(`^(\w+://[^/?#]+)#`)
 	// encodedPattern matches printable ASCII without spaces, in which each percent sign starts an escape.
 	encodedPattern = regexp.MustCompile(`^([!-$&-~]|%[[:xdigit:]]{2})*$`)
 )

@@ -42,6 +42,7 @@ func NewValues(get func(field string) string) Values {
 	}
 	lineBreaks := strings.NewReplacer("\r\n", "\n", "\r", "\n")
 	values[FieldDescription] = strings.TrimSpace(lineBreaks.Replace(get(FieldDescription)))
+	values[FieldLink] = bareFragmentPattern.ReplaceAllString(values[FieldLink], "$1/#")
 	values[FieldPriority] = cmp.Or(values[FieldPriority], string(v1alpha1.PriorityNormal))
 	return values
 }

@@ -42,6 +42,8 @@ type itemEdit struct {
 	warned boarditem.Values
 	// item is the item as last read. It is nil until the user's permission is confirmed.
 	item *v1alpha1.WorkItem
+	// isHandover is set if the form changes the owner.
+	isHandover bool
 }
 
 // parseEditPath returns the item that a path of the form items/NAMESPACE/NAME/edit names.
@@ -53,7 +55,7 @@ func parseEditPath(path string) (key client.ObjectKey, ok bool) {
 	return parseItemPath(itemPath)
 }
 
-// serveItemEdit returns the form of an existing item. After saving, it redirects and returns no page.
+// serveItemEdit returns the form of an existing item. It returns no page if it redirects, as it does after saving.
 func (t *teamBoard) serveItemEdit(w http.ResponseWriter, req *http.Request, user *signin.User, key client.ObjectKey) (int, ui.Page) {
 	ctx, cancel := context.WithTimeout(req.Context(), formTimeout)
 	defer cancel()
@@ -63,14 +65,17 @@ func (t *teamBoard) serveItemEdit(w http.ResponseWriter, req *http.Request, user
 			return e.showNotice(err)
 		}
 		e.Values = boarditem.ReadValues(e.item, e.Time.Location())
-		e.shown = e.Values
+		version := req.URL.Query().Get(paramVersion)
+		if version == "" {
+			e.redirectToVersion(w)
+			return 0, nil
+		}
+		e.shown = findStartingPoint(e.Values, version)
 		return e.showFields(nil)
 	}
 
 	e.shown = boarditem.NewValues(func(field string) string { return req.PostFormValue(shownPrefix + field) })
 	e.warned = boarditem.NewValues(func(field string) string { return req.PostFormValue(warnedPrefix + field) })
-	formerOwner := e.shown[boarditem.FieldOwner]
-	isHandover := !apiutil.IsSameAssignee(formerOwner, e.Values[boarditem.FieldOwner])
 	err := e.save(ctx)
 	for apierrors.IsConflict(err) {
 		err = e.save(ctx) // This reads the item and decides again, until ctx ends.
@@ -79,7 +84,7 @@ func (t *teamBoard) serveItemEdit(w http.ResponseWriter, req *http.Request, user
 		return e.showFields(err)
 	}
 	message := ui.Sentence{Before: "Changes saved."}
-	if isHandover {
+	if e.isHandover {
 		message = itempage.DescribeHandover(message.Before, e.item, e.Time, e.Time)
 	}
 	t.redirectToItem(w, req, key, ui.ActionResult{Message: message, IsSuccess: true})
@@ -133,6 +138,8 @@ func (e *itemEdit) save(ctx context.Context) error {
 		return err
 	}
 
+	e.isHandover = !apiutil.IsSameAssignee(e.shown[boarditem.FieldOwner], e.Values[boarditem.FieldOwner])
+
 	// A move to Git takes over the definitions and must leave the user actions, so they need different field managers. If only
 	// the first patch succeeds, the user gets the form back, and submitting it again writes the rest. The definition comes first,
 	// so that a new owner's notification has the new title.
@@ -169,6 +176,9 @@ func (e *itemEdit) rebase() error {
 			value = boarditem.DescribeRenewal(value)
 		}
 		e.problems[field] = "Changed in the meantime to “" + value + "”."
+		if field == boarditem.FieldDate && deadline.Of(e.item).Origin == deadline.Renewed {
+			e.problems[field] += " The deadline was renewed, so another date replaces its next one."
+		}
 	}
 	return &formError{http.StatusConflict, "Not saved yet. The marked fields have changed since you opened this form. Save again to overwrite them."}
 }

@@ -31,7 +31,7 @@ type Form struct {
 	IsOpen               bool
 }
 
-// Input is the date or the owner that an action needs.
+// Input is the date or the owner that an action needs. Browsers must not restore it after Back, when the page has a newer Seal.
 type Input struct {
 	// Type is "date" or "text".
 	Type, Name, Label, Value string

@@ -84,13 +84,7 @@ func (t *teamBoard) serveUser(w http.ResponseWriter, req *http.Request, user *si
 	}
 	if notice, isNotice := page.(ui.Notice); isNotice {
 		notice.Frame = t.buildUserFrame(req, user)
-		isTemporary := status == http.StatusServiceUnavailable || status == http.StatusTooManyRequests
-		if isTemporary && req.Method == http.MethodPost {
-			_ = req.ParseForm() // A malformed form has nothing to keep.
-			notice.RetryFields = req.PostForm
-			notice.Link = nil // It would discard what the user entered.
-		}
-		page = notice
+		page = notice.WithRetry(req, status)
 	}
 	if req.Method == http.MethodPost {
 		// The page is a confirmation, a preview or an error. With no-store, going back to it would ask to resubmit the form.

@@ -23,6 +23,7 @@ const (
 	titleUnavailable = "Temporarily unavailable"
 
 	adviceRetry           = "Nothing was changed. Try again in a minute."
+	adviceNoAction        = "No further action is needed."
 	adviceOmitState       = "To prevent that, remove spec.state from the manifest."
 	adviceUseLatestLink   = "Open the link in the latest notification."
 	adviceNotifiedWhenDue = "Notifications resume at that time unless the deadline is done."
@@ -57,13 +58,21 @@ func (p *Pages) handleActor(w http.ResponseWriter, req *http.Request, who actor,
 	}
 	release, ok := p.limiter.tryAcquire(limiterKey)
 	if !ok {
-		return noticeResponse(http.StatusTooManyRequests, "Too many requests", "The rate limit for this page was exceeded.", adviceRetry)
+		limited := noticeResponse(http.StatusTooManyRequests, "Too many requests", "The rate limit for this page was exceeded.", adviceRetry)
+		return limited.withRetry(req)
 	}
 	defer release()
 	if req.Method == http.MethodPost {
-		return p.handlePost(req, parseErr, who)
+		return p.handlePost(req, parseErr, who).withRetry(req)
 	}
 	return p.handleGet(req.Context(), who)
+}
+
+func (r Response) withRetry(req *http.Request) Response {
+	if notice, isNotice := r.Page.(ui.Notice); isNotice {
+		r.Page = notice.WithRetry(req, r.Status)
+	}
+	return r
 }
 
 // handleGet returns the page for an item. It has no side effects.

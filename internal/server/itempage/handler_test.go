@@ -402,15 +402,15 @@ func TestActionIsRejectedAfterItemChanged(t *testing.T) {
 	}{
 		"completed": {func(i *v1alpha1.WorkItem) {
 			i.Spec.State, i.Spec.Completion = v1alpha1.StateCompleted, &v1alpha1.Completion{By: "ada@example.com", Note: "4.2\nis out"}
-		}, "Completed by ada@example.com. Note: 4.2 is out", "Your action was not saved. No further action"},
-		"cancelled": {func(i *v1alpha1.WorkItem) { i.Spec.State = v1alpha1.StateCancelled }, "This deadline was cancelled.", "Your action was not saved. No further action"},
+		}, "Completed by ada@example.com. Note: 4.2 is out", "Your action was not saved. Your note was: me"},
+		"cancelled": {func(i *v1alpha1.WorkItem) { i.Spec.State = v1alpha1.StateCancelled }, "This deadline was cancelled.", "Your action was not saved. Your note was: me"},
 		"snoozed": {
 			func(i *v1alpha1.WorkItem) { i.Spec.SnoozedUntil = &metav1.Time{Time: time.Now().Add(time.Minute)} },
-			"Snoozed until Saturday, 1 January 2000, 00:01 UTC", "Your action was not saved. Notifications resume at that time",
+			"Snoozed until Saturday, 1 January 2000, 00:01 UTC", "Notifications resume at that time",
 		},
 		"rescheduled": {
 			func(i *v1alpha1.WorkItem) { i.Spec.DueTime = &metav1.Time{Time: time.Now().Add(time.Hour)} },
-			"This deadline was rescheduled to Saturday, 1 January 2000, 01:00 UTC.", "Your action was not saved. Notifications continue for that due date",
+			"This deadline was rescheduled to Saturday, 1 January 2000, 01:00 UTC.", "Notifications continue for that due date",
 		},
 		"overdue again":                {func(i *v1alpha1.WorkItem) { i.Status.Occurrence = 2 }, "This link is from an earlier notification", "Open the link in the latest notification"},
 		"recreated with the same name": {func(i *v1alpha1.WorkItem) { i.UID = "another" }, "This deadline was deleted.", "This deadline was deleted."},
@@ -431,6 +431,9 @@ func TestActionIsRejectedAfterItemChanged(t *testing.T) {
 				}
 				status, page := s.submitForm(seal, "have", "name", "Ada", "note", "me")
 				s.expectPage(status, page, http.StatusConflict, tc.submitted)
+				if strings.Contains(page, `"news good"`) {
+					s.Errorf("a refused action has a green message:\n%s", page)
+				}
 				status, page = s.request(http.MethodGet, s.grant.Token(keys), nil)
 				switch {
 				case name == "snoozed":
@@ -528,6 +531,9 @@ func TestActionIsWrittenAtMostOnce(t *testing.T) {
 								s.expectPage(status, page, http.StatusOK, successBanner)
 							default:
 								s.expectPage(status, page, http.StatusServiceUnavailable, "Action may not have been saved")
+							}
+							if status != http.StatusOK {
+								s.expectPage(status, page, http.StatusServiceUnavailable, `<input type="hidden" name="name" value="Ada">`)
 							}
 							if want := map[bool]int{true: 1}[status == http.StatusOK]; s.writes != want {
 								s.Errorf("got %d writes with status %d", s.writes, status)

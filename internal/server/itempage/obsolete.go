@@ -36,7 +36,6 @@ func explainObsoleteLink(item *v1alpha1.WorkItem, who actor, now time.Time) ui.N
 	if !who.hasGrantFor(item) {
 		return ui.Notice{Title: "Deadline not found", Message: ui.Sentence{Before: "This deadline was deleted."}, IsNeutral: true}
 	}
-	const adviceNoAction = "No further action is needed."
 	notice := ui.Notice{Title: item.Spec.Title, IsNeutral: true}
 	notice.Warnings = listItemWarnings(item, who)
 	d := deadline.Of(item)

@@ -41,12 +41,12 @@ func (p *Pages) buildResultResponse(a submission, item *v1alpha1.WorkItem, d dec
 		return notSavedResponse(http.StatusServiceUnavailable, "The CRD workitems.workitem.dev is outdated.",
 			"Nothing was changed. Ask your cluster administrator to upgrade the CRDs of the WorkItem operator.")
 	case resultReadFailed:
-		return notSavedResponse(http.StatusServiceUnavailable, "The cluster is not responding.", "Go back and try again in a minute.")
+		return notSavedResponse(http.StatusServiceUnavailable, "The cluster is not responding.", "Submit it again in a minute.")
 	case resultUnknown, resultNeedsWrite:
 		// resultUnknown gets the response below. resultNeedsWrite only completes the list; writeAction never returns it.
 	}
 	return noticeResponse(http.StatusServiceUnavailable, "Action may not have been saved", "The cluster stopped responding.",
-		"Reload this page in a minute and let the browser resubmit the form. The action is applied only once.")
+		"Submit it again in a minute. The action is applied only once.")
 }
 
 // buildSuccessPage returns the page for an action that was written. Normally the page shows the item with a new form. If
@@ -91,8 +91,14 @@ func (p *Pages) buildTooLatePage(a submission, item *v1alpha1.WorkItem) ui.Page 
 		return p.buildRetryPage(a, item, a.describeConflict(item, action.Finished))
 	}
 	notice := p.buildObsoletePage(item, a.actor, a.receivedAt)
-	notice.Advice = "Your action was not saved. " + notice.Advice
-	notice.IsNeutral = false // A message that is neither neutral nor a success is styled as an error.
+	notice.Failure = "Your action was not saved."
+	if note := sanitizeNote(a.fields.Get(fieldNote)); note != "" {
+		notice.Failure += " Your note was: " + note
+	}
+	notice.IsSuccess = false
+	if notice.Advice == adviceNoAction {
+		notice.Advice = "" // The user may have meant to renew a deadline that is now closed.
+	}
 	return notice
 }
 

@@ -147,7 +147,9 @@ type Sentence struct {
 type Notice struct {
 	Frame Frame
 	// Title is the heading above Message.
-	Title   string
+	Title string
+	// Failure says that a submission was not saved. It precedes a Message that describes the item.
+	Failure string
 	Message Sentence
 	// Detail is an optional second sentence.
 	Detail *Sentence

@@ -14,6 +14,20 @@ import (
 // Page is an HTML document.
 type Page interface{ Write(w io.Writer) error }
 
+// WithRetry returns a notice that offers to submit a form again, if its status is that of a temporary failure.
+func (n Notice) WithRetry(req *http.Request, status int) Notice {
+	if isTemporary(status) && req.Method == http.MethodPost {
+		_ = req.ParseForm() // A malformed form has nothing to keep.
+		n.RetryFields = req.PostForm
+		n.Link = nil // It would discard what the user entered.
+	}
+	return n
+}
+
+func isTemporary(status int) bool {
+	return status == http.StatusServiceUnavailable || status == http.StatusTooManyRequests
+}
+
 // Respond sends a page with security headers. policy is the value of the Content-Security-Policy header. If the page cannot be
 // rendered, Respond sends status 500 and returns the error.
 func Respond(w http.ResponseWriter, status int, policy string, page Page) error {
@@ -33,7 +47,7 @@ func Respond(w http.ResponseWriter, status int, policy string, page Page) error 
 		http.Error(w, "The page could not be rendered.", http.StatusInternalServerError)
 		return err
 	}
-	if status == http.StatusTooManyRequests || status == http.StatusServiceUnavailable {
+	if isTemporary(status) {
 		header.Set("Retry-After", "10")
 	}
 	header.Set("Content-Length", strconv.Itoa(body.Len()))

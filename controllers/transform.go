@@ -77,6 +77,7 @@ func compactItem(item *v1alpha1.WorkItem) {
 	item.Status.Conditions = shrink(item.Status.Conditions)
 	item.Status.Notifications = shrink(item.Status.Notifications)
 	item.Spec.Escalations = shrink(item.Spec.Escalations)
+	item.Spec.RecentActions = shrink(item.Spec.RecentActions)
 	compactMetadata(item, &item.ObjectMeta)
 	compactConditions(item.Status.Conditions)
 	for i := range item.Status.Notifications {

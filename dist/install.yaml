@@ -3644,6 +3644,7 @@ spec:
                     - Reopened
                     - Assigned
                     - Rescheduled
+                    - Edited
                     type: string
                     x-kubernetes-validations:
                     - message: type must be Cancelled, Snoozed, Reopened, Assigned
@@ -3745,6 +3746,144 @@ spec:
                 - High
                 - Critical
                 type: string
+              recentActions:
+                description: |-
+                  recentActions lists the latest 16 actions that users took with the kubectl plugin or on a page,
+                  oldest first. The operator copies them to the history. Omit it from manifests in Git.
+                items:
+                  description: |-
+                    RecentAction is the record of a user action, which is written together with that action.
+                    Adding a record does not take the action.
+                  properties:
+                    assignee:
+                      description: assignee is the assignee after an Assigned action.
+                        It is omitted if the assignee was removed.
+                      maxLength: 253
+                      minLength: 1
+                      type: string
+                    by:
+                      description: by is the user who took the action. The maximum
+                        length is 253 characters.
+                      maxLength: 253
+                      minLength: 1
+                      type: string
+                      x-kubernetes-validations:
+                      - message: by must not contain control characters; remove them
+                        rule: '!self.matches(''[\\x00-\\x1f\\x7f-\\x{9f}]'')'
+                    completedDueTime:
+                      description: completedDueTime is the due time that a Completed
+                        action names, if that is not dueTime.
+                      maxLength: 64
+                      type: string
+                      x-kubernetes-validations:
+                      - message: completedDueTime must be a UTC time such as 2026-12-01T09:00:00Z,
+                          with whole seconds and a year from 1970 to 9999
+                        rule: self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z$')
+                          && timestamp(self) >= timestamp('1970-01-01T00:00:00Z')
+                    dueTime:
+                      description: dueTime is the item's due time before the action.
+                        It is omitted if the item had none.
+                      maxLength: 64
+                      type: string
+                      x-kubernetes-validations:
+                      - message: dueTime must be a UTC time such as 2026-12-01T09:00:00Z,
+                          with whole seconds and a year from 1970 to 9999
+                        rule: self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z$')
+                          && timestamp(self) >= timestamp('1970-01-01T00:00:00Z')
+                    linkUser:
+                      description: linkUser describes the user of an answer link.
+                        Only the answer page sets it.
+                      minProperties: 1
+                      properties:
+                        name:
+                          description: name is the name that the user entered. The
+                            maximum length is 100 characters.
+                          maxLength: 100
+                          minLength: 1
+                          type: string
+                        recipient:
+                          description: recipient is the address or channel to which
+                            the link was sent, if the history has it.
+                          maxLength: 320
+                          minLength: 1
+                          type: string
+                      type: object
+                    newDueTime:
+                      description: newDueTime is the item's due time after the action,
+                        if that has changed it.
+                      maxLength: 64
+                      type: string
+                      x-kubernetes-validations:
+                      - message: newDueTime must be a UTC time such as 2026-12-01T09:00:00Z,
+                          with whole seconds and a year from 1970 to 9999
+                        rule: self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z$')
+                          && timestamp(self) >= timestamp('1970-01-01T00:00:00Z')
+                    note:
+                      description: note is the user's comment, or what an edit has
+                        changed. The maximum length is 2102 characters.
+                      maxLength: 2102
+                      minLength: 1
+                      type: string
+                      x-kubernetes-validations:
+                      - message: note must not contain control characters other than
+                          tab, newline and carriage return; remove them
+                        rule: '!self.matches(''[\\x00-\\x08\\x0b\\x0c\\x0e-\\x1f\\x7f-\\x{9f}]'')'
+                    number:
+                      description: number counts the item's records, starting at 1.
+                      format: int32
+                      maximum: 2147483647
+                      minimum: 1
+                      type: integer
+                    submission:
+                      description: |-
+                        submission identifies the form that was submitted, so that a page recognizes it if it arrives
+                        again. The plugin omits it.
+                      maxLength: 64
+                      minLength: 1
+                      type: string
+                    time:
+                      description: time is when the user took the action.
+                      maxLength: 64
+                      type: string
+                      x-kubernetes-validations:
+                      - message: time must be a UTC time such as 2026-12-01T09:00:00Z,
+                          with whole seconds and a year from 1970 to 9999
+                        rule: self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z$')
+                          && timestamp(self) >= timestamp('1970-01-01T00:00:00Z')
+                    type:
+                      description: type is Acknowledged, Completed, Cancelled, Snoozed,
+                        Reopened, Assigned, Rescheduled or Edited.
+                      enum:
+                      - Acknowledged
+                      - Completed
+                      - Cancelled
+                      - Snoozed
+                      - Reopened
+                      - Assigned
+                      - Rescheduled
+                      - Edited
+                      type: string
+                    until:
+                      description: until is when a snooze or an acknowledgement ends.
+                      maxLength: 64
+                      type: string
+                      x-kubernetes-validations:
+                      - message: until must be a UTC time such as 2026-12-01T09:00:00Z,
+                          with whole seconds and a year from 1970 to 9999
+                        rule: self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z$')
+                          && timestamp(self) >= timestamp('1970-01-01T00:00:00Z')
+                  required:
+                  - number
+                  - type
+                  type: object
+                maxItems: 16
+                type: array
+                x-kubernetes-list-type: atomic
+                x-kubernetes-validations:
+                - message: recentActions must be in increasing order of number, without
+                    duplicates
+                  rule: '[self.map(a, a.number)].all(l, l.isSorted() && l.all(n, l.indexOf(n)
+                    == l.lastIndexOf(n)))'
               reminders:
                 description: |-
                   reminders lists up to 8 notifications to send before dueTime. If several reminders are due at
@@ -4248,6 +4387,14 @@ spec:
                               minLength: 1
                               type: string
                           type: object
+                        missedBefore:
+                          description: |-
+                            missedBefore is the number of actions before this one that left spec.recentActions before the
+                            operator could record them.
+                          format: int32
+                          maximum: 2147483647
+                          minimum: 1
+                          type: integer
                         newDueTime:
                           description: newDueTime is the deadline after a Rescheduled
                             action. It is omitted if the deadline was removed.
@@ -4258,9 +4405,9 @@ spec:
                             rule: self.getFullYear() >= 1970 && self.getFullYear()
                               <= 9999
                         note:
-                          description: note is the user's comment, truncated to 1024
-                            bytes.
-                          maxLength: 1024
+                          description: note is the user's comment, truncated to 2102
+                            characters.
+                          maxLength: 2102
                           minLength: 1
                           type: string
                         previousAssignee:
@@ -4298,7 +4445,7 @@ spec:
                               <= 9999
                         type:
                           description: type is Acknowledged, Completed, Cancelled,
-                            Snoozed, Reopened, Assigned or Rescheduled.
+                            Snoozed, Reopened, Assigned, Rescheduled or Edited.
                           enum:
                           - Acknowledged
                           - Completed
@@ -4307,6 +4454,7 @@ spec:
                           - Reopened
                           - Assigned
                           - Rescheduled
+                          - Edited
                           type: string
                         until:
                           description: until is when a snooze or an acknowledgement
@@ -4429,6 +4577,13 @@ spec:
                   observed:
                     description: observed is the operator's state for detecting actions.
                     properties:
+                      actionNumber:
+                        description: actionNumber is the number of the last observed
+                          record in spec.recentActions.
+                        format: int32
+                        maximum: 2147483647
+                        minimum: 1
+                        type: integer
                       dueTime:
                         description: dueTime is the last observed due time.
                         format: date-time
@@ -4549,6 +4704,7 @@ spec:
                       - Reopened
                       - Assigned
                       - Rescheduled
+                      - Edited
                       type: string
                     until:
                       description: until is the value of spec.snoozedUntil. It is
@@ -7871,8 +8027,15 @@ spec:
       role
   - expression: variables.creates || variables.changesOnlyAllowedFields
     message: you can only change state, completion, acknowledgement, snoozedUntil,
-      rescheduled and lastAction on this WorkItem; changing other fields requires
-      the workitem-editor role
+      rescheduled, lastAction and recentActions on this WorkItem; changing other fields
+      requires the workitem-editor role
+  - expression: variables.records.all(r, r in variables.oldRecords || (variables.oldRecords.all(old,
+      old.number < r.number) && (variables.records.exists(previous, previous.number
+      + 1 == r.number) || variables.observedNumber + 1 == r.number))) && variables.oldRecords.all(old,
+      old in variables.records || (variables.records.size() == 16 && old.number <
+      variables.records[0].number))
+    message: you can only append to spec.recentActions, and drop the oldest records
+      from a full list; other changes require the workitem-editor role
   - expression: variables.creates || object.spec.?rescheduled == oldObject.spec.?rescheduled
       || !has(object.spec.rescheduled) || !['workitem.dev/schedule', 'workitem.dev/source'].exists(label,
       label in object.metadata.?labels.orValue({}))
@@ -7922,8 +8085,9 @@ spec:
   - expression: '[''assignee'', ''description'', ''links'', ''priority'', ''renewal'',
       ''title'']'
     name: formFields
-  - expression: '[''acknowledgement'', ''completion'', ''lastAction'', ''rescheduled'',
-      ''snoozedUntil'', ''state''] + (variables.board ? [''assignee''] : [])'
+  - expression: '[''acknowledgement'', ''completion'', ''lastAction'', ''recentActions'',
+      ''rescheduled'', ''snoozedUntil'', ''state''] + (variables.board ? [''assignee'']
+      : [])'
     name: answers
   - expression: 'variables.creates ? variables.formFields + [''allDay'', ''dueTime'',
       ''escalations'', ''notify'', ''reminders'', ''repeatEvery'', ''timeZone''] :
@@ -7963,6 +8127,12 @@ spec:
       && variables.oldSpec.all(field, field in variables.allowedFields || field in
       variables.spec)
     name: changesOnlyAllowedFields
+  - expression: variables.spec.?recentActions.orValue([])
+    name: records
+  - expression: variables.oldSpec.?recentActions.orValue([])
+    name: oldRecords
+  - expression: variables.old.?status.?history.?observed.?actionNumber.orValue(0)
+    name: observedNumber
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
@@ -8002,6 +8172,17 @@ spec:
       || object.spec.?lastAction.?by.orValue(request.userInfo.username) == request.userInfo.username'
     message: spec.lastAction.by must be your own user name
     messageExpression: '"spec.lastAction.by must be your own user name, " + request.userInfo.username'
+  - expression: variables.page || variables.newRecords.all(r, (variables.board &&
+      r.?by.orValue('').startsWith(variables.userPrefix)) || r.?by.orValue(request.userInfo.username)
+      == request.userInfo.username)
+    message: each new record in spec.recentActions must have your own user name
+    messageExpression: '"each new record in spec.recentActions must have your own
+      user name, " + request.userInfo.username'
+  - expression: '!variables.page || (variables.newRecords.size() <= 1 && variables.newRecords.all(r,
+      r.?by.orValue('''').startsWith(''link:'') && r.type in [''Acknowledged'', ''Completed'',
+      ''Snoozed'', ''Reopened'']))'
+    message: the answer page can only add one record of its own actions to spec.recentActions;
+      the by field must start with link
   - expression: '!variables.board || [''workitem.dev/added-by'', ''workitem.dev/edited-by''].all(key,
       object.metadata.?annotations[?key].orValue('''').startsWith(variables.userPrefix)
       || object.metadata.?annotations[?key].orValue('''') == (request.operation ==
@@ -8035,6 +8216,9 @@ spec:
     name: attributed
   - expression: request.operation == 'UPDATE' && object.spec.?rescheduled != oldObject.spec.?rescheduled
     name: rescheduled
+  - expression: dyn(object.spec).?recentActions.orValue([]) .filter(r, request.operation
+      == 'UPDATE' && !(r in dyn(oldObject.spec).?recentActions.orValue([])))
+    name: newRecords
   - expression: 'variables.attributed ? object.spec.?lastAction.?type.orValue('''')
       : '''''
     name: action

@@ -18,7 +18,7 @@ jq -c --arg manager "$manager" '
   def restored: .manager == "workitem-restore" and .subresource == null;
   def applied: .manager == $manager and .operation == "Apply";
   .items[] | .metadata.managedFields as $all | ($all[]? | select(restored)) as $old
-  | [.spec | "f:acknowledgement", "f:completion", "f:snoozedUntil", "f:rescheduled", "f:lastAction",
+  | [.spec | "f:acknowledgement", "f:completion", "f:snoozedUntil", "f:rescheduled", "f:lastAction", "f:recentActions",
       (select(.lastAction) | "f:assignee"), (select(.completion or (.lastAction and .state == "Cancelled")) | "f:state")] as $actions
   | ($old.fieldsV1 | del(."f:spec"[$actions[]])) as $moved
   | {apiVersion, kind, metadata: (.metadata | {namespace, name, resourceVersion, managedFields: [

@@ -48,7 +48,7 @@ patches=$(printf '%s' "$objects" | jq -c --arg manager "$manager" '
   (.items // [.])[] | (.metadata.managedFields // []) as $all | select(any($all[]; definitions or actions))
   | [["f:metadata", "f:labels", "f:workitem.dev/import"],
       ("last-imported", "retry-now" | ["f:metadata", "f:annotations", "f:workitem.dev/" + .]),
-      (.spec | "acknowledgement", "completion", "snoozedUntil", "rescheduled", "lastAction", "suspend",
+      (.spec | "acknowledgement", "completion", "snoozedUntil", "rescheduled", "lastAction", "recentActions", "suspend",
         (select(.lastAction) | "assignee"), (select(.state != "Active") | "state") | ["f:spec", "f:" + .])] as $kept
   | [$all[] | (select(definitions or applied).fieldsV1, (select(actions).fieldsV1 | delpaths($kept)))] as $moved
   | {apiVersion, kind, metadata: ((.metadata | {namespace, name, resourceVersion}) + {managedFields: [

@@ -6,7 +6,7 @@ package v1alpha1
 import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 // ActionType is the type of a user action.
-// +kubebuilder:validation:Enum=Acknowledged;Completed;Cancelled;Snoozed;Reopened;Assigned;Rescheduled
+// +kubebuilder:validation:Enum=Acknowledged;Completed;Cancelled;Snoozed;Reopened;Assigned;Rescheduled;Edited
 type ActionType string
 
 // The types of user actions.
@@ -25,6 +25,8 @@ const (
 	ActionAssigned ActionType = "Assigned"
 	// ActionRescheduled means that the due time was set, changed or removed.
 	ActionRescheduled ActionType = "Rescheduled"
+	// ActionEdited means that the item was edited on the team board, or that its due time was confirmed.
+	ActionEdited ActionType = "Edited"
 )
 
 // LinkUser describes who used an answer link. It is not verified: anyone can enter any name, and a
@@ -104,7 +106,7 @@ type LastAction struct {
 
 // ActionRecord is a user action in the history of an item.
 type ActionRecord struct {
-	// type is Acknowledged, Completed, Cancelled, Snoozed, Reopened, Assigned or Rescheduled.
+	// type is Acknowledged, Completed, Cancelled, Snoozed, Reopened, Assigned, Rescheduled or Edited.
 	// +required
 	Type ActionType `json:"type,omitempty"`
 
@@ -119,10 +121,10 @@ type ActionRecord struct {
 	// +optional
 	LinkUser *LinkUser `json:"linkUser,omitempty"`
 
-	// note is the user's comment, truncated to 1024 bytes.
+	// note is the user's comment, truncated to 2102 characters.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
-	// +kubebuilder:validation:MaxLength=1024
+	// +kubebuilder:validation:MaxLength=2102
 	Note string `json:"note,omitempty"`
 
 	// time is when the action was taken, according to the user's client.
@@ -169,6 +171,13 @@ type ActionRecord struct {
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=256
 	PreviousTitle string `json:"previousTitle,omitempty"`
+
+	// missedBefore is the number of actions before this one that left spec.recentActions before the
+	// operator could record them.
+	// +optional
+	// +kubebuilder:validation:Minimum=1
+	// +kubebuilder:validation:Maximum=2147483647
+	MissedBefore int32 `json:"missedBefore,omitempty"`
 }
 
 // DeliveryRecord is the result of a notification in the history of an item.
@@ -250,6 +259,12 @@ type ObservedSpec struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=3
 	Recorded []ActionDigest `json:"recorded,omitempty"`
+
+	// actionNumber is the number of the last observed record in spec.recentActions.
+	// +optional
+	// +kubebuilder:validation:Minimum=1
+	// +kubebuilder:validation:Maximum=2147483647
+	ActionNumber int32 `json:"actionNumber,omitempty"`
 }
 
 // History contains the latest user actions and notifications of an item. It is best-effort: it is

@@ -494,6 +494,14 @@ type WorkItemSpec struct {
 	// +structType=atomic
 	LastAction *LastAction `json:"lastAction,omitempty"`
 
+	// recentActions lists the latest 16 actions that users took with the kubectl plugin or on a page,
+	// oldest first. The operator copies them to the history. Omit it from manifests in Git.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=16
+	// +kubebuilder:validation:XValidation:rule="[self.map(a, a.number)].all(l, l.isSorted() && l.all(n, l.indexOf(n) == l.lastIndexOf(n)))",message="recentActions must be in increasing order of number, without duplicates"
+	RecentActions []RecentAction `json:"recentActions,omitempty"`
+
 	// reminders lists up to 8 notifications to send before dueTime. If several reminders are due at
 	// once, only the latest is sent.
 	// +optional

@@ -20,7 +20,8 @@ type WorkItemTemplateMetadata struct {
 }
 
 // WorkItemTemplateSpec is the spec of generated WorkItems. It contains the fields of WorkItemSpec
-// except dueTime, renewal, rescheduled, state, completion, snoozedUntil, acknowledgement and lastAction.
+// except dueTime, renewal, rescheduled, state, completion, snoozedUntil, acknowledgement, lastAction and
+// recentActions.
 type WorkItemTemplateSpec struct {
 	// title is a one-line summary of the task. The maximum length is 256 characters.
 	// +optional

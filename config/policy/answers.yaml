@@ -76,7 +76,7 @@ spec:
     expression: "['assignee', 'description', 'links', 'priority', 'renewal', 'title']"
   - name: answers
     expression: >-
-      ['acknowledgement', 'completion', 'lastAction', 'rescheduled', 'snoozedUntil', 'state'] +
+      ['acknowledgement', 'completion', 'lastAction', 'recentActions', 'rescheduled', 'snoozedUntil', 'state'] +
       (variables.board ? ['assignee'] : [])
   - name: allowedFields
     expression: >-
@@ -118,6 +118,12 @@ spec:
       variables.spec.all(field, field in variables.allowedFields ||
       (field in variables.oldSpec && variables.spec[field] == variables.oldSpec[field])) &&
       variables.oldSpec.all(field, field in variables.allowedFields || field in variables.spec)
+  - name: records
+    expression: variables.spec.?recentActions.orValue([])
+  - name: oldRecords
+    expression: variables.oldSpec.?recentActions.orValue([])
+  - name: observedNumber
+    expression: variables.old.?status.?history.?observed.?actionNumber.orValue(0)
   validations:
   - expression: >-
       !variables.creates ||
@@ -130,8 +136,17 @@ spec:
     message: making this WorkItem editable on the board requires the workitem-editor role
   - expression: variables.creates || variables.changesOnlyAllowedFields
     message: >-
-      you can only change state, completion, acknowledgement, snoozedUntil, rescheduled and lastAction on this WorkItem;
-      changing other fields requires the workitem-editor role
+      you can only change state, completion, acknowledgement, snoozedUntil, rescheduled, lastAction and recentActions on this
+      WorkItem; changing other fields requires the workitem-editor role
+  # The schema keeps the numbers in order. A jump would look like lost actions, or leave no number for the next one.
+  - expression: >-
+      variables.records.all(r, r in variables.oldRecords || (variables.oldRecords.all(old, old.number < r.number) &&
+      (variables.records.exists(previous, previous.number + 1 == r.number) || variables.observedNumber + 1 == r.number))) &&
+      variables.oldRecords.all(old, old in variables.records ||
+      (variables.records.size() == 16 && old.number < variables.records[0].number))
+    message: >-
+      you can only append to spec.recentActions, and drop the oldest records from a full list; other changes require the
+      workitem-editor role
   - expression: >-
       variables.creates || object.spec.?rescheduled == oldObject.spec.?rescheduled || !has(object.spec.rescheduled) ||
       !['workitem.dev/schedule', 'workitem.dev/source'].exists(label, label in object.metadata.?labels.orValue({}))
@@ -162,8 +177,8 @@ spec:
   validationActions:
   - Deny
 ---
-# completion.by, acknowledgement.by and lastAction.by must match the authenticated user. Only updates are checked,
-# because a restored backup contains the names of other users.
+# completion.by, acknowledgement.by, lastAction.by and the by of each new record in recentActions must match the
+# authenticated user. Only updates are checked, because a restored backup contains the names of other users.
 #
 # The answer page sets by to "link:" followed by the provider that sent the link. It can acknowledge, snooze, complete
 # and renew items, and undo what a link did. It is identified like the operator in leases.yaml.
@@ -217,6 +232,10 @@ spec:
     expression: request.operation == 'UPDATE' && object.spec.?lastAction != oldObject.spec.?lastAction
   - name: rescheduled
     expression: request.operation == 'UPDATE' && object.spec.?rescheduled != oldObject.spec.?rescheduled
+  - name: newRecords
+    expression: >-
+      dyn(object.spec).?recentActions.orValue([])
+      .filter(r, request.operation == 'UPDATE' && !(r in dyn(oldObject.spec).?recentActions.orValue([])))
   - name: action
     expression: "variables.attributed ? object.spec.?lastAction.?type.orValue('') : ''"
   - name: zone
@@ -294,6 +313,17 @@ spec:
     message: spec.lastAction.by must be your own user name
     messageExpression: >-
       "spec.lastAction.by must be your own user name, " + request.userInfo.username
+  - expression: >-
+      variables.page || variables.newRecords.all(r,
+      (variables.board && r.?by.orValue('').startsWith(variables.userPrefix)) ||
+      r.?by.orValue(request.userInfo.username) == request.userInfo.username)
+    message: each new record in spec.recentActions must have your own user name
+    messageExpression: >-
+      "each new record in spec.recentActions must have your own user name, " + request.userInfo.username
+  - expression: >-
+      !variables.page || (variables.newRecords.size() <= 1 && variables.newRecords.all(r,
+      r.?by.orValue('').startsWith('link:') && r.type in ['Acknowledged', 'Completed', 'Snoozed', 'Reopened']))
+    message: the answer page can only add one record of its own actions to spec.recentActions; the by field must start with link
   - expression: >-
       !variables.board || ['workitem.dev/added-by', 'workitem.dev/edited-by'].all(key,
       object.metadata.?annotations[?key].orValue('').startsWith(variables.userPrefix) ||

@@ -550,6 +550,7 @@ spec:
                     - Reopened
                     - Assigned
                     - Rescheduled
+                    - Edited
                     type: string
                     x-kubernetes-validations:
                     - message: type must be Cancelled, Snoozed, Reopened, Assigned
@@ -651,6 +652,144 @@ spec:
                 - High
                 - Critical
                 type: string
+              recentActions:
+                description: |-
+                  recentActions lists the latest 16 actions that users took with the kubectl plugin or on a page,
+                  oldest first. The operator copies them to the history. Omit it from manifests in Git.
+                items:
+                  description: |-
+                    RecentAction is the record of a user action, which is written together with that action.
+                    Adding a record does not take the action.
+                  properties:
+                    assignee:
+                      description: assignee is the assignee after an Assigned action.
+                        It is omitted if the assignee was removed.
+                      maxLength: 253
+                      minLength: 1
+                      type: string
+                    by:
+                      description: by is the user who took the action. The maximum
+                        length is 253 characters.
+                      maxLength: 253
+                      minLength: 1
+                      type: string
+                      x-kubernetes-validations:
+                      - message: by must not contain control characters; remove them
+                        rule: '!self.matches(''[\\x00-\\x1f\\x7f-\\x{9f}]'')'
+                    completedDueTime:
+                      description: completedDueTime is the due time that a Completed
+                        action names, if that is not dueTime.
+                      maxLength: 64
+                      type: string
+                      x-kubernetes-validations:
+                      - message: completedDueTime must be a UTC time such as 2026-12-01T09:00:00Z,
+                          with whole seconds and a year from 1970 to 9999
+                        rule: self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z$')
+                          && timestamp(self) >= timestamp('1970-01-01T00:00:00Z')
+                    dueTime:
+                      description: dueTime is the item's due time before the action.
+                        It is omitted if the item had none.
+                      maxLength: 64
+                      type: string
+                      x-kubernetes-validations:
+                      - message: dueTime must be a UTC time such as 2026-12-01T09:00:00Z,
+                          with whole seconds and a year from 1970 to 9999
+                        rule: self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z$')
+                          && timestamp(self) >= timestamp('1970-01-01T00:00:00Z')
+                    linkUser:
+                      description: linkUser describes the user of an answer link.
+                        Only the answer page sets it.
+                      minProperties: 1
+                      properties:
+                        name:
+                          description: name is the name that the user entered. The
+                            maximum length is 100 characters.
+                          maxLength: 100
+                          minLength: 1
+                          type: string
+                        recipient:
+                          description: recipient is the address or channel to which
+                            the link was sent, if the history has it.
+                          maxLength: 320
+                          minLength: 1
+                          type: string
+                      type: object
+                    newDueTime:
+                      description: newDueTime is the item's due time after the action,
+                        if that has changed it.
+                      maxLength: 64
+                      type: string
+                      x-kubernetes-validations:
+                      - message: newDueTime must be a UTC time such as 2026-12-01T09:00:00Z,
+                          with whole seconds and a year from 1970 to 9999
+                        rule: self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z$')
+                          && timestamp(self) >= timestamp('1970-01-01T00:00:00Z')
+                    note:
+                      description: note is the user's comment, or what an edit has
+                        changed. The maximum length is 2102 characters.
+                      maxLength: 2102
+                      minLength: 1
+                      type: string
+                      x-kubernetes-validations:
+                      - message: note must not contain control characters other than
+                          tab, newline and carriage return; remove them
+                        rule: '!self.matches(''[\\x00-\\x08\\x0b\\x0c\\x0e-\\x1f\\x7f-\\x{9f}]'')'
+                    number:
+                      description: number counts the item's records, starting at 1.
+                      format: int32
+                      maximum: 2147483647
+                      minimum: 1
+                      type: integer
+                    submission:
+                      description: |-
+                        submission identifies the form that was submitted, so that a page recognizes it if it arrives
+                        again. The plugin omits it.
+                      maxLength: 64
+                      minLength: 1
+                      type: string
+                    time:
+                      description: time is when the user took the action.
+                      maxLength: 64
+                      type: string
+                      x-kubernetes-validations:
+                      - message: time must be a UTC time such as 2026-12-01T09:00:00Z,
+                          with whole seconds and a year from 1970 to 9999
+                        rule: self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z$')
+                          && timestamp(self) >= timestamp('1970-01-01T00:00:00Z')
+                    type:
+                      description: type is Acknowledged, Completed, Cancelled, Snoozed,
+                        Reopened, Assigned, Rescheduled or Edited.
+                      enum:
+                      - Acknowledged
+                      - Completed
+                      - Cancelled
+                      - Snoozed
+                      - Reopened
+                      - Assigned
+                      - Rescheduled
+                      - Edited
+                      type: string
+                    until:
+                      description: until is when a snooze or an acknowledgement ends.
+                      maxLength: 64
+                      type: string
+                      x-kubernetes-validations:
+                      - message: until must be a UTC time such as 2026-12-01T09:00:00Z,
+                          with whole seconds and a year from 1970 to 9999
+                        rule: self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z$')
+                          && timestamp(self) >= timestamp('1970-01-01T00:00:00Z')
+                  required:
+                  - number
+                  - type
+                  type: object
+                maxItems: 16
+                type: array
+                x-kubernetes-list-type: atomic
+                x-kubernetes-validations:
+                - message: recentActions must be in increasing order of number, without
+                    duplicates
+                  rule: '[self.map(a, a.number)].all(l, l.isSorted() && l.all(n, l.indexOf(n)
+                    == l.lastIndexOf(n)))'
               reminders:
                 description: |-
                   reminders lists up to 8 notifications to send before dueTime. If several reminders are due at
@@ -1154,6 +1293,14 @@ spec:
                               minLength: 1
                               type: string
                           type: object
+                        missedBefore:
+                          description: |-
+                            missedBefore is the number of actions before this one that left spec.recentActions before the
+                            operator could record them.
+                          format: int32
+                          maximum: 2147483647
+                          minimum: 1
+                          type: integer
                         newDueTime:
                           description: newDueTime is the deadline after a Rescheduled
                             action. It is omitted if the deadline was removed.
@@ -1164,9 +1311,9 @@ spec:
                             rule: self.getFullYear() >= 1970 && self.getFullYear()
                               <= 9999
                         note:
-                          description: note is the user's comment, truncated to 1024
-                            bytes.
-                          maxLength: 1024
+                          description: note is the user's comment, truncated to 2102
+                            characters.
+                          maxLength: 2102
                           minLength: 1
                           type: string
                         previousAssignee:
@@ -1204,7 +1351,7 @@ spec:
                               <= 9999
                         type:
                           description: type is Acknowledged, Completed, Cancelled,
-                            Snoozed, Reopened, Assigned or Rescheduled.
+                            Snoozed, Reopened, Assigned, Rescheduled or Edited.
                           enum:
                           - Acknowledged
                           - Completed
@@ -1213,6 +1360,7 @@ spec:
                           - Reopened
                           - Assigned
                           - Rescheduled
+                          - Edited
                           type: string
                         until:
                           description: until is when a snooze or an acknowledgement
@@ -1335,6 +1483,13 @@ spec:
                   observed:
                     description: observed is the operator's state for detecting actions.
                     properties:
+                      actionNumber:
+                        description: actionNumber is the number of the last observed
+                          record in spec.recentActions.
+                        format: int32
+                        maximum: 2147483647
+                        minimum: 1
+                        type: integer
                       dueTime:
                         description: dueTime is the last observed due time.
                         format: date-time
@@ -1455,6 +1610,7 @@ spec:
                       - Reopened
                       - Assigned
                       - Rescheduled
+                      - Edited
                       type: string
                     until:
                       description: until is the value of spec.snoozedUntil. It is

@@ -35,8 +35,15 @@ spec:
       role
   - expression: variables.creates || variables.changesOnlyAllowedFields
     message: you can only change state, completion, acknowledgement, snoozedUntil,
-      rescheduled and lastAction on this WorkItem; changing other fields requires
-      the workitem-editor role
+      rescheduled, lastAction and recentActions on this WorkItem; changing other fields
+      requires the workitem-editor role
+  - expression: variables.records.all(r, r in variables.oldRecords || (variables.oldRecords.all(old,
+      old.number < r.number) && (variables.records.exists(previous, previous.number
+      + 1 == r.number) || variables.observedNumber + 1 == r.number))) && variables.oldRecords.all(old,
+      old in variables.records || (variables.records.size() == 16 && old.number <
+      variables.records[0].number))
+    message: you can only append to spec.recentActions, and drop the oldest records
+      from a full list; other changes require the workitem-editor role
   - expression: variables.creates || object.spec.?rescheduled == oldObject.spec.?rescheduled
       || !has(object.spec.rescheduled) || !['workitem.dev/schedule', 'workitem.dev/source'].exists(label,
       label in object.metadata.?labels.orValue({}))
@@ -86,8 +93,9 @@ spec:
   - expression: '[''assignee'', ''description'', ''links'', ''priority'', ''renewal'',
       ''title'']'
     name: formFields
-  - expression: '[''acknowledgement'', ''completion'', ''lastAction'', ''rescheduled'',
-      ''snoozedUntil'', ''state''] + (variables.board ? [''assignee''] : [])'
+  - expression: '[''acknowledgement'', ''completion'', ''lastAction'', ''recentActions'',
+      ''rescheduled'', ''snoozedUntil'', ''state''] + (variables.board ? [''assignee'']
+      : [])'
     name: answers
   - expression: 'variables.creates ? variables.formFields + [''allDay'', ''dueTime'',
       ''escalations'', ''notify'', ''reminders'', ''repeatEvery'', ''timeZone''] :
@@ -127,6 +135,12 @@ spec:
       && variables.oldSpec.all(field, field in variables.allowedFields || field in
       variables.spec)
     name: changesOnlyAllowedFields
+  - expression: variables.spec.?recentActions.orValue([])
+    name: records
+  - expression: variables.oldSpec.?recentActions.orValue([])
+    name: oldRecords
+  - expression: variables.old.?status.?history.?observed.?actionNumber.orValue(0)
+    name: observedNumber
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
@@ -166,6 +180,17 @@ spec:
       || object.spec.?lastAction.?by.orValue(request.userInfo.username) == request.userInfo.username'
     message: spec.lastAction.by must be your own user name
     messageExpression: '"spec.lastAction.by must be your own user name, " + request.userInfo.username'
+  - expression: variables.page || variables.newRecords.all(r, (variables.board &&
+      r.?by.orValue('').startsWith(variables.userPrefix)) || r.?by.orValue(request.userInfo.username)
+      == request.userInfo.username)
+    message: each new record in spec.recentActions must have your own user name
+    messageExpression: '"each new record in spec.recentActions must have your own
+      user name, " + request.userInfo.username'
+  - expression: '!variables.page || (variables.newRecords.size() <= 1 && variables.newRecords.all(r,
+      r.?by.orValue('''').startsWith(''link:'') && r.type in [''Acknowledged'', ''Completed'',
+      ''Snoozed'', ''Reopened'']))'
+    message: the answer page can only add one record of its own actions to spec.recentActions;
+      the by field must start with link
   - expression: '!variables.board || [''workitem.dev/added-by'', ''workitem.dev/edited-by''].all(key,
       object.metadata.?annotations[?key].orValue('''').startsWith(variables.userPrefix)
       || object.metadata.?annotations[?key].orValue('''') == (request.operation ==
@@ -199,6 +224,9 @@ spec:
     name: attributed
   - expression: request.operation == 'UPDATE' && object.spec.?rescheduled != oldObject.spec.?rescheduled
     name: rescheduled
+  - expression: dyn(object.spec).?recentActions.orValue([]) .filter(r, request.operation
+      == 'UPDATE' && !(r in dyn(oldObject.spec).?recentActions.orValue([])))
+    name: newRecords
   - expression: 'variables.attributed ? object.spec.?lastAction.?type.orValue('''')
       : '''''
     name: action

@@ -25,6 +25,8 @@ type Request struct {
 	// only check that the item has had it.
 	SeenDue *metav1.Time
 	Note    string
+	// Submission identifies the form that the actor submitted, if any; see HasSubmission.
+	Submission string
 	// Time is the current time in the actor's time zone.
 	Time time.Time
 }
@@ -90,6 +92,7 @@ func Apply(item *v1alpha1.WorkItem, request Request) Result {
 			c.result.Warnings = append(c.result.Warnings, Warning{Kind: UnknownZone, Zone: zone.Name})
 		}
 	}
+	c.record()
 	c.result.Spec = &c.item.Spec
 	return c.result
 }

@@ -59,7 +59,7 @@ func (a Undo) apply(c *change) Refusal {
 		return NotPermitted // The admission policy lets a link return only to the completed due time.
 	}
 	undo(c, a.What)
-	// The admission policy does not let a link record a release in spec.lastAction. The acknowledgement's end shows it.
+	// The admission policy does not let a link record a release in spec.lastAction.
 	if a.What != history.UndoneAcknowledgement || !isLink(c.Actor) {
 		c.attribute(v1alpha1.ActionReopened)
 	}

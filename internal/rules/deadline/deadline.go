@@ -134,7 +134,7 @@ func (d Deadline) IsSnoozedPastDue() bool { return d.Due.Before(d.SnoozeEnd) }
 // showing who did what. To find a state, use the fields of Deadline.
 func LastCompletion(item *v1alpha1.WorkItem) *v1alpha1.Completion { return item.ResolvedCompletion() }
 
-// CompletionDigest identifies the item's latest completion, which must exist.
+// CompletionDigest identifies the item's latest completion, or the lack of one.
 func CompletionDigest(item *v1alpha1.WorkItem) v1alpha1.ActionDigest {
 	return v1alpha1.DigestOf(item.Spec.Completion)
 }

@@ -36,7 +36,7 @@ func (r *Recorded) Add(action *v1alpha1.ActionRecord) {
 		if r.IsCompleted(action.DueTime) {
 			r.Completion = nil
 		}
-	case v1alpha1.ActionAcknowledged, v1alpha1.ActionSnoozed, v1alpha1.ActionCancelled, v1alpha1.ActionAssigned:
+	case v1alpha1.ActionAcknowledged, v1alpha1.ActionSnoozed, v1alpha1.ActionCancelled, v1alpha1.ActionAssigned, v1alpha1.ActionEdited:
 	}
 }
 

@@ -16,9 +16,6 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
-// maxNoteBytes bounds the size of the status. The spec has the complete note of the latest actions.
-const maxNoteBytes = 1024
-
 // declaration is an action that spec.acknowledgement, spec.completion or spec.lastAction describes. Unlike a bare change
 // of the spec, it can name the user and have a note.
 type declaration struct {
@@ -29,44 +26,54 @@ type declaration struct {
 	isApplied bool
 }
 
-// recordActions adds the user actions since the last status write to a history. It finds them by comparing the spec with
-// h.Observed, and then updates h.Observed for the next comparison.
+// recordActions adds the user actions since the last status write to a history, and then updates h.Observed for the next one.
+// The plugin and the pages record theirs in spec.recentActions. All others are found by comparing the spec with h.Observed.
 func recordActions(h *v1alpha1.History, item *v1alpha1.WorkItem, now time.Time) {
 	// The snooze is read from the spec, because no user acts when it lapses or applies again.
 	nextObserved := v1alpha1.ObservedSpec{
 		DueTime: item.CurrentDueTime(), SnoozedUntil: deadline.RequestedSnoozeEnd(item), Title: item.Spec.Title,
+		ActionNumber: item.Spec.LastActionNumber(),
 	}
-	// First add the declarations: the actions that spec.acknowledgement, spec.completion and spec.lastAction describe.
-	var added []v1alpha1.ActionRecord
-	for _, declared := range listDeclarations(item, &h.Observed) {
+	known := newKnownState(item, &h.Observed)
+	copied := copyRecent(h, item, known)
+
+	// Then add the declarations: the actions that spec.acknowledgement, spec.completion and spec.lastAction describe.
+	var others []v1alpha1.ActionRecord
+	for _, declared := range listDeclarations(item, known.due) {
 		// A declaration is marked as observed even if it has not taken effect. If it stays in the spec, a later change is
 		// then not attributed to its user.
 		nextObserved.Recorded = append(nextObserved.Recorded, declared.id)
 		wasObserved := slices.Contains(h.Observed.Recorded, declared.id)
-		if wasObserved || !declared.isApplied {
+		if wasObserved || !declared.isApplied || isCopiedIn(copied, &declared.action) {
 			continue
 		}
 		if recorded := findChangedAcknowledgement(h, &declared.action); recorded != nil {
 			recorded.Until = declared.action.Until // The user has only shortened or extended an acknowledgement.
 			continue
 		}
-		added = append(added, splitReassignment(declared.action, item)...)
+		others = append(others, splitReassignment(declared.action, item)...)
 	}
-	if deadline.RequestedSnoozeEnd(item) == nil && slices.ContainsFunc(added, canEndSnooze) {
-		h.Observed.SnoozedUntil = nil // The snooze has ended as part of that action, and no one has reopened the item.
+	if deadline.RequestedSnoozeEnd(item) == nil && slices.ContainsFunc(others, canEndSnooze) {
+		known.snoozedUntil = nil // The snooze has ended as part of that action, and no one has reopened the item.
 	}
 	// Then add the changes that no new declaration describes, such as a due time edited in a manifest. Their user is
 	// unknown.
-	for _, change := range listChanges(item, &h.Observed, now) {
-		isDeclared := slices.ContainsFunc(added, func(action v1alpha1.ActionRecord) bool { return describes(&action, &change) })
+	for _, change := range listChanges(item, known, now) {
+		isDeclared := slices.ContainsFunc(others, func(action v1alpha1.ActionRecord) bool { return describes(&action, &change) })
 		if !isDeclared {
-			added = append(added, change)
+			others = append(others, change)
 		}
 	}
-	if move := findReturnToCancelled(h, added); move != nil && item.Spec.State == v1alpha1.StateActive {
-		// For example, a user has rescheduled the item, which removes the lapsed cancellation.
-		added = append(added, v1alpha1.ActionRecord{Type: v1alpha1.ActionReopened, By: move.By, Time: move.Time, DueTime: move.NewDueTime})
+	if item.Spec.State == v1alpha1.StateActive {
+		others = append(others, listImpliedReopening(slices.Concat(h.Actions, copied), others)...)
 	}
+	for i := range others {
+		if others[i].Type == v1alpha1.ActionAssigned {
+			others[i].PreviousAssignee = known.assignee
+		}
+	}
+
+	added := merge(copied, others, now)
 	if h.Observed.Title != item.Spec.Title {
 		for i := range h.Actions {
 			keepTitle(&h.Actions[i], h.Observed.Title)
@@ -77,8 +84,20 @@ func recordActions(h *v1alpha1.History, item *v1alpha1.WorkItem, now time.Time) 
 			}
 		}
 	}
-	appendActions(h, added, item, now)
+	appendActions(h, added, now)
 	h.Observed = nextObserved
+}
+
+// merge orders new records. The copied ones keep their order, whatever their users' clocks showed.
+func merge(copied, others []v1alpha1.ActionRecord, now time.Time) []v1alpha1.ActionRecord {
+	timeOf := func(action v1alpha1.ActionRecord) time.Time { return cmp.Or(action.Time, apiutil.Timestamp(now)).Time }
+	slices.SortStableFunc(others, func(a, b v1alpha1.ActionRecord) int { return timeOf(a).Compare(timeOf(b)) })
+	first := slices.IndexFunc(copied, func(action v1alpha1.ActionRecord) bool { return action.Time != nil })
+	older := 0
+	for first >= 0 && older < len(others) && others[older].Time.Before(copied[first].Time) {
+		older++
+	}
+	return slices.Insert(others, older, copied...)
 }
 
 // keepTitle stores a replaced title with an action that ends a deadline. The status of most items, whose title never changes,
@@ -87,19 +106,21 @@ func keepTitle(action *v1alpha1.ActionRecord, title string) {
 	switch action.Type {
 	case v1alpha1.ActionCompleted, v1alpha1.ActionCancelled, v1alpha1.ActionRescheduled:
 		action.PreviousTitle = cmp.Or(action.PreviousTitle, title)
-	case v1alpha1.ActionAcknowledged, v1alpha1.ActionSnoozed, v1alpha1.ActionReopened, v1alpha1.ActionAssigned:
+	case v1alpha1.ActionAcknowledged, v1alpha1.ActionSnoozed, v1alpha1.ActionReopened, v1alpha1.ActionAssigned, v1alpha1.ActionEdited:
 	}
 }
 
-// findReturnToCancelled returns the added action that moves an item back to a due time whose cancellation still stands, or nil.
-func findReturnToCancelled(h *v1alpha1.History, added []v1alpha1.ActionRecord) *v1alpha1.ActionRecord {
+// listImpliedReopening returns a Reopened record if an added action moves an item back to a due time whose cancellation still
+// stands. For example, a user has rescheduled the item, which removes the lapsed cancellation.
+func listImpliedReopening(earlier, added []v1alpha1.ActionRecord) []v1alpha1.ActionRecord {
 	i := slices.IndexFunc(added, func(action v1alpha1.ActionRecord) bool { return action.Type == v1alpha1.ActionRescheduled })
 	if i < 0 {
 		return nil
 	}
-	for _, action := range slices.Backward(slices.Concat(h.Actions, added)) {
-		if action.Type == v1alpha1.ActionCancelled && action.DueTime.Equal(added[i].NewDueTime) {
-			return &added[i]
+	move := &added[i]
+	for _, action := range slices.Backward(slices.Concat(earlier, added)) {
+		if action.Type == v1alpha1.ActionCancelled && action.DueTime.Equal(move.NewDueTime) {
+			return []v1alpha1.ActionRecord{{Type: v1alpha1.ActionReopened, By: move.By, Time: move.Time, DueTime: move.NewDueTime}}
 		}
 		if action.Type == v1alpha1.ActionReopened || action.Type == v1alpha1.ActionCompleted {
 			break
@@ -112,40 +133,16 @@ func canEndSnooze(action v1alpha1.ActionRecord) bool {
 	return action.Type == v1alpha1.ActionRescheduled || action.Type == v1alpha1.ActionAssigned
 }
 
-// splitReassignment returns two records for a rescheduling that also names a new assignee, and otherwise only the action. The
-// board's form can change both at once, and spec.lastAction has only one type.
-func splitReassignment(action v1alpha1.ActionRecord, item *v1alpha1.WorkItem) []v1alpha1.ActionRecord {
-	namesAssignee := action.Type == v1alpha1.ActionRescheduled && action.Assignee != ""
-	isNewAssignee := action.Assignee == item.Spec.Assignee && action.Assignee != item.Status.Assignee
-	if !namesAssignee || !isNewAssignee {
-		return []v1alpha1.ActionRecord{action}
-	}
-	assigned := v1alpha1.ActionRecord{
-		Type: v1alpha1.ActionAssigned, By: action.By, Time: action.Time, DueTime: action.NewDueTime, Assignee: action.Assignee,
-	}
-	action.Assignee = ""
-	return []v1alpha1.ActionRecord{action, assigned}
-}
-
-// appendActions fills in the remaining fields of new actions, and appends them to a history, oldest first. If the history
-// then exceeds MaxActions, its oldest actions are dropped.
-func appendActions(h *v1alpha1.History, actions []v1alpha1.ActionRecord, item *v1alpha1.WorkItem, now time.Time) {
-	for i := range actions {
-		action := &actions[i]
+// appendActions fills in the remaining fields of new actions, and appends them to a history. If the history then exceeds
+// MaxActions, its oldest actions are dropped.
+func appendActions(h *v1alpha1.History, actions []v1alpha1.ActionRecord, now time.Time) {
+	for _, action := range actions {
 		action.RecordedTime = apiutil.Timestamp(now)
-		action.Note = apiutil.ShortenBytes(action.Note, maxNoteBytes)
-		if action.Type == v1alpha1.ActionAssigned && hasObservedAssignee(item) {
-			action.PreviousAssignee = new(item.Status.Assignee) // The status still has the assignee from before the edit.
-		}
+		action.Note = apiutil.Shorten(action.Note, v1alpha1.MaxRecordedNoteLength)
+		h.Actions = append(h.Actions, action)
 	}
-	slices.SortStableFunc(actions, func(a, b v1alpha1.ActionRecord) int { return TimeOf(&a).Compare(TimeOf(&b).Time) })
-	h.Actions = append(h.Actions, actions...)
 	h.Actions = keepLatest(h.Actions, MaxActions, &h.DroppedActions)
 }
-
-// hasObservedAssignee reports whether status.assignee is meaningful. A status without a UID is new, or comes from a version
-// that did not store the assignee.
-func hasObservedAssignee(item *v1alpha1.WorkItem) bool { return item.Status.UID != "" }
 
 // findChangedAcknowledgement returns the recorded acknowledgement that has the same time, user and note as an action, but
 // another Until. It returns nil if there is none. Such an action only shortens or extends the recorded acknowledgement,
@@ -157,7 +154,7 @@ func findChangedAcknowledgement(h *v1alpha1.History, action *v1alpha1.ActionReco
 	if action.Time == nil {
 		return nil // Without a time, two acknowledgements of one user cannot be distinguished.
 	}
-	note := apiutil.ShortenBytes(action.Note, maxNoteBytes) // Recorded notes are shortened in the same way.
+	note := apiutil.Shorten(action.Note, v1alpha1.MaxRecordedNoteLength) // Recorded notes are shortened in the same way.
 	for i := range h.Actions {
 		recorded := &h.Actions[i]
 		if recorded.Type != action.Type || !recorded.Time.Equal(action.Time) {
@@ -180,7 +177,7 @@ func describes(declared, change *v1alpha1.ActionRecord) bool {
 
 // listDeclarations returns the actions that spec.acknowledgement, spec.completion and spec.lastAction describe, including
 // those that the history already has.
-func listDeclarations(item *v1alpha1.WorkItem, observed *v1alpha1.ObservedSpec) []declaration {
+func listDeclarations(item *v1alpha1.WorkItem, knownDue *metav1.Time) []declaration {
 	spec := &item.Spec
 	due := item.CurrentDueTime()
 	var declarations []declaration
@@ -203,15 +200,15 @@ func listDeclarations(item *v1alpha1.WorkItem, observed *v1alpha1.ObservedSpec) 
 		declarations = append(declarations, declaration{id: deadline.CompletionDigest(item), isApplied: isApplied, action: record})
 	}
 	if spec.LastAction != nil {
-		declarations = append(declarations, declareLastAction(item, observed))
+		declarations = append(declarations, declareLastAction(item, knownDue))
 	}
 	return declarations
 }
 
 // declareLastAction returns the declaration for spec.lastAction. That field has no effect itself, and only describes an
 // edit of other fields. The action therefore counts as applied only if the spec shows the edit: Cancelled, for example,
-// requires that spec.state is Cancelled. observed has the due time as of the last status write.
-func declareLastAction(item *v1alpha1.WorkItem, observed *v1alpha1.ObservedSpec) declaration {
+// requires that spec.state is Cancelled. knownDue is the last due time in the history.
+func declareLastAction(item *v1alpha1.WorkItem, knownDue *metav1.Time) declaration {
 	spec := &item.Spec
 	last := spec.LastAction
 	current := deadline.Of(item)
@@ -234,44 +231,41 @@ func declareLastAction(item *v1alpha1.WorkItem, observed *v1alpha1.ObservedSpec)
 	case v1alpha1.ActionRescheduled:
 		// The item must have the due time that lastAction names, and must have just moved to it. Otherwise, an edit of only
 		// the note in lastAction would be recorded as a move from a date to the same date.
-		isApplied = last.DueTime.Equal(due) && !due.Equal(observed.DueTime)
+		isApplied = last.DueTime.Equal(due) && !due.Equal(knownDue)
 		// The record has the old due time in DueTime and the new one in NewDueTime. lastAction has only the new one.
-		record.DueTime = observed.DueTime
+		record.DueTime = knownDue
 		record.NewDueTime = due
-	case v1alpha1.ActionAcknowledged, v1alpha1.ActionCompleted:
-		// listDeclarations reads these from spec.acknowledgement and spec.completion instead.
+	case v1alpha1.ActionAcknowledged, v1alpha1.ActionCompleted, v1alpha1.ActionEdited: // spec.lastAction cannot have these types.
 	}
 	return declaration{id: v1alpha1.DigestOf(last), isApplied: isApplied, action: record}
 }
 
-// listChanges returns a record, without a user, for each difference between the spec and what the operator last observed.
-func listChanges(item *v1alpha1.WorkItem, observed *v1alpha1.ObservedSpec, now time.Time) []v1alpha1.ActionRecord {
+// listChanges returns a record, without a user, for each difference between the spec and what the history describes.
+func listChanges(item *v1alpha1.WorkItem, known *knownState, now time.Time) []v1alpha1.ActionRecord {
 	spec := &item.Spec
 	due := item.CurrentDueTime()
 	var changes []v1alpha1.ActionRecord
-	if !due.Equal(observed.DueTime) {
-		changes = append(changes, v1alpha1.ActionRecord{
-			Type: v1alpha1.ActionRescheduled, DueTime: observed.DueTime, NewDueTime: due,
-		})
+	if !due.Equal(known.due) {
+		changes = append(changes, v1alpha1.ActionRecord{Type: v1alpha1.ActionRescheduled, DueTime: known.due, NewDueTime: due})
 	}
-	if hasObservedAssignee(item) && spec.Assignee != item.Status.Assignee {
+	if known.assignee != nil && spec.Assignee != *known.assignee {
 		changes = append(changes, v1alpha1.ActionRecord{Type: v1alpha1.ActionAssigned, DueTime: due, Assignee: spec.Assignee})
 	}
-	if actionType := findStateChange(item, observed.SnoozedUntil, now); actionType != "" {
+	if actionType := findStateChange(item, known, now); actionType != "" {
 		changes = append(changes, v1alpha1.ActionRecord{Type: actionType, DueTime: deadline.FindFinishedDueTime(item, now)})
 	}
-	if until := deadline.RequestedSnoozeEnd(item); until != nil && !until.Equal(observed.SnoozedUntil) {
+	if until := deadline.RequestedSnoozeEnd(item); until != nil && !until.Equal(known.snoozedUntil) {
 		changes = append(changes, v1alpha1.ActionRecord{Type: v1alpha1.ActionSnoozed, DueTime: due, Until: until})
 	}
 	return changes
 }
 
-// findStateChange returns Completed, Cancelled or Reopened, or "" if the item's state is unchanged. The previous state is
-// read from status.phase, which does not show the edit yet. Removing a snooze before it ends counts as Reopened.
-func findStateChange(item *v1alpha1.WorkItem, wasSnoozedUntil *metav1.Time, now time.Time) v1alpha1.ActionType {
+// findStateChange returns Completed, Cancelled or Reopened, or "" if the item's state is unchanged. Removing a snooze before it
+// ends counts as Reopened.
+func findStateChange(item *v1alpha1.WorkItem, known *knownState, now time.Time) v1alpha1.ActionType {
 	state := item.Wanted() // Unlike spec.state, this is Active if the completion was for an earlier due time.
-	wasCompleted := item.Status.Phase == v1alpha1.PhaseCompleted
-	wasCancelled := item.Status.Phase == v1alpha1.PhaseCancelled
+	wasCompleted := known.phase == v1alpha1.PhaseCompleted
+	wasCancelled := known.phase == v1alpha1.PhaseCancelled
 	if state == v1alpha1.StateCompleted && !wasCompleted {
 		return v1alpha1.ActionCompleted
 	}
@@ -283,7 +277,7 @@ func findStateChange(item *v1alpha1.WorkItem, wasSnoozedUntil *metav1.Time, now 
 		// Completed, and that is not a reopening.
 		return ""
 	}
-	isSnoozeRemoved := deadline.RequestedSnoozeEnd(item) == nil && apiutil.TimeOf(wasSnoozedUntil).After(now)
+	isSnoozeRemoved := deadline.RequestedSnoozeEnd(item) == nil && apiutil.TimeOf(known.snoozedUntil).After(now)
 	if wasCompleted || wasCancelled || isSnoozeRemoved {
 		return v1alpha1.ActionReopened
 	}

@@ -41,3 +41,12 @@ func isSameAction(a, b v1alpha1.ActionRecord) bool {
 	a.PreviousTitle = b.PreviousTitle
 	return equality.Semantic.DeepEqual(a, b)
 }
+
+// WasMovedBack reports whether a move among actions was recorded together with others that returned the item to its due time.
+// For example, a user has renewed the item and undone that while no controller was running.
+func WasMovedBack(actions []v1alpha1.ActionRecord, move *v1alpha1.ActionRecord) bool {
+	moves := slices.DeleteFunc(slices.Clone(actions), func(action v1alpha1.ActionRecord) bool {
+		return action.Type != v1alpha1.ActionRescheduled || !action.RecordedTime.Equal(move.RecordedTime)
+	})
+	return moves[0].DueTime.Equal(moves[len(moves)-1].NewDueTime)
+}

@@ -3,8 +3,9 @@
 
 // Package history maintains the bounded record of an item's user actions and notifications.
 //
-// No notification depends on these records, and they never cause a write: they are updated only when the status is written
-// for another reason. History.Observed is updated with them, and deadline.Classify compares the spec with it.
+// The records never cause a write: they are updated only when the status is written for another reason. The rules read them to
+// learn how an item got its due time.
+// History.Observed is updated with them, and deadline.Classify compares the spec with it.
 package history
 
 import (
@@ -32,6 +33,9 @@ func Of(item *v1alpha1.WorkItem, now time.Time) *v1alpha1.History {
 	h := item.Status.History.DeepCopy()
 	if h == nil {
 		h = &v1alpha1.History{StartTime: apiutil.Timestamp(now), Observed: v1alpha1.ObservedSpec{DueTime: item.CurrentDueTime()}}
+		if recent := item.Spec.RecentActions; len(recent) > 0 {
+			h.Observed.DueTime = recent[0].DueTime // For example, the item was restored without its status.
+		}
 		// Mark an expired snooze as already observed. recordActions would otherwise record it as a new snooze.
 		if until := deadline.RequestedSnoozeEnd(item); apiutil.TimeOf(until).Before(now) {
 			h.Observed.SnoozedUntil = until

@@ -271,7 +271,7 @@ func TestHistoryIsBounded(t *testing.T) {
 		t.Errorf("actions, dropped, deliveries, dropped (-want +got):\n%s", diff)
 	}
 	last := h.Actions[len(h.Actions)-1]
-	if !last.Time.Time.Equal(f.now) || len(last.Note) > 1024 || !utf8.ValidString(last.Note) || !strings.HasSuffix(last.Note, "🔥…") {
+	if !last.Time.Time.Equal(f.now) || utf8.RuneCountInString(last.Note) != v1alpha1.MaxRecordedNoteLength || !utf8.ValidString(last.Note) || !strings.HasSuffix(last.Note, "🔥…") {
 		t.Errorf("got %+v, want the latest completion with a truncated note", last)
 	}
 }

@@ -15,7 +15,7 @@ import (
 )
 
 // The formats up to f88c4f5c have no status.movedActions, so only their history shows that an action silences another deadline.
-// The functions in this file find such actions, and ignore those that the field lists.
+// The next functions find such actions, and ignore those that the field lists.
 
 // FindMoveAfterFinishing reports whether a completed or cancelled item has a due time that its user never saw, and that sends
 // no notification. finishedDue is the due time for which the item was finished, or nil if it had none.
@@ -131,4 +131,51 @@ func movesSinceSnooze(item *v1alpha1.WorkItem, now time.Time) (seen *metav1.Time
 		seen = last.DueTime
 	}
 	return seen, moveTimes
+}
+
+// The formats up to f88c4f5c have no spec.recentActions. If a163f13e leads during a rollout, it records the actions of new pages
+// from the other fields, and drops observed.actionNumber. A history also lacks that number until it gets its first record.
+
+// findObservedNumber returns the number of the last record in spec.recentActions that the stored history accounts for, or 0.
+func findObservedNumber(item *v1alpha1.WorkItem) int32 {
+	h := item.Status.History
+	if h == nil {
+		return 0
+	}
+	if h.Observed.ActionNumber > 0 || len(h.Actions) == 0 {
+		return h.Observed.ActionNumber
+	}
+	lastRecorded := h.Actions[len(h.Actions)-1].RecordedTime
+	for _, recent := range slices.Backward(item.Spec.RecentActions) {
+		// Copying an older action now would undo, in the history, what has happened since.
+		if hasRecord(h.Actions, recent.Type, recent.By, recent.Time) || recent.Time.Before(lastRecorded) {
+			return recent.Number
+		}
+	}
+	return 0
+}
+
+// isSkippedEdit reports whether findObservedNumber has passed over an edit, which no other field shows. Its place in the history
+// does not matter.
+func isSkippedEdit(h *v1alpha1.History, recent *v1alpha1.RecentAction) bool {
+	if recent.Type != v1alpha1.ActionEdited || h == nil || h.Observed.ActionNumber > 0 {
+		return false
+	}
+	mayBeDropped := h.DroppedActions > 0 && len(h.Actions) > 0 && recent.Time.Before(h.Actions[0].RecordedTime)
+	return !mayBeDropped && !hasRecord(h.Actions, recent.Type, recent.By, recent.Time)
+}
+
+// splitReassignment returns two records for a rescheduling that also names a new assignee, and otherwise only the action. The
+// board of a163f13e changes both at once, and spec.lastAction has only one type.
+func splitReassignment(action v1alpha1.ActionRecord, item *v1alpha1.WorkItem) []v1alpha1.ActionRecord {
+	namesAssignee := action.Type == v1alpha1.ActionRescheduled && action.Assignee != ""
+	isNewAssignee := action.Assignee == item.Spec.Assignee && action.Assignee != item.Status.Assignee
+	if !namesAssignee || !isNewAssignee {
+		return []v1alpha1.ActionRecord{action}
+	}
+	assigned := v1alpha1.ActionRecord{
+		Type: v1alpha1.ActionAssigned, By: action.By, Time: action.Time, DueTime: action.NewDueTime, Assignee: action.Assignee,
+	}
+	action.Assignee = ""
+	return []v1alpha1.ActionRecord{action, assigned}
 }

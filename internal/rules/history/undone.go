@@ -92,7 +92,7 @@ func (s *undoable) apply(action *v1alpha1.ActionRecord) {
 		if isHandover && onlyPausedReminders {
 			s.snoozeEnd = nil // See action.Assign.
 		}
-	case v1alpha1.ActionReopened:
+	case v1alpha1.ActionReopened, v1alpha1.ActionEdited:
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
+	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
@@ -142,12 +143,12 @@ func (t ticket) hasNewDate(f Facts, d Decision) bool { return d.Edit.HasMoved ||
 // hasMissedMove reports whether the due time has moved since an open ticket's last comment. For example, the provider was
 // missing at the time of the move.
 func (t ticket) hasMissedMove(f Facts) bool {
-	history := f.Item.Status.History
-	if history == nil || t.findState(f) != ticketOpen {
+	h := f.Item.Status.History
+	if h == nil || t.findState(f) != ticketOpen {
 		return false
 	}
-	return slices.ContainsFunc(history.Actions, func(action v1alpha1.ActionRecord) bool {
-		if action.Type != v1alpha1.ActionRescheduled || t.isAnnounced(f, &action) {
+	return slices.ContainsFunc(h.Actions, func(action v1alpha1.ActionRecord) bool {
+		if action.Type != v1alpha1.ActionRescheduled || t.isAnnounced(f, &action) || history.WasMovedBack(h.Actions, &action) {
 			return false
 		}
 		// If another replica's clock is ahead, a new update would seem to precede the move too, and be added again and again.

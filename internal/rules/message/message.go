@@ -268,7 +268,8 @@ func isRecordedWithHandover(item *v1alpha1.WorkItem, notification *v1alpha1.Inte
 	}
 	return slices.ContainsFunc(item.Status.History.Actions, func(action v1alpha1.ActionRecord) bool {
 		isHandover := action.Type == v1alpha1.ActionAssigned && action.Assignee == item.Spec.Assignee
-		return isHandover && action.RecordedTime.Equal(notification.TransitionTime)
+		isFromBackup := action.Time.Before(&item.CreationTimestamp)
+		return isHandover && !isFromBackup && action.RecordedTime.Equal(notification.TransitionTime)
 	})
 }
 

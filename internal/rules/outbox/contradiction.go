@@ -96,5 +96,5 @@ func isMoveToEarlierTime(action v1alpha1.ActionRecord) bool {
 }
 
 func canChangeSnooze(action v1alpha1.ActionRecord) bool {
-	return action.Type != v1alpha1.ActionAcknowledged && action.Type != v1alpha1.ActionAssigned
+	return action.Type != v1alpha1.ActionAcknowledged && action.Type != v1alpha1.ActionAssigned && action.Type != v1alpha1.ActionEdited
 }

@@ -51,6 +51,9 @@ func trimHistory(item *v1alpha1.WorkItem) {
 	if meta.IsStatusConditionTrue(item.Status.Conditions, v1alpha1.ConditionDegraded) {
 		return
 	}
+	if item.Status.ObservedGeneration != item.Generation {
+		return // The records show how long an action has waited for the operator.
+	}
 	hasFailure := slices.ContainsFunc(item.Status.Notifications, func(in v1alpha1.Intent) bool {
 		return in.Phase == v1alpha1.NotificationDeadLettered || in.Phase == v1alpha1.NotificationHeld
 	})
@@ -58,4 +61,5 @@ func trimHistory(item *v1alpha1.WorkItem) {
 		return
 	}
 	item.Status.History = nil
+	item.Spec.RecentActions = nil
 }

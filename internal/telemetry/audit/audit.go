@@ -122,15 +122,15 @@ func (l *Log) recordHistory(
 	stored := cmp.Or(item.Status.History, &v1alpha1.History{})
 	actions, deliveries := history.Diff(stored, cmp.Or(next, stored))
 	var entries []line
-	for _, a := range actions {
+	for i, a := range actions {
 		entry := line{Action: &a, Tickets: listTickets(&item.Status, item.Status.Deadline)}
 		if a.Type == v1alpha1.ActionReopened {
-			entry.Undone = findLastUndone(next.Actions) // One update adds at most one such action.
+			entry.Undone = history.FindUndone(next.Actions, len(next.Actions)-len(actions)+i) // It is new, so all after it are too.
 		}
 		entries = append(entries, entry)
 	}
 	var err error
-	for _, entry := range mergeRenewal(item, entries) {
+	for _, entry := range mergeRenewals(item, entries) {
 		// The ID omits recordedTime, which changes if the status write is retried. It includes the length of the stored
 		// history, so that an equal action at a later time gets another ID.
 		content := *entry.Action
@@ -151,34 +151,36 @@ func (l *Log) recordHistory(
 	return err
 }
 
-// mergeRenewal gives a renewal, or the undo of one, a single line. The history has a second record for the new due time,
+// mergeRenewals gives a renewal, or the undo of one, a single line. The history has a second record for the new due time,
 // which names no user and so looks like an edit of the manifest.
-func mergeRenewal(item *v1alpha1.WorkItem, entries []line) []line {
-	index := slices.IndexFunc(entries, func(entry line) bool { return entry.Action.Type == v1alpha1.ActionRescheduled })
-	if index < 0 {
-		return entries
-	}
-	move := entries[index].Action
-	if move.By != "" {
-		return entries
-	}
-	for i := range entries {
-		if isCauseOfMove(item, &entries[i], move) {
-			entries[i].NewDueTime = move.NewDueTime
-			return slices.Delete(entries, index, index+1)
+func mergeRenewals(item *v1alpha1.WorkItem, entries []line) []line {
+	isMerged := map[*v1alpha1.ActionRecord]bool{}
+	for _, entry := range entries {
+		move := entry.Action
+		if move.Type != v1alpha1.ActionRescheduled || move.By != "" {
+			continue
+		}
+		cause := slices.IndexFunc(entries, func(other line) bool { return other.NewDueTime == nil && isCauseOfMove(item, &other, move) })
+		if cause >= 0 {
+			entries[cause].NewDueTime = move.NewDueTime
+			isMerged[move] = true
 		}
 	}
-	return entries
+	return slices.DeleteFunc(entries, func(entry line) bool { return isMerged[entry.Action] })
 }
 
 func isCauseOfMove(item *v1alpha1.WorkItem, entry *line, move *v1alpha1.ActionRecord) bool {
+	action := entry.Action
 	if entry.Undone == history.UndoneRenewal {
-		return entry.Action.DueTime.Equal(move.NewDueTime)
+		return action.DueTime.Equal(move.NewDueTime)
 	}
-	if entry.Action.Type != v1alpha1.ActionCompleted || !entry.Action.DueTime.Equal(move.DueTime) {
+	if action.Type != v1alpha1.ActionCompleted || !action.DueTime.Equal(move.DueTime) {
 		return false
 	}
-	return deadline.Of(item).Origin == deadline.Renewed // Otherwise a manifest has set the next due time.
+	isRecordedRenewal := slices.ContainsFunc(item.Spec.RecentActions, func(recent v1alpha1.RecentAction) bool {
+		return recent.Type == action.Type && recent.Time.Equal(action.Time) && move.NewDueTime != nil && recent.NewDueTime.Equal(move.NewDueTime)
+	})
+	return isRecordedRenewal || deadline.Of(item).Origin == deadline.Renewed // Otherwise a manifest has set the next due time.
 }
 
 // RecordDecision writes a manual decision on an outbox. Call it before the outbox's status is written. item may be nil.
@@ -194,16 +196,6 @@ func (l *Log) RecordDecision(item *v1alpha1.WorkItem, ob *v1alpha1.NotificationO
 	}
 	// The previous decision distinguishes two replays with the same user and reason.
 	return l.write(item, entry, now, ob.UID, ob.Status.Decision, requested)
-}
-
-// findLastUndone returns what the last Reopened action undid.
-func findLastUndone(actions []v1alpha1.ActionRecord) history.Undone {
-	for i, a := range slices.Backward(actions) {
-		if a.Type == v1alpha1.ActionReopened {
-			return history.FindUndone(actions, i)
-		}
-	}
-	return history.UndoneUnknown
 }
 
 // RecordDeletion writes the deletion of an item, after the actions that no status write has recorded.

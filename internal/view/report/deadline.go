@@ -25,7 +25,7 @@ func listDeadlines(item *v1alpha1.WorkItem, h *v1alpha1.History, now time.Time) 
 		d := &deadlines[i]
 		isRenewed := present.Origin == deadline.Renewed && d.DueTime.Equal(toUTC(present.Previous.DueTime))
 		d.decideEarlier(toUTC(h.StartTime), isRenewed)
-		if h.DroppedActions > 0 && d.mayHaveLostOutcome(item, actions) {
+		if hasLostActions(h) && d.mayHaveLostOutcome(item, actions) {
 			unknown := newDeadline(d.Calendar, d.DueTime, OutcomeUnknown)
 			unknown.Title = d.Title
 			unknown.Actions = d.Actions
@@ -146,7 +146,7 @@ func (d *Deadline) decideEarlier(historyStart time.Time, isRenewed bool) {
 			}
 		case v1alpha1.ActionRescheduled:
 			moved = a
-		case v1alpha1.ActionAcknowledged, v1alpha1.ActionSnoozed, v1alpha1.ActionAssigned:
+		case v1alpha1.ActionAcknowledged, v1alpha1.ActionSnoozed, v1alpha1.ActionAssigned, v1alpha1.ActionEdited:
 		}
 	}
 	// An item that was finished when its history began was finished at some earlier time, which need not be after the deadline.

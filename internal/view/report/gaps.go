@@ -4,6 +4,7 @@
 package report
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -12,6 +13,10 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 )
+
+func hasLostActions(h *v1alpha1.History) bool {
+	return h.DroppedActions > 0 || history.CountMissed(h) > 0
+}
 
 // mayHaveLostOutcome reports whether a truncated history may have dropped the completion or cancellation of an earlier deadline
 // that seems to be only rescheduled.
@@ -36,13 +41,22 @@ func gapEnd(item *v1alpha1.WorkItem, h *v1alpha1.History) time.Time {
 	previous := deadline.Of(item).Previous
 	hadOtherDueTimes := previous != nil && item.Spec.ManifestDueTime().Before(previous.DueTime)
 	mayHaveLostRenewals := hadOtherDueTimes && newCoverage(item, h).StartsLate
-	if h.DroppedActions == 0 && !mayHaveLostRenewals {
+	if !hasLostActions(h) && !mayHaveLostRenewals {
 		return time.Time{}
 	}
 	if len(h.Actions) == 0 {
 		return toUTC(h.StartTime)
 	}
-	// Work can be completed in advance, so a lost deadline can be later than the oldest action.
-	oldest := &h.Actions[0]
-	return datetime.Later(toUTC(history.TimeOf(oldest)), toUTC(oldest.DueTime))
+	afterGap := &h.Actions[0]
+	for i := range h.Actions {
+		if h.Actions[i].MissedBefore > 0 {
+			afterGap = &h.Actions[i]
+		}
+	}
+	// Work can be completed in advance, so a lost deadline can be later than that action.
+	due := afterGap.DueTime
+	if afterGap.MissedBefore > 0 {
+		due = cmp.Or(afterGap.NewDueTime, due) // This move may stand for the missed renewals.
+	}
+	return datetime.Later(toUTC(history.TimeOf(afterGap)), toUTC(due))
 }

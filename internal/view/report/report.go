@@ -183,8 +183,8 @@ func newItem(source *v1alpha1.WorkItem) Item {
 
 func newCoverage(source *v1alpha1.WorkItem, h *v1alpha1.History) Coverage {
 	c := Coverage{
-		Truncated:            h.DroppedActions > 0 || h.DroppedDeliveries > 0,
-		DroppedActions:       h.DroppedActions,
+		Truncated:            hasLostActions(h) || h.DroppedDeliveries > 0,
+		DroppedActions:       h.DroppedActions + history.CountMissed(h),
 		DroppedNotifications: h.DroppedDeliveries,
 	}
 	if source.Status.History != nil {

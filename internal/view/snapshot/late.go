@@ -10,6 +10,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
+	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
@@ -27,10 +28,19 @@ func IsOperatorLate(item *v1alpha1.WorkItem, now time.Time) bool {
 	}
 	earlier := now.Add(-ReconcileGracePeriod)
 	if item.Status.ObservedGeneration != item.Generation || intent.IsRestored(item) {
-		written := datetime.Later(LastSpecWriteTime(item), apiutil.RestoreDeadline(item, item.Status.ObservedGeneration))
+		written := datetime.Later(findFirstUnobservedWrite(item), apiutil.RestoreDeadline(item, item.Status.ObservedGeneration))
 		return !written.After(earlier)
 	}
 	return hasUnrecordedTransition(item, now) && hasUnrecordedTransition(item, earlier)
+}
+
+// findFirstUnobservedWrite returns since when an edit has waited. The managed fields show only the latest write.
+func findFirstUnobservedWrite(item *v1alpha1.WorkItem) time.Time {
+	latest := LastSpecWriteTime(item)
+	if first := history.FirstUnrecordedTime(item); first != nil {
+		return apiutil.Earlier(latest, first.Time)
+	}
+	return latest
 }
 
 func hasUnrecordedTransition(item *v1alpha1.WorkItem, at time.Time) bool {

@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
@@ -22,6 +24,16 @@ func (t *builder) isInSpec(a *v1alpha1.ActionRecord) bool {
 		return a.Time.Equal(ack.Time) && a.By == ack.By
 	}
 	return false
+}
+
+// findAcknowledgedEnd returns the end that the user gave the item's acknowledgement. A link's release backdates the one in the spec.
+func (t *builder) findAcknowledgedEnd() *metav1.Time {
+	for _, a := range slices.Backward(history.Of(t.Item, t.Now).Actions) {
+		if a.Type == v1alpha1.ActionAcknowledged && t.isInSpec(&a) {
+			return a.Until
+		}
+	}
+	return t.Item.Spec.Acknowledgement.Until
 }
 
 // addHistory adds the user actions that the spec no longer shows, or shows without a user. It omits those whose time is

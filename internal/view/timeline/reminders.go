@@ -29,8 +29,8 @@ func (t *builder) addAcknowledgement() {
 	if t.Item.Status.EndedAcknowledgementDigest != "" {
 		ended = "ended when the item was reassigned"
 	}
-	if ack.Until != nil {
-		until = "until " + formatTime(ack.Until.Time)
+	if end := t.findAcknowledgedEnd(); end != nil {
+		until = "until " + formatTime(end.Time)
 	}
 	t.addFact(Fact{
 		Time: *ack.Time, What: FactType(v1alpha1.ConditionAcknowledged), Source: t.itemSource("spec.acknowledgement"), By: ack.By,

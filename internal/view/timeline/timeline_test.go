@@ -16,6 +16,9 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
+	"github.com/workitem-operator/workitem-operator/internal/rules/action"
+	"github.com/workitem-operator/workitem-operator/internal/rules/history"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/internal/view/snapshot"
 	"github.com/workitem-operator/workitem-operator/internal/view/timeline"
@@ -480,5 +483,19 @@ func TestTimelineSeparatesStepsThatShareANumberAfterAnEdit(t *testing.T) {
 	}
 	if want := []time.Duration{time.Hour, 2 * time.Hour}; !slices.Equal(got, want) {
 		t.Errorf("escalated after %v, want %v", got, want)
+	}
+}
+
+func TestReleasedAcknowledgementKeepsItsEnd(t *testing.T) {
+	s := newOverdueStage(newWebhookProvider().Obj())
+	acknowledge := action.Acknowledge{Period: lifecycle.PeriodOf(v1alpha1.PhaseOverdue, 1)}
+	for _, a := range []action.Action{acknowledge, action.Undo{What: history.UndoneAcknowledgement}} {
+		s.Item.Spec = *action.Apply(s.Item, action.Request{Action: a, Actor: action.Link{Provider: "hook"}, Time: noon}).Spec
+		s.Item.Generation++
+		s.Reconcile()
+	}
+	facts := strings.Join(formatFacts(t, s), "\n")
+	if !strings.Contains(facts, "until 2026-12-02T12:00:00Z") || !strings.Contains(facts, "acknowledgement released") {
+		t.Errorf("want the acknowledgement with its own end, and the release:\n%s", facts)
 	}
 }

@@ -157,6 +157,7 @@ func TestListsOfObjectsAreKeyedOrAtomic(t *testing.T) {
 		"workitems.spec.notify":                                                     "providerName",
 		"workitems.spec.escalations":                                                "atomic",
 		"workitems.spec.escalations[].notify":                                       "providerName",
+		"workitems.spec.recentActions":                                              "atomic",
 		"workitems.spec.reminders":                                                  "atomic",
 		"workitems.spec.reminders[].notify":                                         "providerName",
 		"workitems.status.notifications":                                            "outboxName",

@@ -149,7 +149,7 @@ func TestActionsAreWrittenWithTheirOwnFieldManager(t *testing.T) {
 		}
 	}
 	slices.Sort(got)
-	if diff := cmp.Diff([]string{"acknowledgement", "completion", "lastAction", "snoozedUntil", "spec", "state"}, slices.Compact(got)); diff != "" {
+	if diff := cmp.Diff([]string{"acknowledgement", "completion", "lastAction", "recentActions", "snoozedUntil", "spec", "state"}, slices.Compact(got)); diff != "" {
 		t.Errorf("workitem-cli wrote other fields (-want +got):\n%s", diff)
 	}
 }

@@ -41,10 +41,12 @@ func decodeSpec(text string, kind Kind) (map[string]any, error) {
 	if err := json.Unmarshal([]byte(text), &fields); err != nil {
 		return nil, err
 	}
-	for _, value := range fields {
+	records, _ := fields["recentActions"].([]any)
+	for _, value := range slices.AppendSeq(slices.Clone(records), maps.Values(fields)) {
 		if action, ok := value.(map[string]any); ok {
 			delete(action, "by")
 			delete(action, "linkUser")
+			delete(action, "submission")
 		}
 	}
 	if kind == Reopen {

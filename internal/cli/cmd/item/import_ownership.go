@@ -106,6 +106,7 @@ func listActionFields(item *v1alpha1.WorkItem) *fieldpath.Set {
 		fieldpath.MakePathOrDie("spec", "completion"),
 		fieldpath.MakePathOrDie("spec", "rescheduled"),
 		fieldpath.MakePathOrDie("spec", "lastAction"),
+		fieldpath.MakePathOrDie("spec", "recentActions"),
 		// The next import needs these two to find the item and to recognize the cells that have changed.
 		fieldpath.MakePathOrDie("metadata", "labels", v1alpha1.LabelImport),
 		fieldpath.MakePathOrDie("metadata", "annotations", v1alpha1.AnnotationLastImported),

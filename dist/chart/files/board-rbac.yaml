@@ -6,6 +6,16 @@ metadata:
   name: workitem-operator-board
 rules:
 - apiGroups:
+  - ""
+  resourceNames:
+  - workitem-operator-sign-outs
+  resources:
+  - configmaps
+  verbs:
+  - create
+  - get
+  - patch
+- apiGroups:
   - authentication.k8s.io
   resources:
   - tokenreviews

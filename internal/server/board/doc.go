@@ -11,6 +11,7 @@
 //
 // +kubebuilder:rbac:groups=workitem.dev,resources=workitems,verbs=get;list;watch;patch
 // +kubebuilder:rbac:groups=workitem.dev,resources=workitemschedules,verbs=list;watch
+// +kubebuilder:rbac:groups="",resources=configmaps,resourceNames=workitem-operator-sign-outs,verbs=get;create;patch
 // +kubebuilder:rbac:groups=authentication.k8s.io,resources=tokenreviews,verbs=create
 // +kubebuilder:rbac:groups=authorization.k8s.io,resources=subjectaccessreviews,verbs=create
 package board

@@ -57,6 +57,9 @@ func ServeTeam(ctx context.Context, o TeamOptions) error {
 		if err := t.startMirrors(logr.NewContext(ctx, o.Log), &client.ListOptions{LabelSelector: labels.Everything()}); err != nil {
 			return err
 		}
+		if err := o.Sessions.LoadSignOuts(ctx); err != nil {
+			return err
+		}
 		close(probes.loaded)
 		o.Log.Info("Serving the board", "address", listener.Addr().String())
 		if o.Metrics == nil {

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package signin authenticates browsers with OpenID Connect, using the code flow with PKCE. The session is an encrypted cookie, so
-// it is valid on every replica that has the key. No request header is trusted to name a user.
+// it is valid on every replica that has the key, until it expires or is signed out. No request header is trusted to name a user.
 package signin
 
 import (
@@ -22,6 +22,7 @@ import (
 	"github.com/coreos/go-oidc/v3/oidc"
 	"github.com/go-logr/logr"
 	"k8s.io/utils/clock"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
@@ -49,15 +50,19 @@ type Options struct {
 	// GroupsPrefix does the same for group names. It defaults to Prefix.
 	GroupsPrefix string
 	SessionKey   []byte
-	Clock        clock.PassiveClock
-	Log          logr.Logger
+	// Client and Namespace are where the replicas share their sign-outs. Without a client, only this process knows of them.
+	Client    client.Client
+	Namespace string
+	Clock     clock.PassiveClock
+	Log       logr.Logger
 }
 
 // Server signs users in and out.
 type Server struct {
 	Options
-	client *http.Client
-	key    [sha256.Size]byte
+	client      *http.Client
+	key         [sha256.Size]byte
+	revocations *revocations
 	// provider is discovered on first use, so that sessions survive a restart while the identity provider is down.
 	provider atomic.Pointer[oidc.Provider]
 }
@@ -69,12 +74,12 @@ func New(options Options) (*Server, error) {
 	if err := options.validate(); err != nil {
 		return nil, err
 	}
-	client, err := newProviderClient(options.CA)
+	providerClient, err := newProviderClient(options.CA)
 	if err != nil {
 		return nil, err
 	}
 	// The cookies are encrypted with AES-256, so the hash turns a session key of any length into 32 bytes.
-	return &Server{Options: options, client: client, key: sha256.Sum256(options.SessionKey)}, nil
+	return &Server{Options: options, client: providerClient, key: sha256.Sum256(options.SessionKey), revocations: newRevocations(&options)}, nil
 }
 
 // validate rejects options that are incomplete or unsafe.
@@ -140,51 +145,39 @@ func parseSecureURL(text string) *url.URL {
 func overlaps(a, b string) bool { return strings.HasPrefix(a, b) || strings.HasPrefix(b, a) }
 
 // Protect returns a handler that calls next only for signed-in users, and asks the others to sign in. It serves /login,
-// /callback, /signed-in and /logout itself, and rejects forms from other sites.
+// /callback, /signed-in, /session and /logout itself, and rejects forms from other sites.
 func (s *Server) Protect(next func(http.ResponseWriter, *http.Request, *User)) http.Handler {
 	mux := http.NewServeMux()
 	mux.HandleFunc("GET /login", s.startLogin)
 	mux.HandleFunc("GET "+callbackPath, s.finishLogin)
+	mux.HandleFunc("GET "+sessionPath, s.reportSession)
 	mux.HandleFunc("POST /logout", s.logout)
 	mux.HandleFunc("/", func(w http.ResponseWriter, req *http.Request) {
-		user := &User{}
-		if err := s.readCookie(req, sessionCookie, user); err != nil {
-			askToSignIn(w, req)
+		current, err := s.readSession(req)
+		if err != nil {
+			askToSignIn(w, req, err)
 			return
 		}
 		if req.URL.Path == signedInPath {
 			confirmSignIn(w)
 			return
 		}
-		next(w, req, user)
+		next(w, req, &current.User)
 	})
 	protection := http.NewCrossOriginProtection()
 	protection.SetDenyHandler(http.HandlerFunc(rejectCrossSiteForm))
 	return protection.Handler(mux)
 }
 
-// logout deletes the browser's session cookie. The server stores no sessions, so a copy of the cookie stays valid until it
-// expires.
-func (s *Server) logout(w http.ResponseWriter, req *http.Request) {
-	s.deleteCookie(w, sessionCookie)
-	s.setCookie(w, signedOutCookie, "true", signedOutLifetime)
-	w.Header().Set("Clear-Site-Data", `"cache"`) // The browser keeps the responses to forms for its Back button.
-	http.Redirect(w, req, "/", http.StatusSeeOther)
-}
-
-func (s *Server) hasSignedOut(req *http.Request) bool {
-	_, err := req.Cookie(s.formatCookieName(signedOutCookie, 0))
-	return err == nil
-}
-
-func (s *Server) hasSession(req *http.Request) bool {
-	return s.readCookie(req, sessionCookie, &User{}) == nil
-}
-
 // askToSignIn responds to a request that has no valid session. It shows a sign-in link and does not redirect. The request
 // may come from a form, and the page's Content-Security-Policy (form-action 'self') makes the browser silently block a
 // form's redirect to the identity provider.
-func askToSignIn(w http.ResponseWriter, req *http.Request) {
+func askToSignIn(w http.ResponseWriter, req *http.Request, cause error) {
+	if req.Method == http.MethodPost && errors.Is(cause, errSignedOut) {
+		// The next person at this computer must not see the form's values.
+		offerLogin(w, http.StatusUnauthorized, ui.Notice{Title: "Action not saved", Message: ui.Sentence{Before: "You have signed out."}}, "/")
+		return
+	}
 	if req.Method == http.MethodPost {
 		returnUnsavedForm(w, req)
 		return

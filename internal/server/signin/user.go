@@ -7,16 +7,12 @@ import (
 	"net/http"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 )
 
-const (
-	sessionLifetime = 8 * time.Hour
-	// systemPrefix starts the names that Kubernetes reserves.
-	systemPrefix = "system:"
-)
+// systemPrefix starts the names that Kubernetes reserves.
+const systemPrefix = "system:"
 
 // GroupsProblem is the reason why a user's groups are unknown.
 type GroupsProblem string
@@ -39,11 +35,6 @@ type User struct {
 	Aliases []string `json:"aliases,omitempty"`
 	// GroupsProblem is set if the user may be in groups that did not arrive.
 	GroupsProblem GroupsProblem `json:"groupsProblem,omitempty"`
-}
-
-// StartSession signs a user in. It fails if the user's name, groups and aliases do not fit into the cookies.
-func (s *Server) StartSession(w http.ResponseWriter, user *User) error {
-	return s.writeCookie(w, sessionCookie, user, sessionLifetime)
 }
 
 // readUser returns the user whom the claims describe. It rejects a user who has no usable name. As the API server does, it

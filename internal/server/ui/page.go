@@ -33,7 +33,12 @@ var (
 	//
 	//go:embed actions.js
 	actionsScript string
-	script        = zoneScript + actionsScript
+	// sessionScript empties a page of the team board when its user signs out. It carries typed text across a reload, and notes who
+	// has typed at each URL, because the browser would restore that text for whoever presses Back.
+	//
+	//go:embed session.js
+	sessionScript string
+	script        = zoneScript + actionsScript + sessionScript
 	//go:embed layout.html
 	layout string
 	//go:embed item.html

@@ -137,10 +137,7 @@ func TestNoteSurvivesAnEndedSessionWithoutJavaScript(t *testing.T) {
 		browser.Evaluate[chromedp.Void](tab, t, button+".focus()")
 		browser.Submit(tab, t)
 	}
-	browser.Do(secondTab, t, chromedp.Navigate(s.itemURL("renew")))
-	menu := keyboard{secondTab, t}
-	menu.open(s.email("ada"))
-	menu.press("Sign out")
+	browser.Do(secondTab, t, browser.ClearCookies()) // As when the session expires.
 
 	const submitAgain = `document.querySelector("main button")`
 	for _, button := range []string{acknowledge, submitAgain} { // Submitting too early loses nothing either.
@@ -149,7 +146,6 @@ func TestNoteSurvivesAnEndedSessionWithoutJavaScript(t *testing.T) {
 	}
 	signInURL := browser.Evaluate[string](ada.tab, t, `document.querySelector('a[target="_blank"]').href`)
 	browser.Do(secondTab, t, chromedp.Navigate(signInURL))
-	// After a sign-out, the provider asks for the account again.
 	browser.Evaluate[string](secondTab, t, "document.forms[0].elements.email.value = `"+s.email("ada")+"`")
 	submit(secondTab, `document.querySelector("button")`)
 	if title := browser.Evaluate[string](secondTab, t, "document.title"); title != "You are signed in" {

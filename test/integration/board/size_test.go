@@ -36,7 +36,8 @@ func TestManyItemsWithHistories(t *testing.T) {
 		start := time.Now()
 		step()
 		took := time.Since(start).Round(time.Millisecond)
-		reads = len(s.api.Wire.Since(mark, wire.AnyRead))
+		signOutChecks := len(s.api.Wire.Since(mark, wire.Is("get", "configmaps")))
+		reads = len(s.api.Wire.Since(mark, wire.AnyRead)) - min(signOutChecks, 1) // Each request checks its session.
 		reviews = len(s.api.Wire.Since(mark, wire.Is("create", "subjectaccessreviews")))
 		peak := readPeakMiB(t, board)
 		t.Logf("%s: %s, %d reads, %d access reviews, peak so far %d MiB", name, took, reads, reviews, peak)

@@ -110,13 +110,19 @@ func (o *teamOptions) readSecrets() error {
 func (o *teamOptions) run(ctx context.Context, f *cmdutil.Factory) error {
 	o.Clock = f.Clock
 	o.Log = funcr.NewJSON(func(line string) { fmt.Fprintln(f.ErrOut, line) }, funcr.Options{LogTimestamp: true})
+	f.IsBulk = true // A user's first page can take an access review for each namespace.
+	c, namespace, err := f.ClientAndNamespace()
+	if err != nil {
+		return err
+	}
+	o.Client = c
+	o.Namespace = namespace
 	sessions, err := signin.New(o.Options)
 	if err != nil {
 		return cmdutil.UsageErrorf("%w", err)
 	}
 	options.LimitMemory(o.Log, memlimit.FromCgroup)
 
-	f.IsBulk = true // A user's first page can take an access review for each namespace.
 	config, err := f.RESTConfig()
 	if err != nil {
 		return err
@@ -130,10 +136,6 @@ func (o *teamOptions) run(ctx context.Context, f *cmdutil.Factory) error {
 		return err
 	}
 	metrics, err := o.metrics.newServer(config, httpClient)
-	if err != nil {
-		return err
-	}
-	c, err := f.Client()
 	if err != nil {
 		return err
 	}

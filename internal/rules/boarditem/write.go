@@ -20,6 +20,8 @@ type Submission struct {
 	Values Values
 	// User is the user's name in Kubernetes.
 	User string
+	// ID is stored with the actions of an edit; see action.HasSubmission.
+	ID string
 	// Time is the current time in the board's time zone or, for a new item, in its team's.
 	Time time.Time
 }
@@ -52,8 +54,7 @@ func (s Submission) EditDefinition(item *v1alpha1.WorkItem) *v1alpha1.WorkItem {
 // plugin does. A change of spec.dueTime would instead look like a manifest that overrides a renewal.
 func (s Submission) ApplyActions(item *v1alpha1.WorkItem) *v1alpha1.WorkItem {
 	item = item.DeepCopy()
-	isReassigned := s.isChanged(item, FieldOwner)
-	if isReassigned {
+	if s.isChanged(item, FieldOwner) {
 		s.apply(item, action.Assign{Assignee: s.Values[FieldOwner]})
 	}
 	if !s.isChanged(item, FieldDate) {
@@ -61,15 +62,12 @@ func (s Submission) ApplyActions(item *v1alpha1.WorkItem) *v1alpha1.WorkItem {
 	}
 	day := s.parseDay(deadline.DayZone(item, s.Time.Location()))
 	s.apply(item, action.Reschedule{To: action.Date{Time: day, IsDay: true}, IsCorrection: true})
-	if isReassigned {
-		item.Spec.LastAction.Assignee = item.Spec.Assignee // The history then attributes both changes to the user.
-	}
 	return item
 }
 
 // apply changes an item. Validation has ruled out a refusal.
 func (s Submission) apply(item *v1alpha1.WorkItem, a action.Action) {
-	result := action.Apply(item, action.Request{Action: a, Actor: action.User{Name: s.User}, Time: s.Time})
+	result := action.Apply(item, action.Request{Action: a, Actor: action.User{Name: s.User}, Submission: s.ID, Time: s.Time})
 	if result.IsChanged() {
 		item.Spec = *result.Spec
 	}

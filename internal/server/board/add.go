@@ -4,19 +4,14 @@
 package board
 
 import (
-	"cmp"
 	"context"
-	"crypto/sha256"
-	"fmt"
 	"maps"
 	"net/http"
 	"net/url"
-	"regexp"
 	"slices"
-	"strings"
 	"time"
 
-	"golang.org/x/text/unicode/norm"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/klog/v2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -39,7 +34,7 @@ const (
 
 	noSettingsMessage = "A new deadline copies its notifications from one of the team's other deadlines, and there is none to copy from. " +
 		"Ask your administrator to set up the first one."
-	tooManyRemindersMessage = "These notifications already have 8 reminders, which is the limit. Choose no first reminder."
+	tooManyRemindersMessage = "These notifications already have 8 reminders, which is the limit. Choose no extra reminder."
 )
 
 // addition is a request to add an item. That takes two pages, the fields and the preview, because the choice of notifications
@@ -63,6 +58,12 @@ func (t *teamBoard) serveNewItem(w http.ResponseWriter, req *http.Request, user 
 		if err := a.open(ctx); err != nil {
 			return a.showNotice(err)
 		}
+		nonce := req.URL.Query().Get(paramForm)
+		if nonce == "" {
+			a.redirectToNewForm(w)
+			return 0, nil
+		}
+		a.token = a.signToken(nonce)
 		return a.showFields(nil)
 	}
 
@@ -73,11 +74,15 @@ func (t *teamBoard) serveNewItem(w http.ResponseWriter, req *http.Request, user 
 	case stepBack:
 		return a.showFields(nil)
 	case stepAdd:
-		key, err := a.create(ctx)
+		item, err := a.create(ctx)
 		if err != nil {
 			return a.showPreview(err)
 		}
-		t.redirectToItem(w, req, key, ui.ActionResult{Message: ui.Sentence{Before: "Deadline added."}, IsSuccess: true})
+		result := ui.ActionResult{Message: ui.Sentence{Before: "Deadline added."}, IsSuccess: true}
+		if item.Generation > 1 {
+			result = ui.ActionResult{Message: ui.Sentence{Before: "Not added again. This form has already added this deadline, which has changed since."}}
+		}
+		t.redirectToItem(w, req, client.ObjectKeyFromObject(item), result)
 		return 0, nil
 	}
 	return a.showPreview(nil)
@@ -196,43 +201,31 @@ func (a *addition) buildItem(settings boarditem.Settings) *v1alpha1.WorkItem {
 
 func (a *addition) isChosen(offer boarditem.Offer) bool { return offer.ID == a.offerID }
 
-func (a *addition) create(ctx context.Context) (client.ObjectKey, error) {
+// create adds the item, or returns the one that an earlier submission of the same values has added.
+func (a *addition) create(ctx context.Context) (*v1alpha1.WorkItem, error) {
 	offers := a.listOffers(a.team)
 	chosen := slices.IndexFunc(offers, a.isChosen)
 	if chosen < 0 {
-		return client.ObjectKey{}, &formError{http.StatusConflict, "Not saved yet. Those notifications are no longer available, so choose again."}
+		return nil, &formError{http.StatusConflict, "Not saved yet. Those notifications are no longer available, so choose again."}
 	}
 	settings, ok := offers[chosen].Settings.WithReminder(a.Values[boarditem.FieldReminder])
 	if !ok {
-		return client.ObjectKey{}, &formError{http.StatusBadRequest, "Not saved yet. " + tooManyRemindersMessage}
+		return nil, &formError{http.StatusBadRequest, "Not saved yet. " + tooManyRemindersMessage}
 	}
 	item := a.buildItem(settings)
 	item.Namespace = a.team
 	item.Name = a.deriveName()
-	key := client.ObjectKeyFromObject(item)
-	if err := a.board.Client.Create(ctx, item, client.FieldOwner(definitionManager), kube.Strict); err != nil {
-		return key, client.IgnoreAlreadyExists(err)
+	if a.isUnconfirmedSecond(item) {
+		return nil, &formError{http.StatusConflict, "Not saved yet. If you want another deadline, add it again."}
+	}
+	a.hasSentWrite = true
+	err := a.board.Client.Create(ctx, item, client.FieldOwner(definitionManager), kube.Strict)
+	if apierrors.IsAlreadyExists(err) {
+		return item, a.board.Client.Get(ctx, client.ObjectKeyFromObject(item), item)
+	}
+	if err != nil {
+		return nil, err
 	}
 	a.board.log.Info("Added WorkItem", "workItem", klog.KObj(item), "by", a.User)
-	return key, nil
-}
-
-var (
-	accentPattern  = regexp.MustCompile(`\p{Mn}`)
-	nonWordPattern = regexp.MustCompile(`[^a-z0-9]+`)
-)
-
-// deriveName returns a name such as office-lease-3fa85f6457. A repeated submission gets the same name on every replica, and so
-// creates nothing. The hash also covers the values, because a user may go back in the browser to enter the next deadline.
-func (a *addition) deriveName() string {
-	const (
-		maxSlugLength = 40
-		hashBytes     = 5
-	)
-	slug := strings.ToLower(norm.NFD.String(a.Values[boarditem.FieldTitle]))
-	slug = accentPattern.ReplaceAllString(slug, "")
-	slug = nonWordPattern.ReplaceAllString(slug, "-")
-	slug = strings.Trim(slug[:min(len(slug), maxSlugLength)], "-")
-	hash := sha256.Sum256(fmt.Appendf(nil, "%q%q%q", a.token, a.Values, a.offerID)) // fmt sorts the keys of a map.
-	return fmt.Sprintf("%s-%x", cmp.Or(slug, "deadline"), hash[:hashBytes])
+	return item, nil
 }

@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -54,7 +55,7 @@ func (a *addition) showFields(err error) (int, ui.Page) {
 }
 
 func listReminderChoices(chosen string) []ui.Choice {
-	choices := []ui.Choice{{Label: "The team's usual", IsSelected: chosen == ""}}
+	choices := []ui.Choice{{Label: "None", IsSelected: chosen == ""}}
 	for _, lead := range boarditem.LeadTimes {
 		choices = append(choices, ui.Choice{Label: boarditem.DescribeLength(lead) + " before", Value: lead, IsSelected: lead == chosen})
 	}
@@ -83,8 +84,13 @@ func (a *addition) showPreview(err error) (int, ui.Page) {
 		Hidden: maps.Clone(a.Values),
 	}
 	page.Facts = filter(page.Facts, func(fact ui.Fact) bool { return fact.Value != "" })
-	page.Hidden[fieldToken] = a.token
+	maps.Copy(page.Hidden, a.buildHidden())
 	page.Hidden[fieldTeam] = a.team
+	added := a.listAdded()
+	page.Hidden[fieldAdded] = strconv.Itoa(len(added))
+	for _, earlier := range added {
+		page.Warnings = append(page.Warnings, "This form has already added “"+earlier.Spec.Title+"”. To correct that one, open it from the list.")
+	}
 
 	offers := a.listOffers(a.team)
 	selected := max(slices.IndexFunc(offers, a.isChosen), 0) // The default is the most common one.

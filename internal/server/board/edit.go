@@ -5,6 +5,7 @@ package board
 
 import (
 	"context"
+	"fmt"
 	"maps"
 	"net/http"
 	"strings"
@@ -16,6 +17,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
+	"github.com/workitem-operator/workitem-operator/internal/rules/action"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/boarditem"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
@@ -30,6 +32,8 @@ const (
 	shownPrefix = "shown-"
 	// warnedPrefix starts those with a value about which the form has warned. Submitting it again confirms it.
 	warnedPrefix = "warned-"
+	// replacedPrefix starts those with a value that a failed submission may have replaced without recording that.
+	replacedPrefix = "replaced-"
 )
 
 // itemEdit is a request to edit an item. It detects concurrent edits by value, because the resourceVersion also changes with
@@ -42,6 +46,8 @@ type itemEdit struct {
 	warned boarditem.Values
 	// item is the item as last read. It is nil until the user's permission is confirmed.
 	item *v1alpha1.WorkItem
+	// replaced has the former value of each definition that the user has changed.
+	replaced boarditem.Values
 	// isHandover is set if the form changes the owner.
 	isHandover bool
 }
@@ -76,12 +82,23 @@ func (t *teamBoard) serveItemEdit(w http.ResponseWriter, req *http.Request, user
 
 	e.shown = boarditem.NewValues(func(field string) string { return req.PostFormValue(shownPrefix + field) })
 	e.warned = boarditem.NewValues(func(field string) string { return req.PostFormValue(warnedPrefix + field) })
+	e.replaced = boarditem.Values{}
+	for _, field := range boarditem.DefinitionFields {
+		if req.PostForm.Has(replacedPrefix + field) {
+			e.replaced[field] = req.PostFormValue(replacedPrefix + field)
+		}
+	}
+	e.ID = action.NewSubmissionID(e.token, fmt.Sprintf("%q", e.Values))
 	err := e.save(ctx)
 	for apierrors.IsConflict(err) {
 		err = e.save(ctx) // This reads the item and decides again, until ctx ends.
 	}
 	if err != nil {
 		return e.showFields(err)
+	}
+	if !action.HasSubmission(e.item, e.ID) {
+		t.redirectToItem(w, req, key, ui.ActionResult{Message: ui.Sentence{Before: "Nothing was saved, because nothing differs from the deadline."}})
+		return 0, nil
 	}
 	message := ui.Sentence{Before: "Changes saved."}
 	if e.isHandover {
@@ -131,7 +148,7 @@ func (e *itemEdit) save(ctx context.Context) error {
 	if err := e.rebase(); err != nil {
 		return err
 	}
-	if maps.Equal(e.Values, e.shown) {
+	if maps.Equal(e.Values, e.shown) && len(e.replaced) == 0 {
 		return nil // The user has changed nothing, or has submitted the form twice.
 	}
 	if err := e.check(); err != nil {
@@ -139,6 +156,13 @@ func (e *itemEdit) save(ctx context.Context) error {
 	}
 
 	e.isHandover = !apiutil.IsSameAssignee(e.shown[boarditem.FieldOwner], e.Values[boarditem.FieldOwner])
+
+	for _, field := range boarditem.DefinitionFields {
+		if _, isKnown := e.replaced[field]; !isKnown && e.Values[field] != e.shown[field] {
+			e.replaced[field] = e.shown[field]
+		}
+	}
+	changes := boarditem.DescribeChanges(e.replaced, e.Values)
 
 	// A move to Git takes over the definitions and must leave the user actions, so they need different field managers. If only
 	// the first patch succeeds, the user gets the form back, and submitting it again writes the rest. The definition comes first,
@@ -148,15 +172,24 @@ func (e *itemEdit) save(ctx context.Context) error {
 	}
 	// If the user has removed the first of two links, a retry must not remove the second.
 	e.Values[boarditem.FieldLink] = e.shown[boarditem.FieldLink]
-	if err := e.patch(ctx, e.ApplyActions(e.item), itempage.FieldManager); err != nil {
+	if err := e.patch(ctx, e.ApplyActions(e.withRecord(changes)), itempage.FieldManager); err != nil {
 		if apierrors.IsConflict(err) {
 			return err
 		}
 		status, cause := e.explain(err)
-		return &formError{status, cause + " This affects only the due date and the owner."}
+		return &formError{status, cause + " This affects only the due date, the owner and the history."}
 	}
 	e.board.log.Info("Edited WorkItem", "workItem", klog.KObj(e.item), "by", e.User)
 	return nil
+}
+
+// withRecord returns a copy of the item that has the record of the changed definitions.
+func (e *itemEdit) withRecord(changes string) *v1alpha1.WorkItem {
+	item := e.item.DeepCopy()
+	if changes != "" && !action.HasSubmission(item, e.ID) {
+		action.RecordEdit(item, action.Request{Actor: action.User{Name: e.User}, Note: changes, Submission: e.ID, Time: e.Time})
+	}
+	return item
 }
 
 // rebase applies the user's changes to the item's current values, which become the form's starting point. A conflict is thus
@@ -218,6 +251,7 @@ func (e *itemEdit) patch(ctx context.Context, updated *v1alpha1.WorkItem, manage
 	if equality.Semantic.DeepEqual(e.item, updated) {
 		return nil
 	}
+	e.hasSentWrite = true
 	patch := client.MergeFromWithOptions(e.item, client.MergeFromWithOptimisticLock{})
 	if err := e.board.Client.Patch(ctx, updated, patch, client.FieldOwner(manager), kube.Strict); err != nil {
 		return err
@@ -249,6 +283,9 @@ func (e *itemEdit) showFields(err error) (int, ui.Page) {
 	}
 	for field, value := range e.shown {
 		page.Hidden[shownPrefix+field] = value
+	}
+	for field, value := range e.replaced {
+		page.Hidden[replacedPrefix+field] = value
 	}
 	if e.item == nil {
 		return status, page

@@ -28,6 +28,8 @@ const (
 	// formTimeout limits the requests to the API server that one form causes.
 	formTimeout = 10 * time.Second
 	fieldToken  = "token"
+	// fieldUser names who opened the form.
+	fieldUser = "user"
 )
 
 // itemForm is what a request to add an item and one to edit it have in common.
@@ -41,6 +43,8 @@ type itemForm struct {
 	// token is unique to one opening of the form, and valid for only one user. hasValidToken is false if it is a new one.
 	token         string
 	hasValidToken bool
+	// hasSentWrite is true once a failure may have left something saved.
+	hasSentWrite bool
 }
 
 // readItemForm reads a submitted form. For a GET request, or a body that is too large, all fields are empty.
@@ -66,9 +70,22 @@ func (f *itemForm) signToken(nonce string) string {
 
 func (f *itemForm) isSubmitted() bool { return f.req.Method == http.MethodPost }
 
+func (f *itemForm) buildHidden() map[string]string {
+	return map[string]string{fieldToken: f.token, fieldUser: f.User}
+}
+
+// refuseOtherUsersForm returns a page without the entered values if another user has opened the form, and otherwise nil. For
+// example, a tab has stayed open while its user signed out and a colleague signed in.
+func refuseOtherUsersForm(req *http.Request, user *signin.User) ui.Page {
+	if opener := req.PostFormValue(fieldUser); opener == "" || opener == user.Name {
+		return nil
+	}
+	return ui.Notice{Title: "Not saved", Message: ui.Sentence{Before: "The form was opened by another user."}, BoardURL: "/"}
+}
+
 func (f *itemForm) buildFields() ui.DeadlineForm {
 	page := ui.DeadlineForm{
-		Frame: f.board.buildUserFrame(f.req, f.user), Values: f.Values, Problems: f.problems, Hidden: map[string]string{fieldToken: f.token},
+		Frame: f.board.buildUserFrame(f.req, f.user), Values: f.Values, Problems: f.problems, Hidden: f.buildHidden(),
 	}
 	for _, priority := range boarditem.Priorities {
 		name := string(priority)
@@ -90,7 +107,7 @@ func (f *itemForm) explain(err error) (status int, message string) {
 	if err == nil {
 		return http.StatusOK, ""
 	}
-	failure := f.board.explainFormError(f.req, err)
+	failure := f.board.explainFormError(f.req, err, f.hasSentWrite)
 	return failure.status, failure.message
 }
 

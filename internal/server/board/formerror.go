@@ -25,7 +25,7 @@ var (
 )
 
 // explainFormError returns the response to an error, and logs those of the API server.
-func (t *teamBoard) explainFormError(req *http.Request, err error) *formError {
+func (t *teamBoard) explainFormError(req *http.Request, err error, hasSentWrite bool) *formError {
 	if known, ok := errors.AsType[*formError](err); ok {
 		return known
 	}
@@ -35,6 +35,9 @@ func (t *teamBoard) explainFormError(req *http.Request, err error) *formError {
 	}
 	if kube.IsObjectNotFound(err) {
 		return &formError{http.StatusNotFound, "Not saved, because the deadline or its team no longer exists."}
+	}
+	if !kube.IsRejection(err) && !hasSentWrite {
+		return &formError{http.StatusServiceUnavailable, "Not saved yet, because the server is not responding. Submit the form again in a minute."}
 	}
 	if !kube.IsRejection(err) {
 		return &formError{

@@ -22,7 +22,7 @@ func TestFormBlamesNoPolicyForA404(t *testing.T) {
 		"no longer exists":      apierrors.NewNotFound(items, "lease"),
 		"A policy or a quota":   apierrors.NewForbidden(items, "lease", nil),
 	} {
-		if got := new(teamBoard).explainFormError(req, err); !strings.Contains(got.message, want) {
+		if got := new(teamBoard).explainFormError(req, err, true); !strings.Contains(got.message, want) {
 			t.Errorf("%v: got %q, want %q", err, got.message, want)
 		}
 	}

@@ -23,6 +23,17 @@ func (b *server) buildHistory(item *v1alpha1.WorkItem) ui.History {
 	if dropped := int(recorded.DroppedActions) + int(recorded.DroppedDeliveries); dropped > 0 {
 		out.Limits = apiutil.Pluralize(dropped, "older record was", "older records were") + " dropped."
 	}
+	// Actions come first, so that a notification follows the action that has caused it in the same second.
+	for i := range recorded.Actions {
+		record := b.describeAction(recorded.Actions, i, out.Calendar)
+		if missed := int(recorded.Actions[i].MissedBefore); missed > 0 {
+			summary := apiutil.Pluralize(missed, "action", "actions") + " could not be recorded while the operator was down"
+			out.Records = append(out.Records, ui.Record{At: record.At, Summary: summary})
+		}
+		if !report.IsImpliedMove(recorded.Actions, i) {
+			out.Records = append(out.Records, record)
+		}
+	}
 	for i := range recorded.Deliveries {
 		sent := &recorded.Deliveries[i]
 		out.Records = append(out.Records, ui.Record{
@@ -30,12 +41,6 @@ func (b *server) buildHistory(item *v1alpha1.WorkItem) ui.History {
 			Summary: report.NewNotification(sent).Describe(out.Calendar, apiutil.TimeOf(sent.DueTime)),
 			Due:     apiutil.TimeOf(sent.DueTime).Local(),
 		})
-	}
-	for i := range recorded.Actions {
-		if report.IsImpliedMove(recorded.Actions, i) {
-			continue
-		}
-		out.Records = append(out.Records, b.describeAction(recorded.Actions, i, out.Calendar))
 	}
 	for i, record := range out.Records {
 		out.Records[i].InZone = ui.DescribeInZone(record.At, out.Calendar.Zone)

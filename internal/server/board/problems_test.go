@@ -26,6 +26,13 @@ func TestItemPageNamesDeliveryProblems(t *testing.T) {
 			}}
 		}
 	}
+	handedOver := func(from string, recipient v1alpha1.Recipient, to string) wrappers.ItemChange {
+		return func(item *v1alpha1.WorkItem) {
+			mailed(from, recipient)(item)
+			item.Status.History.Deliveries[0].DueTime = item.Spec.DueTime
+			edit(item, day(3), func(deadline.Author) { item.Spec.Assignee = to })
+		}
+	}
 	stuck := func(phase v1alpha1.NotificationPhase) wrappers.ItemChange {
 		return func(item *v1alpha1.WorkItem) {
 			item.Status.Notifications = []v1alpha1.Intent{{ProviderName: "mail", Deadline: 1, Phase: phase, TransitionTime: clitest.MetaTime(day(2))}}
@@ -35,16 +42,18 @@ func TestItemPageNamesDeliveryProblems(t *testing.T) {
 		change wrappers.ItemChange
 		want   string
 	}{
-		"the owner's address":  {mailed("Ada@example.com", "ada@example.com"), ""},
-		"a mapped name":        {mailed("Carla Rossi", "c.rossi@example.com"), ""},
-		"a channel":            {mailed("Carla Rossi", "#finance"), ""},
-		"an unknown name":      {mailed("Carla Rossi", "finance@example.com"), "went to finance@example.com"},
-		"a name within a word": {mailed("Ed Smith", "credit@example.com"), "went to credit@example.com"},
-		"a mistyped address":   {mailed("ada@exmaple.com", "finance@example.com"), "its owner, ada@exmaple.com"},
-		"a failed delivery":    {stuck(v1alpha1.NotificationDeadLettered), "to mail could not be delivered"},
-		"an ambiguous attempt": {stuck(v1alpha1.NotificationHeld), "to mail may not have arrived"},
-		"a late delivery":      {stuck(v1alpha1.NotificationPending), "to mail has not been delivered yet"},
-		"no provider":          {func(item *v1alpha1.WorkItem) { item.Spec.Notify = nil }, "No one is notified"},
+		"the owner's address":          {mailed("Ada@example.com", "ada@example.com"), ""},
+		"a mapped name":                {mailed("Carla Rossi", "c.rossi@example.com"), ""},
+		"a channel":                    {mailed("Carla Rossi", "#finance"), ""},
+		"an unknown name":              {mailed("Carla Rossi", "finance@example.com"), "went to finance@example.com"},
+		"a name within a word":         {mailed("Ed Smith", "credit@example.com"), "went to credit@example.com"},
+		"a mistyped address":           {mailed("ada@exmaple.com", "finance@example.com"), "its owner, ada@exmaple.com"},
+		"another mistyped address":     {handedOver("bob@exmaple.com", "finance@example.com", "priya@exmaple.com"), "went to finance@example.com"},
+		"the previous owner's address": {handedOver("bob@example.com", "bob@example.com", "priya@example.com"), ""},
+		"a failed delivery":            {stuck(v1alpha1.NotificationDeadLettered), "to mail could not be delivered"},
+		"an ambiguous attempt":         {stuck(v1alpha1.NotificationHeld), "to mail may not have arrived"},
+		"a late delivery":              {stuck(v1alpha1.NotificationPending), "to mail has not been delivered yet"},
+		"no provider":                  {func(item *v1alpha1.WorkItem) { item.Spec.Notify = nil }, "No one is notified"},
 	} {
 		item := makeContract("x", day(90))
 		item.Spec.Notify = []v1alpha1.NotifyTarget{{ProviderName: "mail"}}

@@ -86,6 +86,10 @@ func (t *teamBoard) serveUser(w http.ResponseWriter, req *http.Request, user *si
 		notice.Frame = t.buildUserFrame(req, user)
 		page = notice.WithRetry(req, status)
 	}
+	_, isDownload := findDownload(strings.TrimPrefix(req.URL.Path, "/"))
+	if status == http.StatusServiceUnavailable && req.Method == http.MethodGet && !isDownload {
+		w.Header().Set("Refresh", "10") // The page has no input to lose, so it can return by itself after an outage.
+	}
 	if req.Method == http.MethodPost {
 		// The page is a confirmation, a preview or an error. With no-store, going back to it would ask to resubmit the form.
 		w.Header().Set("Cache-Control", "private, no-cache")
@@ -123,12 +127,15 @@ func (t *teamBoard) routeUser(w http.ResponseWriter, req *http.Request, user *si
 		}, nil
 	}
 	path := strings.TrimPrefix(req.URL.Path, "/")
-	if path == newPath {
+	if key, isEdit := parseEditPath(path); isEdit || path == newPath {
+		if page := refuseOtherUsersForm(req, user); page != nil {
+			return http.StatusForbidden, page, nil
+		}
+		if isEdit {
+			status, page := t.serveItemEdit(w, req, user, key)
+			return status, page, nil
+		}
 		status, page := t.serveNewItem(w, req, user)
-		return status, page, nil
-	}
-	if key, ok := parseEditPath(path); ok {
-		status, page := t.serveItemEdit(w, req, user, key)
 		return status, page, nil
 	}
 	if key, ok := parseItemPath(path); ok {

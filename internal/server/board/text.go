@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/kube"
 	"github.com/workitem-operator/workitem-operator/internal/kube/apierror"
 	"github.com/workitem-operator/workitem-operator/internal/kube/undecodable"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
@@ -22,15 +23,20 @@ func (b *server) describeStaleness(since time.Time, cause error) string {
 		apiutil.Capitalize(b.describeMirrorFailure(cause)) + "."
 }
 
-// describeMirrorFailure returns why a mirror is out of date. On the team board, it does not name an undecodable object, which the
-// viewer may have no permission to see.
+// describeMirrorFailure returns why a mirror is out of date. The team board leaves the details to its log: they have internal
+// addresses, or name an object that the viewer may have no permission to see.
 func (b *server) describeMirrorFailure(cause error) string {
-	isTeamBoard := !b.hasOutboxes()
-	if isTeamBoard && errors.Is(cause, undecodable.ErrObject) {
+	if isLocalBoard := b.hasOutboxes(); isLocalBoard {
+		message, _ := apierror.Describe(cause, b.APIServer)
+		return message
+	}
+	if errors.Is(cause, undecodable.ErrObject) {
 		return "a stored object cannot be decoded; the board's log names it"
 	}
-	message, _ := apierror.Describe(cause, b.APIServer)
-	return message
+	if kube.IsRejection(cause) {
+		return "the cluster rejects the board's requests; the board's log has the reason"
+	}
+	return "the cluster is not responding; this page keeps trying"
 }
 
 // formatName returns the name of an object, with its namespace if the board shows several.
@@ -61,6 +67,9 @@ func describeWarning(item *v1alpha1.WorkItem) string {
 		dropped := deadline.CalendarOf(item).Format(d.Dropped.Time, time.UTC, deadline.Layout{Day: "2 Jan 2006", Time: time.RFC3339})
 		return "An update from Git or a spreadsheet replaced the due date " + dropped + ", which a user had set."
 	case deadline.NotRenewed:
+		if d.Completion != nil && d.Completion.By != "" {
+			return "" // A user has chosen to end the renewals.
+		}
 		return "Completed without a next due date, although it has a renewal interval."
 	case deadline.CompletionOutdated:
 		return "Still open, because it was completed for an earlier due date."

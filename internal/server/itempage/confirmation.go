@@ -12,11 +12,14 @@ import (
 )
 
 // buildConfirmation returns the page that asks the user to confirm an action. The page lists the warnings and the consequence,
-// and has a form that submits the action again. The caller adds the form's seal.
+// and has a form that submits the action again. That form keeps the first page's seal, so a change of the item since that page is
+// still detected.
 func (a submission) buildConfirmation(item *v1alpha1.WorkItem, applied action.Result) ui.Confirmation {
 	page := ui.Confirmation{Title: item.Spec.Title, Action: a.kind, Fields: map[string]string{"zone": a.zone.String()}}
-	for _, name := range []string{fieldName, fieldNote, fieldNext, fieldDue, fieldUntil, fieldAssignee} {
-		page.Fields[name] = a.fields.Get(name)
+	for _, name := range identifyingFields {
+		if a.fields.Has(name) {
+			page.Fields[name] = a.fields.Get(name)
+		}
 	}
 	calendar := deadline.CalendarOf(item)
 	for _, warning := range applied.Warnings {
@@ -50,7 +53,7 @@ func (a submission) buildConfirmation(item *v1alpha1.WorkItem, applied action.Re
 	case applied.NewDue != nil:
 		page.Label = "renew"
 		page.Consequence = ui.DueSentence(calendar, "If you renew the deadline, it is next due on", applied.NewDue.Time, ".")
-		// The form always has this field, and an empty one would end the item.
+		// The user confirms this date, even if the default changes in the meantime.
 		page.Fields[fieldNext] = apiutil.FormatTimestamp(applied.NewDue)
 		if a.hasMisplacedDefault(item) {
 			page.Problems = append(page.Problems, ui.Sentence{Before: "In your time zone, the renewal interval ends on another day."})

@@ -7,13 +7,11 @@ import (
 	"errors"
 	"fmt"
 	"strings"
-	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/action"
-	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
@@ -39,21 +37,6 @@ func (a submission) parseRescheduling(item *v1alpha1.WorkItem) (action.Reschedul
 	}
 	to, err := a.parseDate(fieldDue)
 	return action.Reschedule{To: to, IsCorrection: true}, err
-}
-
-// isDueOn reports whether an item is active, and is due on the day in a date field.
-func (a submission) isDueOn(item *v1alpha1.WorkItem, field string) bool {
-	date, err := a.parseDate(field)
-	if err != nil || !deadline.Of(item).IsActive() {
-		return false
-	}
-	zone := deadline.DayZone(item, a.zone)
-	day := date.Time
-	if !date.IsDay { // A day is midnight UTC, which is still the day before in America.
-		day = day.In(zone)
-	}
-	due := apiutil.TimeOf(item.CurrentDueTime()).In(zone)
-	return day.Format(time.DateOnly) == due.Format(time.DateOnly)
 }
 
 // isDateRefused reports whether an action failed because of the entered date. The item is active and the form names its due

@@ -16,11 +16,14 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 )
 
-// describeSuccess returns the message for an action that was written. The message also depends on the item's current state,
-// because the item may have changed again before the browser resubmitted the form.
+const notSaved = "Your action was not saved: "
+
+// describeSuccess returns the message for an action that was written.
 func (a submission) describeSuccess(item *v1alpha1.WorkItem, undone history.Undone) ui.Sentence {
+	if item.Generation != a.pageState.generation+1 {
+		return a.describeOvertaken(item)
+	}
 	d := deadline.Of(item)
-	isActive := d.IsActive()
 	due := d.Due
 	calendar := deadline.CalendarOf(item)
 	switch {
@@ -31,31 +34,48 @@ func (a submission) describeSuccess(item *v1alpha1.WorkItem, undone history.Undo
 		return ui.DueSentence(calendar, "Saved. The deadline is now due on", due.Time, ".")
 	case a.kind == actionCancel:
 		return ui.Sentence{Before: "Cancelled. Reminders and escalation have stopped."}
-	case a.kind == actionComplete && !isActive:
+	case a.kind == actionComplete && !d.IsActive():
 		return ui.Sentence{Before: "Marked as done. Reminders and escalation have stopped."}
-	// The item is still active after the completion, so it was renewed. A link gets this message only if the completed due
-	// time is the one that the link was sent for.
-	case a.kind == actionComplete && (a.actor.isUser() || isLinkedRenewal(item, a.actor.link)):
+	case a.kind == actionComplete:
 		return ui.DueSentence(calendar, "Marked as done. Renewed, and next due on", due.Time, ".")
 
 	case a.kind == actionUndo && due == nil:
 		return ui.Sentence{Before: describeUndone(undone)}
-	case a.kind == actionUndo && isActive:
+	case a.kind == actionUndo:
 		return ui.DueSentence(calendar, describeUndone(undone)+" Notifications resume for the due date", due.Time, ".")
 
-	case a.isSnooze() && isActive:
+	case a.isSnooze():
 		return a.describeSnooze(item)
-
-	case findScope(item, a.actor, a.receivedAt) != scopeAll:
-		// A later change has made the action irrelevant. For example, the user acknowledged the item, another user
-		// completed it, and then the browser resubmitted the acknowledgement.
-		return explainObsoleteLink(item, a.actor, a.receivedAt).Message
 
 	case a.kind == actionRelease:
 		return ui.Sentence{Before: "Acknowledgement released. Notifications resume."}
 	default:
 		return a.describeAcknowledgement(item)
 	}
+}
+
+// describeOvertaken confirms an action after which the item has changed again. For example, the user acknowledged the item, another
+// user completed it, and then the browser resubmitted the acknowledgement.
+func (a submission) describeOvertaken(item *v1alpha1.WorkItem) ui.Sentence {
+	sentence := ui.Sentence{Before: "Your action was saved earlier, but the deadline has changed since."}
+	if a.actor.isLink() && findScope(item, a.actor, a.receivedAt) == scopeObsolete {
+		sentence.Next = new(explainObsoleteLink(item, a.actor, a.receivedAt).Message)
+	}
+	return sentence
+}
+
+// describeUnchanged explains that an action would have changed nothing.
+func (a submission) describeUnchanged() ui.Sentence {
+	reason := "it would change nothing"
+	switch {
+	case a.kind == actionAssign:
+		reason = "the deadline already has this owner"
+	case a.kind == actionReschedule:
+		reason = "the deadline already has this due date"
+	case a.isSnooze():
+		reason = "the deadline is already snoozed until then"
+	}
+	return ui.Sentence{Before: notSaved + reason + "."}
 }
 
 // describeSnooze confirms a snooze, and tells the user what follows it.
@@ -105,7 +125,7 @@ func describeUndone(undone history.Undone) string {
 	case history.UndoneSnooze:
 		return "Undone. The snooze has ended."
 	case history.UndoneRenewal:
-		return "Undone. The deadline is no longer renewed."
+		return "Undone. The deadline has its previous due date again."
 	case history.UndoneCompletion:
 		return "Undone. The deadline is no longer marked as done."
 	case history.UndoneCancellation:
@@ -144,7 +164,6 @@ func (a submission) describeAcknowledgement(item *v1alpha1.WorkItem) ui.Sentence
 
 // describeConflict explains why an action does not apply to the current state of the item.
 func (a submission) describeConflict(item *v1alpha1.WorkItem, refusal action.Refusal) ui.Sentence {
-	const notSaved = "Your action was not saved: "
 	if refusal == action.NoEffect {
 		// The snooze would have no effect. If the item is not due yet, the snooze is too short, such as one hour for an item that
 		// is due next week. Otherwise, the chosen end has passed, as when the user submits "Until it is due" after the due

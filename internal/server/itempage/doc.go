@@ -6,5 +6,6 @@
 //
 // Opening the page changes nothing, because programs open links too; only submitting the form does. An action applies to
 // the state that the page showed: it is written only if the item still matches that state, with the resourceVersion that
-// was read. It is therefore written at most once, even if the form is resubmitted or a response is lost.
+// was read. It is therefore written at most once. Its record has the ID of the submission, by which the page recognizes it
+// if the form is resubmitted or a response is lost.
 package itempage

@@ -5,6 +5,7 @@ package itempage
 
 import (
 	"crypto/hmac"
+	"crypto/rand"
 	"fmt"
 	"net/http"
 	"net/url"
@@ -34,11 +35,11 @@ func isCrossSite(req *http.Request) bool {
 	return err != nil || u.Host != req.Host
 }
 
-// sealState returns the seal of a form, a hidden field with the format GENERATION.PHASE.SECONDS.SIGNATURE. The seal records
-// which state of the item the page showed, and when the page was opened. Because of the signature, a client can neither
-// edit the seal nor use the seal of another actor.
+// sealState returns the seal of a form, a hidden field with the format GENERATION.PHASE.SECONDS.NONCE.SIGNATURE. The seal records
+// which state of the item the page showed, and when the page was opened. The nonce tells two users of one link apart. Because of
+// the signature, a client can neither edit the seal nor use the seal of another actor.
 func sealState(state itemState, openedAt time.Time, who actor) string {
-	payload := fmt.Sprintf("%d.%s.%d", state.generation, state.phase, openedAt.Unix())
+	payload := fmt.Sprintf("%d.%s.%d.%s", state.generation, state.phase, openedAt.Unix(), rand.Text())
 	return payload + "." + who.sign(payload)
 }
 
@@ -49,8 +50,8 @@ func unsealState(seal string, who actor) (state itemState, openedAt time.Time, o
 	if !ok {
 		return itemState{}, time.Time{}, false
 	}
-	parts := strings.Split(payload, ".") // GENERATION.PHASE.SECONDS
-	if len(parts) != 3 {
+	parts := strings.Split(payload, ".") // GENERATION.PHASE.SECONDS, and the nonce.
+	if len(parts) < 3 {
 		return itemState{}, time.Time{}, false
 	}
 	generation, err := strconv.ParseInt(parts[0], 10, 64)

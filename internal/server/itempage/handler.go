@@ -113,7 +113,7 @@ func (p *Pages) handlePost(req *http.Request, parseErr error, who actor) Respons
 		return notSavedResponse(http.StatusBadRequest, "The request was too large or incomplete.",
 			"Go back and try again with a shorter note.")
 	}
-	pageState, openedAt, ok := unsealState(req.PostForm.Get("seal"), who)
+	pageState, openedAt, ok := unsealState(req.PostForm.Get(fieldSeal), who)
 	if !ok {
 		return notSavedResponse(http.StatusForbidden, who.describeInvalidSeal(), who.describeRestart())
 	}

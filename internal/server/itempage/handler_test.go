@@ -218,6 +218,7 @@ func TestResubmittedActionShowsCurrentState(t *testing.T) {
 				s.expectPage(status, page, http.StatusOK, successBanner)
 				item := s.getItem()
 				item.Spec.State, item.Spec.Completion = v1alpha1.StateCompleted, &v1alpha1.Completion{By: "ben", DueTime: item.Spec.DueTime}
+				item.Generation++
 				if err := s.client.Update(s.Context(), item); err != nil {
 					s.Fatal(err)
 				}

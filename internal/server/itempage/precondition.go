@@ -34,7 +34,7 @@ func (a submission) decide(item *v1alpha1.WorkItem) decision {
 		d.result = resultInvalidDate
 		d.dateErr = a.describeDateRefusal(item, d.applied)
 	case d.applied.IsAlreadyApplied():
-		d.result = resultWritten
+		d.result = resultUnchanged
 	case !d.applied.IsChanged():
 		d.result = resultItemChanged
 	case a.shouldConfirm && a.isDoubtful(item, d.applied):
@@ -62,7 +62,7 @@ func (a submission) checkPreconditions(item *v1alpha1.WorkItem) result {
 
 	// canSubmit rejects every action on a completed item. A resubmitted completion and the undo of a completion must
 	// still succeed, so handle both first.
-	if a.actor.hasGrantFor(item) && a.isApplied(item) {
+	if a.actor.hasGrantFor(item) && action.HasSubmission(item, a.id()) {
 		return resultWritten // The form was resubmitted, or the response to an earlier patch was lost.
 	}
 	if a.isUndoOfCompletion(item) {

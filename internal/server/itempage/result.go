@@ -23,11 +23,10 @@ func (p *Pages) buildResultResponse(a submission, item *v1alpha1.WorkItem, d dec
 		return Response{Status: http.StatusConflict, Page: p.buildTooLatePage(a, item)}
 	case resultItemChanged:
 		return Response{Status: http.StatusConflict, Page: p.buildRetryPage(a, item, a.describeConflict(item, d.applied.Refusal))}
+	case resultUnchanged:
+		return Response{Status: http.StatusConflict, Page: p.buildRetryPage(a, item, a.describeUnchanged())}
 	case resultUnconfirmed:
-		page := a.buildConfirmation(item, d.applied)
-		// Keep the first page's seal, so that a change of the item since that page is still detected.
-		page.Fields["seal"] = sealState(a.pageState, a.openedAt, a.actor)
-		return Response{Status: http.StatusPreconditionRequired, Page: page}
+		return Response{Status: http.StatusPreconditionRequired, Page: a.buildConfirmation(item, d.applied)}
 	case resultInvalidDate:
 		return Response{Status: http.StatusUnprocessableEntity, Page: p.buildRetryPage(a, item, a.describeInvalidDate(d.dateErr))}
 	case resultRejected:
@@ -58,6 +57,9 @@ func (p *Pages) buildSuccessPage(a submission, item *v1alpha1.WorkItem, applied 
 	page := p.buildActionPage(item, a.actor, a.receivedAt)
 	page.Result = &ui.ActionResult{IsSuccess: true, Message: a.describeSuccess(item, applied.Undone)}
 	page.Result.Warnings = a.listResultWarnings(item, applied)
+	if page.Actions != nil {
+		page.Actions.Name = a.name
+	}
 	return page
 }
 
@@ -74,7 +76,7 @@ func (p *Pages) buildSuccessNotice(a submission, item *v1alpha1.WorkItem, applie
 		IsSuccess:   true,
 		Message:     a.describeSuccess(item, applied.Undone),
 		Warnings:    a.listResultWarnings(item, applied),
-		Name:        a.name, // The undo button submits the name again, in a hidden field.
+		Name:        a.name,
 	}
 	// If the undo has made the item overdue again, that starts a new occurrence, and this link belongs to the old one.
 	if a.kind == actionUndo && observeState(item, a.receivedAt).phase == v1alpha1.PhaseOverdue {
@@ -96,6 +98,7 @@ func (p *Pages) buildTooLatePage(a submission, item *v1alpha1.WorkItem) ui.Page 
 		notice.Failure += " Your note was: " + note
 	}
 	notice.IsSuccess = false
+	notice.UndoSeal = "" // Below the failure, the button would seem to undo the user's own action.
 	if notice.Advice == adviceNoAction {
 		notice.Advice = "" // The user may have meant to renew a deadline that is now closed.
 	}

@@ -143,7 +143,7 @@ func TestAcknowledgementEndsAndCanBeRenewed(t *testing.T) {
 			s.expectPage(status, page, http.StatusOK, "Acknowledgement released.")
 		}
 		status, page = s.submitForm(first, "have")
-		s.expectPage(status, page, http.StatusOK, "it has since ended")
+		s.expectPage(status, page, http.StatusOK, "Your action was saved earlier, but the deadline has changed since.")
 		s.expectButtons(unacknowledged)
 
 		s.submitForm(s.openPage(), "have")

@@ -4,6 +4,7 @@
 package itempage
 
 import (
+	"fmt"
 	"net/url"
 	"time"
 
@@ -42,6 +43,12 @@ const (
 	fieldAssignee = "assignee"
 )
 
+// fieldSeal is the hidden field with the result of sealState.
+const fieldSeal = "seal"
+
+// identifyingFields, together with the action, distinguish one submission from all others.
+var identifyingFields = []string{fieldSeal, fieldName, fieldNote, fieldNext, fieldDue, fieldUntil, fieldAssignee}
+
 // submission is an action that was submitted through a form.
 type submission struct {
 	actor actor
@@ -68,6 +75,15 @@ type submission struct {
 	// form sets it with the hidden field "ask". The confirmation form omits that field, so the user is asked only once.
 	// The prompt prevents mistakes and is not access control, so a script may omit the field too.
 	shouldConfirm bool
+}
+
+// id is the same only if a form is submitted again with the same values, as after a double click or a lost response.
+func (a submission) id() string {
+	values := []string{a.kind}
+	for _, field := range identifyingFields {
+		values = append(values, fmt.Sprintf("%q", a.fields[field])) // An empty next due date differs from a missing one.
+	}
+	return action.NewSubmissionID(values...)
 }
 
 // findSnoozeOption returns the selected predefined snooze. ok is false for any other action.
@@ -103,6 +119,7 @@ func (a submission) buildRequest(item *v1alpha1.WorkItem) (action.Request, error
 	zone := deadline.DayZone(item, a.zone) // The form has shown its days in this zone.
 	request := a.actor.newRequest(item, a.receivedAt.In(zone))
 	request.Note = a.note
+	request.Submission = a.id()
 	if link, isLink := request.Actor.(action.Link); isLink {
 		link.User = a.findLinkUser(item)
 		request.Actor = link

@@ -13,12 +13,13 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/boarditem"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
+	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 	"github.com/workitem-operator/workitem-operator/internal/view/report"
 	"github.com/workitem-operator/workitem-operator/internal/view/snapshot"
 )
 
-// maxHistory is the maximum number of past notifications on a page.
+// maxHistory is the maximum number of past events on a page.
 const maxHistory = 20
 
 // buildItemPage returns the page for an item, without the form.
@@ -27,6 +28,7 @@ func buildItemPage(item *v1alpha1.WorkItem, who actor, cluster string, now time.
 	d := deadline.Of(item)
 	state := observeState(item, now)
 	page := ui.Item{
+		Now:         now,
 		Title:       spec.Title,
 		State:       describeState(item, state.phase, now),
 		IsOverdue:   state.phase == v1alpha1.PhaseOverdue,
@@ -37,7 +39,7 @@ func buildItemPage(item *v1alpha1.WorkItem, who actor, cluster string, now time.
 		Facts:       listFacts(item, who),
 		Details:     listDetails(item, cluster),
 		Upcoming:    listUpcoming(item, now),
-		History:     listHistory(item),
+		History:     listHistory(item, who, now),
 	}
 	if snapshot.IsOperatorLate(item, now) {
 		page.IsOperatorLate = true
@@ -147,9 +149,37 @@ var deliveryProblems = map[v1alpha1.NotificationPhase]string{
 	v1alpha1.NotificationDeadLettered: "delivery failed",
 }
 
-// listHistory returns the item's latest notifications, newest first. It omits follow-ups and superseded notifications.
-func listHistory(item *v1alpha1.WorkItem) []ui.Event {
+// listAcknowledgements returns the ended acknowledgements of the current deadline and their releases, newest first.
+func listAcknowledgements(item *v1alpha1.WorkItem, who actor, now time.Time) []ui.Event {
 	var events []ui.Event
+	actions := history.Of(item, now).Actions
+	isAcknowledged := observeState(item, now).isAcknowledged
+	for i, record := range slices.Backward(actions) {
+		if isAcknowledged && record.Type == v1alpha1.ActionAcknowledged {
+			isAcknowledged = false // The page shows the current one above.
+			continue
+		}
+		isRelease := history.FindUndone(actions, i) == history.UndoneAcknowledgement
+		if (record.Type != v1alpha1.ActionAcknowledged && !isRelease) || !record.DueTime.Equal(item.CurrentDueTime()) {
+			continue
+		}
+		label := "Acknowledgement"
+		if isRelease {
+			label = history.UndoneAcknowledgement.Describe()
+		}
+		label += " by " + who.describeAuthor(record.By, record.LinkUser)
+		if note := apiutil.OmitLinkName(record.Note, record.LinkUser); note != "" {
+			label += ": " + note
+		}
+		events = append(events, ui.Event{At: history.TimeOf(&record).Local(), Description: label})
+	}
+	return events
+}
+
+// listHistory returns the item's latest acknowledgements and notifications, newest first. It omits follow-ups and superseded
+// notifications.
+func listHistory(item *v1alpha1.WorkItem, who actor, now time.Time) []ui.Event {
+	events := listAcknowledgements(item, who, now)
 	// Iterate backward, so that of two notifications with the same time, the one that was recorded later is listed first.
 	for _, notification := range slices.Backward(item.Status.Notifications) {
 		label := describeTransition(item, notification.Transition, apiutil.TimeOf(notification.TransitionTime))

@@ -38,7 +38,7 @@ type result int
 const (
 	// resultNeedsWrite means that the action has passed its checks and is not written yet. It is never the final result.
 	resultNeedsWrite result = iota
-	// resultWritten means that the action is applied to the item.
+	// resultWritten means that the item has the record of this submission.
 	resultWritten
 	// resultLinkExpired means that the link has expired.
 	resultLinkExpired
@@ -52,6 +52,8 @@ const (
 	// resultItemChanged means that the item no longer matches what the page showed, or that the action would have no
 	// effect on it. Nothing was written.
 	resultItemChanged
+	// resultUnchanged means that the item already is as the form asks, although not because of this form. Nothing was written.
+	resultUnchanged
 	// resultRejected means that the API server rejected the read or the patch. Nothing was written.
 	resultRejected
 	// resultMetadataMutated means that the patch was denied because a mutating admission policy changed a label or an

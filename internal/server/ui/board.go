@@ -33,6 +33,7 @@ var (
 {{- if .Frame.User}}
 <p class="news bad connection" id="signed-out" hidden>Your session has ended, so this page may be out of date.
 <a href="/login" target="_blank">Sign in again in a new tab</a></p>
+<p class="news bad connection" id="unavailable" hidden>The cluster is not responding. This page keeps trying.</p>
 <p class="news bad connection" id="changed" hidden>Your access has changed. Reload this page.</p>
 {{- end}}
 </div>

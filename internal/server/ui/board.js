@@ -20,6 +20,7 @@
   const load = async () => {
     const response = await fetch(source, {cache: "no-store", signal: AbortSignal.timeout(20000)});
     if (response.status === 401) return showBanner("signed-out");
+    if (response.status === 503 && response.headers.has("Refresh")) return showBanner("unavailable");
     const page = new DOMParser().parseFromString(await response.text(), "text/html");
     const parts = document.getElementById("results") ? ["#summary", "#results"] : ["main"];
     if (!parts.every(part => page.querySelector(part))) {

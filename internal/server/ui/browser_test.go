@@ -12,6 +12,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/chromedp/chromedp"
 
@@ -51,6 +52,28 @@ func TestPagesAreAccessible(t *testing.T) {
 			if found := browser.FindViolations(tab, t); len(found) > 0 {
 				t.Errorf("%s, %+v:\n%s", name, view, strings.Join(found, "\n"))
 			}
+		}
+	}
+}
+
+func TestDaysAreCountedInTheBrowsersTimeZone(t *testing.T) {
+	t.Parallel()
+	tab := browser.StartForTest(t)
+	now := time.Date(2027, time.January, 5, 2, 56, 0, 0, time.UTC)
+	for _, tc := range []struct {
+		due        time.Duration
+		zone, want string
+	}{
+		{41 * time.Hour, "America/Los_Angeles", "(in 2 days)"},
+		{-30 * time.Hour, "Australia/Sydney", "(1 day late)"},
+		{41 * time.Hour, "UTC", "(in 1 day)"},
+		{5 * time.Hour, "America/Los_Angeles", "(in 5 hours)"},
+	} {
+		due := now.Add(tc.due)
+		address := servePage(t, ui.Item{Now: now, Due: due, Distance: ui.DescribeDistance(due, now), IsLate: tc.due < 0})
+		browser.Do(tab, t, browser.SetView(browser.View{Width: 1280, Scale: 1, Zone: tc.zone}), chromedp.Navigate(address))
+		if got := browser.Evaluate[string](tab, t, `document.querySelector(".due").innerText`); !strings.HasSuffix(got, tc.want) {
+			t.Errorf("in %s: got %q, want %s", tc.zone, got, tc.want)
 		}
 	}
 }

@@ -13,6 +13,8 @@ import (
 // Item is the page of one work item, on the team board or behind an answer link. Its strings are unescaped user input.
 type Item struct {
 	Frame Frame
+	// Now is when the page was rendered.
+	Now time.Time
 	// Result is the result of the submitted action, or nil if there was none.
 	Result *ActionResult
 	// Handover is set if the item has a new assignee.
@@ -46,7 +48,7 @@ type Item struct {
 	Upcoming []Event
 	// IsOperatorLate is true if notifications that Upcoming omits may be due and not recorded yet.
 	IsOperatorLate bool
-	// History lists the past notifications, newest first.
+	// History lists the past acknowledgements and notifications, newest first.
 	History []Event
 	// BoardURL leads from the answer page to the item on the board. ListURL leads from there back to the list.
 	BoardURL, ListURL string

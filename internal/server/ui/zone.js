@@ -12,6 +12,12 @@ const localizeTimes = (() => {
       t.textContent = formats[t.className].format(new Date(t.dateTime));
       t.title = t.dateTime;
     }
+    for (const distance of page.querySelectorAll("[data-now] .due time:not(.all-day) + :is(em, span)")) {
+      const midnight = t => Date.UTC(t.getFullYear(), t.getMonth(), t.getDate());
+      const now = new Date(Number(distance.closest("[data-now]").dataset.now));
+      const days = Math.abs(midnight(new Date(distance.previousElementSibling.dateTime)) - midnight(now)) / 86400000;
+      if (days > 0) distance.textContent = distance.textContent.replace(/\d+ days?/, days + (days === 1 ? " day" : " days"));
+    }
     if (!timeZone) return;
     const footer = document.getElementById("browser-zone");
     footer.textContent = "Times are in the time zone " + timeZone + ".";

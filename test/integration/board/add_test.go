@@ -26,7 +26,7 @@ func TestAddingKeepsTypedTextAndCreatesOneItem(t *testing.T) {
 	page = page.submit("step", "back").want(http.StatusOK, "Continue")
 	page = page.submit("token", "").want(http.StatusForbidden, "expired")
 	outage := s.api.Wire.Inject(wire.Is("create", "subjectaccessreviews"), 1000, wire.Unreachable())
-	page = page.submit().want(http.StatusServiceUnavailable, "not responding")
+	page = page.submit().want(http.StatusServiceUnavailable, "Not saved yet, because the server is not responding")
 	outage.Remove()
 	page = page.submit().submit("step", "add", "notifications", "pager").want(http.StatusConflict, "choose again")
 	s.api.Wire.Inject(wire.Is("create", "workitems"), 1, wire.ReplaceResponse(http.StatusBadGateway))
@@ -97,7 +97,7 @@ func TestOnlyEditorsOfTheTeamAddAndEdit(t *testing.T) {
 			page.visitor = v
 			v.openForm(page.address).want(http.StatusForbidden, "editors")
 			// The first response has a token for this user.
-			page.submit().submit("step", "add", "title", "Typed").want(http.StatusForbidden, "editors")
+			page.submit("user", "").submit("step", "add", "title", "Typed").want(http.StatusForbidden, "editors")
 		}
 	}
 	s.expectUnchanged("own")

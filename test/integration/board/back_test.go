@@ -4,7 +4,9 @@
 package board
 
 import (
+	"errors"
 	"net/http"
+	"strings"
 	"testing"
 	"time"
 
@@ -12,6 +14,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/test/util/browser"
+	"github.com/workitem-operator/workitem-operator/test/util/framework"
 )
 
 func TestSavingAfterBackKeepsAColleaguesChanges(t *testing.T) {
@@ -49,5 +52,49 @@ func TestLinkWithAFragmentRightAfterItsHostIsSaved(t *testing.T) {
 	name := s.previewDeadline(s.startAsEditor(), "link", "https://docs.example.com:8443#lease").confirm()
 	if got := s.GetItem(name).Spec.Links[0].URL; got != "https://docs.example.com:8443/#lease" {
 		t.Errorf("got the link %s, want the same address with a slash", got)
+	}
+}
+
+func TestReloadKeepsTypedTextAndAColleaguesChanges(t *testing.T) {
+	s := newEditingSite(t)
+	colleague := s.startAsEditor()
+	name := s.previewDeadline(colleague).confirm()
+	ada := keyboard{browser.StartForTest(t), t}
+	browser.Do(ada.tab, t, chromedp.Navigate(s.editURL(name)))
+	ada.press("Sign in")
+	ada.press("editor")
+	ada.fill("Description", "From ada")
+	colleague.openForm(s.editURL(name)).submit("title", "From cy").want(http.StatusOK, changesSaved)
+	browser.Do(ada.tab, t, chromedp.Reload())
+	ada.press("Save")
+	ada.expect("Changes saved", "From ada")
+	if title := s.GetItem(name).Spec.Title; title != "From cy" {
+		t.Errorf("got the title %q, want the colleague's", title)
+	}
+}
+
+func TestFormThatHasAddedADeadlineWarnsBeforeTheNext(t *testing.T) {
+	s := newEditingSite(t)
+	editor := s.startAsEditor()
+	preview := s.previewDeadline(editor, "title", "Laese")
+	name := preview.confirm()
+	s.Eventually("the board has cached the item", framework.Soon, func() error {
+		if list := editor.openForm(s.url + "/?mine=false"); !strings.Contains(list.body, "Laese") {
+			return errors.New("the list lacks it")
+		}
+		return nil
+	})
+	const warning = "This form has already added “Laese”"
+	preview.submit("step", "add", "title", "Lease").want(http.StatusConflict, "Not saved yet", warning)
+	corrected := editor.openForm(preview.address) // Back fetches the form again, and the browser restores its visible fields.
+	corrected = corrected.submit("title", "Lease", "date", formatDayIn(100), "owner", "ada@example.com").want(http.StatusOK, warning)
+	if got := len(s.Items()); got != 2 {
+		t.Fatalf("got %d items, want the example and one more", got)
+	}
+	corrected.confirm()
+
+	editor.expect(s.itemURL(name), editor.fillForm(s.itemURL(name), "cancel"), http.StatusOK, "Cancelled.")
+	if again := preview.submit("step", "add").want(http.StatusOK, "Not added again"); strings.Contains(again.body, "news good") {
+		t.Errorf("want no green message above a cancelled deadline:\n%s", again.body)
 	}
 }

@@ -25,7 +25,7 @@ func TestConcurrentEditsAreMergedOrReported(t *testing.T) {
 	editor := s.startAsEditor()
 	name := s.previewDeadline(editor, "description", "One\r\nTwo").confirm()
 	stale := editor.openForm(s.editURL(name))
-	stale.submit().want(http.StatusOK, changesSaved)
+	stale.submit().want(http.StatusOK, "Nothing was saved")
 	s.expectUnchanged(name)
 
 	date := formatDayIn(200)
@@ -66,8 +66,8 @@ func TestEditsNotifyOnlyForANewDate(t *testing.T) {
 	}
 
 	editor.openForm(s.editURL(name)).submit("title", "Office lease").want(http.StatusOK, changesSaved)
-	if st := awaitObserved().Status; len(st.Notifications) != 1 || len(st.History.Actions) != 0 {
-		t.Errorf("after a new title, got %+v, want one notification and no action", st)
+	if st := awaitObserved().Status; len(st.Notifications) != 1 || len(st.History.Actions) != 1 {
+		t.Errorf("after a new title, got %+v, want one notification and the record of the edit", st)
 	}
 
 	warning := editor.openForm(s.editURL(name)).submit("date", formatDayIn(-2)).want(http.StatusOK, "has passed")

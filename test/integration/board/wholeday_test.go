@@ -106,7 +106,7 @@ func TestSydneyContractIsRenewedOnTimeOnABoardInBerlin(t *testing.T) {
 	p.fill("Title", "Office lease")
 	p.typeDate("Due date", afternoon)
 	p.fill("Owner", s.email("ada"))
-	p.choose("First reminder", "3 months before")
+	p.choose("Extra reminder", "3 months before")
 	p.choose("Renews", "Every year")
 	p.fill("Link", document)
 	p.inspect("form", "Australia/Sydney", "Europe/Berlin")

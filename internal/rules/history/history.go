@@ -4,8 +4,7 @@
 // Package history maintains the bounded record of an item's user actions and notifications.
 //
 // The records never cause a write: they are updated only when the status is written for another reason. The rules read them to
-// learn how an item got its due time.
-// History.Observed is updated with them, and deadline.Classify compares the spec with it.
+// learn how an item got its due time. History.Observed is updated with them, and deadline.Classify compares the spec with it.
 package history
 
 import (

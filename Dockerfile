@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # Builds the manager, or with --target plugin the kubectl plugin, which also runs the board. Releases use ko instead.
-ARG BUILDER_IMAGE=docker.io/library/golang:1.26
+ARG BUILDER_IMAGE=docker.io/library/golang:1.27
 ARG BASE_IMAGE=gcr.io/distroless/static:nonroot
 # The version and commit that the programs report. make docker-build passes both.
 ARG VERSION

@@ -50,6 +50,12 @@ can_install_packages() {
   sudo --non-interactive true 2>/dev/null
 }
 
+# Debian's Node.js is too old.
+if ! node -e 'process.exit(parseInt(process.versions.node) >= 26 ? 0 : 1)' 2>/dev/null; then
+  echo 'Install Node.js 26 or later, then run make test-tools again.' >&2
+  exit 1
+fi
+
 packages=()
 has_chromium || packages+=(chromium)
 has_openssl || packages+=(openssl)
@@ -57,7 +63,6 @@ has_alertmanager || packages+=(prometheus-alertmanager)
 has_flask || packages+=(python3-flask)
 command -v jq >/dev/null || packages+=(jq)
 command -v shellcheck >/dev/null || packages+=(shellcheck)
-has_node_modules || command -v npm >/dev/null || packages+=(npm)
 if ((${#packages[@]} > 0)); then
   if ! can_install_packages; then
     echo "Install these Debian packages or their equivalents, then run make test-tools again: ${packages[*]}" >&2
@@ -74,7 +79,7 @@ fi
 # npm removes the packages that a command does not name.
 has_node_modules ||
   npm install --prefix bin --no-save --no-audit --no-fund --ignore-scripts \
-    express@5.1.0 standardwebhooks@1.1.1 oidc-provider@8.8.1 axe-core@4.14.1
+    express@5.3.0 standardwebhooks@1.4.2 oidc-provider@9.17.0 axe-core@4.14.2
 
 # Gitea and ntfy cannot be built with go install.
 if [[ -n $(type -P micromamba mamba conda) ]]; then

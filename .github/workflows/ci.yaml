@@ -26,9 +26,12 @@ jobs:
         persist-credentials: false
     - uses: actions/setup-go@4a3601121dd01d1626a1e23e37211e3254c1c06c # v6.4.0
       with:
-        go-version: "1.26"
+        go-version: "1.27"
         check-latest: true
         cache: false # The next step uses root's caches.
+    - uses: actions/setup-node@2028fbc5c25fe9cf00d9f06a71cc4710d4507903 # v6.0.0
+      with:
+        node-version: "26"
     # GitHub guarantees only 14 GB of free disk space, and this job compiles Kubernetes and many variants of the operator.
     - run: sudo rm -rf /usr/local/lib/android /usr/share/dotnet
     # The e2e cluster needs root.
@@ -51,8 +54,11 @@ jobs:
         persist-credentials: false
     - uses: actions/setup-go@4a3601121dd01d1626a1e23e37211e3254c1c06c # v6.4.0
       with:
-        go-version: "1.26"
+        go-version: "1.27"
         check-latest: true
+    - uses: actions/setup-node@2028fbc5c25fe9cf00d9f06a71cc4710d4507903 # v6.0.0
+      with:
+        node-version: "26"
     - run: make test-tools
     # The sandbox of the runner's Chromium needs user namespaces.
     - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0

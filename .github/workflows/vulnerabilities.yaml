@@ -22,6 +22,6 @@ jobs:
     # The standard library is checked in the version that releases are built with.
     - uses: actions/setup-go@4a3601121dd01d1626a1e23e37211e3254c1c06c # v6.4.0
       with:
-        go-version: "1.26"
+        go-version: "1.27"
         check-latest: true
     - run: make vulncheck

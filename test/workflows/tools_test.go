@@ -13,7 +13,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-// runner is the image that the jobs rely on for Git, make, a C compiler, conda, Chromium, Node.js, Docker, kind, kubectl
+// runner is the image that the jobs rely on for Git, make, a C compiler, conda, Chromium, Docker, kind, kubectl
 // and gh. Its software is listed at https://github.com/actions/runner-images.
 const runner = "ubuntu-24.04"
 
@@ -23,6 +23,7 @@ const macRunner = "macos-15"
 // What a job can lack, besides the tools in hack/tools/versions.txt.
 const (
 	needsGo       = "Go from actions/setup-go"
+	needsNode     = "Node.js from actions/setup-node"
 	needsPath     = "PATH after sudo, to find Go"
 	needsTools    = "make test-tools"
 	needsHistory  = "a checkout with fetch-depth: 0"
@@ -59,6 +60,7 @@ func TestEachJobInstallsTheToolsThatItRequires(t *testing.T) {
 func TestMissingToolsAreFound(t *testing.T) {
 	t.Parallel()
 	setupGo := step{Uses: "actions/setup-go@v6"}
+	setupNode := step{Uses: "actions/setup-node@v6"}
 	checkout := step{Uses: "actions/checkout@v5", With: map[string]string{"fetch-depth": "0"}}
 	const requireTools = "WORKITEM_TEST_REQUIRE_TOOLS=1 "
 	for name, c := range map[string]struct {
@@ -87,14 +89,14 @@ func TestMissingToolsAreFound(t *testing.T) {
 		},
 		"a script requires the tools": {
 			[]step{setupGo, {Run: `sudo env PATH="$PATH" .ci/run`}},
-			[]string{needsHistory},
+			[]string{needsNode, needsHistory},
 		},
 		"cluster without root": {
 			[]step{setupGo, {Run: "make cluster-up"}},
 			[]string{needsRoot},
 		},
 		"a script's variables end with it": {
-			[]step{checkout, setupGo, {Run: `sudo env PATH="$PATH" make ci test-e2e-full`}},
+			[]step{checkout, setupGo, setupNode, {Run: `sudo env PATH="$PATH" make ci test-e2e-full`}},
 			[]string{needsPackages},
 		},
 		"a script without its target": {
@@ -144,6 +146,9 @@ func listProvided(s step, commands []command) []string {
 	if s.isAction("actions/setup-go") {
 		provided = append(provided, needsGo)
 	}
+	if s.isAction("actions/setup-node") {
+		provided = append(provided, needsNode)
+	}
 	if s.isAction("actions/checkout") && s.With["fetch-depth"] == "0" {
 		provided = append(provided, needsHistory)
 	}
@@ -164,6 +169,8 @@ func listNeeded(c command, pinnedTools []string) []string {
 	switch {
 	case c.name == "go":
 		return listNeededByGo(c)
+	case c.startsWith("hack/test-tools.sh", "install"):
+		return []string{needsNode}
 	case c.startsWith("hack/cluster/cluster.sh", "up"):
 		return listNeededByCluster(c)
 	case slices.Contains(pinnedTools, path.Base(c.name)):

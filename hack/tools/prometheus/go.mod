@@ -1,6 +1,6 @@
 module github.com/workitem-operator/workitem-operator/hack/tools/prometheus
 
-go 1.26.7
+go 1.27.0
 
 tool (
 	github.com/prometheus/prometheus/cmd/prometheus

@@ -21,7 +21,7 @@ func addAnswers(mgr ctrl.Manager, s Settings) error {
 	if !s.Options.Runs(options.Answers) {
 		return nil
 	}
-	server := &answers.Server{Options: answers.Options{
+	server := &answers.Server{
 		Address:        s.Options.AnswerAddress,
 		Keys:           newLinkKeyLoader(s.Options),
 		Reader:         undecodable.Reader{Reader: mgr.GetAPIReader()},
@@ -31,7 +31,7 @@ func addAnswers(mgr ctrl.Manager, s Settings) error {
 		AcknowledgeFor: s.Options.AnswerAcknowledgeFor,
 		Clock:          s.Clock,
 		Log:            mgr.GetLogger().WithName("answers"),
-	}}
+	}
 	if err := mgr.Add(server); err != nil {
 		return fmt.Errorf("adding the answer page server: %w", err)
 	}

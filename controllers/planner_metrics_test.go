@@ -22,12 +22,12 @@ func TestIdleCountsNotReadySchedulesAndSources(t *testing.T) {
 	}
 	schedule := func(namespace, name string, conditions []metav1.Condition) *v1alpha1.WorkItemSchedule {
 		return &v1alpha1.WorkItemSchedule{
-			ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}, Status: v1alpha1.WorkItemScheduleStatus{Conditions: conditions},
+			Namespace: namespace, Name: name, Status: v1alpha1.WorkItemScheduleStatus{Conditions: conditions},
 		}
 	}
 	source := func(name string, objects int32, conditions []metav1.Condition) *v1alpha1.WorkItemSource {
 		return &v1alpha1.WorkItemSource{
-			ObjectMeta: metav1.ObjectMeta{Name: name}, Status: v1alpha1.WorkItemSourceStatus{Objects: objects, Conditions: conditions},
+			Name: name, Status: v1alpha1.WorkItemSourceStatus{Objects: objects, Conditions: conditions},
 		}
 	}
 	reader := fake.NewClientBuilder().WithScheme(NewScheme()).WithObjects(

@@ -26,10 +26,10 @@ func addTrigger(mgr ctrl.Manager, r *workitem.Reconciler, s Settings) error {
 	if err != nil {
 		return fmt.Errorf("setting up the trigger: %w", err)
 	}
-	server := &trigger.Server{Options: trigger.Options{
+	server := &trigger.Server{
 		Address: s.Options.TriggerAddress, CertDir: s.Options.TriggerCertDir, Namespaces: s.Options.WatchNamespaces,
 		Processor: dueProcessor{r}, Reviewer: reviewer, Clock: s.Clock, Log: mgr.GetLogger().WithName("trigger"),
-	}}
+	}
 	if err := mgr.AddReadyzCheck("trigger", server.CheckReady); err != nil {
 		return fmt.Errorf("adding the trigger readiness check: %w", err)
 	}

@@ -13,7 +13,6 @@ import (
 	"time"
 
 	coordinationv1 "k8s.io/api/coordination/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -90,7 +89,7 @@ func (g *claimedGroup) create(t *testing.T, obj client.Object) {
 func (g *claimedGroup) deleteLastClaim(t *testing.T) {
 	t.Helper()
 	ob := g.jobs[len(g.jobs)-1].outbox
-	lease := &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: ob.Namespace, Name: ob.Name}}
+	lease := &coordinationv1.Lease{Namespace: ob.Namespace, Name: ob.Name}
 	if err := g.cluster.Delete(t.Context(), lease); err != nil {
 		t.Fatal(err)
 	}

@@ -45,7 +45,7 @@ func newFixture(t *testing.T, change func(*v1alpha1.WorkItemSchedule)) *fixture 
 	if err := v1alpha1.AddToScheme(scheme); err != nil {
 		t.Fatal(err)
 	}
-	s := &v1alpha1.WorkItemSchedule{ObjectMeta: metav1.ObjectMeta{Name: "review", Namespace: "ops", Generation: 1}}
+	s := &v1alpha1.WorkItemSchedule{Name: "review", Namespace: "ops", Generation: 1}
 	s.Spec.Schedule, s.Spec.Template.Spec.Title = "0 9 * * *", "Review who has access"
 	s.Status = v1alpha1.WorkItemScheduleStatus{
 		ObservedGeneration: 1, ObservedSchedule: "0 9 * * * UTC",
@@ -76,7 +76,7 @@ func (l *fixture) reconcile() {
 		Client: l.client, API: l.client, Clock: l.clock,
 		Events: kube.Recorder{Events: events.NewFakeRecorder(100)},
 	})
-	if _, err := r.Reconcile(l.Context(), ctrl.Request{NamespacedName: client.ObjectKey{Namespace: "ops", Name: "review"}}); err != nil {
+	if _, err := r.Reconcile(l.Context(), ctrl.Request{Namespace: "ops", Name: "review"}); err != nil {
 		l.Fatal(err)
 	}
 }
@@ -113,7 +113,7 @@ func (l *fixture) status() *v1alpha1.WorkItemScheduleStatus {
 // deleteItem deletes an item as a user would.
 func (l *fixture) deleteItem(name string) {
 	l.Helper()
-	if err := l.client.Delete(l.Context(), &v1alpha1.WorkItem{ObjectMeta: metav1.ObjectMeta{Name: name, Namespace: "ops"}}); err != nil {
+	if err := l.client.Delete(l.Context(), &v1alpha1.WorkItem{Name: name, Namespace: "ops"}); err != nil {
 		l.Fatal(err)
 	}
 }
@@ -130,7 +130,7 @@ func TestExpiredItemsAreDeletedWhenQuotaIsFull(t *testing.T) {
 	t.Parallel()
 	l := newFixture(t, func(s *v1alpha1.WorkItemSchedule) { s.Spec.KeepFinished = "1w" })
 	l.accepts = quota(1)
-	s := &v1alpha1.WorkItemSchedule{ObjectMeta: metav1.ObjectMeta{Name: "review", Namespace: "ops"}}
+	s := &v1alpha1.WorkItemSchedule{Name: "review", Namespace: "ops"}
 	old := recurrence.NewItem(s, v1alpha1.ScheduledFor{}, noon.AddDate(0, 0, -30).Add(-3*time.Hour))
 	old.Spec.State = v1alpha1.StateCompleted
 	old.Status = v1alpha1.WorkItemStatus{Phase: v1alpha1.PhaseCompleted, TransitionTime: &metav1.Time{Time: noon.AddDate(0, 0, -20)}}
@@ -212,7 +212,7 @@ func TestSchedulesWithTheSameItemNameBothGetItems(t *testing.T) {
 	t.Parallel()
 	l := newFixture(t, func(s *v1alpha1.WorkItemSchedule) { s.Spec.Each = []v1alpha1.ScheduledFor{{Name: "billing"}} })
 	l.accepts = quota(10)
-	other := &v1alpha1.WorkItemSchedule{ObjectMeta: metav1.ObjectMeta{Name: "review-billing", Namespace: "ops"}}
+	other := &v1alpha1.WorkItemSchedule{Name: "review-billing", Namespace: "ops"}
 	if err := l.client.Create(t.Context(), recurrence.NewItem(other, v1alpha1.ScheduledFor{}, noon.Add(-3*time.Hour))); err != nil {
 		t.Fatal(err)
 	}

@@ -15,8 +15,8 @@ import (
 func TestScheduleIsReconciledAfterAnEtcdRestoreThatKeepsItsGeneration(t *testing.T) {
 	t.Parallel()
 	before := &v1alpha1.WorkItemSchedule{
-		ObjectMeta: metav1.ObjectMeta{UID: "a", Generation: 2, ResourceVersion: "50"},
-		Status:     v1alpha1.WorkItemScheduleStatus{ObservedGeneration: 2, LastDueTime: new(metav1.Now())},
+		UID: "a", Generation: 2, ResourceVersion: "50",
+		Status: v1alpha1.WorkItemScheduleStatus{ObservedGeneration: 2, LastDueTime: new(metav1.Now())},
 	}
 	for name, tc := range map[string]struct {
 		change func(*v1alpha1.WorkItemSchedule)

@@ -46,8 +46,8 @@ func newMonthly(t *testing.T, change func(*spec)) *fixture {
 // formerSchedule returns an older copy of the schedule with the name "old". It is not stored.
 func (l *fixture) formerSchedule(change func(*spec)) *v1alpha1.WorkItemSchedule {
 	old := &v1alpha1.WorkItemSchedule{
-		ObjectMeta: metav1.ObjectMeta{Name: "old", Namespace: "ops", CreationTimestamp: metav1.NewTime(noon.Add(-time.Hour))},
-		Spec:       l.schedule().Spec,
+		Name: "old", Namespace: "ops", CreationTimestamp: metav1.NewTime(noon.Add(-time.Hour)),
+		Spec: l.schedule().Spec,
 	}
 	if change != nil {
 		change(&old.Spec)

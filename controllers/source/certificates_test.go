@@ -112,12 +112,12 @@ func TestCacheHasOnlyCertificates(t *testing.T) {
 		want   string
 	}{
 		secrets: {&corev1.Secret{
-			TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "Secret"}, ObjectMeta: newMetadataWithKey(key), Type: corev1.SecretTypeTLS,
+			APIVersion: "v1", Kind: "Secret", ObjectMeta: newMetadataWithKey(key), Type: corev1.SecretTypeTLS,
 			Data: map[string][]byte{"tls.crt": []byte(key + leaf), "ca.crt": []byte(key), "tls.key": []byte(key), "other": []byte(leaf)},
 		}, fmt.Sprintf(`[{"apiVersion":"v1","data":{"ca.crt":"Pw==","tls.crt":%q},"kind":"Secret",%s,"type":"kubernetes.io/tls"}]`,
 			pemtest.EncodeBase64(leaf), safeMetadata)},
 		configMaps: {&corev1.ConfigMap{
-			TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "ConfigMap"}, ObjectMeta: newMetadataWithKey(key),
+			APIVersion: "v1", Kind: "ConfigMap", ObjectMeta: newMetadataWithKey(key),
 			Data: map[string]string{"bundle": leaf + key, "key": key}, BinaryData: map[string][]byte{"binary": []byte(key + leaf)},
 		}, fmt.Sprintf(`[{"apiVersion":"v1","binaryData":{"binary":%q},"data":{"bundle":%q,"key":"?"},"kind":"ConfigMap",%s}]`,
 			pemtest.EncodeBase64(leaf), leaf, safeMetadata)},
@@ -166,8 +166,8 @@ func TestMetadataOfSecretsIsNotLogged(t *testing.T) {
 	t.Parallel()
 	_, key := pemtest.NewCertificate(t, "shop", time.Unix(1, 0))
 	list := encodeJSON(t, metav1.PartialObjectMetadataList{
-		TypeMeta: metav1.TypeMeta{APIVersion: "meta.k8s.io/v1", Kind: "PartialObjectMetadataList"},
-		Items:    []metav1.PartialObjectMetadata{{ObjectMeta: newMetadataWithKey(key)}},
+		APIVersion: "meta.k8s.io/v1", Kind: "PartialObjectMetadataList",
+		Items: []metav1.PartialObjectMetadata{{ObjectMeta: newMetadataWithKey(key)}},
 	})
 	cached, reported := observeFeed(t, feedKey{kind: secrets}, cannedServer{http.StatusOK, list, ""})
 	if !strings.Contains(cached, `"name":"web"`) || pemtest.HasKey(reported, key) {

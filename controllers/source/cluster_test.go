@@ -80,7 +80,7 @@ func newFakeCluster(t *testing.T) *fakeCluster {
 	c.client = fake.NewClientBuilder().WithScheme(own).WithIndex(&v1alpha1.WorkItem{}, indexSource, indexItemBySource).
 		WithObjectTracker(clienttesting.NewObjectTracker(own, serializer.NewCodecFactory(own).UniversalDecoder())).
 		WithStatusSubresource(&v1alpha1.WorkItem{}, &v1alpha1.WorkItemSource{}).Build()
-	c.objects = dynamicfake.NewSimpleDynamicClient(core, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "shop"}})
+	c.objects = dynamicfake.NewSimpleDynamicClient(core, &corev1.Namespace{Name: "shop"})
 	c.objects.PrependReactor("list", "configmaps", func(clienttesting.Action) (bool, runtime.Object, error) {
 		return c.fault.Load() == everyRequestFails, nil, errInjected
 	})
@@ -178,7 +178,7 @@ func (c *fakeCluster) newReconciler() *Reconciler {
 	})
 	served := []*metav1.APIResourceList{{GroupVersion: "v1", APIResources: []metav1.APIResource{{Name: "configmaps"}}}}
 	return &Reconciler{
-		Options:  Options{Client: flaky, API: c.client, Clock: clock.RealClock{}, Events: kube.Recorder{Events: &events.FakeRecorder{}}},
+		Client: flaky, API: c.client, Clock: clock.RealClock{}, Events: kube.Recorder{Events: &events.FakeRecorder{}},
 		warnings: newWarnings(), states: map[string]*sourceState{},
 		feeds: &feedRegistry{
 			dynamic: c.objects, metadata: metadatafake.NewSimpleMetadataClient(metadatafake.NewTestScheme()),

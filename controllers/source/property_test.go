@@ -208,7 +208,7 @@ func (s *simulation) changeItem(object string) {
 }
 
 func (s *simulation) createSource() {
-	s.must(s.client.Create(s.t.Context(), &v1alpha1.WorkItemSource{ObjectMeta: metav1.ObjectMeta{Name: "cm", UID: s.newUID(), Generation: 1}, Spec: s.spec}))
+	s.must(s.client.Create(s.t.Context(), &v1alpha1.WorkItemSource{Name: "cm", UID: s.newUID(), Generation: 1, Spec: s.spec}))
 }
 
 func (s *simulation) updateSource() {

@@ -126,12 +126,12 @@ func (r *Reconciler) enqueueAffectedObjects(source string, kind schema.GroupVers
 }
 
 func newSourceRequest(source string) ctrl.Request {
-	return ctrl.Request{NamespacedName: client.ObjectKey{Name: source}}
+	return ctrl.Request{Name: source}
 }
 
 // newObjectRequest returns the request for an object's items. namespace is the namespace of the items.
 func newObjectRequest(source, namespace, object string) ctrl.Request {
-	return ctrl.Request{NamespacedName: client.ObjectKey{Namespace: namespace, Name: source + "/" + object}}
+	return ctrl.Request{Namespace: namespace, Name: source + "/" + object}
 }
 
 func indexItemBySource(obj client.Object) []string {

@@ -27,7 +27,7 @@ func TestObjectChangeIsIgnoredForInactiveSource(t *testing.T) {
 		"deleted":   {nil, 0},
 		"suspended": {&sourceState{source: &v1alpha1.WorkItemSource{Spec: v1alpha1.WorkItemSourceSpec{Suspend: true}}}, 0},
 		"invalid":   {&sourceState{source: &v1alpha1.WorkItemSource{}, compileError: errors.New("no such field")}, 0},
-		"active":    {&sourceState{source: &v1alpha1.WorkItemSource{}, objects: []*feed{{feedKey: feedKey{kind: secrets}}}}, 1},
+		"active":    {&sourceState{source: &v1alpha1.WorkItemSource{}, objects: []*feed{{kind: secrets}}}, 1},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

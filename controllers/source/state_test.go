@@ -12,8 +12,8 @@ import (
 func TestFailingWatchDelaysWithdrawalsOnlyInItsNamespace(t *testing.T) {
 	t.Parallel()
 	state := &sourceState{namespaces: &feed{}, objects: []*feed{
-		{feedKey: feedKey{namespace: "denied"}, failure: watchFailure{reason: v1alpha1.ReasonKindForbidden}},
-		{feedKey: feedKey{namespace: "healthy"}},
+		{namespace: "denied", failure: watchFailure{reason: v1alpha1.ReasonKindForbidden}},
+		{namespace: "healthy"},
 	}}
 	for namespace, want := range map[string]bool{"denied": true, "healthy": false} {
 		if got := state.mayBeStale(namespace); got != want {

@@ -8,7 +8,6 @@ import (
 	"testing"
 	"time"
 
-	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/util/workqueue"
 	ctrl "sigs.k8s.io/controller-runtime"
 )
@@ -23,7 +22,7 @@ type recordingQueue struct {
 func (q *recordingQueue) Add(req ctrl.Request) { q.names = append(q.names, req.Name) }
 
 func newRequest(name string) ctrl.Request {
-	return ctrl.Request{NamespacedName: types.NamespacedName{Name: name}}
+	return ctrl.Request{Name: name}
 }
 
 func TestReportLimiterEnqueuesDeferredItemsInOrder(t *testing.T) {

@@ -53,9 +53,7 @@ func newReleaseItem(due time.Time) *v1alpha1.WorkItem {
 		}
 	}
 	return &v1alpha1.WorkItem{
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: "shop", Name: "approve-release-4-2", UID: uid, Generation: 1,
-		},
+		Namespace: "shop", Name: "approve-release-4-2", UID: uid, Generation: 1,
 		Spec: v1alpha1.WorkItemSpec{
 			Title:       "Approve release 4.2 of the shop",
 			Description: "All checks have passed. The window closes at 18:00.",
@@ -81,10 +79,10 @@ func drawActionPage(tab context.Context) error {
 	due := time.Date(2027, 3, 1, 16, 0, 0, 0, time.UTC)
 	item := newReleaseItem(due)
 	keys := signedlink.Keys{{Secret: []byte(strings.Repeat("k", 32))}}
-	server := answers.Server{Options: answers.Options{
+	server := answers.Server{
 		Keys: func() (signedlink.Keys, error) { return keys, nil }, ClusterName: "demo", Reader: singleItemReader{item},
 		Clock: fixedClock{clock.RealClock{}, clocktesting.NewFakePassiveClock(due.Add(5 * time.Minute))}, Log: logr.Discard(),
-	}}
+	}
 	served := httptest.NewServer(server.Handler())
 	defer served.Close()
 	grant := signedlink.Grant{

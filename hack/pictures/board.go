@@ -16,7 +16,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/client-go/kubernetes/scheme"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -112,7 +111,7 @@ func (s *environment) start(ctx context.Context) (err error) {
 
 // objects returns the team's providers, items and schedule.
 func (s *environment) objects(now time.Time) []client.Object {
-	out := []client.Object{&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: team}}}
+	out := []client.Object{&corev1.Namespace{Name: team}}
 	for _, name := range []string{"pager", "chat"} {
 		provider := wrappers.DraftProvider(name, team, s.receiver.URL()+"/"+name,
 			wrappers.KeyedIdempotency(v1alpha1.DialectIETF), wrappers.LeaseDuration(5*time.Second))
@@ -140,7 +139,7 @@ func (s *environment) objects(now time.Time) []client.Object {
 		wrappers.Notify("chat"))
 	item("test-restore", "Restore last night's backup to the test system", "", 27*time.Hour, v1alpha1.PriorityNormal,
 		wrappers.Notify("chat"))
-	review := &v1alpha1.WorkItemSchedule{ObjectMeta: metav1.ObjectMeta{Name: "access-review", Namespace: team}}
+	review := &v1alpha1.WorkItemSchedule{Name: "access-review", Namespace: team}
 	review.Spec.Schedule = "0 9 1 */3 *"
 	review.Spec.TimeZone = "Europe/Berlin"
 	review.Spec.Template.Spec.Title = "Review who has access"

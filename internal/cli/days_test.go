@@ -172,7 +172,7 @@ func (s *dayStory) checkBoard(day time.Time) {
 	printed, out := io.Pipe()
 	server.Go(func() {
 		out.CloseWithError(board.ServeLocal(ctx, board.LocalOptions{
-			Options:   board.Options{Client: s.Client, Clock: s.Clock, Warn: func(string, error) {}},
+			Client: s.Client, Clock: s.Clock, Warn: func(string, error) {},
 			Namespace: "ops", Selector: labels.Everything(), Out: out, Messages: io.Discard,
 		}))
 	})

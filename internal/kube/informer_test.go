@@ -42,16 +42,16 @@ func (s *fakeLister) list(_ context.Context, o metav1.ListOptions) (runtime.Obje
 		}
 		from, _ = strconv.Atoi(o.Continue)
 	}
-	list := &corev1.ConfigMapList{ListMeta: metav1.ListMeta{ResourceVersion: "7"}}
+	list := &corev1.ConfigMapList{ResourceVersion: "7"}
 	if o.Limit > 0 && o.ResourceVersion != "0" && from+int(o.Limit) < to {
 		to = from + int(o.Limit)
 		list.Continue = strconv.Itoa(to)
 		list.RemainingItemCount = new(int64(s.objects - to))
 	}
 	for i := from; i < to; i++ {
-		list.Items = append(list.Items, corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{
+		list.Items = append(list.Items, corev1.ConfigMap{
 			Name: fmt.Sprint(i), ManagedFields: []metav1.ManagedFieldsEntry{{Manager: "kubectl"}},
-		}})
+		})
 	}
 	return list, nil
 }
@@ -136,7 +136,7 @@ func TestRelistIsPaginatedAndKeepsUnchangedObjects(t *testing.T) {
 		t.Errorf("got the objects %p and %p, %d more transforms and %d requests", versions[0], versions[1], transformsOfFirst.Load()-before, len(lister.requests))
 	}
 
-	second.Modify(&corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: "0", ResourceVersion: "8"}})
+	second.Modify(&corev1.ConfigMap{Name: "0", ResourceVersion: "8"})
 	<-updated
 	if got := transformsOfFirst.Load() - before; got != 1 {
 		t.Errorf("the object of a watch event was transformed %d times, want once", got)
@@ -159,7 +159,7 @@ func (l *restrictedLister) list(ctx context.Context, o metav1.ListOptions) (runt
 
 func TestForbiddenInformerSyncsEmptyAndRecovers(t *testing.T) {
 	t.Parallel()
-	l := &restrictedLister{fakeLister: fakeLister{objects: 3}}
+	l := &restrictedLister{objects: 3}
 	informer := newPagedInformer(&tolerantListWatch{retryInterval: time.Millisecond, ListerWatcherWithContext: cache.ToListerWatcherWithContext(&cache.ListWatch{
 		ListWithContextFunc:  l.list,
 		WatchFuncWithContext: func(context.Context, metav1.ListOptions) (watch.Interface, error) { return watch.NewFake(), nil },
@@ -183,7 +183,7 @@ func TestForbiddenInformerSyncsEmptyAndRecovers(t *testing.T) {
 
 func TestInformerKeepsObjectsAfterPermissionIsRevoked(t *testing.T) {
 	t.Parallel()
-	l := &restrictedLister{fakeLister: fakeLister{objects: 1}}
+	l := &restrictedLister{objects: 1}
 	p := &tolerantListWatch{ListerWatcherWithContext: cache.ToListerWatcherWithContext(&cache.ListWatch{ListWithContextFunc: l.list})}
 	l.allowed.Store(true)
 	if _, err := p.ListWithContext(t.Context(), metav1.ListOptions{Limit: 1}); err != nil {

@@ -7,7 +7,6 @@ import (
 	"slices"
 	"testing"
 
-	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/controller/priorityqueue"
 	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
@@ -31,7 +30,7 @@ func TestBackgroundRequestsFollowInitialList(t *testing.T) {
 		ObjectNew: wrappers.MakeWorkItem("reported", "ops").ResourceVersion("2").Obj(),
 	}, q)
 	own.Create(t.Context(), item("listed"), q)
-	q.Add(reconcile.Request{NamespacedName: types.NamespacedName{Namespace: "ops", Name: "due"}})
+	q.Add(reconcile.Request{Namespace: "ops", Name: "due"})
 	var got []string
 	for range 3 {
 		req, _ := q.Get()

@@ -61,7 +61,7 @@ func startWatchedServer(t *testing.T, response watchResponse) *watchedServer {
 	source := &cache.ListWatch{
 		ListWithContextFunc: func(context.Context, metav1.ListOptions) (runtime.Object, error) {
 			s.lists.Add(1)
-			return &corev1.ConfigMapList{ListMeta: metav1.ListMeta{ResourceVersion: "7"}}, nil
+			return &corev1.ConfigMapList{ResourceVersion: "7"}, nil
 		},
 		WatchFuncWithContext: func(context.Context, metav1.ListOptions) (watch.Interface, error) { return (*s.response.Load())() },
 	}

@@ -145,7 +145,7 @@ func (f *fixture) createSharedSlack(ctx context.Context, url string, limit *v1al
 		}},
 	}}
 	for _, object := range []client.Object{
-		&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: meta.Namespace}},
+		&corev1.Namespace{Name: meta.Namespace},
 		&corev1.Secret{ObjectMeta: meta, StringData: map[string]string{"url": url + "/services/T0/B0/secret"}},
 		provider,
 	} {

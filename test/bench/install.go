@@ -51,7 +51,7 @@ func (l *lab) install(ctx context.Context) (err error) {
 		return err
 	}
 	// The roles allow this Lease, so the error changes from Forbidden to Invalid once a policy judges it.
-	foreign := &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceDefault, Name: "foreign"}}
+	foreign := &coordinationv1.Lease{Namespace: metav1.NamespaceDefault, Name: "foreign"}
 	return await(ctx, "the admission policies", func() (bool, error) {
 		err := l.operator.client.Create(ctx, foreign.DeepCopy(), client.DryRunAll)
 		return apierrors.IsInvalid(err), nil
@@ -80,7 +80,7 @@ func (l *lab) apply(ctx context.Context, manifests string) error {
 
 // newAccount requests a token for an installed ServiceAccount.
 func (l *lab) newAccount(ctx context.Context, name string) (a account, err error) {
-	serviceAccount := &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: operatorNamespace, Name: name}}
+	serviceAccount := &corev1.ServiceAccount{Namespace: operatorNamespace, Name: name}
 	request := &authenticationv1.TokenRequest{}
 	request.Spec.ExpirationSeconds = new(int64(tokenLifetime.Seconds()))
 	if err := l.client.SubResource("token").Create(ctx, serviceAccount, request); err != nil {

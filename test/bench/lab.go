@@ -12,7 +12,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/discovery"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -123,7 +122,7 @@ func (l *lab) close() error {
 func (l *lab) newFixture(ctx context.Context) (*fixture, error) {
 	l.fixtures++
 	f := &fixture{lab: l, binary: l.binary, namespace: fmt.Sprintf("bench-%d", l.fixtures)}
-	ns := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: f.namespace}}
+	ns := &corev1.Namespace{Name: f.namespace}
 	if err := l.client.Create(ctx, ns); err != nil {
 		return nil, fmt.Errorf("creating a namespace: %w", err)
 	}

@@ -12,7 +12,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
@@ -59,7 +58,7 @@ func TestRunningComponentsRecoverFromAnEtcdRestore(t *testing.T) {
 
 	// The restore loses all of these writes. Those after the ConfigMaps move the caches far beyond the snapshot's revision.
 	for n := range 1500 {
-		in.Create(&corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: in.Namespace, Name: fmt.Sprint("unrelated-", n)}})
+		in.Create(&corev1.ConfigMap{Namespace: in.Namespace, Name: fmt.Sprint("unrelated-", n)})
 	}
 	in.ChangeItem("undone", func(item *v1alpha1.WorkItem) {
 		item.Spec.SnoozedUntil = wrappers.DueTime(time.Now().Add(48 * time.Hour))

@@ -69,7 +69,7 @@ func TestInstallationLeavesNeighborsAlone(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			i := &installation{Env: framework.NewPlane(t).New(t), neighbors: []string{"cert-manager", "survey-answers"}}
 			i.Namespace = kubeSystem
-			i.Create(&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "platform"}})
+			i.Create(&corev1.Namespace{Name: "platform"})
 			install(i)
 			i.awaitPolicies()
 			i.startManagers()
@@ -244,5 +244,5 @@ func mergePatch(change string) client.Patch {
 }
 
 func newLease(namespace, name string) *coordinationv1.Lease {
-	return &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}}
+	return &coordinationv1.Lease{Namespace: namespace, Name: name}
 }

@@ -73,7 +73,7 @@ func (c *cluster) helm(t *testing.T, args ...string) {
 func TestRenderedObjectsPassStrictValidation(t *testing.T) {
 	c := newCluster(t)
 	for _, name := range []string{namespace, "team-a", "team-b", "20261201"} {
-		if err := c.client.Create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: name}}); err != nil {
+		if err := c.client.Create(t.Context(), &corev1.Namespace{Name: name}); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -140,7 +140,7 @@ func TestUninstallKeepsTheDataInTheReleaseNamespace(t *testing.T) {
 	data := []client.Object{
 		wrappers.DraftWorkItem("item", namespace),
 		wrappers.DraftProvider("hook", namespace, "https://hooks.example.com"),
-		&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "hook"}},
+		&corev1.Secret{Namespace: namespace, Name: "hook"},
 	}
 	for _, obj := range data {
 		c.eventually(t, "the CRDs to be served", func(ctx context.Context) bool { return c.client.Create(ctx, obj) == nil })
@@ -150,7 +150,7 @@ func TestUninstallKeepsTheDataInTheReleaseNamespace(t *testing.T) {
 		c.helm(t, "uninstall", release, "--ignore-not-found", "--wait")
 	}
 
-	for _, obj := range append(data, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}}) {
+	for _, obj := range append(data, &corev1.Namespace{Name: namespace}) {
 		if err := c.client.Get(t.Context(), client.ObjectKeyFromObject(obj), obj); err != nil || obj.GetDeletionTimestamp() != nil {
 			t.Errorf("the %T %s was deleted, want it kept: %v", obj, obj.GetName(), err)
 		}
@@ -209,7 +209,7 @@ func (c *cluster) getAssignee(t *testing.T) string {
 func (c *cluster) isAssigneeStored(t *testing.T) func(ctx context.Context) bool {
 	t.Helper()
 	return func(ctx context.Context) bool {
-		item := &v1alpha1.WorkItem{ObjectMeta: metav1.ObjectMeta{Name: "item", Namespace: namespace}}
+		item := &v1alpha1.WorkItem{Name: "item", Namespace: namespace}
 		patch := client.RawPatch("application/merge-patch+json", []byte(`{"spec":{"assignee":"ada"}}`))
 		if err := c.client.Patch(ctx, item, patch); err != nil {
 			t.Fatal(err)

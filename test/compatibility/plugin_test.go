@@ -11,7 +11,6 @@ import (
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/cli-runtime/pkg/genericiooptions"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -59,11 +58,13 @@ func describePluginTables(t *testing.T) surface {
 	env.Provider("hook", nil)
 	env.Item("renew", wrappers.Notify("hook"))
 	env.Create(&v1alpha1.WorkItemSchedule{
-		ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: "review"},
-		Spec:       v1alpha1.WorkItemScheduleSpec{Schedule: "@daily", Template: v1alpha1.WorkItemTemplate{Spec: v1alpha1.WorkItemTemplateSpec{Title: "Review"}}},
+		Namespace: env.Namespace, Name: "review",
+		Spec: v1alpha1.WorkItemScheduleSpec{
+			Schedule: "@daily", Template: v1alpha1.WorkItemTemplate{Spec: v1alpha1.WorkItemTemplateSpec{Title: "Review"}},
+		},
 	})
 	env.Create(&v1alpha1.WorkItemSource{
-		ObjectMeta: metav1.ObjectMeta{Name: "expiries"},
+		Name: "expiries",
 		Spec: v1alpha1.WorkItemSourceSpec{
 			Resource: v1alpha1.SourceResource{Version: "v1", Resource: "configmaps"}, DueTimeExpression: "object.data.expires",
 		},

@@ -70,7 +70,7 @@ func TestPlaneServesUsersAndKeepsItsData(t *testing.T) {
 	plane := startPlane(t, opts)
 
 	client := kubernetes.NewForConfigOrDie(plane.Config())
-	config := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: "kept"}}
+	config := &corev1.ConfigMap{Name: "kept"}
 	if _, err := client.CoreV1().ConfigMaps("default").Create(t.Context(), config, metav1.CreateOptions{}); err != nil {
 		t.Fatal(err)
 	}

@@ -13,7 +13,6 @@ import (
 	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -60,7 +59,7 @@ func TestNamespaceDeletion(t *testing.T) {
 		inside.Item(fmt.Sprintf("item-%d", n), wrappers.Notify(provider))
 	}
 	inside.AwaitReported("item-0", v1alpha1.NotificationSent, 1)
-	if err := w.Client.Delete(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: system}}); !apierrors.IsForbidden(err) {
+	if err := w.Client.Delete(t.Context(), &corev1.Namespace{Name: system}); !apierrors.IsForbidden(err) {
 		t.Fatalf("got %v, want the policy to keep the operator's namespace", err)
 	}
 	kubectl(t, "", "label", "namespace", system, "workitem.dev/protected-")
@@ -71,7 +70,7 @@ func TestNamespaceDeletion(t *testing.T) {
 func (w *world) deleteNamespace(name, scenario string) {
 	w.T.Helper()
 	began := time.Now()
-	ns := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: name}}
+	ns := &corev1.Namespace{Name: name}
 	if err := w.Client.Delete(w.T.Context(), ns); err != nil {
 		w.T.Fatal(err)
 	}

@@ -11,7 +11,6 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
 // TestPluginThroughTheAPIServer triggers processing with the kubectl plugin, which reaches the manager through the API server
@@ -19,7 +18,7 @@ import (
 func TestPluginThroughTheAPIServer(t *testing.T) {
 	w := newWorld(t, 2, 0)
 	for _, account := range []string{"outsider", "importer"} {
-		w.Create(&corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: w.Namespace, Name: account}})
+		w.Create(&corev1.ServiceAccount{Namespace: w.Namespace, Name: account})
 	}
 	w.GrantTrigger("importer")
 	w.createItems(3, w.began)

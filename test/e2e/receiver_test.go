@@ -141,7 +141,7 @@ func postFromPod(env *framework.Env, account, url string) (status int, body stri
 	if account != "" {
 		name, args = account, append(args, "-token=/var/run/secrets/kubernetes.io/serviceaccount/token")
 	}
-	pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: name}}
+	pod := &corev1.Pod{Namespace: env.Namespace, Name: name}
 	pod.Spec = corev1.PodSpec{
 		ServiceAccountName: account, RestartPolicy: corev1.RestartPolicyNever,
 		Containers: []corev1.Container{{Name: "ask", Image: "workitem.dev/receiver:e2e", ImagePullPolicy: corev1.PullNever, Args: append(args, url)}},

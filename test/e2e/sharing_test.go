@@ -11,7 +11,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
@@ -26,7 +25,7 @@ func TestProviderIsSharedAcrossNamespaces(t *testing.T) {
 		ctx, stop := framework.CleanupContext()
 		defer stop()
 		for _, env := range []*framework.Env{team, unselected} {
-			if err := env.Client.Delete(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: env.Namespace}}); err != nil {
+			if err := env.Client.Delete(ctx, &corev1.Namespace{Name: env.Namespace}); err != nil {
 				t.Error("deleting a namespace:", err)
 			}
 		}

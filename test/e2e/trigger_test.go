@@ -15,7 +15,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/wait"
 
 	"github.com/workitem-operator/workitem-operator/internal/server/trigger"
@@ -26,7 +25,7 @@ import (
 func TestTriggerThroughItsService(t *testing.T) {
 	w := newWorld(t, 2, 0)
 	for _, account := range []string{"outsider", "importer"} {
-		w.Create(&corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: w.Namespace, Name: account}})
+		w.Create(&corev1.ServiceAccount{Namespace: w.Namespace, Name: account})
 	}
 	w.GrantTrigger("importer")
 	w.createItems(3, w.began)

@@ -71,7 +71,7 @@ func newWorldWithoutDeploy(t *testing.T, delay time.Duration, options ...wrapper
 		history.Forget(w.Namespace)
 		ctx, stop := framework.CleanupContext()
 		defer stop()
-		ns := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: w.Namespace}}
+		ns := &corev1.Namespace{Name: w.Namespace}
 		if err := w.Client.Delete(ctx, ns); err != nil && !apierrors.IsNotFound(err) {
 			t.Error("deleting the test's namespace:", err)
 		}

@@ -97,7 +97,7 @@ func staleItem(env *framework.Env, d design) cell {
 	stop(first)
 	calls, effects := len(provider.Calls()), provider.Effects()
 
-	request := ctrl.Request{NamespacedName: client.ObjectKey{Namespace: env.Namespace, Name: report}}
+	request := ctrl.Request{Namespace: env.Namespace, Name: report}
 	if _, err := d.entrant(stale).Reconcile(env.T.Context(), request); err != nil {
 		env.T.Fatal("reconciling the stale item:", err)
 	}

@@ -80,7 +80,7 @@ func (w *world) deleteItem() {
 
 func (w *world) deleteOutbox(ob *v1alpha1.NotificationOutbox) {
 	w.t.Helper()
-	lease := &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: ob.Namespace, Name: ob.Name}}
+	lease := &coordinationv1.Lease{Namespace: ob.Namespace, Name: ob.Name}
 	w.Await("deleting an outbox", w.Client.Delete(w.t.Context(), ob))
 	w.Await("deleting its Lease", client.IgnoreNotFound(w.Client.Delete(w.t.Context(), lease)))
 }

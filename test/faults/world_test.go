@@ -12,7 +12,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -101,7 +100,7 @@ func (w *world) provider(name string, script deliverytest.Script, options ...wra
 // secret creates a Secret with one value and returns a reference to it.
 func (w *world) secret(name, value string) v1alpha1.SecretSource {
 	w.t.Helper()
-	w.Create(&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: w.Namespace, Name: name}, StringData: map[string]string{"key": value}})
+	w.Create(&corev1.Secret{Namespace: w.Namespace, Name: name, StringData: map[string]string{"key": value}})
 	return v1alpha1.SecretSource{SecretKeyRef: v1alpha1.SecretKeyReference{Name: name, Key: "key"}}
 }
 

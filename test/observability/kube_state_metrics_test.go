@@ -15,7 +15,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/test/util/deliverytest"
@@ -30,8 +29,8 @@ func startKubeStateMetrics(env *framework.Env) (address string) {
 	binary := requireBinary(env.T, "kube-state-metrics")
 	name := "kube-state-metrics-" + env.Namespace // Parallel tests share the cluster's roles.
 	read := []string{"list", "watch"}
-	env.Create(&corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: name}})
-	env.Create(&rbacv1.ClusterRole{ObjectMeta: metav1.ObjectMeta{Name: name}, Rules: []rbacv1.PolicyRule{
+	env.Create(&corev1.ServiceAccount{Namespace: env.Namespace, Name: name})
+	env.Create(&rbacv1.ClusterRole{Name: name, Rules: []rbacv1.PolicyRule{
 		{APIGroups: []string{v1alpha1.GroupVersion.Group}, Resources: []string{"workitems"}, Verbs: read},
 		{APIGroups: []string{"apiextensions.k8s.io"}, Resources: []string{"customresourcedefinitions"}, Verbs: read},
 	}})

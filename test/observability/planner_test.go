@@ -10,7 +10,6 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
@@ -20,13 +19,13 @@ import (
 func TestPlannerExportsAlertMetrics(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
-	env.Create(&corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: "license", Namespace: env.Namespace}, Data: map[string]string{"expires": "soon"}})
-	env.Create(&v1alpha1.WorkItemSource{ObjectMeta: metav1.ObjectMeta{Name: env.Namespace}, Spec: v1alpha1.WorkItemSourceSpec{
+	env.Create(&corev1.ConfigMap{Name: "license", Namespace: env.Namespace, Data: map[string]string{"expires": "soon"}})
+	env.Create(&v1alpha1.WorkItemSource{Name: env.Namespace, Spec: v1alpha1.WorkItemSourceSpec{
 		Resource: v1alpha1.SourceResource{Resource: "configmaps"}, DueTimeExpression: "object.data.expires",
 		NamespaceSelector: &v1alpha1.Selector{MatchLabels: map[string]v1alpha1.LabelValue{corev1.LabelMetadataName: v1alpha1.LabelValue(env.Namespace)}},
 	}})
 	env.Item("orphan", func(item *v1alpha1.WorkItem) { item.Labels = map[string]string{v1alpha1.LabelSource: "deleted"} })
-	env.Create(&v1alpha1.WorkItemSchedule{ObjectMeta: metav1.ObjectMeta{Name: "overview", Namespace: env.Namespace}, Spec: v1alpha1.WorkItemScheduleSpec{
+	env.Create(&v1alpha1.WorkItemSchedule{Name: "overview", Namespace: env.Namespace, Spec: v1alpha1.WorkItemScheduleSpec{
 		Schedule: "@weekly", Digest: &v1alpha1.Digest{NamespaceSelector: &v1alpha1.Selector{}},
 		Template: v1alpha1.WorkItemTemplate{Spec: v1alpha1.WorkItemTemplateSpec{Title: "Deadlines"}},
 	}})

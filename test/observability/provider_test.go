@@ -10,7 +10,6 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/test/util/deliverytest"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
@@ -53,6 +52,6 @@ func TestOnlyProvidersThatAreNotReadyHaveASeries(t *testing.T) {
 	}
 
 	awaitSeries(fmt.Sprintf(`workitem_provider_not_ready{namespace=%q,provider="hook",reason="SecretNotFound"} 1`, env.Namespace))
-	env.Create(&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: "hook", Namespace: env.Namespace}, StringData: map[string]string{"url": healthy.URL()}})
+	env.Create(&corev1.Secret{Name: "hook", Namespace: env.Namespace, StringData: map[string]string{"url": healthy.URL()}})
 	awaitSeries()
 }

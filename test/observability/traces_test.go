@@ -127,7 +127,7 @@ func holdLeaderLease(env *framework.Env) {
 	env.T.Helper()
 	sum, now := sha256.Sum256([]byte(env.Namespace)), metav1.NowMicro()
 	env.Create(&coordinationv1.Lease{
-		ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: hex.EncodeToString(sum[:4]) + "." + controllers.ElectionName},
+		Namespace: env.Namespace, Name: hex.EncodeToString(sum[:4]) + "." + controllers.ElectionName,
 		Spec: coordinationv1.LeaseSpec{
 			HolderIdentity: new("another replica"), LeaseDurationSeconds: new(int32(time.Hour / time.Second)), AcquireTime: &now, RenewTime: &now,
 		},

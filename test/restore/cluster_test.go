@@ -45,7 +45,7 @@ func newCluster(env *framework.Env, dir string) *cluster {
 	env.T.Helper()
 	c := &cluster{Env: env, dir: dir, processes: map[string]*framework.Process{}}
 	c.Namespace = namespace
-	c.Create(&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}})
+	c.Create(&corev1.Namespace{Name: namespace})
 	// The framework has already created the CRDs, under another field manager.
 	c.run("kubectl apply --server-side --force-conflicts -f dist/install.yaml")
 	c.startControllerManager()

@@ -127,9 +127,9 @@ func createPrerequisites(c *cluster) *corev1.ConfigMap {
 		--serviceaccount=workitem-system:workitem-operator-planner`)
 	var object *corev1.ConfigMap
 	for _, name := range []string{"domain", "license"} {
-		object = &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{
+		object = &corev1.ConfigMap{
 			Namespace: namespace, Name: name, Annotations: map[string]string{"expires": "2020-01-01"},
-		}}
+		}
 		c.Create(object)
 	}
 	return object
@@ -149,13 +149,13 @@ func createWork(c *cluster) {
 	})
 	c.Item("pending", wrappers.Notify("paused"))
 
-	src := &v1alpha1.WorkItemSource{ObjectMeta: metav1.ObjectMeta{Name: "expiries"}}
+	src := &v1alpha1.WorkItemSource{Name: "expiries"}
 	src.Spec.Resource = v1alpha1.SourceResource{Version: "v1", Resource: "configmaps"}
 	src.Spec.DueTimeExpression = "object.metadata.?annotations.expires"
 	src.Spec.Template.Spec.Notify = wrappers.Targets([]string{"hook", "pager"})
 	c.Create(src)
 
-	s := &v1alpha1.WorkItemSchedule{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "daily"}}
+	s := &v1alpha1.WorkItemSchedule{Namespace: namespace, Name: "daily"}
 	s.Spec.Schedule = lastDueTime.Format("4 15 * * *")
 	s.Spec.Template.Spec.Title, s.Spec.Template.Spec.Notify = "Review", wrappers.Targets([]string{"hook"})
 	c.Create(s)

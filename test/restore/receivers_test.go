@@ -11,7 +11,6 @@ import (
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/test/util/deliverytest"
@@ -45,7 +44,7 @@ func createProviders(c *cluster) receivers {
 func createRoutingKey(c *cluster) {
 	c.T.Helper()
 	c.Create(&corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "pager"}, StringData: map[string]string{"key": "r0uting"},
+		Namespace: namespace, Name: "pager", StringData: map[string]string{"key": "r0uting"},
 	})
 }
 

@@ -151,7 +151,7 @@ func (l *longRun) createItem(ctx context.Context) error {
 	if err := l.store.create(l.withTracker(item)); err != nil {
 		return err
 	}
-	return l.commit(ctx, oracle.Entry{Command: oracle.Command{Kind: oracle.Create, Date: l.setup.due}, Text: text}, item)
+	return l.commit(ctx, oracle.Entry{Kind: oracle.Create, Date: l.setup.due, Text: text}, item)
 }
 
 func (l *longRun) applyLong(ctx context.Context, s longStep) error {

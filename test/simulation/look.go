@@ -53,7 +53,7 @@ func (l *longRun) look(ctx context.Context, s longStep) error {
 		return err
 	}
 	text := fmt.Sprintf("%s (%s) reads all views, and the reports for %s", s.user.name, s.user.zone, v.Month.Format("2006-01"))
-	return l.commit(ctx, oracle.Entry{Command: oracle.Command{Kind: oracle.Look}, Text: text, Views: &v.Views}, item)
+	return l.commit(ctx, oracle.Entry{Kind: oracle.Look, Text: text, Views: &v.Views}, item)
 }
 
 func (v *viewReader) run(ctx context.Context, args ...string) string {

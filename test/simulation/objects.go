@@ -23,8 +23,8 @@ const (
 
 func newSecret(p *v1alpha1.NotificationProvider) *corev1.Secret {
 	return &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: p.Namespace, Name: p.Name},
-		Data:       map[string][]byte{"key": []byte("simulated-credential")},
+		Namespace: p.Namespace, Name: p.Name,
+		Data: map[string][]byte{"key": []byte("simulated-credential")},
 	}
 }
 
@@ -53,7 +53,7 @@ func newProvider(name string) *v1alpha1.NotificationProvider {
 
 func newItem(a oracle.Action) *v1alpha1.WorkItem {
 	item := &v1alpha1.WorkItem{
-		ObjectMeta: metav1.ObjectMeta{Namespace: itemNamespace, Name: a.Subject},
+		Namespace: itemNamespace, Name: a.Subject,
 		Spec: v1alpha1.WorkItemSpec{
 			Title: a.Subject, DueTime: toTimestamp(a.Time), Assignee: a.Assignee,
 			Priority: v1alpha1.PriorityNormal, State: v1alpha1.StateActive,

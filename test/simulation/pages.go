@@ -60,7 +60,7 @@ func newPageRequest(ctx context.Context, address string, form url.Values) (*http
 
 // browseLinks returns a browser for the links in notifications.
 func (s *session) browseLinks(ctx context.Context) browser {
-	server := answers.Server{Options: answers.Options{Keys: readLinkKeys, Reader: s, Writer: s, Clock: clock.RealClock{}}}
+	server := answers.Server{Keys: readLinkKeys, Reader: s, Writer: s, Clock: clock.RealClock{}}
 	handler := server.Handler()
 	return func(link string, form url.Values) (page, error) {
 		req, err := newPageRequest(ctx, link, form)
@@ -111,7 +111,7 @@ func (s *session) visitBoard(ctx context.Context, visit func(browser) error) err
 	stopped := make(chan error, 1)
 	go func() {
 		stopped <- board.ServeTeam(ctx, board.TeamOptions{
-			Options: board.Options{Client: s, Clock: utc, Warn: func(string, error) {}}, Address: "127.0.0.1:0",
+			Client: s, Clock: utc, Warn: func(string, error) {}, Address: "127.0.0.1:0",
 			Sessions: sessions, SessionKey: signingKey, Reviewer: auth.New(nil, allowAll{}), Log: funcr.New(findAddress, funcr.Options{}),
 		})
 	}()

@@ -18,7 +18,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/cli-runtime/pkg/genericiooptions"
@@ -44,7 +43,7 @@ type views struct {
 // renderViews fails the test if a view reports an error.
 func renderViews(t *testing.T, s state) views {
 	t.Helper()
-	all := []client.Object{&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: itemNamespace, Labels: map[string]string{"paged": "true"}}}}
+	all := []client.Object{&corev1.Namespace{Name: itemNamespace, Labels: map[string]string{"paged": "true"}}}
 	for _, kind := range watchedKinds {
 		for _, obj := range s.objects.list(kind) {
 			all = append(all, copyObject(obj))
@@ -141,7 +140,7 @@ func renderItemPage(t *testing.T, sh *clitest.Shell, name string) string {
 // renderAnswerPage opens the link of each notification, and returns the last page that offers actions.
 func renderAnswerPage(t *testing.T, sh *clitest.Shell, item *v1alpha1.WorkItem) (page string) {
 	t.Helper()
-	server := answers.Server{Options: answers.Options{Keys: readLinkKeys, Reader: sh.Client, Clock: sh.Clock}}
+	server := answers.Server{Keys: readLinkKeys, Reader: sh.Client, Clock: sh.Clock}
 	for _, in := range item.Status.Notifications {
 		grant, _ := signedlink.GrantForIntent(item, &in)
 		response := httptest.NewRecorder()

@@ -43,7 +43,7 @@ var buttons = map[oracle.Kind]string{
 func (l *longRun) newRequest(s longStep) request {
 	due := l.readItem().CurrentDueTime().UTC()
 	m := l.findMessage(s.messageAge)
-	r := request{Command: oracle.Command{Kind: s.kind, Via: s.via}, user: s.user, link: m.link}
+	r := request{Kind: s.kind, Via: s.via, user: s.user, link: m.link}
 	needsSignIn := s.kind == oracle.Move || s.kind == oracle.Cancel
 	if s.via == oracle.Link && (m.link == "" || needsSignIn) {
 		r.Via = oracle.Plugin

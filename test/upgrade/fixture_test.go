@@ -114,7 +114,7 @@ func newFixtureEnv(t *testing.T) *framework.Env {
 	t.Helper()
 	env := framework.NewPlane(t).New(t)
 	env.Namespace = namespace
-	env.Create(&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}})
+	env.Create(&corev1.Namespace{Name: namespace})
 	return env
 }
 

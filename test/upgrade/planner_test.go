@@ -12,7 +12,6 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -26,9 +25,9 @@ func createConfigMap(env *framework.Env, source, name, expires string) {
 	if expires != "" {
 		annotations["expires"] = expires
 	}
-	env.Create(&corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{
+	env.Create(&corev1.ConfigMap{
 		Namespace: env.Namespace, Name: name, Labels: map[string]string{"source": source}, Annotations: annotations,
-	}})
+	})
 }
 
 func annotateConfigMap(env *framework.Env, name, key, value string) {

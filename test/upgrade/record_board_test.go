@@ -15,7 +15,6 @@ import (
 	"strings"
 
 	rbacv1 "k8s.io/api/rbac/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
@@ -51,7 +50,7 @@ func (r *recorder) recordBoardItems(binary, kubeconfig string) {
 // startBoard starts a team board on which boardEditor may add and edit items, and returns its URL.
 func (r *recorder) startBoard(binary, kubeconfig string) string {
 	r.T.Helper()
-	r.Create(&rbacv1.ClusterRole{ObjectMeta: metav1.ObjectMeta{Name: "editor"}, Rules: []rbacv1.PolicyRule{{
+	r.Create(&rbacv1.ClusterRole{Name: "editor", Rules: []rbacv1.PolicyRule{{
 		APIGroups: []string{v1alpha1.GroupName},
 		Resources: []string{"workitems"},
 		Verbs:     []string{"get", "list", "create", "update", "patch"},

@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
@@ -76,7 +75,7 @@ func (r *recorder) createChannels() {
 			From: "work@example.com", To: []v1alpha1.EmailAddress{"ada@example.com", "bob@example.com"},
 		}, Recipients: map[string]v1alpha1.Recipient{"carol": "carol@example.com", "dave": "dave@example.com"}},
 	} {
-		r.Create(&v1alpha1.NotificationProvider{ObjectMeta: metav1.ObjectMeta{Namespace: r.Namespace, Name: name}, Spec: spec})
+		r.Create(&v1alpha1.NotificationProvider{Namespace: r.Namespace, Name: name, Spec: spec})
 	}
 }
 

@@ -9,7 +9,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -32,7 +31,7 @@ func (r *recorder) createSchedule(name string, spec v1alpha1.WorkItemScheduleSpe
 	if spec.Template.Spec.Notify == nil {
 		spec.Template.Spec.Notify = wrappers.Targets([]string{"plain"})
 	}
-	r.Create(&v1alpha1.WorkItemSchedule{ObjectMeta: metav1.ObjectMeta{Namespace: r.Namespace, Name: name}, Spec: spec})
+	r.Create(&v1alpha1.WorkItemSchedule{Namespace: r.Namespace, Name: name, Spec: spec})
 }
 
 // missDueTimes creates a schedule and lets two of its due times pass. No manager may run yet.
@@ -95,7 +94,7 @@ func (r *recorder) recordDigests() {
 // createSource creates a source of the ConfigMaps that are labelled with its name.
 func (r *recorder) createSource(name string, changes ...func(*v1alpha1.WorkItemSourceSpec)) *v1alpha1.WorkItemSource {
 	r.T.Helper()
-	source := &v1alpha1.WorkItemSource{ObjectMeta: metav1.ObjectMeta{Name: name}, Spec: v1alpha1.WorkItemSourceSpec{
+	source := &v1alpha1.WorkItemSource{Name: name, Spec: v1alpha1.WorkItemSourceSpec{
 		Resource:           v1alpha1.SourceResource{Version: "v1", Resource: "configmaps"},
 		Selector:           &v1alpha1.Selector{MatchLabels: map[string]v1alpha1.LabelValue{"source": v1alpha1.LabelValue(name)}},
 		DueTimeExpression:  "object.metadata.annotations['expires']",
@@ -167,7 +166,7 @@ func (r *recorder) recordSourceItems() {
 		return slices.ContainsFunc(item.Status.Notifications, func(in v1alpha1.Intent) bool { return in.Phase == v1alpha1.NotificationDeadLettered })
 	})
 	r.suspendProvider("tracker")
-	r.deleteObject(&corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: r.Namespace, Name: "cm-deleted"}})
+	r.deleteObject(&corev1.ConfigMap{Namespace: r.Namespace, Name: "cm-deleted"})
 	r.awaitCondition(v1alpha1.KindWorkItemSource, mainSource, v1alpha1.ConditionObjectsFailed)
 }
 
@@ -177,7 +176,7 @@ func (r *recorder) recordRetainedItem() {
 	r.createSource("retaining", func(s *v1alpha1.WorkItemSourceSpec) { s.KeepWithdrawn = "100d" })
 	createConfigMap(r.Env, "retaining", "cm-retained", formatDateIn(-3*day))
 	r.AwaitReported(awaitPlannedItem(r.Env, "cm-retained"), v1alpha1.NotificationSent, 1)
-	r.deleteObject(&corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: r.Namespace, Name: "cm-retained"}})
+	r.deleteObject(&corev1.ConfigMap{Namespace: r.Namespace, Name: "cm-retained"})
 }
 
 // awaitItemsOfDeletedObjects waits until the sources have stopped waiting for a successor, and withdrawn those items.

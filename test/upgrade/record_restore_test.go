@@ -5,7 +5,6 @@ package upgrade
 
 import (
 	coordinationv1 "k8s.io/api/coordination/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -63,7 +62,7 @@ func (r *recorder) deleteItem(name string) {
 		if ob.Spec.WorkItemRef.Name != name || outbox.IsDeletionResolve(&ob) {
 			continue
 		}
-		lease := &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: ob.Namespace, Name: ob.Name}}
+		lease := &coordinationv1.Lease{Namespace: ob.Namespace, Name: ob.Name}
 		for _, owned := range []client.Object{&ob, lease} {
 			if err := r.Client.Delete(r.T.Context(), owned); client.IgnoreNotFound(err) != nil {
 				r.T.Fatal(err)

@@ -177,7 +177,7 @@ func startPlane(t *testing.T, source string) (*framework.Env, *launch.Plane) {
 	})
 	env := framework.In(t, plane.Config())
 	env.Namespace = namespace
-	env.Create(&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}})
+	env.Create(&corev1.Namespace{Name: namespace})
 	return env, plane
 }
 

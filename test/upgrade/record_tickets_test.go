@@ -4,8 +4,6 @@
 package upgrade
 
 import (
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/test/util/deliverytest"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
@@ -24,7 +22,7 @@ const (
 func (r *recorder) createUpdatingProviders() {
 	r.T.Helper()
 	r.Create(&v1alpha1.NotificationProvider{
-		ObjectMeta: metav1.ObjectMeta{Namespace: r.Namespace, Name: ticketProvider},
+		Namespace: r.Namespace, Name: ticketProvider,
 		Spec: v1alpha1.NotificationProviderSpec{
 			Type: v1alpha1.ProviderTicket, OnEnd: releasedNotify, OnAcknowledge: v1alpha1.AcknowledgeNotify, OnAmbiguous: v1alpha1.AmbiguousHold,
 			Ticket: &v1alpha1.TicketProvider{
@@ -34,7 +32,7 @@ func (r *recorder) createUpdatingProviders() {
 		},
 	})
 	r.Create(&v1alpha1.NotificationProvider{
-		ObjectMeta: metav1.ObjectMeta{Namespace: r.Namespace, Name: editingProvider},
+		Namespace: r.Namespace, Name: editingProvider,
 		Spec: v1alpha1.NotificationProviderSpec{Type: v1alpha1.ProviderSlack, Slack: &v1alpha1.SlackProvider{
 			TokenFrom: &v1alpha1.SecretSource{SecretKeyRef: v1alpha1.SecretKeyReference{Name: "services", Key: "token"}},
 			Channel:   "#ops", APIURL: r.services.slackAPI, FollowUps: v1alpha1.SlackFollowUpsEdit,
@@ -92,8 +90,8 @@ func (r *recorder) recordComments() {
 	r.T.Helper()
 	tt := ticketTest{Env: r.Env, services: r.services}
 	r.Create(&v1alpha1.NotificationProvider{
-		ObjectMeta: metav1.ObjectMeta{Namespace: r.Namespace, Name: commentingProvider},
-		Spec:       tt.sampleSpec(commentingProvider),
+		Namespace: r.Namespace, Name: commentingProvider,
+		Spec: tt.sampleSpec(commentingProvider),
 	})
 	for _, name := range []string{"commented-snoozed", "commented-completed", "commented-renewed", "commented-closing"} {
 		r.Item(name, wrappers.Notify(commentingProvider), func(item *v1alpha1.WorkItem) { item.Spec.Title = name })

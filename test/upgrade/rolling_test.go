@@ -11,7 +11,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/clock"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -31,7 +30,7 @@ func TestRollingUpgradeAndRollback(t *testing.T) {
 	env := framework.NewPlane(t).New(t) // A planner reconciles the sources of all tests on its API server.
 	releasedPlugin := newReleasedPlugin(t, framework.PreviousRelease, env.Kubeconfig(), env.Namespace)
 	services := startServices(env)
-	r := &rollout{recorder: recorder{Env: env, services: services, runPlugin: releasedPlugin}}
+	r := &rollout{Env: env, services: services, runPlugin: releasedPlugin}
 
 	released := r.start("released", binary)
 	r.createBlockedWork()
@@ -213,7 +212,7 @@ func (r *rollout) unblockAndCheckSentOnce() {
 		r.ChangeProvider(name, resumeProvider)
 	}
 	r.Create(&corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: r.Namespace, Name: "absent"},
+		Namespace: r.Namespace, Name: "absent",
 		StringData: map[string]string{"key": "whsec_" + strings.Repeat("a", 32)},
 	})
 	r.ChangeProvider("accepting", wrappers.MaxInFlight(2)) // The manager would notice the Secret only after 30 seconds.

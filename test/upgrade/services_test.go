@@ -14,7 +14,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -69,7 +68,7 @@ func startServices(env *framework.Env) *services {
 	_, address, _ := strings.Cut(s.mail.Target().URL, "://")
 	s.mailPort = int32(netip.MustParseAddrPort(address).Port())
 	env.Create(&corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: "services"},
+		Namespace: env.Namespace, Name: "services",
 		StringData: map[string]string{
 			"slack": s.endpoints["slack"].URL(), "teams": s.endpoints["teams"].URL(), "pager": "r0uting",
 			groupingProvider: s.endpoints[groupingProvider].URL(), "token": channels.Token,

@@ -93,7 +93,7 @@ func (im *Import) NewPlan() (*Plan, []error) {
 func (im *Import) PlanChange(entry *Entry, existing *v1alpha1.WorkItem) (*Change, error) {
 	if existing == nil {
 		// Merge the row into an empty item, so that the item gets the record that the next import needs.
-		after := &v1alpha1.WorkItem{ObjectMeta: metav1.ObjectMeta{Name: entry.Item.Name, Namespace: entry.Item.Namespace}}
+		after := &v1alpha1.WorkItem{Name: entry.Item.Name, Namespace: entry.Item.Namespace}
 		kept := im.merge(after, entry)
 		return &Change{Entry: entry, Operation: Created, After: after, Kept: kept, now: metav1.NewTime(im.Now)}, nil
 	}

@@ -83,7 +83,7 @@ type layoutScanner struct {
 // strings that cells can refer to.
 func scanLayout(content []byte, sharedStrings int) (layout, error) {
 	s := layoutScanner{
-		layout:        layout{cells: map[position]cellInfo{}, widths: map[int]int{}},
+		cells: map[position]cellInfo{}, widths: map[int]int{},
 		sharedStrings: sharedStrings,
 	}
 	decoder := newDecoder(content)

@@ -18,7 +18,6 @@ import (
 	"github.com/go-logr/logr"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/runtime/schema"
-	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/tools/leaderelection/resourcelock"
 	"k8s.io/client-go/util/workqueue"
 	"sigs.k8s.io/controller-runtime/pkg/controller/priorityqueue"
@@ -272,7 +271,7 @@ func TestEachTermEnqueuesAllObjects(t *testing.T) {
 		queue := priorityqueue.New[reconcile.Request]("test")
 		defer queue.ShutDown()
 		request := func(name string) reconcile.Request {
-			return reconcile.Request{NamespacedName: types.NamespacedName{Namespace: "ops", Name: name}}
+			return reconcile.Request{Namespace: "ops", Name: name}
 		}
 		all := []reconcile.Request{request("a"), request("b")}
 		enqueueAll := func(context.Context, workqueue.TypedRateLimitingInterface[reconcile.Request]) {

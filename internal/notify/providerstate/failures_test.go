@@ -17,7 +17,7 @@ import (
 
 // newFailedOutbox returns an outbox for which the expression of the given generation failed.
 func newFailedOutbox(key string, generation int64) *v1alpha1.NotificationOutbox {
-	ob := &v1alpha1.NotificationOutbox{ObjectMeta: metav1.ObjectMeta{CreationTimestamp: metav1.Time{Time: noon}}}
+	ob := &v1alpha1.NotificationOutbox{CreationTimestamp: metav1.Time{Time: noon}}
 	ob.Spec.IdempotencyKey = key
 	ob.Spec.Payload.ExpressionError, ob.Spec.Payload.ProviderGeneration = "no such key", generation
 	return ob

@@ -57,7 +57,7 @@ func NewNamespaces(c metadata.Interface) *Namespaces {
 		WatchFuncWithContext: func(ctx context.Context, o metav1.ListOptions) (watch.Interface, error) {
 			return objects.Watch(ctx, o)
 		},
-	}, &metav1.PartialObjectMetadata{TypeMeta: metav1.TypeMeta{Kind: "Namespace"}}, 0, cache.Indexers{})
+	}, &metav1.PartialObjectMetadata{Kind: "Namespace"}, 0, cache.Indexers{})
 	// This cannot fail before the informer has started.
 	_, _ = informer.AddEventHandler(cache.ResourceEventHandlerFuncs{DeleteFunc: deleteSeries})
 	return &Namespaces{informer: informer, requested: make(chan struct{}), syncTimedOut: make(chan struct{})}

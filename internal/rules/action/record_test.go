@@ -11,7 +11,6 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	"github.com/google/go-cmp/cmp/cmpopts"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"pgregory.net/rapid"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -28,7 +27,7 @@ func observe(item *v1alpha1.WorkItem, at time.Time) {
 }
 
 func makeObservedItem() *v1alpha1.WorkItem {
-	item := &v1alpha1.WorkItem{ObjectMeta: metav1.ObjectMeta{UID: "uid", Generation: 1, CreationTimestamp: *inDays(0)}}
+	item := &v1alpha1.WorkItem{UID: "uid", Generation: 1, CreationTimestamp: *inDays(0)}
 	item.Spec = v1alpha1.WorkItemSpec{State: v1alpha1.StateActive, DueTime: inDays(10), Renewal: &v1alpha1.Renewal{Every: "1y"}}
 	observe(item, now)
 	return item

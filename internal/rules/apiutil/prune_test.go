@@ -7,8 +7,6 @@ import (
 	"maps"
 	"testing"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 )
@@ -29,7 +27,7 @@ func TestProtectFromPruning_CoversEveryTrackingMethod(t *testing.T) {
 		"other options":              {instance, entries{syncOptions: "Validate=false"}, "Validate=false," + both},
 		"the user's choice":          {instance, entries{syncOptions: "Validate=false, Prune=confirm"}, "Validate=false, Prune=confirm,Delete=false"},
 	} {
-		item := &v1alpha1.WorkItem{ObjectMeta: metav1.ObjectMeta{Labels: c.labels, Annotations: maps.Clone(c.annotations)}}
+		item := &v1alpha1.WorkItem{Labels: c.labels, Annotations: maps.Clone(c.annotations)}
 		got := apiutil.ProtectFromPruning(item)
 		if got.Annotations[syncOptions] != c.want {
 			t.Errorf("%s: got the options %q, want %q", name, got.Annotations[syncOptions], c.want)

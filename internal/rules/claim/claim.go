@@ -110,7 +110,7 @@ func Seconds(d time.Duration) int32 {
 
 // New returns the first Lease for an outbox.
 func New(outbox *v1alpha1.NotificationOutbox, holder string, duration time.Duration, now time.Time) *coordinationv1.Lease {
-	lease := &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Name: outbox.Name, Namespace: outbox.Namespace}}
+	lease := &coordinationv1.Lease{Name: outbox.Name, Namespace: outbox.Namespace}
 	setHolder(lease, outbox, holder, duration, now)
 	lease.Spec.AcquireTime = &metav1.MicroTime{Time: now}
 	lease.Spec.LeaseTransitions = new(int32(0))

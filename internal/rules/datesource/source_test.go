@@ -22,7 +22,7 @@ import (
 
 // newSource returns a source with the given dueTimeExpression.
 func newSource(dueTime string, changes ...func(*v1alpha1.WorkItemSourceSpec)) *v1alpha1.WorkItemSource {
-	src := &v1alpha1.WorkItemSource{ObjectMeta: metav1.ObjectMeta{Name: "certificates"}}
+	src := &v1alpha1.WorkItemSource{Name: "certificates"}
 	src.Spec.DueTimeExpression = dueTime
 	for _, change := range changes {
 		change(&src.Spec)

@@ -7,18 +7,17 @@ import (
 	"testing"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datesource"
 )
 
 func TestExpressionsReadTheItemsOfTheirObject(t *testing.T) {
 	item := func(date, objectUID string, state v1alpha1.WorkItemState) *v1alpha1.WorkItem {
-		return &v1alpha1.WorkItem{Spec: v1alpha1.WorkItemSpec{State: state}, ObjectMeta: metav1.ObjectMeta{
+		return &v1alpha1.WorkItem{
+			Spec:        v1alpha1.WorkItemSpec{State: state},
 			Labels:      map[string]string{v1alpha1.LabelSource: "other", v1alpha1.LabelObjectUID: objectUID},
 			Annotations: map[string]string{v1alpha1.AnnotationObjectDate: date},
-		}}
+		}
 	}
 	const first, second, none = "2027-01-01", "2027-02-01", "2099-01-01"
 	open, completed := item(first, "uid", v1alpha1.StateActive), item(second, "uid", v1alpha1.StateCompleted)

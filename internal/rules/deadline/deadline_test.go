@@ -26,8 +26,8 @@ var dayZero = time.Date(2027, 1, 10, 9, 0, 0, 0, time.UTC)
 func applySteps(t *testing.T, steps string) *v1alpha1.WorkItem {
 	t.Helper()
 	item := &v1alpha1.WorkItem{
-		ObjectMeta: metav1.ObjectMeta{Name: "contract", Namespace: "ops", UID: "uid-1", Generation: 1},
-		Spec:       v1alpha1.WorkItemSpec{DueTime: apiutil.Timestamp(dayZero), State: v1alpha1.StateActive},
+		Name: "contract", Namespace: "ops", UID: "uid-1", Generation: 1,
+		Spec: v1alpha1.WorkItemSpec{DueTime: apiutil.Timestamp(dayZero), State: v1alpha1.StateActive},
 	}
 	user := deadline.Author{By: "ada", Time: dayZero}
 	for step := range strings.FieldsSeq(". " + steps) {

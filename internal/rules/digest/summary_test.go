@@ -27,13 +27,13 @@ const day = 24 * time.Hour
 var now = time.Date(2030, 1, 7, 8, 0, 0, 0, time.UTC)
 
 func newSchedule() *v1alpha1.WorkItemSchedule {
-	s := &v1alpha1.WorkItemSchedule{ObjectMeta: metav1.ObjectMeta{Namespace: "shop", Name: "weekly"}}
+	s := &v1alpha1.WorkItemSchedule{Namespace: "shop", Name: "weekly"}
 	s.Spec.TimeZone, s.Spec.Digest, s.Spec.Template.Spec.Title = "Europe/Berlin", &v1alpha1.Digest{}, "Deadlines"
 	return s
 }
 
 func newItem(title string, dueIn time.Duration, edits ...func(*v1alpha1.WorkItem)) v1alpha1.WorkItem {
-	item := v1alpha1.WorkItem{ObjectMeta: metav1.ObjectMeta{Namespace: "shop", Name: "item"}}
+	item := v1alpha1.WorkItem{Namespace: "shop", Name: "item"}
 	item.Spec.Title, item.Spec.DueTime = title, &metav1.Time{Time: now.Add(dueIn)}
 	for _, edit := range edits {
 		edit(&item)

@@ -39,7 +39,7 @@ type fixture struct {
 // newFixture returns a reconciled item on March 1 that is due on March 10.
 func newFixture() *fixture {
 	f := &fixture{now: day(1).Time, outboxes: map[string]*v1alpha1.NotificationOutbox{}, item: &v1alpha1.WorkItem{
-		ObjectMeta: metav1.ObjectMeta{Name: "renew", UID: "uid", CreationTimestamp: *day(1)},
+		Name: "renew", UID: "uid", CreationTimestamp: *day(1),
 		Spec: v1alpha1.WorkItemSpec{
 			Title: "Renew", State: v1alpha1.StateActive, DueTime: day(10), Assignee: "ada", Notify: []v1alpha1.NotifyTarget{{ProviderName: "mail"}},
 		},

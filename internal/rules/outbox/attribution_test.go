@@ -9,7 +9,6 @@ import (
 	"testing"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -27,7 +26,7 @@ var timedOut = outcome.NoResponse(outcome.ReasonTimeout, "no answer within 10s")
 func failInARow(provider *v1alpha1.NotificationProvider, res outcome.Result, n int, prior providerhealth.PriorRejection) (outcome.Result, *v1alpha1.ProviderPause) {
 	health, recorded := providerhealth.State{}, res
 	for i := range n {
-		ob := &v1alpha1.NotificationOutbox{ObjectMeta: metav1.ObjectMeta{UID: types.UID(strconv.Itoa(i))}}
+		ob := &v1alpha1.NotificationOutbox{UID: types.UID(strconv.Itoa(i))}
 		health, recorded.Follow = providerhealth.Observe(health, providerhealth.Observation{Provider: provider, Outbox: ob, Attempt: 1, Prior: prior, Result: res, Now: noon})
 	}
 	return recorded, health.Pause

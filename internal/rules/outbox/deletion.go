@@ -24,10 +24,8 @@ const defaultActivationDelay = 2 * time.Minute
 // that it outlives the item. It also has no LabelWorkItemUID, so that it is not listed among the item's notifications.
 func NewDeletionResolve(namespace string, id intent.Identity, payload v1alpha1.Payload) *v1alpha1.NotificationOutbox {
 	return &v1alpha1.NotificationOutbox{
-		ObjectMeta: metav1.ObjectMeta{
-			Name: id.Name(), Namespace: namespace,
-			Labels: map[string]string{v1alpha1.LabelDeletionResolve: "true", v1alpha1.LabelNoBackup: v1alpha1.LabelNoBackupValue},
-		},
+		Name: id.Name(), Namespace: namespace,
+		Labels: map[string]string{v1alpha1.LabelDeletionResolve: "true", v1alpha1.LabelNoBackup: v1alpha1.LabelNoBackupValue},
 		Spec: v1alpha1.NotificationOutboxSpec{
 			WorkItemRef: v1alpha1.WorkItemReference{Name: id.WorkItemName, UID: id.WorkItemUID},
 			Transition:  id.Transition, Occurrence: id.Occurrence, ProviderName: id.Provider, IdempotencyKey: id.Key(),

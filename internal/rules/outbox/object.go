@@ -14,21 +14,19 @@ import (
 // New returns the outbox for an intent. The payload is rendered once, so every attempt sends the same body (I4).
 func New(item *v1alpha1.WorkItem, notification *v1alpha1.Intent, payload v1alpha1.Payload) *v1alpha1.NotificationOutbox {
 	return &v1alpha1.NotificationOutbox{
-		ObjectMeta: metav1.ObjectMeta{
-			Name:      notification.OutboxName,
-			Namespace: item.Namespace,
-			Labels: map[string]string{
-				v1alpha1.LabelWorkItemUID: string(item.UID),
-				v1alpha1.LabelNoBackup:    v1alpha1.LabelNoBackupValue,
-			},
-			OwnerReferences: []metav1.OwnerReference{{
-				APIVersion: v1alpha1.GroupVersion.String(),
-				Kind:       v1alpha1.KindWorkItem,
-				Name:       item.Name,
-				UID:        item.UID,
-				Controller: new(true),
-			}},
+		Name:      notification.OutboxName,
+		Namespace: item.Namespace,
+		Labels: map[string]string{
+			v1alpha1.LabelWorkItemUID: string(item.UID),
+			v1alpha1.LabelNoBackup:    v1alpha1.LabelNoBackupValue,
 		},
+		OwnerReferences: []metav1.OwnerReference{{
+			APIVersion: v1alpha1.GroupVersion.String(),
+			Kind:       v1alpha1.KindWorkItem,
+			Name:       item.Name,
+			UID:        item.UID,
+			Controller: new(true),
+		}},
 		Spec: v1alpha1.NotificationOutboxSpec{
 			WorkItemRef:     v1alpha1.WorkItemReference{Name: item.Name, UID: item.UID},
 			Transition:      notification.Transition,

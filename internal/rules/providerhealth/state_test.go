@@ -8,7 +8,6 @@ import (
 	"testing"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -53,7 +52,7 @@ func results(n int, res outcome.Result, options ...option) step {
 
 func (r *replica) newOutbox(namespace string) *v1alpha1.NotificationOutbox {
 	r.serial++
-	return &v1alpha1.NotificationOutbox{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, UID: types.UID(strconv.Itoa(r.serial))}}
+	return &v1alpha1.NotificationOutbox{Namespace: namespace, UID: types.UID(strconv.Itoa(r.serial))}
 }
 
 func responses(n, status int, options ...option) step {

@@ -30,7 +30,8 @@ type planBuilder struct {
 // created.
 func buildPlan(s *v1alpha1.WorkItemSchedule, rule Rule, lead time.Duration, now time.Time) Plan {
 	last := apiutil.TimeOf(s.Status.LastDueTime)
-	p := &planBuilder{rule: rule, now: now, previous: rule, lastCreated: last, Plan: Plan{
+	p := &planBuilder{
+		rule: rule, now: now, previous: rule, lastCreated: last,
 		ObservedSchedule:   formatObservedSchedule(&s.Spec),
 		ObservedRecurrence: s.Spec.Recurrence,
 		ObservedEntries:    entryNames(s),
@@ -39,7 +40,7 @@ func buildPlan(s *v1alpha1.WorkItemSchedule, rule Rule, lead time.Duration, now 
 		entries:            Entries(s),
 		Last:               last,
 		lastIfNoneCreated:  last,
-	}}
+	}
 	if s.Spec.Digest == nil { // A digest that is created in advance would be out of date.
 		p.added = addedEntries(s)
 	}

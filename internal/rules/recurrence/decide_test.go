@@ -26,9 +26,9 @@ type simulation struct {
 // newSimulation creates a schedule with the given creation time.
 func newSimulation(t *testing.T, created, schedule string, reminders ...string) *simulation {
 	t.Helper()
-	s := &v1alpha1.WorkItemSchedule{ObjectMeta: metav1.ObjectMeta{
+	s := &v1alpha1.WorkItemSchedule{
 		Name: "review", Namespace: "ops", Generation: 1, CreationTimestamp: metav1.Time{Time: mustParseTime(t, created)},
-	}}
+	}
 	s.Spec.Schedule, s.Spec.TimeZone = schedule, "Europe/Berlin"
 	for _, before := range reminders {
 		s.Spec.Template.Spec.Reminders = append(s.Spec.Template.Spec.Reminders, v1alpha1.Reminder{Before: before})

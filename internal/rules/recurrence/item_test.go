@@ -32,7 +32,7 @@ func TestItemName(t *testing.T) {
 				t.Errorf("%s: duplicate %t, %v", name, names[name], errs)
 			}
 			names[name] = true
-			s := &v1alpha1.WorkItemSchedule{ObjectMeta: metav1.ObjectMeta{Name: schedule}}
+			s := &v1alpha1.WorkItemSchedule{Name: schedule}
 			if item := recurrence.NewItem(s, v1alpha1.ScheduledFor{Name: each}, due); !recurrence.BelongsToSchedule(s, item) {
 				t.Errorf("%s is not recognized as an item of its schedule", name)
 			}
@@ -45,7 +45,7 @@ func TestItemName(t *testing.T) {
 
 func TestItem_CopiesTheTemplate(t *testing.T) {
 	t.Parallel()
-	s := &v1alpha1.WorkItemSchedule{ObjectMeta: metav1.ObjectMeta{Name: "review", Namespace: "ops", UID: "1"}}
+	s := &v1alpha1.WorkItemSchedule{Name: "review", Namespace: "ops", UID: "1"}
 	s.Spec.Template.Metadata.Labels = map[string]v1alpha1.LabelValue{"team": "sre", v1alpha1.LabelSchedule: "forged"}
 	s.Spec.Template.Spec = v1alpha1.WorkItemTemplateSpec{Title: "Review access", Assignee: "ada", Priority: v1alpha1.PriorityHigh, RepeatEvery: "1d"}
 	due := mustParseTime(t, "2027-01-15T08:00:00Z")
@@ -66,7 +66,7 @@ func TestItem_CopiesTheTemplate(t *testing.T) {
 
 func TestExpiry_RequiresFinishedAndFullyDeliveredItem(t *testing.T) {
 	t.Parallel()
-	s := &v1alpha1.WorkItemSchedule{ObjectMeta: metav1.ObjectMeta{Name: "review", Namespace: "ops"}}
+	s := &v1alpha1.WorkItemSchedule{Name: "review", Namespace: "ops"}
 	s.Spec.KeepFinished = "4w"
 	ended := mustParseTime(t, "2027-01-15T08:00:00Z")
 	finished := func(change func(*v1alpha1.WorkItem)) *v1alpha1.WorkItem {

@@ -17,7 +17,7 @@ func TestOnlyAnItemThatLacksAProviderGetsThoseOfTheTemplate(t *testing.T) {
 	t.Parallel()
 	notifying := func(provider string) *v1alpha1.WorkItemSchedule {
 		targets := []v1alpha1.NotifyTarget{{ProviderName: provider}}
-		s := &v1alpha1.WorkItemSchedule{ObjectMeta: metav1.ObjectMeta{Name: "review"}}
+		s := &v1alpha1.WorkItemSchedule{Name: "review"}
 		s.Spec.Template.Spec = v1alpha1.WorkItemTemplateSpec{
 			Title: provider, Notify: targets, Reminders: []v1alpha1.Reminder{{Before: "1d", Notify: targets}},
 			Escalations: []v1alpha1.EscalationStep{{Notify: targets}},

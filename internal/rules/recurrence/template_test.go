@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	"k8s.io/apimachinery/pkg/api/equality"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/recurrence"
@@ -52,7 +51,7 @@ func TestOnlyUneditedFieldsOfOpenItemsFollowTheTemplate(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			s := &v1alpha1.WorkItemSchedule{ObjectMeta: metav1.ObjectMeta{Name: "review", Namespace: "ops"}}
+			s := &v1alpha1.WorkItemSchedule{Name: "review", Namespace: "ops"}
 			s.Spec.Each = []v1alpha1.ScheduledFor{{Name: "billing", Assignee: "ada"}}
 			s.Spec.Template.Metadata.Labels = map[string]v1alpha1.LabelValue{"team": "sre"}
 			s.Spec.Template.Spec.Notify = []v1alpha1.NotifyTarget{{ProviderName: "old"}}

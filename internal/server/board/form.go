@@ -53,8 +53,10 @@ func (t *teamBoard) readItemForm(req *http.Request, user *signin.User) itemForm 
 	if zone, ok := v1alpha1.LoadZone(report.FindZoneName(now)); ok {
 		now = now.In(zone) // An item stores the name of the zone, which must not be "Local".
 	}
-	f := itemForm{board: t, req: req, user: user, token: req.PostFormValue(fieldToken)}
-	f.Submission = boarditem.Submission{Values: boarditem.NewValues(req.PostFormValue), User: user.Name, Time: now}
+	f := itemForm{
+		board: t, req: req, user: user, token: req.PostFormValue(fieldToken),
+		Values: boarditem.NewValues(req.PostFormValue), User: user.Name, Time: now,
+	}
 
 	nonce, _, _ := strings.Cut(f.token, ".")
 	f.hasValidToken = hmac.Equal([]byte(f.token), []byte(f.signToken(nonce)))

@@ -59,7 +59,7 @@ func TestNoAccessDiffersFromAnEmptyBoardAndIsLoggedOnce(t *testing.T) {
 			sh := clitest.NewShell(t, interceptor.Funcs{}, items...)
 			var log strings.Builder
 			o := board.TeamOptions{
-				Options:  board.Options{Client: sh.Client, Clock: sh.Clock, Warn: func(string, error) {}},
+				Client: sh.Client, Clock: sh.Clock, Warn: func(string, error) {},
 				Reviewer: auth.New(nil, tc.roles),
 				Log:      funcr.NewJSON(func(line string) { log.WriteString(line) }, funcr.Options{}),
 			}

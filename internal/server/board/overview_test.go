@@ -106,7 +106,7 @@ func TestBoard_ReloadsWithoutJavaScriptOnlyOnRequest(t *testing.T) {
 
 // makeSchedule returns a schedule that the planner has reconciled.
 func makeSchedule(name, cron string) *v1alpha1.WorkItemSchedule {
-	s := &v1alpha1.WorkItemSchedule{ObjectMeta: metav1.ObjectMeta{Name: name, Namespace: "ops"}}
+	s := &v1alpha1.WorkItemSchedule{Name: name, Namespace: "ops"}
 	s.Spec.Schedule, s.Spec.Template.Spec.Title = cron, "Title of "+name
 	s.Status = v1alpha1.WorkItemScheduleStatus{
 		ObservedGeneration: 1, ObservedSchedule: cron + " UTC", StartTime: clitest.MetaTime(clitest.Now),

@@ -43,7 +43,7 @@ func (allowAll) Create(
 func openTeamHandler(t *testing.T, sh *clitest.Shell) http.HandlerFunc {
 	t.Helper()
 	o := board.TeamOptions{
-		Options:    board.Options{Client: sh.Client, Clock: sh.Clock, Warn: func(string, error) {}},
+		Client: sh.Client, Clock: sh.Clock, Warn: func(string, error) {},
 		SessionKey: []byte("0123456789abcdef0123456789abcdef"),
 		Reviewer:   auth.New(nil, allowAll{}),
 	}

@@ -68,13 +68,8 @@ func unsealState(seal string, who actor) (state itemState, openedAt time.Time, o
 
 // verifySeal returns a seal without its signature. ok is false if the signature is not the one for this actor.
 func verifySeal(seal string, who actor) (payload string, ok bool) {
-	lastDot := strings.LastIndexByte(seal, '.')
-	if lastDot < 0 {
-		return "", false
-	}
-	payload, signature := seal[:lastDot], seal[lastDot+1:]
-	expected := who.sign(payload)
-	if !hmac.Equal([]byte(signature), []byte(expected)) {
+	payload, signature, found := strings.CutLast(seal, ".")
+	if !found || !hmac.Equal([]byte(signature), []byte(who.sign(payload))) {
 		return "", false
 	}
 	return payload, true

@@ -88,9 +88,9 @@ func (s *fixture) start(item *v1alpha1.WorkItem) {
 		},
 	})
 	s.grant = signedlink.Grant{Namespace: item.Namespace, Name: item.Name, UID: string(item.UID), Occurrence: 1, Provider: "pager", Since: time.Now()}
-	server := answers.Server{Options: answers.Options{
+	server := answers.Server{
 		Keys: func() (signedlink.Keys, error) { return keys, nil }, Reader: api, Writer: api, Clock: clock.RealClock{}, Log: testr.New(s.T),
-	}}
+	}
 	s.handler = server.Handler()
 }
 

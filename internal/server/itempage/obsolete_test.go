@@ -18,9 +18,9 @@ import (
 func TestObsoleteLinkLeadsToTheBoard(t *testing.T) {
 	runWithFixture(t, func(s *fixture) {
 		const board = "https://board.example.com"
-		server := answers.Server{Options: answers.Options{
+		server := answers.Server{
 			Keys: func() (signedlink.Keys, error) { return keys, nil }, Reader: s.client, Writer: s.client, Clock: clock.RealClock{}, BoardURL: board,
-		}}
+		}
 		s.handler = server.Handler()
 		seal := s.openPage()
 		item := s.getItem()

@@ -46,7 +46,7 @@ type Pages struct {
 // New returns Pages with their own rate limits.
 func New(options Options) *Pages {
 	return &Pages{
-		itemWriter:     itemWriter{reader: options.Reader, writer: options.Writer, clock: options.Clock, log: options.Log},
+		reader: options.Reader, writer: options.Writer, clock: options.Clock, log: options.Log,
 		limiter:        newLimiter(options.Clock),
 		clusterName:    options.ClusterName,
 		boardURL:       options.BoardURL,

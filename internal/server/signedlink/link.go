@@ -161,11 +161,8 @@ func Verify(token string, keys Keys) (Grant, error) {
 // TokenFromPath returns the token in a URL path, or "" if there is none. The token follows the last pathPrefix, because the
 // base URL can have a path of its own, as in /duties/items/a/TOKEN.
 func TokenFromPath(urlPath string) string {
-	prefixStart := strings.LastIndex(urlPath, pathPrefix)
-	if prefixStart < 0 {
-		return ""
-	}
-	return urlPath[prefixStart+len(pathPrefix):]
+	_, token, _ := strings.CutLast(urlPath, pathPrefix)
+	return token
 }
 
 // Seal signs data, such as the state of a form on the link's page. The signature is valid only together with this grant.

@@ -28,7 +28,7 @@ func TestInFlightRequestCompletesDuringShutdown(t *testing.T) {
 	t.Parallel()
 	ctx, stop := context.WithCancel(t.Context())
 	defer stop()
-	server := &Server{Options: Options{Processor: stoppingProcessor{stop}, Reviewer: fakeReviewer{namespaces: []string{""}}}}
+	server := &Server{Processor: stoppingProcessor{stop}, Reviewer: fakeReviewer{namespaces: []string{""}}}
 	if status, body := postTrigger(t, startServerWithContext(ctx, t, server, new(net.ListenConfig).Listen), "good"); status != http.StatusOK {
 		t.Errorf("got status %d: %s", status, body)
 	}

@@ -30,7 +30,7 @@ const testTimeout = time.Minute
 // startServerWithCertDir starts a Server that stops when the test ends, and returns its address.
 func startServerWithCertDir(t *testing.T, dir string) string {
 	t.Helper()
-	return startServer(t, &Server{Options: Options{CertDir: dir, Processor: &fakeProcessor{}, Reviewer: fakeReviewer{}}})
+	return startServer(t, &Server{CertDir: dir, Processor: &fakeProcessor{}, Reviewer: fakeReviewer{}})
 }
 
 // startServer sets the address, clock and logger of server and starts it.
@@ -136,7 +136,7 @@ func TestSelfSignedCertificateByDefault(t *testing.T) {
 
 func TestMissingCertificateFailsStart(t *testing.T) {
 	t.Parallel()
-	server := &Server{Options: Options{Address: "127.0.0.1:0", CertDir: t.TempDir(), Clock: clock.RealClock{}}}
+	server := &Server{Address: "127.0.0.1:0", CertDir: t.TempDir(), Clock: clock.RealClock{}}
 	if err := server.Start(t.Context()); err == nil {
 		t.Error("the server started without a certificate")
 	}
@@ -193,9 +193,9 @@ func TestLargeTokensAreAcceptedUpToHeaderLimit(t *testing.T) {
 	} {
 		t.Run(fmt.Sprintf("%d KiB", bytes>>10), func(t *testing.T) {
 			t.Parallel()
-			address := startServer(t, &Server{Options: Options{
+			address := startServer(t, &Server{
 				Processor: &fakeProcessor{}, Reviewer: tokenLengthReviewer{fakeReviewer: fakeReviewer{namespaces: []string{""}}, bytes: bytes},
-			}})
+			})
 			if status, body := postTrigger(t, address, strings.Repeat("x", bytes)); status != want {
 				t.Errorf("got status %d, want %d: %s", status, want, body)
 			}

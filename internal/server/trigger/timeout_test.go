@@ -64,7 +64,7 @@ func TestProcessingMayExceedWriteTimeout(t *testing.T) {
 			t.Parallel()
 			synctest.Test(t, func(t *testing.T) {
 				listener := make(pipeListener)
-				server := &Server{Options: Options{Processor: slowProcessor{delay: 4 * ioTimeout}, Reviewer: fakeReviewer{namespaces: []string{""}}}}
+				server := &Server{Processor: slowProcessor{delay: 4 * ioTimeout}, Reviewer: fakeReviewer{namespaces: []string{""}}}
 				address := startServerWithContext(t.Context(), t, server, listener.listen)
 				transport := &http.Transport{DialContext: listener.dial, Protocols: protocols}
 				if status, body := postTriggerWithTransport(t, transport, address, "good"); status != http.StatusOK {

@@ -187,7 +187,7 @@ func isCauseOfMove(item *v1alpha1.WorkItem, entry *line, move *v1alpha1.ActionRe
 func (l *Log) RecordDecision(item *v1alpha1.WorkItem, ob *v1alpha1.NotificationOutbox, requested v1alpha1.Decision, now time.Time) error {
 	if ref := ob.Spec.WorkItemRef; item == nil || item.UID != ref.UID {
 		// The outbox has outlived its item, for example to resolve an incident.
-		item = &v1alpha1.WorkItem{ObjectMeta: metav1.ObjectMeta{Namespace: ob.Namespace, Name: ref.Name, UID: ref.UID}}
+		item = &v1alpha1.WorkItem{Namespace: ob.Namespace, Name: ref.Name, UID: ref.UID}
 	}
 	entry := line{
 		Decision: &decision{Decision: requested, Transition: ob.Spec.Transition, ProviderName: ob.Spec.ProviderName},

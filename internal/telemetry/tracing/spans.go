@@ -83,11 +83,11 @@ func RecordCommit(
 
 // transitionKey strips the provider from an idempotency key. All notifications of a transition share the result.
 func transitionKey(key string) string {
-	end := strings.LastIndexByte(key, ':')
-	if end < 0 {
+	transition, _, found := strings.CutLast(key, ":")
+	if !found {
 		return ""
 	}
-	return key[:end]
+	return transition
 }
 
 // startCommitSpans starts the spans of the write that committed a notification. Every process derives the same spans to

@@ -129,7 +129,7 @@ func TestUserTextAddsNothingToACalendar(t *testing.T) {
 
 func newSchedule(cron string, change func(*v1alpha1.WorkItemSchedule)) *v1alpha1.WorkItemSchedule {
 	s := &v1alpha1.WorkItemSchedule{
-		ObjectMeta: metav1.ObjectMeta{Name: "review", Namespace: "ops", CreationTimestamp: metav1.Time{Time: exportTime}},
+		Name: "review", Namespace: "ops", CreationTimestamp: metav1.Time{Time: exportTime},
 	}
 	s.Spec.Schedule, s.Spec.TimeZone, s.Spec.Template.Spec.Title = cron, "Europe/Berlin", "Review access"
 	if change != nil {

@@ -42,8 +42,8 @@ type story struct{ item *v1alpha1.WorkItem }
 // newStory returns an item that was created on 2026-01-01. An empty due means no due time.
 func newStory(name, due string) story {
 	item := &v1alpha1.WorkItem{
-		ObjectMeta: metav1.ObjectMeta{Name: name, Namespace: "ops", UID: "uid", CreationTimestamp: *metaAt("2026-01-01")},
-		Spec:       v1alpha1.WorkItemSpec{Title: "Renew " + name, State: v1alpha1.StateActive},
+		Name: name, Namespace: "ops", UID: "uid", CreationTimestamp: *metaAt("2026-01-01"),
+		Spec: v1alpha1.WorkItemSpec{Title: "Renew " + name, State: v1alpha1.StateActive},
 	}
 	if due != "" {
 		item.Spec.DueTime = metaAt(due)

@@ -152,7 +152,7 @@ func TestManualDecisionIsShown(t *testing.T) {
 	s := newOverdueStage(newWebhookProvider().Obj()).RunAttempt(replicaA, "hook", httpcall.FromStatus(400), 0).AdvanceTime(time.Hour).ApplyDecision("hook", v1alpha1.DecisionReplay, "fixed", "anna")
 	s.RunAttempt(replicaA, "hook", httpcall.FromStatus(200), 0).Reconcile()
 	s.Events = []corev1.Event{{
-		ObjectMeta:     metav1.ObjectMeta{Name: "end"},
+		Name:           "end",
 		InvolvedObject: corev1.ObjectReference{Name: s.LastOutboxFor("hook").Name, UID: s.LastOutboxFor("hook").UID},
 		EventTime:      metav1.MicroTime{Time: noon}, Reason: "DeadLettered", Message: "DeadLettered to provider hook after 1 attempts (Refused)",
 		ReportingController: "workitem-dispatcher", ReportingInstance: "workitem-dispatcher-here",

@@ -185,7 +185,7 @@ func (w *World) identifyNotifications(req *http.Request, body []byte) (point str
 		}
 	}
 	key := keyOf(req.Header)
-	return callName(key), []*Arrival{{Name: callName(key), Call: deliverytest.Call{Key: key, Body: body}}}
+	return callName(key), []*Arrival{{Name: callName(key), Key: key, Body: body}}
 }
 
 // notificationOf finds the outbox of a call by its body, for services that get no idempotency key header. It returns nil

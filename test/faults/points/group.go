@@ -10,10 +10,8 @@ import (
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/test/util/deliverytest"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 )
 
@@ -45,7 +43,7 @@ func worldNamespaceOf(namespace string) string {
 // in one State, so their names must differ.
 func (w *World) AddTenant() *framework.Env {
 	w.T.Helper()
-	ns := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: w.Namespace + tenantInfix + strconv.Itoa(len(w.tenants))}}
+	ns := &corev1.Namespace{Name: w.Namespace + tenantInfix + strconv.Itoa(len(w.tenants))}
 	w.Create(ns)
 	tenant := &framework.Env{T: w.T, Client: w.Client, Journal: w.Journal, Gateway: w.Gateway, Namespace: ns.Name}
 	w.tenants = append(w.tenants, tenant)
@@ -75,7 +73,7 @@ func (w *World) identifyMembers(body []byte) (point string, arrivals []*Arrival)
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	for _, ob := range w.members {
-		a := &Arrival{Name: "call." + Stem(ob.Name), Call: deliverytest.Call{Key: ob.Spec.IdempotencyKey, Body: body}}
+		a := &Arrival{Name: "call." + Stem(ob.Name), Key: ob.Spec.IdempotencyKey, Body: body}
 		switch {
 		case hasPayloadOf(body, ob):
 			a.Body = []byte(ob.Spec.Payload.Body)

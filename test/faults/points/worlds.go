@@ -14,7 +14,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/rest"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -95,7 +94,7 @@ func NewWorlds(t *testing.T) *Worlds {
 // worlds may fail.
 func (all *Worlds) New(t *testing.T, prefix string) *World {
 	t.Helper()
-	ns := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{GenerateName: prefix + "-"}}
+	ns := &corev1.Namespace{GenerateName: prefix + "-"}
 	if err := all.Client.Create(t.Context(), ns); err != nil {
 		t.Fatal("creating a namespace:", err)
 	}

@@ -19,7 +19,6 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/options"
@@ -48,7 +47,9 @@ func createMailProvider(env *framework.Env) *channels.MailServer {
 	if err != nil {
 		env.T.Fatal(err)
 	}
-	env.Create(&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: "mail"}, StringData: map[string]string{"ca.crt": string(server.Target().CABundle)}})
+	env.Create(&corev1.Secret{
+		Namespace: env.Namespace, Name: "mail", StringData: map[string]string{"ca.crt": string(server.Target().CABundle)},
+	})
 	env.Create(env.NewProvider("mail", func(p *v1alpha1.NotificationProvider) {
 		p.Spec.Type, p.Spec.Webhook = v1alpha1.ProviderEmail, nil
 		p.Spec.Email = &v1alpha1.EmailProvider{
@@ -64,7 +65,7 @@ func createSlackProvider(env *framework.Env) *channels.Channel {
 	env.T.Helper()
 	ops := &channels.Channel{ID: "C0OPS", Name: "ops"}
 	w, _ := channels.NewWorkspace(deliverytest.StartServer(env.T, deliverytest.ServerOptions{}), time.Now, ops)
-	env.Create(&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: "slack"}, StringData: map[string]string{"token": channels.Token}})
+	env.Create(&corev1.Secret{Namespace: env.Namespace, Name: "slack", StringData: map[string]string{"token": channels.Token}})
 	env.Create(env.NewProvider("slack", func(p *v1alpha1.NotificationProvider) {
 		p.Spec.Type, p.Spec.Webhook = v1alpha1.ProviderSlack, nil
 		p.Spec.Slack = &v1alpha1.SlackProvider{
@@ -78,7 +79,7 @@ func createSlackProvider(env *framework.Env) *channels.Channel {
 func createPagerProvider(env *framework.Env) *deliverytest.Endpoint {
 	env.T.Helper()
 	endpoint := env.Endpoint("enqueue", deliverytest.None, deliverytest.Always(deliverytest.Response{Status: 202, Body: `{"status":"success"}`}))
-	env.Create(&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: "pager"}, StringData: map[string]string{"key": strings.Repeat("k", 32)}})
+	env.Create(&corev1.Secret{Namespace: env.Namespace, Name: "pager", StringData: map[string]string{"key": strings.Repeat("k", 32)}})
 	env.Create(env.NewProvider("pager", func(p *v1alpha1.NotificationProvider) {
 		p.Spec.Type, p.Spec.Webhook = v1alpha1.ProviderPagerDuty, nil
 		p.Spec.PagerDuty = &v1alpha1.PagerDutyProvider{

@@ -38,9 +38,9 @@ func newVisitor(t *testing.T, env *framework.Env, item *v1alpha1.WorkItem) visit
 		t.Fatal("the notification has no transition time")
 	}
 	keys, clock := signedlink.Keys{{Secret: []byte(strings.Repeat("k", 32))}}, clocktesting.NewFakeClock(time.Now())
-	page := answers.Server{Options: answers.Options{
+	page := answers.Server{
 		Keys: func() (signedlink.Keys, error) { return keys, nil }, Reader: env.Client, Writer: env.Client, Clock: clock,
-	}}
+	}
 	server := httptest.NewServer(page.Handler())
 	t.Cleanup(server.Close)
 	return visitor{t: t, url: server.URL + "/a/" + grant.Token(keys), clock: clock}

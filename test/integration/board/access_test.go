@@ -12,7 +12,6 @@ import (
 	"time"
 
 	rbacv1 "k8s.io/api/rbac/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -32,7 +31,7 @@ spec: {schedule: "0 9 1 * *", timeZone: UTC, suspend: %t, template: {spec: {titl
 		s.T.Fatalf("%v: %s", err, out)
 	}
 	ready := `{"status":{"conditions":[{"type":"Ready","status":"True","reason":"Reconciled","message":"","lastTransitionTime":"2026-01-01T00:00:00Z"}]}}`
-	schedule := &v1alpha1.WorkItemSchedule{ObjectMeta: metav1.ObjectMeta{Namespace: s.Namespace, Name: name}}
+	schedule := &v1alpha1.WorkItemSchedule{Namespace: s.Namespace, Name: name}
 	planner := s.As("system:serviceaccount:"+system+":workitem-operator-planner", "system:masters")
 	if err := planner.Status().Patch(s.T.Context(), schedule, client.RawPatch(types.MergePatchType, []byte(ready))); err != nil {
 		s.T.Fatal(err)
@@ -110,7 +109,7 @@ func TestRejectedActionsChangeNothing(t *testing.T) {
 
 	// The user keeps the right to read, so only an uncached check can reject the action.
 	s.bind("viewer", rbacv1.UserKind, s.email("responder"))
-	s.remove(&rbacv1.RoleBinding{ObjectMeta: metav1.ObjectMeta{Namespace: s.Namespace, Name: "workitem-responder-oidc:" + s.email("responder")}})
+	s.remove(&rbacv1.RoleBinding{Namespace: s.Namespace, Name: "workitem-responder-oidc:" + s.email("responder")})
 	s.Eventually("the role is revoked", framework.Soon, func() error {
 		if out, _ := s.Kubectl("", "auth", "can-i", "patch", "workitems.workitem.dev", "-n", s.Namespace, "--as", "oidc:"+s.email("responder")); !strings.HasPrefix(out, "no") {
 			return fmt.Errorf("got %s", out)

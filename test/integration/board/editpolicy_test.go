@@ -66,7 +66,7 @@ func (s *site) setEditing(isEnabled bool) {
 func (s *site) unbindEditingRole() {
 	ctx, stop := framework.CleanupContext()
 	defer stop()
-	binding := &rbacv1.ClusterRoleBinding{ObjectMeta: metav1.ObjectMeta{Name: account + "-editing"}}
+	binding := &rbacv1.ClusterRoleBinding{Name: account + "-editing"}
 	if err := s.Client.Delete(ctx, binding); client.IgnoreNotFound(err) != nil {
 		s.T.Error(err)
 	}

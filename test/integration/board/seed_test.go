@@ -68,11 +68,11 @@ func (s *site) seedTeams(items int) {
 
 func (s *site) createTeam(namespace string) {
 	s.T.Helper()
-	s.Create(&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}})
+	s.Create(&corev1.Namespace{Name: namespace})
 	s.Create(&rbacv1.RoleBinding{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "viewer"},
-		RoleRef:    rbacv1.RoleRef{Kind: "ClusterRole", Name: "workitem-viewer"},
-		Subjects:   []rbacv1.Subject{{Kind: rbacv1.UserKind, Name: "oidc:" + s.email("viewer")}},
+		Namespace: namespace, Name: "viewer",
+		RoleRef:  rbacv1.RoleRef{Kind: "ClusterRole", Name: "workitem-viewer"},
+		Subjects: []rbacv1.Subject{{Kind: rbacv1.UserKind, Name: "oidc:" + s.email("viewer")}},
 	})
 }
 

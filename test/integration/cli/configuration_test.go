@@ -48,7 +48,7 @@ func TestProviderList(t *testing.T) {
 func TestSourceList(t *testing.T) {
 	t.Parallel()
 	term := openTerminal(t)
-	s := &v1alpha1.WorkItemSource{ObjectMeta: metav1.ObjectMeta{Name: "certificates", Labels: map[string]string{"team": "sre"}}}
+	s := &v1alpha1.WorkItemSource{Name: "certificates", Labels: map[string]string{"team": "sre"}}
 	s.Spec.Resource = v1alpha1.SourceResource{Group: "cert-manager.io", Resource: "certificates"}
 	s.Spec.DueTimeExpression, s.Spec.Template.Spec.Title = "object.status.notAfter", "Renew the certificate"
 	term.Create(s)
@@ -76,7 +76,7 @@ func TestSourceList(t *testing.T) {
 func createOperatorDeployment(term *terminal, name, image string) {
 	term.T.Helper()
 	labels := map[string]string{"app.kubernetes.io/name": "workitem-operator"}
-	d := &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Name: name, Namespace: term.Namespace, Labels: labels}}
+	d := &appsv1.Deployment{Name: name, Namespace: term.Namespace, Labels: labels}
 	d.Spec.Selector, d.Spec.Template.Labels = &metav1.LabelSelector{MatchLabels: labels}, labels
 	d.Spec.Template.Spec.Containers = []corev1.Container{{Name: "proxy", Image: "proxy:v9"}, {Name: "manager", Image: image}}
 	term.Create(d)

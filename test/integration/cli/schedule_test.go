@@ -19,7 +19,7 @@ import (
 // January.
 func createReconciledSchedule(term *terminal, name string, change func(*v1alpha1.WorkItemSchedule)) {
 	term.T.Helper()
-	s := &v1alpha1.WorkItemSchedule{ObjectMeta: metav1.ObjectMeta{Name: name, Namespace: term.Namespace}}
+	s := &v1alpha1.WorkItemSchedule{Name: name, Namespace: term.Namespace}
 	s.Spec.Schedule, s.Spec.TimeZone = "0 9 1 1 *", "Europe/Berlin"
 	s.Spec.Each = []v1alpha1.ScheduledFor{{Name: "billing"}, {Name: "shop"}}
 	s.Spec.Template.Spec.Title = "Review who has access"

@@ -12,7 +12,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -59,7 +58,7 @@ func TestWritesFailAndNameAnOutdatedCRD(t *testing.T) {
 	item := term.Item("renew")
 	term.Provider("hook", nil)
 	term.Create(&v1alpha1.WorkItemSchedule{
-		ObjectMeta: metav1.ObjectMeta{Namespace: term.Namespace, Name: "review"},
+		Namespace: term.Namespace, Name: "review",
 		Spec: v1alpha1.WorkItemScheduleSpec{Schedule: "@monthly", Template: v1alpha1.WorkItemTemplate{Spec: v1alpha1.WorkItemTemplateSpec{
 			Title: "Review", Reminders: []v1alpha1.Reminder{{Before: "1d"}},
 		}}},

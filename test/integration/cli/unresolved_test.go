@@ -10,7 +10,6 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
@@ -24,7 +23,7 @@ import (
 // openIncidents creates the PagerDuty provider "pager" and overdue items, and waits until their incidents are open.
 func openIncidents(term *terminal, items ...string) *deliverytest.Endpoint {
 	term.T.Helper()
-	term.Create(&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: term.Namespace, Name: "pager"}, StringData: map[string]string{"key": "r0uting"}})
+	term.Create(&corev1.Secret{Namespace: term.Namespace, Name: "pager", StringData: map[string]string{"key": "r0uting"}})
 	pager := term.Provider("pager", deliverytest.AlwaysStatus(202), func(p *v1alpha1.NotificationProvider) {
 		p.Spec.PagerDuty = &v1alpha1.PagerDutyProvider{
 			URL: p.Spec.Webhook.URL, RoutingKeyFrom: v1alpha1.SecretSource{SecretKeyRef: v1alpha1.SecretKeyReference{Name: "pager", Key: "key"}},

@@ -10,7 +10,6 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/test/util/deliverytest"
@@ -28,7 +27,7 @@ func (term *terminal) openIncident(onResolve deliverytest.Response) *deliverytes
 		return deliverytest.Response{Status: http.StatusAccepted, Body: `{"status":"success"}`}
 	})
 	term.Create(&corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: term.Namespace, Name: "pager"}, StringData: map[string]string{"key": strings.Repeat("k", 32)},
+		Namespace: term.Namespace, Name: "pager", StringData: map[string]string{"key": strings.Repeat("k", 32)},
 	})
 	term.Create(term.NewProvider("pager", func(p *v1alpha1.NotificationProvider) {
 		p.Spec.Type, p.Spec.Webhook = v1alpha1.ProviderPagerDuty, nil

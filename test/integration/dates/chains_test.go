@@ -9,7 +9,6 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/test/util/deliverytest"
@@ -22,7 +21,7 @@ func TestTLSPresetTracksTheLeafAndAnEarlierCA(t *testing.T) {
 	ca := pemtest.IssueWithOpenSSL(t, pemtest.Request{CommonName: "Short CA", IsCA: true, Expiry: day(-30)})
 	leaf := pemtest.IssueWithOpenSSL(t, pemtest.Request{CommonName: "shop.example.test", Issuer: ca, Expiry: day(5)})
 	createUntilTestEnds(env, &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: "web"}, Type: corev1.SecretTypeTLS,
+		Namespace: env.Namespace, Name: "web", Type: corev1.SecretTypeTLS,
 		StringData: map[string]string{"tls.crt": leaf.Certificate, "tls.key": leaf.Key, "ca.crt": ca.Certificate},
 	})
 	chat := env.Provider("chat", deliverytest.Always(deliverytest.Response{Status: http.StatusOK}))
@@ -60,7 +59,7 @@ func TestSourceReadsTheTypeAndKeysThatItNames(t *testing.T) {
 		"broker":   {"server.pem": leaf.Key + leaf.Certificate, "password": "hunter2", "unlisted.pem": leaf.Certificate},
 		"database": {"password": "hunter2"},
 	} {
-		env.Create(&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: name}, StringData: data})
+		env.Create(&corev1.Secret{Namespace: env.Namespace, Name: name, StringData: data})
 	}
 	startSources(env)
 	src := createSource(env, "opaque", func(s *v1alpha1.WorkItemSourceSpec) {

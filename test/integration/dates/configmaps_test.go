@@ -24,7 +24,7 @@ func configMapSpec(s *v1alpha1.WorkItemSourceSpec) {
 
 func createConfigMap(env *framework.Env, name, expires string) {
 	env.T.Helper()
-	env.Create(&corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: name, Namespace: env.Namespace, Annotations: map[string]string{"expires": expires}}})
+	env.Create(&corev1.ConfigMap{Name: name, Namespace: env.Namespace, Annotations: map[string]string{"expires": expires}})
 }
 
 // annotateLicense sets an annotation of the ConfigMap "license", or removes it if value is empty.

@@ -11,7 +11,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
@@ -23,8 +22,8 @@ import (
 func applyManagedSecret(env *framework.Env, name, chain, cas string) {
 	env.T.Helper()
 	secret := &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: name, Annotations: map[string]string{certificateNameKey: name}},
-		Type:       corev1.SecretTypeTLS, StringData: map[string]string{"tls.crt": chain, "tls.key": ""},
+		Namespace: env.Namespace, Name: name, Annotations: map[string]string{certificateNameKey: name},
+		Type: corev1.SecretTypeTLS, StringData: map[string]string{"tls.crt": chain, "tls.key": ""},
 	}
 	if cas != absent {
 		secret.StringData["ca.crt"] = cas

@@ -13,7 +13,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/cli-runtime/pkg/genericiooptions"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -34,7 +33,7 @@ func notifyOnEnd(p *v1alpha1.NotificationProvider) { p.Spec.OnEnd = v1alpha1.End
 
 func deleteConfigMap(env *framework.Env, name string) {
 	env.T.Helper()
-	object := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: name, Namespace: env.Namespace}}
+	object := &corev1.ConfigMap{Name: name, Namespace: env.Namespace}
 	if err := env.Client.Delete(env.T.Context(), object); err != nil {
 		env.T.Fatal("deleting a ConfigMap:", err)
 	}

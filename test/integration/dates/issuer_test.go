@@ -9,7 +9,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	rules "github.com/workitem-operator/workitem-operator/internal/rules/datesource"
@@ -138,8 +137,8 @@ func TestExpiringRootNotifiesUntilTheCertificateIsIssuedAgain(t *testing.T) {
 	}
 	rootExpiry := day(3)
 	secret := &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: "web", Annotations: map[string]string{certificateNameKey: "web"}},
-		Type:       corev1.SecretTypeTLS, StringData: issue(rootExpiry),
+		Namespace: env.Namespace, Name: "web", Annotations: map[string]string{certificateNameKey: "web"},
+		Type: corev1.SecretTypeTLS, StringData: issue(rootExpiry),
 	}
 	createUntilTestEnds(env, secret)
 	chat := env.Provider("chat", nil)

@@ -65,9 +65,9 @@ func TestSampleKeepsTheMissedReviewOfADeletedNamespace(t *testing.T) {
 	env := framework.New(t)
 	sample, err := os.ReadFile(repository + "/config/samples/sources/namespace-reviews.yaml")
 	env.Await("reading the sample", err)
-	trial := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{
+	trial := &corev1.Namespace{
 		Name: uniqueName(env, "trial"), Annotations: map[string]string{"example.com/review": formatDay(-3)},
-	}}
+	}
 	env.Await("creating a namespace", env.Client.Create(t.Context(), trial))
 	env.Provider("team-chat", nil)
 	env.StartManager()

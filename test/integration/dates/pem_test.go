@@ -68,8 +68,8 @@ func issueWithOpenSSL(t *testing.T, days int) (certificate, key string, expiry t
 func applyTLSSecret(env *framework.Env, name, certificate, key string, annotations map[string]string) {
 	env.T.Helper()
 	secret := &corev1.Secret{
-		TypeMeta:   metav1.TypeMeta{APIVersion: "v1", Kind: "Secret"},
-		ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: name, Annotations: annotations}, Type: corev1.SecretTypeTLS,
+		APIVersion: "v1", Kind: "Secret",
+		Namespace: env.Namespace, Name: name, Annotations: annotations, Type: corev1.SecretTypeTLS,
 		Data: map[string][]byte{"tls.crt": []byte(key + certificate), "tls.key": []byte(key)},
 	}
 	metav1.SetMetaDataAnnotation(&secret.ObjectMeta, corev1.LastAppliedConfigAnnotation, encodeJSON(env.T, secret))
@@ -234,7 +234,7 @@ func TestOnlyTLSSecretsOfTheListedNamespacesAreReceived(t *testing.T) {
 	certificate, key := pemtest.NewCertificate(t, "shop", day(40))
 	createOpaque := func(name string) {
 		env.Create(&corev1.Secret{
-			ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: name}, StringData: map[string]string{"tls.crt": certificate},
+			Namespace: env.Namespace, Name: name, StringData: map[string]string{"tls.crt": certificate},
 		})
 	}
 	createOpaque("opaque-listed")
@@ -287,7 +287,7 @@ func TestListedNamespaceThatDoesNotExistIsReported(t *testing.T) {
 		isReported := findCondition(s, v1alpha1.ConditionReady).Reason == notFound && strings.Contains(findCondition(s, notFound).Message, later)
 		return isReported && !isReady(s) && s.Status.OpenItems == 1
 	})
-	createUntilTestEnds(env, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: later}})
+	createUntilTestEnds(env, &corev1.Namespace{Name: later})
 	awaitSource(env, src.Name, "notices the namespace", func(s *v1alpha1.WorkItemSource) bool {
 		return isReady(s) && findCondition(s, notFound).Type == ""
 	})
@@ -332,7 +332,7 @@ func TestCABundlePresetFollowsARotation(t *testing.T) {
 		"trusted": {"workitem.dev/ca-bundle": "ca.crt"}, "mislabeled": {"workitem.dev/ca-bundle": "true"}, "unlabeled": nil,
 	} {
 		createUntilTestEnds(env, &corev1.ConfigMap{
-			ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: name, Labels: labels}, Data: map[string]string{"ca.crt": old + key},
+			Namespace: env.Namespace, Name: name, Labels: labels, Data: map[string]string{"ca.crt": old + key},
 		})
 	}
 	t.Cleanup(func() { deleteSourceItems(env) })

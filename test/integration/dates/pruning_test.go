@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
@@ -53,7 +52,7 @@ func TestItemsOfASourceAreProtectedFromPruning(t *testing.T) {
 	env := framework.New(t)
 	startSources(env)
 	env.Create(&corev1.ConfigMap{
-		ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: "license"}, Data: map[string]string{"expires": "2099-01-01"},
+		Namespace: env.Namespace, Name: "license", Data: map[string]string{"expires": "2099-01-01"},
 	})
 	createSource(env, "licenses", func(spec *v1alpha1.WorkItemSourceSpec) {
 		spec.Resource, spec.DueTimeExpression = v1alpha1.SourceResource{Version: "v1", Resource: "configmaps"}, "object.data.expires"

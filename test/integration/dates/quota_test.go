@@ -14,7 +14,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/resource"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -27,16 +26,16 @@ func fillQuota(env *framework.Env) {
 	env.T.Helper()
 	limit := corev1.ResourceList{"count/workitems.workitem.dev": resource.MustParse("2")}
 	quota := &corev1.ResourceQuota{
-		ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: "workitems"},
-		Spec:       corev1.ResourceQuotaSpec{Hard: limit},
+		Namespace: env.Namespace, Name: "workitems",
+		Spec: corev1.ResourceQuotaSpec{Hard: limit},
 	}
 	env.Create(quota)
 	quota.Status = corev1.ResourceQuotaStatus{Hard: limit, Used: limit}
 	env.Await("filling the quota", env.Client.Status().Update(env.T.Context(), quota))
 	env.Eventually("the quota applies", framework.Soon, func() error {
 		probe := &v1alpha1.WorkItem{
-			ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: "probe"},
-			Spec:       v1alpha1.WorkItemSpec{Title: "Probe"},
+			Namespace: env.Namespace, Name: "probe",
+			Spec: v1alpha1.WorkItemSpec{Title: "Probe"},
 		}
 		if err := env.Client.Create(env.T.Context(), probe, client.DryRunAll); !apierrors.IsForbidden(err) {
 			return errors.Join(errors.New("a new item is not forbidden"), err)

@@ -25,9 +25,9 @@ func startSourcesAsPlanner(env *framework.Env) {
 func createAuditedNamespace(env *framework.Env, suffix string) string {
 	env.T.Helper()
 	name := env.Namespace + "-" + suffix
-	env.Create(&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{
+	env.Create(&corev1.Namespace{
 		Name: name, Labels: map[string]string{"audited-by": env.Namespace}, Annotations: map[string]string{"audit": formatDay(-5)},
-	}})
+	})
 	return name
 }
 

@@ -73,7 +73,7 @@ func startPlanner(env *framework.Env, clk clock.WithTicker, opts ...framework.Ma
 
 // newSchedule returns a minimal valid schedule.
 func newSchedule(env *framework.Env, name, when string, change ...func(*v1alpha1.WorkItemScheduleSpec)) *v1alpha1.WorkItemSchedule {
-	s := &v1alpha1.WorkItemSchedule{ObjectMeta: metav1.ObjectMeta{Name: name, Namespace: env.Namespace}}
+	s := &v1alpha1.WorkItemSchedule{Name: name, Namespace: env.Namespace}
 	s.Spec.Schedule = when
 	s.Spec.Template.Spec.Title = "Review who has access"
 	for _, c := range change {

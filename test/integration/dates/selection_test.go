@@ -25,8 +25,8 @@ var trackedSelector = &v1alpha1.Selector{MatchLabels: map[string]v1alpha1.LabelV
 func createBundle(env *framework.Env, name, bundle string, labels map[string]string) {
 	env.T.Helper()
 	object := &corev1.ConfigMap{
-		ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: name, Labels: labels},
-		Data:       map[string]string{"ca.crt": bundle},
+		Namespace: env.Namespace, Name: name, Labels: labels,
+		Data: map[string]string{"ca.crt": bundle},
 	}
 	createUntilTestEnds(env, object)
 	object.Data = nil // The cleanup keeps the object on the heap.
@@ -129,9 +129,9 @@ func TestObjectThatIsSelectedAgainKeepsItsItem(t *testing.T) {
 func TestLaterSourceReadsObjectsThatNoneHadSelected(t *testing.T) {
 	env := framework.New(t)
 	createConfigMap(env, "license", formatDay(10))
-	env.Create(&corev1.Secret{ObjectMeta: metav1.ObjectMeta{
+	env.Create(&corev1.Secret{
 		Namespace: env.Namespace, Name: "token", Annotations: map[string]string{"expires": formatDay(10)},
-	}})
+	})
 	startSources(env)
 	for _, resource := range []string{"configmaps", "secrets"} {
 		for i, selector := range []*v1alpha1.Selector{trackedSelector, nil} {

@@ -74,7 +74,7 @@ func deleteSourceItems(env *framework.Env) {
 // createSource creates a source for the Certificates in the test's namespace. It is deleted when the test ends.
 func createSource(env *framework.Env, name string, change func(*v1alpha1.WorkItemSourceSpec)) *v1alpha1.WorkItemSource {
 	env.T.Helper()
-	src := &v1alpha1.WorkItemSource{ObjectMeta: metav1.ObjectMeta{Name: uniqueName(env, name)}}
+	src := &v1alpha1.WorkItemSource{Name: uniqueName(env, name)}
 	src.Spec = v1alpha1.WorkItemSourceSpec{
 		Resource:          v1alpha1.SourceResource{Group: certManager, Version: "v1", Resource: "certificates"},
 		NamespaceSelector: selectTestNamespace(env), DueTimeExpression: "object.status.notAfter",
@@ -386,7 +386,7 @@ func TestInvalidSourceIsRejectedOrReported(t *testing.T) {
 		"must not be workitem.dev": func(s *v1alpha1.WorkItemSource) { s.Spec.Resource.Group = v1alpha1.GroupName },
 		"at most 63 characters":    func(s *v1alpha1.WorkItemSource) { s.Name = strings.Repeat("x", 64) },
 	} {
-		src := &v1alpha1.WorkItemSource{ObjectMeta: metav1.ObjectMeta{Name: uniqueName(env, "rejected")}}
+		src := &v1alpha1.WorkItemSource{Name: uniqueName(env, "rejected")}
 		src.Spec.Resource = v1alpha1.SourceResource{Group: certManager, Version: "v1", Resource: "certificates"}
 		src.Spec.DueTimeExpression, src.Spec.Template.Spec.Title = "object.status.notAfter", "x"
 		change(src)

@@ -55,10 +55,8 @@ func TestItemsOfEarlierReleasesAreAdopted(t *testing.T) {
 	createConfigMap(env, "license", formatDay(10))
 	src := createSource(env, "cm", configMapSpec)
 	item := &v1alpha1.WorkItem{
-		ObjectMeta: metav1.ObjectMeta{
-			Name: "old", Namespace: env.Namespace, Labels: map[string]string{v1alpha1.LabelSource: src.Name},
-			Annotations: map[string]string{v1alpha1.AnnotationObject: "license", v1alpha1.AnnotationObjectDate: formatDay(10)},
-		},
+		Name: "old", Namespace: env.Namespace, Labels: map[string]string{v1alpha1.LabelSource: src.Name},
+		Annotations: map[string]string{v1alpha1.AnnotationObject: "license", v1alpha1.AnnotationObjectDate: formatDay(10)},
 		Spec: v1alpha1.WorkItemSpec{
 			Title: "Old title", DueTime: &metav1.Time{Time: day(10)},
 			Notify: []v1alpha1.NotifyTarget{{ProviderName: "deleted"}}, Reminders: []v1alpha1.Reminder{{Before: "7d"}},

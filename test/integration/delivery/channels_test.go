@@ -41,7 +41,7 @@ func createChannels(env *framework.Env, slack deliverytest.Script) map[string]*d
 		values[name] = env.Gateway.URL("/" + path)
 	}
 	maps.Copy(values, credentials)
-	env.Create(&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: "services"}, StringData: values})
+	env.Create(&corev1.Secret{Namespace: env.Namespace, Name: "services", StringData: values})
 	from := func(key string) *v1alpha1.SecretSource {
 		return &v1alpha1.SecretSource{SecretKeyRef: v1alpha1.SecretKeyReference{Name: "services", Key: key}}
 	}

@@ -14,7 +14,6 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -99,7 +98,7 @@ func TestCleared_UsesTheRoutingKeyThatOpenedTheIncident(t *testing.T) {
 	env.Item("rotate", wrappers.Notify("pager"))
 	env.AwaitReported("renew", v1alpha1.NotificationSent, 1)
 	env.AwaitReported("rotate", v1alpha1.NotificationSent, 1)
-	env.Create(&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: "rotated"}, StringData: map[string]string{
+	env.Create(&corev1.Secret{Namespace: env.Namespace, Name: "rotated", StringData: map[string]string{
 		"both": "r0uting-new " + credentials["key"], "new": "r0uting-new",
 	}})
 	use := func(key string) {

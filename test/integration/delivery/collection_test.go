@@ -10,7 +10,6 @@ import (
 	"testing"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -44,7 +43,7 @@ func awaitCollection(env *framework.Env, clk *framework.Clock, names ...string) 
 // deleteProvider deletes a provider and waits until a manager's cache no longer has it.
 func deleteProvider(env *framework.Env, m *framework.Manager, name string) {
 	env.T.Helper()
-	provider := &v1alpha1.NotificationProvider{ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: name}}
+	provider := &v1alpha1.NotificationProvider{Namespace: env.Namespace, Name: name}
 	if err := env.Client.Delete(env.T.Context(), provider); err != nil {
 		env.T.Fatal(err)
 	}

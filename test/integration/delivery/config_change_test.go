@@ -77,7 +77,7 @@ func TestProviderChangeTakesEffectImmediately(t *testing.T) {
 func TestSecretChangeTakesEffectImmediately(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
-	env.Create(&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: "hook"}, StringData: map[string]string{"url": unreachableURL(env)}})
+	env.Create(&corev1.Secret{Namespace: env.Namespace, Name: "hook", StringData: map[string]string{"url": unreachableURL(env)}})
 	provider := env.Provider("ops", ok, slowRetry, func(p *v1alpha1.NotificationProvider) {
 		p.Spec.Webhook.URL = ""
 		p.Spec.Webhook.URLFrom = &v1alpha1.SecretSource{SecretKeyRef: v1alpha1.SecretKeyReference{Name: "hook", Key: "url"}}

@@ -9,7 +9,6 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/yaml"
 
@@ -33,7 +32,7 @@ func createProvider(env *framework.Env, name, spec string, args ...any) {
 // createCredentials creates the Secret "credentials".
 func createCredentials(env *framework.Env, data map[string]string) {
 	env.T.Helper()
-	env.Create(&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: "credentials"}, StringData: data})
+	env.Create(&corev1.Secret{Namespace: env.Namespace, Name: "credentials", StringData: data})
 }
 
 func startMailServer(t *testing.T, mode string, options ...func(*mocks.MailServer)) *mocks.MailServer {

@@ -32,7 +32,7 @@ const secretDelay = 20 * time.Second
 // signingSecret returns the Secret "hook" with a signing key.
 func signingSecret(env *framework.Env, value string) *corev1.Secret {
 	return &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: "hook"},
+		Namespace: env.Namespace, Name: "hook",
 		StringData: map[string]string{"whsec": value},
 	}
 }

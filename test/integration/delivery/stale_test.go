@@ -11,7 +11,6 @@ import (
 	"time"
 
 	coordinationv1 "k8s.io/api/coordination/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/tools/events"
 	"k8s.io/utils/clock"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -116,7 +115,7 @@ func TestI5_DeletedOutboxInAStaleCacheCausesNoDelivery(t *testing.T) {
 	}
 	env.ChangeProvider("ops", func(p *v1alpha1.NotificationProvider) { p.Spec.Suspend = false })
 	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
-	lease := &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: ob.Namespace, Name: ob.Name}}
+	lease := &coordinationv1.Lease{Namespace: ob.Namespace, Name: ob.Name}
 	for _, obj := range []client.Object{item, ob, lease} { // No garbage collector runs here.
 		if err := env.Client.Delete(t.Context(), obj); err != nil {
 			t.Fatal(err)
@@ -155,7 +154,7 @@ func TestI5_OutboxDeletedDuringItsRequestIsNotSentAgain(t *testing.T) {
 	env.Await("the request", provider.WaitForCalls(env.Within(framework.Later), 1))
 	manager.Wire.Freeze("notificationoutboxes")
 	manager.Wire.Freeze("workitems")
-	lease := &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: ob.Namespace, Name: ob.Name}}
+	lease := &coordinationv1.Lease{Namespace: ob.Namespace, Name: ob.Name}
 	for _, obj := range []client.Object{item, ob, lease} { // No garbage collector runs here.
 		if err := env.Client.Delete(t.Context(), obj); err != nil {
 			t.Fatal(err)

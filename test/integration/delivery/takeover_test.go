@@ -25,13 +25,11 @@ func createOrphanedClaim(env *framework.Env, ob *v1alpha1.NotificationOutbox, ow
 	seconds, transitions := int32(framework.Lease/time.Second), int32(3)
 	past := metav1.MicroTime{Time: time.Now().Add(-10 * time.Minute)}
 	env.Create(&coordinationv1.Lease{
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: ob.Namespace, Name: ob.Name,
-			Labels: map[string]string{v1alpha1.LabelClaim: v1alpha1.LabelClaimValue},
-			OwnerReferences: []metav1.OwnerReference{{
-				APIVersion: v1alpha1.GroupVersion.String(), Kind: v1alpha1.KindNotificationOutbox, Name: ob.Name, UID: owner,
-			}},
-		},
+		Namespace: ob.Namespace, Name: ob.Name,
+		Labels: map[string]string{v1alpha1.LabelClaim: v1alpha1.LabelClaimValue},
+		OwnerReferences: []metav1.OwnerReference{{
+			APIVersion: v1alpha1.GroupVersion.String(), Kind: v1alpha1.KindNotificationOutbox, Name: ob.Name, UID: owner,
+		}},
 		Spec: coordinationv1.LeaseSpec{
 			HolderIdentity: &holder, LeaseDurationSeconds: &seconds, AcquireTime: &past, RenewTime: &past, LeaseTransitions: &transitions,
 		},

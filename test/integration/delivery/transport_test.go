@@ -56,7 +56,7 @@ func TestDeliveryWithAClientCertificate(t *testing.T) {
 	env := framework.New(t)
 	env.StartManager()
 	env.Create(&corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: "ca"}, Data: map[string][]byte{"ca.crt": server.CABundle()},
+		Namespace: env.Namespace, Name: "ca", Data: map[string][]byte{"ca.crt": server.CABundle()},
 	})
 	env.Create(env.NewProvider("ops", func(p *v1alpha1.NotificationProvider) {
 		p.Spec.Webhook.URL = hook.URL()
@@ -81,7 +81,7 @@ func TestDeliveryWithAClientCertificate(t *testing.T) {
 	}
 	awaitReason(v1alpha1.ReasonSecretNotFound)
 	env.Create(&corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: "client"}, Type: corev1.SecretTypeTLS,
+		Namespace: env.Namespace, Name: "client", Type: corev1.SecretTypeTLS,
 		Data: map[string][]byte{corev1.TLSCertKey: identity.Certificate, corev1.TLSPrivateKeyKey: other.PrivateKey},
 	})
 	awaitReason(v1alpha1.ReasonSecretInvalid)

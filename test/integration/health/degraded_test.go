@@ -13,7 +13,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/clock"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -72,7 +71,7 @@ func TestKubectl_ShowsFailedRemindersUntilTheyAreFixed(t *testing.T) {
 	// The rest of the command needs a shell. The install suite runs all of it, under the admission policies.
 	expect(expect("describe workitem rejected", "annotate [^`]*=checked"), "annotated")
 	env.Create(&corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: "signing"},
+		Namespace: env.Namespace, Name: "signing",
 		StringData: map[string]string{"key": "whsec_" + strings.Repeat("abcd", 8)},
 	})
 	for _, name := range names {

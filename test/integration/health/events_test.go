@@ -13,7 +13,6 @@ import (
 	"github.com/google/go-cmp/cmp"
 	corev1 "k8s.io/api/core/v1"
 	eventsv1 "k8s.io/api/events/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/test/util/deliverytest"
@@ -97,7 +96,7 @@ func TestEvents_HaveNoSecret(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)
 	values := secretValues(env)
-	env.Create(&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: "hook"}, StringData: values})
+	env.Create(&corev1.Secret{Namespace: env.Namespace, Name: "hook", StringData: values})
 	from := func(key string) v1alpha1.SecretKeyReference {
 		return v1alpha1.SecretKeyReference{Name: "hook", Key: key}
 	}

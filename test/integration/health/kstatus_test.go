@@ -11,7 +11,6 @@ import (
 
 	"github.com/fluxcd/cli-utils/pkg/kstatus/status"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/options"
@@ -272,7 +271,7 @@ func TestHealth_OfANotificationProvider(t *testing.T) {
 		"InProgress SecretNotFound: its Secret does not exist": reconciledProvider(v1alpha1.ReasonSecretNotFound, wrappers.SignedWith("hook", "whsec")),
 		"Failed SecretInvalid: invalid signing key": func(env *framework.Env) string {
 			env.Create(&corev1.Secret{
-				ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: "hook"},
+				Namespace: env.Namespace, Name: "hook",
 				StringData: map[string]string{"whsec": "no key"},
 			})
 			return reconciledProvider(v1alpha1.ReasonSecretInvalid, wrappers.SignedWith("hook", "whsec"))(env)

@@ -8,7 +8,6 @@ import (
 	"testing"
 
 	rbacv1 "k8s.io/api/rbac/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -41,7 +40,7 @@ func TestRestorerMayWriteOnlyTheFirstStatus(t *testing.T) {
 	env.Allow("tenant", rbacv1.PolicyRule{APIGroups: []string{"*"}, Resources: []string{"*"}, Verbs: []string{"*"}})
 	prefix := "system:serviceaccount:" + env.Namespace + ":"
 	restorer, tenant, admin := env.As(prefix+"backup"), env.As(prefix+"tenant"), env.As("root", masters)
-	schedule := &v1alpha1.WorkItemSchedule{ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: "review"}}
+	schedule := &v1alpha1.WorkItemSchedule{Namespace: env.Namespace, Name: "review"}
 	schedule.Spec.Schedule, schedule.Spec.Template.Spec.Title = "0 9 * * *", "Review"
 	env.Create(schedule)
 	item, other := env.GetItem("report"), env.Item("other")

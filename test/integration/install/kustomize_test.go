@@ -14,7 +14,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/test/util/deliverytest"
@@ -84,7 +83,7 @@ func (i *installation) awaitPolicies() {
 func (i *installation) checkPoliciesDenyOthers() {
 	i.T.Helper()
 	const name = "workitem-operator"
-	i.Create(&corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: i.Namespace, Name: name}})
+	i.Create(&corev1.ServiceAccount{Namespace: i.Namespace, Name: name})
 	i.Allow(name, rbacv1.PolicyRule{APIGroups: []string{"*"}, Resources: []string{"*"}, Verbs: []string{"*"}})
 	account := i.deployments[0].Spec.Template.Spec.ServiceAccountName
 	operator := i.As("system:serviceaccount:"+i.managerNamespace+":"+account, masters) // Any denial must come from admission, not RBAC.

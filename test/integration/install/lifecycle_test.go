@@ -105,7 +105,7 @@ func (i *installation) checkGranted(account string, parts []string, clusterWide 
 // notifySharedProvider creates an item that notifies a provider in another namespace.
 func (i *installation) notifySharedProvider() {
 	i.T.Helper()
-	platform := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: i.Namespace + "-platform"}}
+	platform := &corev1.Namespace{Name: i.Namespace + "-platform"}
 	i.Create(platform)
 	i.Endpoint("shared", deliverytest.None, deliverytest.Sequence())
 	i.Create(i.NewProvider("shared", func(p *v1alpha1.NotificationProvider) {
@@ -171,7 +171,7 @@ func (i *installation) exerciseTakeover(worker, sender *instance) (newWorker, ne
 func (i *installation) exerciseRetry() (outbox string) {
 	i.T.Helper()
 	i.Create(&corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: i.Namespace, Name: "hook"},
+		Namespace: i.Namespace, Name: "hook",
 		StringData: map[string]string{"whsec": "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw"},
 	})
 	i.Provider("ops", deliverytest.Sequence(deliverytest.Response{Status: http.StatusTooEarly}, deliverytest.Response{}),
@@ -241,7 +241,7 @@ func (i *installation) exerciseStatusPatches() {
 func (i *installation) exerciseForeignLease() {
 	i.T.Helper()
 	name := i.createItemWithoutProvider("blocked", "late")
-	existing := &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: i.Namespace, Name: name}}
+	existing := &coordinationv1.Lease{Namespace: i.Namespace, Name: name}
 	i.Create(existing)
 	// The Lease has no duration, so it expires after that of the provider.
 	i.Provider("late", deliverytest.Sequence(), wrappers.LeaseDuration(framework.MinLease))

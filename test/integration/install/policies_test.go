@@ -14,7 +14,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -103,12 +102,12 @@ func newOutbox(env *framework.Env, item *v1alpha1.WorkItem) *v1alpha1.Notificati
 }
 
 func newLease(namespace, name string) *coordinationv1.Lease {
-	return &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}}
+	return &coordinationv1.Lease{Namespace: namespace, Name: name}
 }
 
 // newClaim returns the Lease with which the operator claims the outbox of the same name.
 func newClaim(namespace, name string) *coordinationv1.Lease {
-	ob := &v1alpha1.NotificationOutbox{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name, UID: types.UID("b4a1")}}
+	ob := &v1alpha1.NotificationOutbox{Namespace: namespace, Name: name, UID: types.UID("b4a1")}
 	return claim.New(ob, "a replica", time.Minute, time.Now())
 }
 
@@ -252,7 +251,7 @@ func TestDecisionMustNameItsReasonAndAuthor(t *testing.T) {
 // TestEditorCannotReadSecretsOrChangeProviders checks the limits of the user-facing roles.
 func TestEditorCannotReadSecretsOrChangeProviders(t *testing.T) {
 	env := newEnvWithPolicies(t)
-	env.Create(&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: "hook"}})
+	env.Create(&corev1.Secret{Namespace: env.Namespace, Name: "hook"})
 	for _, role := range []string{"viewer", "editor", "admin"} {
 		env.Bind("workitem-"+role, rbacv1.Subject{APIGroup: rbacv1.GroupName, Kind: rbacv1.UserKind, Name: role})
 	}

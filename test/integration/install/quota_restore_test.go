@@ -14,7 +14,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	quantity "k8s.io/apimachinery/pkg/api/resource"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -49,7 +48,7 @@ func TestResourceQuotaAdmitsThePods(t *testing.T) {
 		corev1.ResourceRequestsCPU: quantity.MustParse("400m"), corev1.ResourceRequestsMemory: quantity.MustParse("512Mi"),
 		corev1.ResourcePods: quantity.MustParse("4"),
 	}
-	limited := &corev1.ResourceQuota{ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: "limited"}, Spec: corev1.ResourceQuotaSpec{Hard: quota}}
+	limited := &corev1.ResourceQuota{Namespace: env.Namespace, Name: "limited", Spec: corev1.ResourceQuotaSpec{Hard: quota}}
 	env.Create(limited)
 	// Admission relies on the quota's status, and no controller runs here to set it.
 	limited.Status = corev1.ResourceQuotaStatus{Hard: quota, Used: corev1.ResourceList{}}
@@ -61,11 +60,11 @@ func TestResourceQuotaAdmitsThePods(t *testing.T) {
 	}
 	const base = "resources: [../workitem-operator/config/default]\n"
 	for _, name := range []string{"workitem-operator", "workitem-operator-planner"} {
-		env.Create(&corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: name}})
+		env.Create(&corev1.ServiceAccount{Namespace: env.Namespace, Name: name})
 	}
 	createPod := func(d *appsv1.Deployment, options ...client.CreateOption) error {
 		return env.Client.Create(t.Context(), &corev1.Pod{
-			ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, GenerateName: "manager-"}, Spec: d.Spec.Template.Spec,
+			Namespace: env.Namespace, GenerateName: "manager-", Spec: d.Spec.Template.Spec,
 		}, options...)
 	}
 	released := decodeAll[appsv1.Deployment](t, buildOverlay(t, base, nil), "Deployment")
@@ -104,7 +103,7 @@ func TestRestoreDoesNotRepeatNotifications(t *testing.T) {
 		env.ChangeProvider("ops", func(p *v1alpha1.NotificationProvider) { p.Spec.Suspend = yes })
 	}
 	suspend(true)
-	restored := &v1alpha1.WorkItem{ObjectMeta: metav1.ObjectMeta{Namespace: old.Namespace, Name: old.Name}, Spec: old.Spec}
+	restored := &v1alpha1.WorkItem{Namespace: old.Namespace, Name: old.Name, Spec: old.Spec}
 	env.Create(restored)
 	var waiting string
 	env.EventuallyItem("report", "it has a notification", framework.Soon, func(it *v1alpha1.WorkItem) bool {

@@ -17,7 +17,6 @@ import (
 	gocmp "github.com/google/go-cmp/cmp"
 	authorizationv1 "k8s.io/api/authorization/v1"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/rest"
 
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
@@ -128,7 +127,7 @@ func listGrantedPermissions(env *framework.Env, cfg *rest.Config, namespace stri
 // listDefaultPermissions returns the permissions of a ServiceAccount without any role binding.
 func listDefaultPermissions(env *framework.Env) permissionSet {
 	env.T.Helper()
-	env.Create(&corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: "unbound"}})
+	env.Create(&corev1.ServiceAccount{Namespace: env.Namespace, Name: "unbound"})
 	return listGrantedPermissions(env, env.Account(env.Namespace, "unbound"), env.Namespace)
 }
 

@@ -10,7 +10,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -34,7 +33,7 @@ func TestTerminatingNamespaceIsNotAnError(t *testing.T) {
 		return len(it.Status.Notifications) == 1 && len(env.Outboxes()) == 1
 	})
 
-	if err := env.Client.Delete(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: env.Namespace}}); err != nil {
+	if err := env.Client.Delete(t.Context(), &corev1.Namespace{Name: env.Namespace}); err != nil {
 		t.Fatal(err)
 	}
 	env.ChangeItem("due", func(it *v1alpha1.WorkItem) { it.Spec.DueTime = wrappers.DueTime(time.Now().Add(-time.Minute)) })

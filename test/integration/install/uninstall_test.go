@@ -15,7 +15,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/wait"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -103,7 +102,7 @@ func TestUndeployKeepsTheDataAndUninstallLeavesNothing(t *testing.T) {
 	}
 
 	// Helm and the component existing-namespace use a namespace that other workloads may share.
-	i.Create(&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: system}})
+	i.Create(&corev1.Namespace{Name: system})
 	shell.run("make -C " + root(t) + " uninstall")
 	if got := shell.run("kubectl get namespace " + system + " -o jsonpath={.status.phase}"); got != string(corev1.NamespaceActive) {
 		t.Errorf("a namespace that the manifest did not create is %s, want it kept", got)

@@ -36,7 +36,7 @@ import (
 func (s *scenario) createNotifyingItem(responses ...deliverytest.Response) {
 	s.T.Helper()
 	s.Create(&corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: s.Namespace, Name: "hook"},
+		Namespace: s.Namespace, Name: "hook",
 		StringData: map[string]string{"whsec": "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw"},
 	})
 	s.Provider("ops", deliverytest.Sequence(responses...), wrappers.SignedWith("hook", "whsec"),
@@ -164,8 +164,8 @@ func (s *scenario) checkStatusPatch() {
 func (s *scenario) checkUnlabelledLease() {
 	name, seconds := s.createItemWithoutProvider("ops"), int32(framework.MinLease/time.Second)
 	s.Create(&coordinationv1.Lease{
-		ObjectMeta: metav1.ObjectMeta{Namespace: s.Namespace, Name: name},
-		Spec:       coordinationv1.LeaseSpec{LeaseDurationSeconds: &seconds},
+		Namespace: s.Namespace, Name: name,
+		Spec: coordinationv1.LeaseSpec{LeaseDurationSeconds: &seconds},
 	})
 	s.Provider("ops", deliverytest.Sequence())
 	s.expectPermissionRequired(s.hasPhase(v1alpha1.NotificationSent))
@@ -283,7 +283,7 @@ func (s *scenario) checkAPIServerAddresses() {
 		Verbs: slices.DeleteFunc([]string{"list", "watch"}, func(verb string) bool { return verb == s.verb }),
 	}
 	s.Token("manager")
-	role := &rbacv1.ClusterRole{ObjectMeta: metav1.ObjectMeta{Name: s.Namespace}, Rules: []rbacv1.PolicyRule{rule}}
+	role := &rbacv1.ClusterRole{Name: s.Namespace, Rules: []rbacv1.PolicyRule{rule}}
 	s.Create(role)
 	s.BindClusterWide(role.Name, "manager")
 	cfg := s.Account(s.Namespace, "manager")

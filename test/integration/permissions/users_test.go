@@ -114,9 +114,9 @@ func TestNotReadyWithoutStatusWrites(t *testing.T) {
 	if err := manager.checkReady(); err == nil || !strings.Contains(err.Error(), "rights") {
 		t.Errorf("the readiness check returned %v", err)
 	}
-	env.Create(&rbacv1.Role{ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: "more"}, Rules: allPermissions})
+	env.Create(&rbacv1.Role{Namespace: env.Namespace, Name: "more", Rules: allPermissions})
 	env.Create(&rbacv1.RoleBinding{
-		ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: "more"}, RoleRef: rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "Role", Name: "more"},
+		Namespace: env.Namespace, Name: "more", RoleRef: rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "Role", Name: "more"},
 		Subjects: []rbacv1.Subject{{Kind: rbacv1.ServiceAccountKind, Namespace: env.Namespace, Name: "manager"}},
 	})
 	env.Eventually("it is ready", framework.Soon, manager.checkReady)

@@ -155,7 +155,7 @@ func (r *renaming) newSchedule(name string, v revision) *v1alpha1.WorkItemSchedu
 }
 
 func (r *renaming) newSource(v revision) *v1alpha1.WorkItemSource {
-	src := &v1alpha1.WorkItemSource{ObjectMeta: metav1.ObjectMeta{Name: v.source}}
+	src := &v1alpha1.WorkItemSource{Name: v.source}
 	src.Spec.Resource = v1alpha1.SourceResource{Version: "v1", Resource: "configmaps"}
 	src.Spec.Selector = &v1alpha1.Selector{MatchLabels: map[string]v1alpha1.LabelValue{"audited-by": v1alpha1.LabelValue(r.Namespace)}}
 	src.Spec.DueTimeExpression = "object.data.due"

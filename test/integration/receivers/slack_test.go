@@ -12,7 +12,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/test/util/channels"
@@ -31,7 +30,7 @@ func newEditingSlack(env *framework.Env, changes ...wrappers.ProviderChange) *ch
 	}}
 	env.Endpoint("api/chat.postMessage", deliverytest.None, w.PostMessage)
 	env.Endpoint("api/chat.update", deliverytest.None, w.Update)
-	env.Create(&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: "slack"}, StringData: map[string]string{"token": channels.Token}})
+	env.Create(&corev1.Secret{Namespace: env.Namespace, Name: "slack", StringData: map[string]string{"token": channels.Token}})
 	env.Create(env.NewProvider("slack", append(changes, func(p *v1alpha1.NotificationProvider) {
 		p.Spec.Type, p.Spec.Webhook, p.Spec.Slack = v1alpha1.ProviderSlack, nil, &v1alpha1.SlackProvider{
 			TokenFrom: &v1alpha1.SecretSource{SecretKeyRef: v1alpha1.SecretKeyReference{Name: "slack", Key: "token"}},

@@ -10,7 +10,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/options"
@@ -27,11 +26,11 @@ func testRenewedCertificate(t *testing.T, g *gitea) {
 	r.StartManager(framework.Run(options.Source), framework.WatchAllNamespaces)
 	expiring, _ := pemtest.NewCertificate(t, "shop.example.com", time.Now().Add(day))
 	r.Create(&corev1.ConfigMap{
-		ObjectMeta: metav1.ObjectMeta{Namespace: r.Namespace, Name: "shop"},
-		Data:       map[string]string{"tls.crt": expiring},
+		Namespace: r.Namespace, Name: "shop",
+		Data: map[string]string{"tls.crt": expiring},
 	})
 	r.Create(&v1alpha1.WorkItemSource{
-		ObjectMeta: metav1.ObjectMeta{GenerateName: "certificates-"},
+		GenerateName: "certificates-",
 		Spec: v1alpha1.WorkItemSourceSpec{
 			Resource: v1alpha1.SourceResource{Version: "v1", Resource: "configmaps"},
 			Certificates: &v1alpha1.SourceCertificates{

@@ -11,7 +11,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/diagnosis"
@@ -38,7 +37,7 @@ func (r *repository) setURL(p *v1alpha1.NotificationProvider) {
 func (r *repository) storeURL() wrappers.ProviderChange {
 	r.T.Helper()
 	r.Create(&corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: r.Namespace, Name: "moved"},
+		Namespace: r.Namespace, Name: "moved",
 		StringData: map[string]string{"url": r.apiURL()},
 	})
 	return func(p *v1alpha1.NotificationProvider) {

@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -22,7 +21,7 @@ func (r *repository) deleteProvider() *v1alpha1.NotificationProvider {
 	p := &v1alpha1.NotificationProvider{}
 	r.Await("reading the provider", r.Client.Get(r.T.Context(), client.ObjectKey{Namespace: r.Namespace, Name: tracker}, p))
 	r.Await("deleting the provider", r.Client.Delete(r.T.Context(), p))
-	return &v1alpha1.NotificationProvider{ObjectMeta: metav1.ObjectMeta{Namespace: r.Namespace, Name: renamedTracker}, Spec: p.Spec}
+	return &v1alpha1.NotificationProvider{Namespace: r.Namespace, Name: renamedTracker, Spec: p.Spec}
 }
 
 func useRenamedTracker(it *v1alpha1.WorkItem) {

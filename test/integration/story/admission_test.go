@@ -62,7 +62,7 @@ func installWebhook(env *framework.Env, resource string, reject http.HandlerFunc
 	env.T.Cleanup(server.Close)
 	ca := pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: server.Certificate().Raw})
 	config := &admissionregistrationv1.ValidatingWebhookConfiguration{
-		ObjectMeta: metav1.ObjectMeta{Name: env.Namespace},
+		Name: env.Namespace,
 		Webhooks: []admissionregistrationv1.ValidatingWebhook{{
 			Name:                    webhookName,
 			ClientConfig:            admissionregistrationv1.WebhookClientConfig{URL: &server.URL, CABundle: ca},
@@ -71,9 +71,7 @@ func installWebhook(env *framework.Env, resource string, reject http.HandlerFunc
 			AdmissionReviewVersions: []string{"v1"},
 			Rules: []admissionregistrationv1.RuleWithOperations{{
 				Operations: []admissionregistrationv1.OperationType{admissionregistrationv1.Create, admissionregistrationv1.Update},
-				Rule: admissionregistrationv1.Rule{
-					APIGroups: []string{"*"}, APIVersions: []string{"*"}, Resources: []string{resource, "configmaps"},
-				},
+				APIGroups:  []string{"*"}, APIVersions: []string{"*"}, Resources: []string{resource, "configmaps"},
 			}},
 		}},
 	}
@@ -86,7 +84,7 @@ func installWebhook(env *framework.Env, resource string, reject http.HandlerFunc
 		}
 	})
 	env.Eventually("the webhook is in effect", framework.Later, func() error {
-		probe := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: "probe", Namespace: env.Namespace}}
+		probe := &corev1.ConfigMap{Name: "probe", Namespace: env.Namespace}
 		if env.Client.Create(env.T.Context(), probe, client.DryRunAll) == nil {
 			return errors.New("the probe is still allowed")
 		}
@@ -174,7 +172,7 @@ func TestScheduleReportsAnAdmissionError(t *testing.T) {
 			t.Parallel()
 			env := framework.New(t)
 			installWebhook(env, tc.resource, tc.reject)
-			s := &v1alpha1.WorkItemSchedule{ObjectMeta: metav1.ObjectMeta{Name: "review", Namespace: env.Namespace}}
+			s := &v1alpha1.WorkItemSchedule{Name: "review", Namespace: env.Namespace}
 			s.Spec.Schedule = "@daily"
 			s.Spec.Template.Spec = v1alpha1.WorkItemTemplateSpec{Title: "Review", Reminders: []v1alpha1.Reminder{{Before: "1d"}}}
 			env.Create(s)

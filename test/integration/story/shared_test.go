@@ -9,7 +9,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
@@ -45,7 +44,7 @@ func TestMissingProviderHintNamesOnlyASharedNamesake(t *testing.T) {
 	for _, condition := range []string{v1alpha1.ConditionReady, v1alpha1.ConditionProviderMissing} {
 		check(condition, framework.Condition(env.GetItem("report"), condition).Message)
 	}
-	env.Create(&corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: "tenant"}})
+	env.Create(&corev1.ServiceAccount{Namespace: env.Namespace, Name: "tenant"})
 	tenant := login(env, env.Account(env.Namespace, "tenant"))
 	env.Allow("tenant", rbacv1.PolicyRule{APIGroups: []string{v1alpha1.GroupName}, Resources: []string{"*"}, Verbs: []string{"get", "list"}})
 	check("explain for a tenant", tenant.awaitCause("report", "does not exist").Do)

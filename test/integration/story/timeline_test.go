@@ -10,7 +10,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/view/timeline"
@@ -93,7 +92,7 @@ func TestTimeline_RequiresOnlyPermissionToReadTheItem(t *testing.T) {
 	env.StartManager()
 	env.Item("report", wrappers.Notify("ops"))
 	env.AwaitReported("report", v1alpha1.NotificationSent, 1)
-	env.Create(&corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: env.Namespace, Name: "reader"}})
+	env.Create(&corev1.ServiceAccount{Namespace: env.Namespace, Name: "reader"})
 	env.Allow("reader", rbacv1.PolicyRule{APIGroups: []string{v1alpha1.GroupName}, Resources: []string{"workitems"}, Verbs: []string{"get"}})
 	u := login(env, env.Account(env.Namespace, "reader"))
 	u.wantTimeline("report", "Due Created Overdue Intent Sent")

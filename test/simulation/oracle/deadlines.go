@@ -163,7 +163,7 @@ func (j *journalJudge) listStages() stages {
 		if e.isRenewal() || j.isPostponement(e) || isLaterAfterEnd {
 			how = nextWork
 		}
-		next := stage{span: span{from: e.At}, due: e.After.Due, snoozed: e.After.SnoozedUntil, isActive: e.After.State == Active}
+		next := stage{from: e.At, due: e.After.Due, snoozed: e.After.SnoozedUntil, isActive: e.After.State == Active}
 		out = out.plus(next, how, j.Tickets)
 	}
 	return out

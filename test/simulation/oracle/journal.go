@@ -234,7 +234,7 @@ func JudgeJournal(journal Journal) (Report, error) {
 	if err != nil {
 		return Report{}, err
 	}
-	j := &journalJudge{Journal: journal, Report: Report{Exercised: map[Check]int{}}}
+	j := &journalJudge{Journal: journal, Exercised: map[Check]int{}}
 	for _, m := range messages {
 		if m.Provider == Hook {
 			j.messages = append(j.messages, m)

@@ -123,7 +123,7 @@ func (s spec) apply(a Action) spec {
 	}
 	switch a.Kind { //nolint:exhaustive // The other actions change none of these fields.
 	case Create:
-		s = spec{policy: a.Policy, exists: true, created: a.At, dueTimes: dueTimes{due: a.Time, manifest: a.Time}, assignee: a.Assignee}
+		s = spec{policy: a.Policy, exists: true, created: a.At, due: a.Time, manifest: a.Time, assignee: a.Assignee}
 		s.isAllDay = a.IsAllDay
 	case Delete:
 		s.exists = false

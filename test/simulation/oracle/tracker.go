@@ -60,7 +60,7 @@ func (r TicketRequest) String() string {
 
 // asMessage returns what the rules for retries need to know of a request.
 func (r TicketRequest) asMessage() *message {
-	return &message{Request: Request{At: r.At, Provider: Tracker, IsUnconfirmed: r.IsUnconfirmed}, item: r.Item}
+	return &message{At: r.At, Provider: Tracker, IsUnconfirmed: r.IsUnconfirmed, item: r.Item}
 }
 
 func (r TicketRequest) isFollowUp() bool {

@@ -47,7 +47,7 @@ func (t team) listObjects(mailPort int32, now time.Time) []client.Object {
 	toOwner := t.newProvider(ownerProvider, t.name, mailPort)
 	toOwner.Spec.Email.AssigneeDomains = append(toOwner.Spec.Email.AssigneeDomains, domain)
 	toHead := t.newProvider(t.headProvider(), t.headProvider(), mailPort)
-	objects := []client.Object{&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: t.name}}, toOwner, toHead}
+	objects := []client.Object{&corev1.Namespace{Name: t.name}, toOwner, toHead}
 	objects = append(objects, listBindings(t.name)...)
 	for _, r := range t.routines {
 		objects = append(objects, t.newSchedule(r))
@@ -60,7 +60,7 @@ func (t team) listObjects(mailPort int32, now time.Time) []client.Object {
 
 func (t team) newProvider(name, mailbox string, port int32) *v1alpha1.NotificationProvider {
 	return &v1alpha1.NotificationProvider{
-		ObjectMeta: metav1.ObjectMeta{Namespace: t.name, Name: name},
+		Namespace: t.name, Name: name,
 		Spec: v1alpha1.NotificationProviderSpec{
 			Type:     v1alpha1.ProviderEmail,
 			Commands: v1alpha1.CommandsOmit,
@@ -78,12 +78,10 @@ func (t team) newProvider(name, mailbox string, port int32) *v1alpha1.Notificati
 // newItem returns an item that looks as if it was added on the board, so that it can be edited there.
 func (t team) newItem(d duty, now time.Time) *v1alpha1.WorkItem {
 	item := &v1alpha1.WorkItem{
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace:   t.name,
-			Name:        d.name,
-			Labels:      map[string]string{boarditem.Label: "true"},
-			Annotations: map[string]string{boarditem.AnnotationAddedBy: signInPrefix + formatAddress("ada")},
-		},
+		Namespace:   t.name,
+		Name:        d.name,
+		Labels:      map[string]string{boarditem.Label: "true"},
+		Annotations: map[string]string{boarditem.AnnotationAddedBy: signInPrefix + formatAddress("ada")},
 		Spec: v1alpha1.WorkItemSpec{
 			Title:       d.title,
 			Description: d.description,
@@ -109,7 +107,7 @@ func (t team) newItem(d duty, now time.Time) *v1alpha1.WorkItem {
 }
 
 func (t team) newSchedule(r routine) *v1alpha1.WorkItemSchedule {
-	s := &v1alpha1.WorkItemSchedule{ObjectMeta: metav1.ObjectMeta{Namespace: t.name, Name: r.name}}
+	s := &v1alpha1.WorkItemSchedule{Namespace: t.name, Name: r.name}
 	s.Spec.Schedule = r.cron
 	s.Spec.Template.Spec.Title = r.title
 	s.Spec.Template.Spec.Assignee = formatAddress(r.owner)

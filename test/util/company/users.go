@@ -5,7 +5,6 @@ package company
 
 import (
 	rbacv1 "k8s.io/api/rbac/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/test/util/idp"
@@ -48,9 +47,9 @@ func listBindings(namespace string) []client.Object {
 			continue
 		}
 		bindings = append(bindings, &rbacv1.RoleBinding{
-			ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: user.login},
-			RoleRef:    rbacv1.RoleRef{Kind: "ClusterRole", Name: user.role},
-			Subjects:   []rbacv1.Subject{{Kind: rbacv1.UserKind, Name: signInPrefix + formatAddress(user.login)}},
+			Namespace: namespace, Name: user.login,
+			RoleRef:  rbacv1.RoleRef{Kind: "ClusterRole", Name: user.role},
+			Subjects: []rbacv1.Subject{{Kind: rbacv1.UserKind, Name: signInPrefix + formatAddress(user.login)}},
 		})
 	}
 	return bindings

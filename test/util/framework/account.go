@@ -10,7 +10,6 @@ import (
 
 	authenticationv1 "k8s.io/api/authentication/v1"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
 	"k8s.io/client-go/tools/clientcmd/api"
@@ -23,7 +22,7 @@ import (
 func (e *Env) Account(namespace, name string) *rest.Config {
 	e.T.Helper()
 	cfg := rest.AnonymousClientConfig(e.plane.Config())
-	cfg.BearerToken, cfg.QPS = e.requestToken(&corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}}), -1
+	cfg.BearerToken, cfg.QPS = e.requestToken(&corev1.ServiceAccount{Namespace: namespace, Name: name}), -1
 	return cfg
 }
 
@@ -43,7 +42,7 @@ func (e *Env) WriteKubeconfig(path string, cfg *rest.Config) {
 // Token creates a ServiceAccount in the test's namespace and returns a token for it.
 func (e *Env) Token(account string) string {
 	e.T.Helper()
-	sa := &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: e.Namespace, Name: account}}
+	sa := &corev1.ServiceAccount{Namespace: e.Namespace, Name: account}
 	e.Create(sa)
 	return e.requestToken(sa)
 }

@@ -14,7 +14,6 @@ import (
 	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
 	eventsv1 "k8s.io/api/events/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
@@ -73,7 +72,7 @@ func In(t *testing.T, cfg *rest.Config) *Env {
 	}
 	e := &Env{T: t, Client: c, Journal: NewJournal(), Clock: &Clock{}}
 	prefix := strings.Trim(notInName.ReplaceAllString(strings.ToLower(t.Name()), "-"), "-")
-	ns := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{GenerateName: fmt.Sprintf("%.40s-", prefix)}}
+	ns := &corev1.Namespace{GenerateName: fmt.Sprintf("%.40s-", prefix)}
 	if err := c.Create(t.Context(), ns); err != nil {
 		t.Fatal("creating a namespace:", err)
 	}

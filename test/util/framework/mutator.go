@@ -12,7 +12,6 @@ import (
 	"time"
 
 	admissionregistrationv1 "k8s.io/api/admissionregistration/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/types"
@@ -43,7 +42,7 @@ func (e *Env) MutateUpdates(label, annotation string) {
 	server := httptest.NewTLSServer(&admission.Webhook{Handler: admission.HandlerFunc(mutate)})
 	e.T.Cleanup(server.Close)
 	e.Create(&admissionregistrationv1.MutatingWebhookConfiguration{
-		ObjectMeta: metav1.ObjectMeta{Name: "policy-engine"},
+		Name: "policy-engine",
 		Webhooks: []admissionregistrationv1.MutatingWebhook{{
 			Name:                    "mutate.example.com",
 			AdmissionReviewVersions: []string{"v1"},
@@ -53,12 +52,10 @@ func (e *Env) MutateUpdates(label, annotation string) {
 				CABundle: pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: server.Certificate().Raw}),
 			},
 			Rules: []admissionregistrationv1.RuleWithOperations{{
-				Operations: []admissionregistrationv1.OperationType{admissionregistrationv1.Update},
-				Rule: admissionregistrationv1.Rule{
-					APIGroups:   []string{v1alpha1.GroupName, "coordination.k8s.io"},
-					APIVersions: []string{"*"},
-					Resources:   []string{"*"},
-				},
+				Operations:  []admissionregistrationv1.OperationType{admissionregistrationv1.Update},
+				APIGroups:   []string{v1alpha1.GroupName, "coordination.k8s.io"},
+				APIVersions: []string{"*"},
+				Resources:   []string{"*"},
 			}},
 		}},
 	})

@@ -29,8 +29,8 @@ func (e *Env) Allow(account string, rule rbacv1.PolicyRule) {
 func (e *Env) Bind(role string, subject rbacv1.Subject) {
 	e.T.Helper()
 	e.Create(&rbacv1.RoleBinding{
-		ObjectMeta: metav1.ObjectMeta{Namespace: e.Namespace, Name: role + "-" + subject.Name},
-		RoleRef:    rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: role}, Subjects: []rbacv1.Subject{subject},
+		Namespace: e.Namespace, Name: role + "-" + subject.Name,
+		RoleRef: rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: role}, Subjects: []rbacv1.Subject{subject},
 	})
 	e.awaitPermission(subject, e.Namespace, e.firstRule(role))
 }
@@ -40,8 +40,8 @@ func (e *Env) BindClusterWide(role, account string) {
 	e.T.Helper()
 	subject := e.accountSubject(account)
 	e.Create(&rbacv1.ClusterRoleBinding{
-		ObjectMeta: metav1.ObjectMeta{Name: role + "-" + account},
-		RoleRef:    rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: role}, Subjects: []rbacv1.Subject{subject},
+		Name:    role + "-" + account,
+		RoleRef: rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: role}, Subjects: []rbacv1.Subject{subject},
 	})
 	e.awaitPermission(subject, "", e.firstRule(role))
 }

@@ -5,7 +5,6 @@ package framework
 
 import (
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
@@ -13,7 +12,7 @@ import (
 func (e *Env) RemoveNamespace(name string) {
 	e.T.Helper()
 	ctx := e.T.Context()
-	namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: name}}
+	namespace := &corev1.Namespace{Name: name}
 	e.Await("deleting a namespace", e.Client.Delete(ctx, namespace))
 	e.Await("reading a namespace", e.Client.Get(ctx, client.ObjectKey{Name: name}, namespace))
 	namespace.Spec.Finalizers = nil

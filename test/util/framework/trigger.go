@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	rbacv1 "k8s.io/api/rbac/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/internal/server/trigger"
 )
@@ -70,7 +69,7 @@ func (e *Env) GrantTrigger(account string) {
 // RevokeTrigger revokes the permission granted by GrantTrigger.
 func (e *Env) RevokeTrigger(account string) {
 	e.T.Helper()
-	binding := &rbacv1.RoleBinding{ObjectMeta: metav1.ObjectMeta{Namespace: e.Namespace, Name: account}}
+	binding := &rbacv1.RoleBinding{Namespace: e.Namespace, Name: account}
 	if err := e.Client.Delete(e.T.Context(), binding); err != nil {
 		e.T.Fatal("revoking the permission:", err)
 	}

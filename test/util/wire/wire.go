@@ -355,8 +355,8 @@ var reasons = map[int]metav1.StatusReason{
 // NewErrorResponse builds an API server error response with the reason that corresponds to the status code.
 func NewErrorResponse(req *http.Request, code int) *http.Response {
 	body, err := json.Marshal(metav1.Status{
-		TypeMeta: metav1.TypeMeta{Kind: "Status", APIVersion: "v1"},
-		Status:   metav1.StatusFailure, Code: int32(code), Message: "a fault of the test", Reason: reasons[code],
+		Kind: "Status", APIVersion: "v1",
+		Status: metav1.StatusFailure, Code: int32(code), Message: "a fault of the test", Reason: reasons[code],
 	})
 	if err != nil {
 		panic("encoding a Status cannot fail: " + err.Error())

@@ -22,7 +22,7 @@ type ProviderChange = func(p *v1alpha1.NotificationProvider)
 // DraftWorkItem returns a WorkItem as a user would submit it to a real API server: with a title and the given changes.
 // The API server sets the defaults and the metadata.
 func DraftWorkItem(name, namespace string, changes ...ItemChange) *v1alpha1.WorkItem {
-	item := &v1alpha1.WorkItem{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}}
+	item := &v1alpha1.WorkItem{Namespace: namespace, Name: name}
 	item.Spec.Title = "Do " + name
 	for _, change := range changes {
 		change(item)
@@ -32,7 +32,7 @@ func DraftWorkItem(name, namespace string, changes ...ItemChange) *v1alpha1.Work
 
 // DraftProvider returns a webhook provider as a user would submit it to a real API server.
 func DraftProvider(name, namespace, url string, changes ...ProviderChange) *v1alpha1.NotificationProvider {
-	p := &v1alpha1.NotificationProvider{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}}
+	p := &v1alpha1.NotificationProvider{Namespace: namespace, Name: name}
 	p.Spec.Type, p.Spec.Webhook = v1alpha1.ProviderWebhook, &v1alpha1.WebhookProvider{URL: url}
 	for _, change := range changes {
 		change(p)

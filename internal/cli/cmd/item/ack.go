@@ -22,7 +22,7 @@ import (
 
 // NewAckCommand returns the "ack" command.
 func NewAckCommand(f *cmdutil.Factory) *cobra.Command {
-	a := &ackOptions{requester: requester{Factory: f}, seen: map[types.UID]lifecycle.Period{}}
+	a := &ackOptions{Factory: f, seen: map[types.UID]lifecycle.Period{}}
 	cmd := &cobra.Command{
 		Use:        "ack NAME... [--for DURATION | --until TIME]",
 		Aliases:    []string{"acknowledge"},

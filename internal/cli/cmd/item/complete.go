@@ -25,7 +25,7 @@ const noNextDueTime = "none"
 
 // NewCompleteCommand returns the "complete" command.
 func NewCompleteCommand(f *cmdutil.Factory) *cobra.Command {
-	o := &completeOptions{requester: requester{Factory: f}}
+	o := &completeOptions{Factory: f}
 	cmd := &cobra.Command{
 		Use:        "complete NAME...",
 		SuggestFor: []string{"done", "finish", "close", "resolve", "renew"},

@@ -15,7 +15,6 @@ import (
 
 	"github.com/spf13/cobra"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -84,7 +83,7 @@ must name a provider.`,
 		if err != nil {
 			return err
 		}
-		item := &v1alpha1.WorkItem{ObjectMeta: metav1.ObjectMeta{Name: name}}
+		item := &v1alpha1.WorkItem{Name: name}
 		now := f.Clock.Now()
 		if err := o.fillItem(item, now); err != nil {
 			return err

@@ -14,7 +14,6 @@ import (
 	"github.com/google/go-cmp/cmp"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
@@ -152,7 +151,7 @@ func TestCreate_ChecksProvidersInOtherNamespaces(t *testing.T) {
 		share("pager", "product"), share("chat", "internal"), wrappers.MakeProvider("private", "platform").Obj(),
 		wrappers.MakeProvider("mail", "ops").Obj(),
 	}
-	namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "ops", Labels: map[string]string{"tier": "product"}}}
+	namespace := &corev1.Namespace{Name: "ops", Labels: map[string]string{"tier": "product"}}
 	for _, tc := range []struct {
 		name, want          string
 		isNamespaceReadable bool

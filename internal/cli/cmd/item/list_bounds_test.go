@@ -59,7 +59,7 @@ func TestList_SelectsAllDayWorkByTimeOrByDayAsTheBoundIsWritten(t *testing.T) {
 		item.Spec.AllDay = true
 		item.Spec.TimeZone = zone
 		schedule := &v1alpha1.WorkItemSchedule{
-			ObjectMeta: metav1.ObjectMeta{Namespace: "ops", Name: "planned", CreationTimestamp: metav1.NewTime(clitest.Now)},
+			Namespace: "ops", Name: "planned", CreationTimestamp: metav1.NewTime(clitest.Now),
 			Spec: v1alpha1.WorkItemScheduleSpec{Schedule: tc.cron, TimeZone: zone, Template: v1alpha1.WorkItemTemplate{
 				Spec: v1alpha1.WorkItemTemplateSpec{Title: "Planned", AllDay: true, TimeZone: zone},
 			}},

@@ -8,8 +8,6 @@ import (
 	"strings"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
@@ -59,10 +57,8 @@ func toListedItem(e itemquery.Entry, reader *time.Location) v1alpha1.WorkItem {
 	}
 	calendar := deadline.CalendarOf(source)
 	item := v1alpha1.WorkItem{
-		ObjectMeta: metav1.ObjectMeta{
-			Name:      source.Name + daySeparator + calendar.InOwnZone(e.Due, reader).Format(time.DateOnly),
-			Namespace: source.Namespace, Labels: source.Labels, CreationTimestamp: source.CreationTimestamp,
-		},
+		Name:      source.Name + daySeparator + calendar.InOwnZone(e.Due, reader).Format(time.DateOnly),
+		Namespace: source.Namespace, Labels: source.Labels, CreationTimestamp: source.CreationTimestamp,
 		Spec: v1alpha1.WorkItemSpec{
 			Title: e.Title, Assignee: e.Assignee, Priority: source.Spec.Priority, DueTime: apiutil.Timestamp(e.Due), AllDay: calendar.IsAllDay,
 		},

@@ -33,7 +33,7 @@ func TestRemindersAcceptMonthsAndWarnAboutMinutes(t *testing.T) {
 
 func TestList_ShowsScheduledWorkOnRequest(t *testing.T) {
 	t.Parallel()
-	schedule := &v1alpha1.WorkItemSchedule{ObjectMeta: metav1.ObjectMeta{Namespace: "ops", Name: "review", CreationTimestamp: metav1.NewTime(clitest.Now)}}
+	schedule := &v1alpha1.WorkItemSchedule{Namespace: "ops", Name: "review", CreationTimestamp: metav1.NewTime(clitest.Now)}
 	schedule.Spec.Schedule, schedule.Spec.Template.Spec.Title = "0 9 * * FRI", "Review"
 	s := clitest.NewShell(t, interceptor.Funcs{}, schedule)
 	runImport(t, s, "list --due-to 14d", "", cmdutil.ExitOK, "schedules and renewals will add 2 more deadlines to this range; add --scheduled")

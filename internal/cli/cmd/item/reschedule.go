@@ -43,7 +43,7 @@ To complete an item and set its next due time, use "complete --next".`,
 		Args:                  cmdutil.RequireNames(v1alpha1.KindWorkItem),
 		ValidArgsFunction:     cmdutil.CompleteNames(f, v1alpha1.KindWorkItem, 0),
 	}
-	o := &rescheduleOptions{requester: requester{Factory: f}}
+	o := &rescheduleOptions{Factory: f}
 	cmd.Flags().StringVar(&o.text, "to", "", "the new due `time`, such as "+cmdutil.TimeExamples)
 	flags := resource.ChangeFlags{Output: printers.AddObjectOutput(cmd, nil)}
 	o.addNoteFlag(cmd)

@@ -12,7 +12,6 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
 	"k8s.io/streaming/pkg/httpstream"
 	"k8s.io/streaming/pkg/httpstream/spdy"
@@ -68,7 +67,7 @@ func operatorObjects(condition corev1.ConditionStatus) []client.Object {
 	labels := map[string]string{"app.kubernetes.io/name": "workitem-operator"}
 	pod := func(name string, status corev1.ConditionStatus) *corev1.Pod {
 		return &corev1.Pod{
-			ObjectMeta: metav1.ObjectMeta{Namespace: "workitem-system", Name: name, Labels: labels},
+			Namespace: "workitem-system", Name: name, Labels: labels,
 			Spec: corev1.PodSpec{Containers: []corev1.Container{{Name: "manager", Ports: []corev1.ContainerPort{
 				{Name: "metrics", ContainerPort: 8443}, {Name: "trigger", ContainerPort: 9443},
 			}}}},
@@ -77,8 +76,8 @@ func operatorObjects(condition corev1.ConditionStatus) []client.Object {
 	}
 	return []client.Object{
 		&corev1.Service{
-			ObjectMeta: metav1.ObjectMeta{Namespace: "workitem-system", Name: "workitem-operator-trigger"},
-			Spec:       corev1.ServiceSpec{Selector: labels, Ports: []corev1.ServicePort{{Port: 443, TargetPort: intstr.FromString("trigger")}}},
+			Namespace: "workitem-system", Name: "workitem-operator-trigger",
+			Spec: corev1.ServiceSpec{Selector: labels, Ports: []corev1.ServicePort{{Port: 443, TargetPort: intstr.FromString("trigger")}}},
 		},
 		pod("a-starting", corev1.ConditionFalse), pod("ready", condition),
 	}

@@ -11,7 +11,6 @@ import (
 
 	authenticationv1 "k8s.io/api/authentication/v1"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/rest"
 
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
@@ -51,7 +50,7 @@ func (c *triggerClient) requestServiceAccountToken(ctx context.Context) (string,
 	if err != nil {
 		return "", err
 	}
-	account := &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: c.serviceAccount}}
+	account := &corev1.ServiceAccount{Namespace: namespace, Name: c.serviceAccount}
 	request := &authenticationv1.TokenRequest{
 		Spec: authenticationv1.TokenRequestSpec{ExpirationSeconds: new(int64(tokenLifetimeSeconds))},
 	}

@@ -126,7 +126,7 @@ func (c *triggerClient) resolveEndpoint(ctx context.Context) (*url.URL, *tls.Con
 			return nil, nil, cmdutil.UsageErrorf("invalid --service value %q: use namespace/name", c.service)
 		}
 		address, err := forwardPort(ctx, c.factory, types.NamespacedName{Namespace: namespace, Name: name})
-		// The API server guarantees which pod is at the other end, and the pod's certificate may be self-signed.
+		//nolint:gosec // The API server guarantees which pod is at the other end, and the pod's certificate may be self-signed.
 		config.InsecureSkipVerify = true
 		return &url.URL{Scheme: "https", Host: address}, config, err
 	}

@@ -8,7 +8,6 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
@@ -71,7 +70,7 @@ func TestProviderReplace_WarnsThatAManifestRevertsIt(t *testing.T) {
 		if err := s.Client.Create(t.Context(), provider, client.FieldOwner(tc.providerManager)); err != nil {
 			t.Fatal(err)
 		}
-		secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "ops", Name: "chat"}, Data: map[string][]byte{"url": []byte("old")}}
+		secret := &corev1.Secret{Namespace: "ops", Name: "chat", Data: map[string][]byte{"url": []byte("old")}}
 		if err := s.Client.Create(t.Context(), secret, client.FieldOwner(tc.secretManager)); err != nil {
 			t.Fatal(err)
 		}

@@ -11,7 +11,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
@@ -30,7 +29,7 @@ func newPager(secretName, key string) *v1alpha1.NotificationProvider {
 }
 
 func newStoredSecret(name, key, value string) *corev1.Secret {
-	return &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "ops", Name: name}, Data: map[string][]byte{key: []byte(value)}}
+	return &corev1.Secret{Namespace: "ops", Name: name, Data: map[string][]byte{key: []byte(value)}}
 }
 
 func TestProviderReplace_KeepsEarlierPagerDutyKeys(t *testing.T) {

@@ -15,7 +15,6 @@ import (
 	"github.com/google/go-cmp/cmp"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
@@ -110,8 +109,8 @@ var volatilePattern = regexp.MustCompile(`[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{
 func TestProviderTest_DryRunRedactsSecrets(t *testing.T) {
 	t.Parallel()
 	secret := &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "ops", Name: "hook"},
-		Data:       map[string][]byte{"whsec": []byte("whsec_QUFBQUFBQUFBQUFBQUFBQUFBQUFBQUFBQUFBQUFBQUE="), "token": []byte("Bearer s3cr3t")},
+		Namespace: "ops", Name: "hook",
+		Data: map[string][]byte{"whsec": []byte("whsec_QUFBQUFBQUFBQUFBQUFBQUFBQUFBQUFBQUFBQUFBQUE="), "token": []byte("Bearer s3cr3t")},
 	}
 	provider := wrappers.MakeProvider("ops", "ops").Signed("hook", "whsec").HeaderFrom("Authorization", "hook", "token").Obj()
 	provider.UID = "u"
@@ -152,7 +151,7 @@ func TestProviderTest_SendsToAssigneeRecipient(t *testing.T) {
 		Channel: "#ops", APIURL: slack.URL + "/api", TokenFrom: &v1alpha1.SecretSource{SecretKeyRef: v1alpha1.SecretKeyReference{Name: "chat", Key: "token"}},
 	}
 	p.Spec.Recipients = map[string]v1alpha1.Recipient{"payments": "#payments"}
-	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "ops", Name: "chat"}, Data: map[string][]byte{"token": []byte(channels.Token)}}
+	secret := &corev1.Secret{Namespace: "ops", Name: "chat", Data: map[string][]byte{"token": []byte(channels.Token)}}
 	s := clitest.NewShell(t, interceptor.Funcs{}, p, secret)
 
 	if out, errOut, code := s.Run("provider test chat --dry-run --recipient Payments" + clitest.LoopbackFlags(t)); code != cmdutil.ExitOK || !strings.Contains(out, `"channel":"#payments"`) {

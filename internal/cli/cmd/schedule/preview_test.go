@@ -25,14 +25,14 @@ import (
 // newShell returns a shell with the digest schedule weekly, and an overdue item in each of three namespaces.
 func newShell(t *testing.T, funcs interceptor.Funcs, change func(*v1alpha1.WorkItemSchedule)) *clitest.Shell {
 	t.Helper()
-	s := &v1alpha1.WorkItemSchedule{ObjectMeta: metav1.ObjectMeta{Name: "weekly", Namespace: "ops"}}
+	s := &v1alpha1.WorkItemSchedule{Name: "weekly", Namespace: "ops"}
 	s.Spec.Schedule, s.Spec.Digest, s.Spec.Template.Spec.Title = "0 9 * * 1", &v1alpha1.Digest{Within: "30d"}, "Weekly"
 	if change != nil {
 		change(s)
 	}
 	objects := []client.Object{s}
 	for name, tier := range map[string]string{"ops": "product", "shop": "product", "lab": "test"} {
-		objects = append(objects, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: name, Labels: map[string]string{"tier": tier}}},
+		objects = append(objects, &corev1.Namespace{Name: name, Labels: map[string]string{"tier": tier}},
 			wrappers.MakeWorkItem("renew", name).Title("Renew for "+name).Assignee("ada").Due(clitest.Now.Add(-time.Hour)).Obj())
 	}
 	return clitest.NewShell(t, funcs, objects...)
@@ -193,7 +193,7 @@ func TestRunNow_WarnsThatACancelledItemStaysCancelled(t *testing.T) {
 
 func TestRunNow_DoesNotMistakeAnotherSchedulesItemForItsOwn(t *testing.T) {
 	t.Parallel()
-	review := &v1alpha1.WorkItemSchedule{ObjectMeta: metav1.ObjectMeta{Name: "review", Namespace: "ops"}}
+	review := &v1alpha1.WorkItemSchedule{Name: "review", Namespace: "ops"}
 	review.Spec.Schedule = "0 9 * * 1"
 	other := review.DeepCopy()
 	other.Name, review.Spec.Each = "review-billing", []v1alpha1.ScheduledFor{{Name: "billing"}}

@@ -49,7 +49,7 @@ type validator struct {
 
 func newValidator(namespace string, knownProviders []string, now time.Time) *validator {
 	v := &validator{
-		report:                 report{Findings: []finding{}},
+		Findings:               []finding{},
 		namespace:              namespace,
 		now:                    now.Truncate(time.Second),
 		definitions:            map[objectID]location{},

@@ -68,7 +68,7 @@ func serveDNS(server net.PacketConn) {
 func buildDNSResponse(query dnsmessage.Message) ([]byte, error) {
 	question := query.Questions[0]
 	reply := dnsmessage.Message{
-		Header:    dnsmessage.Header{ID: query.ID, Response: true, RecursionAvailable: true},
+		ID: query.ID, Response: true, RecursionAvailable: true,
 		Questions: query.Questions,
 	}
 	header := dnsmessage.ResourceHeader{Name: question.Name, Class: dnsmessage.ClassINET}

@@ -15,6 +15,7 @@ func (c *Client) buildURL(r Request) *url.URL {
 	u := new(*c.url)
 	if r.Path != "" {
 		u.Path = cmp.Or(u.Path, "/") // JoinPath would keep an empty path relative.
+		//nolint:gosec // The senders escape a key, and accept an issue's ID only if it is one plain segment.
 		u = u.JoinPath(r.Path)
 	}
 	if c.parameter != "" {

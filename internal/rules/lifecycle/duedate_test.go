@@ -364,6 +364,22 @@ func TestMonthThatUTCHasSentLeavesTheLaterReminder(t *testing.T) {
 	}
 }
 
+// In UTC, 1mo before the evening of 28 February in Los Angeles is two days after 30d, and in Los Angeles a day before it.
+func TestMonthThatUTCHasNotSentStillReachesItsProvider(t *testing.T) {
+	t.Parallel()
+	due := time.Date(2027, time.February, 28, 18, 0, 0, 0, mustLoadZone(t, "America/Los_Angeles"))
+	w := newDayWorld(t, due.Add(-40*fullDay), func(spec *v1alpha1.WorkItemSpec) {
+		spec.DueTime = wrappers.DueTime(due)
+		spec.Reminders = []v1alpha1.Reminder{{Before: "1mo", Notify: targets(team, "boss")}, {Before: "30d", Notify: targets(team)}}
+	})
+	w.runUntil(due.Add(-29 * fullDay))
+	w.item.Spec.TimeZone = "America/Los_Angeles"
+	w.runUntil(due.Add(-time.Hour))
+	if len(w.sent) != 2 {
+		t.Errorf("got %q, want 30d for the team, and 1mo for the boss", w.sent)
+	}
+}
+
 func TestLateItemGetsOneOfTwoRemindersThatUTCOrdersDifferently(t *testing.T) {
 	t.Parallel()
 	due := time.Date(2027, time.March, 1, 0, 0, 0, 0, time.UTC)

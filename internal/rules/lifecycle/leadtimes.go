@@ -76,6 +76,11 @@ func (r reminder) isCoveredBy(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool
 	return !wasPlannedEarlier
 }
 
+// precedesInUTC reports whether r comes no later than the reminder with the given key if months count in UTC. A reminder replaces one
+// for other providers only if it follows it by both counts. Otherwise a new zone could swap 1mo and 30d after one of them was sent,
+// and the providers of the other would get nothing.
+func (r reminder) precedesInUTC(keyLength time.Duration) bool { return r.keyLength >= keyLength }
+
 // parsePlanned is intent.ParseReminder with the lead time at which the reminder is planned, and not the one in its key. In Sydney,
 // 1mo before 1 March has the key of 31 days, but follows a reminder of 30d.
 func parsePlanned(item *v1alpha1.WorkItem, in *v1alpha1.Intent) (before time.Duration, due time.Time, ok bool) {

@@ -98,7 +98,11 @@ func findDueReminders(d *Decision, item *v1alpha1.WorkItem, providers Providers,
 		notBefore = time.Time{} // The reminder of the new recipient cannot wait, and would later count for the other providers.
 	}
 	hasDueReminder := map[string]bool{} // By provider.
+	var passed []reminder
 	for _, r := range listReminders(item, d.ReminderDueTime.Time) {
+		if slices.ContainsFunc(passed, func(later reminder) bool { return r.precedesInUTC(later.keyLength) }) {
+			continue
+		}
 		firing := Firing{Transition: v1alpha1.TransitionReminder}
 		// The resend number is part of the key. All providers of a firing share one number, so the highest is used.
 		highestResend := 0
@@ -133,10 +137,11 @@ func findDueReminders(d *Decision, item *v1alpha1.WorkItem, providers Providers,
 		if len(firing.Notify) > 0 {
 			fired = append(fired, firing)
 		}
-		if !now.Before(r.at) {
-			break // The time of r has passed. The remaining reminders have even earlier times, so r replaces them.
+		if now.Before(r.at) {
+			d.checkAgainAt(r.at)
+		} else {
+			passed = append(passed, r) // The remaining reminders have even earlier times, so r replaces them.
 		}
-		d.checkAgainAt(r.at)
 	}
 	return fired
 }
@@ -205,7 +210,7 @@ func wasReminded(item *v1alpha1.WorkItem, r reminder, provider string) bool {
 		if in.ProviderName == provider {
 			return true
 		}
-		if !hasFiredEarly(item, in) {
+		if keyLength, _, _ := intent.ParseReminder(in); r.precedesInUTC(keyLength) && !hasFiredEarly(item, in) {
 			hasFiredForOthers = true
 		}
 	}

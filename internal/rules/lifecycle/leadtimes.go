@@ -76,9 +76,10 @@ func (r reminder) isCoveredBy(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool
 	return !wasPlannedEarlier
 }
 
-// precedesInUTC reports whether r comes no later than the reminder with the given key if months count in UTC. A reminder replaces one
-// for other providers only if it follows it by both counts. Otherwise a new zone could swap 1mo and 30d after one of them was sent,
-// and the providers of the other would get nothing.
+// precedesInUTC reports whether r comes no later than a reminder with the given keyLength, when months count in UTC.
+//
+// A new zone can swap 1mo and 30d after only one of them was sent, and the providers of the other still need theirs. A reminder
+// therefore replaces r for other providers only if r precedes it both in the item's zone and in UTC.
 func (r reminder) precedesInUTC(keyLength time.Duration) bool { return r.keyLength >= keyLength }
 
 // parsePlanned is intent.ParseReminder with the lead time at which the reminder is planned, and not the one in its key. In Sydney,

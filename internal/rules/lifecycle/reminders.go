@@ -140,7 +140,7 @@ func findDueReminders(d *Decision, item *v1alpha1.WorkItem, providers Providers,
 		if now.Before(r.at) {
 			d.checkAgainAt(r.at)
 		} else {
-			passed = append(passed, r) // The remaining reminders have even earlier times, so r replaces them.
+			passed = append(passed, r) // It replaces the remaining reminders that also precede it in UTC.
 		}
 	}
 	return fired

@@ -5179,6 +5179,13 @@ spec:
                 x-kubernetes-validations:
                 - message: rescheduledDueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
                   rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
+              rescheduledTimeZone:
+                description: |-
+                  rescheduledTimeZone is the time zone in which the times in spec.rescheduled stand for days. An
+                  item with dueDate keeps those days if it gets another zone.
+                maxLength: 64
+                minLength: 1
+                type: string
               transitionTime:
                 description: |-
                   transitionTime is when the operator last recorded a change of phase, occurrence or
@@ -8233,7 +8240,9 @@ spec:
       + ''m'')) .map(t, t + duration(string(9 * 60 - t.getHours(variables.zone) *
       60 - t.getMinutes(variables.zone)) + ''m''))))'
     name: times
-  - expression: variables.times[0] + variables.times[1]
+  - expression: variables.times[0] + variables.times[1] + [dyn(oldObject).?status.orValue({})]
+      .filter(s, has(s.rescheduledDueTime) && s.?observedGeneration.orValue(0) ==
+      oldObject.metadata.generation) .map(s, timestamp(s.rescheduledDueTime))
     name: oldDueTimes
   - expression: variables.times[2]
     name: oldCompleted

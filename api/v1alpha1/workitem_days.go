@@ -82,7 +82,36 @@ func (s *WorkItemSpec) isSameWholeDay(a, b *metav1.Time) bool {
 
 // ResolvedRescheduled returns spec.rescheduled with instants for its days, or nil. If it replaces the manifest's day, Replaces is
 // ManifestDueTime. The result must not be modified.
-func (s *WorkItemSpec) ResolvedRescheduled() *Rescheduled {
+func (w *WorkItem) ResolvedRescheduled() *Rescheduled {
+	s := &w.Spec
+	resolved := s.resolveRescheduled()
+	if zone := w.FormerZone(); zone != nil {
+		resolved.Replaces = s.ManifestDueTime()
+		resolved.DueTime = s.timeOn(DateOf(resolved.DueTime.In(zone)))
+	}
+	return resolved
+}
+
+// FormerZone returns status.rescheduledTimeZone if the manifest has kept its day, but a new zone has put an instant of spec.rescheduled
+// on another one. For example, an item is renewed while it has dueTime, and then gets dueDate and a zone further west. Otherwise it
+// returns nil.
+func (w *WorkItem) FormerZone() *time.Location {
+	s := &w.Spec
+	r := s.Rescheduled
+	if s.DueDate == "" || r == nil || r.Replaces == nil || r.DueTime == nil {
+		return nil
+	}
+	zone, isKnown := LoadZone(w.Status.RescheduledTimeZone)
+	if !isKnown || DateOf(r.Replaces.In(zone)) != s.DueDate.Day() {
+		return nil
+	}
+	if s.isOn(r.Replaces, s.DueDate) && s.isOn(r.DueTime, DateOf(r.DueTime.In(zone))) {
+		return nil
+	}
+	return zone
+}
+
+func (s *WorkItemSpec) resolveRescheduled() *Rescheduled {
 	r := s.Rescheduled
 	if r == nil {
 		return nil
@@ -118,7 +147,7 @@ func (s *WorkItemSpec) completedDueTime() *metav1.Time {
 
 func (s *WorkItemSpec) dueTimeOnCompletedDay() *metav1.Time {
 	c := s.Completion
-	r := s.ResolvedRescheduled()
+	r := s.resolveRescheduled()
 	isMovedToDay := r != nil && s.isOn(r.DueTime, c.DueDate)
 	if isMovedToDay && c.Time != nil && !r.Time.Before(c.Time) {
 		return s.timeOn(c.DueDate) // A user has renewed the item to a later hour of that day.
@@ -139,7 +168,7 @@ func (w *WorkItem) extendToManifest(completed *metav1.Time) *metav1.Time {
 	if !completed.Before(manifest) || !s.isSameWholeDay(completed, manifest) {
 		return completed
 	}
-	r := s.ResolvedRescheduled()
+	r := w.ResolvedRescheduled()
 	if r == nil {
 		return manifest
 	}
@@ -160,6 +189,9 @@ func (w *WorkItem) ResolvedCompletion() *Completion {
 		return nil
 	}
 	due := w.Spec.completedDueTime()
+	if zone := w.FormerZone(); zone != nil && c.DueDate == "" && w.Spec.Rescheduled.Follows(c) {
+		due = w.Spec.timeOn(DateOf(due.In(zone)))
+	}
 	if moved := w.FindMovedAction(ActionCompleted); moved != nil && due.Before(moved.DueTime) {
 		due = moved.DueTime // For example, the completed day has got another time zone.
 	}

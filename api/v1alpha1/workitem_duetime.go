@@ -8,7 +8,7 @@ import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 // IsRescheduled reports whether spec.rescheduled applies. A change of the manifest's due time overrides it, even if that is
 // reverted later. The exception is a change to a due time that was already completed, which would silence the next one.
 func (w *WorkItem) IsRescheduled() bool {
-	r := w.Spec.ResolvedRescheduled()
+	r := w.ResolvedRescheduled()
 	if r == nil {
 		return false
 	}
@@ -26,7 +26,7 @@ func (w *WorkItem) IsRescheduled() bool {
 // CurrentDueTime returns the item's deadline: that of spec.rescheduled if it applies, and otherwise ManifestDueTime.
 func (w *WorkItem) CurrentDueTime() *metav1.Time {
 	if w.IsRescheduled() {
-		return w.Spec.ResolvedRescheduled().DueTime
+		return w.ResolvedRescheduled().DueTime
 	}
 	return w.Spec.ManifestDueTime()
 }

@@ -818,6 +818,13 @@ type WorkItemStatus struct {
 	// +kubebuilder:validation:XValidation:rule="self.getFullYear() >= 1970 && self.getFullYear() <= 9999",message="rescheduledDueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z"
 	RescheduledDueTime *metav1.Time `json:"rescheduledDueTime,omitempty"`
 
+	// rescheduledTimeZone is the time zone in which the times in spec.rescheduled stand for days. An
+	// item with dueDate keeps those days if it gets another zone.
+	// +optional
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=64
+	RescheduledTimeZone string `json:"rescheduledTimeZone,omitempty"`
+
 	// overriddenReschedule is a copy of spec.rescheduled after a change of spec.dueTime has overridden
 	// it. It keeps a revert of that change from applying it again.
 	// +optional

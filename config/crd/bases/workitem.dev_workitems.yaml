@@ -2085,6 +2085,13 @@ spec:
                 x-kubernetes-validations:
                 - message: rescheduledDueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
                   rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
+              rescheduledTimeZone:
+                description: |-
+                  rescheduledTimeZone is the time zone in which the times in spec.rescheduled stand for days. An
+                  item with dueDate keeps those days if it gets another zone.
+                maxLength: 64
+                minLength: 1
+                type: string
               transitionTime:
                 description: |-
                   transitionTime is when the operator last recorded a change of phase, occurrence or

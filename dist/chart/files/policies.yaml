@@ -241,7 +241,9 @@ spec:
       + ''m'')) .map(t, t + duration(string(9 * 60 - t.getHours(variables.zone) *
       60 - t.getMinutes(variables.zone)) + ''m''))))'
     name: times
-  - expression: variables.times[0] + variables.times[1]
+  - expression: variables.times[0] + variables.times[1] + [dyn(oldObject).?status.orValue({})]
+      .filter(s, has(s.rescheduledDueTime) && s.?observedGeneration.orValue(0) ==
+      oldObject.metadata.generation) .map(s, timestamp(s.rescheduledDueTime))
     name: oldDueTimes
   - expression: variables.times[2]
     name: oldCompleted

@@ -149,7 +149,7 @@ func findOrigin(item *v1alpha1.WorkItem) Origin {
 	if !item.IsRescheduled() {
 		return FromManifest
 	}
-	rescheduled := item.Spec.ResolvedRescheduled()
+	rescheduled := item.ResolvedRescheduled()
 	completion := item.ResolvedCompletion()
 	if !rescheduled.Follows(completion) {
 		return Moved

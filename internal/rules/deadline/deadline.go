@@ -87,7 +87,7 @@ func Of(item *v1alpha1.WorkItem) Deadline {
 			d.Reverted = completion
 		}
 	}
-	if rescheduled := item.Spec.ResolvedRescheduled(); rescheduled.Follows(d.Previous) {
+	if rescheduled := item.ResolvedRescheduled(); rescheduled.Follows(d.Previous) {
 		d.nextByUser = rescheduled.DueTime
 	}
 	if d.Dropped != nil {

@@ -27,7 +27,7 @@ func (d Deadline) HasDroppedDay() bool {
 // findRenewedFrom returns the completed due time from which a user renewed an item to spec.rescheduled. It returns nil if the user
 // has only moved the manifest's deadline.
 func findRenewedFrom(item *v1alpha1.WorkItem) *metav1.Time {
-	rescheduled := item.Spec.ResolvedRescheduled()
+	rescheduled := item.ResolvedRescheduled()
 	if rescheduled == nil {
 		return nil
 	}

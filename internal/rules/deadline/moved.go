@@ -95,9 +95,12 @@ func isForFormerDay(item *v1alpha1.WorkItem, action *v1alpha1.MovedAction) bool 
 	return action.DueTime.Equal(former)
 }
 
-// shownDay returns the day in the item's status, or "". Without a zone, only midnight UTC is known to mean a day.
-func shownDay(item *v1alpha1.WorkItem) string {
-	if day := v1alpha1.Date(item.Status.Due).Day(); len(day) == len(time.DateOnly) {
+// shownDay returns the day in the item's status, or "".
+func shownDay(item *v1alpha1.WorkItem) string { return dayIn(item.Status.Due) }
+
+// dayIn returns the day in a value of status.due, or "". Without a zone, only midnight UTC is known to mean a day.
+func dayIn(due string) string {
+	if day := v1alpha1.Date(due).Day(); len(day) == len(time.DateOnly) {
 		return string(day)
 	}
 	return ""

@@ -14,13 +14,26 @@ import (
 // RecordReschedule updates the fields of an item's next status that describe spec.rescheduled.
 func RecordReschedule(st *v1alpha1.WorkItemStatus, item *v1alpha1.WorkItem) {
 	st.RescheduledDueTime = nil
+	st.RescheduledTimeZone = ""
 	st.OverriddenReschedule = nil
 	if item.IsRescheduled() {
 		st.RescheduledDueTime = item.CurrentDueTime()
+		st.RescheduledTimeZone = rescheduledZoneName(item)
 	}
 	if isOverridden(item) {
 		st.OverriddenReschedule = item.Spec.Rescheduled.DeepCopy()
 	}
+}
+
+// rescheduledZoneName returns the value of status.rescheduledTimeZone for an item whose spec.rescheduled applies.
+func rescheduledZoneName(item *v1alpha1.WorkItem) string {
+	if item.Spec.Rescheduled.Replaces == nil {
+		return "" // It names days, which need no zone.
+	}
+	if dayIn(FormatDue(item)) == "" {
+		return ""
+	}
+	return cmp.Or(item.FormerZone(), CalendarOf(item).Zone, time.UTC).String()
 }
 
 // FormatDue returns the value of status.due. Without a zone it is the exact time, because the day in UTC may not be the user's.
@@ -36,7 +49,7 @@ func FormatDue(item *v1alpha1.WorkItem) string {
 // isOverridden reports whether spec.dueTime has changed since spec.rescheduled was set. The result stays true if a user
 // reverts that change, because status.overriddenReschedule remembers it.
 func isOverridden(item *v1alpha1.WorkItem) bool {
-	rescheduled := item.Spec.ResolvedRescheduled()
+	rescheduled := item.ResolvedRescheduled()
 	if rescheduled == nil {
 		return false
 	}

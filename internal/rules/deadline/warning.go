@@ -63,7 +63,7 @@ func hasOnlyHourChanged(item *v1alpha1.WorkItem) bool {
 
 // findDropped returns the due time in spec.rescheduled if a change of spec.dueTime has replaced it with another one.
 func findDropped(item *v1alpha1.WorkItem) *metav1.Time {
-	rescheduled := item.Spec.ResolvedRescheduled()
+	rescheduled := item.ResolvedRescheduled()
 	if rescheduled == nil || item.IsRescheduled() {
 		return nil
 	}
@@ -107,7 +107,7 @@ func isReplacementCompleted(rescheduled *v1alpha1.Rescheduled, completion *v1alp
 // For example, a user renews an item to 2027, Git is updated to 2027, and a year later to 2028. Nothing is lost then,
 // although spec.rescheduled still says 2027.
 func hasManifestMovedOn(item *v1alpha1.WorkItem) bool {
-	rescheduled := item.Spec.ResolvedRescheduled()
+	rescheduled := item.ResolvedRescheduled()
 	st := &item.Status
 	wasOverridden := item.Spec.Rescheduled.Equal(st.OverriddenReschedule) && st.RescheduledDueTime == nil
 	if !wasOverridden {

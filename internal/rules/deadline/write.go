@@ -104,7 +104,7 @@ func Reopen(item *v1alpha1.WorkItem, now time.Time) {
 	wasCancelled := item.Spec.State == v1alpha1.StateCancelled
 	wasRenewed := Of(item).Origin == Renewed
 	// If the item was renewed from January to July, the completion of January is kept.
-	hasEarlierCompletion := item.IsRescheduled() && item.Spec.ResolvedRescheduled().Follows(item.ResolvedCompletion())
+	hasEarlierCompletion := item.IsRescheduled() && item.ResolvedRescheduled().Follows(item.ResolvedCompletion())
 	keepsDroppedRenewal := wasCancelled && FindDroppedRenewal(item) != nil
 	if !hasEarlierCompletion && !keepsDroppedRenewal {
 		item.Spec.Completion = nil

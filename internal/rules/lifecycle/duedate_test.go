@@ -6,6 +6,7 @@ package lifecycle_test
 import (
 	"fmt"
 	"math/rand/v2"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -264,6 +265,44 @@ func TestRenewedDayStaysInAnotherFormOrZone(t *testing.T) {
 	w.act(action.Reopen{})
 	if got := w.item.CurrentDueTime(); !got.Equal(w.item.Spec.ManifestDueTime()) {
 		t.Errorf("undoing the renewal gives %s, want the manifest's day in the new zone", got)
+	}
+}
+
+func TestRenewalThatNamesInstantsKeepsItsDaysInEveryZone(t *testing.T) {
+	t.Parallel()
+	due := time.Date(2027, time.March, 1, 0, 0, 0, 0, time.UTC)
+	for _, first := range dayZones {
+		for _, hour := range []int{0, 9} {
+			w := newDayWorld(t, due.Add(2*fullDay), func(spec *v1alpha1.WorkItemSpec) {
+				spec.TimeZone = first
+				spec.AllDay = hour != 0 // Midnight means a day even without it.
+				spec.DueTime = wrappers.DueTime(time.Date(2027, time.March, 1, hour, 0, 0, 0, mustLoadZone(t, first)).UTC())
+				spec.Renewal = &v1alpha1.Renewal{Every: "1mo"}
+			})
+			w.act(action.Complete{})
+			sent := len(w.sent)
+			for _, zone := range slices.Concat(dayZones, []string{"Pacific/Pago_Pago"}) {
+				w.edit(func(spec *v1alpha1.WorkItemSpec) {
+					spec.TimeZone = zone
+					writeDay(t, spec, due, 0)
+				})
+				day := w.item.CurrentDueTime().In(mustLoadZone(t, zone)).Format(time.DateOnly)
+				problems := lifecycle.ListProblems(w.item, w.now)
+				if day != "2027-04-01" || len(problems) > 0 || len(w.sent) != sent {
+					t.Fatalf("%d:00 in %q, then %q: got %s with %v and %q, want 1 April, quietly", hour, first, zone, day, problems, w.sent[sent:])
+				}
+			}
+			renewed := w.item
+			w.act(action.Reopen{})
+			if got := w.item.Status.Due; got != "2027-03-01" {
+				t.Errorf("%d:00 in %q: undoing the renewal gives %s, want the manifest's day", hour, first, got)
+			}
+			w.item = renewed
+			w.edit(func(spec *v1alpha1.WorkItemSpec) { writeDay(t, spec, due.Add(10*fullDay), 0) })
+			if got := w.item.CurrentDueTime(); !got.Equal(w.item.Spec.ManifestDueTime()) {
+				t.Errorf("%d:00 in %q: another day in the manifest gives %s, want that day", hour, first, got)
+			}
+		}
 	}
 }
 

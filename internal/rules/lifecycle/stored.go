@@ -113,6 +113,7 @@ func omitNewFields(desired *v1alpha1.WorkItemStatus, item *v1alpha1.WorkItem) {
 	}
 	if lacksDue(item) {
 		desired.Due = ""
+		desired.RescheduledTimeZone = ""
 	}
 	if item.Status.ObservedEscalations == nil { // The formats up to 3b38408 lack this field.
 		desired.ObservedEscalations = nil

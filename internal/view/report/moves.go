@@ -46,7 +46,7 @@ func (d *Deadline) isMovedInTime(item *v1alpha1.WorkItem, now time.Time) bool {
 		return true // It corrects the date or the hour of a whole day, or undoes a renewal.
 	}
 	movedBy := cmp.Or(d.OutcomeTime, now)
-	if last := item.Spec.ResolvedRescheduled(); d.ending.number == 0 && last != nil {
+	if last := item.ResolvedRescheduled(); d.ending.number == 0 && last != nil {
 		movedBy = cmp.Or(toUTC(last.Time), now) // The history has lost this move, and the spec has the time of the last one.
 	}
 	return !d.Calendar.IsLate(d.DueTime, movedBy)

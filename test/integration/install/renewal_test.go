@@ -81,6 +81,19 @@ func TestPoliciesAllowRenewalsAndNoMore(t *testing.T) {
 		it.Spec.DueTime = nil
 		it.Spec.DueDate = "2021-03-01"
 	}
+	moveWest := func(_ deadline.Author, it *v1alpha1.WorkItem) { it.Spec.TimeZone = "America/Chicago" }
+	observeMidnight := func(ctx context.Context, c client.Client) error {
+		it := env.GetItem("midnight")
+		deadline.RecordReschedule(&it.Status, it.DeepCopy())
+		it.Status.ObservedGeneration = it.Generation
+		return c.Status().Update(ctx, it)
+	}
+	renewToMidnight := func(a deadline.Author, it *v1alpha1.WorkItem) {
+		it.Spec.DueDate = ""
+		it.Spec.DueTime = wrappers.DueTime(time.Date(2021, time.March, 1, 0, 0, 0, 0, time.UTC))
+		deadline.Renew(it, wrappers.DueTime(time.Date(2090, time.March, 1, 0, 0, 0, 0, time.UTC)), a)
+	}
+	operator := env.As(operatorUser)
 	const link = "link:mail"
 	runAttempts(t, []attempt{
 		{"the page reschedules", page, act("contract", link, move), linkOnly},
@@ -110,6 +123,12 @@ func TestPoliciesAllowRenewalsAndNoMore(t *testing.T) {
 		{"the page renews midnight", page, act("midnight", link, renew(1)), ""},
 		{"Git adopts dueDate", env.Client, act("midnight", "", adoptDay), ""},
 		{"the page undoes the renewal of midnight", page, act("midnight", link, undo), ""},
+		{"a user renews midnight", env.Client, act("midnight", "", renewToMidnight), ""},
+		{"the operator records its zone", operator, observeMidnight, ""},
+		{"Git adopts dueDate again", env.Client, act("midnight", "", adoptDay), ""},
+		{"Git sets a zone in which midnight is the day before", env.Client, act("midnight", "", moveWest), ""},
+		{"the operator keeps the renewed day", operator, observeMidnight, ""},
+		{"the page renews that day", page, act("midnight", link, renew(100)), ""},
 		{"the page changes the interval", page, patch(item, `{"spec":{"renewal":{"every":"9y"}}}`), actionsOnly},
 		{"the page renews a generated item", page, act("generated", link, renew(1)), generated},
 		{"a responder renews", responder, act("contract", "responder", renew(3)), ""},

@@ -144,7 +144,9 @@ func describeUndone(item *v1alpha1.WorkItem, result action.Result, now time.Time
 func describeEscalation(item *v1alpha1.WorkItem, now time.Time) string {
 	fresh := item.DeepCopy()
 	// A new occurrence has no notifications yet.
-	fresh.Status = v1alpha1.WorkItemStatus{OverriddenReschedule: item.Status.OverriddenReschedule}
+	fresh.Status = v1alpha1.WorkItemStatus{
+		OverriddenReschedule: item.Status.OverriddenReschedule, RescheduledTimeZone: item.Status.RescheduledTimeZone,
+	}
 	fresh.Spec.RepeatEvery = ""
 	fresh.Spec.Acknowledgement = nil
 	d := lifecycle.Evaluate(fresh, nil, now)

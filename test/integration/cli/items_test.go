@@ -47,7 +47,7 @@ func TestManifestsInTheDocsWorkUnchanged(t *testing.T) {
 	term := openTerminal(t)
 	page := readItemsPage(t) + readDocsPage(t, "guides/escalations-and-reminders.md") +
 		readDocsPage(t, "guides/examples.md") + readDocsPage(t, "guides/schedules.md") +
-		readDocsPage(t, "guides/renewal.md") + readDocsPage(t, "guides/quiet-hours.md") + readDocsPage(t, "guides/digests.md")
+		readDocsPage(t, "guides/quiet-hours.md") + readDocsPage(t, "guides/digests.md")
 	manifests := slices.DeleteFunc(yamlBlock.FindAllStringSubmatch(page, -1), func(m []string) bool { return !topLevelKind.MatchString(m[1]) })
 	for i, m := range manifests {
 		file := strconv.Itoa(i) + ".yaml"

@@ -50,7 +50,7 @@ type Network struct {
 	Proxy Proxy
 	// UserAgent identifies the operator in HTTP requests.
 	UserAgent string
-	// QuotesAccepted adds the body of the response to the result of an accepted HTTP request, because some receivers report
+	// QuotesAccepted adds the body of any 2xx response to the result of an HTTP request, because some receivers report
 	// errors with 200. Set it only if the result is not stored.
 	QuotesAccepted bool
 	// Transport, if set, handles requests to http URLs in place of the network. Only simulations set it.

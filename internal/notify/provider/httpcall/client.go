@@ -268,7 +268,7 @@ func (c *Client) classifyResponse(resp *http.Response, now time.Time, classify C
 		result.Message = c.describeRedirect(result.Message, resp)
 		return result
 	}
-	if result.Class == outcome.Accepted && !c.quotesAccepted {
+	if !isErrorReport(response, result) && !c.quotesAccepted {
 		return result // The message is stored, and the body can hold secrets that the redactor does not know, such as a session.
 	}
 	wasBodyParsed := result.Receipt != ""
@@ -276,4 +276,13 @@ func (c *Client) classifyResponse(resp *http.Response, now time.Time, classify C
 		result.Message = c.redactor.Text(result.Message + ": " + excerpt)
 	}
 	return result
+}
+
+// isErrorReport reports whether the status of a response, or an error that the classifier has found in its body, shows a failure.
+func isErrorReport(response Response, result outcome.Result) bool {
+	if result.Class == outcome.Accepted {
+		return false
+	}
+	isSuccessStatus := FromStatus(response.Status).Class == outcome.Accepted
+	return !isSuccessStatus || result.Reason != outcome.ReasonUnclearAnswer
 }

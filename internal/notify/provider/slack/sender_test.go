@@ -51,7 +51,7 @@ func TestResponseClassification(t *testing.T) {
 		{200, `{"ok":false,"error":"a_new_one"}`, rejected, outcome.FollowRetry, outcome.ReasonNotProcessed, "a_new_one"},
 		{200, `{"ok":false,"err`, ambiguous, outcome.FollowRetry, outcome.ReasonUnclearAnswer, "does not confirm"},
 		{200, `{"message":{"ok":true}}`, ambiguous, outcome.FollowRetry, outcome.ReasonUnclearAnswer, "does not confirm"},
-		{200, "<html>Sign in</html>", ambiguous, outcome.FollowRetry, outcome.ReasonUnclearAnswer, "Sign in"},
+		{200, "<html>Sign in</html>", ambiguous, outcome.FollowRetry, outcome.ReasonUnclearAnswer, "does not confirm"},
 		{400, "invalid_payload", rejected, outcome.FollowDeadLetter, outcome.ReasonRefused, "the message is invalid"},
 		{400, "user_not_found", rejected, outcome.FollowPause, outcome.ReasonEndpointNotFound, "check that the channel exists"},
 		{403, "action_prohibited", rejected, outcome.FollowPause, outcome.ReasonForbidden, "administrator"},

@@ -117,7 +117,7 @@ func describeFailure(item *v1alpha1.WorkItem, in *v1alpha1.Intent) Problem {
 	case in.Phase == v1alpha1.NotificationHeld:
 		problem.Reason = v1alpha1.ReasonHeld
 		problem.Message = conditions.NotificationHeld.With(in.ProviderName, transition, in.Reason, describe, replay)
-	case in.Reason == outcome.ReasonTicketNotFound:
+	case outcome.IsTicketLost(in.Reason):
 		problem.Reason = outcome.ReasonTicketNotFound
 		problem.Message = conditions.TicketNotFound.With(in.ProviderName, transition, replay)
 	default:

@@ -39,7 +39,7 @@ func FindTicket(f Facts) string {
 	receipts := []string{f.Outbox.Spec.Payload.ReplyTo}
 	isGone := false
 	for _, s := range slices.Backward(listTicketRecords(f)) {
-		if _, reason := s.result(); reason == outcome.ReasonTicketNotFound {
+		if _, reason := s.result(); outcome.IsTicketLost(reason) {
 			isGone = true
 		}
 		if isGone && s.Occurrence < f.Outbox.Spec.Occurrence {
@@ -91,7 +91,7 @@ func listTicketRecords(f Facts) []sibling {
 			continue
 		}
 		ob := findOutboxOf(f, in)
-		isGone := in.Reason == outcome.ReasonTicketNotFound
+		isGone := outcome.IsTicketLost(in.Reason)
 		if isGone || intent.HasTicketReceipt(in) || (ob != nil && HasTicket(ob)) {
 			former = append(former, sibling{Intent: in, outbox: ob})
 		}

@@ -57,6 +57,8 @@ const (
 	ReasonGroupRefused = "GroupRefused"
 	// ReasonTicketNotFound means that the ticket to update was deleted or moved. Other tickets are not affected.
 	ReasonTicketNotFound = "TicketNotFound"
+	// ReasonTicketMismatch means that an unrelated ticket has the ID of the one to update, which may still be open elsewhere.
+	ReasonTicketMismatch = "TicketMismatch"
 )
 
 // Reasons for a request that got no response.

@@ -19,3 +19,8 @@ func ParseTicketReceipt(receipt string) (id, urlHash string, ok bool) {
 	}
 	return parts[1], parts[2], true
 }
+
+// IsTicketLost reports whether a reason means that the provider's URL no longer has the ticket of a receipt.
+func IsTicketLost(reason string) bool {
+	return reason == ReasonTicketNotFound || reason == ReasonTicketMismatch
+}

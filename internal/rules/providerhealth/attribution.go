@@ -61,7 +61,7 @@ func FailureSignature(res outcome.Result, attempt int32) string {
 	switch {
 	case res.Reason == outcome.ReasonQuotaExceeded:
 		return "" // A used-up quota pauses the provider at once, without a comparison.
-	case res.Reason == outcome.ReasonTicketNotFound:
+	case outcome.IsTicketLost(res.Reason):
 		return "" // Users can delete any number of tickets while the provider works.
 	case outcome.IsPartial(res.Reason):
 		return "" // The provider accepted the same message for other recipients.

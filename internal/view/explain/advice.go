@@ -162,7 +162,7 @@ func (e explainer) adviseOnDeadLetter(ob *v1alpha1.NotificationOutbox) (do, comm
 	case reason == outcome.ReasonPartiallyDelivered:
 		return "Fix or remove the failing addresses in spec.email.to of " + name +
 			", then replay. Recipients who already received the message are skipped.", outbox.ReplayCommand(ob)
-	case reason == outcome.ReasonTicketNotFound:
+	case outcome.IsTicketLost(reason):
 		return e.adviseOnLostTicket(ob)
 	case outbox.HasTicket(ob) && reason == outcome.ReasonInvalidMessage:
 		return unsendableTicketAdvice, outbox.ReplayCommand(ob)

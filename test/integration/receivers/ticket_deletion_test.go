@@ -93,8 +93,8 @@ func testDeletedItemAndUnrelatedIssue(t *testing.T, g *gitea) {
 	r := g.newRepository(t, nil)
 	m := r.openIssue()
 	unrelated := r.replaceRepository()
-	if ob, _ := r.deleteItem(m, tracker); ob.Status.LastAttempt.Reason != outcome.ReasonTicketNotFound {
-		t.Errorf("the attempt is %+v, want TicketNotFound", ob.Status.LastAttempt)
+	if ob, _ := r.deleteItem(m, tracker); ob.Status.LastAttempt.Reason != outcome.ReasonTicketMismatch {
+		t.Errorf("the attempt is %+v, want TicketMismatch", ob.Status.LastAttempt)
 	}
 	r.wantUnchanged(unrelated)
 }

@@ -77,9 +77,7 @@ func (s *Sender) checkIdentity(ctx context.Context, msg delivery.Message, id str
 	msg.Key += ":check" // A gateway that stores keys would take the update for a retry of this request.
 	msg.Body = nil
 	classify := func(response httpcall.Response) outcome.Result {
-		checked := s.classifyCheck(response, id, parseIdentity(msg.TicketIdentity))
-		checked.Receipt = s.newReceipt(id) // With a receipt, the message does not quote the ticket, which may be a stranger's.
-		return checked
+		return s.classifyCheck(response, id, parseIdentity(msg.TicketIdentity))
 	}
 	result = s.request(ctx, http.MethodGet, id, msg, classify)
 	if result.Class == outcome.Accepted {
@@ -93,34 +91,45 @@ func (s *Sender) checkIdentity(ctx context.Context, msg delivery.Message, id str
 func (s *Sender) classifyCheck(response httpcall.Response, id string, own identity) outcome.Result {
 	result := classifyStatus(response)
 	if result.Class != outcome.Accepted {
-		isTemporary := result.Follow == outcome.FollowRetry && response.Status != http.StatusNotImplemented
-		if isTemporary {
-			return result
-		}
-		// If the ticket is missing or the token is invalid, the update fails too, and reports that. Otherwise the token or a
-		// gateway allows only writing, which must not stop the notifications.
-		return outcome.Result{Class: outcome.Accepted}
+		return classifyUnread(result, id)
 	}
 	found := s.readIdentity(response.Body)
-	if found.differsFrom(own) {
-		return newOtherTicket(response.Status, id)
-	}
 	hasStalled := !response.IsComplete && len(response.Body) < minCutLength
-	if hasStalled && found != own {
-		return outcome.NotSent(outcome.ReasonTimeout, "the response stalled while the ticket "+id+" was read")
+	if found.differsFrom(own) {
+		result = newOtherTicket(response.Status, id)
+	} else if hasStalled && found != own {
+		result = outcome.NotSent(outcome.ReasonTimeout, "the response stalled while the ticket "+id+" was read")
 	}
+	result.Receipt = s.newReceipt(id) // With a receipt, the message does not quote the ticket, which may be a stranger's.
 	return result
+}
+
+// classifyUnread returns the result of an attempt that ends because its ticket could not be read. The ticket may be a stranger's,
+// so it is not updated even if the tracker would allow that.
+func classifyUnread(failure outcome.Result, id string) outcome.Result {
+	if failure.HasAdvice {
+		return failure
+	}
+	if isMissing(failure) {
+		return newTicketNotFound(failure.HTTPStatus, id)
+	}
+	if failure.HTTPStatus == http.StatusNotImplemented {
+		failure.Class = outcome.Rejected
+		failure.Follow = outcome.FollowDeadLetter
+		failure.Reason = outcome.ReasonRefused
+	}
+	if failure.Follow != outcome.FollowRetry {
+		failure.Message += " when the ticket " + id + " was read before its update; check that the token is valid, " +
+			"and that it and any gateway allow GET requests for tickets"
+		failure.HasAdvice = true
+	}
+	return failure
 }
 
 func newOtherTicket(status int, id string) outcome.Result {
 	return outcome.Result{
-		Class: outcome.Rejected, Follow: outcome.FollowDeadLetter, Reason: outcome.ReasonTicketNotFound, HTTPStatus: status, HasAdvice: true,
+		Class: outcome.Rejected, Follow: outcome.FollowDeadLetter, Reason: outcome.ReasonTicketMismatch, HTTPStatus: status, HasAdvice: true,
 		Message: "the ticket " + id + " at the provider's URL is not the one that the operator created; if the repository was renamed, " +
 			"set spec.ticket.url and previousURLs, and replay; otherwise update or close the original ticket by hand",
 	}
-}
-
-// isOtherTicket reports whether a result is that of newOtherTicket. No missing ticket is reported with a successful status.
-func isOtherTicket(result outcome.Result) bool {
-	return result.Reason == outcome.ReasonTicketNotFound && result.HTTPStatus < http.StatusMultipleChoices
 }

@@ -71,8 +71,8 @@ func TestOnlyTheCreatedTicketIsUpdated(t *testing.T) {
 func TestFollowUpForAnUnrelatedTicketIsDeadLetteredWithoutQuotingIt(t *testing.T) {
 	t.Parallel()
 	result, methods := sendAfterCreation(t, giteaIssue, deliverytest.Response{Body: `{"id":71,"title":"Salaries"}`}, true)
-	if methods != "GET" || result.Follow != outcome.FollowDeadLetter || result.Reason != outcome.ReasonTicketNotFound {
-		t.Errorf("got %+v after %s, want TicketNotFound after GET", result, methods)
+	if methods != "GET" || result.Follow != outcome.FollowDeadLetter || result.Reason != outcome.ReasonTicketMismatch {
+		t.Errorf("got %+v after %s, want TicketMismatch after GET", result, methods)
 	}
 	if strings.Contains(result.Message, "Salaries") || result.Receipt != "" {
 		t.Errorf("got %+v, want nothing of the other ticket", result)
@@ -89,12 +89,28 @@ func TestTemporaryFailureOfTheCheckDelaysTheUpdate(t *testing.T) {
 	}
 }
 
-func TestTokenThatCanOnlyWriteUpdatesItsTicket(t *testing.T) {
+func TestTicketThatCannotBeReadIsNotUpdated(t *testing.T) {
 	t.Parallel()
-	for _, status := range []int{400, 401, 403, 404, 405, 501} {
-		result, methods := sendAfterCreation(t, giteaIssue, deliverytest.Response{Status: status}, true)
-		if methods != "GET PATCH" || result.Class != outcome.Accepted {
-			t.Errorf("%d: got %+v after %s, want an accepted update", status, result, methods)
+	for status, want := range map[int]outcome.Follow{
+		301: outcome.FollowDeadLetter, 400: outcome.FollowDeadLetter, 401: outcome.FollowPause, 403: outcome.FollowPause,
+		404: outcome.FollowDeadLetter, 405: outcome.FollowDeadLetter, 501: outcome.FollowDeadLetter,
+	} {
+		for _, isFollowUp := range []bool{true, false} {
+			result, methods := sendAfterCreation(t, giteaIssue, deliverytest.Response{Status: status}, isFollowUp)
+			if strings.Trim(methods, "GET ") != "" || result.Class != outcome.Rejected || result.Follow != want {
+				t.Errorf("%d: got %+v after %s, want a rejection with %v after no request but GET", status, result, methods, want)
+			}
 		}
+	}
+}
+
+func TestResponseWithoutATicketIDIsNotQuoted(t *testing.T) {
+	t.Parallel()
+	server := deliverytest.StartServer(t, deliverytest.ServerOptions{})
+	issues := server.Endpoint("/issues", deliverytest.None, deliverytest.Always(deliverytest.Response{Body: `{"session":"tok-4711"}`}))
+	sender := openWith(t, providertest.Target{URL: issues.URL()}, &v1alpha1.TicketProvider{})
+	result := sender.Send(t.Context(), delivery.Message{Key: "k", Body: []byte("{}")})
+	if result.Reason != outcome.ReasonUnclearAnswer || strings.Contains(result.Message, "tok-4711") {
+		t.Errorf("got %+v, want UnclearAnswer without the body", result)
 	}
 }

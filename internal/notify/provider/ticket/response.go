@@ -6,6 +6,7 @@ package ticket
 import (
 	"cmp"
 	"net/http"
+	"slices"
 	"strings"
 	"time"
 
@@ -129,17 +130,22 @@ func (s *Sender) classifyUpdate(response httpcall.Response, id string) outcome.R
 	if result.HasAdvice {
 		return result
 	}
-	switch result.Reason {
-	case outcome.ReasonAccepted:
+	if isMissing(result) {
+		return newTicketNotFound(response.Status, id)
+	}
+	if result.Class == outcome.Accepted {
 		result.Receipt = s.newReceipt(id)
 		result.Message += " and updated the ticket " + id + " without a comment"
-	case outcome.ReasonEndpointNotFound, outcome.ReasonEndpointGone, outcome.ReasonRedirected:
-		return newTicketNotFound(response.Status, id)
 	}
 	if response.Status == http.StatusMethodNotAllowed {
 		result.Message += "; check spec.ticket.updateMethod"
 	}
 	return result
+}
+
+// isMissing reports whether a request for one ticket has found none at its URL.
+func isMissing(result outcome.Result) bool {
+	return slices.Contains([]string{outcome.ReasonEndpointNotFound, outcome.ReasonEndpointGone, outcome.ReasonRedirected}, result.Reason)
 }
 
 func newTicketNotFound(status int, id string) outcome.Result {

@@ -107,7 +107,7 @@ func (s *Sender) create(ctx context.Context, msg delivery.Message) outcome.Resul
 // updateOrReplace creates a new ticket if the ID belongs to an unrelated one, as after a new repository has taken the name.
 func (s *Sender) updateOrReplace(ctx context.Context, msg delivery.Message, id string) outcome.Result {
 	result := s.updateAndComment(ctx, msg, id)
-	if isOtherTicket(result) && !msg.IsFollowUp {
+	if result.Reason == outcome.ReasonTicketMismatch && !msg.IsFollowUp {
 		return s.create(ctx, msg)
 	}
 	if result.Receipt != "" {
@@ -150,7 +150,7 @@ func newExpressionFailure(field, id string) outcome.Result {
 
 func (s *Sender) update(ctx context.Context, msg delivery.Message, id string) outcome.Result {
 	result := s.checkAndUpdate(ctx, msg, id)
-	if result.Reason == outcome.ReasonTicketNotFound && !isOtherTicket(result) {
+	if result.Reason == outcome.ReasonTicketNotFound {
 		if probe, hasFailed := s.probeRepository(ctx, msg); hasFailed {
 			result = probe
 		} else {

@@ -7,6 +7,10 @@ package v1alpha1
 // finished, it also sets ConditionReconciling or ConditionStalled with the same reason.
 const ConditionDelivered = "Delivered"
 
+// ConditionTicketUnconfirmed is True on the outbox that closes a ticket after its WorkItem is deleted, from just before a request
+// that creates the ticket until the result is known.
+const ConditionTicketUnconfirmed = "TicketUnconfirmed"
+
 // Reasons for the Delivered condition. While a notification is being retried, the reason comes from its last attempt; see
 // internal/rules/outcome.
 const (

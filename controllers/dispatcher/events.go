@@ -103,6 +103,10 @@ func (r *Reconciler) reportWaiting(ctx context.Context, f outbox.Facts, d outbox
 	if d.Cause.IsBlocking() {
 		logf.FromContext(ctx).Info("NotificationOutbox is blocked", "reason", reason)
 	}
+	if outbox.IsDeletionResolve(f.Outbox) && d.Cause.Names().Unresolved != "" { // No item is left to report it.
+		r.Events.Eventf(f.Outbox, nil, corev1.EventTypeWarning, v1alpha1.ConditionIncidentUnresolved, actionDispatch,
+			"The incident or ticket of the deleted WorkItem %s stays open: %s", f.Outbox.Spec.WorkItemRef.Name, d.Message)
+	}
 	switch reason {
 	case v1alpha1.ReasonWaitingForRateLimit: // The Event names no outbox, so that a backlog forms one series.
 		limit := f.Provider.Spec.RateLimit // Only a provider with a limit causes this reason.

@@ -18,7 +18,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
-// gatherFacts reads everything that a decision depends on, from the cache. Only CanUpdate reads Secrets, when called.
+// gatherFacts reads everything that a decision depends on, from the cache. Only CanUpdate and findSuccessor read Secrets.
 func (r *Reconciler) gatherFacts(ctx context.Context, ob *v1alpha1.NotificationOutbox) (outbox.Facts, error) {
 	f := outbox.Facts{Outbox: ob, Now: r.Clock.Now()}
 	f.FindOutbox = func(name string) *v1alpha1.NotificationOutbox {
@@ -34,6 +34,9 @@ func (r *Reconciler) gatherFacts(ctx context.Context, ob *v1alpha1.NotificationO
 	}
 	f.Item = item
 	provider, err := r.Providers.Find(ctx, ob.Namespace, ob.Spec.ProviderName)
+	if err == nil && provider == nil && isActiveClosing(ob) {
+		provider, err = r.findSuccessor(ctx, ob)
+	}
 	if err != nil {
 		return f, err
 	}

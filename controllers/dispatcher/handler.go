@@ -18,6 +18,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/kube"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
 )
 
 // retainedPerSecond is the rate at which Sent outboxes get their first reconcile after a start.
@@ -102,10 +104,10 @@ func (r *Reconciler) enqueueSiblings(ctx context.Context, changed *v1alpha1.Noti
 	}
 }
 
-// logLostResolve logs the incident of a deletion resolve that was deleted while it was still needed. If its namespace is
-// being deleted, no object is left to report that on.
+// logLostResolve logs and counts the incident or ticket of a deletion resolve that was deleted while it was still needed. If its
+// namespace is being deleted, no object is left to report that on.
 func (r *Reconciler) logLostResolve(ctx context.Context, ob *v1alpha1.NotificationOutbox) {
-	if !outbox.IsDeletionResolve(ob) {
+	if !outbox.IsDeletionResolve(ob) || outbox.HasNoTicket(ob) {
 		return
 	}
 	if ob.Status.Phase == v1alpha1.OutboxSent || ob.Status.Phase == v1alpha1.OutboxSuperseded {
@@ -116,7 +118,12 @@ func (r *Reconciler) logLostResolve(ctx context.Context, ob *v1alpha1.Notificati
 	if err == nil && outbox.Decide(f).Action == outbox.Collect {
 		return
 	}
-	logf.FromContext(ctx).Info(
+	metrics.RecordLostDeletionResolve()
+	log := logf.FromContext(ctx)
+	if id, _, isTicket := outcome.ParseTicketReceipt(ob.Status.Receipt); isTicket {
+		log = log.WithValues("ticket", id)
+	}
+	log.Info(
 		"NotificationOutbox was deleted before it resolved its incident; if the WorkItem is deleted too, resolve it manually",
 		"notificationOutbox", klog.KObj(ob), "workItem", ob.Spec.WorkItemRef.Name, "provider", ob.Spec.ProviderName,
 		"incidentKey", f.ResolvedIncident)

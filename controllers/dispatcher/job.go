@@ -34,6 +34,10 @@ type job struct {
 	isOutOfOrder bool
 	// message is sent unless the job shares its request with others.
 	message delivery.Message
+	// closing is the name of the deletion resolve of the ticket that the job creates, if any. isOnlyCreation is true if no earlier
+	// request can have created that ticket.
+	closing        string
+	isOnlyCreation bool
 	// began is the start of the reconcile that prepared the attempt, and claimed is when the attempt was ready.
 	began, claimed time.Time
 	// attempt is the trace of the attempt.

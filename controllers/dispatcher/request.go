@@ -45,6 +45,9 @@ type providerRequest struct {
 // sendClaimed sends one request for the jobs that still have their claim, and aborts the others. It returns the jobs that
 // it sent, which may be none.
 func (r *Reconciler) sendClaimed(ctx context.Context, req *providerRequest, jobs []*job) (sent []*job, res outcome.Result) {
+	for _, j := range jobs {
+		r.announceCreation(ctx, j)
+	}
 	maySend := req.sender != nil && waitForSlot(ctx, req.slot, jobs)
 	for _, j := range jobs {
 		// A claim can expire before the request, for example because the API server responded too slowly. That does not
@@ -58,6 +61,7 @@ func (r *Reconciler) sendClaimed(ctx context.Context, req *providerRequest, jobs
 		}
 		req.ending.Go(func() {
 			defer r.endJob(j)
+			r.concludeCreation(ctx, j, outcome.NotSent(outcome.ReasonCancelled, ""))
 			r.abortAttempt(ctx, j)
 		})
 	}
@@ -165,6 +169,7 @@ func (r *Reconciler) recordOutcomes(ctx context.Context, req *providerRequest, s
 			recorded = outbox.RerouteRejection(recorded, j.start.Recipient, j.item, j.provider)
 			recorded.Follow = follow
 			r.recordOutcome(context.WithoutCancel(ctx), j, recorded, now)
+			r.concludeCreation(ctx, j, res)
 			j.attempt.End()
 		})
 	}

@@ -47,6 +47,9 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager) err
 	if err := fields.IndexField(ctx, &v1alpha1.NotificationOutbox{}, indexRepeats, indexRepeatsByItemAndProvider); err != nil {
 		return fmt.Errorf("indexing repeats: %w", err)
 	}
+	if err := fields.IndexField(ctx, &v1alpha1.NotificationOutbox{}, indexClosings, indexClosingsByProviderNamespace); err != nil {
+		return fmt.Errorf("indexing the closings of tickets: %w", err)
+	}
 	// Like the indexes, this adds an informer before the manager starts, so that the readiness check waits for it.
 	if _, err := mgr.GetCache().GetInformer(ctx, &coordinationv1.Lease{}); err != nil {
 		return fmt.Errorf("caching Leases: %w", err)
@@ -84,7 +87,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager) err
 		Watches(&v1alpha1.WorkItem{}, handler.EnqueueRequestsFromMapFunc(kube.MapByIndex(r.Client, newOutboxes, indexItem)),
 			builder.WithPredicates(kube.SkipInitialList, predicate.ResourceVersionChangedPredicate{})).
 		Watches(&v1alpha1.NotificationProvider{},
-			handler.EnqueueRequestsFromMapFunc(r.Providers.MapToReferrers(newOutboxes, indexProvider)),
+			handler.EnqueueRequestsFromMapFunc(r.mapProviderToOutboxes),
 			builder.WithPredicates(r.Health.ForgetRewound())).
 		WatchesRawSource(r.Providers.WatchNamespaceLabels(newOutboxes, indexProvider)).
 		WatchesRawSource(source.Channel(r.workers.requeues, kube.EnqueueReserved[*v1alpha1.NotificationOutbox]())).

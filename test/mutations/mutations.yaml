@@ -1444,8 +1444,8 @@ mutations:
     mechanism: pruning keeps the receipt and the state of a ticket across occurrences
     change: an item that becomes overdue again gets a second ticket
     file: internal/rules/lifecycle/prune.go
-    old: return append(replayable, t.findStateRecords()...)
-    new: return replayable
+    old: append(replayable, t.findStateRecords()...)
+    new: replayable
     package: ./internal/rules/lifecycle
     tests: ^TestProviderWithoutCommentsReopensTheSameTicket$
 

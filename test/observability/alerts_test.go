@@ -318,6 +318,13 @@ func TestAlerts(t *testing.T) {
 			change: map[string]string{degradedSeries("DeadLettered"): "1x120"},
 			firing: []string{`WorkItemDegraded", ` + ops + `reason="DeadLettered", severity="warning"`},
 		},
+		"a ticket stays open": {
+			change: map[string]string{degradedSeries("IncidentUnresolved"): "1x120"},
+			firing: []string{`WorkItemDegraded", ` + ops + `reason="IncidentUnresolved", severity="warning"`},
+		},
+		"a resolve waits for a suspended provider": {
+			change: map[string]string{degradedSeries("IncidentUnresolved"): "1x120", unresolvedSeries("ProviderSuspended", "a"): "1x120"},
+		},
 		"a dead-lettered reminder is replayed": {change: map[string]string{degradedSeries("DeadLettered"): "1x40 stale"}},
 		"an item was not renewed":              {change: map[string]string{degradedSeries("NotRenewed"): "1x120"}},
 		"an overdue notification is dead-lettered": {

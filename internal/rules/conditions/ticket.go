@@ -3,6 +3,18 @@
 
 package conditions
 
-// TicketOrphaned is the Degraded condition of a WorkItem whose ticket no provider can close.
-const TicketOrphaned = Template("the ticket $2 is still open, because the Ticket provider $1 no longer exists; " +
-	"create it again, or replace it in the item with one for the same repository; if you have closed the ticket, run `$3`")
+// The Degraded condition of a WorkItem whose ticket stays open. The arguments are the provider, the ticket's ID and a command.
+const (
+	TicketOrphaned = Template("the ticket $2 is still open, because the Ticket provider $1 no longer exists; " +
+		"create it again, or replace it in the item with one for the same repository; if you have closed the ticket, run `$3`")
+	TicketReplaced = Template("the ticket $2 may still be open, because $1 no longer found it at its URL and opened another one; " +
+		"close it by hand in its repository, and run `$3`")
+	TicketClosingExpired = Template("the ticket $2 may still be open, because $1 failed to close it; close it by hand, and run `$3`")
+)
+
+// TicketUnconfirmed is the TicketUnconfirmed condition of an outbox.
+const TicketUnconfirmed = "a request may have created the ticket, but its ID is not known"
+
+// TicketUnknown is the Delivered condition of a deletion resolve whose ticket is unconfirmed. The argument is a command.
+const TicketUnknown = Template("the WorkItem was deleted after a request that may have created its ticket, whose ID is not known; " +
+	"if the ticket exists, close it by hand; then run `$1`")

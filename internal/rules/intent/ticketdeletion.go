@@ -4,12 +4,14 @@
 package intent
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
 // ticketInfix follows the item's UID in a ticket key, where an idempotency key has ":status:".
@@ -21,13 +23,18 @@ func TicketKey(uid types.UID, deadline int32, owner string) string {
 	return keyPrefix + string(uid) + ticketInfix + strconv.Itoa(int(deadline)) + ":" + owner
 }
 
+// ReplacedTicketKey is TicketKey for a ticket that a later one has replaced. record is the last intent that has written it.
+func ReplacedTicketKey(uid types.UID, record *v1alpha1.Intent) string {
+	return TicketKey(uid, record.Deadline, record.ProviderName) + ":" + record.Receipt + ":" + record.TicketIdentity
+}
+
 // TicketDeletionIdentity returns the identity of the deletion resolve with which a provider closes a ticket. A ticket lasts for
 // all occurrences of its deadline, so the occurrence is always 1.
 func TicketDeletionIdentity(itemName, ticketKey, provider string) Identity {
 	return DeletionIdentity(itemName, ticketKey, 1, provider)
 }
 
-// IsTicketKey reports whether a key is a result of TicketKey.
+// IsTicketKey reports whether a key is a result of TicketKey or ReplacedTicketKey.
 func IsTicketKey(key string) bool { return strings.Contains(key, ticketInfix) }
 
 // findTicket is FindIncident for a ticket key.
@@ -36,17 +43,58 @@ func findTicket(item *v1alpha1.WorkItem, key string) Incident {
 	if !HasUID(item, uid) {
 		return Incident{}
 	}
-	var triggers []*v1alpha1.Intent
-	var exists, isOpen, mayBeOpened bool
+	var intents []*v1alpha1.Intent
 	for i := range item.Status.Notifications {
 		in := &item.Status.Notifications[i]
-		if TicketKey(uid, in.Deadline, TicketOwner(in)) != key {
-			continue
+		if own := TicketKey(uid, in.Deadline, TicketOwner(in)); key == own || strings.HasPrefix(key, own+":") {
+			intents = append(intents, in)
 		}
+	}
+	if len(intents) == 0 {
+		return Incident{}
+	}
+	ticket := findReplacedTicket(uid, key, intents)
+	if key == TicketKey(uid, intents[0].Deadline, TicketOwner(intents[0])) {
+		ticket = findLatestTicket(item, intents)
+	}
+	if uid != item.UID {
+		ticket.NeedsDeletionResolve = false // A restored item gets an outbox for its new UID.
+	}
+	return ticket
+}
+
+func findLatestTicket(item *v1alpha1.WorkItem, intents []*v1alpha1.Intent) Incident {
+	triggers := slices.DeleteFunc(slices.Clone(intents), func(in *v1alpha1.Intent) bool { return IsFollowUp(in.Transition) })
+	ticket := Incident{Triggers: triggers}
+	if isTicketOpen(intents) && !IsTicketTakenOver(item, triggers[0].ProviderName, triggers[0].Deadline) {
+		ticket.NeedsDeletionResolve = true
+	}
+	mayBeOpened := slices.ContainsFunc(triggers, func(in *v1alpha1.Intent) bool { return IsPending(in.Phase) })
+	if mayBeOpened && !isCreationDenied(item, triggers) {
+		ticket.NeedsDeletionResolve = true
+	}
+	isHeld := slices.ContainsFunc(triggers, func(in *v1alpha1.Intent) bool { return in.Phase == v1alpha1.NotificationHeld })
+	if isHeld && !slices.ContainsFunc(triggers, HasTicketReceipt) {
+		ticket.NeedsDeletionResolve = true // The held outbox, which shows that a ticket may exist, is deleted with the item.
+	}
+	return ticket
+}
+
+func findReplacedTicket(uid types.UID, key string, intents []*v1alpha1.Intent) Incident {
+	for _, replaced := range ListReplacedTickets(intents) {
+		if ReplacedTicketKey(uid, replaced.Record) == key {
+			return Incident{Triggers: []*v1alpha1.Intent{replaced.Record}, NeedsDeletionResolve: replaced.IsOpen}
+		}
+	}
+	return Incident{}
+}
+
+// isTicketOpen reports whether the last ticket that some intents have written is open, or is about to be reopened.
+func isTicketOpen(intents []*v1alpha1.Intent) bool {
+	var exists, isOpen bool
+	for _, in := range intents {
 		switch {
 		case !IsFollowUp(in.Transition):
-			triggers = append(triggers, in)
-			mayBeOpened = mayBeOpened || IsPending(in.Phase)
 			exists = exists || HasTicketReceipt(in)
 			isOpen = isOpen || HasTicketReceipt(in)
 		case ClosesTicket(in):
@@ -56,15 +104,53 @@ func findTicket(item *v1alpha1.WorkItem, key string) Incident {
 			isOpen = exists
 		}
 	}
-	ticket := Incident{Triggers: triggers}
-	if uid != item.UID {
-		return ticket // A restored item gets an outbox for its new UID.
+	return isOpen
+}
+
+// ReplacedTicket is a ticket that gets no further updates, because its provider has opened another one for the deadline. For
+// example, the provider has got the URL of another repository.
+type ReplacedTicket struct {
+	// Record is the last intent that has written the ticket.
+	Record *v1alpha1.Intent
+	// Intents are all those that precede the next ticket.
+	Intents []*v1alpha1.Intent
+	// IsOpen is false if the ticket was closed or deleted.
+	IsOpen bool
+}
+
+// ListReplacedTickets returns all but the last ticket that the intents of one deadline and owner have written.
+func ListReplacedTickets(intents []*v1alpha1.Intent) []ReplacedTicket {
+	var replaced []ReplacedTicket
+	var record *v1alpha1.Intent
+	isDeleted := false
+	for i, in := range intents {
+		if !HasTicketReceipt(in) {
+			isDeleted = isDeleted || in.Reason == outcome.ReasonTicketNotFound
+			continue
+		}
+		if record != nil {
+			isOpen := !isDeleted && isTicketOpen(intents[:i])
+			replaced = append(replaced, ReplacedTicket{Record: record, Intents: intents[:i], IsOpen: isOpen})
+		}
+		replaced = slices.DeleteFunc(replaced, func(earlier ReplacedTicket) bool { return continuesTicket(in, earlier.Record) })
+		record = in
+		isDeleted = false
 	}
-	if isOpen && !IsTicketTakenOver(item, triggers[0].ProviderName, triggers[0].Deadline) {
-		ticket.NeedsDeletionResolve = true
+	return replaced
+}
+
+// continuesTicket reports whether a notification has written the ticket of an earlier one to the same provider.
+func continuesTicket(later, earlier *v1alpha1.Intent) bool {
+	laterID, _, _ := outcome.ParseTicketReceipt(later.Receipt)
+	earlierID, _, _ := outcome.ParseTicketReceipt(earlier.Receipt)
+	if laterID != earlierID {
+		return false
 	}
-	if mayBeOpened && !isCreationDenied(item, triggers) {
-		ticket.NeedsDeletionResolve = true
+	if later.TicketIdentity == "" {
+		return true // The rest of the receipt proves nothing, because it changes with the repository's name.
 	}
-	return ticket
+	if earlier.TicketIdentity == "" {
+		return later.Receipt == earlier.Receipt // An update adds no identity, so a new URL means a new ticket.
+	}
+	return later.TicketIdentity == earlier.TicketIdentity
 }

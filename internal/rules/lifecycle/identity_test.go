@@ -73,6 +73,21 @@ func (s *story) apply(t *testing.T, step string) {
 	case "new-provider":
 		s.providers[successor] = true
 		s.capabilities[successor] = trackerWithComments
+	case "new-url":
+		s.urlChanges++
+	case "abandon-tickets":
+		abandoned := map[string]bool{}
+		for _, closing := range lifecycle.ListTicketClosings(s.facts(s.decide())) {
+			abandoned[closing.Key] = true
+		}
+		s.abandonedTickets = abandoned
+	case "fail-InvalidMessage", "fail-TicketNotFound", "fail-TicketMismatch":
+		failure := outbox.Decision{Phase: v1alpha1.OutboxDeadLettered, Reason: strings.TrimPrefix(verb, "fail-")}
+		for _, ob := range s.outboxes {
+			if !apiutil.IsFinished(&ob.Status) {
+				ob.Status = outbox.RecordFinish(ob, nil, nil, failure, s.now)
+			}
+		}
 	case "collect":
 		clear(s.outboxes)
 	case "unreported":

@@ -46,6 +46,9 @@ type world struct {
 	isDown    bool
 	incidents map[string]bool
 	specs     map[string]*v1alpha1.NotificationProvider
+	// urlChanges counts how often the tracker has got another URL.
+	urlChanges       int
+	abandonedTickets map[string]bool
 }
 
 func newWorld(obj *v1alpha1.WorkItem, providers ...string) *world {
@@ -63,7 +66,7 @@ func (w *world) facts(d lifecycle.Decision) lifecycle.Facts {
 	f := lifecycle.Facts{
 		Item: w.item, Now: w.now, Outboxes: map[string]*v1alpha1.NotificationOutbox{},
 		AbsentOutboxes: map[string]bool{}, MissingProviders: map[string]bool{}, Providers: w.knownCapabilities(),
-		MayUpdateTicket: func(string, string) bool { return true },
+		MayUpdateTicket: func(string, string) bool { return true }, AbandonedTickets: w.abandonedTickets,
 	}
 	for _, name := range lifecycle.ProviderNames(w.item) {
 		if !w.providers[name] {

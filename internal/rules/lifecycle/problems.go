@@ -126,7 +126,7 @@ func setDegraded(st *v1alpha1.WorkItemStatus, f Facts) {
 func findWorstProblem(st *v1alpha1.WorkItemStatus, f Facts) (worst Problem, isFound bool) {
 	item := *f.Item
 	item.Status = *st
-	observed := slices.Concat(listBlocks(&item, f), listUnclosedTickets(&item, f), listOrphanedTickets(&item, f), listUndelivered(&item, f))
+	observed := slices.Concat(listBlocks(&item, f), listUnclosedTickets(&item, f), listUndelivered(&item, f))
 	if f.StuckProvider != "" {
 		observed = append(observed, Problem{Reason: v1alpha1.ReasonOutboxRefused, Message: conditions.OutboxCreateFails.With(f.StuckProvider)})
 	}

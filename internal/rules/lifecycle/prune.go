@@ -16,6 +16,9 @@ import (
 // status. Older failed resolves are dropped from the status, but their outboxes remain.
 const maxFailedResolves = 256
 
+// maxUnclosedTickets limits for how many deadlines and providers the status keeps the tickets that stay open. The newest are kept.
+const maxUnclosedTickets = 64
+
 // maxFormerDueTimes limits the number of former due times whose reminders the status keeps.
 const maxFormerDueTimes = 16
 
@@ -23,8 +26,15 @@ const maxFormerDueTimes = 16
 // intents, because a new intent takes its sequence number from the old intents that prune may remove.
 func prune(f Facts, d Decision, intents []v1alpha1.Intent) []v1alpha1.Intent {
 	isNeeded := findIncidentRecords(f, d, intents)
-	for _, t := range listTickets(f, intents) {
-		for _, in := range t.findRecords(f, d, intents, isNeeded) {
+	unclosed := 0
+	for _, t := range slices.Backward(listTickets(f, intents)) {
+		hasUnclosed := unclosed < maxUnclosedTickets && len(t.listUnclosed(f, intents)) > 0
+		if hasUnclosed {
+			unclosed++
+		}
+		// For example, the item is renewed twice while its provider is missing. The first ticket must still be closed.
+		awaitsClosing := hasUnclosed || t.isOrphaned(f, intents)
+		for _, in := range t.findRecords(f, d, awaitsClosing, isNeeded) {
 			isNeeded[in] = true
 		}
 	}
@@ -41,23 +51,29 @@ func prune(f Facts, d Decision, intents []v1alpha1.Intent) []v1alpha1.Intent {
 
 // findRecords returns the intents that the status must keep for a ticket, even if their occurrences have ended. isNeeded
 // has the intents that are kept for other reasons.
-func (t ticket) findRecords(f Facts, d Decision, intents []v1alpha1.Intent, isNeeded map[*v1alpha1.Intent]bool) []*v1alpha1.Intent {
+func (t ticket) findRecords(f Facts, d Decision, awaitsClosing bool, isNeeded map[*v1alpha1.Intent]bool) []*v1alpha1.Intent {
 	// The position of a failed follow-up shows whether its replay would overwrite a later update.
 	replayable := slices.DeleteFunc(slices.Clone(t), func(in *v1alpha1.Intent) bool { return !isReplayableFollowUp(f, in) })
-	hasKeptIntent := slices.ContainsFunc(t, func(in *v1alpha1.Intent) bool { return isNeeded[in] || !isReported(f, in) })
-	// For example, the item is renewed twice while its provider is missing. The first ticket must still be closed.
-	awaitsClosing := t.isOrphaned(f, intents)
+	isKept := func(in *v1alpha1.Intent) bool { return isNeeded[in] || !isReported(f, in) }
+	hasKeptIntent := slices.ContainsFunc(t, isKept)
 	canContinue := (d.canReturnTo(t[0].Deadline) || awaitsClosing) && sumDeliveries(f, t).hasReceipt
 	if len(replayable) == 0 && !hasKeptIntent && !canContinue {
 		return nil
 	}
-	return append(replayable, t.findStateRecords()...)
+	records := append(replayable, t.findStateRecords()...)
+	// A replaced ticket that was closed needs its records too, or a trigger that is kept for another reason would show it as open.
+	for _, replaced := range intent.ListReplacedTickets(t) {
+		if (replaced.IsOpen && awaitsClosing) || slices.ContainsFunc(replaced.Intents, isKept) {
+			records = append(records, ticket(replaced.Intents).findStateRecords()...)
+		}
+	}
+	return records
 }
 
 // findStateRecords returns up to three intents. The last with a receipt identifies the ticket. After it, the last Cleared gives
 // the ticket's state, and the last TicketNotFound shows that the ticket is gone.
 func (t ticket) findStateRecords() []*v1alpha1.Intent {
-	isNotFound := func(in *v1alpha1.Intent) bool { return in.Reason == outcome.ReasonTicketNotFound }
+	isNotFound := func(in *v1alpha1.Intent) bool { return outcome.IsTicketLost(in.Reason) }
 	var records []*v1alpha1.Intent
 	for _, in := range slices.Backward(t) {
 		if in.Receipt != "" {

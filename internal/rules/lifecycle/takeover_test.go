@@ -73,3 +73,58 @@ func TestDeletedSuccessorKeepsTheClosingOfATicket(t *testing.T) {
 		}
 	}
 }
+
+// A new URL, or an unrelated ticket with the same number, gives a deadline a second ticket.
+func TestReplacedTicketIsReportedUntilItIsAbandoned(t *testing.T) {
+	t.Parallel()
+	const replaced = "day:3 new-url day:10 "
+	leavesOpen := trackerWithComments
+	leavesOpen.SendsResolved = false
+	for _, tc := range []struct {
+		provider   intent.Capabilities
+		steps      string
+		isReported bool
+	}{
+		{trackerWithComments, replaced, false},
+		{trackerWithComments, replaced + "complete", true},
+		{trackerWithComments, replaced + "collect snooze:12 day:12 renew:20 day:13 renew:30 collect day:23 renew:40", true},
+		{trackerWithoutComments, replaced + "collect renew:20 day:13 renew:30 collect day:23 renew:40", true},
+		{trackerWithComments, replaced + "complete abandon-tickets", false},
+		{trackerWithComments, "day:10 complete new-url reopen complete collect", false},
+		{trackerWithoutComments, "day:10 snooze:12 new-url day:12 collect complete", false},
+		{leavesOpen, replaced + "complete", false},
+	} {
+		s := runStory(t, tc.provider, tc.steps)
+		degraded := meta.FindStatusCondition(s.item.Status.Conditions, v1alpha1.ConditionDegraded)
+		if got := degraded != nil && degraded.Reason == v1alpha1.ConditionIncidentUnresolved; got != tc.isReported {
+			t.Errorf("%s: got the condition %+v, want IncidentUnresolved to be %t", tc.steps, degraded, tc.isReported)
+		}
+	}
+}
+
+func TestRecordOfAReplacedTicketCausesNoNotification(t *testing.T) {
+	t.Parallel()
+	const steps = "day:3 new-url day:10 collect renew:20 day:13 collect renew:30 collect day:23 collect complete"
+	checkTickets(t, trackerWithComments, map[string]string{
+		steps: "Reminder#1 Overdue#2 CloseCompleted#2 Reminder#3 CloseCompleted#3 Reminder#4 CloseCompleted#4",
+	})
+	checkTickets(t, trackerWithoutComments, map[string]string{
+		steps: "Reminder#1 Overdue#2 Completed#2 Reminder#3 Completed#3 Reminder#4 Completed#4",
+	})
+}
+
+func TestFailedClosingIsReportedAfterItsOutboxHasExpired(t *testing.T) {
+	t.Parallel()
+	const later = " collect renew:30 renew:40 renew:50"
+	for steps, isReported := range map[string]bool{
+		"day:10 receiver-down renew:20 fail-TicketMismatch" + later:                      true,
+		"day:10 receiver-down renew:20 fail-InvalidMessage provider-missing" + later:     true,
+		"day:10 receiver-down renew:20 fail-InvalidMessage" + later + " abandon-tickets": false,
+		"day:10 receiver-down renew:20 fail-TicketNotFound" + later:                      false,
+	} {
+		degraded := meta.FindStatusCondition(runStory(t, trackerWithComments, steps).item.Status.Conditions, v1alpha1.ConditionDegraded)
+		if got := degraded != nil && degraded.Reason == v1alpha1.ConditionIncidentUnresolved; got != isReported {
+			t.Errorf("%s: got the condition %+v, want IncidentUnresolved to be %t", steps, degraded, isReported)
+		}
+	}
+}

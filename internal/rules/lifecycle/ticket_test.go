@@ -52,6 +52,8 @@ var (
 
 // findOrCreateTicket logs the delivery of an outbox, and returns the receipt of its ticket.
 func (w *world) findOrCreateTicket(f outbox.Facts) string {
+	urlHash := "ab" + strconv.Itoa(w.urlChanges)
+	f.CanUpdate = func(receipt string) bool { return strings.HasSuffix(receipt, urlHash) }
 	number, _, _ := outcome.ParseTicketReceipt(outbox.FindTicket(f))
 	if number == "" {
 		w.tickets++
@@ -63,7 +65,7 @@ func (w *world) findOrCreateTicket(f outbox.Facts) string {
 		name = cmp.Or(string(in.Cleared.Cause), string(in.Cleared.Ticket)+string(in.Cleared.Reason))
 	}
 	w.ticketLog = append(w.ticketLog, name+"#"+number)
-	return outcome.FormatTicketReceipt(number, "ab")
+	return outcome.FormatTicketReceipt(number, urlHash)
 }
 
 func checkTickets(t *testing.T, provider intent.Capabilities, stories map[string]string) {

@@ -12,7 +12,7 @@ import (
 
 // TicketClosing is the deletion resolve that a ticket needs.
 type TicketClosing struct {
-	// Key is the result of intent.TicketKey.
+	// Key is the result of intent.TicketKey or intent.ReplacedTicketKey.
 	Key string
 	// Identity identifies the outbox.
 	Identity intent.Identity
@@ -24,17 +24,38 @@ func ListTicketClosings(f Facts) []TicketClosing {
 	intents := f.Item.Status.Notifications
 	var closings []TicketClosing
 	for _, t := range listTickets(f, intents) {
-		closing := t.findOrphanClosing(f)
-		isWanted := t.isOrphaned(f, intents)
-		if keeper, hasKeeper := t.findKeeper(f, intents); hasKeeper {
-			closing = t.newClosing(f.Item, keeper)
-			isWanted = findCapabilities(f, &v1alpha1.Intent{ProviderName: keeper}).SendsResolved
+		for _, replaced := range intent.ListReplacedTickets(t) {
+			if replaced.IsOpen && wantsClosing(f, replaced.Record) {
+				closings = append(closings, newReplacedClosing(f.Item, replaced.Record))
+			}
 		}
+		closing, isWanted := t.findClosing(f, intents)
 		if isWanted && intent.FindIncident(f.Item, closing.Key).NeedsDeletionResolve {
 			closings = append(closings, closing)
 		}
 	}
 	return closings
+}
+
+// findClosing returns the closing of the latest ticket of a deadline.
+func (t ticket) findClosing(f Facts, intents []v1alpha1.Intent) (closing TicketClosing, isWanted bool) {
+	if keeper, hasKeeper := t.findKeeper(f, intents); hasKeeper {
+		return t.newClosing(f.Item, keeper), findCapabilities(f, &v1alpha1.Intent{ProviderName: keeper}).SendsResolved
+	}
+	return t.findOrphanClosing(f), t.isOrphaned(f, intents) || t.hasFailedToClose(f, intents)
+}
+
+// wantsClosing reports whether the ticket that an intent has written is meant to be closed when its deadline ends.
+func wantsClosing(f Facts, record *v1alpha1.Intent) bool {
+	if provider := findCapabilities(f, record); keepsTickets(provider) {
+		return provider.SendsResolved
+	}
+	return record.OnEnd != v1alpha1.EndIgnore
+}
+
+func newReplacedClosing(item *v1alpha1.WorkItem, record *v1alpha1.Intent) TicketClosing {
+	key := intent.ReplacedTicketKey(item.UID, record)
+	return TicketClosing{Key: key, Identity: intent.TicketDeletionIdentity(item.Name, key, record.ProviderName)}
 }
 
 // findOrphanClosing returns the closing of a ticket that no provider can change. A successor that has since been deleted keeps its

@@ -6,45 +6,85 @@ package lifecycle
 import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/conditions"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-// listUnclosedTickets returns a problem for each ticket whose closing has failed. It lasts only as long as the outbox, because
-// a decision on the outbox is the only way to end it for a finished item.
+// A ticket that the operator leaves open is reported from the end of its deadline until it is closed, or until a user abandons an
+// outbox that would close it. The item reports it while it exists, and the ticket's deletion resolve does so afterwards.
+
+// listUnclosedTickets returns a problem for each ticket that may stay open although its deadline has ended.
 func listUnclosedTickets(item *v1alpha1.WorkItem, f Facts) []Problem {
+	f.Item = item
+	st := &item.Status
 	var problems []Problem
-	for _, t := range listTickets(f, item.Status.Notifications) {
-		if t.findState(f) != ticketClosed {
-			continue
+	for _, t := range listTickets(f, st.Notifications) {
+		var messages []string
+		if closing := t.findFailedClosing(f); closing != nil && isReplayableFollowUp(f, closing) && findCapabilities(f, closing).HasTickets {
+			describe := outboxCommand("describe", item, closing)
+			replay := decisionCommand(item, closing, v1alpha1.DecisionReplay)
+			messages = append(messages, conditions.TicketNotClosed.With(closing.ProviderName, closing.Reason, describe, replay))
 		}
-		closing := t.findLastUpdate(f)
-		if !findCapabilities(f, closing).HasTickets || !isReplayableFollowUp(f, closing) {
-			continue
+		if hasEnded := t[0].Deadline != st.Deadline || isFinished(st.Phase); hasEnded {
+			for _, open := range t.listUnclosed(f, st.Notifications) {
+				id, _, _ := outcome.ParseTicketReceipt(open.record.Receipt)
+				abandon := outbox.AbandonCommand(item.Namespace, open.closing.Identity.Name())
+				messages = append(messages, open.cause.With(t.owner(), id, abandon))
+			}
 		}
-		describe := outboxCommand("describe", item, closing)
-		replay := decisionCommand(item, closing, v1alpha1.DecisionReplay)
-		message := conditions.TicketNotClosed.With(closing.ProviderName, closing.Reason, describe, replay)
-		problems = append(problems, Problem{Reason: v1alpha1.ConditionIncidentUnresolved, Message: message})
+		for _, message := range messages {
+			problems = append(problems, Problem{Reason: v1alpha1.ConditionIncidentUnresolved, Message: message})
+		}
 	}
 	return problems
 }
 
-// listOrphanedTickets returns a problem for each open ticket whose deadline has ended, and which no provider can close.
-func listOrphanedTickets(item *v1alpha1.WorkItem, f Facts) []Problem {
-	st := &item.Status
-	var problems []Problem
-	for _, t := range listTickets(f, st.Notifications) {
-		hasEnded := t[0].Deadline != st.Deadline || isFinished(st.Phase)
-		if !hasEnded || !t.isOrphaned(f, st.Notifications) {
-			continue
+// unclosedTicket is a ticket that may be open, and that no notification is going to close.
+type unclosedTicket struct {
+	// record is the last intent that has written the ticket.
+	record  *v1alpha1.Intent
+	closing TicketClosing
+	cause   conditions.Template
+}
+
+// listUnclosed returns the unclosed tickets of a deadline and owner, except those that a user has abandoned.
+func (t ticket) listUnclosed(f Facts, intents []v1alpha1.Intent) []unclosedTicket {
+	var unclosed []unclosedTicket
+	add := func(record *v1alpha1.Intent, closing TicketClosing, cause conditions.Template) {
+		if !f.AbandonedTickets[closing.Key] {
+			unclosed = append(unclosed, unclosedTicket{record: record, closing: closing, cause: cause})
 		}
-		if _, hasKeeper := t.findKeeper(f, st.Notifications); hasKeeper {
-			continue
-		}
-		id, _, _ := outcome.ParseTicketReceipt(t.findReceipt().Receipt)
-		abandon := AbandonCommand(item.Namespace, t.findOrphanClosing(f).Identity.Name())
-		message := conditions.TicketOrphaned.With(t.owner(), id, abandon)
-		problems = append(problems, Problem{Reason: v1alpha1.ConditionIncidentUnresolved, Message: message})
 	}
-	return problems
+	closing, isWanted := t.findClosing(f, intents)
+	if isWanted && t.hasFailedToClose(f, intents) {
+		add(t.findReceipt(), closing, conditions.TicketClosingExpired)
+	}
+	if _, hasKeeper := t.findKeeper(f, intents); !hasKeeper && t.isOrphaned(f, intents) {
+		add(t.findReceipt(), closing, conditions.TicketOrphaned)
+	}
+	for _, replaced := range intent.ListReplacedTickets(t) {
+		if replaced.IsOpen && wantsClosing(f, replaced.Record) {
+			add(replaced.Record, newReplacedClosing(f.Item, replaced.Record), conditions.TicketReplaced)
+		}
+	}
+	return unclosed
+}
+
+// findFailedClosing returns the last update of a ticket if that has failed to close it, and otherwise nil.
+func (t ticket) findFailedClosing(f Facts) *v1alpha1.Intent {
+	last := t.findLastUpdate(f)
+	if t.findState(f) != ticketClosed || !intent.HasFailed(last) {
+		return nil
+	}
+	return last
+}
+
+// hasFailedToClose reports whether the closing of a known ticket has failed for another reason than the ticket's deletion.
+func (t ticket) hasFailedToClose(f Facts, intents []v1alpha1.Intent) bool {
+	closing := t.findFailedClosing(f)
+	if closing == nil || closing.Reason == outcome.ReasonTicketNotFound {
+		return false
+	}
+	return t.findReceipt() != nil && !t.isTakenOver(f, intents)
 }

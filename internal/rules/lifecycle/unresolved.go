@@ -25,7 +25,7 @@ var unresolvedReasons = []string{
 // no delivery, or has met no problem so far.
 func UnresolvedReason(ob *v1alpha1.NotificationOutbox) string {
 	st := &ob.Status
-	if !apiutil.IsResolve(ob) {
+	if !apiutil.IsResolve(ob) && !outbox.IsDeletionResolve(ob) {
 		return ""
 	}
 	if st.Phase == v1alpha1.OutboxSent || st.Phase == v1alpha1.OutboxSuperseded {
@@ -114,15 +114,10 @@ func incidentUnresolvedCondition(st *v1alpha1.WorkItemStatus, f Facts) condition
 	default:
 		remedy = conditions.ResolveDelayed.With(worst.Provider, apiutil.PluginCommand(namespace, "explain "+f.Item.Name))
 	}
-	alternative := conditions.AbandonResolve.With(AbandonCommand(namespace, worst.OutboxName))
+	alternative := conditions.AbandonResolve.With(outbox.AbandonCommand(namespace, worst.OutboxName))
 	message := conditions.IncidentOpen.With(worst.Key) + remedy + alternative
 	if len(unresolved) > 1 {
 		message += conditions.MoreIncidentsOpen.With(strconv.Itoa(len(unresolved) - 1))
 	}
 	return trueCondition(worst.Reason, message)
-}
-
-// AbandonCommand returns the command that abandons a resolve after a user has resolved its incident.
-func AbandonCommand(namespace, outboxName string) string {
-	return apiutil.PluginCommand(namespace, "outbox resolve "+outboxName+" --mark abandoned --reason 'resolved manually'")
 }

@@ -40,6 +40,11 @@ func IsDeletionResolve(ob *v1alpha1.NotificationOutbox) bool {
 	return intent.IsDeletionKey(ob.Spec.IdempotencyKey)
 }
 
+// AbandonCommand returns the command that abandons a resolve after a user has resolved its incident.
+func AbandonCommand(namespace, outboxName string) string {
+	return apiutil.PluginCommand(namespace, "outbox resolve "+outboxName+" --mark abandoned --reason 'resolved manually'")
+}
+
 // IsWaived reports whether a user has abandoned an outbox or marked it as sent.
 func IsWaived(ob *v1alpha1.NotificationOutbox) bool {
 	return ob.Status.Decision != nil && ob.Status.Decision.Action != v1alpha1.DecisionReplay
@@ -141,9 +146,6 @@ func decideAfterDeletion(f Facts) Decision {
 	if apiutil.IsFinished(st) {
 		return decideCollectionWithoutItem(f)
 	}
-	if receipt, _ := findReceiptToResolve(f); receipt == "" && HasTicket(f.Outbox) {
-		return requireUncachedItem(f, Decision{Action: Collect}) // The item was deleted before it had a ticket.
-	}
 	// A provider that is missing or has another type may be restored, so the outbox is kept; checkProvider then blocks it.
 	hasProvider := f.Provider != nil && f.Provider.Spec.Type == f.Outbox.Spec.Payload.Format
 	if hasProvider && !sendsResolved(f.Provider) && st.Decision == nil {
@@ -152,6 +154,9 @@ func decideAfterDeletion(f Facts) Decision {
 	}
 	if IsDormant(f.Outbox) {
 		return requireUncachedItem(f, WaitFor(CauseActivation, activationEnd(f)))
+	}
+	if HasTicket(f.Outbox) && st.Receipt == "" {
+		return decideWithoutTicket(f)
 	}
 	// The other checks do not apply: a deletion resolve has no intent and no previous key, and quiet hours delay no follow-up.
 	return runChecks(f, checkProvider, checkAttribution, checkAmbiguous, checkDeadline, checkBackoff)
@@ -181,7 +186,8 @@ func activationEnd(f Facts) time.Time {
 func recordDormancy(f Facts) v1alpha1.NotificationOutboxStatus {
 	old := f.Outbox.Status.DeepCopy()
 	st := v1alpha1.NotificationOutboxStatus{Conditions: old.Conditions}
-	st.Receipt, st.TicketIdentity = findReceiptToResolve(f)
+	receipt, ticketIdentity := findReceiptToResolve(f)
+	setReceiptToResolve(&st, receipt, ticketIdentity)
 	message := "dormant: resolves " + describeResolved(f) + " if the WorkItem is deleted; no action is needed"
 	if delivered := apiutil.DeliveredCondition(old); delivered.Reason == v1alpha1.ReasonAwaitingDeletion {
 		// Keep the stored message. Otherwise two operator versions with different wordings would overwrite each other.
@@ -196,7 +202,8 @@ func recordActivation(f Facts, firstAttempt time.Time) v1alpha1.NotificationOutb
 	st := *f.Outbox.Status.DeepCopy()
 	st.Phase = v1alpha1.OutboxPending
 	st.NextAttemptTime = apiutil.TimestampRoundedUp(firstAttempt)
-	st.Receipt, st.TicketIdentity = findReceiptToResolve(f)
+	receipt, ticketIdentity := findReceiptToResolve(f)
+	setReceiptToResolve(&st, receipt, ticketIdentity)
 	message := "the WorkItem was deleted; " + describeResolved(f) + " is resolved once any request in flight has ended"
 	setDelivered(&st, metav1.ConditionFalse, v1alpha1.ReasonResolvingAfterDeletion, message, f.Outbox.Generation, f.Now)
 	return st
@@ -218,9 +225,10 @@ func findReceiptToResolve(f Facts) (receipt, ticketIdentity string) {
 	if f.Item == nil {
 		return st.Receipt, st.TicketIdentity
 	}
-	// The newest receipt counts, because a deadline gets another ticket if the first is gone.
+	// The newest receipt counts, because a deadline gets another ticket if the first is gone. It must come from the item's status,
+	// which then gives the first ticket a deletion resolve of its own.
 	for _, trigger := range slices.Backward(intent.FindIncident(f.Item, f.ResolvedIncident).Triggers) {
-		if ob := findOutboxOf(f, trigger); ob != nil && HasTicket(ob) && ob.Status.Receipt != "" {
+		if ob := findOutboxOf(f, trigger); st.Receipt == "" && ob != nil && HasTicket(ob) && ob.Status.Receipt != "" {
 			return ob.Status.Receipt, ob.Status.TicketIdentity // The item may not have copied them yet.
 		}
 		if intent.HasTicketReceipt(trigger) {

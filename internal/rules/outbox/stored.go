@@ -9,6 +9,8 @@ import (
 	"strings"
 	"time"
 
+	"k8s.io/apimachinery/pkg/api/meta"
+
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/message"
@@ -54,7 +56,8 @@ func isContestedClosing(ob *v1alpha1.NotificationOutbox, d Decision) bool {
 func recordContestedWait(f Facts, d Decision) (st v1alpha1.NotificationOutboxStatus, next time.Time) {
 	stored := f.Outbox.Status.DeepCopy()
 	f.Outbox = f.Outbox.DeepCopy()
-	f.Outbox.Status.Conditions = nil // A new lastTransitionTime starts the delay again.
+	// A new lastTransitionTime starts the delay again.
+	meta.RemoveStatusCondition(&f.Outbox.Status.Conditions, v1alpha1.ConditionDelivered)
 	st, next = RecordWait(f, d)
 	end := apiutil.DeliveredCondition(stored).LastTransitionTime.Add(contestDelay)
 	if f.Now.Before(end) {

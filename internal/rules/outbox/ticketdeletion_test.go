@@ -43,6 +43,7 @@ func TestDecideDeletionResolveOfATicket(t *testing.T) {
 	}
 	withOtherTicket := func(f *outbox.Facts) { f.Item.Status.Notifications[0].Receipt = "18@ab" }
 	withoutReceipt := func(f *outbox.Facts) { f.Outbox.Status.Receipt = "" }
+	creating := func(f *outbox.Facts) { f.Outbox.Status = outbox.RecordCreationStart(f.Outbox, f.Now) }
 	ignoring := func(f *outbox.Facts) { f.Provider.Spec.OnEnd = v1alpha1.EndIgnore }
 	renamed := func(f *outbox.Facts) {
 		f.Provider = nil
@@ -71,7 +72,9 @@ func TestDecideDeletionResolveOfATicket(t *testing.T) {
 		"deleted":                     {[]change{deleted, due}, outbox.Attempt},
 		"namesake with a ticket":      {[]change{recreated, withOtherTicket, due}, outbox.Attempt},
 		"backup restored twice":       {[]change{recreated}, outbox.Collect},
-		"deleted without a ticket":    {[]change{deleted, withoutReceipt}, outbox.Collect},
+		"deleted without a ticket":    {[]change{deleted, withoutReceipt, due}, outbox.Collect},
+		"deleted just before one":     {[]change{deleted, withoutReceipt}, outbox.Wait},
+		"deleted during the creation": {[]change{deleted, withoutReceipt, creating, due}, outbox.Finish},
 		"deleted with onEnd: Ignore":  {[]change{deleted, ignoring}, outbox.Collect},
 		"provider missing":            {[]change{renamed}, outbox.Wait},
 		"provider with its successor": {[]change{renamed, withSuccessor}, outbox.Collect},

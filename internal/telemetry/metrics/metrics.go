@@ -77,6 +77,10 @@ var (
 		Name: "workitem_deletion_resolve_create_failures_total",
 		Help: "Total number of failures to create the NotificationOutbox that resolves an incident after its WorkItem is deleted.",
 	})
+	lostDeletionResolves = prometheus.NewCounter(prometheus.CounterOpts{
+		Name: "workitem_deletion_resolves_lost_total",
+		Help: "Total number of NotificationOutboxes that were deleted, as with their namespace, before they closed an incident or ticket.",
+	})
 	answerRequests = prometheus.NewHistogramVec(prometheus.HistogramOpts{
 		Name:    "workitem_answer_request_seconds",
 		Help:    "Duration of requests to the answer page, by outcome: shown, answered, refused or unavailable.",
@@ -108,7 +112,8 @@ var (
 func Register(registry prometheus.Registerer) error {
 	return registerWithInfo(registry,
 		transitions, conflicts, attempts, finished, claims, transitionToSent, dueToCall, dueToAccepted, groupSize, inFlight,
-		breakerOpen, lateResults, deletionResolveFailures, answerRequests, missingPermissions, missingCRDFields, failingWatches,
+		breakerOpen, lateResults, deletionResolveFailures, lostDeletionResolves, answerRequests, missingPermissions, missingCRDFields,
+		failingWatches,
 	)
 }
 
@@ -191,6 +196,9 @@ func RecordLateResult() { lateResults.Inc() }
 
 // RecordDeletionResolveFailure counts a failure to create a deletion resolve.
 func RecordDeletionResolveFailure() { deletionResolveFailures.Inc() }
+
+// RecordLostDeletionResolve counts a deletion resolve that was deleted while it was still needed.
+func RecordLostDeletionResolve() { lostDeletionResolves.Inc() }
 
 // AnswerRequestObserver returns the observer for the duration, in seconds, of answer page requests with the given outcome. The
 // first call creates the series.

@@ -8,12 +8,13 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 )
 
 // addUnresolvedIncident adds an open incident, and the ways to close it, to the finding of its resolve.
 func (e explainer) addUnresolvedIncident(finding Finding, open lifecycle.UnresolvedIncident) Finding {
 	finding.DedupKey = open.Key
-	finding.AbandonCommand = lifecycle.AbandonCommand(e.Item.Namespace, open.OutboxName)
+	finding.AbandonCommand = outbox.AbandonCommand(e.Item.Namespace, open.OutboxName)
 	finding.Why += " The incident with the dedup_key " + open.Key + " may still be open."
 	if finding.State == Deciding {
 		return finding // A user has already decided what to do.

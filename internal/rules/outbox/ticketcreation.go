@@ -1,0 +1,83 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package outbox
+
+import (
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/conditions"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+)
+
+// The outbox that creates a ticket is deleted with its item, possibly during the request. The dispatcher therefore records that
+// request and its result in the ticket's deletion resolve too.
+
+// FindClosingOfCreation returns the name of the deletion resolve for the ticket that an outbox is about to create. It returns "" if
+// the outbox creates none.
+func FindClosingOfCreation(f Facts, thread string) string {
+	if !HasTicket(f.Outbox) || intent.IsFollowUp(f.Outbox.Spec.Transition) || thread != "" || f.Item == nil {
+		return ""
+	}
+	provider := f.Outbox.Spec.ProviderName
+	key := intent.TicketKey(f.Item.UID, FindIntent(f).Deadline, provider)
+	return intent.TicketDeletionIdentity(f.Item.Name, key, provider).Name()
+}
+
+// HasNoTicket reports whether a deletion resolve is for a ticket that no request can have created so far.
+func HasNoTicket(closing *v1alpha1.NotificationOutbox) bool {
+	isUnconfirmed := meta.IsStatusConditionTrue(closing.Status.Conditions, v1alpha1.ConditionTicketUnconfirmed)
+	return HasTicket(closing) && closing.Status.Receipt == "" && !isUnconfirmed
+}
+
+// RecordCreationStart returns the status of a deletion resolve just before a request that creates its ticket.
+func RecordCreationStart(closing *v1alpha1.NotificationOutbox, now time.Time) v1alpha1.NotificationOutboxStatus {
+	st := *closing.Status.DeepCopy()
+	if HasNoTicket(closing) {
+		meta.SetStatusCondition(&st.Conditions, metav1.Condition{
+			Type: v1alpha1.ConditionTicketUnconfirmed, Status: metav1.ConditionTrue, Reason: v1alpha1.ReasonAttemptRunning,
+			Message: conditions.TicketUnconfirmed, ObservedGeneration: closing.Generation, LastTransitionTime: *apiutil.Timestamp(now),
+		})
+	}
+	return st
+}
+
+// RecordCreationResult returns the status of a deletion resolve after that request. isOnlyRequest is false if an earlier one may
+// have created a ticket, which a rejection of this one does not rule out.
+func RecordCreationResult(closing *v1alpha1.NotificationOutbox, res outcome.Result, isOnlyRequest bool) v1alpha1.NotificationOutboxStatus {
+	st := *closing.Status.DeepCopy()
+	if st.Receipt != "" {
+		return st
+	}
+	setReceiptToResolve(&st, res.Receipt, res.TicketIdentity)
+	if res.Class == outcome.Rejected && isOnlyRequest {
+		meta.RemoveStatusCondition(&st.Conditions, v1alpha1.ConditionTicketUnconfirmed)
+	}
+	return st
+}
+
+func setReceiptToResolve(st *v1alpha1.NotificationOutboxStatus, receipt, ticketIdentity string) {
+	st.Receipt = receipt
+	st.TicketIdentity = ticketIdentity
+	if receipt != "" {
+		meta.RemoveStatusCondition(&st.Conditions, v1alpha1.ConditionTicketUnconfirmed)
+	}
+}
+
+// decideWithoutTicket returns the next step for an activated deletion resolve that lacks the receipt of its ticket.
+func decideWithoutTicket(f Facts) Decision {
+	if end := apiutil.TimeOf(f.Outbox.Status.NextAttemptTime); f.Now.Before(end) {
+		return WaitFor(CauseBackoff, end) // A request in flight may still bring the receipt.
+	}
+	if HasNoTicket(f.Outbox) {
+		return requireUncachedItem(f, Decision{Action: Collect})
+	}
+	message := conditions.TicketUnknown.With(AbandonCommand(f.Outbox.Namespace, f.Outbox.Name))
+	return finishAs(v1alpha1.OutboxDeadLettered, outcome.ReasonTicketNotFound).WithMessage(message)
+}

@@ -97,11 +97,13 @@ spec:
     - alert: WorkItemDegraded
       annotations:
         description: Namespace {{ $labels.namespace }} has {{ $value }} WorkItems
-          with the problem {{ $labels.reason }}, so a deadline may go unnoticed.
+          with the problem {{ $labels.reason }}, so a deadline may go unnoticed, or
+          a ticket stays open.
         runbook_url: https://github.com/workitem-operator/workitem-operator/blob/main/docs/runbook.md#workitemdegraded
         summary: WorkItems need attention
       expr: |-
-        max by (namespace, reason) (workitem_items_degraded{reason=~"DeadLettered|TicketNotFound|AssigneeNotReached|ProviderNotFound|QuietHoursInvalid|MovedWhileFinished|MovedWhileSnoozed|DueTimeDropped|DeletionResolveMissing"}) > 0
+        max by (namespace, reason) (workitem_items_degraded{reason=~"DeadLettered|TicketNotFound|AssigneeNotReached|ProviderNotFound|QuietHoursInvalid|MovedWhileFinished|MovedWhileSnoozed|DueTimeDropped|DeletionResolveMissing|IncidentUnresolved"}) > 0
+          unless on (namespace, reason) label_replace(max by (namespace) (workitem_incidents_unresolved), "reason", "IncidentUnresolved", "", "")
           unless on (namespace, reason) workitem_items_untold
           unless on (namespace, reason) workitem_notification_oldest_wait_seconds
       for: 5m

@@ -322,7 +322,7 @@ func TestAlerts(t *testing.T) {
 			change: map[string]string{degradedSeries("IncidentUnresolved"): "1x120"},
 			firing: []string{`WorkItemDegraded", ` + ops + `reason="IncidentUnresolved", severity="warning"`},
 		},
-		"a resolve waits for a suspended provider": {
+		"a suspended resolve degrades its item": {
 			change: map[string]string{degradedSeries("IncidentUnresolved"): "1x120", unresolvedSeries("ProviderSuspended", "a"): "1x120"},
 		},
 		"a dead-lettered reminder is replayed": {change: map[string]string{degradedSeries("DeadLettered"): "1x40 stale"}},

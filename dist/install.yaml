@@ -3834,6 +3834,17 @@ spec:
                       maximum: 2147483647
                       minimum: 1
                       type: integer
+                    previousSnoozedUntil:
+                      description: |-
+                        previousSnoozedUntil is the value of spec.snoozedUntil that undoing a Completed or Snoozed action
+                        restores. It may have passed, because escalations count from the end of a snooze.
+                      maxLength: 64
+                      type: string
+                      x-kubernetes-validations:
+                      - message: previousSnoozedUntil must be a UTC time such as 2026-12-01T09:00:00Z,
+                          with whole seconds and a year from 1970 to 9999
+                        rule: self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z$')
+                          && timestamp(self) >= timestamp('1970-01-01T00:00:00Z')
                     submission:
                       description: |-
                         submission identifies the form that was submitted, so that a page recognizes it if it arrives
@@ -5186,6 +5197,14 @@ spec:
                 maxLength: 64
                 minLength: 1
                 type: string
+              resumedOccurrence:
+                description: |-
+                  resumedOccurrence is the earlier occurrence that the latest one continues, because a user has undone
+                  the action that ended it. Its acknowledgement and its answer links still apply.
+                format: int32
+                maximum: 2147483647
+                minimum: 0
+                type: integer
               transitionTime:
                 description: |-
                   transitionTime is when the operator last recorded a change of phase, occurrence or
@@ -8167,7 +8186,8 @@ spec:
       - workitems
   validations:
   - expression: '!variables.completed || variables.page || (variables.board && object.spec.?completion.?by.orValue('''').startsWith(variables.userPrefix))
-      || object.spec.?completion.?by.orValue(request.userInfo.username) == request.userInfo.username'
+      || object.spec.?completion.?by.orValue(request.userInfo.username) == request.userInfo.username
+      || variables.restoresCompletion'
     message: spec.completion.by must be your own user name
     messageExpression: '"spec.completion.by must be your own user name, " + request.userInfo.username'
   - expression: '!variables.acknowledged || variables.page || (variables.board &&
@@ -8269,12 +8289,24 @@ spec:
       < variables.newDue && variables.newDue < t + duration('25h') && t.getDate(variables.zone)
       == variables.newDue.getDate(variables.zone)))
     name: returnsToCompleted
+  - expression: dyn(object.spec).?completion.orValue({})
+    name: completion
+  - expression: variables.completed && object.spec.state == 'Active' && has(object.spec.rescheduled)
+      && has(variables.completion.time) && variables.newRecords.exists(r, r.type ==
+      'Reopened') && variables.newCompleted.all(t, t < variables.newDue) && [dyn(oldObject.spec).?recentActions.orValue([]),
+      dyn(oldObject).?status.?history.?actions.orValue([])].exists(records, records.exists(r,
+      r.type == 'Completed' && r.?time == variables.completion.?time && r.?by.orValue('')
+      == variables.completion.?by.orValue('') && r.?note.orValue('') == variables.completion.?note.orValue('')
+      && r.?linkUser == variables.completion.?linkUser && has(r.dueTime) && variables.newCompleted
+      == [timestamp(r.dueTime)]))
+    name: restoresCompletion
   - expression: variables.action == 'Reopened' && oldObject.spec.?completion.?by.orValue('').startsWith('link:')
-      && oldObject.spec.state == 'Completed' && object.spec.state == 'Active' && !has(object.spec.completion)
-      && (!variables.rescheduled || variables.returnsToCompleted)
+      && oldObject.spec.state == 'Completed' && object.spec.state == 'Active' && (!has(object.spec.completion)
+      || variables.restoresCompletion) && (!variables.rescheduled || variables.returnsToCompleted)
     name: undoesCompletion
   - expression: variables.action == 'Reopened' && oldObject.spec.?lastAction.?by.orValue('').startsWith('link:')
-      && has(oldObject.spec.snoozedUntil) && !has(object.spec.snoozedUntil)
+      && has(oldObject.spec.snoozedUntil) && (!has(object.spec.snoozedUntil) || timestamp(object.spec.snoozedUntil)
+      < timestamp(oldObject.spec.snoozedUntil))
     name: undoesSnooze
 ---
 apiVersion: admissionregistration.k8s.io/v1

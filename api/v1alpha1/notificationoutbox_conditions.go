@@ -53,6 +53,9 @@ const (
 	// ReasonProviderReplaced means that the provider took the place of one that had been notified, while the item was acknowledged. Only
 	// the WorkItem reports it. It is terminal.
 	ReasonProviderReplaced = "ProviderReplaced"
+	// ReasonAlreadyEscalated means that the provider got the escalation before an action that a user has undone. Only the WorkItem
+	// reports it. It is terminal.
+	ReasonAlreadyEscalated = "AlreadyEscalated"
 	// ReasonGivenUp means that the notification is no longer retried, although an attempt may have been delivered. The WorkItem reports it
 	// after a snooze, after the provider was removed, and after a completion or cancellation that was immediately undone. It is terminal.
 	ReasonGivenUp = "GivenUp"

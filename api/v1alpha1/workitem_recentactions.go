@@ -92,6 +92,15 @@ type RecentAction struct {
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z$') && timestamp(self) >= timestamp('1970-01-01T00:00:00Z')`,message="until must be a UTC time such as 2026-12-01T09:00:00Z, with whole seconds and a year from 1970 to 9999"
 	Until *metav1.Time `json:"until,omitempty"`
 
+	// previousSnoozedUntil is the value of spec.snoozedUntil that undoing a Completed or Snoozed action
+	// restores. It may have passed, because escalations count from the end of a snooze.
+	// +optional
+	// +kubebuilder:validation:Type=string
+	// +kubebuilder:validation:Schemaless
+	// +kubebuilder:validation:MaxLength=64
+	// +kubebuilder:validation:XValidation:rule=`self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z$') && timestamp(self) >= timestamp('1970-01-01T00:00:00Z')`,message="previousSnoozedUntil must be a UTC time such as 2026-12-01T09:00:00Z, with whole seconds and a year from 1970 to 9999"
+	PreviousSnoozedUntil *metav1.Time `json:"previousSnoozedUntil,omitempty"`
+
 	// assignee is the assignee after an Assigned action. It is omitted if the assignee was removed.
 	// +optional
 	// +kubebuilder:validation:MinLength=1

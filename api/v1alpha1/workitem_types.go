@@ -791,6 +791,13 @@ type WorkItemStatus struct {
 	// +kubebuilder:validation:Maximum=2147483647
 	Occurrence int32 `json:"occurrence,omitempty"`
 
+	// resumedOccurrence is the earlier occurrence that the latest one continues, because a user has undone
+	// the action that ended it. Its acknowledgement and its answer links still apply.
+	// +optional
+	// +kubebuilder:validation:Minimum=0
+	// +kubebuilder:validation:Maximum=2147483647
+	ResumedOccurrence int32 `json:"resumedOccurrence,omitempty"`
+
 	// escalationLevel is the number of escalation steps that have fired in the latest occurrence.
 	// +optional
 	// +kubebuilder:validation:Minimum=0

@@ -286,20 +286,34 @@ spec:
       ((has(object.spec.dueDate) || object.spec.?allDay.orValue(false)) && !has(object.spec.rescheduled) &&
       t < variables.newDue && variables.newDue < t + duration('25h') &&
       t.getDate(variables.zone) == variables.newDue.getDate(variables.zone)))
+  - name: completion
+    expression: dyn(object.spec).?completion.orValue({})
+  # An undo brings back the completion of the renewal before, which may be another user's. It must be on record, and must not
+  # complete the current due time.
+  - name: restoresCompletion
+    expression: >-
+      variables.completed && object.spec.state == 'Active' && has(object.spec.rescheduled) && has(variables.completion.time) &&
+      variables.newRecords.exists(r, r.type == 'Reopened') && variables.newCompleted.all(t, t < variables.newDue) &&
+      [dyn(oldObject.spec).?recentActions.orValue([]), dyn(oldObject).?status.?history.?actions.orValue([])].exists(records,
+      records.exists(r, r.type == 'Completed' && r.?time == variables.completion.?time &&
+      r.?by.orValue('') == variables.completion.?by.orValue('') && r.?note.orValue('') == variables.completion.?note.orValue('') &&
+      r.?linkUser == variables.completion.?linkUser && has(r.dueTime) && variables.newCompleted == [timestamp(r.dueTime)]))
   - name: undoesCompletion
     expression: >-
       variables.action == 'Reopened' && oldObject.spec.?completion.?by.orValue('').startsWith('link:') &&
-      oldObject.spec.state == 'Completed' && object.spec.state == 'Active' && !has(object.spec.completion) &&
-      (!variables.rescheduled || variables.returnsToCompleted)
+      oldObject.spec.state == 'Completed' && object.spec.state == 'Active' &&
+      (!has(object.spec.completion) || variables.restoresCompletion) && (!variables.rescheduled || variables.returnsToCompleted)
   - name: undoesSnooze
     expression: >-
       variables.action == 'Reopened' && oldObject.spec.?lastAction.?by.orValue('').startsWith('link:') &&
-      has(oldObject.spec.snoozedUntil) && !has(object.spec.snoozedUntil)
+      has(oldObject.spec.snoozedUntil) && (!has(object.spec.snoozedUntil) ||
+      timestamp(object.spec.snoozedUntil) < timestamp(oldObject.spec.snoozedUntil))
   validations:
   - expression: >-
       !variables.completed || variables.page ||
       (variables.board && object.spec.?completion.?by.orValue('').startsWith(variables.userPrefix)) ||
-      object.spec.?completion.?by.orValue(request.userInfo.username) == request.userInfo.username
+      object.spec.?completion.?by.orValue(request.userInfo.username) == request.userInfo.username ||
+      variables.restoresCompletion
     message: spec.completion.by must be your own user name
     messageExpression: >-
       "spec.completion.by must be your own user name, " + request.userInfo.username

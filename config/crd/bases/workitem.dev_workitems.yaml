@@ -740,6 +740,17 @@ spec:
                       maximum: 2147483647
                       minimum: 1
                       type: integer
+                    previousSnoozedUntil:
+                      description: |-
+                        previousSnoozedUntil is the value of spec.snoozedUntil that undoing a Completed or Snoozed action
+                        restores. It may have passed, because escalations count from the end of a snooze.
+                      maxLength: 64
+                      type: string
+                      x-kubernetes-validations:
+                      - message: previousSnoozedUntil must be a UTC time such as 2026-12-01T09:00:00Z,
+                          with whole seconds and a year from 1970 to 9999
+                        rule: self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z$')
+                          && timestamp(self) >= timestamp('1970-01-01T00:00:00Z')
                     submission:
                       description: |-
                         submission identifies the form that was submitted, so that a page recognizes it if it arrives
@@ -2092,6 +2103,14 @@ spec:
                 maxLength: 64
                 minLength: 1
                 type: string
+              resumedOccurrence:
+                description: |-
+                  resumedOccurrence is the earlier occurrence that the latest one continues, because a user has undone
+                  the action that ended it. Its acknowledgement and its answer links still apply.
+                format: int32
+                maximum: 2147483647
+                minimum: 0
+                type: integer
               transitionTime:
                 description: |-
                   transitionTime is when the operator last recorded a change of phase, occurrence or

@@ -50,11 +50,15 @@ func (c *change) record() {
 	switch record.Type {
 	case v1alpha1.ActionAcknowledged:
 		record.Until = c.item.Spec.Acknowledgement.Until
-	case v1alpha1.ActionSnoozed, v1alpha1.ActionReopened:
+	case v1alpha1.ActionSnoozed:
+		record.Until = c.item.SnoozeEnd()
+		record.PreviousSnoozedUntil = findExpiredSnooze(c.before, c.Time)
+	case v1alpha1.ActionReopened:
 		record.Until = c.item.SnoozeEnd() // One action can reopen an item and snooze it.
 	case v1alpha1.ActionAssigned:
 		record.Assignee = c.item.Spec.Assignee
 	case v1alpha1.ActionCompleted:
+		record.PreviousSnoozedUntil = findSnoozeOf(c.before, record.DueTime)
 		completion := deadline.LastCompletion(c.item)
 		record.Time = completion.Time // A corrected note does not make the work late.
 		if !completion.DueTime.Equal(record.DueTime) {

@@ -4,6 +4,7 @@
 package action
 
 import (
+	"slices"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -31,13 +32,32 @@ func FindUndoable(item *v1alpha1.WorkItem, now time.Time) history.Undone {
 		return history.UndoneSnooze
 	case lifecycle.Evaluate(item, nil, now).IsAcknowledged:
 		return history.UndoneAcknowledgement
-	case d.Origin == deadline.Renewed && d.Due.After(now):
-		if deadline.IsCompletedAfterMove(item) {
-			return history.UndoneCompletion
-		}
+	}
+	return FindUndoableRenewal(item, now)
+}
+
+// FindUndoableRenewal is FindUndoable for an active item, but disregards its snooze and its acknowledgement.
+func FindUndoableRenewal(item *v1alpha1.WorkItem, now time.Time) history.Undone {
+	d := deadline.Of(item)
+	if d.Origin == deadline.FromManifest || !d.Due.After(now) {
+		return history.UndoneUnknown
+	}
+	if deadline.IsCompletedAfterMove(item) {
+		return history.UndoneCompletion
+	}
+	if d.Origin == deadline.Renewed || wasRenewedBeforeMove(item, now) {
 		return history.UndoneRenewal
 	}
 	return history.UndoneUnknown
+}
+
+// wasRenewedBeforeMove reports whether the due time that a user has rescheduled came from a renewal, and not from a manifest.
+func wasRenewedBeforeMove(item *v1alpha1.WorkItem, now time.Time) bool {
+	if deadline.RelationOf(item) != deadline.NextFromUser {
+		return false
+	}
+	recorded := deadline.Replay(history.Of(item, now))
+	return recorded.RenewedDue != nil && recorded.Completion.DueTime.Equal(deadline.Of(item).Previous.DueTime)
 }
 
 // Undo undoes exactly the one thing that a page's button names.
@@ -53,7 +73,7 @@ func (a Undo) apply(c *change) Refusal {
 		return NotPermitted
 	}
 	if isLink(c.Actor) && a.What == history.UndoneRenewal && c.before.Spec.State != v1alpha1.StateCompleted {
-		return NotPermitted // A manifest has set the state since, and the admission policy would deny the write.
+		return NotPermitted // A manifest or a move has set the state since, and the admission policy would deny the write.
 	}
 	if isLink(c.Actor) && keepsMove(c.before, a.What) {
 		return NotPermitted // The admission policy lets a link return only to the completed due time.
@@ -84,7 +104,7 @@ func findAuthor(item *v1alpha1.WorkItem, what history.Undone) string {
 	return ""
 }
 
-// Reopen undoes whatever FindUndoable returns, and removes any acknowledgement, so that the item notifies again.
+// Reopen undoes whatever FindUndoable returns.
 type Reopen struct {
 	// SnoozeUntil, if set, also snoozes the item, unless that would have no effect.
 	SnoozeUntil *metav1.Time
@@ -108,7 +128,9 @@ func (a Reopen) apply(c *change) Refusal {
 		deadline.Reschedule(c.item, c.result.OldDue, c.Time)
 	}
 	undo(c, what)
-	c.item.Spec.Acknowledgement = nil
+	if what == history.UndoneUnknown {
+		c.item.Spec.Acknowledgement = nil // It has ended, or is for another due time.
+	}
 	if a.SnoozeUntil != nil {
 		Snooze{Until: a.SnoozeUntil, SetsMissingDueTime: true}.snooze(c) // A refused snooze does not prevent the rest.
 	}
@@ -127,16 +149,74 @@ func undo(c *change, what history.Undone) {
 		deadline.Reschedule(c.item, c.result.OldDue, c.Time)
 	}
 	switch what {
-	case history.UndoneCompletion, history.UndoneCancellation:
+	case history.UndoneCancellation:
 		deadline.Reopen(c.item, c.Time)
+		restoreSnooze(c)
+	case history.UndoneCompletion:
+		deadline.Reopen(c.item, c.Time)
+		restoreRenewal(c)
+		restoreSnooze(c)
 	case history.UndoneRenewal:
 		deadline.UndoRenewal(c.item, c.Time)
+		restoreRenewal(c)
+		restoreSnooze(c)
 	case history.UndoneSnooze:
-		replaceSnooze(c, nil)
+		replaceSnooze(c, findExpiredSnooze(c.before, c.Time))
 	case history.UndoneAcknowledgement:
 		release(c)
 	case history.UndoneUnknown: // An expired snooze stays, because escalations count from its end.
 	}
+}
+
+// restoreRenewal brings back the renewal whose record the undone completion has replaced.
+func restoreRenewal(c *change) {
+	undone := deadline.LastCompletion(c.before)
+	recorded := deadline.Replay(history.Of(c.before, c.Time))
+	if undone == nil || recorded.Completion == nil || !recorded.Completion.DueTime.Equal(undone.DueTime) {
+		return
+	}
+	recorded.Undo()
+	deadline.RestoreRenewal(c.item, recorded)
+}
+
+func restoreSnooze(c *change) {
+	if until := findSnoozeOf(c.before, c.item.CurrentDueTime()); until != nil {
+		deadline.SetSnooze(c.item, until)
+	}
+}
+
+// findSnoozeOf returns the end of the snooze that a due time has, or had until it was completed. It returns nil if there is none.
+func findSnoozeOf(item *v1alpha1.WorkItem, due *metav1.Time) *metav1.Time {
+	d := deadline.Of(item)
+	isCurrent := due.Equal(d.Due)
+	if isCurrent && (d.SnoozeEnd != nil || !d.IsCompleted()) {
+		return d.SnoozeEnd
+	}
+	completion := deadline.LastCompletion(item)
+	if completion == nil {
+		return nil
+	}
+	for _, record := range slices.Backward(item.Spec.RecentActions) {
+		if record.Type == v1alpha1.ActionCompleted && record.DueTime.Equal(due) && record.Time.Equal(completion.Time) {
+			return record.PreviousSnoozedUntil
+		}
+	}
+	return nil
+}
+
+// findExpiredSnooze returns the end of the last snooze that has run its course, or nil. Escalations count from it again if a later
+// snooze is undone.
+func findExpiredSnooze(item *v1alpha1.WorkItem, now time.Time) *metav1.Time {
+	d := deadline.Of(item)
+	if !d.IsSnoozedAt(now) {
+		return d.SnoozeEnd
+	}
+	for _, record := range slices.Backward(item.Spec.RecentActions) {
+		if record.Type == v1alpha1.ActionSnoozed && record.DueTime.Equal(d.Due) && record.Until.Equal(d.SnoozeEnd) {
+			return record.PreviousSnoozedUntil
+		}
+	}
+	return nil
 }
 
 // release ends the acknowledgement, in the way that the actor's admission policy permits. The answer page may not remove an

@@ -81,7 +81,7 @@ func kindOf(item *v1alpha1.WorkItem, d Deadline, observed v1alpha1.ObservedSpec,
 	if st.Phase == v1alpha1.PhaseOverdue && !overdueSince.Before(d.AlertTime) {
 		return Move // The new due time had passed too when the item became overdue, so its notifications are still needed.
 	}
-	if d.Previous != nil && !slices.Contains(observed.Recorded, CompletionDigest(item)) {
+	if d.Previous != nil && !slices.Contains(observed.Recorded, CompletionDigest(item)) && !HasRestoredCompletion(item) {
 		return Renewal
 	}
 	if isRollover(item, d, observed, now) {

@@ -17,24 +17,55 @@ type Recorded struct {
 	Completion *v1alpha1.ActionRecord
 	// Relation is how the item got a later due time than the one that Completion names, or First if it has had none.
 	Relation Relation
+	// RenewedDue is the due time to which a user renewed the item after Completion, or nil.
+	RenewedDue *metav1.Time
 
+	// replaced has the renewals that later completions have replaced in the spec, oldest first.
+	replaced []renewal
 	// move is the latest rescheduling, or empty.
 	move v1alpha1.ActionRecord
 	// renewed has the completed due times that the item has left behind.
 	renewed []*metav1.Time
 }
 
+type renewal struct {
+	completion *v1alpha1.ActionRecord
+	due        *metav1.Time
+}
+
+// Replay returns what all actions of a history show.
+func Replay(h *v1alpha1.History) *Recorded {
+	recorded := &Recorded{}
+	for i := range h.Actions {
+		recorded.Add(&h.Actions[i])
+	}
+	return recorded
+}
+
+// Undo removes the latest completion. The renewal that it has replaced, if any, is then the latest again.
+func (r *Recorded) Undo() {
+	r.Completion = nil
+	r.RenewedDue = nil
+	if len(r.replaced) == 0 {
+		return
+	}
+	last := len(r.replaced) - 1
+	r.Completion = r.replaced[last].completion
+	r.RenewedDue = r.replaced[last].due
+	r.Relation = NextFromUser
+	r.replaced = r.replaced[:last]
+}
+
 // Add applies the next action of the history.
 func (r *Recorded) Add(action *v1alpha1.ActionRecord) {
 	switch action.Type {
 	case v1alpha1.ActionCompleted:
-		r.Completion = action
-		r.Relation = r.relationAt(action)
+		r.addCompletion(action)
 	case v1alpha1.ActionRescheduled:
 		r.addMove(action)
 	case v1alpha1.ActionReopened:
 		if r.IsCompleted(action.DueTime) {
-			r.Completion = nil
+			r.Undo()
 		}
 	case v1alpha1.ActionAcknowledged, v1alpha1.ActionSnoozed, v1alpha1.ActionCancelled, v1alpha1.ActionAssigned, v1alpha1.ActionEdited:
 	}
@@ -61,6 +92,15 @@ func (r *Recorded) IsRepeatedBy(item *v1alpha1.WorkItem, completion *v1alpha1.Ac
 	return r.Relation == Corrected && isNear(item, first.RecordedTime, completion.RecordedTime, MaxPostponement)
 }
 
+func (r *Recorded) addCompletion(completion *v1alpha1.ActionRecord) {
+	if r.RenewedDue != nil && !r.Completion.DueTime.Equal(completion.DueTime) {
+		r.replaced = append(r.replaced, renewal{r.Completion, r.RenewedDue})
+		r.RenewedDue = nil
+	}
+	r.Completion = completion
+	r.Relation = r.relationAt(completion)
+}
+
 func (r *Recorded) relationAt(completion *v1alpha1.ActionRecord) Relation {
 	if slices.ContainsFunc(r.renewed, completion.DueTime.Equal) {
 		return NextFromUser // A user has completed it again, for example from an old message.
@@ -84,12 +124,18 @@ func (r *Recorded) addMove(move *v1alpha1.ActionRecord) {
 		if r.Relation == Corrected && move.Time != nil {
 			return // A user has rescheduled the same work once more.
 		}
+		addsNextDate := move.Time != nil && move.DueTime.Equal(r.Completion.DueTime)
+		if r.RenewedDue == nil && (addsNextDate || IsRenewal(r.Completion, move)) {
+			r.RenewedDue = move.NewDueTime
+		}
 		r.Relation = NextFromUser // The records do not distinguish a renewal from a manifest's next date.
 		r.renewed = append(r.renewed, r.Completion.DueTime)
 		return
 	}
 	if move.Time != nil {
 		r.Completion = nil // A user's move leaves the item active, even at a due time that was completed.
+		r.RenewedDue = nil
+		r.replaced = nil
 	}
 }
 

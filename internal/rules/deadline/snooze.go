@@ -4,6 +4,7 @@
 package deadline
 
 import (
+	"slices"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -18,6 +19,23 @@ func SnoozeAction(item *v1alpha1.WorkItem) *v1alpha1.LastAction {
 	last := item.Spec.LastAction
 	if last == nil || last.Until == nil || !last.Until.Equal(item.SnoozeEnd()) {
 		return nil
+	}
+	return last
+}
+
+// OriginalSnoozeAction is SnoozeAction, but has the user and the note of the snooze itself if an undo has restored it.
+func OriginalSnoozeAction(item *v1alpha1.WorkItem) *v1alpha1.LastAction {
+	last := SnoozeAction(item)
+	if last == nil || last.Type != v1alpha1.ActionReopened {
+		return last
+	}
+	for _, record := range slices.Backward(item.Spec.RecentActions) {
+		if record.Type == v1alpha1.ActionSnoozed && record.Until.Equal(last.Until) {
+			return &v1alpha1.LastAction{
+				Type: record.Type, By: record.By, LinkUser: record.LinkUser, Note: record.Note,
+				Time: record.Time, DueTime: record.DueTime, Until: record.Until,
+			}
+		}
 	}
 	return last
 }

@@ -193,6 +193,9 @@ func listDeclarations(item *v1alpha1.WorkItem, knownDue *metav1.Time) []declarat
 	if completion := deadline.LastCompletion(item); completion != nil {
 		// A completion of an earlier due time counts in any state: the user did complete the item for that date.
 		isApplied := spec.State == v1alpha1.StateCompleted || deadline.Of(item).Previous != nil
+		if deadline.HasRestoredCompletion(item) {
+			isApplied = false // The history already has it.
+		}
 		record := v1alpha1.ActionRecord{
 			Type: v1alpha1.ActionCompleted, By: completion.By, LinkUser: completion.LinkUser, Note: completion.Note,
 			Time: completion.Time, DueTime: cmp.Or(completion.DueTime, due),

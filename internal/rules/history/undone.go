@@ -102,7 +102,7 @@ func (s *undoable) applyReopened(action *v1alpha1.ActionRecord) {
 		s.acknowledgement = nil // In the other cases it may remain: a page ends a snooze without releasing it.
 	}
 	if undone == UndoneCompletion {
-		s.Completion = nil
+		s.Undo()
 	}
 	s.isCancelled = false
 	s.snoozeEnd = action.Until

@@ -298,7 +298,7 @@ func hasPermanentReason(st *v1alpha1.WorkItemStatus, in *v1alpha1.Intent) bool {
 	return false
 }
 
-// checkResumed suppresses the overdue notification of an acknowledged item that its source has withdrawn and then resumed
+// checkResumed suppresses the overdue notification of an acknowledged item that its source or an undo has resumed
 // (see IsSameOverduePeriod). Resuming starts a new occurrence, but the recipients already know that the item is overdue.
 // For them the notification would be a repeat, and an acknowledgement stops repeats.
 func checkResumed(f Facts, in *v1alpha1.Intent) string {

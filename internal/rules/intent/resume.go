@@ -25,8 +25,11 @@ func FormatResumedOccurrences(item *v1alpha1.WorkItem, first, last int32) string
 //
 // A WorkItemSource creates an item from a date in another object. If the date disappears, the source withdraws (cancels)
 // the item. If the date returns, the source resumes the item, which starts a new occurrence. For an acknowledged item, the
-// source records the first and last of these occurrences in an annotation.
+// source records the first and last of these occurrences in an annotation. An undo resumes an occurrence too, which the status records.
 func IsSameOverduePeriod(item *v1alpha1.WorkItem, earlier, later int32) bool {
+	if st := &item.Status; st.ResumedOccurrence > 0 && earlier < later && later == st.Occurrence {
+		later = max(earlier, st.ResumedOccurrence)
+	}
 	if earlier >= later {
 		return earlier == later
 	}

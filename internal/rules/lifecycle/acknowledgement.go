@@ -62,6 +62,9 @@ func isForOccurrence(d *Decision, item *v1alpha1.WorkItem, ack *v1alpha1.Acknowl
 	}
 	// For an open item, PeriodOf returns the upcoming occurrence, which is d.Occurrence+1.
 	occurrence := PeriodOf(d.Phase, d.Occurrence).Occurrence
+	if d.Phase == v1alpha1.PhaseOverdue && d.ResumedOccurrence > 0 && ack.Occurrence < occurrence {
+		occurrence = max(ack.Occurrence, d.ResumedOccurrence) // All occurrences since the resumed one count as one.
+	}
 	// The numbers must be equal, unless a WorkItemSource has withdrawn and resumed the item, which starts a new occurrence.
 	if !intent.IsSameOverduePeriod(item, ack.Occurrence, occurrence) {
 		return false

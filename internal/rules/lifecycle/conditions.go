@@ -218,6 +218,7 @@ func CountsAsNotified(st *v1alpha1.WorkItemStatus, item *v1alpha1.WorkItem, in *
 	// Outdated means that a later notification replaced this one. Lapsed means that it stopped applying, for example because
 	// a user acknowledged the item.
 	isUnnecessary := in.Reason == v1alpha1.ReasonNoLongerNotified ||
+		in.Reason == v1alpha1.ReasonAlreadyEscalated ||
 		in.Reason == v1alpha1.ReasonOutdated ||
 		in.Reason == v1alpha1.ReasonLapsed
 	return !isUnnecessary

@@ -117,7 +117,7 @@ func CountSurplusEscalations(intents []v1alpha1.Intent, occurrence int32, steps 
 		}
 		// A held escalation counts like a sent one, because it is usually held after an attempt that may have arrived.
 		isSentOrHeld := in.Phase == v1alpha1.NotificationSent || in.Phase == v1alpha1.NotificationHeld
-		isReplaced := in.Reason == v1alpha1.ReasonOutdated
+		isReplaced := in.Reason == v1alpha1.ReasonOutdated || in.Reason == v1alpha1.ReasonAlreadyEscalated
 		// A pending intent with a reason is suppressed.
 		isQueued := intent.IsPending(in.Phase) && in.Reason == ""
 		if isSentOrHeld || isReplaced || isQueued { // A dead-lettered escalation, for example, does not count.

@@ -37,6 +37,8 @@ type Decision struct {
 	Phase v1alpha1.WorkItemPhase
 	// Occurrence and Level are the desired status.occurrence and status.escalationLevel.
 	Occurrence, Level int32
+	// ResumedOccurrence is the desired status.resumedOccurrence.
+	ResumedOccurrence int32
 	// Deadline and PreviousDueTime are the desired status.deadline and status.previousDueTime.
 	Deadline        int32
 	PreviousDueTime *metav1.Time
@@ -65,6 +67,8 @@ type Decision struct {
 	Added []Firing
 	// Replacements lists the providers that take the place of notified ones during an acknowledgement, and are not notified now.
 	Replacements []v1alpha1.NotifyTarget
+	// KeptEscalations has a superseded intent for each escalation that a resumed occurrence does not send again.
+	KeptEscalations []v1alpha1.Intent
 	// HasChanged is true if the phase, occurrence or level differs from the committed status.
 	HasChanged bool
 	// NextCheck is when to evaluate the item again, or zero if time alone changes nothing.
@@ -117,11 +121,12 @@ func Evaluate(item *v1alpha1.WorkItem, providers Providers, now time.Time) Decis
 		MovedActions:               st.MovedActions,
 		ReopenTime:                 st.ReopenTime,
 		Occurrence:                 st.Occurrence,
+		ResumedOccurrence:          st.ResumedOccurrence,
 		Level:                      st.EscalationLevel,
 		OverdueTime:                st.OverdueTime,
 		NotifyOccurrence:           st.NotifyOccurrence,
 		RepeatTime:                 st.RepeatTime,
-		EndedAcknowledgementDigest: findEndedAcknowledgement(item),
+		EndedAcknowledgementDigest: findEndedAcknowledgement(item, now),
 		Edit:                       deadline.Classify(item, now),
 	}
 	applyDeadlineNumber(&d, st, current)
@@ -157,6 +162,9 @@ func becomeOverdue(d *Decision, item *v1alpha1.WorkItem, providers Providers, no
 	hasOngoingOccurrence := item.Status.Phase == v1alpha1.PhaseOverdue && item.Status.Occurrence >= 1
 	if !hasOngoingOccurrence || isOverdueAgain(item) {
 		startOccurrence(d, item)
+		if isResumedByUndo(item) {
+			resumeOccurrence(d, item, providers)
+		}
 	} else if d.followsSpecEdits() {
 		applyAddedTargets(d, item)
 	}
@@ -167,7 +175,7 @@ func becomeOverdue(d *Decision, item *v1alpha1.WorkItem, providers Providers, no
 
 	applyAcknowledgement(d, item, now) // An acknowledgement pauses escalations and repeats, so it is applied first.
 	applyReplacements(d, item)
-	applyEscalations(d, item, now)
+	applyEscalations(d, withKeptEscalations(item, d), now)
 	if !d.IsAcknowledged {
 		applyRepeats(d, item, providers, now)
 		retriggerResolved(d, item, providers)
@@ -181,6 +189,7 @@ func startOccurrence(d *Decision, item *v1alpha1.WorkItem) {
 	if d.Occurrence < math.MaxInt32 { // The counter must not overflow.
 		d.Occurrence++
 	}
+	d.ResumedOccurrence = 0
 	d.Level = 0
 	d.OverdueTime = nil
 	d.RepeatTime = nil

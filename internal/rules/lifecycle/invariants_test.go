@@ -182,7 +182,7 @@ func (w *world) commit(t fataler, st v1alpha1.WorkItemStatus, d lifecycle.Decisi
 		}
 		w.recorded[name] = true
 	}
-	want := len(d.Replacements)
+	want := len(d.Replacements) + len(d.KeptEscalations)
 	for _, fired := range slices.Concat(d.Fired, d.Added) {
 		want += len(fired.Notify)
 	}

@@ -5,6 +5,7 @@ package lifecycle
 
 import (
 	"slices"
+	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
@@ -21,7 +22,7 @@ func isReassigned(item *v1alpha1.WorkItem) bool {
 // If the controller missed several edits, it cannot know whether the acknowledgement came before or after the reassignment.
 // The acknowledgement then counts as ended, because an unnecessary notification does less harm than a new assignee who is
 // never notified.
-func findEndedAcknowledgement(item *v1alpha1.WorkItem) string {
+func findEndedAcknowledgement(item *v1alpha1.WorkItem, now time.Time) string {
 	ack := item.Spec.Acknowledgement
 	if ack == nil {
 		return ""
@@ -38,10 +39,21 @@ func findEndedAcknowledgement(item *v1alpha1.WorkItem) string {
 	}
 	// The generation of a restored item starts again at 1, so it does not show the number of edits.
 	isSingleEdit := item.Generation == item.Status.ObservedGeneration+1 && !intent.IsRestored(item)
-	if isSingleEdit && !intent.IsAcknowledged(item) {
+	if isSingleEdit && !intent.IsAcknowledged(item) && !mayReturnWithUndo(item, ack, now) {
 		return "" // The status shows no acknowledgement yet, so the one edit both reassigned and acknowledged the item.
 	}
 	return hash
+}
+
+// mayReturnWithUndo reports whether an acknowledgement from an earlier edit may only be without effect because of a renewal, a
+// completion or a snooze. Undoing that must not silence the item for its new assignee.
+func mayReturnWithUndo(item *v1alpha1.WorkItem, ack *v1alpha1.Acknowledgement, now time.Time) bool {
+	st := &item.Status
+	if st.Phase == v1alpha1.PhaseOverdue || st.History == nil {
+		return false
+	}
+	hasExpired := ack.Until != nil && !now.Before(ack.Until.Time)
+	return !hasExpired && slices.Contains(st.History.Observed.Recorded, v1alpha1.DigestOf(ack))
 }
 
 // findReassignedTargets returns the providers that may have to notify the new assignee of an overdue item. The providers in

@@ -190,6 +190,7 @@ func buildStatus(f Facts, d Decision, syncOutboxes bool) v1alpha1.WorkItemStatus
 	st.Deadline = d.Deadline
 	st.PreviousDueTime = d.PreviousDueTime
 	st.Occurrence = d.Occurrence
+	st.ResumedOccurrence = d.ResumedOccurrence
 	st.EscalationLevel = d.Level
 	st.OverdueTime = d.OverdueTime
 	st.NotifyOccurrence = d.NotifyOccurrence
@@ -252,6 +253,7 @@ func buildIntents(f Facts, d Decision, syncOutboxes bool) []v1alpha1.Intent {
 	settleLateCleared(d, intents)
 
 	firstNew := len(intents)
+	intents = appendKeptEscalations(&d, intents)
 	intents = appendFired(f, d, intents)
 	intents = appendReplacements(f, d, intents)
 	// Only a new repeat can join an incident. A committed repeat may have an outbox already, so its key must not change.

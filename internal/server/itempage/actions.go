@@ -36,11 +36,12 @@ func (p *Pages) buildActions(item *v1alpha1.WorkItem, who actor, now time.Time) 
 func (p *Pages) listForms(item *v1alpha1.WorkItem, who actor, now time.Time) []ui.Form {
 	d := deadline.Of(item)
 	if !d.IsActive() {
-		return []ui.Form{{Title: "Reopen", Effect: "If the deadline is overdue, it notifies and escalates again", Answer: actionUndo}}
+		return []ui.Form{{Title: "Reopen", Effect: "Restores the deadline, with any snooze or acknowledgement", Answer: actionUndo}}
 	}
 
 	forms := listCompletionForms(item, now)
-	if findScope(item, who, now) == scopeAll { // No other scope permits acknowledging or snoozing.
+	actorScope := findScope(item, who, now)
+	if actorScope.canSubmit(actionAcknowledge) {
 		state := observeState(item, now)
 		acknowledge := p.buildAcknowledgeForm(item, state, now)
 		if state.phase == v1alpha1.PhaseOverdue && !state.isAcknowledged {
@@ -48,9 +49,9 @@ func (p *Pages) listForms(item *v1alpha1.WorkItem, who actor, now time.Time) []u
 		} else {
 			forms = append(forms, acknowledge)
 		}
-		if d.Due != nil {
-			forms = append(forms, buildSnoozeForm(item, who, now))
-		}
+	}
+	if actorScope.canSubmit(actionSnooze) && d.Due != nil {
+		forms = append(forms, buildSnoozeForm(item, who, now))
 	}
 	forms = append(forms, listUndoForms(item, who, now)...)
 	if canChangeDueDate(item) {
@@ -139,11 +140,15 @@ func buildSnoozeForm(item *v1alpha1.WorkItem, who actor, now time.Time) ui.Form 
 
 func listUndoForms(item *v1alpha1.WorkItem, who actor, now time.Time) []ui.Form {
 	var forms []ui.Form
+	var renewalHint string
+	if who.isUser() && action.FindUndoableRenewal(item, now) == history.UndoneRenewal {
+		renewalHint = ". The renewal can be undone after that"
+	}
 	if findScope(item, who, now).canSubmit(actionRelease) && canRelease(item, who, now) {
-		forms = append(forms, ui.Form{Title: "Release", Effect: "Ends the acknowledgement now", Answer: actionRelease})
+		forms = append(forms, ui.Form{Title: "Release", Effect: "Ends the acknowledgement now" + renewalHint, Answer: actionRelease})
 	}
 	if canUndoSnooze(item, who, now) {
-		return append(forms, ui.Form{Title: "Undo snooze", Effect: "Notifications resume now", Answer: actionUndo})
+		return append(forms, ui.Form{Title: "Undo snooze", Effect: "Ends the snooze now" + renewalHint, Answer: actionUndo})
 	}
 	if !who.isUser() {
 		return forms
@@ -153,7 +158,7 @@ func listUndoForms(item *v1alpha1.WorkItem, who actor, now time.Time) []ui.Form 
 		return append(forms, ui.Form{Title: "Undo completion", Effect: "Keeps the current due date", Answer: actionUndo})
 	}
 	if undoable == history.UndoneRenewal {
-		return append(forms, ui.Form{Title: "Undo renewal", Effect: "Returns to the previous due date", Answer: actionUndo})
+		return append(forms, ui.Form{Title: "Undo renewal", Effect: "Returns to the previous due date, as it was", Answer: actionUndo})
 	}
 	return forms
 }

@@ -39,10 +39,8 @@ func (a submission) describeSuccess(item *v1alpha1.WorkItem, undone history.Undo
 	case a.kind == actionComplete:
 		return ui.DueSentence(calendar, "Marked as done. Renewed, and next due on", due.Time, ".")
 
-	case a.kind == actionUndo && due == nil:
-		return ui.Sentence{Before: describeUndone(undone)}
 	case a.kind == actionUndo:
-		return ui.DueSentence(calendar, describeUndone(undone)+" Notifications resume for the due date", due.Time, ".")
+		return a.describeUndo(item, undone)
 
 	case a.isSnooze():
 		return a.describeSnooze(item)
@@ -119,7 +117,22 @@ func hasUnsentReminder(item *v1alpha1.WorkItem) bool {
 	})
 }
 
-// describeUndone confirms an undo. What was undone is unknown if the form was resubmitted.
+// describeUndo confirms an undo, and tells the user whether notifications resume.
+func (a submission) describeUndo(item *v1alpha1.WorkItem, undone history.Undone) ui.Sentence {
+	d := deadline.Of(item)
+	text := describeUndone(undone)
+	switch {
+	case d.Due == nil:
+		return ui.Sentence{Before: text}
+	case d.IsSnoozedAt(a.receivedAt):
+		return ui.Sentence{Before: text + " It is snoozed until", At: d.SnoozeEnd.Time, After: ", as before."}
+	case observeState(item, a.receivedAt).isAcknowledged:
+		return ui.Sentence{Before: text + " The deadline is acknowledged, so notifications stay paused."}
+	}
+	return ui.DueSentence(deadline.CalendarOf(item), text+" Notifications resume for the due date", d.Due.Time, ".")
+}
+
+// describeUndone names what was undone. That is unknown if the form was resubmitted.
 func describeUndone(undone history.Undone) string {
 	switch undone {
 	case history.UndoneSnooze:

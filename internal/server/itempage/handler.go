@@ -99,6 +99,10 @@ func (p *Pages) buildActionPage(item *v1alpha1.WorkItem, who actor, now time.Tim
 	page.Actions = p.buildActions(item, who, now)
 	if who.isLink() {
 		page.Handover = describeReassignment(item, who.link, now)
+		if moved := describeMove(item, who.link, now); moved != nil {
+			moved.Next = page.Handover
+			page.Handover = moved
+		}
 		page.BoardURL = message.BoardItemURL(p.boardURL, item.Namespace+"/"+item.Name)
 	}
 	return page

@@ -270,8 +270,8 @@ func TestSnoozeViaLink(t *testing.T) {
 				}
 				status, page := s.request(http.MethodGet, s.grant.Token(keys), nil)
 				s.expectPage(status, page, http.StatusOK, "Snoozed until")
-				if got := listButtons(page); got != "done undo" {
-					s.Errorf("the page offers %q, want only to complete, renew and undo", got)
+				if got := listButtons(page); got != "done snooze hour tomorrow week undo" {
+					s.Errorf("the page offers %q, want only to complete, renew, snooze and undo", got)
 				}
 			})
 		})

@@ -6,10 +6,14 @@ package itempage
 import (
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 	"github.com/workitem-operator/workitem-operator/internal/server/signedlink"
+	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 )
 
 // isLinkOfLastMove reports whether a link is from an edited message that announced the move to the item's current due time.
@@ -63,4 +67,36 @@ func findLinkedOccurrence(item *v1alpha1.WorkItem, link *signedlink.Grant, now t
 		return item.Status.Occurrence + 1
 	}
 	return link.Occurrence
+}
+
+// findDueTimeAt returns the due time that an item had at an earlier time, or nil if its history does not reach back that far.
+func findDueTimeAt(item *v1alpha1.WorkItem, at, now time.Time) *metav1.Time {
+	h := history.Of(item, now)
+	start := h.StartTime
+	if h.DroppedActions > 0 && len(h.Actions) > 0 {
+		start = h.Actions[0].RecordedTime
+	}
+	if apiutil.TimeOf(start).After(at) {
+		return nil
+	}
+	for _, record := range h.Actions {
+		if record.Type == v1alpha1.ActionRescheduled && record.RecordedTime.After(at) {
+			return record.DueTime
+		}
+	}
+	return item.CurrentDueTime()
+}
+
+// describeMove tells the user of a link that the page shows another due date than the notification did. Otherwise it returns nil.
+func describeMove(item *v1alpha1.WorkItem, link *signedlink.Grant, now time.Time) *ui.Sentence {
+	former := findDueTimeAt(item, link.Since, now)
+	due := item.CurrentDueTime()
+	if former == nil || due == nil {
+		return nil
+	}
+	calendar := deadline.CalendarOf(item)
+	if former.Equal(due) || calendar.IsSameDay(former.Time, due.Time) {
+		return nil
+	}
+	return new(ui.DueSentence(calendar, "The due date has changed since your notification. It was", former.Time, "."))
 }

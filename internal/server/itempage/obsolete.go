@@ -46,7 +46,7 @@ func explainObsoleteLink(item *v1alpha1.WorkItem, who actor, now time.Time) ui.N
 		notice.Message = describeCompletion(d.Completion, who)
 		notice.Advice = adviceNoAction
 		notice.UndoCommand = "kubectl workitem reopen " + item.Name + " -n " + item.Namespace
-	case who.isLink() && isLinkedRenewal(item, who.link):
+	case who.isLink() && isLinkedRenewal(item, who.link, now):
 		notice.IsSuccess = true
 		notice.Message = describeCompletion(d.Previous, who)
 		notice.Detail = new(ui.DueSentence(calendar, "The deadline is next due on", d.Due.Time, "."))

@@ -24,8 +24,8 @@ const (
 	// scopeObsolete permits at most the undo of a completion; see canUndoCompletion. The page explains what happened to the
 	// item.
 	scopeObsolete
-	// scopeSnoozed is the scope of a link while its formerly overdue item is snoozed. It permits completing the item and
-	// undoing the snooze.
+	// scopeSnoozed is the scope of a link while its formerly overdue item is snoozed. It permits completing the item, and
+	// correcting or undoing the snooze.
 	scopeSnoozed
 	// scopeAll permits every action.
 	scopeAll
@@ -34,7 +34,7 @@ const (
 // canSubmit reports whether the scope permits this kind of action.
 func (s scope) canSubmit(kind string) bool {
 	if s == scopeSnoozed {
-		return kind == actionComplete || kind == actionUndo
+		return kind == actionComplete || kind == actionUndo || submission{kind: kind}.isSnooze()
 	}
 	return s == scopeAll
 }
@@ -69,8 +69,11 @@ func findLinkScope(item *v1alpha1.WorkItem, link *signedlink.Grant, now time.Tim
 	if state.occurrence == findLinkedOccurrence(item, link, now) {
 		return scopeAll
 	}
+	if state.phase == v1alpha1.PhaseOverdue && isLinkOfResumedOccurrence(item, link, item.CurrentDueTime(), now) {
+		return scopeAll
+	}
 	// The link's occurrence has ended. Snoozing an overdue item has that effect too, but during the snooze the recipient
-	// can still complete the item or undo the snooze.
+	// can still complete the item or change the snooze.
 	if state.phase == v1alpha1.PhaseOpen && deadline.Of(item).IsSnoozedAt(now) {
 		return scopeSnoozed
 	}
@@ -84,7 +87,7 @@ func findOutdatedLinkScope(item *v1alpha1.WorkItem, link *signedlink.Grant, now 
 	// renewal, spec.completion still has the old due time. In all other cases linkedDue stays zero, and the lifetime counts
 	// from when the link was issued.
 	var linkedDue time.Time
-	if item != nil && isLinkedRenewal(item, link) {
+	if item != nil && isLinkedRenewal(item, link, now) {
 		linkedDue = deadline.Of(item).Previous.DueTime.Time
 	}
 	if link.IsExpired(linkedDue, now) {
@@ -100,6 +103,9 @@ func isLinkedDueTime(item *v1alpha1.WorkItem, link *signedlink.Grant, now time.T
 	due := item.CurrentDueTime()
 	if due == nil {
 		return false
+	}
+	if isLinkOfResumedOccurrence(item, link, due, now) {
+		return true
 	}
 	isOfLatestOccurrence := link.Occurrence == item.Status.Occurrence
 	isOfNextOccurrence := link.Occurrence == item.Status.Occurrence+1 // A reminder is sent before its occurrence begins.
@@ -152,13 +158,16 @@ func isDueTimeOfReminderLink(item *v1alpha1.WorkItem, link *signedlink.Grant, no
 
 // isLinkedRenewal reports whether the due time that a link was sent for has been completed, and the item now has a later
 // one. For example, the link was sent for January, and a user has renewed the item from January to July.
-func isLinkedRenewal(item *v1alpha1.WorkItem, link *signedlink.Grant) bool {
+func isLinkedRenewal(item *v1alpha1.WorkItem, link *signedlink.Grant, now time.Time) bool {
 	// A completed item is active again if it has a due time after the completed one. It does not matter here whether a user
 	// renewed the item or a manifest moved spec.dueTime.
 	isActiveAgain := item.Spec.State == v1alpha1.StateCompleted && deadline.Of(item).IsActive()
 	previous := deadline.Of(item).Previous
 	if !isActiveAgain || previous == nil {
 		return false
+	}
+	if isLinkOfResumedOccurrence(item, link, previous.DueTime, now) {
+		return true
 	}
 	completedDue := previous.DueTime.Time
 

@@ -109,7 +109,7 @@ func TestReminderLinkFollowsItsDueTimeUntilTheNextOccurrence(t *testing.T) {
 		s.reconcileAfter(91 * day)
 		s.expectButtons("have done snooze hour tomorrow week")
 		s.changeItem(func(spec *v1alpha1.WorkItemSpec) { spec.SnoozedUntil = timeIn(day) })
-		s.expectButtons("done")
+		s.expectButtons("done snooze hour tomorrow week")
 		s.reconcileAfter(day)
 		s.expectButtons("")
 		s.changeItem(func(spec *v1alpha1.WorkItemSpec) { spec.SnoozedUntil = timeIn(day) })

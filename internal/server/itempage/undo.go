@@ -6,10 +6,14 @@ package itempage
 import (
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/action"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/history"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/server/signedlink"
 )
 
 // canUndoCompletion reports whether an actor can undo an item's completion, renewal or cancellation. A link can do that only
@@ -31,7 +35,7 @@ func canUndoCompletion(item *v1alpha1.WorkItem, who actor, now time.Time) bool {
 		return true
 	}
 	if what == history.UndoneRenewal {
-		return isLinkedRenewal(item, who.link)
+		return isLinkedRenewal(item, who.link, now)
 	}
 	return isLinkedDueTime(item, who.link, now)
 }
@@ -54,4 +58,15 @@ func (a submission) findUndoButton(item *v1alpha1.WorkItem) history.Undone {
 		return history.UndoneSnooze
 	}
 	return action.FindUndoable(item, a.receivedAt)
+}
+
+// isLinkOfResumedOccurrence reports whether a link was sent for a due time, in an occurrence that an undo has resumed since. If that
+// has restored an acknowledgement, the recipient has no newer link.
+func isLinkOfResumedOccurrence(item *v1alpha1.WorkItem, link *signedlink.Grant, due *metav1.Time, now time.Time) bool {
+	d := lifecycle.Evaluate(item, nil, now)
+	if d.ResumedOccurrence == 0 || link.Occurrence < d.ResumedOccurrence || link.Occurrence >= d.Occurrence {
+		return false
+	}
+	wasSentWhileOverdue := !due.After(link.Since)
+	return wasSentWhileOverdue || due.Equal(findDueTimeAt(item, link.Since, now))
 }

@@ -50,7 +50,7 @@ func buildItemPage(item *v1alpha1.WorkItem, who actor, cluster string, now time.
 	}
 	if d.IsSnoozedAt(now) {
 		page.SnoozedUntil = d.SnoozeEnd.Local()
-		if snooze := deadline.SnoozeAction(item); snooze != nil {
+		if snooze := deadline.OriginalSnoozeAction(item); snooze != nil {
 			page.SnoozedBy = who.describeAuthor(snooze.By, snooze.LinkUser)
 			page.SnoozeNote = apiutil.OmitLinkName(snooze.Note, snooze.LinkUser)
 		}

@@ -17,7 +17,7 @@ type Item struct {
 	Now time.Time
 	// Result is the result of the submitted action, or nil if there was none.
 	Result *ActionResult
-	// Handover is set if the item has a new assignee.
+	// Handover is set if the item has another assignee or due date than its notification named.
 	Handover *Sentence
 	// Warnings describe what the user may not expect about the item.
 	Warnings []Sentence

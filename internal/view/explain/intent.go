@@ -22,7 +22,7 @@ func (e explainer) explainIntent(in *v1alpha1.Intent) Finding {
 	if intent.IsDeferredByAcknowledgement(&e.Item.Status, in) && intent.IsAcknowledged(e.Item) {
 		return Finding{
 			Notification: snapshot.NotificationLabel(in.IdempotencyKey), State: State(v1alpha1.NotificationSuperseded),
-			Why:  "The item was acknowledged before its source withdrew and restored it. Its incidents stay resolved for now.",
+			Why:  "The item was acknowledged before an undo or its source reopened it. Its incidents stay resolved for now.",
 			Next: "The notification is sent when the acknowledgement ends.",
 		}
 	}
@@ -152,7 +152,9 @@ func (e explainer) explainFinishedIntent(in *v1alpha1.Intent, why string) Findin
 		State: State(in.Phase), Why: "The notification ended as " + how + " and has no outbox.",
 		Next: "Nothing.", Do: "See the timeline for the remaining history.", Command: e.timelineCommand(),
 	}
-	if e.IsFromBackup(in) {
+	if in.Reason == v1alpha1.ReasonAlreadyEscalated {
+		finding.Why = "The provider got this escalation before an action that a user has undone, so it is not sent again."
+	} else if e.IsFromBackup(in) {
 		finding.Why = "The notification ended as " + how + " before the item was restored from a backup, so it has no outbox."
 	} else if why != "" {
 		finding.Why = "The notification ended as " + how + ". The outbox has the details but could not be read: " + why + "."

@@ -209,7 +209,7 @@ func (t *builder) addTransitions() {
 	}
 	for i := range st.Notifications {
 		in := &st.Notifications[i]
-		if isOverdueOrEscalated(in.Transition) {
+		if isOverdueOrEscalated(in.Transition) && in.Reason != v1alpha1.ReasonAlreadyEscalated {
 			add(step{in.Occurrence, in.EscalationLevel}, in.TransitionTime, t.itemSource("status.notifications"))
 		}
 	}

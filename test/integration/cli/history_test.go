@@ -81,6 +81,7 @@ func listTimelineNotes(term *terminal, name, user string) (notes []string) {
 	}
 	for _, fact := range got.Facts {
 		if _, note, ok := strings.Cut(fact.Detail, "note for "); ok && fact.By == user {
+			note, _, _ = strings.Cut(note, ";") // The end of an acknowledgement follows its note while it is in the spec.
 			notes = append(notes, note)
 		}
 	}

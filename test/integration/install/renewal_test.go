@@ -18,6 +18,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/action"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
+	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
@@ -34,6 +35,10 @@ func TestPoliciesAllowRenewalsAndNoMore(t *testing.T) {
 		it.Spec = v1alpha1.WorkItemSpec{Title: "Day", DueDate: "2021-03-14", TimeZone: "America/Adak", Renewal: &v1alpha1.Renewal{Every: "1y"}}
 	})
 	env.Item("midnight", wrappers.Due(time.Date(2021, time.March, 1, 0, 0, 0, 0, time.UTC)), func(it *v1alpha1.WorkItem) { it.Spec.AllDay = true })
+	env.Item("shared", wrappers.DueIn(time.Hour), func(it *v1alpha1.WorkItem) { it.Spec.Renewal = &v1alpha1.Renewal{Every: "1y"} })
+	env.Item("recorded", func(it *v1alpha1.WorkItem) {
+		it.Spec = v1alpha1.WorkItemSpec{Title: "Day", DueDate: "2021-03-14", TimeZone: "America/Adak", Renewal: &v1alpha1.Renewal{Every: "1y"}}
+	})
 	env.Item("generated", func(it *v1alpha1.WorkItem) { it.Labels = map[string]string{v1alpha1.LabelSchedule: "audit"} })
 	const actionsOnly, linkOnly, generated = "requires the workitem-editor role", "must start with link:", "from its schedule or source"
 	env.Eventually("the policies are enforced", framework.Soon, func() error {
@@ -94,7 +99,35 @@ func TestPoliciesAllowRenewalsAndNoMore(t *testing.T) {
 		deadline.Renew(it, wrappers.DueTime(time.Date(2090, time.March, 1, 0, 0, 0, 0, time.UTC)), a)
 	}
 	operator := env.As(operatorUser)
-	const link = "link:mail"
+	renewWithRecord := func(a deadline.Author, it *v1alpha1.WorkItem) {
+		request := action.Request{Action: action.Complete{}, Actor: action.User{Name: a.By}, Note: "Signed", Time: a.Time}
+		request.SeenDue = it.CurrentDueTime()
+		it.Spec = *action.Apply(it, request).Spec
+	}
+	undoAnd := func(change func(*v1alpha1.WorkItemSpec)) func(deadline.Author, *v1alpha1.WorkItem) {
+		return func(a deadline.Author, it *v1alpha1.WorkItem) {
+			undo(a, it)
+			if it.Spec.Completion == nil {
+				t.Fatalf("the undo gave %+v, want the earlier completion", it.Spec)
+			}
+			change(&it.Spec)
+		}
+	}
+	restore := undoAnd(func(*v1alpha1.WorkItemSpec) {})
+	// moveRecordsToHistory leaves only the history, as for an action that a163f13e or many later actions have left no record of.
+	moveRecordsToHistory := func(ctx context.Context, c client.Client) error {
+		stored := &v1alpha1.WorkItem{}
+		if err := c.Get(ctx, client.ObjectKey{Namespace: env.Namespace, Name: "recorded"}, stored); err != nil {
+			return err
+		}
+		stored.Status.History = history.Of(stored, now)
+		if err := c.Status().Update(ctx, stored); err != nil {
+			return err
+		}
+		stored.Spec.RecentActions = nil
+		return c.Update(ctx, stored)
+	}
+	const link, ownName = "link:mail", "must be your own user name"
 	runAttempts(t, []attempt{
 		{"the page reschedules", page, act("contract", link, move), linkOnly},
 		{"the page renews to the past", page, act("contract", link, renew(-1)), linkOnly},
@@ -135,6 +168,35 @@ func TestPoliciesAllowRenewalsAndNoMore(t *testing.T) {
 		{"the page undoes a user's renewal", page, act("contract", link, undo), linkOnly},
 		{"a responder reschedules", responder, act("contract", "responder", move), ""},
 		{"a responder changes the interval", responder, patch(item, `{"spec":{"renewal":{"every":"9y"}}}`), actionsOnly},
+		{"a responder renews a shared item", responder, act("shared", "responder", renewWithRecord), ""},
+		{"the page snoozes it", page, act("shared", link, snooze), ""},
+		{"the page renews it", page, act("shared", link, renewWithRecord), ""},
+		{"the page restores another name", page, act("shared", link, undoAnd(func(s *v1alpha1.WorkItemSpec) {
+			s.Completion.By = "eve"
+		})), linkOnly},
+		{"the page restores another note", page, act("shared", link, undoAnd(func(s *v1alpha1.WorkItemSpec) {
+			s.Completion.Note = "x"
+		})), linkOnly},
+		{"the page restores the completion of another date", page, act("shared", link, undoAnd(func(s *v1alpha1.WorkItemSpec) {
+			s.Completion.DueTime = inYears(-1)
+		})), linkOnly},
+		{"the page restores and reschedules", page, act("shared", link, undoAnd(func(s *v1alpha1.WorkItemSpec) {
+			s.Rescheduled.DueTime = inYears(9)
+		})), linkOnly},
+		{"the page restores the user's renewal and the snooze", page, act("shared", link, restore), ""},
+		{"the page undoes the restored snooze", page, act("shared", link, undo), ""},
+		{"the page undoes the restored renewal", page, act("shared", link, undo), linkOnly},
+		{"the page renews a day with a record", page, act("recorded", link, renewWithRecord), ""},
+		{"a responder renews that day", responder, act("recorded", "responder", renewWithRecord), ""},
+		{"the records move to the history", env.Client, moveRecordsToHistory, ""},
+		{"a responder restores another name", responder, act("recorded", "responder", undoAnd(func(s *v1alpha1.WorkItemSpec) {
+			s.Completion.By = "eve"
+		})), ownName},
+		{"a responder restores it as the current completion", responder, act("recorded", "responder", undoAnd(func(s *v1alpha1.WorkItemSpec) {
+			s.State = v1alpha1.StateCompleted
+			s.Rescheduled = nil
+		})), ownName},
+		{"a responder restores the link's renewal", responder, act("recorded", "responder", restore), ""},
 		{"a responder reschedules a generated item", responder, act("generated", "responder", move), generated},
 	})
 }

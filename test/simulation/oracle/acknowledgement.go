@@ -25,7 +25,7 @@ type acknowledgement struct {
 func findAcknowledgements(t *term, av availability) []acknowledgement {
 	var out []acknowledgement
 	for i, s := range t.item.specs {
-		if s.cause.Kind != Acknowledge || !t.active.has(s.from) {
+		if s.cause.Kind != Acknowledge || !t.isOrResumesActiveAt(s.from) {
 			continue
 		}
 		limit, seen := t.to, t.deadline
@@ -38,14 +38,24 @@ func findAcknowledgements(t *term, av availability) []acknowledgement {
 		if !s.cause.Time.IsZero() {
 			limit = earlier(limit, s.cause.Time)
 		}
-		ack := traceAcknowledgement(t.item.specs[:i], t.item.specs[i:], limit, av)
+		ack := traceAcknowledgement(t.item.specs[:i], t.item.specs[i:], t.from, limit, av)
 		if hasUnobservedReassignment(t.item.specs[:i+1], av) {
 			ack.certain.to = ack.certain.from // The manager cannot know which came first, and prefers to notify.
 		}
 		ack.isByAssignee = s.cause.Assignee == s.assignee
+		ack.certain.from = later(ack.certain.from, t.from)
+		ack.possible.from = ack.certain.from
+		if s.from.Before(t.from) && !ack.possible.to.After(t.from) {
+			continue // It had ended before the undo.
+		}
 		out = append(out, ack)
 	}
 	return out
+}
+
+// isOrResumesActiveAt reports whether the item was active at a time in a term, or in one that the term has resumed.
+func (t *term) isOrResumesActiveAt(at time.Time) bool {
+	return t.active.has(at) || (t.resumed != nil && t.resumed.isOrResumesActiveAt(at))
 }
 
 // hasUnobservedReassignment reports whether the manager may not have noticed a reassignment by the start of the last spec.
@@ -57,12 +67,13 @@ func hasUnobservedReassignment(specs []spec, av availability) bool {
 }
 
 // traceAcknowledgement finds the end of the acknowledgement that starts the first of specs, which follow before.
-func traceAcknowledgement(before, specs []spec, limit time.Time, av availability) acknowledgement {
+func traceAcknowledgement(before, specs []spec, start, limit time.Time, av availability) acknowledgement {
 	first := specs[0]
 	ack := acknowledgement{certain: span{first.from, limit}, possible: span{first.from, limit}}
 	for i, s := range specs[1:] {
 		kind := s.cause.Kind
-		isReplaced := slices.Contains([]Kind{Acknowledge, Unacknowledge, Reopen, UndoRenewal, Unsnooze}, kind) || !s.due.Equal(first.due)
+		hasMoved := !s.due.Equal(first.due) && !s.from.Before(start) // An undo has reverted any move before the start of the term.
+		isReplaced := kind == Acknowledge || kind == Unacknowledge || hasMoved
 		isReassigned := normalizeName(s.assignee) != normalizeName(first.assignee)
 		if isReplaced || isReassigned {
 			ack.certain.to = earlier(ack.certain.to, s.from)

@@ -42,6 +42,7 @@ const (
 	InOrder               Check = "notifications arrive in order"
 	NewThread             Check = "the next deadline has its own thread"
 	OwnMessageEdited      Check = "an edit replaces only a message about its item alone"
+	UndoRepeatsNoStep     Check = "an undo repeats no escalation"
 	RestoreRepeatsNothing Check = "a restore repeats nothing that was recorded as sent"
 )
 
@@ -104,7 +105,7 @@ var Checks = append([]Check{
 	IncidentAcknowledged, AlertsAgain, TriggeredAgain, HeldUntilReplayed, NoneWhileBlocked, NoneInQuietHours, WithinRateLimit,
 	CriticalFirst, GroupedByKind, EarlySnoozeEnds, RecipientReminded, RenewalNotified,
 	NewThread, SnoozeAnnounced, RenewalAnnounced, NoIncidentWhileSnoozed, WaitShown, OrdinaryIsQuiet,
-	DueTimeTrue, ResolvedWhenReplaced, AllAlertedAgain, EndFollowsReminder, ClosedWhenDeleted, ClosedIfDeleted,
+	DueTimeTrue, ResolvedWhenReplaced, AllAlertedAgain, EndFollowsReminder, ClosedWhenDeleted, ClosedIfDeleted, UndoRepeatsNoStep,
 }, ticketChecks...)
 
 // Violation is a failed check.

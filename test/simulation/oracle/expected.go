@@ -99,6 +99,9 @@ func (j *judge) expectSteps(t *term) {
 	isEdited := j.hasOccurred(span{t.deadline, t.to}, t.item.name, EditSteps)
 	for _, p := range Providers {
 		for _, e := range t.traceEntries(func(policy Policy) []time.Time { return t.listStepTimes(policy, p) }) {
+			if slices.ContainsFunc(t.listResumedEscalations(p), func(m *message) bool { return !m.committed.Before(e.at) }) {
+				continue // It has arrived before the action that was undone.
+			}
 			at, isAlert, needed := e.at, isAlertSince(t, e.at), j.findNeed(t, p, e.at).within(e.span).within(span{to: j.findRetiming(t, p, e)})
 			level := 1 + slices.IndexFunc(t.item.specAt(later(at, e.from)).policy.Escalations, func(s Escalation) bool { return t.deadline.Add(s.After).Equal(at) })
 			j.expect(StepNotified, t, needed, []string{p}, func(m *message) bool {
@@ -122,12 +125,13 @@ func (j *judge) findRetiming(t *term, provider string, e entry) time.Time {
 			continue
 		}
 		steps := slices.DeleteFunc(t.listStepTimes(s.policy, provider), e.at.Before)
-		committed := slices.DeleteFunc(slices.Clone(t.triggers), func(m *message) bool {
+		triggers := slices.Concat(t.listResumedEscalations(provider), t.triggers)
+		committed := slices.DeleteFunc(slices.Clone(triggers), func(m *message) bool {
 			return m.Provider != provider || m.kind != escalated || m.committed.After(seen)
 		})
 		// Except at a webhook, one message stands for all steps that were due together. A repeat also stands for the steps
 		// that were still waiting, as during an outage.
-		isCombined := provider != Hook && slices.ContainsFunc(t.triggers, func(m *message) bool {
+		isCombined := provider != Hook && slices.ContainsFunc(triggers, func(m *message) bool {
 			if m.Provider != provider || (m.kind != escalated && m.kind != repeated) || m.committed.After(seen) {
 				return false
 			}

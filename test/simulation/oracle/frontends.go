@@ -50,7 +50,7 @@ func decodeSpec(text string, kind Kind) (map[string]any, error) {
 		}
 	}
 	if kind == Reopen {
-		delete(fields, "acknowledgement") // The command also removes it, whereas the pages have a separate button.
+		delete(fields, "acknowledgement") // The command also releases it, whereas the pages have a separate button.
 	}
 	return fields, nil
 }

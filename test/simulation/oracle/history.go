@@ -44,7 +44,7 @@ const (
 	// Move sets the due time without the manifest, and Renew also completes the previous one. Both end a snooze.
 	Move  Kind = "reschedule"
 	Renew Kind = "renew"
-	// UndoRenewal returns to the due time that was completed, and removes the acknowledgement.
+	// UndoRenewal returns to the due time that was completed, with its snooze and its acknowledgement.
 	UndoRenewal   Kind = "undo renewal of"
 	Acknowledge   Kind = "acknowledge"
 	Unacknowledge Kind = "unacknowledge"
@@ -53,7 +53,6 @@ const (
 	Unsnooze Kind = "undo snooze of"
 	Complete Kind = "complete"
 	Cancel   Kind = "cancel"
-	// Reopen also removes the acknowledgement.
 	Reopen   Kind = "reopen"
 	Reassign Kind = "reassign"
 	Delete   Kind = "delete"

@@ -22,6 +22,8 @@ type term struct {
 	active spans
 	// endedBy is the action at the end of the term.
 	endedBy Kind
+	// resumed is the earlier term with the same deadline that an undo has returned to, or nil.
+	resumed *term
 	acks    []acknowledgement
 	// triggers has the first copy of each trigger that was committed in the term, in order of arrival.
 	triggers []*message
@@ -60,6 +62,7 @@ func newItem(name string, actions []Action, av availability) *item {
 		}
 		if last == nil || !last.deadline.Equal(s.deadline()) || av.wasObserved(last.to, s.from) {
 			last = &term{span: s.span, item: it, deadline: s.deadline(), policy: s.policy}
+			last.resumed = it.findResumed(s)
 			it.terms = append(it.terms, last)
 		}
 		last.to, last.specs, last.active = s.to, append(last.specs, s), last.active.plus(s.span)
@@ -68,6 +71,31 @@ func newItem(name string, actions []Action, av availability) *item {
 		t.acks = findAcknowledgements(t, av)
 	}
 	return it
+}
+
+// findResumed returns the term to which the action that starts a spec returns, or nil if that is no undo.
+func (it *item) findResumed(s spec) *term {
+	if s.cause.Kind != Reopen && s.cause.Kind != UndoRenewal {
+		return nil
+	}
+	for _, t := range slices.Backward(it.terms) {
+		if t.deadline.Equal(s.deadline()) && !it.wasDeleted(span{t.from, s.from}) {
+			return t
+		}
+	}
+	return nil
+}
+
+// listResumedEscalations returns the escalations to a provider in the terms that a term has resumed.
+func (t *term) listResumedEscalations(provider string) (out []*message) {
+	for former := t.resumed; former != nil; former = former.resumed {
+		for _, m := range former.triggers {
+			if m.kind == escalated && m.Provider == provider {
+				out = append(out, m)
+			}
+		}
+	}
+	return out
 }
 
 func (it *item) specAt(at time.Time) spec {

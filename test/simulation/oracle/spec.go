@@ -5,6 +5,7 @@ package oracle
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 	"time"
 )
@@ -38,6 +39,30 @@ type dueTimes struct {
 	isMoved bool
 	// done is the due time of the recorded completion, or zero.
 	done time.Time
+	// renewals has the renewals that an undo can bring back, oldest first. The last one may be that of done.
+	renewals []renewal
+}
+
+// renewal is a completed due time, with the end of the snooze that it had.
+type renewal struct{ done, snoozed time.Time }
+
+// undoCompletion removes the recorded completion, and restores the renewal before it unless the manifest has the due time.
+func (d *dueTimes) undoCompletion() {
+	d.renewals = slices.DeleteFunc(slices.Clone(d.renewals), func(r renewal) bool { return !r.done.Before(d.done) })
+	d.done = time.Time{}
+	if len(d.renewals) > 0 && d.isMoved && d.renewals[len(d.renewals)-1].done.Before(d.due) {
+		d.done = d.renewals[len(d.renewals)-1].done
+	}
+}
+
+// findSnoozeOfDone returns the end of the snooze that a renewal of the completed due time has removed, or zero.
+func (d *dueTimes) findSnoozeOfDone() time.Time {
+	for _, r := range slices.Backward(d.renewals) {
+		if r.done.Equal(d.done) {
+			return r.snoozed
+		}
+	}
+	return time.Time{}
 }
 
 // isRenewal reports whether the user's due time follows a completed one.
@@ -140,13 +165,16 @@ func (s spec) apply(a Action) spec {
 		s.move(a.Time)
 	case Renew:
 		s.unfinish()
+		s.renewals = append(slices.Clip(s.renewals), renewal{s.due, s.snoozed})
 		s.completedFor, s.snoozed = s.due, time.Time{}
 		s.complete(s.due)
 		s.move(a.Time)
 	case UndoRenewal:
 		s.move(s.done)
 		s.unfinish()
-		s.done, s.snoozed = time.Time{}, time.Time{}
+		s.snoozed, s.snoozedFor = s.findSnoozeOfDone(), s.due
+		s.isSnoozeLastAction = true
+		s.undoCompletion()
 	case Snooze:
 		s.snoozed, s.snoozedFor = a.Time, s.due
 		s.isSnoozeLastAction = true
@@ -174,7 +202,7 @@ func (s spec) apply(a Action) spec {
 			s.snoozed = a.At
 		}
 		if !s.isMoved || !s.isRenewal() {
-			s.done = time.Time{}
+			s.undoCompletion()
 		}
 	case Reassign:
 		s.assignee = a.Assignee

@@ -184,6 +184,25 @@ func (j *judge) checkCauses(t *term) {
 		}
 		j.verify(NoneWithoutCause, m.At, hasCause, "nothing calls for %s", m)
 	}
+	j.checkUndoRepeatsNoStep(t)
+}
+
+// checkUndoRepeatsNoStep checks that an undo sends no escalation again whose arrival the manager has recorded.
+func (j *judge) checkUndoRepeatsNoStep(t *term) {
+	if t.resumed == nil || j.hasOccurred(span{t.deadline, t.to}, t.item.name, EditSteps) || j.live.from.After(t.deadline) {
+		return
+	}
+	for _, p := range Providers {
+		for _, sent := range t.listResumedEscalations(p) {
+			if j.mayBeRetried(sent) || !j.wasObserved(sent.At, t.from) {
+				continue
+			}
+			isRepeated := slices.ContainsFunc(t.triggers, func(m *message) bool {
+				return m.kind == escalated && m.Provider == p && m.level == sent.level
+			})
+			j.verify(UndoRepeatsNoStep, t.from, !isRepeated, "sent again after an undo: %s", sent)
+		}
+	}
 }
 
 // isStepDue allows each step once after the item was created or reopened. An escalation covers all steps whose time has

@@ -29,13 +29,13 @@ func NewReopenCommand(f *cmdutil.Factory) *cobra.Command {
 		Use:        "reopen NAME...",
 		SuggestFor: []string{"open", "undo", "unsnooze"},
 		Short:      "Undo a completion, renewal, cancellation, snooze or acknowledgement",
-		Long: `Reopen work items that are completed, cancelled, snoozed or acknowledged. A renewed item returns to the due
-time that was completed, unless the next one has passed. If the next one is snoozed or acknowledged, only that
-is undone; run the command again to undo the renewal.
+		Long: `Undo the latest completion, renewal, cancellation, snooze or acknowledgement of work items. A renewed item
+returns to the due time that was completed, unless the next one has passed. The item gets back the snooze or
+acknowledgement that it had. Each run undoes one action, so run the command again to end those too.
 
-If the due time has passed, the item becomes overdue again immediately. The operator notifies its providers,
-including those of every escalation step whose delay has elapsed. To avoid this, use --for or --until to snooze
-the item as you reopen it. Before the due time, a reminder that an onEnd follow-up has cleared is sent again.`,
+Otherwise, an item whose due time has passed becomes overdue again immediately, and notifies its providers.
+Escalations that have arrived are not sent again. To notify no one yet, use --for or --until to snooze the item
+as you reopen it. Before the due time, a reminder that an onEnd follow-up has cleared is sent again.`,
 		Example: `  # Reopen an item
   kubectl workitem reopen renew-ingress-certificate
 
@@ -100,6 +100,10 @@ func (r *requester) describeReopening(
 		return output
 	}
 
+	if note := describeSilence(item, now); note != "" {
+		output.Notes = append(output.Notes, note)
+		return output
+	}
 	wasNotifying := result.Undone == history.UndoneAcknowledgement || result.Undone == history.UndoneUnknown
 	if d.StateAt(now) == deadline.Missed && !wasNotifying {
 		note := "was due " + display.RelativeTime(d.Due, now) + ", so it becomes overdue again now"
@@ -139,32 +143,40 @@ func describeUndone(item *v1alpha1.WorkItem, result action.Result, now time.Time
 	return []string{note}
 }
 
-// describeEscalation describes which providers are notified immediately when an overdue item is reopened, and which are
-// next. Escalation steps count from the due time, so steps whose time has passed fire immediately.
-func describeEscalation(item *v1alpha1.WorkItem, now time.Time) string {
-	fresh := item.DeepCopy()
-	// A new occurrence has no notifications yet.
-	fresh.Status = v1alpha1.WorkItemStatus{
-		OverriddenReschedule: item.Status.OverriddenReschedule, RescheduledTimeZone: item.Status.RescheduledTimeZone,
+// describeSilence returns a note if a reopened item is still snoozed or acknowledged, and otherwise "".
+func describeSilence(item *v1alpha1.WorkItem, now time.Time) string {
+	if d := deadline.Of(item); d.IsSnoozedAt(now) {
+		return "is still snoozed until " + printers.Timestamp(d.SnoozeEnd) + "; to end the snooze, run the command again"
 	}
-	fresh.Spec.RepeatEvery = ""
-	fresh.Spec.Acknowledgement = nil
-	d := lifecycle.Evaluate(fresh, nil, now)
+	if action.FindUndoable(item, now) == history.UndoneAcknowledgement {
+		return "is still acknowledged; to release the acknowledgement, run the command again"
+	}
+	return ""
+}
+
+// describeEscalation describes which providers are notified immediately when an overdue item is reopened, and which are
+// next. Escalation steps count from the due time, so those that have become due in the meantime fire immediately.
+func describeEscalation(item *v1alpha1.WorkItem, now time.Time) string {
+	d := lifecycle.Evaluate(item, nil, now)
+	steps := map[int32]bool{}
 	var names []string
 	for _, fired := range d.Fired {
 		names = append(names, providerNames(fired.Notify)...)
+		if fired.Transition == v1alpha1.TransitionEscalated {
+			steps[fired.Level] = true
+		}
 	}
 	slices.Sort(names)
 	text := ""
 	if providers := slices.Compact(names); len(providers) > 0 {
 		text = " and notifies " + strings.Join(providers, ", ")
 	}
-	if d.Level > 0 {
-		text += ". " + apiutil.Pluralize(int(d.Level), "escalation step fires", "escalation steps fire") + " immediately"
+	if len(steps) > 0 {
+		text += ". " + apiutil.Pluralize(len(steps), "escalation step fires", "escalation steps fire") + " immediately"
 	}
 	if int(d.Level) < len(item.Spec.Escalations) {
 		next := item.Spec.Escalations[d.Level]
-		at := metav1.NewTime(fresh.EscalationStart().Add(next.After.Duration))
+		at := metav1.NewTime(item.EscalationStart().Add(next.After.Duration))
 		text += ". The next step, " + display.RelativeTime(&at, now) + ", notifies " + strings.Join(providerNames(next.Notify), ", ")
 	}
 	return text

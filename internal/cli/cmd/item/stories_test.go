@@ -244,6 +244,18 @@ func TestReopen_UndoesOneActionAtATime(t *testing.T) {
 	})
 }
 
+func TestReopen_RestoresWhatWasThere(t *testing.T) {
+	t.Parallel()
+	const due = "Active 2026-12-11"
+	runStories(t, map[string]story{
+		"snooze":          {steps: "snooze x --for 60w; complete x; reopen x", state: due, output: "is still snoozed until"},
+		"acknowledgement": {steps: "wait 2000h; ack x; complete x; reopen x", state: due, output: "is still acknowledged"},
+		"under a snooze":  {steps: "ack x; snooze x --for 60w; reopen x", state: due, output: "is still acknowledged"},
+		"then released":   {steps: "wait 2000h; ack x; complete x; reopen x; reopen x", state: due, output: "is no longer acknowledged"},
+		"two renewals":    {steps: "complete x; complete x --due 2027-12-11T06:00:00Z; reopen x; reopen x", state: due},
+	})
+}
+
 func TestReschedule_ToTheCurrentDueTimeDiscardsADroppedOne(t *testing.T) {
 	t.Parallel()
 	s := clitest.NewShell(t, clitest.FakeOperator(nil), makeContract("ops"))
@@ -318,8 +330,12 @@ func TestReopen_UndoesARenewalWhateverTheState(t *testing.T) {
 	t.Parallel()
 	runStories(t, map[string]story{
 		"state synced": {steps: "complete x; activate; reopen x", state: "Active 2026-12-11", output: "is no longer renewed"},
-		"rescheduled":  {steps: "complete x; reschedule x --to 2027-12-20; reopen x", state: "Active 2027-12-20", output: "unchanged"},
-		"same second":  {steps: "complete x; wait -2m; reschedule x --to 2027-12-20; reopen x", state: "Active 2027-12-20", output: "unchanged"},
+		"rescheduled":  {steps: "complete x; reschedule x --to 2027-12-20; reopen x", state: "Active 2026-12-11", output: "(renewal undone)"},
+		"same second":  {steps: "complete x; wait -2m; reschedule x --to 2027-12-20; reopen x", state: "Active 2026-12-11"},
+		"a manifest has set the date": {
+			steps: "complete x --next none; sync 2027-12-11T06:00:00Z; reschedule x --to 2027-12-20; reopen x",
+			state: "Active 2027-12-20", output: "unchanged",
+		},
 	})
 }
 

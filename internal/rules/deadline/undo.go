@@ -1,0 +1,60 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package deadline
+
+import (
+	"slices"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+)
+
+// RestoreRenewal gives an active item back the renewal that began its deadline, after the completion that replaced it was undone.
+// An outdated manifest could otherwise move the item back to a due time that was completed.
+func RestoreRenewal(item *v1alpha1.WorkItem, recorded *Recorded) {
+	due := item.CurrentDueTime()
+	if recorded.RenewedDue == nil || !recorded.Completion.DueTime.Before(due) {
+		return
+	}
+	if item.Spec.Completion != nil || !item.IsRescheduled() {
+		return // For example, a manifest has adopted the renewed due time.
+	}
+	record := recorded.Completion
+	restored := item.DeepCopy()
+	spec := &restored.Spec
+	spec.Completion = &v1alpha1.Completion{By: record.By, LinkUser: record.LinkUser, Note: record.Note, Time: record.Time}
+	spec.Completion.DueTime, spec.Completion.DueDate = spec.Spell(record.DueTime)
+	if due.Equal(recorded.RenewedDue) {
+		spec.Rescheduled.Time = record.Time // See findOrigin.
+	}
+	// With its old time, spec.rescheduled could be one that a manifest has overridden.
+	if record.Time != nil && due.Equal(restored.CurrentDueTime()) {
+		item.Spec = restored.Spec
+	}
+}
+
+// HasUnobservedUndo reports whether a user has undone an action since the last status write.
+func HasUnobservedUndo(item *v1alpha1.WorkItem) bool {
+	return hasUnobserved(item, func(record v1alpha1.RecentAction) bool { return record.Type == v1alpha1.ActionReopened })
+}
+
+// HasRestoredCompletion reports whether spec.completion is not new, but an undo has brought it back since the last status write.
+func HasRestoredCompletion(item *v1alpha1.WorkItem) bool {
+	previous := Of(item).Previous
+	if previous == nil || !HasUnobservedUndo(item) {
+		return false
+	}
+	isNew := hasUnobserved(item, func(record v1alpha1.RecentAction) bool {
+		return record.Type == v1alpha1.ActionCompleted && record.DueTime.Equal(previous.DueTime)
+	})
+	return !isNew && slices.ContainsFunc(item.Status.History.Actions, func(record v1alpha1.ActionRecord) bool {
+		return record.Type == v1alpha1.ActionCompleted && record.DueTime.Equal(previous.DueTime) && record.Time.Equal(previous.Time)
+	})
+}
+
+func hasUnobserved(item *v1alpha1.WorkItem, matches func(v1alpha1.RecentAction) bool) bool {
+	h := item.Status.History
+	return h != nil && slices.ContainsFunc(item.Spec.RecentActions, func(record v1alpha1.RecentAction) bool {
+		return record.Number > h.Observed.ActionNumber && matches(record)
+	})
+}

@@ -88,7 +88,10 @@ func TestPoliciesAllowRenewalsAndNoMore(t *testing.T) {
 	}
 	moveWest := func(_ deadline.Author, it *v1alpha1.WorkItem) { it.Spec.TimeZone = "America/Chicago" }
 	observeMidnight := func(ctx context.Context, c client.Client) error {
-		it := env.GetItem("midnight")
+		it := &v1alpha1.WorkItem{}
+		if err := c.Get(ctx, client.ObjectKey{Namespace: env.Namespace, Name: "midnight"}, it); err != nil {
+			return err
+		}
 		deadline.RecordReschedule(&it.Status, it.DeepCopy())
 		it.Status.ObservedGeneration = it.Generation
 		return c.Status().Update(ctx, it)

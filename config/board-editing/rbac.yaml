@@ -16,6 +16,19 @@ rules:
   - workitems
   verbs:
   - create
+# The form offers a new team the providers that it may use. A shared provider selects namespaces by their labels.
+- apiGroups:
+  - workitem.dev
+  resources:
+  - notificationproviders
+  verbs:
+  - list
+- apiGroups:
+  - ""
+  resources:
+  - namespaces
+  verbs:
+  - list
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding

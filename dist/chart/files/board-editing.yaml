@@ -11,6 +11,18 @@ rules:
   - workitems
   verbs:
   - create
+- apiGroups:
+  - workitem.dev
+  resources:
+  - notificationproviders
+  verbs:
+  - list
+- apiGroups:
+  - ""
+  resources:
+  - namespaces
+  verbs:
+  - list
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding

@@ -5,6 +5,7 @@ package boarditem
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -40,21 +41,50 @@ type Offer struct {
 	Count int
 }
 
-// ListOffers returns the distinct settings of one namespace's items, with the most common first. Finished items count only if
-// the others offer nothing, because a finished item does not report that its provider was deleted.
-func ListOffers(items []*v1alpha1.WorkItem) []Offer {
-	isFinished := func(item *v1alpha1.WorkItem) bool { return !deadline.Of(item).IsActive() }
-	active := slices.DeleteFunc(slices.Clone(items), isFinished)
+// ListOffers returns the distinct settings of one namespace's items, with the most common first. providers are those that the
+// namespace may use. Each of them is an offer too, unless an administrator has chosen the team's settings by creating an item.
+func ListOffers(items []*v1alpha1.WorkItem, providers []string) []Offer {
 	isTeamSetting := map[string]bool{} // By ID.
 	for _, item := range items {
 		if item.Annotations[AnnotationAddedBy] == "" && !apiutil.IsDigest(item) {
 			isTeamSetting[ReadSettings(item).id()] = true
 		}
 	}
-	if offers := collectOffers(active, isTeamSetting); len(offers) > 0 {
+	isOriginal := maps.Clone(isTeamSetting) // Settings to which the form has added no reminder.
+	var plain []Offer
+	for _, provider := range slices.Sorted(slices.Values(providers)) {
+		settings := Settings{Notify: []v1alpha1.NotifyTarget{{ProviderName: provider}}}
+		plain = append(plain, Offer{Settings: settings, ID: settings.id()})
+		isOriginal[settings.id()] = true
+	}
+
+	isFinished := func(item *v1alpha1.WorkItem) bool { return !deadline.Of(item).IsActive() }
+	offers := collectOffers(slices.DeleteFunc(slices.Clone(items), isFinished), isOriginal)
+	if len(offers) == 0 {
+		// A finished item does not report that its provider was deleted, or is no longer shared.
+		offers = slices.DeleteFunc(collectOffers(items, isOriginal), func(offer Offer) bool { return !offer.Settings.usesOnly(providers) })
+	}
+	if slices.ContainsFunc(offers, func(offer Offer) bool { return isTeamSetting[offer.ID] }) {
 		return offers
 	}
-	return collectOffers(items, isTeamSetting)
+	for _, offer := range plain {
+		if !slices.ContainsFunc(offers, func(other Offer) bool { return other.ID == offer.ID }) {
+			offers = append(offers, offer)
+		}
+	}
+	return offers
+}
+
+func (s Settings) usesOnly(providers []string) bool {
+	targets := slices.Clone(s.Notify)
+	for _, reminder := range s.Reminders {
+		targets = append(targets, reminder.Notify...)
+	}
+	for _, step := range s.Escalations {
+		targets = append(targets, step.Notify...)
+	}
+	isUnusable := func(target v1alpha1.NotifyTarget) bool { return !slices.Contains(providers, target.ProviderName) }
+	return !slices.ContainsFunc(targets, isUnusable)
 }
 
 // id returns the value for Offer.ID, or "" if the settings notify no one.
@@ -67,26 +97,26 @@ func (s Settings) id() string {
 }
 
 // withoutAddedReminder undoes WithReminder. One contract's notice period is not a setting of its team.
-func (s Settings) withoutAddedReminder(isTeamSetting map[string]bool) Settings {
-	if len(s.Reminders) == 0 || isTeamSetting[s.id()] {
+func (s Settings) withoutAddedReminder(isOriginal map[string]bool) Settings {
+	if len(s.Reminders) == 0 || isOriginal[s.id()] {
 		return s
 	}
 	original := s
 	original.Reminders = s.Reminders[1:]
-	if id := original.id(); id != "" && isTeamSetting[id] {
+	if id := original.id(); id != "" && isOriginal[id] {
 		return original
 	}
 	return s
 }
 
-func collectOffers(items []*v1alpha1.WorkItem, isTeamSetting map[string]bool) []Offer {
+func collectOffers(items []*v1alpha1.WorkItem, isOriginal map[string]bool) []Offer {
 	byID := map[string]Offer{}
 	hasMissingProvider := map[string]bool{}
 	for _, item := range items {
 		if apiutil.IsDigest(item) {
 			continue
 		}
-		settings := ReadSettings(item).withoutAddedReminder(isTeamSetting)
+		settings := ReadSettings(item).withoutAddedReminder(isOriginal)
 		id := settings.id()
 		if id == "" {
 			continue

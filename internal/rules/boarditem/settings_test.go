@@ -36,7 +36,7 @@ func TestOffersAreDistinctUsableAndSortedByUse(t *testing.T) {
 	for _, offer := range ListOffers([]*v1alpha1.WorkItem{
 		digest, missing, newContract(remindVia("typo")), cancelled, newContract(Settings{RepeatEvery: "1d"}), escalating,
 		newContract(remindVia("mail", "3mo", "14d")), newContract(remindVia("mail", "2w", "3mo")),
-	}) {
+	}, nil) {
 		got = append(got, offer.Settings.Describe())
 	}
 	want := [][]string{
@@ -61,8 +61,34 @@ func TestFirstNotification(t *testing.T) {
 func TestTeamWithoutOpenItemsIsOfferedItsFormerSettings(t *testing.T) {
 	item := newContract(remindVia("mail"))
 	item.Spec.State = v1alpha1.StateCompleted
-	if offers := ListOffers([]*v1alpha1.WorkItem{item}); len(offers) != 1 {
-		t.Errorf("got %v, want one offer", offers)
+	if offers := ListOffers([]*v1alpha1.WorkItem{item}, []string{"mail"}); len(offers) != 1 || offers[0].Count != 1 {
+		t.Errorf("got %v, want the item's settings", offers)
+	}
+	if offers := ListOffers([]*v1alpha1.WorkItem{item}, nil); len(offers) != 0 {
+		t.Errorf("got %v, want no offer of a provider that is gone", offers)
+	}
+}
+
+func TestProvidersAreOfferedUntilAnAdministratorChoosesSettings(t *testing.T) {
+	added := newContract(remindVia("mail", "3mo"))
+	created := newContract(remindVia("mail", "7d"))
+	delete(created.Annotations, AnnotationAddedBy)
+	const chat, mail = "When due: notify via chat", "When due: notify via mail"
+	for name, tc := range map[string]struct {
+		items []*v1alpha1.WorkItem
+		want  [][]string
+	}{
+		"no items":                {nil, [][]string{{chat}, {mail}}},
+		"an item from the board":  {[]*v1alpha1.WorkItem{added}, [][]string{{mail}, {chat}}},
+		"an administrator's item": {[]*v1alpha1.WorkItem{created}, [][]string{{"7 days before: remind via mail", mail}}},
+	} {
+		var got [][]string
+		for _, offer := range ListOffers(tc.items, []string{"mail", "chat"}) {
+			got = append(got, offer.Settings.Describe())
+		}
+		if !slices.EqualFunc(got, tc.want, slices.Equal) {
+			t.Errorf("%s: got %q, want %q", name, got, tc.want)
+		}
 	}
 }
 
@@ -103,7 +129,7 @@ func TestFirstReminderDoesNotBecomeAnOffer(t *testing.T) {
 	for state, want := range map[v1alpha1.WorkItemState][]int{v1alpha1.StateActive: {3, 2}, v1alpha1.StateCancelled: {2, 2}} {
 		items[0].Spec.State = state
 		var counts []int
-		for _, offer := range ListOffers(items) {
+		for _, offer := range ListOffers(items, nil) {
 			counts = append(counts, offer.Count)
 		}
 		if !slices.Equal(counts, want) {

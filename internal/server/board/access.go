@@ -35,7 +35,7 @@ const (
 // authorizer checks the permissions of users with SubjectAccessReviews.
 type authorizer struct {
 	reviewer *auth.Reviewer
-	// cache maps a decisionKey to whether the request is allowed. It also holds editingKey and each noAccessKey.
+	// cache maps a decisionKey to whether the request is allowed. It also holds editingKey, providersKey and each noAccessKey.
 	cache *cache.Expiring
 }
 

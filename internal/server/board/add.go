@@ -32,8 +32,7 @@ const (
 	stepAdd   = "add"
 	stepBack  = "back"
 
-	noSettingsMessage = "A new deadline copies its notifications from one of the team's other deadlines, and there is none to copy from. " +
-		"Ask your administrator to set up the first one."
+	noSettingsMessage       = "The team has no way to be notified yet. Ask your administrator to give it a notification provider."
 	tooManyRemindersMessage = "These notifications already have 8 reminders, which is the limit. Choose no extra reminder."
 )
 
@@ -43,8 +42,11 @@ type addition struct {
 	itemForm
 
 	team, offerID string
-	// teams are the namespaces with items in which the user may add one, sorted.
+	// teams are the namespaces with items or providers in which the user may add an item, sorted.
 	teams []string
+	// providers are those of the teams in which the user may list providers. providersErr is why they are unknown.
+	providers    teamProviders
+	providersErr error
 }
 
 // serveNewItem returns a page of the form for a new item. After saving, it redirects and returns no page.
@@ -100,15 +102,18 @@ func (a *addition) open(ctx context.Context) error {
 		}
 		candidates = []string{a.team}
 	}
+	hasOffers := slices.ContainsFunc(candidates, a.hasOffers)
+	if !hasOffers && a.providersErr != nil {
+		return a.providersErr
+	}
 	if len(candidates) == 0 {
-		// The board cannot list namespaces, so it does not know whether the user is the editor of an empty one.
+		// The board does not know whether the user is the editor of a namespace without items or providers.
 		return &formError{
 			http.StatusForbidden,
-			"Only editors can add a deadline, and only to a team that already has one. Ask your administrator for the role, " +
-				"or to set up your team's first deadline.",
+			"Only a team's editors can add a deadline. Ask your administrator for the role, or to give your team a notification provider.",
 		}
 	}
-	if !slices.ContainsFunc(candidates, a.hasOffers) {
+	if !hasOffers {
 		return &formError{http.StatusOK, noSettingsMessage}
 	}
 	list, _ := url.ParseQuery(a.req.URL.Query().Get(paramList)) // An invalid query preselects nothing.
@@ -125,13 +130,21 @@ func (a *addition) loadTeams(ctx context.Context) error {
 	if err := a.board.requireEditing(ctx); err != nil {
 		return err
 	}
-	readable, err := a.board.access.filterNamespaces(ctx, a.user, itemsResource, a.board.loadInventory().findTeams())
+	providers, err := a.board.readProviders(ctx)
+	a.providersErr = err
+	writable, err := a.board.filterEditable(ctx, a.user, providers.addTeamsTo(a.board.loadInventory().findTeams()))
 	if err != nil {
 		return err
 	}
-	writable, err := a.board.access.filterByVerb(ctx, a.user, "create", itemsResource, readable)
 	a.teams = slices.Sorted(maps.Keys(writable))
-	return err
+
+	listable, err := a.board.access.filterNamespaces(ctx, a.user, providersResource, writable)
+	if err != nil {
+		return err
+	}
+	maps.DeleteFunc(providers, func(team string, _ []string) bool { return !listable[team] })
+	a.providers = providers
+	return nil
 }
 
 // check verifies the user's permission and the fields.
@@ -149,6 +162,9 @@ func (a *addition) check(ctx context.Context) error {
 	}
 	if !a.hasValidToken {
 		return errExpiredForm
+	}
+	if !a.hasOffers(a.team) && a.providersErr != nil {
+		return a.providersErr
 	}
 	if !a.hasOffers(a.team) {
 		a.problems[fieldTeam] = noSettingsMessage
@@ -171,7 +187,7 @@ func (a *addition) listOffers(team string) []boarditem.Offer {
 			items = append(items, entry.Item)
 		}
 	}
-	return boarditem.ListOffers(items)
+	return boarditem.ListOffers(items, a.providers[team])
 }
 
 func (a *addition) hasRoomForReminder(offer boarditem.Offer) bool {

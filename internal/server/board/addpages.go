@@ -93,7 +93,10 @@ func (a *addition) showPreview(err error) (int, ui.Page) {
 	}
 
 	offers := a.listOffers(a.team)
-	selected := max(slices.IndexFunc(offers, a.isChosen), 0) // The default is the most common one.
+	selected := slices.IndexFunc(offers, a.isChosen)
+	if selected < 0 && hasDefault(offers) {
+		selected = 0
+	}
 	for i, offer := range offers {
 		settings, ok := offer.Settings.WithReminder(a.Values[boarditem.FieldReminder])
 		first := describeFirstNotification(a.buildItem(settings), a.Time)
@@ -102,13 +105,28 @@ func (a *addition) showPreview(err error) (int, ui.Page) {
 		}
 		page.Options = append(page.Options, ui.NotificationOption{
 			ID:         offer.ID,
-			Usage:      "Used by " + apiutil.Pluralize(offer.Count, "deadline", "deadlines") + " of this team.",
+			Usage:      describeUsage(offer),
 			Steps:      settings.Describe(),
 			First:      first,
 			IsSelected: i == selected,
 		})
 	}
 	return status, page
+}
+
+// hasDefault reports whether the first offer is the only or the most common one. Among unused providers, it might be a pager.
+func hasDefault(offers []boarditem.Offer) bool {
+	if len(offers) == 0 {
+		return false
+	}
+	return len(offers) == 1 || offers[0].Count > 0
+}
+
+func describeUsage(offer boarditem.Offer) string {
+	if offer.Count == 0 {
+		return "Not used by this team yet."
+	}
+	return "Used by " + apiutil.Pluralize(offer.Count, "deadline", "deadlines") + " of this team."
 }
 
 // listWarnings returns the reasons to doubt that the user wants to add an item.

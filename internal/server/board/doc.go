@@ -7,7 +7,8 @@
 // Both boards cache WorkItems, mostly without their histories, and WorkItemSchedules; see mirror.
 //
 // The team board has its own ServiceAccount. The markers below list its permissions, and admission policies restrict its
-// patches to user actions and spec.assignee. With config/board-editing, it can also create items and edit those.
+// patches to user actions and spec.assignee. With config/board-editing, it can also create items and edit those, and
+// list providers and namespaces.
 //
 // +kubebuilder:rbac:groups=workitem.dev,resources=workitems,verbs=get;list;watch;patch
 // +kubebuilder:rbac:groups=workitem.dev,resources=workitemschedules,verbs=list;watch

@@ -36,14 +36,26 @@ func (t *teamBoard) isEditingEnabled(ctx context.Context) (bool, error) {
 	return review.Status.Allowed, nil
 }
 
-// canAdd reports whether the user gets the button "New deadline". readable has the namespaces whose items
-// the user may list. All checks are cached, and a failed one only hides the button.
+// canAdd reports whether the user gets the button "New deadline". readable has the namespaces that have items
+// which the user may list. All checks are cached, and a failed one only hides the button.
 func (t *teamBoard) canAdd(ctx context.Context, user *signin.User, readable map[string]bool) bool {
 	if t.requireEditing(ctx) != nil {
 		return false
 	}
 	teams, err := t.access.filterByVerb(ctx, user, "create", itemsResource, readable)
+	if err == nil && len(teams) == 0 {
+		teams, err = t.filterEditable(ctx, user, t.loadCachedProviders(ctx).addTeamsTo(nil))
+	}
 	return err == nil && len(teams) > 0
+}
+
+// filterEditable returns the subset of namespaces in which a user may add items and list them.
+func (t *teamBoard) filterEditable(ctx context.Context, user *signin.User, namespaces map[string]bool) (map[string]bool, error) {
+	readable, err := t.access.filterNamespaces(ctx, user, itemsResource, namespaces)
+	if err != nil {
+		return nil, err
+	}
+	return t.access.filterByVerb(ctx, user, "create", itemsResource, readable)
 }
 
 // findEditURL returns the link to an item's form, or "" if the board cannot edit the item. It is for users who may update the

@@ -25,9 +25,9 @@ const noAccessLogInterval = time.Hour
 // noAccessKey marks a user in the access cache as logged. It is a hash of the name and the groups.
 type noAccessKey [sha256.Size]byte
 
-// explainNoAccess returns the "No access" page, or nil if the user may list items somewhere. The board cannot list namespaces
-// or role bindings, so it checks the whole cluster, the namespaces that it has objects of, and the requested namespace, which
-// may be empty.
+// explainNoAccess returns the "No access" page, or nil if the user may list items somewhere. The board cannot list role
+// bindings, so it checks the whole cluster, the namespaces that have items, schedules or providers, and the requested namespace,
+// which may be empty.
 func (t *teamBoard) explainNoAccess(req *http.Request, user *signin.User, requested string) (ui.Page, error) {
 	namespaces := map[string]bool{}
 	for _, cached := range slices.Concat(t.items.Objects(), t.schedules.Objects()) {
@@ -39,6 +39,7 @@ func (t *teamBoard) explainNoAccess(req *http.Request, user *signin.User, reques
 		namespaces[requested] = true
 	}
 	isBoardEmpty := len(namespaces) == 0 // Never for a link to an item, where it would reveal that the item does not exist.
+	namespaces = t.loadCachedProviders(req.Context()).addTeamsTo(namespaces)
 	namespaces[metav1.NamespaceAll] = true
 	readable, err := t.access.filterNamespaces(req.Context(), user, itemsResource, namespaces)
 	if err != nil || len(readable) > 0 {

@@ -43,7 +43,7 @@ type server struct {
 	selector labels.Selector
 
 	items, schedules *mirror
-	// outboxes is nil on the team board, which reads neither outboxes nor providers.
+	// outboxes is nil on the team board, which explains no deliveries.
 	outboxes *mirror
 
 	// mu guards the caches below.

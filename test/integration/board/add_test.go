@@ -107,7 +107,7 @@ func TestOnlyEditorsOfTheTeamAddAndEdit(t *testing.T) {
 	}
 }
 
-func TestAddingNeedsTheRoleAndSettingsToCopy(t *testing.T) {
+func TestAddingNeedsTheRoleAndAProvider(t *testing.T) {
 	s := newSite(t)
 	s.setEditing(false)
 	s.Item("silent", markAsAdded, wrappers.Notify())
@@ -118,7 +118,7 @@ func TestAddingNeedsTheRoleAndSettingsToCopy(t *testing.T) {
 	s.setEditing(true)
 	replica := "http://" + s.FreeAddress() // The first one has cached its permission.
 	s.startReplica(replica)
-	editor.openForm(replica+"/new").want(http.StatusOK, "Cannot add", "none to copy from")
+	editor.openForm(replica+"/new").want(http.StatusOK, "Cannot add", "no way to be notified")
 }
 
 func TestPreviewWarnsOfADuplicateTitle(t *testing.T) {

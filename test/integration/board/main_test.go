@@ -5,6 +5,7 @@
 package board
 
 import (
+	"cmp"
 	"fmt"
 	"html"
 	"io"
@@ -48,6 +49,8 @@ func TestMain(m *testing.M) {
 type site struct {
 	*framework.Env
 	url, issuer, plugin string
+	// backend is where the first replica listens, if url is a proxy's.
+	backend string
 	// api carries the board's requests to the API server.
 	api *launch.Proxy
 	// flags are the additional flags of the replicas that start from now on.
@@ -139,7 +142,7 @@ func (s *site) start(accounts map[string]idp.Account) (*idp.Provider, *launch.Bo
 	}
 	s.T.Cleanup(provider.Close)
 	s.issuer = provider.URL
-	return provider, s.startReplica(s.url)
+	return provider, s.startReplica(cmp.Or(s.backend, s.url))
 }
 
 func (s *site) email(name string) string { return name + "@" + s.Namespace + ".test" }

@@ -9,6 +9,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"net/http"
 	"os"
 	"os/exec"
 	"testing"
@@ -17,6 +18,7 @@ import (
 	"github.com/chromedp/cdproto/cdp"
 	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/cdproto/network"
+	"github.com/chromedp/cdproto/page"
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 	"k8s.io/apimachinery/pkg/util/wait"
@@ -30,7 +32,7 @@ var errNotInstalled = errors.New("chromium is not on PATH: run make test-tools")
 //
 // chromedp connects over pipes, so no other process can reach the browser and the start has no timeout. It adds
 // --no-sandbox only for root, where Chromium does not start otherwise.
-func Start(ctx context.Context) (tab context.Context, stop func() error, err error) {
+func Start(ctx context.Context, options ...chromedp.ExecAllocatorOption) (tab context.Context, stop func() error, err error) {
 	path, err := exec.LookPath("chromium")
 	if err != nil {
 		return nil, nil, errNotInstalled
@@ -48,7 +50,7 @@ func Start(ctx context.Context) (tab context.Context, stop func() error, err err
 		chromedp.Flag("disable-background-networking", true), chromedp.Flag("disable-component-update", true),
 		// Chromium's child processes outlive it briefly and write to the profile. They inherit this pipe, so cancel waits for them.
 		chromedp.ModifyCmdFunc(func(cmd *exec.Cmd) { cmd.Stderr, cmd.WaitDelay = &stderr, time.Minute }),
-	))
+	), chromedp.WithAllocatorOptions(options...))
 	stop = func() error {
 		cancel()
 		return os.RemoveAll(dir)
@@ -61,9 +63,9 @@ func Start(ctx context.Context) (tab context.Context, stop func() error, err err
 }
 
 // StartForTest starts a browser that runs until the test ends. Chromium is a prerequisite of the test.
-func StartForTest(t *testing.T) context.Context {
+func StartForTest(t *testing.T, options ...chromedp.ExecAllocatorOption) context.Context {
 	t.Helper()
-	tab, stop, err := Start(t.Context())
+	tab, stop, err := Start(t.Context(), options...)
 	if errors.Is(err, errNotInstalled) {
 		prerequisite.SkipOrFailf(t, "%v", err)
 	}
@@ -105,19 +107,52 @@ func Submit(tab context.Context, t *testing.T) {
 	}
 }
 
-// GoBack presses Back, and waits for the earlier page, which must have another URL. Unlike chromedp.NavigateBack, it does not need
-// a load event, which a page from the back/forward cache lacks.
+// BackForwardCache returns an option that turns the back/forward cache on or off. If it is on, a machine that is slow or short of
+// memory evicts no page.
+func BackForwardCache(isOn bool) chromedp.ExecAllocatorOption {
+	if isOn {
+		return chromedp.Flag("disable-features", "Translate,BackForwardCacheEntryTimeout,BackForwardCacheMemoryControls")
+	}
+	return chromedp.Flag("disable-back-forward-cache", true)
+}
+
+// CountRestores returns an action after which the tab counts, in sessionStorage.restores, its pages from the back/forward cache.
+func CountRestores() chromedp.Action[chromedp.Void] {
+	const script = `addEventListener("pageshow", event => {
+		if (event.persisted) sessionStorage.restores = Number(sessionStorage.restores ?? 0) + 1;
+	})`
+	return chromedp.Func(func(ctx context.Context, tab *chromedp.Target) error {
+		_, err := cdp.Call(ctx, tab, page.AddScriptToEvaluateOnNewDocument, page.AddScriptToEvaluateOnNewDocumentParams{Source: script})
+		return err
+	})
+}
+
+// GoBack presses Back, and waits for the earlier page. Unlike chromedp.NavigateBack, it does not need a load event, which a page
+// from the back/forward cache lacks.
 func GoBack(tab context.Context, t *testing.T) {
 	t.Helper()
-	left := Evaluate[string](tab, t, "location.href")
+	left := Evaluate[string](tab, t, "navigation.currentEntry.key")
 	_, _ = chromedp.Run(tab, chromedp.Evaluate[chromedp.Void]("history.back()")) // The next page can discard the result.
+	const loadedEntry = `document.readyState === "complete" ? navigation.currentEntry.key : ""`
 	err := wait.PollUntilContextTimeout(tab, 20*time.Millisecond, 2*time.Minute, true, func(ctx context.Context) (bool, error) {
-		shown, err := chromedp.Run(ctx, chromedp.Evaluate[string](`document.readyState === "complete" ? location.href : ""`))
+		shown, err := chromedp.Run(ctx, chromedp.Evaluate[string](loadedEntry))
 		return err == nil && shown != "" && shown != left, nil // A script fails while the page is replaced.
 	})
 	if err != nil {
-		t.Fatalf("going back from %s: %v", left, err)
+		t.Fatalf("going back: %v", err)
 	}
+}
+
+// SetCookies returns an action that stores cookies for an address.
+func SetCookies(address string, cookies []*http.Cookie) chromedp.Action[chromedp.Void] {
+	var params network.SetCookiesParams
+	for _, cookie := range cookies {
+		params.Cookies = append(params.Cookies, &network.CookieParam{Name: cookie.Name, Value: cookie.Value, URL: address})
+	}
+	return chromedp.Func(func(ctx context.Context, tab *chromedp.Target) error {
+		_, err := cdp.Call(ctx, tab, network.SetCookies, params)
+		return err
+	})
 }
 
 // DisableScripts returns an action that turns off the scripts of pages. Evaluate still works.

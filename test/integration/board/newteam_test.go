@@ -33,6 +33,7 @@ func TestNewTeamChoosesAmongTheProvidersThatItMayUse(t *testing.T) {
 	s.setEditing(true)
 	addProvider(s.Env, "mail")
 	addProvider(s.Env, "hidden-suspended", wrappers.Suspended)
+	platform.Item("upgrade") // On an empty board, an outsider gets another page.
 	addProvider(platform, "pager", shareWith(s.Namespace))
 	addProvider(platform, "hidden-private")
 	addProvider(platform, "hidden-foreign", shareWith("another-team"))

@@ -59,6 +59,7 @@ func TestBackAndOpenTabs(t *testing.T) {
 				"signing out empties the tabs":         visit.signOutInAnotherTab,
 				"the next user does not see the draft": visit.returnAsTheNextUser,
 			} {
+				//nolint:contextcheck // window identifies the browser, and does not limit the test.
 				t.Run(name, func(t *testing.T) {
 					env := *s.Env
 					env.T = t
@@ -96,6 +97,7 @@ func (s *site) startCachingProxy() (isCacheable *atomic.Bool) {
 }
 
 func openTab(window context.Context, t *testing.T) keyboard {
+	t.Helper()
 	tab, closeTab := chromedp.NewContext(window)
 	t.Cleanup(closeTab)
 	return keyboard{tab, t}

@@ -65,7 +65,8 @@ func newSite(t *testing.T) *site {
 			t.Fatalf("%v: %s", err, out)
 		}
 	}
-	if out, err := s.Kubectl(fmt.Sprintf("{apiVersion: v1, kind: ServiceAccount, metadata: {name: %s, namespace: %s}}", account, system), "apply", "-f", "-"); err != nil {
+	serviceAccount := fmt.Sprintf("apiVersion: v1\nkind: ServiceAccount\nmetadata: {name: %s, namespace: %s}", account, system)
+	if out, err := s.Kubectl(serviceAccount, "apply", "-f", "-"); err != nil {
 		t.Fatalf("%v: %s", err, out)
 	}
 	probe, board := s.Item("probe"), s.As("system:serviceaccount:"+system+":"+account)

@@ -213,6 +213,26 @@ func TestUndoNotifiesTheFirstStepOfAnItemWithoutOtherProviders(t *testing.T) {
 	s.expectUntil(20, "16 Escalated boss")
 }
 
+func TestUndoNotifiesAFirstStepWhateverItsNumberWas(t *testing.T) {
+	t.Parallel()
+	for name, edit := range map[string]func(*v1alpha1.WorkItemSpec){
+		"the step before it was removed": func(spec *v1alpha1.WorkItemSpec) { spec.Escalations = spec.Escalations[1:] },
+		"a later step has its provider":  func(*v1alpha1.WorkItemSpec) {},
+	} {
+		s := newStory(t)
+		s.item.Spec.Notify = nil
+		s.item.Spec.Escalations[1].Notify = s.item.Spec.Escalations[0].Notify
+		s.runUntil(16)
+		edit(&s.item.Spec)
+		s.item.Generation++
+		s.runUntil(17)
+		s.take(ada, action.Complete{}, undoRenewal)
+		if got := slices.Compact(s.runUntil(20)); !slices.Equal(got, []string{"17 Escalated boss"}) {
+			t.Errorf("%s: got %q, want that the first step's provider is notified", name, got)
+		}
+	}
+}
+
 func TestUndoReopensATicketThatOnlyANotificationCanReopen(t *testing.T) {
 	t.Parallel()
 	s := newStory(t)

@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"k8s.io/apimachinery/pkg/api/equality"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/client-go/util/retry"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
@@ -53,7 +53,7 @@ func (r *Reconciler) announceCreation(ctx context.Context, j *job) {
 // concludeCreation records the result of a job in the deletion resolve of the ticket that it was to create.
 func (r *Reconciler) concludeCreation(ctx context.Context, j *job, res outcome.Result) {
 	r.updateClosing(context.WithoutCancel(ctx), j, func(closing *v1alpha1.NotificationOutbox) v1alpha1.NotificationOutboxStatus {
-		return outbox.RecordCreationResult(closing, res, j.isOnlyCreation)
+		return outbox.RecordCreationResult(closing, res, j.isOnlyCreation, r.Clock.Now())
 	})
 }
 
@@ -78,10 +78,7 @@ func (r *Reconciler) updateClosing(
 		_, err := r.updateStatus(ctx, closing, st)
 		return err
 	}
-	err := write()
-	for apierrors.IsConflict(err) {
-		err = write()
-	}
+	err := retry.RetryOnConflict(retry.DefaultRetry, write)
 	if kube.IgnoreObjectNotFound(err) != nil {
 		r.log(j).Error(err, "Failed to record the creation of a ticket in its dormant NotificationOutbox", "dormantOutbox", j.closing)
 	}

@@ -50,10 +50,15 @@ func RecordCreationStart(closing *v1alpha1.NotificationOutbox, now time.Time) v1
 
 // RecordCreationResult returns the status of a deletion resolve after that request. isOnlyRequest is false if an earlier one may
 // have created a ticket, which a rejection of this one does not rule out.
-func RecordCreationResult(closing *v1alpha1.NotificationOutbox, res outcome.Result, isOnlyRequest bool) v1alpha1.NotificationOutboxStatus {
+func RecordCreationResult(
+	closing *v1alpha1.NotificationOutbox, res outcome.Result, isOnlyRequest bool, now time.Time,
+) v1alpha1.NotificationOutboxStatus {
 	st := *closing.Status.DeepCopy()
 	if st.Receipt != "" {
 		return st
+	}
+	if res.Class != outcome.Rejected {
+		st = RecordCreationStart(closing, now) // The write before the request may have failed.
 	}
 	setReceiptToResolve(&st, res.Receipt, res.TicketIdentity)
 	if res.Class == outcome.Rejected && isOnlyRequest {

@@ -1,0 +1,25 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package outbox_test
+
+import (
+	"testing"
+	"time"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+)
+
+func TestResultOfAnUnannouncedCreationShowsWhetherATicketMayExist(t *testing.T) {
+	t.Parallel()
+	for class, wantNoTicket := range map[outcome.Class]bool{outcome.Rejected: true, outcome.Ambiguous: false} {
+		closing := &v1alpha1.NotificationOutbox{}
+		closing.Spec.Payload.Format = v1alpha1.ProviderTicket
+		closing.Status = outbox.RecordCreationResult(closing, outcome.Result{Class: class}, false, time.Unix(2e9, 0))
+		if got := outbox.HasNoTicket(closing); got != wantNoTicket {
+			t.Errorf("%v: HasNoTicket is %t, want %t", class, got, wantNoTicket)
+		}
+	}
+}

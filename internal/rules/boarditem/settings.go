@@ -41,9 +41,15 @@ type Offer struct {
 	Count int
 }
 
-// ListOffers returns the distinct settings of one namespace's items, with the most common first. providers are those that the
-// namespace may use. Each of them is an offer too, unless an administrator has chosen the team's settings by creating an item.
-func ListOffers(items []*v1alpha1.WorkItem, providers []string) []Offer {
+// Providers are the providers that a namespace may use. The zero value means that they are unknown.
+type Providers struct {
+	Names    []string
+	AreKnown bool
+}
+
+// ListOffers returns the distinct settings of one namespace's items, with the most common first. Each provider is an offer too,
+// unless an administrator has chosen the team's settings by creating an item.
+func ListOffers(items []*v1alpha1.WorkItem, providers Providers) []Offer {
 	isTeamSetting := map[string]bool{} // By ID.
 	for _, item := range items {
 		if item.Annotations[AnnotationAddedBy] == "" && !apiutil.IsDigest(item) {
@@ -52,7 +58,7 @@ func ListOffers(items []*v1alpha1.WorkItem, providers []string) []Offer {
 	}
 	isOriginal := maps.Clone(isTeamSetting) // Settings to which the form has added no reminder.
 	var plain []Offer
-	for _, provider := range slices.Sorted(slices.Values(providers)) {
+	for _, provider := range slices.Sorted(slices.Values(providers.Names)) {
 		settings := Settings{Notify: []v1alpha1.NotifyTarget{{ProviderName: provider}}}
 		plain = append(plain, Offer{Settings: settings, ID: settings.id()})
 		isOriginal[settings.id()] = true
@@ -62,7 +68,8 @@ func ListOffers(items []*v1alpha1.WorkItem, providers []string) []Offer {
 	offers := collectOffers(slices.DeleteFunc(slices.Clone(items), isFinished), isOriginal)
 	if len(offers) == 0 {
 		// A finished item does not report that its provider was deleted, or is no longer shared.
-		offers = slices.DeleteFunc(collectOffers(items, isOriginal), func(offer Offer) bool { return !offer.Settings.usesOnly(providers) })
+		isUnusable := func(offer Offer) bool { return providers.AreKnown && !offer.Settings.usesOnly(providers.Names) }
+		offers = slices.DeleteFunc(collectOffers(items, isOriginal), isUnusable)
 	}
 	if slices.ContainsFunc(offers, func(offer Offer) bool { return isTeamSetting[offer.ID] }) {
 		return offers

@@ -36,7 +36,7 @@ func TestOffersAreDistinctUsableAndSortedByUse(t *testing.T) {
 	for _, offer := range ListOffers([]*v1alpha1.WorkItem{
 		digest, missing, newContract(remindVia("typo")), cancelled, newContract(Settings{RepeatEvery: "1d"}), escalating,
 		newContract(remindVia("mail", "3mo", "14d")), newContract(remindVia("mail", "2w", "3mo")),
-	}, nil) {
+	}, knownProviders()) {
 		got = append(got, offer.Settings.Describe())
 	}
 	want := [][]string{
@@ -58,14 +58,19 @@ func TestFirstNotification(t *testing.T) {
 	}
 }
 
+func knownProviders(names ...string) Providers { return Providers{Names: names, AreKnown: true} }
+
 func TestTeamWithoutOpenItemsIsOfferedItsFormerSettings(t *testing.T) {
 	item := newContract(remindVia("mail"))
 	item.Spec.State = v1alpha1.StateCompleted
-	if offers := ListOffers([]*v1alpha1.WorkItem{item}, []string{"mail"}); len(offers) != 1 || offers[0].Count != 1 {
+	if offers := ListOffers([]*v1alpha1.WorkItem{item}, knownProviders("mail")); len(offers) != 1 || offers[0].Count != 1 {
 		t.Errorf("got %v, want the item's settings", offers)
 	}
-	if offers := ListOffers([]*v1alpha1.WorkItem{item}, nil); len(offers) != 0 {
+	if offers := ListOffers([]*v1alpha1.WorkItem{item}, knownProviders()); len(offers) != 0 {
 		t.Errorf("got %v, want no offer of a provider that is gone", offers)
+	}
+	if offers := ListOffers([]*v1alpha1.WorkItem{item}, Providers{}); len(offers) != 1 {
+		t.Errorf("got %v, want the item's settings for a user who cannot list providers", offers)
 	}
 }
 
@@ -83,7 +88,7 @@ func TestProvidersAreOfferedUntilAnAdministratorChoosesSettings(t *testing.T) {
 		"an administrator's item": {[]*v1alpha1.WorkItem{created}, [][]string{{"7 days before: remind via mail", mail}}},
 	} {
 		var got [][]string
-		for _, offer := range ListOffers(tc.items, []string{"mail", "chat"}) {
+		for _, offer := range ListOffers(tc.items, knownProviders("mail", "chat")) {
 			got = append(got, offer.Settings.Describe())
 		}
 		if !slices.EqualFunc(got, tc.want, slices.Equal) {
@@ -129,7 +134,7 @@ func TestFirstReminderDoesNotBecomeAnOffer(t *testing.T) {
 	for state, want := range map[v1alpha1.WorkItemState][]int{v1alpha1.StateActive: {3, 2}, v1alpha1.StateCancelled: {2, 2}} {
 		items[0].Spec.State = state
 		var counts []int
-		for _, offer := range ListOffers(items, nil) {
+		for _, offer := range ListOffers(items, knownProviders()) {
 			counts = append(counts, offer.Count)
 		}
 		if !slices.Equal(counts, want) {

@@ -45,7 +45,7 @@ type addition struct {
 	// teams are the namespaces with items or providers in which the user may add an item, sorted.
 	teams []string
 	// providers are those of the teams in which the user may list providers. providersErr is why they are unknown.
-	providers    teamProviders
+	providers    map[string]boarditem.Providers
 	providersErr error
 }
 
@@ -142,8 +142,10 @@ func (a *addition) loadTeams(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	maps.DeleteFunc(providers, func(team string, _ []string) bool { return !listable[team] })
-	a.providers = providers
+	a.providers = map[string]boarditem.Providers{}
+	for team := range listable {
+		a.providers[team] = boarditem.Providers{Names: providers[team], AreKnown: a.providersErr == nil}
+	}
 	return nil
 }
 

@@ -51,6 +51,7 @@ var badWorkItems = map[string]invalidCase{
 	"a record's newDueTime is in UTC":          {`spec: {recentActions: [{number: 1, type: Edited, newDueTime: "2027-01-01T09:00:00+01:00"}]}`, "newDueTime", "newDueTime must be a UTC time"},
 	"a record's completedDueTime is in UTC":    {`spec: {recentActions: [{number: 1, type: Edited, completedDueTime: "2027-01-01T09:00:00+01:00"}]}`, "completedDueTime", "completedDueTime must be a UTC time"},
 	"a record's until is in UTC":               {`spec: {recentActions: [{number: 1, type: Edited, until: "2027-01-01T09:00:00+01:00"}]}`, "until", "until must be a UTC time"},
+	"a record's former snooze is in UTC":       {`spec: {recentActions: [{number: 1, type: Edited, previousSnoozedUntil: "2027-01-01T09:00:00+01:00"}]}`, "previousSnoozedUntil", "previousSnoozedUntil must be a UTC time"},
 	"records are in order":                     {`spec: {recentActions: [{number: 2, type: Edited}, {number: 1, type: Edited}]}`, "spec.recentActions", "increasing order of number"},
 	"records have their own numbers":           {`spec: {recentActions: [{number: 1, type: Edited}, {number: 1, type: Edited}]}`, "spec.recentActions", "increasing order of number"},
 	"a record's day exists":                    {`spec: {recentActions: [{number: 1, type: Edited, time: "2027-02-30T09:00:00Z"}]}`, "time", "time must be a UTC time"},

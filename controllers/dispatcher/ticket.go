@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"k8s.io/apimachinery/pkg/api/equality"
-	"k8s.io/client-go/util/retry"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
@@ -78,7 +78,10 @@ func (r *Reconciler) updateClosing(
 		_, err := r.updateStatus(ctx, closing, st)
 		return err
 	}
-	err := retry.RetryOnConflict(retry.DefaultRetry, write)
+	err := write()
+	for apierrors.IsConflict(err) { // Each write decides again from a new read.
+		err = write()
+	}
 	if kube.IgnoreObjectNotFound(err) != nil {
 		r.log(j).Error(err, "Failed to record the creation of a ticket in its dormant NotificationOutbox", "dormantOutbox", j.closing)
 	}

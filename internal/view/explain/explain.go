@@ -151,6 +151,7 @@ func Build(d *snapshot.Snapshot) Explanation {
 			findings = append(findings, e.explainOutbox(ob))
 		}
 	}
+	findings[0] = e.addUnclosedTicket(findings[0])
 	findings[0] = summarizeUnresolved(findings[0], findings[1:])
 	for i := range findings {
 		if f := &findings[i]; f.Do == "" {

@@ -8,6 +8,9 @@ import (
 	"testing"
 	"time"
 
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
@@ -24,6 +27,20 @@ func TestHeldTicketOfACompletedItemNeedsADecision(t *testing.T) {
 	s.UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted }).Reconcile()
 	if got := getFinding(t, explain.Build(&s.Snapshot), firstNotification); !strings.Contains(got.Do, "close it") || got.Command != command {
 		t.Errorf("got %+v, want the advice to close the ticket and run %s", got, command)
+	}
+}
+
+func TestTicketWhoseProviderIsGoneIsExplained(t *testing.T) {
+	t.Parallel()
+	p := makeWebhookProvider().Obj()
+	p.Spec.Type, p.Spec.Webhook, p.Spec.Ticket = v1alpha1.ProviderTicket, nil, &v1alpha1.TicketProvider{}
+	s := newOverdueStage(p).UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted }).Reconcile()
+	const message = "the ticket 7 is still open"
+	meta.SetStatusCondition(&s.Item.Status.Conditions, metav1.Condition{
+		Type: v1alpha1.ConditionDegraded, Status: metav1.ConditionTrue, Reason: v1alpha1.ConditionIncidentUnresolved, Message: message,
+	})
+	if got := explain.Build(&s.Snapshot).Findings[0]; !strings.Contains(got.Why, message) || got.Command != "" {
+		t.Errorf("got %+v, want the advice of the condition", got)
 	}
 }
 

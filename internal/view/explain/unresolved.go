@@ -6,6 +6,8 @@ package explain
 import (
 	"strings"
 
+	"k8s.io/apimachinery/pkg/api/meta"
+
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
@@ -37,6 +39,22 @@ func (e explainer) addUnresolvedIncident(finding Finding, open lifecycle.Unresol
 		}
 	}
 	return finding
+}
+
+// addUnclosedTicket adds a ticket that stays open to the finding of the item. It may have no notification that could show it.
+func (e explainer) addUnclosedTicket(item Finding) Finding {
+	conditions := e.Item.Status.Conditions
+	degraded := meta.FindStatusCondition(conditions, v1alpha1.ConditionDegraded)
+	isAboutIncident := meta.IsStatusConditionTrue(conditions, v1alpha1.ConditionIncidentUnresolved)
+	if degraded == nil || degraded.Reason != v1alpha1.ConditionIncidentUnresolved || isAboutIncident {
+		return item
+	}
+	item.Why += " A ticket needs attention: " + degraded.Message + "."
+	if item.State == State(v1alpha1.PhaseCompleted) || item.State == State(v1alpha1.PhaseCancelled) {
+		item.Do = "Follow the advice for that ticket."
+		item.Command = ""
+	}
+	return item
 }
 
 // summarizeUnresolved adds the open incidents among the findings of the notifications to the finding of the item.

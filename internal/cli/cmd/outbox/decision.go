@@ -120,7 +120,13 @@ func (d *decisionOptions) waitForResults(ctx context.Context, pending []*pending
 		var unfinished []*pendingDecision
 		for _, p := range pending {
 			ob := &v1alpha1.NotificationOutbox{}
-			if err := d.client.Get(ctx, p.key, ob); err != nil {
+			err := d.client.Get(ctx, p.key, ob)
+			if apierrors.IsNotFound(err) && d.action == v1alpha1.DecisionAbandon {
+				p.latest = p.before // The operator deletes the abandoned closing of a replaced ticket at once.
+				report(p, d.operation, nil)
+				continue
+			}
+			if err != nil {
 				if ctx.Err() != nil {
 					unfinished = append(unfinished, p) // The request was cancelled, so the previous read stays the latest.
 				} else {

@@ -100,6 +100,18 @@ func TestDecisions_ExplainRejection(t *testing.T) {
 	}
 }
 
+func TestDecisions_AbandonAnOutboxThatIsThenCollected(t *testing.T) {
+	t.Parallel()
+	operator := clitest.FakeOperator(nil)
+	operator.Patch = func(ctx context.Context, c client.WithWatch, obj client.Object, _ client.Patch, _ ...client.PatchOption) error {
+		return c.Delete(ctx, obj)
+	}
+	out, errOut, code := clitest.NewShell(t, operator, clitest.SampleOutboxes()...).Run("outbox resolve b-new --mark abandoned --reason x --yes")
+	if out != "notificationoutbox.workitem.dev/b-new abandoned\n" || code != cmdutil.ExitOK {
+		t.Errorf("got %d %q %q, want that it is abandoned", code, out, errOut)
+	}
+}
+
 func TestDecisions_RespectTimeout(t *testing.T) {
 	t.Parallel()
 	noOperator := clitest.FakeOperator(nil)

@@ -69,17 +69,35 @@ func readScalar(value any) string {
 	return ""
 }
 
+// isWriteOnly reports whether the tracker rejects a read of a new ticket, as a gateway that allows only writes does. Checking that
+// ticket would stop all its updates. Only a new ticket can show this, because a later rejection may concern a stranger's.
+func (s *Sender) isWriteOnly(ctx context.Context, msg delivery.Message, receipt string) bool {
+	if s.hasReadTicket.Load() {
+		return false
+	}
+	id, _ := s.parseReceipt(receipt)
+	result := s.read(ctx, msg, id, identity{})
+	if result.Class == outcome.Accepted {
+		s.hasReadTicket.Store(true)
+		return false
+	}
+	return result.Follow != outcome.FollowRetry
+}
+
+// read returns an accepted result if a ticket can be read, and is not known to differ from own.
+func (s *Sender) read(ctx context.Context, msg delivery.Message, id string, own identity) outcome.Result {
+	msg.Key += ":check" // A gateway that stores keys would take the write for a retry of this request.
+	msg.Body = nil
+	classify := func(response httpcall.Response) outcome.Result { return s.classifyCheck(response, id, own) }
+	return s.request(ctx, http.MethodGet, id, msg, classify)
+}
+
 // checkIdentity reads a ticket before its update. If the update must not be sent, it returns the result of the attempt.
 func (s *Sender) checkIdentity(ctx context.Context, msg delivery.Message, id string) (result outcome.Result, isBlocked bool) {
 	if msg.TicketIdentity == "" {
 		return outcome.Result{}, false
 	}
-	msg.Key += ":check" // A gateway that stores keys would take the update for a retry of this request.
-	msg.Body = nil
-	classify := func(response httpcall.Response) outcome.Result {
-		return s.classifyCheck(response, id, parseIdentity(msg.TicketIdentity))
-	}
-	result = s.request(ctx, http.MethodGet, id, msg, classify)
+	result = s.read(ctx, msg, id, parseIdentity(msg.TicketIdentity))
 	if result.Class == outcome.Accepted {
 		return outcome.Result{}, false
 	}

@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -22,23 +23,38 @@ const giteaIssue = `{"id":70,"number":17,"created_at":"2026-12-01T09:00:00Z"}`
 // result and the methods of that message's requests.
 func sendAfterCreation(t *testing.T, creation string, read deliverytest.Response, isFollowUp bool) (outcome.Result, string) {
 	t.Helper()
+	return sendTwice(t, creation, deliverytest.Response{Body: creation}, read, isFollowUp)
+}
+
+// sendTwice is sendAfterCreation for a tracker that responds to GET with firstRead during the first message.
+func sendTwice(t *testing.T, creation string, firstRead, read deliverytest.Response, isFollowUp bool) (outcome.Result, string) {
+	t.Helper()
+	var isCreated atomic.Bool
 	server := deliverytest.StartServer(t, deliverytest.ServerOptions{})
 	issues := server.Endpoint("/issues", deliverytest.None, deliverytest.Always(deliverytest.Response{Body: creation}))
 	issue := server.Endpoint("/issues/17", deliverytest.None, func(call deliverytest.Call) deliverytest.Response {
-		if call.Method == http.MethodGet {
+		if call.Method != http.MethodGet {
+			return deliverytest.Response{}
+		}
+		if isCreated.Load() {
 			return read
 		}
-		return deliverytest.Response{}
+		return firstRead
 	})
 	sender := openWith(t, providertest.Target{URL: issues.URL()}, &v1alpha1.TicketProvider{})
 	msg := delivery.Message{Key: "k", Body: []byte("{}")}
 	first := sender.Send(t.Context(), msg)
+	if first.Class != outcome.Accepted || first.Receipt == "" {
+		t.Fatalf("the creation got %+v, want it accepted with a receipt", first)
+	}
+	isCreated.Store(true)
+	earlierCalls := len(issue.Calls())
 	msg.Thread = first.Receipt
 	msg.TicketIdentity = first.TicketIdentity
 	msg.IsFollowUp = isFollowUp
 	result := sender.Send(t.Context(), msg)
 	var methods []string
-	for _, call := range slices.Concat(issue.Calls(), issues.Calls()[1:]) {
+	for _, call := range slices.Concat(issue.Calls()[earlierCalls:], issues.Calls()[1:]) {
 		methods = append(methods, call.Method)
 	}
 	if result.Class == outcome.Accepted && result.TicketIdentity != first.TicketIdentity {
@@ -89,7 +105,29 @@ func TestTemporaryFailureOfTheCheckDelaysTheUpdate(t *testing.T) {
 	}
 }
 
-func TestTicketThatCannotBeReadIsNotUpdated(t *testing.T) {
+func TestTicketIsUpdatedWithATokenOrGatewayThatAllowsOnlyWrites(t *testing.T) {
+	t.Parallel()
+	for _, status := range []int{301, 400, 401, 403, 404, 405, 501} {
+		denial := deliverytest.Response{Status: status}
+		result, methods := sendTwice(t, giteaIssue, denial, denial, true)
+		if methods != "PATCH" || result.Class != outcome.Accepted {
+			t.Errorf("%d: got %+v after %s, want it accepted after PATCH", status, result, methods)
+		}
+	}
+}
+
+func TestTemporaryFailureOfTheFirstReadKeepsTheCheck(t *testing.T) {
+	t.Parallel()
+	stranger := deliverytest.Response{Body: `{"id":71}`}
+	for _, read := range []deliverytest.Response{{Status: 502}, {Status: 429}, {Status: 403, Body: "API rate limit exceeded"}, {Drop: true}} {
+		result, methods := sendTwice(t, giteaIssue, read, stranger, true)
+		if methods != "GET" || result.Reason != outcome.ReasonTicketMismatch {
+			t.Errorf("%+v: got %+v after %s, want TicketMismatch after GET", read, result, methods)
+		}
+	}
+}
+
+func TestTicketThatCanNoLongerBeReadIsNotUpdated(t *testing.T) {
 	t.Parallel()
 	for status, want := range map[int]outcome.Follow{
 		301: outcome.FollowDeadLetter, 400: outcome.FollowDeadLetter, 401: outcome.FollowPause, 403: outcome.FollowPause,

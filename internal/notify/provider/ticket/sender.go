@@ -12,6 +12,7 @@ import (
 	"net/url"
 	"regexp"
 	"slices"
+	"sync/atomic"
 
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
@@ -44,6 +45,8 @@ type Sender struct {
 	previousHashes []string
 	// apiURL is set if a user may have copied the URL from a browser.
 	apiURL string
+	// hasReadTicket is set once the tracker has let the Sender read a ticket that it has created.
+	hasReadTicket atomic.Bool
 }
 
 // New returns a Sender that builds on the requests of base.
@@ -101,7 +104,12 @@ func (s *Sender) create(ctx context.Context, msg delivery.Message) outcome.Resul
 		return outcome.Unsendable("no ticket is known at the provider's URL; if the repository was renamed, add its old URL to " +
 			"spec.ticket.previousURLs and replay; otherwise update or close the ticket by hand")
 	}
-	return s.Sender.Send(ctx, msg)
+	result := s.Sender.Send(ctx, msg)
+	if result.TicketIdentity != "" && s.isWriteOnly(ctx, msg, result.Receipt) {
+		result.TicketIdentity = ""
+		result.Message += ", which cannot be read, so it is not checked before an update"
+	}
+	return result
 }
 
 // updateOrReplace creates a new ticket if the ID belongs to an unrelated one, as after a new repository has taken the name.

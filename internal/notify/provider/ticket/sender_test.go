@@ -18,7 +18,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/providertest"
 )
 
-const created = `{"id":70,"number":17}`
+// created has no identity, so the ticket is never read.
+const created = `{"number":17}`
 
 func open(t *testing.T, target providertest.Target) delivery.Sender {
 	t.Helper()
@@ -71,7 +72,7 @@ func TestOnlyAPlainIDBecomesTheReceipt(t *testing.T) {
 	t.Parallel()
 	server := deliverytest.StartServer(t, deliverytest.ServerOptions{})
 	for body, want := range map[string]string{
-		created:                              "17",
+		giteaIssue:                           "17",
 		`{"number":"OPS-17_a"}`:              "OPS-17_a",
 		`{"number":12345678901234567890123}`: "12345678901234567890123",
 		`{"number":17,"body":"` + strings.Repeat("x", 1<<16) + `"}`: "17",

@@ -49,12 +49,7 @@ func (e explainer) addUnclosedTicket(item Finding) Finding {
 	if degraded == nil || degraded.Reason != v1alpha1.ConditionIncidentUnresolved || isAboutIncident {
 		return item
 	}
-	item.Why += " A ticket needs attention: " + degraded.Message + "."
-	if item.State == State(v1alpha1.PhaseCompleted) || item.State == State(v1alpha1.PhaseCancelled) {
-		item.Do = "Follow the advice for that ticket."
-		item.Command = ""
-	}
-	return item
+	return addLeftOpen(item, "A ticket needs attention: "+degraded.Message+".", "Follow the advice for that ticket.")
 }
 
 // summarizeUnresolved adds the open incidents among the findings of the notifications to the finding of the item.
@@ -68,9 +63,15 @@ func summarizeUnresolved(item Finding, notifications []Finding) Finding {
 	if len(labels) == 0 {
 		return item
 	}
-	item.Why += " An incident may still be open, because these notifications have not been sent: " + strings.Join(labels, ", ") + "."
+	why := "An incident may still be open, because these notifications have not been sent: " + strings.Join(labels, ", ") + "."
+	return addLeftOpen(item, why, "Follow the advice for these notifications.")
+}
+
+// addLeftOpen adds an open incident or ticket to the finding of the item. The advice for unfinished work stays.
+func addLeftOpen(item Finding, why, do string) Finding {
+	item.Why += " " + why
 	if item.State == State(v1alpha1.PhaseCompleted) || item.State == State(v1alpha1.PhaseCancelled) {
-		item.Do = "Follow the advice for these notifications."
+		item.Do = do
 		item.Command = ""
 	}
 	return item

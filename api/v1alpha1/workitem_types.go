@@ -573,6 +573,11 @@ type Intent struct {
 	// +kubebuilder:validation:MaxLength=64
 	TicketIdentity string `json:"ticketIdentity,omitempty"`
 
+	// creationOutcome is Ambiguous if this notification, or an earlier one for the same deadline and
+	// provider, may have created a ticket whose ID is not known. It is omitted otherwise.
+	// +optional
+	CreationOutcome AttemptOutcome `json:"creationOutcome,omitempty"`
+
 	// onEnd is Ignore if the notification opened an incident or a ticket that is to stay open. It stands
 	// in for the provider's spec.onEnd while the provider is missing, and is otherwise omitted.
 	// +optional

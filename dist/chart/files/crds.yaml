@@ -4796,6 +4796,15 @@ spec:
                       required:
                       - reason
                       type: object
+                    creationOutcome:
+                      description: |-
+                        creationOutcome is Ambiguous if this notification, or an earlier one for the same deadline and
+                        provider, may have created a ticket whose ID is not known. It is omitted otherwise.
+                      enum:
+                      - Accepted
+                      - Rejected
+                      - Ambiguous
+                      type: string
                     deadline:
                       description: |-
                         deadline is the value of status.deadline when the notification was recorded. Follow-ups have that

@@ -9,6 +9,8 @@ const (
 		"create it again, or replace it in the item with one for the same repository; if you have closed the ticket, run `$3`")
 	TicketReplaced = Template("the ticket $2 may still be open, because $1 no longer found it at its URL and opened another one; " +
 		"close it by hand at the former URL, and run `$3`")
+	TicketResponseLost = Template("a ticket with an unknown ID may still be open, because $1 tried to create one and the response was " +
+		"lost; search the tracker for the item's title, close any such ticket by hand, and run `$3`")
 	TicketClosingExpired = Template("the ticket $2 may still be open, because $1 failed to close it; close it by hand, and run `$3`")
 )
 
@@ -16,5 +18,5 @@ const (
 const TicketUnconfirmed = "a request may have created the ticket, but its ID is not known"
 
 // TicketUnknown is the Delivered condition of a deletion resolve whose ticket is unconfirmed. The argument is a command.
-const TicketUnknown = Template("the WorkItem was deleted after a request that may have created its ticket, whose ID is not known; " +
+const TicketUnknown = Template("the WorkItem was deleted after a request that may have created a ticket whose ID is not known; " +
 	"if the ticket exists, close it by hand; then run `$1`")

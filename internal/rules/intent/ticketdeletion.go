@@ -28,13 +28,24 @@ func ReplacedTicketKey(uid types.UID, record *v1alpha1.Intent) string {
 	return TicketKey(uid, record.Deadline, record.ProviderName) + ":" + record.Receipt + ":" + record.TicketIdentity
 }
 
+// unconfirmedSuffix takes the place of the receipt and the identity in the key of a replaced ticket.
+const unconfirmedSuffix = "::unconfirmed"
+
+// UnconfirmedTicketKey is TicketKey for the tickets whose ID is not known. record is the result of FindUnconfirmedTicket.
+func UnconfirmedTicketKey(uid types.UID, record *v1alpha1.Intent) string {
+	return TicketKey(uid, record.Deadline, record.ProviderName) + unconfirmedSuffix
+}
+
+// IsUnconfirmedTicketKey reports whether a key is a result of UnconfirmedTicketKey.
+func IsUnconfirmedTicketKey(key string) bool { return strings.HasSuffix(key, unconfirmedSuffix) }
+
 // TicketDeletionIdentity returns the identity of the deletion resolve with which a provider closes a ticket. A ticket lasts for
 // all occurrences of its deadline, so the occurrence is always 1.
 func TicketDeletionIdentity(itemName, ticketKey, provider string) Identity {
 	return DeletionIdentity(itemName, ticketKey, 1, provider)
 }
 
-// IsTicketKey reports whether a key is a result of TicketKey or ReplacedTicketKey.
+// IsTicketKey reports whether a key is a result of TicketKey, ReplacedTicketKey or UnconfirmedTicketKey.
 func IsTicketKey(key string) bool { return strings.Contains(key, ticketInfix) }
 
 // findTicket is FindIncident for a ticket key.
@@ -53,9 +64,14 @@ func findTicket(item *v1alpha1.WorkItem, key string) Incident {
 	if len(intents) == 0 {
 		return Incident{}
 	}
-	ticket := findReplacedTicket(uid, key, intents)
-	if key == TicketKey(uid, intents[0].Deadline, TicketOwner(intents[0])) {
+	var ticket Incident
+	switch {
+	case key == TicketKey(uid, intents[0].Deadline, TicketOwner(intents[0])):
 		ticket = findLatestTicket(item, intents)
+	case IsUnconfirmedTicketKey(key):
+		ticket.NeedsDeletionResolve = FindUnconfirmedTicket(intents) != nil // It has no triggers, whose receipts are of another ticket.
+	default:
+		ticket = findReplacedTicket(uid, key, intents)
 	}
 	if uid != item.UID {
 		ticket.NeedsDeletionResolve = false // A restored item gets an outbox for its new UID.
@@ -137,6 +153,36 @@ func ListReplacedTickets(intents []*v1alpha1.Intent) []ReplacedTicket {
 		isDeleted = false
 	}
 	return replaced
+}
+
+// FindUnconfirmedTicket returns the last of the intents of one deadline and owner which shows that a ticket with an unknown ID may
+// be open. It returns nil if there is none.
+func FindUnconfirmedTicket(intents []*v1alpha1.Intent) *v1alpha1.Intent {
+	hasKnownTicket := slices.ContainsFunc(intents, HasTicketReceipt)
+	for _, in := range slices.Backward(intents) {
+		isWaived := in.Reason == v1alpha1.ReasonAbandoned || in.Reason == v1alpha1.ReasonMarkedSent
+		if !hasKnownTicket && ClosesTicket(in) && isWaived {
+			return nil // That closing had no other ticket, so a user has dealt with this one.
+		}
+		if in.CreationOutcome == v1alpha1.OutcomeAmbiguous {
+			return in
+		}
+	}
+	return nil
+}
+
+// UpdatesTicket reports whether a trigger has written, or has tried to write, a ticket of an earlier notification.
+func UpdatesTicket(item *v1alpha1.WorkItem, trigger *v1alpha1.Intent, earlier []v1alpha1.Intent) bool {
+	named := NamedProviders(item)
+	return slices.ContainsFunc(earlier, func(record v1alpha1.Intent) bool {
+		if record.Deadline != trigger.Deadline || !HasTicketReceipt(&record) {
+			return false
+		}
+		if record.ProviderName != trigger.ProviderName && slices.Contains(named, record.ProviderName) {
+			return false // Only a provider that is no longer named may have been renamed.
+		}
+		return trigger.Receipt == "" || continuesTicket(trigger, &record)
+	})
 }
 
 // continuesTicket reports whether a notification has written the ticket of an earlier one to the same provider.

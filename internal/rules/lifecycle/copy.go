@@ -87,6 +87,7 @@ func detachCopy(item *v1alpha1.WorkItem) []v1alpha1.Intent {
 		in.IncidentKey = ""
 		in.Receipt = ""
 		in.TicketIdentity = ""
+		in.CreationOutcome = ""
 		in.Outcome = ""
 		detached = append(detached, in)
 	}

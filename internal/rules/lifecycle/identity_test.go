@@ -88,6 +88,12 @@ func (s *story) apply(t *testing.T, step string) {
 				ob.Status = outbox.RecordFinish(ob, nil, nil, failure, s.now)
 			}
 		}
+	case "lose-response":
+		for _, ob := range s.outboxes {
+			if !apiutil.IsFinished(&ob.Status) {
+				ob.Status.Attempts++
+			}
+		}
 	case "collect":
 		clear(s.outboxes)
 	case "unreported":

@@ -28,9 +28,13 @@ func prune(f Facts, d Decision, intents []v1alpha1.Intent) []v1alpha1.Intent {
 	isNeeded := findIncidentRecords(f, d, intents)
 	unclosed := 0
 	for _, t := range slices.Backward(listTickets(f, intents)) {
-		hasUnclosed := unclosed < maxUnclosedTickets && len(t.listUnclosed(f, intents)) > 0
+		open := t.listUnclosed(f, intents)
+		hasUnclosed := unclosed < maxUnclosedTickets && len(open) > 0
 		if hasUnclosed {
 			unclosed++
+			for _, ticket := range open {
+				isNeeded[ticket.record] = true
+			}
 		}
 		// For example, the item is renewed twice while its provider is missing. The first ticket must still be closed.
 		awaitsClosing := hasUnclosed || t.isOrphaned(f, intents)

@@ -250,6 +250,7 @@ func (w *world) runUntilIdle(t *testing.T) (delivered []delivery, next time.Time
 				w.outboxes[in.OutboxName].Status.Attempts = 1
 				if outbox.HasTicket(ob) {
 					w.outboxes[in.OutboxName].Status.Receipt = w.findOrCreateTicket(f)
+					w.outboxes[in.OutboxName].Status.Attempts += ob.Status.Attempts
 				}
 				w.applyToPager(&in)
 				delivered = append(delivered, delivery{provider: in.ProviderName, what: describeIntent(&in)})

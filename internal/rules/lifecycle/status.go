@@ -289,6 +289,7 @@ func buildIntents(f Facts, d Decision, syncOutboxes bool) []v1alpha1.Intent {
 	recordIncidents(f, intents)
 
 	if syncOutboxes {
+		recordUnconfirmedTickets(f, intents)
 		recordTicketEndPolicies(f, intents) // Not worth a write of its own.
 		intents = prune(f, d, intents)
 	}

@@ -12,7 +12,7 @@ import (
 
 // TicketClosing is the deletion resolve that a ticket needs.
 type TicketClosing struct {
-	// Key is the result of intent.TicketKey or intent.ReplacedTicketKey.
+	// Key is a key for which intent.IsTicketKey is true.
 	Key string
 	// Identity identifies the outbox.
 	Identity intent.Identity
@@ -28,6 +28,9 @@ func ListTicketClosings(f Facts) []TicketClosing {
 			if replaced.IsOpen && wantsClosing(f, replaced.Record) {
 				closings = append(closings, newReplacedClosing(f.Item, replaced.Record))
 			}
+		}
+		if record := intent.FindUnconfirmedTicket(t); record != nil && wantsClosing(f, record) {
+			closings = append(closings, newUnconfirmedClosing(f.Item, record))
 		}
 		closing, isWanted := t.findClosing(f, intents)
 		if isWanted && intent.FindIncident(f.Item, closing.Key).NeedsDeletionResolve {
@@ -55,6 +58,11 @@ func wantsClosing(f Facts, record *v1alpha1.Intent) bool {
 
 func newReplacedClosing(item *v1alpha1.WorkItem, record *v1alpha1.Intent) TicketClosing {
 	key := intent.ReplacedTicketKey(item.UID, record)
+	return TicketClosing{Key: key, Identity: intent.TicketDeletionIdentity(item.Name, key, record.ProviderName)}
+}
+
+func newUnconfirmedClosing(item *v1alpha1.WorkItem, record *v1alpha1.Intent) TicketClosing {
+	key := intent.UnconfirmedTicketKey(item.UID, record)
 	return TicketClosing{Key: key, Identity: intent.TicketDeletionIdentity(item.Name, key, record.ProviderName)}
 }
 

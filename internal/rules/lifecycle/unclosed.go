@@ -42,7 +42,7 @@ func listUnclosedTickets(item *v1alpha1.WorkItem, f Facts) []Problem {
 
 // unclosedTicket is a ticket that may be open, and that no notification is going to close.
 type unclosedTicket struct {
-	// record is the last intent that has written the ticket.
+	// record is the last intent that has written the ticket, or that shows that it may exist.
 	record  *v1alpha1.Intent
 	closing TicketClosing
 	cause   conditions.Template
@@ -67,6 +67,9 @@ func (t ticket) listUnclosed(f Facts, intents []v1alpha1.Intent) []unclosedTicke
 		if replaced.IsOpen && wantsClosing(f, replaced.Record) {
 			add(replaced.Record, newReplacedClosing(f.Item, replaced.Record), conditions.TicketReplaced)
 		}
+	}
+	if record := intent.FindUnconfirmedTicket(t); record != nil && wantsClosing(f, record) {
+		add(record, newUnconfirmedClosing(f.Item, record), conditions.TicketResponseLost)
 	}
 	return unclosed
 }

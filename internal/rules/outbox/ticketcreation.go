@@ -36,6 +36,35 @@ func HasNoTicket(closing *v1alpha1.NotificationOutbox) bool {
 	return HasTicket(closing) && closing.Status.Receipt == "" && !isUnconfirmed
 }
 
+// HasNothingToClose reports whether f.Outbox is a deletion resolve that stands for no ticket, not even for an unconfirmed one.
+func HasNothingToClose(f Facts) bool {
+	return HasNoTicket(f.Outbox) && !intent.IsUnconfirmedTicketKey(f.ResolvedIncident)
+}
+
+// HasUnconfirmedTicketRequest reports whether a request of a finished outbox may have written a ticket without a response, and no
+// user has been asked to look for that ticket. The outbox may be trimmed.
+func HasUnconfirmedTicketRequest(ob *v1alpha1.NotificationOutbox) bool {
+	st := &ob.Status
+	if !HasTicket(ob) || st.Phase == v1alpha1.OutboxHeld || st.Decision != nil {
+		return false
+	}
+	if st.Phase != v1alpha1.OutboxSent {
+		return apiutil.MayHaveArrived(ob)
+	}
+	const accepted = 1
+	return ob.Spec.PreviousKey != "" || st.Attempts > countRejections(st)+accepted
+}
+
+func countRejections(st *v1alpha1.NotificationOutboxStatus) int32 {
+	count := st.EarlierRejections
+	for _, attempt := range st.History {
+		if attempt.Outcome == v1alpha1.OutcomeRejected {
+			count++
+		}
+	}
+	return count
+}
+
 // RecordCreationStart returns the status of a deletion resolve just before a request that creates its ticket.
 func RecordCreationStart(closing *v1alpha1.NotificationOutbox, now time.Time) v1alpha1.NotificationOutboxStatus {
 	st := *closing.Status.DeepCopy()
@@ -80,7 +109,7 @@ func decideWithoutTicket(f Facts) Decision {
 	if end := apiutil.TimeOf(f.Outbox.Status.NextAttemptTime); f.Now.Before(end) {
 		return WaitFor(CauseBackoff, end) // A request in flight may still bring the receipt.
 	}
-	if HasNoTicket(f.Outbox) {
+	if HasNothingToClose(f) {
 		return requireUncachedItem(f, Decision{Action: Collect})
 	}
 	message := conditions.TicketUnknown.With(AbandonCommand(f.Outbox.Namespace, f.Outbox.Name))

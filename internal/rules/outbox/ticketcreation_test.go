@@ -23,3 +23,19 @@ func TestResultOfAnUnannouncedCreationShowsWhetherATicketMayExist(t *testing.T) 
 		}
 	}
 }
+
+func TestOnlyAnAmbiguousAttemptLeavesASentTicketUnconfirmed(t *testing.T) {
+	t.Parallel()
+	for first, want := range map[v1alpha1.AttemptOutcome]bool{v1alpha1.OutcomeRejected: false, v1alpha1.OutcomeAmbiguous: true} {
+		ob := &v1alpha1.NotificationOutbox{Status: v1alpha1.NotificationOutboxStatus{
+			Phase: v1alpha1.OutboxSent, Attempts: 5, EarlierRejections: 3,
+			History: []v1alpha1.Attempt{{Outcome: first}, {Outcome: v1alpha1.OutcomeAccepted}},
+		}}
+		ob.Spec.Payload.Format = v1alpha1.ProviderTicket
+		trimmed := ob.DeepCopy()
+		outbox.Trim(trimmed)
+		if outbox.HasUnconfirmedTicketRequest(ob) != want || outbox.HasUnconfirmedTicketRequest(trimmed) != want {
+			t.Errorf("after an attempt that was %s, want %t for the stored and the trimmed outbox", first, want)
+		}
+	}
+}

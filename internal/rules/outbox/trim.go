@@ -59,6 +59,9 @@ func summarizeSent(ob *v1alpha1.NotificationOutbox) v1alpha1.NotificationOutboxS
 		Conditions: []metav1.Condition{delivered}, Phase: st.Phase, Attempts: st.Attempts, Recipients: st.Recipients,
 		SentTime: st.SentTime, Receipt: st.Receipt, TicketIdentity: st.TicketIdentity, FinishedTime: st.FinishedTime, Decision: st.Decision,
 	}
+	if HasTicket(ob) {
+		summary.EarlierRejections = countRejections(st) // HasUnconfirmedTicketRequest must give the same result for the summary.
+	}
 	// DeliveredTo reads History, and must give the same result for the summary: follow-ups go to that recipient.
 	if to := DeliveredTo(ob); to != "" {
 		summary.History = []v1alpha1.Attempt{{Recipient: to}}

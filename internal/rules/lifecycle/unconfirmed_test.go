@@ -1,0 +1,71 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package lifecycle_test
+
+import (
+	"testing"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+)
+
+const (
+	lostCreation  = "receiver-down day:3 lose-response "
+	laterRenewals = " collect renew:20 day:13 collect renew:30 day:23 collect renew:40"
+)
+
+func TestTicketOfALostResponseIsReportedUntilItIsAbandoned(t *testing.T) {
+	t.Parallel()
+	leavesOpen := trackerWithComments
+	leavesOpen.SendsResolved = false
+	for _, tc := range []struct {
+		provider   intent.Capabilities
+		steps      string
+		isReported bool
+	}{
+		{trackerWithComments, lostCreation + "receiver-up", false},
+		{trackerWithComments, lostCreation + "receiver-up complete", true},
+		{trackerWithComments, lostCreation + "day:10 receiver-up complete", true},
+		{trackerWithComments, lostCreation + "receiver-up collect day:10 snooze:12 day:12" + laterRenewals, true},
+		{trackerWithoutComments, lostCreation + "receiver-up collect day:10" + laterRenewals, true},
+		{trackerWithComments, "receiver-down day:10 lose-response snooze:12 collect day:12 receiver-up complete", true},
+		{trackerWithComments, lostCreation + "receiver-up new-provider rename provider-missing day:10 complete", true},
+		{trackerWithComments, "day:3 new-url receiver-down day:10 lose-response receiver-up complete", true},
+		{trackerWithComments, lostCreation + "receiver-up restore complete", true},
+		{trackerWithComments, lostCreation + "receiver-up complete abandon-tickets", false},
+		{trackerWithComments, lostCreation + "receiver-up complete abandon-tickets reopen day:10 complete", false},
+		{leavesOpen, lostCreation + "receiver-up complete", false},
+		// A repeated update opens no ticket.
+		{trackerWithComments, "day:3 receiver-down day:10 lose-response receiver-up collect complete", false},
+		{trackerWithComments, "day:3 receiver-down day:10 lose-response snooze:12 receiver-up day:12 complete", false},
+		{trackerWithComments, "day:3 new-provider rename provider-missing receiver-down day:10 lose-response receiver-up complete", false},
+	} {
+		degraded := meta.FindStatusCondition(runStory(t, tc.provider, tc.steps).item.Status.Conditions, v1alpha1.ConditionDegraded)
+		if got := degraded != nil && degraded.Reason == v1alpha1.ConditionIncidentUnresolved; got != tc.isReported {
+			t.Errorf("%s: got the condition %+v, want IncidentUnresolved to be %t", tc.steps, degraded, tc.isReported)
+		}
+	}
+}
+
+func TestTicketOfALostResponseKeepsAClosingWithoutARetry(t *testing.T) {
+	t.Parallel()
+	s := runStory(t, trackerWithComments, "receiver-down day:10 lose-response ack")
+	if got := lifecycle.ListTicketClosings(s.facts(s.decide())); len(got) != 1 {
+		t.Errorf("got the closings %+v, want one, which reports the ticket after a deletion", got)
+	}
+}
+
+func TestRecordOfALostResponseCausesNoNotification(t *testing.T) {
+	t.Parallel()
+	const steps = lostCreation + "receiver-up day:10" + laterRenewals
+	checkTickets(t, trackerWithComments, map[string]string{
+		steps: "Reminder#1 Overdue#1 CloseCompleted#1 Reminder#2 CloseCompleted#2 Reminder#3 CloseCompleted#3",
+	})
+	checkTickets(t, trackerWithoutComments, map[string]string{
+		steps: "Reminder#1 Overdue#1 Completed#1 Reminder#2 Completed#2 Reminder#3 Completed#3",
+	})
+}

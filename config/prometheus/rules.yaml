@@ -78,6 +78,16 @@ spec:
         summary: The operator cannot resolve incidents
         description: "{{ $value }} incidents of provider {{ $labels.provider }} in namespace {{ $labels.namespace }} stay open because their resolve failed or is blocked."
         runbook_url: https://github.com/workitem-operator/workitem-operator/blob/main/docs/runbook.md#workitemincidentsunresolved
+    - alert: WorkItemIncidentsLost
+      # No object is left to keep this alert firing.
+      expr: |-
+        max by (job, namespace) (increase(workitem_deletion_resolves_lost_total[1h])) > 0
+      labels:
+        severity: warning
+      annotations:
+        summary: Incidents or tickets of a deleted namespace stay open
+        description: Outboxes were deleted before they resolved their incidents or closed their tickets. The manager's log names them.
+        runbook_url: https://github.com/workitem-operator/workitem-operator/blob/main/docs/runbook.md#workitemincidentslost
     - alert: WorkItemNotificationsHeld
       # The previous alerts cover overdue items and resolves. This one covers other notifications, such as reminders.
       expr: |-

@@ -7,7 +7,6 @@ import (
 	"context"
 
 	"github.com/go-logr/logr"
-	"k8s.io/klog/v2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
@@ -18,8 +17,6 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/kube"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
-	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
 )
 
 // retainedPerSecond is the rate at which Sent outboxes get their first reconcile after a start.
@@ -67,7 +64,7 @@ func (h *outboxHandler) Update(ctx context.Context, e event.UpdateEvent, q reque
 func (h *outboxHandler) Delete(ctx context.Context, e event.DeleteEvent, q requests) {
 	ob := e.Object.(*v1alpha1.NotificationOutbox)
 	h.handleChange(ctx, ob, q)
-	h.logLostResolve(logf.IntoContext(ctx, h.log), ob)
+	h.reportLostResolve(logf.IntoContext(ctx, h.log), ob)
 }
 
 // Generic implements handler.EventHandler. A cache has no such events.
@@ -102,29 +99,4 @@ func (r *Reconciler) enqueueSiblings(ctx context.Context, changed *v1alpha1.Noti
 			r.enqueueByUrgency(ctx, ob, q)
 		}
 	}
-}
-
-// logLostResolve logs and counts the incident or ticket of a deletion resolve that was deleted while it was still needed. If its
-// namespace is being deleted, no object is left to report that on.
-func (r *Reconciler) logLostResolve(ctx context.Context, ob *v1alpha1.NotificationOutbox) {
-	if !outbox.IsDeletionResolve(ob) || outbox.HasNoTicket(ob) {
-		return
-	}
-	if ob.Status.Phase == v1alpha1.OutboxSent || ob.Status.Phase == v1alpha1.OutboxSuperseded {
-		return
-	}
-	f, err := r.gatherFacts(ctx, ob)
-	f.IsItemLive = true // The cache is good enough to recognize an outbox that a replica has discarded.
-	if err == nil && outbox.Decide(f).Action == outbox.Collect {
-		return
-	}
-	metrics.RecordLostDeletionResolve()
-	log := logf.FromContext(ctx)
-	if id, _, isTicket := outcome.ParseTicketReceipt(ob.Status.Receipt); isTicket {
-		log = log.WithValues("ticket", id)
-	}
-	log.Info(
-		"NotificationOutbox was deleted before it resolved its incident; if the WorkItem is deleted too, resolve it manually",
-		"notificationOutbox", klog.KObj(ob), "workItem", ob.Spec.WorkItemRef.Name, "provider", ob.Spec.ProviderName,
-		"incidentKey", f.ResolvedIncident)
 }

@@ -318,6 +318,10 @@ func TestAlerts(t *testing.T) {
 			change: map[string]string{degradedSeries("DeadLettered"): "1x120"},
 			firing: []string{`WorkItemDegraded", ` + ops + `reason="DeadLettered", severity="warning"`},
 		},
+		"a namespace is deleted with an open ticket": {
+			change: map[string]string{`workitem_deletion_resolves_lost_total{pod="a"}`: "0x10 1x110"},
+			firing: []string{`WorkItemIncidentsLost", severity="warning"`},
+		},
 		"a ticket stays open": {
 			change: map[string]string{degradedSeries("IncidentUnresolved"): "1x120"},
 			firing: []string{`WorkItemDegraded", ` + ops + `reason="IncidentUnresolved", severity="warning"`},

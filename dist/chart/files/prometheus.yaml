@@ -81,6 +81,16 @@ spec:
       for: 5m
       labels:
         severity: warning
+    - alert: WorkItemIncidentsLost
+      annotations:
+        description: Outboxes were deleted before they resolved their incidents or
+          closed their tickets. The manager's log names them.
+        runbook_url: https://github.com/workitem-operator/workitem-operator/blob/main/docs/runbook.md#workitemincidentslost
+        summary: Incidents or tickets of a deleted namespace stay open
+      expr: max by (job, namespace) (increase(workitem_deletion_resolves_lost_total[1h]))
+        > 0
+      labels:
+        severity: warning
     - alert: WorkItemNotificationsHeld
       annotations:
         description: '{{ $value }} notifications for provider {{ $labels.provider

@@ -9,6 +9,7 @@ import (
 	"net/http"
 	"regexp"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -37,6 +38,9 @@ func TestNoIssueStaysOpenUnreported(t *testing.T) {
 		"unrelated issue, deleted item":   testReplacedIssueOfDeletedItem,
 		"deletion during the creation":    testDeletionDuringCreation,
 		"deletion and a lost response":    testDeletionDuringLostCreation,
+		"retried creation":                testRetriedCreation,
+		"retried creation, deleted item":  testRetriedCreationOfDeletedItem,
+		"gateway without reads":           testGatewayWithoutReads,
 		"deletion after a rejection":      testDeletionAfterRejectedCreation,
 		"renamed item, new names first":   func(t *testing.T, g *gitea) { t.Helper(); testRenamedItemAndProvider(t, g, true) },
 		"renamed item, deletion first":    func(t *testing.T, g *gitea) { t.Helper(); testRenamedItemAndProvider(t, g, false) },
@@ -64,18 +68,18 @@ func (r *repository) wantUnresolved(reason string) {
 
 var abandonCommand = regexp.MustCompile(`outbox resolve (\S+) --mark abandoned`)
 
-// abandonReportedIssue expects the item to report issue 1, and follows the advice for an issue that was closed by hand.
-func (r *repository) abandonReportedIssue() {
+// abandonReportedIssue expects the item to report an issue with a text, and follows the advice for one that was closed by hand.
+func (r *repository) abandonReportedIssue(text string) {
 	r.T.Helper()
 	var name string
-	r.EventuallyItem(itemName, "reports issue 1", framework.Soon, func(it *v1alpha1.WorkItem) bool {
+	r.EventuallyItem(itemName, "reports the issue", framework.Soon, func(it *v1alpha1.WorkItem) bool {
 		degraded := framework.Condition(it, v1alpha1.ConditionDegraded)
 		command := abandonCommand.FindStringSubmatch(degraded.Message)
 		if command == nil || degraded.Reason != v1alpha1.ConditionIncidentUnresolved {
 			return false
 		}
 		name = command[1]
-		return strings.Contains(degraded.Message, "ticket 1 ")
+		return strings.Contains(degraded.Message, text)
 	})
 	r.EventuallyEvent(v1alpha1.KindWorkItem, itemName, v1alpha1.ConditionDegraded)
 	series := metrics.DegradedLabels{Namespace: r.Namespace, Reason: v1alpha1.ConditionIncidentUnresolved}
@@ -140,7 +144,7 @@ func testIssueAtFormerURL(t *testing.T, g *gitea) {
 	failed := r.AwaitIntent(itemName, tracker, v1alpha1.TransitionCleared, v1alpha1.NotificationDeadLettered)
 	r.awaitDegraded(v1alpha1.ConditionIncidentUnresolved)
 	r.Await("deleting the outbox", r.Client.Delete(t.Context(), r.GetOutbox(failed.OutboxName)))
-	r.abandonReportedIssue()
+	r.abandonReportedIssue("ticket 1 ")
 }
 
 func testReplacedIssueAtFormerURL(t *testing.T, g *gitea) {
@@ -153,7 +157,7 @@ func testReplacedIssueAtFormerURL(t *testing.T, g *gitea) {
 	advance(r.Env, complete, v1alpha1.TransitionCleared)
 	r.wantIssues("closed")
 	old.wantIssues("open")
-	r.abandonReportedIssue()
+	r.abandonReportedIssue("ticket 1 ")
 }
 
 func testReplacedIssueOfDeletedItem(t *testing.T, g *gitea) {
@@ -223,6 +227,56 @@ func testDeletionDuringLostCreation(t *testing.T, g *gitea) {
 	r.wantUnresolved(v1alpha1.ReasonDeadLettered)
 }
 
+// openIssueTwice loses the response to the first creation, so that the retry opens a second issue.
+func openIssueTwice(t *testing.T, g *gitea) (*repository, *framework.Manager) {
+	t.Helper()
+	var hasLost atomic.Bool
+	r := g.newRepository(t, func(_ deliverytest.Call, forward func() deliverytest.Response) deliverytest.Response {
+		response := forward()
+		response.Drop = !hasLost.Swap(true)
+		return response
+	})
+	m := r.StartManager()
+	r.Item(itemName, wrappers.Notify(tracker))
+	awaitSent(r.Env, itemName, v1alpha1.TransitionOverdue)
+	r.wantIssues("open", "open")
+	return r, m
+}
+
+func testRetriedCreation(t *testing.T, g *gitea) {
+	t.Helper()
+	r, _ := openIssueTwice(t, g)
+	advance(r.Env, complete, v1alpha1.TransitionCleared)
+	r.wantIssues("open", "closed")
+	r.abandonReportedIssue("response was lost")
+}
+
+func testRetriedCreationOfDeletedItem(t *testing.T, g *gitea) {
+	t.Helper()
+	r, m := openIssueTwice(t, g)
+	known := r.awaitClosing("2")
+	unknown := r.awaitClosing("")
+	r.deleteAndActivate(known, unknown)
+	r.skipActivationDelay(m)
+	r.awaitPhase(known, v1alpha1.OutboxSent)
+	r.awaitPhase(unknown, v1alpha1.OutboxDeadLettered)
+	r.wantIssues("open", "closed")
+	r.wantUnresolved(v1alpha1.ReasonDeadLettered)
+}
+
+func testGatewayWithoutReads(t *testing.T, g *gitea) {
+	t.Helper()
+	r := g.newRepository(t, func(call deliverytest.Call, forward func() deliverytest.Response) deliverytest.Response {
+		if call.Method == http.MethodGet {
+			return deliverytest.Response{Status: http.StatusForbidden}
+		}
+		return forward()
+	})
+	r.openIssue()
+	advance(r.Env, complete, v1alpha1.TransitionCleared)
+	r.wantIssues("closed")
+}
+
 // Deleting items whose issues were never opened must leave nothing to clean up.
 func testDeletionAfterRejectedCreation(t *testing.T, g *gitea) {
 	t.Helper()
@@ -288,7 +342,8 @@ func testDeletedClosing(t *testing.T, g *gitea) {
 	r := g.newRepository(t, nil)
 	r.openIssue()
 	closing := r.awaitDormant(tracker)
-	r.deleteProvider()
+	r.ChangeProvider(tracker, wrappers.Suspended) // It stands for a provider in another namespace, which remains.
+	awaitReadyReason(r.Env, tracker, v1alpha1.ReasonSuspended)
 	r.deleteAndActivate(closing)
 	before := r.countLostClosings()
 	r.Await("deleting the outbox", r.Client.Delete(t.Context(), r.GetOutbox(closing)))
@@ -304,6 +359,7 @@ func testDeletedClosing(t *testing.T, g *gitea) {
 	if got := r.countLostClosings(); got <= before {
 		t.Errorf("the counter is %v, want more than %v", got, before)
 	}
+	r.EventuallyEvent(v1alpha1.KindNotificationProvider, tracker, v1alpha1.ConditionIncidentUnresolved)
 }
 
 // countLostClosings returns the counter that all managers of the test process share.

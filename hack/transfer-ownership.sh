@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # Gives the fields that the plugin or the board has defined to the field manager of a GitOps tool, so that its next sync
-# can remove them. User actions keep their owner. It is safe to run it again. See docs/guides/gitops.md.
+# can remove them. User actions keep their owner. It is safe to run it again. See docs/guides/moving-to-git.md.
 set -euo pipefail
 
 fail() {

@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: The WorkItem Operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# Manages a local single-node Kubernetes cluster. See docs/development/local-cluster.md.
+# Manages a local single-node Kubernetes cluster. See docs/development/testing.md#local-cluster.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
 

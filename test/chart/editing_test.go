@@ -29,7 +29,7 @@ func TestExemptKeysCoverTheBoardsCreations(t *testing.T) {
 			i.helm(release, chartDir, "default", boardValues+values)
 		},
 		"workitem-system:workitem-operator-board": func(i *installation) {
-			patches := readDocumentedBlock(i.T, "install.md", "## Kyverno and Gatekeeper", "yaml")
+			patches := readDocumentedBlock(i.T, "customizing.md", "## Kyverno and Gatekeeper", "yaml")
 			i.apply(buildOverlay(i.T, "resources: [CONFIG/default]\ncomponents: [CONFIG/board, CONFIG/board-editing]\n"+patches))
 		},
 	} {

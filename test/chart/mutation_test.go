@@ -23,7 +23,7 @@ func TestExemptKeysAllowActionsBesideAMutatingWebhook(t *testing.T) {
 			i.helm(release, chartDir, "default", "crds.enabled=false,policies.exemptKeys={team,example.com/modified-by},"+withPage)
 		},
 		"documented overlay": func(i *installation) {
-			patches := readDocumentedBlock(i.T, "install.md", "## Kyverno and Gatekeeper", "yaml")
+			patches := readDocumentedBlock(i.T, "customizing.md", "## Kyverno and Gatekeeper", "yaml")
 			// Only the chart has a schema that rejects the operator's keys, so the policy must ignore them.
 			patches = strings.Replace(patches, "'team'", "'team', 'workitem.dev/source'", 1)
 			i.apply(buildOverlay(i.T, "resources: [CONFIG/default]\ncomponents: [CONFIG/answers]\n"+patches))

@@ -12,7 +12,7 @@ import (
 )
 
 func TestManualMountsAPrivateCAAlikeWithKustomizeAndTheChart(t *testing.T) {
-	patch := readDocumentedBlock(t, "install.md", "### Private CA", "yaml")
+	patch := readDocumentedBlock(t, "customizing.md", "### Private CA", "yaml")
 	values := filepath.Join(t.TempDir(), "values.yaml")
 	if err := os.WriteFile(values, []byte(readDocumentedBlock(t, "helm.md", "### Private CA", "yaml")), 0o600); err != nil {
 		t.Fatal(err)

@@ -77,7 +77,7 @@ func readInstallManifest(t *testing.T) string {
 	return string(content)
 }
 
-// renderOverlay renders a kustomize overlay as described in docs/operations/install.md. It sets the replica count and image tag and allows
+// renderOverlay renders a kustomize overlay as described in docs/operations/customizing.md. It sets the replica count and image tag and allows
 // requests to the receiver's cluster IP. more holds additional kustomization fields.
 func renderOverlay(t *testing.T, manifests, tag string, replicas int, more ...string) string {
 	t.Helper()

@@ -161,9 +161,9 @@ func TestReleaseIgnoresACommitInTheEnvironment(t *testing.T) {
 
 func TestManualShowsHowToChooseThePlatform(t *testing.T) {
 	t.Parallel()
-	command := regexp.MustCompile(`(?m)^make docker-build .*--platform.*`).FindString(readFile(t, "docs/operations/install.md"))
+	command := regexp.MustCompile(`(?m)^make docker-build .*--platform.*`).FindString(readFile(t, "docs/operations/customizing.md"))
 	if command == "" {
-		t.Fatal("want a command with --platform in the installation guide")
+		t.Fatal("want a command with --platform in the guide to customizing")
 	}
 	out := runWithoutGit(t, command)
 	if !regexp.MustCompile(`(?m)^build .* --platform linux/amd64 `).MatchString(out) {

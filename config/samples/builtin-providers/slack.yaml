@@ -18,7 +18,7 @@ spec:
   type: Slack
   # Post a final message when the item is no longer overdue.
   onEnd: Notify
-  # List notifications that are due within 30 seconds in one message. See docs/guides/grouping.md.
+  # List notifications that are due within 30 seconds in one message. See docs/guides/quiet-hours-and-grouping.md.
   # grouping:
   #   wait: 30s
   slack:

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # A sample receiver for a Webhook provider. It writes one ticket file each time an item becomes
-# overdue. Set WHSEC to the provider's signing key. See docs/guides/writing-a-receiver.md.
+# overdue. Set WHSEC to the provider's signing key. See docs/providers/webhook.md#writing-a-receiver.
 #
 #   pip install flask
 #   WHSEC=whsec_... TICKETS=tickets PORT=8080 python receiver.py

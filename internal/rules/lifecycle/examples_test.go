@@ -19,17 +19,17 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// loadExamples returns a world for each WorkItem in a guide, by the name of the item.
-func loadExamples(t *testing.T, guide string) map[string]*world {
+// loadExamples returns a world for each WorkItem in a page of docs/, by the name of the item.
+func loadExamples(t *testing.T, name string) map[string]*world {
 	t.Helper()
-	page, err := os.ReadFile(filepath.Join("..", "..", "..", "docs", "guides", guide))
+	page, err := os.ReadFile(filepath.Join("..", "..", "..", "docs", name))
 	if err != nil {
 		t.Fatal(err)
 	}
 	worlds := map[string]*world{}
 	for _, m := range regexp.MustCompile("(?s)```yaml\n(.*?)```").FindAllStringSubmatch(string(page), -1) {
-		if strings.Contains(m[1], "\nkind: WorkItemSource\n") {
-			continue // Sources are tested in test/integration/dates.
+		if !strings.HasPrefix(m[1], "apiVersion: workitem.dev/") {
+			continue // The block configures another program, such as Prometheus.
 		}
 		w := newWorld(nil, "team-chat", "team-email", "pager")
 		for manifest := range strings.SplitSeq(m[1], "\n---\n") {
@@ -51,7 +51,7 @@ func loadExamples(t *testing.T, guide string) map[string]*world {
 // The documented example manifests notify the providers at the documented times if no user acts for several days.
 func TestDocumentedExamples(t *testing.T) {
 	t.Parallel()
-	worlds := loadExamples(t, "escalations-and-reminders.md")
+	worlds := loadExamples(t, "guides/escalations-and-reminders.md")
 	got := map[string][]string{}
 	for name, w := range worlds {
 		got[name] = w.simulateUntil(t, w.item.CurrentDueTime().Add(-40*24*time.Hour), w.item.CurrentDueTime().Add(54*time.Hour))
@@ -74,7 +74,7 @@ func TestDocumentedExamples(t *testing.T) {
 // request for all that it missed during an outage.
 func TestDocumentedHeartbeatRepeatsIndefinitely(t *testing.T) {
 	t.Parallel()
-	w := loadExamples(t, "examples.md")["heartbeat"]
+	w := loadExamples(t, "operations/monitoring.md")["heartbeat"]
 	if w == nil {
 		t.Fatal("the page has no WorkItem named heartbeat")
 	}

@@ -70,7 +70,7 @@ func TestGitTakesOverAnAddedItem(t *testing.T) {
 		"transfer": {removesMark: true, sync: func(manifest string) {
 			checkout, err := filepath.Abs(root)
 			s.Await("finding the repository", err)
-			command := readCommands(t, "guides/gitops.md", "Transferring field ownership")
+			command := readCommands(t, "guides/moving-to-git.md", "Transferring field ownership")
 			s.runScript(fmt.Sprintf("%q/%s", checkout, command), map[string]string{"manifests.yaml": manifest})
 			applyOnServer(manifest)
 		}},

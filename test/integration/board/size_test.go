@@ -23,7 +23,7 @@ var seededItems = flag.Int("items", 300, "how many items TestManyItemsWithHistor
 // memoryLimitMiB is the limit of the shipped Deployment.
 const memoryLimitMiB = 512
 
-// With -items 10000, this test logs the figures of docs/development/testing.md.
+// With -items 10000, this test logs the figures of test/bench/README.md.
 func TestManyItemsWithHistories(t *testing.T) {
 	s := newSite(t)
 	s.seedTeams(*seededItems)

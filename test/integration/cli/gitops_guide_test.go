@@ -166,7 +166,7 @@ func TestGitDecidesAfterAMoveFromThePlugin(t *testing.T) {
 	}
 }
 
-// moveToGit follows "Moving objects from the plugin to Git" in docs/guides/gitops.md. No manager runs during the move,
+// moveToGit follows docs/guides/moving-to-git.md. No manager runs during the move,
 // so the receivers get only what the last commit causes.
 type moveToGit struct {
 	*terminal
@@ -227,7 +227,7 @@ func (m *moveToGit) syncAll(sync syncFunc, commits []string) {
 // transferOwnership runs the guide's commands twice, as a user does after a conflict.
 func (m *moveToGit) transferOwnership(manager string) {
 	m.T.Helper()
-	_, section, _ := strings.Cut(readDocsPage(m.T, "guides/gitops.md"), "### Transferring field ownership\n")
+	_, section, _ := strings.Cut(readDocsPage(m.T, "guides/moving-to-git.md"), "## Transferring field ownership\n")
 	commands := shellBlock.FindStringSubmatch(section)[1]
 	commands = strings.Replace(commands, "hack/transfer-ownership.sh helm", transferScript(m.T)+" "+manager, 1)
 	// A chart can also have objects that do not exist yet.

@@ -45,9 +45,13 @@ func readDocsPage(t *testing.T, name string) string {
 func TestManifestsInTheDocsWorkUnchanged(t *testing.T) {
 	t.Parallel()
 	term := openTerminal(t)
+	_, cronJobExample, found := strings.Cut(readDocsPage(t, "guides/sources.md"), "\n## Monitor a CronJob\n")
+	if !found {
+		t.Fatal("want a CronJob example in the guide to sources")
+	}
 	page := readItemsPage(t) + readDocsPage(t, "guides/escalations-and-reminders.md") +
-		readDocsPage(t, "guides/examples.md") + readDocsPage(t, "guides/schedules.md") +
-		readDocsPage(t, "guides/quiet-hours.md") + readDocsPage(t, "guides/digests.md")
+		readDocsPage(t, "operations/monitoring.md") + cronJobExample + readDocsPage(t, "guides/schedules.md") +
+		readDocsPage(t, "guides/quiet-hours-and-grouping.md") + readDocsPage(t, "guides/digests.md")
 	manifests := slices.DeleteFunc(yamlBlock.FindAllStringSubmatch(page, -1), func(m []string) bool { return !topLevelKind.MatchString(m[1]) })
 	for i, m := range manifests {
 		file := strconv.Itoa(i) + ".yaml"

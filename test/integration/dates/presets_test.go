@@ -163,8 +163,8 @@ func TestExamplesInTheSourceDocsWork(t *testing.T) {
 		}
 		examples = append(examples, yamlBlock.FindAllStringSubmatch(string(text), -1)...)
 	}
-	if len(examples) != 4 {
-		t.Fatalf("got %d examples, want 4", len(examples))
+	if len(examples) != 5 {
+		t.Fatalf("got %d examples, want 5", len(examples))
 	}
 	for _, found := range examples {
 		apply(env, strings.Replace(found[1], "itemNamespace: platform", "itemNamespace: "+env.Namespace, 1))
@@ -177,7 +177,7 @@ func TestExamplesInTheSourceDocsWork(t *testing.T) {
 	awaitItems(env, "the sandbox is due after 90 days", 1, isDueAt(created.AddDate(0, 0, 90)))
 }
 
-// The CronJob example in docs/guides/examples.md counts from the creation of a CronJob until its first success, then
+// The CronJob example in docs/guides/sources.md counts from the creation of a CronJob until its first success, then
 // follows lastSuccessfulTime, and withdraws the item while the CronJob is suspended.
 func TestCronJobExampleFollowsTheLastSuccess(t *testing.T) {
 	env := framework.New(t)
@@ -220,14 +220,14 @@ func TestCronJobExampleFollowsTheLastSuccess(t *testing.T) {
 
 func readCronJobExample(t *testing.T) string {
 	t.Helper()
-	text, err := os.ReadFile(repository + "/docs/guides/examples.md")
+	text, err := os.ReadFile(repository + "/docs/guides/sources.md")
 	if err != nil {
 		t.Fatal(err)
 	}
 	_, section, _ := strings.Cut(string(text), "\n## Monitor a CronJob\n")
 	found := yamlBlock.FindStringSubmatch(section)
 	if found == nil {
-		t.Fatal("docs/guides/examples.md has no CronJob example")
+		t.Fatal("docs/guides/sources.md has no CronJob example")
 	}
 	return found[1]
 }

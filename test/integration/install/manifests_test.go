@@ -29,11 +29,11 @@ import (
 func buildAllInstallations(t *testing.T) map[string]string {
 	t.Helper()
 	return map[string]string{
-		"dist/install.yaml":           readInstallManifest(t),
-		"config/namespaced":           build(t, "config/namespaced"),
-		"config/split":                build(t, "config/split"),
-		"docs/operations/install.md":  buildDocumentedOverlay(t),
-		"docs/guides/answer-links.md": buildActionPageOverlay(t),
+		"dist/install.yaml":              readInstallManifest(t),
+		"config/namespaced":              build(t, "config/namespaced"),
+		"config/split":                   build(t, "config/split"),
+		"docs/operations/customizing.md": buildDocumentedOverlay(t),
+		"docs/guides/answer-links.md":    buildActionPageOverlay(t),
 	}
 }
 
@@ -52,7 +52,7 @@ func buildActionPageOverlay(t *testing.T) string {
 	return buildOverlay(t, "resources: [../workitem-operator/config/default]\n"+strings.ReplaceAll(more, "\n   ", "\n")[3:], nil)
 }
 
-// buildDocumentedOverlay builds the first overlay in docs/operations/install.md, which has every component.
+// buildDocumentedOverlay builds the first overlay in docs/operations/customizing.md, which has every component.
 func buildDocumentedOverlay(t *testing.T) string {
 	t.Helper()
 	return buildOverlay(t, readDocumentedBlock(t, "## Customizing with Kustomize"), nil)

@@ -22,10 +22,10 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// readDocumentedBlock returns the first YAML block after a heading of docs/operations/install.md.
+// readDocumentedBlock returns the first YAML block after a heading of docs/operations/customizing.md.
 func readDocumentedBlock(t *testing.T, heading string) string {
 	t.Helper()
-	text, err := os.ReadFile(filepath.Join(root(t), "docs", "operations", "install.md"))
+	text, err := os.ReadFile(filepath.Join(root(t), "docs", "operations", "customizing.md"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -33,13 +33,13 @@ func readDocumentedBlock(t *testing.T, heading string) string {
 	_, after, _ = strings.Cut(after, "```yaml\n")
 	block, _, found := strings.Cut(after, "```")
 	if !found {
-		t.Fatalf("docs/operations/install.md has no YAML below %s", heading)
+		t.Fatalf("docs/operations/customizing.md has no YAML below %s", heading)
 	}
 	return block
 }
 
 // TestResourceQuotaAdmitsThePods creates the pods that every Deployment has during a rolling update, under a quota on all
-// pod resources. It uses the patch and the numbers from docs/operations/install.md.
+// pod resources. It uses the patch and the numbers from docs/operations/customizing.md.
 func TestResourceQuotaAdmitsThePods(t *testing.T) {
 	t.Parallel()
 	env := framework.New(t)

@@ -61,6 +61,11 @@ func (s *WorkItemSpec) timeOn(day Date) *metav1.Time {
 	return &metav1.Time{Time: day.In(zone).UTC()}
 }
 
+// keepDay returns the due time on the day that t had in a former zone.
+func (s *WorkItemSpec) keepDay(t *metav1.Time, former *time.Location) *metav1.Time {
+	return s.timeOn(DateOf(t.In(former)))
+}
+
 func (s *WorkItemSpec) dayOf(t *metav1.Time) Date {
 	zone, _ := s.DayZone()
 	return DateOf(t.In(zone))
@@ -87,7 +92,7 @@ func (w *WorkItem) ResolvedRescheduled() *Rescheduled {
 	resolved := s.resolveRescheduled()
 	if zone := w.FormerZone(); zone != nil {
 		resolved.Replaces = s.ManifestDueTime()
-		resolved.DueTime = s.timeOn(DateOf(resolved.DueTime.In(zone)))
+		resolved.DueTime = s.keepDay(resolved.DueTime, zone)
 	}
 	return resolved
 }
@@ -190,7 +195,7 @@ func (w *WorkItem) ResolvedCompletion() *Completion {
 	}
 	due := w.Spec.completedDueTime()
 	if zone := w.FormerZone(); zone != nil && c.DueDate == "" && w.Spec.Rescheduled.Follows(c) {
-		due = w.Spec.timeOn(DateOf(due.In(zone)))
+		due = w.Spec.keepDay(due, zone)
 	}
 	if moved := w.FindMovedAction(ActionCompleted); moved != nil && due.Before(moved.DueTime) {
 		due = moved.DueTime // For example, the completed day has got another time zone.

@@ -197,7 +197,12 @@ func findSnoozeOf(item *v1alpha1.WorkItem, due *metav1.Time) *metav1.Time {
 		return nil
 	}
 	for _, record := range slices.Backward(item.Spec.RecentActions) {
-		if record.Type == v1alpha1.ActionCompleted && record.DueTime.Equal(due) && record.Time.Equal(completion.Time) {
+		if record.Type != v1alpha1.ActionCompleted || !record.Time.Equal(completion.Time) {
+			continue
+		}
+		// Since the completion, a new time zone may have given its day another instant.
+		isForCompletedDay := completion.DueTime.Equal(due) && deadline.IsSameDayInAnyZone(item, record.DueTime, due)
+		if record.DueTime.Equal(due) || isForCompletedDay {
 			return record.PreviousSnoozedUntil
 		}
 	}

@@ -293,3 +293,85 @@ func TestUndoRestoresNoAcknowledgementOfAFormerAssignee(t *testing.T) {
 		s.expectUntil(13, "12 Overdue team")
 	}
 }
+
+// forEachZoneChange runs a test for an all-day item that is due on day 10, and whose manifest gets another time zone.
+func forEachZoneChange(t *testing.T, test func(s *story, changeZone func())) {
+	t.Helper()
+	day := v1alpha1.DateOf(inDays(10).UTC())
+	for _, hasDueDate := range []bool{false, true} {
+		for _, zone := range []string{"Pacific/Auckland", "Europe/Berlin", "Pacific/Pago_Pago"} {
+			for _, isPaused := range []bool{false, true} {
+				t.Run(fmt.Sprintf("%s, dueDate %t, paused %t", zone, hasDueDate, isPaused), func(t *testing.T) {
+					t.Parallel()
+					s := newStory(t)
+					s.item.Spec.Escalations = nil
+					s.item.Spec.AllDay = true
+					s.item.Spec.DueTime = &metav1.Time{Time: day.In(time.UTC).Add(5 * time.Hour)}
+					if hasDueDate {
+						s.item.Spec.DueTime, s.item.Spec.DueDate = nil, day
+					}
+					s.runUntil(12)
+					test(s, func() {
+						s.isPaused = isPaused
+						s.item.Spec.DueTime, s.item.Spec.DueDate = nil, day
+						s.item.Spec.TimeZone = zone
+						s.item.Generation++
+						s.reconcile()
+					})
+				})
+			}
+		}
+	}
+}
+
+func TestUndoAfterAZoneChangeContinuesTheDeadline(t *testing.T) {
+	t.Parallel()
+	forEachZoneChange(t, func(s *story, changeZone func()) {
+		s.take(ada, action.Snooze{Until: inDays(20)}, action.Complete{})
+		changeZone()
+		s.take(ada, action.Reopen{})
+		s.isPaused = false
+		s.expectUntil(20, "20 Overdue team")
+		if got := s.item.Status.Deadline; got != 1 {
+			s.t.Errorf("the deadline has the number %d, want 1, which has the ticket", got)
+		}
+		actions := s.item.Status.History.Actions
+		reopened := slices.IndexFunc(actions, func(a v1alpha1.ActionRecord) bool { return a.Type == v1alpha1.ActionReopened })
+		if got := history.FindUndone(actions, reopened); got != history.UndoneRenewal {
+			s.t.Errorf("the history shows %q, want that the renewal was undone", got.Describe())
+		}
+	})
+}
+
+func TestUndoAfterAZoneChangeGoesBackOneRenewal(t *testing.T) {
+	t.Parallel()
+	forEachZoneChange(t, func(s *story, changeZone func()) {
+		s.take(ada, action.Complete{}, action.Complete{})
+		changeZone()
+		s.take(ada, action.Reopen{})
+		s.isPaused = false
+		s.expectUntil(13)
+		if got := s.item.Status.Deadline; got != 2 {
+			s.t.Errorf("the deadline has the number %d, want 2", got)
+		}
+		if got := s.item.Status.Due; got != "2028-01-11" {
+			s.t.Errorf("the item is due on %s, want the day of the first renewal", got)
+		}
+	})
+}
+
+func TestRenewalAndUndoDuringAZoneChangeKeepTheDeadline(t *testing.T) {
+	t.Parallel()
+	forEachZoneChange(t, func(s *story, changeZone func()) {
+		s.take(ada, action.Complete{})
+		s.isPaused = true
+		s.take(ada, action.Complete{})
+		changeZone()
+		s.take(ada, action.Reopen{})
+		s.isPaused = false
+		s.expectUntil(13)
+		if got := s.item.Status.Deadline; got != 2 {
+			s.t.Errorf("the deadline has the number %d, want 2", got)
+		}
+	})
+}

@@ -87,10 +87,19 @@ func kindOf(item *v1alpha1.WorkItem, d Deadline, observed v1alpha1.ObservedSpec,
 	if isRollover(item, d, observed, now) {
 		return Rollover
 	}
-	if d.Due.Equal(st.PreviousDueTime) && st.Deadline > 1 {
+	if isReturn(item, d) {
 		return Return
 	}
 	return Move
+}
+
+func isReturn(item *v1alpha1.WorkItem, d Deadline) bool {
+	st := &item.Status
+	if st.Deadline <= 1 || st.PreviousDueTime == nil {
+		return false
+	}
+	// After an undo the times can differ: a new time zone gives the completed day another instant.
+	return d.Due.Equal(st.PreviousDueTime) || hasUndoneObservedRenewal(item)
 }
 
 func isRollover(item *v1alpha1.WorkItem, d Deadline, observed v1alpha1.ObservedSpec, now time.Time) bool {

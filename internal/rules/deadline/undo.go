@@ -5,6 +5,9 @@ package deadline
 
 import (
 	"slices"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
@@ -36,6 +39,26 @@ func RestoreRenewal(item *v1alpha1.WorkItem, recorded *Recorded) {
 // HasUnobservedUndo reports whether a user has undone an action since the last status write.
 func HasUnobservedUndo(item *v1alpha1.WorkItem) bool {
 	return hasUnobserved(item, func(record v1alpha1.RecentAction) bool { return record.Type == v1alpha1.ActionReopened })
+}
+
+// hasUndoneObservedRenewal reports whether a user has undone a renewal that the status shows.
+func hasUndoneObservedRenewal(item *v1alpha1.WorkItem) bool {
+	if hasUnobserved(item, func(record v1alpha1.RecentAction) bool { return record.Type == v1alpha1.ActionCompleted }) {
+		return false // The undo may belong to that completion.
+	}
+	return hasUnobserved(item, IsUndoOfRenewal)
+}
+
+// IsUndoOfRenewal reports whether an action has returned an item to a completed due time. No other undo moves the item.
+func IsUndoOfRenewal(record v1alpha1.RecentAction) bool {
+	return record.Type == v1alpha1.ActionReopened && record.NewDueTime != nil
+}
+
+// IsSameDayInAnyZone reports whether two due times of an all-day item can be the same day, before and after an edit of its time
+// zone or its hour.
+func IsSameDayInAnyZone(item *v1alpha1.WorkItem, a, b *metav1.Time) bool {
+	const longestDay = 50 * time.Hour // From its start at UTC+14 to its end at UTC-12.
+	return item.Spec.IsAllDay() && a != nil && b != nil && a.Sub(b.Time).Abs() < longestDay
 }
 
 // HasRestoredCompletion reports whether spec.completion is not new, but an undo has brought it back since the last status write.

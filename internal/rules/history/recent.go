@@ -75,6 +75,9 @@ func copyRecent(h *v1alpha1.History, item *v1alpha1.WorkItem, known *knownState)
 		h.DroppedActions = previous // They are older than the history, as after a restore without the status.
 	}
 	for _, recent := range listUnrecorded(item) {
+		if deadline.IsUndoOfRenewal(recent) {
+			recent.NewDueTime = findCompletedDueTime(item, slices.Concat(h.Actions, added), recent.NewDueTime)
+		}
 		records := slices.Concat(listMoveBefore(&recent, item, known), expand(&recent, known))
 		records[0].MissedBefore = max(0, recent.Number-previous-1)
 		previous = max(previous, recent.Number)
@@ -86,6 +89,16 @@ func copyRecent(h *v1alpha1.History, item *v1alpha1.WorkItem, known *knownState)
 		known.apply(&recent, item)
 	}
 	return added
+}
+
+// findCompletedDueTime returns the due time to which an undo has returned an item, as the recorded completion names it. If a new
+// time zone has given that day another instant, the history then shows the undo, and after it a move.
+func findCompletedDueTime(item *v1alpha1.WorkItem, actions []v1alpha1.ActionRecord, due *metav1.Time) *metav1.Time {
+	completion := deadline.Replay(&v1alpha1.History{Actions: actions}).Completion
+	if completion != nil && deadline.IsSameDayInAnyZone(item, completion.DueTime, due) {
+		return completion.DueTime
+	}
+	return due
 }
 
 // listMoveBefore returns the move that has given an item the due time on which a user acted, unless the history has it. It comes

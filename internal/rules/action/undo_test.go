@@ -294,6 +294,37 @@ func TestUndoRestoresNoAcknowledgementOfAFormerAssignee(t *testing.T) {
 	}
 }
 
+func TestUndoReopensAnIncidentThatTheUndoneActionResolved(t *testing.T) {
+	t.Parallel()
+	forEachMistake(t, func(s *story, makeAndUndo func()) {
+		s.providers = lifecycle.Providers{"boss": {OpensIncidents: true, SendsResolved: true}}
+		s.runUntil(12)
+		makeAndUndo()
+		got := s.runUntil(13)
+		if want := []string{"12 Cleared boss", "12 Overdue team", "12 Escalated boss"}; !slices.Equal(got[max(0, len(got)-3):], want) {
+			s.t.Errorf("got %q, want it to end with %q", got, want)
+		}
+	})
+}
+
+func TestUndoOpensNoSecondIncidentIfTheFirstWasLeftOpen(t *testing.T) {
+	t.Parallel()
+	s := newStory(t)
+	s.providers = lifecycle.Providers{"boss": {OpensIncidents: true}}
+	s.runUntil(12)
+	s.take(ada, action.Complete{}, undoRenewal)
+	s.expectUntil(13, "12 Overdue team")
+}
+
+func TestUndoReopensNoIncidentUntilTheAcknowledgementEnds(t *testing.T) {
+	t.Parallel()
+	s := newStory(t)
+	s.providers = lifecycle.Providers{"boss": {OpensIncidents: true, SendsResolved: true}}
+	s.runUntil(12)
+	s.take(ada, acknowledgeOverdue, action.Complete{}, undoRenewal)
+	s.expectUntil(14, "12 Cleared boss", "14 Overdue team", "14 Escalated boss")
+}
+
 // forEachZoneChange runs a test for an all-day item that is due on day 10, and whose manifest gets another time zone.
 func forEachZoneChange(t *testing.T, test func(s *story, changeZone func())) {
 	t.Helper()

@@ -51,8 +51,12 @@ func needsEscalationAgain(item *v1alpha1.WorkItem, in *v1alpha1.Intent, provider
 	if len(item.Spec.Notify) == 0 && coversFirstStep {
 		return true // No one else would learn that the item is overdue again.
 	}
-	// Such a ticket was closed, and only a notification reopens it.
-	return provider.HasTickets && provider.SendsResolved && !provider.CommentsOnTickets
+	if !provider.SendsResolved {
+		return false // The receiver still has what the escalation opened.
+	}
+	// The undone action has resolved the incident or closed the ticket, and only a notification brings it back. A ticket with
+	// comments is reopened without one.
+	return provider.OpensIncidents || (provider.HasTickets && !provider.CommentsOnTickets)
 }
 
 // withKeptEscalations returns an item whose status already lists d.KeptEscalations. The result shares memory with the item.

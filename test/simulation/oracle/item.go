@@ -86,8 +86,12 @@ func (it *item) findResumed(s spec) *term {
 	return nil
 }
 
-// listResumedEscalations returns the escalations to a provider in the terms that a term has resumed.
+// listResumedEscalations returns the escalations to a provider in the terms that a term has resumed. PagerDuty's do not count,
+// because the undone action has resolved their incidents, and the undo has to open them again.
 func (t *term) listResumedEscalations(provider string) (out []*message) {
+	if provider == Pager {
+		return nil
+	}
 	for former := t.resumed; former != nil; former = former.resumed {
 		for _, m := range former.triggers {
 			if m.kind == escalated && m.Provider == provider {

@@ -46,7 +46,7 @@ type providerRequest struct {
 // it sent, which may be none.
 func (r *Reconciler) sendClaimed(ctx context.Context, req *providerRequest, jobs []*job) (sent []*job, res outcome.Result) {
 	for _, j := range jobs {
-		r.announceCreation(ctx, j)
+		r.announceTicket(ctx, j)
 	}
 	maySend := req.sender != nil && waitForSlot(ctx, req.slot, jobs)
 	for _, j := range jobs {

@@ -42,9 +42,12 @@ func addTicket(msg *delivery.Message, f outbox.Facts) {
 	msg.IsFallback = err != nil || payload.ExpressionError != "" // The sender then reports the expression.
 }
 
-// announceCreation records in the deletion resolve of a ticket that a job is about to create it.
-func (r *Reconciler) announceCreation(ctx context.Context, j *job) {
+// announceTicket records in the deletion resolve of a ticket that a job is about to create or update it.
+func (r *Reconciler) announceTicket(ctx context.Context, j *job) {
 	r.updateClosing(ctx, j, func(closing *v1alpha1.NotificationOutbox) v1alpha1.NotificationOutboxStatus {
+		if j.message.Thread != "" {
+			return outbox.RecordUpdateStart(closing, j.message.Thread, j.message.TicketIdentity)
+		}
 		j.isOnlyCreation = outbox.HasNoTicket(closing)
 		return outbox.RecordCreationStart(closing, r.Clock.Now())
 	})
@@ -52,6 +55,9 @@ func (r *Reconciler) announceCreation(ctx context.Context, j *job) {
 
 // concludeCreation records the result of a job in the deletion resolve of the ticket that it was to create.
 func (r *Reconciler) concludeCreation(ctx context.Context, j *job, res outcome.Result) {
+	if j.message.Thread != "" {
+		return
+	}
 	r.updateClosing(context.WithoutCancel(ctx), j, func(closing *v1alpha1.NotificationOutbox) v1alpha1.NotificationOutboxStatus {
 		return outbox.RecordCreationResult(closing, res, j.isOnlyCreation, r.Clock.Now())
 	})
@@ -83,7 +89,7 @@ func (r *Reconciler) updateClosing(
 		err = write()
 	}
 	if kube.IgnoreObjectNotFound(err) != nil {
-		r.log(j).Error(err, "Failed to record the creation of a ticket in its dormant NotificationOutbox", "dormantOutbox", j.closing)
+		r.log(j).Error(err, "Failed to record a ticket in its dormant NotificationOutbox", "dormantOutbox", j.closing)
 	}
 }
 

@@ -16,18 +16,26 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-// The outbox that creates a ticket is deleted with its item, possibly during the request. The dispatcher therefore records that
-// request and its result in the ticket's deletion resolve too.
+// The outbox that creates or reopens a ticket is deleted with its item, possibly during the request. The dispatcher therefore
+// records that request and its result in the ticket's deletion resolve too.
 
-// FindClosingOfCreation returns the name of the deletion resolve for the ticket that an outbox is about to create. It returns "" if
-// the outbox creates none.
-func FindClosingOfCreation(f Facts, thread string) string {
-	if !HasTicket(f.Outbox) || intent.IsFollowUp(f.Outbox.Spec.Transition) || thread != "" || f.Item == nil {
+// FindUninformedClosing returns the name of the deletion resolve that must learn of an outbox's request, or "". thread is the receipt
+// of the ticket, or "" for a creation. A reopened ticket has a new deletion resolve, which may not have copied the receipt yet.
+func FindUninformedClosing(f Facts, thread string) string {
+	if !HasTicket(f.Outbox) || IsDeletionResolve(f.Outbox) || f.Item == nil || !sendsResolved(f.Provider) {
 		return ""
 	}
-	provider := f.Outbox.Spec.ProviderName
-	key := intent.TicketKey(f.Item.UID, FindIntent(f).Deadline, provider)
-	return intent.TicketDeletionIdentity(f.Item.Name, key, provider).Name()
+	own := FindIntent(f)
+	isUpdate := thread != ""
+	if intent.ClosesTicket(own) || (intent.IsFollowUp(own.Transition) && !isUpdate) {
+		return "" // The request opens no ticket.
+	}
+	key := intent.TicketKey(f.Item.UID, own.Deadline, intent.TicketOwner(own))
+	name := intent.TicketDeletionIdentity(f.Item.Name, key, f.Outbox.Spec.ProviderName).Name()
+	if closing := f.FindOutbox(name); isUpdate && closing != nil && closing.Status.Receipt != "" {
+		return ""
+	}
+	return name
 }
 
 // HasNoTicket reports whether a deletion resolve is for a ticket that no request can have created so far.
@@ -77,7 +85,16 @@ func RecordCreationStart(closing *v1alpha1.NotificationOutbox, now time.Time) v1
 	return st
 }
 
-// RecordCreationResult returns the status of a deletion resolve after that request. isOnlyRequest is false if an earlier one may
+// RecordUpdateStart returns the status of a deletion resolve just before a request that updates or reopens its ticket.
+func RecordUpdateStart(closing *v1alpha1.NotificationOutbox, receipt, ticketIdentity string) v1alpha1.NotificationOutboxStatus {
+	st := *closing.Status.DeepCopy()
+	if st.Receipt == "" {
+		setReceiptToResolve(&st, receipt, ticketIdentity)
+	}
+	return st
+}
+
+// RecordCreationResult returns the status of a deletion resolve after a creation. isOnlyRequest is false if an earlier one may
 // have created a ticket, which a rejection of this one does not rule out.
 func RecordCreationResult(
 	closing *v1alpha1.NotificationOutbox, res outcome.Result, isOnlyRequest bool, now time.Time,

@@ -4,6 +4,7 @@
 package timeline
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -15,7 +16,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 )
 
-// isInSpec reports whether an action is the item's latest completion or acknowledgement, which are read from the spec.
+// isInSpec reports whether an action has the type, time and user of the item's latest completion or acknowledgement.
 func (t *builder) isInSpec(a *v1alpha1.ActionRecord) bool {
 	if done := deadline.LastCompletion(t.Item); a.Type == v1alpha1.ActionCompleted && done != nil {
 		return a.Time.Equal(done.Time) && a.By == done.By
@@ -26,28 +27,64 @@ func (t *builder) isInSpec(a *v1alpha1.ActionRecord) bool {
 	return false
 }
 
-// findAcknowledgedEnd returns the end that the user gave the item's acknowledgement. A link's release backdates the one in the spec.
-func (t *builder) findAcknowledgedEnd() *metav1.Time {
-	for _, a := range slices.Backward(history.Of(t.Item, t.Now).Actions) {
-		if a.Type == v1alpha1.ActionAcknowledged && t.isInSpec(&a) {
-			return a.Until
+// numberInSpec returns the Fact.actionNumber of the completion or the acknowledgement that is read from the spec.
+func (t *builder) numberInSpec(actionType v1alpha1.ActionType) int {
+	for i, a := range slices.Backward(t.actions) {
+		if a.Type == actionType && t.isInSpec(&a) {
+			return i + 1
 		}
 	}
+	return notInHistory
+}
+
+// isShownBySpec reports whether the spec has t.actions[i], possibly with a corrected note. A script can also take an action, undo it
+// and take it again within one second.
+func (t *builder) isShownBySpec(i int) bool {
+	action := &t.actions[i]
+	if !t.isInSpec(action) {
+		return false
+	}
+	between := t.actions[i:t.numberInSpec(action.Type)]
+	return !slices.ContainsFunc(between, func(a v1alpha1.ActionRecord) bool { return a.Type == v1alpha1.ActionReopened })
+}
+
+// findAcknowledgedEnd returns the end that the user gave the item's acknowledgement. A link's release backdates the one in the spec.
+func (t *builder) findAcknowledgedEnd() *metav1.Time {
+	if number := t.numberInSpec(v1alpha1.ActionAcknowledged); number != notInHistory {
+		return t.actions[number-1].Until
+	}
 	return t.Item.Spec.Acknowledgement.Until
+}
+
+// restoreActionOrder gives the sorted facts of user actions within one second the order of the history. Other facts keep their places.
+func (t *builder) restoreActionOrder() {
+	var places []int
+	var actions []Fact
+	for i, f := range t.facts {
+		if f.actionNumber != notInHistory {
+			places = append(places, i)
+			actions = append(actions, f)
+		}
+	}
+	slices.SortFunc(actions, func(a, b Fact) int {
+		return cmp.Or(a.sortTime.Compare(b.sortTime), cmp.Compare(a.actionNumber, b.actionNumber))
+	})
+	for i, place := range places {
+		t.facts[place] = actions[i]
+	}
 }
 
 // addHistory adds the user actions that the spec no longer shows, or shows without a user. It omits those whose time is
 // unknown.
 func (t *builder) addHistory() {
-	actions := history.Of(t.Item, t.Now).Actions
-	for i := range actions {
-		a := &actions[i]
-		if a.Time == nil || t.isInSpec(a) {
+	for i := range t.actions {
+		a := &t.actions[i]
+		if a.Time == nil || t.isShownBySpec(i) {
 			continue
 		}
 		f := Fact{
 			Time: *a.Time, What: FactType(a.Type), Source: t.itemSource("status.history"), By: a.By,
-			Detail: describeNote(a.By, a.LinkUser, a.Note),
+			Detail: describeNote(a.By, a.LinkUser, a.Note), actionNumber: i + 1,
 		}
 		if a.Type == v1alpha1.ActionCompleted {
 			f.What = Done
@@ -69,7 +106,7 @@ func (t *builder) addHistory() {
 		if a.Assignee != "" {
 			f.Detail = joinDetails("to "+a.Assignee, f.Detail)
 		}
-		t.addFact(withUndone(f, history.FindUndone(actions, i)))
+		t.addFact(withUndone(f, history.FindUndone(t.actions, i)))
 	}
 }
 
@@ -89,7 +126,7 @@ func withUndone(f Fact, undone history.Undone) Fact {
 
 // isSnoozeInHistory reports whether addHistory adds the current snooze.
 func (t *builder) isSnoozeInHistory() bool {
-	return slices.ContainsFunc(history.Of(t.Item, t.Now).Actions, func(a v1alpha1.ActionRecord) bool {
+	return slices.ContainsFunc(t.actions, func(a v1alpha1.ActionRecord) bool {
 		return a.Type == v1alpha1.ActionSnoozed && a.Time != nil && a.Until.Equal(t.deadline.SnoozeEnd)
 	})
 }

@@ -66,7 +66,7 @@ func (t *builder) addUserActions() {
 	}
 	f := Fact{
 		Time: *done.Time, What: Done, Source: t.itemSource("spec.completion"), By: done.By,
-		Detail: describeNote(done.By, done.LinkUser, done.Note),
+		Detail: describeNote(done.By, done.LinkUser, done.Note), actionNumber: t.numberInSpec(v1alpha1.ActionCompleted),
 	}
 	if t.deadline.Previous != nil {
 		f.Detail = joinDetails("for the due time "+formatTime(done.DueTime.Time), f.Detail)

@@ -34,7 +34,7 @@ func (t *builder) addAcknowledgement() {
 	}
 	t.addFact(Fact{
 		Time: *ack.Time, What: FactType(v1alpha1.ConditionAcknowledged), Source: t.itemSource("spec.acknowledgement"), By: ack.By,
-		Detail: joinDetails(ack.Note, until, ended),
+		Detail: joinDetails(ack.Note, until, ended), actionNumber: t.numberInSpec(v1alpha1.ActionAcknowledged),
 	})
 }
 

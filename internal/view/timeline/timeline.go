@@ -91,7 +91,11 @@ type Fact struct {
 
 	// sortTime is Time, moved forward if necessary so that the fact does not precede its causes.
 	sortTime time.Time
+	// actionNumber is the position of a user's action in the item's history, counted from 1, or notInHistory.
+	actionNumber int
 }
+
+const notInHistory = 0
 
 // Timeline is the history of one item.
 type Timeline struct {
@@ -108,12 +112,13 @@ type Timeline struct {
 type builder struct {
 	*snapshot.Snapshot
 	deadline deadline.Deadline
+	actions  []v1alpha1.ActionRecord
 	facts    []Fact
 }
 
 // Build builds the timeline of an item.
 func Build(d *snapshot.Snapshot) Timeline {
-	t := &builder{Snapshot: d, deadline: deadline.Of(d.Item)}
+	t := &builder{Snapshot: d, deadline: deadline.Of(d.Item), actions: history.Of(d.Item, d.Now).Actions}
 	t.addItemLifecycle()
 	t.addAcknowledgement()
 	t.addTransitions()
@@ -129,6 +134,7 @@ func Build(d *snapshot.Snapshot) Timeline {
 	t.addEvents()
 	t.applyCausalOrder()
 	slices.SortStableFunc(t.facts, compareFacts)
+	t.restoreActionOrder()
 	return Timeline{Namespace: d.Item.Namespace, Name: d.Item.Name, Facts: t.facts, Unread: d.Unread}
 }
 

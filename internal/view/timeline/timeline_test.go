@@ -499,3 +499,26 @@ func TestReleasedAcknowledgementKeepsItsEnd(t *testing.T) {
 		t.Errorf("want the acknowledgement with its own end, and the release:\n%s", facts)
 	}
 }
+
+func TestActionsWithinOneSecondKeepTheirOrder(t *testing.T) {
+	t.Parallel()
+	s := newOverdueStage(newWebhookProvider().Obj())
+	acknowledge := action.Acknowledge{Period: lifecycle.PeriodOf(v1alpha1.PhaseOverdue, 1)}
+	for _, a := range []action.Action{
+		acknowledge, action.Reopen{}, acknowledge, action.Cancel{}, action.Reopen{}, action.Complete{}, action.Reopen{}, action.Complete{},
+	} {
+		request := action.Request{Action: a, Actor: action.User{Name: "ada"}, SeenDue: s.Item.CurrentDueTime(), Time: noon}
+		s.Item.Spec = *action.Apply(s.Item, request).Spec
+		s.Item.Generation++
+	}
+	var got []timeline.FactType
+	for _, f := range timeline.Build(&s.Reconcile().Snapshot).Facts {
+		if f.By == "ada" {
+			got = append(got, f.What)
+		}
+	}
+	want := []timeline.FactType{"Acknowledged", "Reopened", "Acknowledged", "Cancelled", "Reopened", "Done", "Reopened", "Done"}
+	if !slices.Equal(got, want) {
+		t.Errorf("got %v, want %v", got, want)
+	}
+}

@@ -42,12 +42,11 @@ func (t *teamBoard) canAdd(ctx context.Context, user *signin.User, readable map[
 	if t.requireEditing(ctx) != nil {
 		return false
 	}
-	if len(readable) == 0 {
-		// The user may belong to a new team. Checking that for every viewer would take a review for each namespace with a provider.
-		teams, err := t.filterEditable(ctx, user, t.loadCachedProviders(ctx).addTeamsTo(nil))
-		return err == nil && len(teams) > 0
-	}
 	teams, err := t.access.filterByVerb(ctx, user, "create", itemsResource, readable)
+	if err == nil && len(teams) == 0 {
+		// The user may be the editor of a team that has providers, but no items yet.
+		teams, err = t.filterEditable(ctx, user, t.loadCachedProviders(ctx).addTeamsTo(nil))
+	}
 	return err == nil && len(teams) > 0
 }
 

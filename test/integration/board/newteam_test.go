@@ -88,3 +88,17 @@ func TestEditorOfAnotherTeamFindsOneWithOnlyASharedProvider(t *testing.T) {
 	s.api.Wire.Inject(wire.Is("list", "notificationproviders"), 0, wire.FailWith(http.StatusForbidden))
 	s.previewDeadline(editor, "namespace", s.Namespace).confirm()
 }
+
+func TestViewerOfOneTeamCanAddToAnEmptyOneAsItsEditor(t *testing.T) {
+	s := newEditingSite(t)
+	empty := &site{Env: framework.New(t)}
+	empty.bind("editor", "User", s.email("viewer"))
+	addProvider(empty.Env, "chat")
+	s.start(map[string]idp.Account{})
+	viewer := s.signIn("viewer")
+	viewer.expect(s.url, nil, http.StatusOK, "New deadline")
+	s.previewDeadline(viewer).want(http.StatusOK, "via chat").confirm()
+	if list := s.signIn("responder").openForm(s.url); strings.Contains(list.body, "New deadline") {
+		t.Errorf("want no button for a user who is no team's editor:\n%s", list.body)
+	}
+}

@@ -33,8 +33,9 @@ var (
 	//
 	//go:embed actions.js
 	actionsScript string
-	// sessionScript empties a page of the team board when its user signs out. It carries typed text across a reload, and notes who
-	// has typed at each URL, because the browser would restore that text for whoever presses Back.
+	// sessionScript empties a page of the team board when its user signs out. It keeps typed text for a reload and for Back,
+	// because Firefox restores no field of a page with no-store. It also notes who has typed at each URL, because other browsers
+	// would restore that text for whoever presses Back.
 	//
 	//go:embed session.js
 	sessionScript string

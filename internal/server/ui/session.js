@@ -2,8 +2,14 @@
   const {login} = document.body.dataset;
   const otherTabs = new BroadcastChannel("session");
   if (!login) otherTabs.postMessage("check");
-  const draft = JSON.parse(sessionStorage.getItem("draft"));
-  sessionStorage.removeItem("draft");
+  const readDrafts = () => {
+    const drafts = JSON.parse(sessionStorage.getItem("drafts"));
+    return drafts && drafts.login === login ? drafts.pages : {};
+  };
+  const writeDrafts = pages => sessionStorage.setItem("drafts", JSON.stringify({login, pages}));
+  const draft = readDrafts()[location.href] ?? {};
+  const dropDraftsOfOthers = () => writeDrafts(readDrafts());
+  dropDraftsOfOthers();
   if (!login) return;
 
   const leave = () => {
@@ -28,12 +34,18 @@
   document.addEventListener("visibilitychange", checkIfVisible);
   addEventListener("pageshow", check);
 
-  const fields = [...document.querySelectorAll("form[aria-label=Deadline] :is(input:not([type=hidden], [type=radio]), select, textarea)")];
-  if (arrival === "reload" && draft?.login === login) {
-    for (const field of fields) field.value = draft.values[field.name] ?? field.value;
+  const fields = [
+    ...document.querySelectorAll("form[aria-label=Deadline] :is(input:not([type=hidden], [type=radio]), select, textarea)"),
+    ...document.querySelectorAll(".actions [name=note]"),
+  ];
+  if (fields.length === 0) return;
+  if (arrival === "reload" || arrival === "back_forward") {
+    for (const field of fields) field.value = draft[field.name] ?? field.value;
   }
   addEventListener("pagehide", () => {
-    const changed = fields.filter(field => field.value !== field.form?.elements["shown-" + field.name]?.value);
-    sessionStorage.setItem("draft", JSON.stringify({login, values: Object.fromEntries(changed.map(field => [field.name, field.value]))}));
+    const changed = fields.filter(field => field.value !== (field.form?.elements["shown-" + field.name]?.value ?? ""));
+    const pages = readDrafts();
+    pages[location.href] = Object.fromEntries(changed.map(field => [field.name, field.value]));
+    writeDrafts(pages);
   });
 })();

@@ -54,6 +54,7 @@ func TestBackAndOpenTabs(t *testing.T) {
 				"an old due date keeps a renewal":      visit.moveOverARenewal,
 				"undoing asks about no untyped date":   visit.undoARenewal,
 				"reloading keeps typed text":           visit.reloadADraft,
+				"going back keeps typed text":          visit.returnToDrafts,
 				"adding again warns":                   visit.addAgain,
 				"a copied session ends":                visit.useACopiedSession,
 				"signing out empties the tabs":         visit.signOutInAnotherTab,
@@ -235,6 +236,43 @@ func (v visit) reloadADraft() {
 	}
 }
 
+// forgetFields makes Chromium restore no field of this page after Back, as Firefox does for every page with no-store.
+func (v visit) forgetFields() {
+	browser.Evaluate[chromedp.Void](v.tab, v.t, `for (const form of document.forms) form.autocomplete = "off"`)
+}
+
+func (v visit) expectField(name, want string) {
+	v.t.Helper()
+	if got := browser.Evaluate[string](v.tab, v.t, fmt.Sprintf(`document.querySelector("[name=%s]").value`, name)); got != want {
+		v.t.Errorf("the field %s has %q, want %q", name, got, want)
+	}
+}
+
+func (v visit) returnToDrafts() {
+	v.navigate(v.site.itemURL(v.item))
+	v.fill("Note", "A note")
+	v.forgetFields()
+	v.press("Edit")
+	v.fill("Description", "An edit")
+	v.forgetFields()
+	v.navigate(v.site.url + "/new")
+	v.fill("Title", "A new deadline")
+	v.typeDate("Due date", time.Now().AddDate(0, 0, 100))
+	v.fill("Owner", "ada@example.com")
+	v.forgetFields()
+	v.press("Continue")
+
+	browser.GoBack(v.tab, v.t)
+	v.expectField("title", "A new deadline")
+	browser.GoBack(v.tab, v.t)
+	v.expectField("description", "An edit")
+	browser.GoBack(v.tab, v.t)
+	v.expectField("note", "A note")
+
+	v.navigate(v.site.editURL(v.item))
+	v.expectField("description", "") // A form that is opened anew has no draft.
+}
+
 // Chromium keeps neither page in its back/forward cache: the form posts to its own URL, and the preview is the response.
 func (v visit) addAgain() {
 	title := "Typo in " + v.item
@@ -302,6 +340,9 @@ func (v visit) returnAsTheNextUser() {
 	v.press("Sign in")
 	v.press("viewer")
 	v.navigate(v.site.itemURL(v.item))
+	if stored := browser.Evaluate[string](v.tab, v.t, "JSON.stringify(sessionStorage)"); strings.Contains(stored, "private") {
+		v.t.Errorf("the tab stores %s, want no draft of the previous user", stored)
+	}
 
 	back := fmt.Sprintf("history.go(%d - history.length)", draftEntry)
 	_, _ = chromedp.Run(v.tab, chromedp.Evaluate[chromedp.Void](back)) // The next page can discard the result.

@@ -46,6 +46,9 @@ func explainObsoleteLink(item *v1alpha1.WorkItem, who actor, now time.Time) ui.N
 		notice.Message = describeCompletion(d.Completion, who)
 		notice.Advice = adviceNoAction
 		notice.UndoCommand = "kubectl workitem reopen " + item.Name + " -n " + item.Namespace
+	case d.IsActive() && deadline.FindDroppedRenewal(item) != nil:
+		notice.Message = ui.DueSentence(calendar, "This deadline is open again, and due on", d.Due.Time, ".")
+		notice.Advice = "This link cannot renew it. Use the link in its latest or next notification, or ask your team."
 	case who.isLink() && isLinkedRenewal(item, who.link, now):
 		notice.IsSuccess = true
 		notice.Message = describeCompletion(d.Previous, who)

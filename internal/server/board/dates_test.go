@@ -14,6 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/itemquery"
 	"github.com/workitem-operator/workitem-operator/test/util/clitest"
 )
@@ -91,4 +92,31 @@ func TestUnknownTimeZoneIsNamedAndBlocksNothing(t *testing.T) {
 	get := openTeam(t, clitest.NewShell(t, interceptor.Funcs{}, item))
 	expectTexts(t, get(""), "Time zone unknown")
 	expectTexts(t, get("items/ops/typo"), "Australia/Sidney", "It still notifies", "!blocked")
+}
+
+func TestOnlyAnAnonymousEndOfTheRenewalsNeedsAttention(t *testing.T) {
+	t.Parallel()
+	const warning = "Completed without a next due date"
+	byUser, byManifest := makeContract("user", day(3)), makeContract("manifest", day(3))
+	byUser.Spec.Renewal = &v1alpha1.Renewal{Every: "1y"}
+	byManifest.Spec.Renewal = byUser.Spec.Renewal
+	edit(byUser, day(4), func(a deadline.Author) { deadline.Complete(byUser, byUser.Spec.DueTime, a) })
+	edit(byManifest, day(4), func(deadline.Author) { byManifest.Spec.State = v1alpha1.StateCompleted })
+	get := openTeamWith(t, byUser, byManifest)
+	expectTexts(t, get("items/ops/user"), "!"+warning, "!Needs attention")
+	expectTexts(t, get("items/ops/manifest"), warning)
+}
+
+func TestHistoryListsANotificationAboveItsCauseAndShowsAGap(t *testing.T) {
+	t.Parallel()
+	item := makeContract("x", day(3))
+	at := clitest.MetaTime(day(4))
+	item.Status.History.Actions = []v1alpha1.ActionRecord{
+		{Type: v1alpha1.ActionReopened, By: "ada", Time: at, RecordedTime: at, DueTime: item.Spec.DueTime, MissedBefore: 2},
+	}
+	item.Status.History.Deliveries = []v1alpha1.DeliveryRecord{
+		{ProviderName: "pager", Transition: v1alpha1.TransitionOverdue, Result: v1alpha1.NotificationSent, Time: at, DueTime: item.Spec.DueTime},
+	}
+	page := openTeamWith(t, item)("items/ops/x")
+	assertContainsInOrder(t, page, `<ol class="history">`, "pager", "Reopened by ada", "2 actions could not be recorded")
 }

@@ -158,3 +158,11 @@ func TestTokenFromPath(t *testing.T) {
 		}
 	}
 }
+
+func TestLinkOfThePreviousReleaseStillWorks(t *testing.T) {
+	t.Parallel()
+	const token = "b3BzL2FwcHJvdmUtcmVsZWFzZS81ZDBjM2E1Mi04ZjBlLTRmM2ItOWE1My0wZDZmM2ExYzllMTAvMi8xNzk2MTI2NDAwL3BsYXRmb3JtL3BhZ2VyYKH0K90qqHVoG9b9Zy7RnLvG" // As a163f13e signed it.
+	if got, err := signedlink.Verify(token, keys); err != nil || got != grant {
+		t.Errorf("got %+v and %v, want %+v", got, err, grant)
+	}
+}

@@ -34,8 +34,9 @@ returns to the due time that was completed, unless the next one has passed. The 
 acknowledgement that it had. Each run undoes one action, so run the command again to end those too.
 
 Otherwise, an item whose due time has passed becomes overdue again immediately, and notifies its providers.
-Escalations that have arrived are not sent again. To notify no one yet, use --for or --until to snooze the item
-as you reopen it. Before the due time, a reminder that an onEnd follow-up has cleared is sent again.`,
+Escalations that have arrived are sent again only to reopen a resolved incident. To notify no one yet, use --for or
+--until to snooze the item as you reopen it. Before the due time, a reminder that an onEnd follow-up has cleared is
+sent again.`,
 		Example: `  # Reopen an item
   kubectl workitem reopen renew-ingress-certificate
 

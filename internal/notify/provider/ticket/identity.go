@@ -81,7 +81,16 @@ func (s *Sender) isWriteOnly(ctx context.Context, msg delivery.Message, receipt 
 		s.hasReadTicket.Store(true)
 		return false
 	}
-	return result.Follow != outcome.FollowRetry
+	if result.Reason == outcome.ReasonTicketNotFound {
+		result, _ = s.probeRepository(ctx, msg) // A replica of the tracker may not have the new ticket yet.
+	}
+	if result.Class == outcome.Accepted {
+		return false
+	}
+	if result.Follow != outcome.FollowRetry {
+		s.wasReadRejected.Store(true)
+	}
+	return s.wasReadRejected.Load() // After a temporary failure, the result for an earlier ticket counts.
 }
 
 // read returns an accepted result if a ticket can be read, and is not known to differ from own.

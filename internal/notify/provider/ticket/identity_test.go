@@ -31,7 +31,12 @@ func sendTwice(t *testing.T, creation string, firstRead, read deliverytest.Respo
 	t.Helper()
 	var isCreated atomic.Bool
 	server := deliverytest.StartServer(t, deliverytest.ServerOptions{})
-	issues := server.Endpoint("/issues", deliverytest.None, deliverytest.Always(deliverytest.Response{Body: creation}))
+	issues := server.Endpoint("/issues", deliverytest.None, func(call deliverytest.Call) deliverytest.Response {
+		if call.Method == http.MethodGet && !isCreated.Load() {
+			return firstRead
+		}
+		return deliverytest.Response{Body: creation}
+	})
 	issue := server.Endpoint("/issues/17", deliverytest.None, func(call deliverytest.Call) deliverytest.Response {
 		if call.Method != http.MethodGet {
 			return deliverytest.Response{}
@@ -49,12 +54,13 @@ func sendTwice(t *testing.T, creation string, firstRead, read deliverytest.Respo
 	}
 	isCreated.Store(true)
 	earlierCalls := len(issue.Calls())
+	earlierListCalls := len(issues.Calls())
 	msg.Thread = first.Receipt
 	msg.TicketIdentity = first.TicketIdentity
 	msg.IsFollowUp = isFollowUp
 	result := sender.Send(t.Context(), msg)
 	var methods []string
-	for _, call := range slices.Concat(issue.Calls()[earlierCalls:], issues.Calls()[1:]) {
+	for _, call := range slices.Concat(issue.Calls()[earlierCalls:], issues.Calls()[earlierListCalls:]) {
 		methods = append(methods, call.Method)
 	}
 	if result.Class == outcome.Accepted && result.TicketIdentity != first.TicketIdentity {
@@ -123,6 +129,32 @@ func TestTemporaryFailureOfTheFirstReadKeepsTheCheck(t *testing.T) {
 		result, methods := sendTwice(t, giteaIssue, read, stranger, true)
 		if methods != "GET" || result.Reason != outcome.ReasonTicketMismatch {
 			t.Errorf("%+v: got %+v after %s, want TicketMismatch after GET", read, result, methods)
+		}
+	}
+}
+
+func TestOneUnclearReadDoesNotDecideWhetherTicketsAreChecked(t *testing.T) {
+	t.Parallel()
+	for name, tc := range map[string]struct {
+		reads     []int
+		isChecked bool
+	}{
+		"a replica of the tracker lags":       {[]int{http.StatusNotFound}, true},
+		"a write-only gateway has an outage":  {[]int{http.StatusForbidden, http.StatusBadGateway}, false},
+		"a gateway has begun to allow reads":  {[]int{http.StatusForbidden, http.StatusOK}, true},
+		"a gateway has begun to reject reads": {[]int{http.StatusOK, http.StatusForbidden}, true},
+	} {
+		server := deliverytest.StartServer(t, deliverytest.ServerOptions{})
+		issues := server.Endpoint("/issues", deliverytest.None, deliverytest.Always(deliverytest.Response{Body: giteaIssue}))
+		issue := server.Endpoint("/issues/17", deliverytest.None, nil)
+		sender := open(t, providertest.Target{URL: issues.URL()})
+		var last outcome.Result
+		for _, status := range tc.reads {
+			issue.SetScript(deliverytest.AlwaysStatus(status))
+			last = sender.Send(t.Context(), delivery.Message{Key: "k", Body: []byte("{}")})
+		}
+		if (last.TicketIdentity != "") != tc.isChecked {
+			t.Errorf("%s: got %+v, want an identity to be %t", name, last, tc.isChecked)
 		}
 	}
 }

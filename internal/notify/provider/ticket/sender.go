@@ -45,8 +45,8 @@ type Sender struct {
 	previousHashes []string
 	// apiURL is set if a user may have copied the URL from a browser.
 	apiURL string
-	// hasReadTicket is set once the tracker has let the Sender read a ticket that it has created.
-	hasReadTicket atomic.Bool
+	// hasReadTicket and wasReadRejected are set once the tracker has accepted or rejected the read of a new ticket.
+	hasReadTicket, wasReadRejected atomic.Bool
 }
 
 // New returns a Sender that builds on the requests of base.

@@ -6,7 +6,6 @@ package dispatcher
 import (
 	"context"
 
-	"github.com/go-logr/logr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
@@ -26,7 +25,6 @@ const retainedPerSecond = 2500
 type outboxHandler struct {
 	*Reconciler
 
-	log     logr.Logger
 	stagger kube.Stagger
 }
 
@@ -63,8 +61,8 @@ func (h *outboxHandler) Update(ctx context.Context, e event.UpdateEvent, q reque
 // Delete implements handler.EventHandler.
 func (h *outboxHandler) Delete(ctx context.Context, e event.DeleteEvent, q requests) {
 	ob := e.Object.(*v1alpha1.NotificationOutbox)
+	h.rememberDeleted(ob)
 	h.handleChange(ctx, ob, q)
-	h.reportLostResolve(logf.IntoContext(ctx, h.log), ob)
 }
 
 // Generic implements handler.EventHandler. A cache has no such events.

@@ -7,7 +7,7 @@ import (
 	"context"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/klog/v2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 	logf "sigs.k8s.io/controller-runtime/pkg/log"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -16,15 +16,22 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
 )
 
+// rememberDeleted keeps an unsent deletion resolve for its next reconcile, because an event handler must not wait for the API server.
+func (r *Reconciler) rememberDeleted(ob *v1alpha1.NotificationOutbox) {
+	isSettled := ob.Status.Phase == v1alpha1.OutboxSent || ob.Status.Phase == v1alpha1.OutboxSuperseded
+	if outbox.IsDeletionResolve(ob) && !isSettled {
+		r.deletedResolves.Store(client.ObjectKeyFromObject(ob), ob)
+	}
+}
+
 // reportLostResolve reports the incident or ticket of a deletion resolve that was deleted while it was still needed. If its
 // namespace is being deleted, only a provider in another namespace is left to report that on.
-func (r *Reconciler) reportLostResolve(ctx context.Context, ob *v1alpha1.NotificationOutbox) {
-	if !outbox.IsDeletionResolve(ob) {
+func (r *Reconciler) reportLostResolve(ctx context.Context, key client.ObjectKey) {
+	deleted, isDeleted := r.deletedResolves.LoadAndDelete(key)
+	if !isDeleted {
 		return
 	}
-	if ob.Status.Phase == v1alpha1.OutboxSent || ob.Status.Phase == v1alpha1.OutboxSuperseded {
-		return
-	}
+	ob := deleted.(*v1alpha1.NotificationOutbox)
 	f, err := r.gatherFacts(ctx, ob)
 	if outbox.HasNothingToClose(f) || (err == nil && r.wasDiscarded(ctx, f)) {
 		return
@@ -38,8 +45,7 @@ func (r *Reconciler) reportLostResolve(ctx context.Context, ob *v1alpha1.Notific
 	}
 	log.Info(
 		"NotificationOutbox was deleted before it resolved its incident; if the WorkItem is deleted too, resolve it manually",
-		"notificationOutbox", klog.KObj(ob), "workItem", ob.Spec.WorkItemRef.Name, "provider", ob.Spec.ProviderName,
-		"incidentKey", f.ResolvedIncident)
+		"workItem", ob.Spec.WorkItemRef.Name, "provider", ob.Spec.ProviderName, "incidentKey", f.ResolvedIncident)
 	if f.Provider != nil {
 		r.Events.Eventf(f.Provider, ob, corev1.EventTypeWarning, v1alpha1.ConditionIncidentUnresolved, actionDispatch,
 			"The outbox that resolves %s was deleted; if the WorkItem %s/%s is deleted too, resolve it manually",

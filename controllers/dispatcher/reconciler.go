@@ -7,6 +7,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"sync"
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -91,6 +92,8 @@ type Reconciler struct {
 	probes         probes
 	clearings      pacer
 	rejectedWrites kube.RejectedWrites
+	// deletedResolves has the outboxes that reportLostResolve has yet to check, by key.
+	deletedResolves sync.Map
 	// startTime is when the reconciler was added to its manager.
 	startTime time.Time
 }
@@ -139,6 +142,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if isGroupName(req.NamespacedName) {
 		return r.reconcileGroup(ctx, req.NamespacedName)
 	}
+	r.reportLostResolve(ctx, req.NamespacedName)
 	ob := &v1alpha1.NotificationOutbox{}
 	if err := r.Client.Get(ctx, req.NamespacedName, ob); err != nil {
 		if apierrors.IsNotFound(err) {

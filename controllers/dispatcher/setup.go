@@ -59,7 +59,6 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager) err
 	}
 	outboxes := &outboxHandler{
 		Reconciler: r,
-		log:        mgr.GetLogger().WithName("dispatcher"),
 		stagger:    kube.Stagger{PerSecond: retainedPerSecond},
 	}
 	return ctrl.NewControllerManagedBy(mgr).

@@ -24,13 +24,8 @@ func ListTicketClosings(f Facts) []TicketClosing {
 	intents := f.Item.Status.Notifications
 	var closings []TicketClosing
 	for _, t := range listTickets(f, intents) {
-		for _, replaced := range intent.ListReplacedTickets(t) {
-			if replaced.IsOpen && wantsClosing(f, replaced.Record) {
-				closings = append(closings, newReplacedClosing(f.Item, replaced.Record))
-			}
-		}
-		if record := intent.FindUnconfirmedTicket(t); record != nil && wantsClosing(f, record) {
-			closings = append(closings, newUnconfirmedClosing(f.Item, record))
+		for _, stray := range t.listStrays(f) {
+			closings = append(closings, stray.closing)
 		}
 		closing, isWanted := t.findClosing(f, intents)
 		if isWanted && intent.FindIncident(f.Item, closing.Key).NeedsDeletionResolve {
@@ -54,16 +49,6 @@ func wantsClosing(f Facts, record *v1alpha1.Intent) bool {
 		return provider.SendsResolved
 	}
 	return record.OnEnd != v1alpha1.EndIgnore
-}
-
-func newReplacedClosing(item *v1alpha1.WorkItem, record *v1alpha1.Intent) TicketClosing {
-	key := intent.ReplacedTicketKey(item.UID, record)
-	return TicketClosing{Key: key, Identity: intent.TicketDeletionIdentity(item.Name, key, record.ProviderName)}
-}
-
-func newUnconfirmedClosing(item *v1alpha1.WorkItem, record *v1alpha1.Intent) TicketClosing {
-	key := intent.UnconfirmedTicketKey(item.UID, record)
-	return TicketClosing{Key: key, Identity: intent.TicketDeletionIdentity(item.Name, key, record.ProviderName)}
 }
 
 // findOrphanClosing returns the closing of a ticket that no provider can change. A successor that has since been deleted keeps its

@@ -4,6 +4,8 @@
 package lifecycle
 
 import (
+	"slices"
+
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/conditions"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
@@ -51,27 +53,36 @@ type unclosedTicket struct {
 // listUnclosed returns the unclosed tickets of a deadline and owner, except those that a user has abandoned.
 func (t ticket) listUnclosed(f Facts, intents []v1alpha1.Intent) []unclosedTicket {
 	var unclosed []unclosedTicket
-	add := func(record *v1alpha1.Intent, closing TicketClosing, cause conditions.Template) {
-		if !f.AbandonedTickets[closing.Key] {
-			unclosed = append(unclosed, unclosedTicket{record: record, closing: closing, cause: cause})
-		}
-	}
 	closing, isWanted := t.findClosing(f, intents)
 	if isWanted && t.hasFailedToClose(f, intents) {
-		add(t.findReceipt(), closing, conditions.TicketClosingExpired)
+		unclosed = append(unclosed, unclosedTicket{record: t.findReceipt(), closing: closing, cause: conditions.TicketClosingExpired})
 	}
 	if _, hasKeeper := t.findKeeper(f, intents); !hasKeeper && t.isOrphaned(f, intents) {
-		add(t.findReceipt(), closing, conditions.TicketOrphaned)
+		unclosed = append(unclosed, unclosedTicket{record: t.findReceipt(), closing: closing, cause: conditions.TicketOrphaned})
 	}
-	for _, replaced := range intent.ListReplacedTickets(t) {
-		if replaced.IsOpen && wantsClosing(f, replaced.Record) {
-			add(replaced.Record, newReplacedClosing(f.Item, replaced.Record), conditions.TicketReplaced)
+	unclosed = append(unclosed, t.listStrays(f)...)
+	return slices.DeleteFunc(unclosed, func(open unclosedTicket) bool { return f.AbandonedTickets[open.closing.Key] })
+}
+
+// listStrays returns the tickets of a deadline and owner that get no further update, because a later one has replaced them, or
+// because their ID is not known.
+func (t ticket) listStrays(f Facts) []unclosedTicket {
+	var strays []unclosedTicket
+	add := func(record *v1alpha1.Intent, key string, cause conditions.Template) {
+		if wantsClosing(f, record) {
+			closing := TicketClosing{Key: key, Identity: intent.TicketDeletionIdentity(f.Item.Name, key, record.ProviderName)}
+			strays = append(strays, unclosedTicket{record: record, closing: closing, cause: cause})
 		}
 	}
-	if record := intent.FindUnconfirmedTicket(t); record != nil && wantsClosing(f, record) {
-		add(record, newUnconfirmedClosing(f.Item, record), conditions.TicketResponseLost)
+	for _, replaced := range intent.ListReplacedTickets(t) {
+		if replaced.IsOpen {
+			add(replaced.Record, intent.ReplacedTicketKey(f.Item.UID, replaced.Record), conditions.TicketReplaced)
+		}
 	}
-	return unclosed
+	if record := intent.FindUnconfirmedTicket(t); record != nil {
+		add(record, intent.UnconfirmedTicketKey(f.Item.UID, record), conditions.TicketIDUnknown)
+	}
+	return strays
 }
 
 // findFailedClosing returns the last update of a ticket if that has failed to close it, and otherwise nil.

@@ -32,8 +32,10 @@ func recordUnconfirmedTickets(f Facts, intents []v1alpha1.Intent) {
 // getting its ID. No later write could tell a creation from an update, because pruning removes the ticket's earlier records.
 func hasEndedUnconfirmedCreation(f Facts, in *v1alpha1.Intent, intents []v1alpha1.Intent) bool {
 	committed := f.Item.Status.Notification(in.OutboxName)
-	hadNoResult := committed != nil && intent.IsPending(committed.Phase) && committed.Receipt == ""
-	if !hadNoResult || intent.IsPending(in.Phase) {
+	if committed == nil || committed.Receipt != "" {
+		return false
+	}
+	if in.Phase == committed.Phase || intent.IsPending(in.Phase) {
 		return false
 	}
 	ob := f.Outboxes[in.OutboxName]

@@ -4,6 +4,7 @@
 package outbox
 
 import (
+	"slices"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -53,8 +54,14 @@ func HasNothingToClose(f Facts) bool {
 // user has been asked to look for that ticket. The outbox may be trimmed.
 func HasUnconfirmedTicketRequest(ob *v1alpha1.NotificationOutbox) bool {
 	st := &ob.Status
-	if !HasTicket(ob) || st.Phase == v1alpha1.OutboxHeld || st.Decision != nil {
+	if !HasTicket(ob) || st.Phase == v1alpha1.OutboxHeld || IsWaived(ob) {
 		return false
+	}
+	if replay := st.Decision; replay != nil {
+		// The earlier attempts were considered when the outbox was held or dead-lettered.
+		return slices.ContainsFunc(st.History, func(a v1alpha1.Attempt) bool {
+			return a.Outcome == v1alpha1.OutcomeAmbiguous && !a.StartTime.Before(replay.Time)
+		})
 	}
 	if st.Phase != v1alpha1.OutboxSent {
 		return apiutil.MayHaveArrived(ob)

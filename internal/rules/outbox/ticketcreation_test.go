@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
@@ -36,6 +37,25 @@ func TestOnlyAnAmbiguousAttemptLeavesASentTicketUnconfirmed(t *testing.T) {
 		outbox.Trim(trimmed)
 		if outbox.HasUnconfirmedTicketRequest(ob) != want || outbox.HasUnconfirmedTicketRequest(trimmed) != want {
 			t.Errorf("after an attempt that was %s, want %t for the stored and the trimmed outbox", first, want)
+		}
+	}
+}
+
+func TestOnlyAttemptsSinceAReplayLeaveItsTicketUnconfirmed(t *testing.T) {
+	t.Parallel()
+	replayed := time.Unix(2e9, 0)
+	for sinceReplay, want := range map[time.Duration]bool{-time.Minute: false, 0: true} {
+		ob := &v1alpha1.NotificationOutbox{Status: v1alpha1.NotificationOutboxStatus{
+			Phase: v1alpha1.OutboxSent, Attempts: 2,
+			Decision: &v1alpha1.Decision{Action: v1alpha1.DecisionReplay, Time: apiutil.Timestamp(replayed)},
+			History: []v1alpha1.Attempt{
+				{Outcome: v1alpha1.OutcomeAmbiguous, StartTime: apiutil.Timestamp(replayed.Add(sinceReplay))}, {Outcome: v1alpha1.OutcomeAccepted},
+			},
+		}}
+		ob.Spec.Payload.Format = v1alpha1.ProviderTicket
+		outbox.Trim(ob)
+		if got := outbox.HasUnconfirmedTicketRequest(ob); got != want {
+			t.Errorf("a response was lost %s after the replay: got %t, want %t", sinceReplay, got, want)
 		}
 	}
 }

@@ -25,7 +25,8 @@ func Trim(ob *v1alpha1.NotificationOutbox) (isTrimmed bool) {
 	ob.Labels = nil
 	dropPayload(ob)
 	// A Sent status never changes again. Any other may be changed and written back, so it must stay complete.
-	if ob.Status.Phase == v1alpha1.OutboxSent {
+	needsAttempts := HasTicket(ob) && ob.Status.Attempts > 1 // HasUnconfirmedTicketRequest reads them.
+	if ob.Status.Phase == v1alpha1.OutboxSent && !needsAttempts {
 		ob.Status = summarizeSent(ob)
 	}
 	return true
@@ -58,9 +59,6 @@ func summarizeSent(ob *v1alpha1.NotificationOutbox) v1alpha1.NotificationOutboxS
 	summary := v1alpha1.NotificationOutboxStatus{
 		Conditions: []metav1.Condition{delivered}, Phase: st.Phase, Attempts: st.Attempts, Recipients: st.Recipients,
 		SentTime: st.SentTime, Receipt: st.Receipt, TicketIdentity: st.TicketIdentity, FinishedTime: st.FinishedTime, Decision: st.Decision,
-	}
-	if HasTicket(ob) {
-		summary.EarlierRejections = countRejections(st) // HasUnconfirmedTicketRequest must give the same result for the summary.
 	}
 	// DeliveredTo reads History, and must give the same result for the summary: follow-ups go to that recipient.
 	if to := DeliveredTo(ob); to != "" {

@@ -201,7 +201,7 @@ func findSnoozeOf(item *v1alpha1.WorkItem, due *metav1.Time) *metav1.Time {
 			continue
 		}
 		// Since the completion, a new time zone may have given its day another instant.
-		isForCompletedDay := completion.DueTime.Equal(due) && deadline.IsSameDayInAnyZone(item, record.DueTime, due)
+		isForCompletedDay := completion.DueTime.Equal(due) && deadline.MayBeSameDay(item, record.DueTime, due)
 		if record.DueTime.Equal(due) || isForCompletedDay {
 			return record.PreviousSnoozedUntil
 		}

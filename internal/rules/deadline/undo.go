@@ -54,9 +54,9 @@ func IsUndoOfRenewal(record v1alpha1.RecentAction) bool {
 	return record.Type == v1alpha1.ActionReopened && record.NewDueTime != nil
 }
 
-// IsSameDayInAnyZone reports whether two due times of an all-day item can be the same day, before and after an edit of its time
+// MayBeSameDay reports whether two due times of an all-day item can be the same day, before and after an edit of its time
 // zone or its hour.
-func IsSameDayInAnyZone(item *v1alpha1.WorkItem, a, b *metav1.Time) bool {
+func MayBeSameDay(item *v1alpha1.WorkItem, a, b *metav1.Time) bool {
 	const longestDay = 50 * time.Hour // From its start at UTC+14 to its end at UTC-12.
 	return item.Spec.IsAllDay() && a != nil && b != nil && a.Sub(b.Time).Abs() < longestDay
 }

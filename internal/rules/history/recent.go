@@ -95,7 +95,7 @@ func copyRecent(h *v1alpha1.History, item *v1alpha1.WorkItem, known *knownState)
 // time zone has given that day another instant, the history then shows the undo, and after it a move.
 func findCompletedDueTime(item *v1alpha1.WorkItem, actions []v1alpha1.ActionRecord, due *metav1.Time) *metav1.Time {
 	completion := deadline.Replay(&v1alpha1.History{Actions: actions}).Completion
-	if completion != nil && deadline.IsSameDayInAnyZone(item, completion.DueTime, due) {
+	if completion != nil && deadline.MayBeSameDay(item, completion.DueTime, due) {
 		return completion.DueTime
 	}
 	return due

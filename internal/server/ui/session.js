@@ -7,9 +7,9 @@
     return drafts && drafts.login === login ? drafts.pages : {};
   };
   const writeDrafts = pages => sessionStorage.setItem("drafts", JSON.stringify({login, pages}));
-  const draft = readDrafts()[location.href] ?? {};
-  const dropDraftsOfOthers = () => writeDrafts(readDrafts());
-  dropDraftsOfOthers();
+  const ownDrafts = readDrafts();
+  writeDrafts(ownDrafts);
+  const draft = ownDrafts[location.href] ?? {};
   if (!login) return;
 
   const leave = () => {

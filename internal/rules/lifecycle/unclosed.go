@@ -24,11 +24,10 @@ func listUnclosedTickets(item *v1alpha1.WorkItem, f Facts) []Problem {
 	for _, t := range listTickets(f, st.Notifications) {
 		var messages []string
 		if closing := t.findFailedClosing(f); closing != nil && isReplayableFollowUp(f, closing) && findCapabilities(f, closing).HasTickets {
-			describe := outboxCommand("describe", item, closing)
-			replay := decisionCommand(item, closing, v1alpha1.DecisionReplay)
-			messages = append(messages, conditions.TicketNotClosed.With(closing.ProviderName, closing.Reason, describe, replay))
+			messages = append(messages, t.describeFailedClosing(item, closing))
 		}
 		if hasEnded := t[0].Deadline != st.Deadline || isFinished(st.Phase); hasEnded {
+			messages = append(messages, t.describeHeldCreations(f)...)
 			for _, open := range t.listUnclosed(f, st.Notifications) {
 				id, _, _ := outcome.ParseTicketReceipt(open.record.Receipt)
 				abandon := outbox.AbandonCommand(item.Namespace, open.closing.Identity.Name())
@@ -40,6 +39,32 @@ func listUnclosedTickets(item *v1alpha1.WorkItem, f Facts) []Problem {
 		}
 	}
 	return problems
+}
+
+func (t ticket) describeFailedClosing(item *v1alpha1.WorkItem, closing *v1alpha1.Intent) string {
+	if t.findReceipt() == nil {
+		return describeUnknownTicket(item, closing) // A replay would fail again.
+	}
+	describe := outboxCommand("describe", item, closing)
+	replay := decisionCommand(item, closing, v1alpha1.DecisionReplay)
+	return conditions.TicketNotClosed.With(closing.ProviderName, closing.Reason, describe, replay)
+}
+
+// describeHeldCreations returns a message for each notification that is held because it may have opened a ticket.
+func (t ticket) describeHeldCreations(f Facts) []string {
+	var messages []string
+	for _, in := range t {
+		isHeldCreation := in.Phase == v1alpha1.NotificationHeld && !intent.IsFollowUp(in.Transition) && in.Receipt == ""
+		if isHeldCreation && findCapabilities(f, in).HasTickets && wantsClosing(f, in) {
+			messages = append(messages, describeUnknownTicket(f.Item, in))
+		}
+	}
+	return messages
+}
+
+func describeUnknownTicket(item *v1alpha1.WorkItem, in *v1alpha1.Intent) string {
+	const id = ""
+	return conditions.TicketIDUnknown.With(in.ProviderName, id, outbox.AbandonCommand(item.Namespace, in.OutboxName))
 }
 
 // unclosedTicket is a ticket that may be open, and that no notification is going to close.

@@ -149,7 +149,7 @@ func checkTicketCreation(f Facts) (Decision, bool) {
 			return WaitFor(cause, until).WithMessage(conditions.AwaitingOtherOutbox.With(other.OutboxName)), true
 		}
 	}
-	return Decision{}, false
+	return checkAbandonedCreation(f)
 }
 
 // awaitsDecisionOn reports whether an outbox waits for a user's decision on a sibling that may have created the ticket.

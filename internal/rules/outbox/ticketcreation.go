@@ -139,3 +139,22 @@ func decideWithoutTicket(f Facts) Decision {
 	message := conditions.TicketUnknown.With(AbandonCommand(f.Outbox.Namespace, f.Outbox.Name))
 	return finishAs(v1alpha1.OutboxDeadLettered, outcome.ReasonTicketNotFound).WithMessage(message)
 }
+
+// checkAbandonedCreation abandons a follow-up whose ticket only abandoned notifications can have created. It would be dead-lettered,
+// and ask the user for the same decision again.
+func checkAbandonedCreation(f Facts) (Decision, bool) {
+	if !intent.IsFollowUp(f.Outbox.Spec.Transition) {
+		return Decision{}, false
+	}
+	isAbandoned := false
+	for _, s := range listTicketRecords(f) {
+		if intent.IsFollowUp(s.Transition) || intent.WasNeverSent(s.Intent) {
+			continue
+		}
+		if _, reason := s.result(); reason != v1alpha1.ReasonAbandoned || s.Receipt != "" || s.hasWrittenTicket() {
+			return Decision{}, false
+		}
+		isAbandoned = true
+	}
+	return finishAs(v1alpha1.OutboxSuperseded, v1alpha1.ReasonAbandoned).WithMessage(conditions.CreationAbandoned), isAbandoned
+}

@@ -40,6 +40,8 @@ func TestNoIssueStaysOpenUnreported(t *testing.T) {
 		"deletion and a lost response":    testDeletionDuringLostCreation,
 		"retried creation":                testRetriedCreation,
 		"retried creation, deleted item":  testRetriedCreationOfDeletedItem,
+		"completion before the retry":     func(t *testing.T, g *gitea) { t.Helper(); testCompletionAfterLostCreation(t, g, false) },
+		"completion of a held creation":   func(t *testing.T, g *gitea) { t.Helper(); testCompletionAfterLostCreation(t, g, true) },
 		"gateway without reads":           testGatewayWithoutReads,
 		"deletion after a rejection":      testDeletionAfterRejectedCreation,
 		"renamed item, new names first":   func(t *testing.T, g *gitea) { t.Helper(); testRenamedItemAndProvider(t, g, true) },
@@ -262,6 +264,42 @@ func testRetriedCreationOfDeletedItem(t *testing.T, g *gitea) {
 	r.awaitPhase(unknown, v1alpha1.OutboxDeadLettered)
 	r.wantIssues("open", "closed")
 	r.wantUnresolved(v1alpha1.ReasonDeadLettered)
+}
+
+// One command must end the report, and no second report may follow it.
+func testCompletionAfterLostCreation(t *testing.T, g *gitea, isHeld bool) {
+	t.Helper()
+	r := g.newRepository(t, func(_ deliverytest.Call, forward func() deliverytest.Response) deliverytest.Response {
+		response := forward()
+		response.Drop = true
+		return response
+	})
+	r.ChangeProvider(tracker, wrappers.Retry(24*time.Hour, time.Hour, time.Hour))
+	if isHeld {
+		r.ChangeProvider(tracker, wrappers.HoldAmbiguous)
+	}
+	m := r.StartManager()
+	r.Item(itemName, wrappers.Notify(tracker))
+	r.EventuallyItem(itemName, "is overdue", framework.Soon, func(it *v1alpha1.WorkItem) bool { return len(it.Status.Notifications) > 0 })
+	trigger := r.GetItem(itemName).Status.Notifications[0].OutboxName
+	r.EventuallyOutbox(trigger, "has lost its response", framework.Soon, func(ob *v1alpha1.NotificationOutbox) bool {
+		return len(ob.Status.History) > 0
+	})
+	r.ShortenClaims(m.Identity, time.Second)
+	r.ChangeItem(itemName, complete)
+	abandoned := trigger
+	if !isHeld {
+		abandoned = r.AwaitIntent(itemName, tracker, v1alpha1.TransitionCleared, v1alpha1.NotificationDeadLettered).OutboxName
+	}
+	r.EventuallyItem(itemName, "reports the issue", framework.Soon, func(it *v1alpha1.WorkItem) bool {
+		message := framework.Condition(it, v1alpha1.ConditionDegraded).Message
+		return strings.Contains(message, "response was lost") && strings.Contains(message, outbox.AbandonCommand(r.Namespace, abandoned))
+	})
+	r.Decide(abandoned, v1alpha1.DecisionAbandon, "closed the issue", "ada")
+	r.AwaitIntent(itemName, tracker, v1alpha1.TransitionCleared, v1alpha1.NotificationSuperseded)
+	r.EventuallyItem(itemName, "has no problem", framework.Soon, func(it *v1alpha1.WorkItem) bool {
+		return !meta.IsStatusConditionTrue(it.Status.Conditions, v1alpha1.ConditionDegraded)
+	})
 }
 
 func testGatewayWithoutReads(t *testing.T, g *gitea) {

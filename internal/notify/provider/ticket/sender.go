@@ -101,8 +101,8 @@ func (s *Sender) Send(ctx context.Context, msg delivery.Message) outcome.Result 
 
 func (s *Sender) create(ctx context.Context, msg delivery.Message) outcome.Result {
 	if msg.IsFollowUp {
-		return outcome.Unsendable("no ticket is known at the provider's URL; if the repository was renamed, add its old URL to " +
-			"spec.ticket.previousURLs and replay; otherwise update or close the ticket by hand")
+		return outcome.Unsendable("no ticket is known at the provider's URL, for example because the response to its creation was lost; " +
+			"if the repository was renamed, add its old URL to spec.ticket.previousURLs and replay; otherwise update or close the ticket by hand")
 	}
 	result := s.Sender.Send(ctx, msg)
 	if result.TicketIdentity != "" && s.isWriteOnly(ctx, msg, result.Receipt) {

@@ -24,18 +24,20 @@ type sizes struct {
 	sources          int
 	grouping         int
 	storms           []int
+	commands         []int
 }
 
 var (
 	// core takes about 15 minutes on two cores.
 	core = sizes{
 		burst: 1000, pairs: 2, idle: []int{10000}, steady: 15 * time.Second, late: 1000, perReplica: 100, neighbours: 200,
-		limited: 300, sources: 10000, grouping: 1000, used: []int{1000},
+		limited: 300, sources: 10000, grouping: 1000, used: []int{1000}, commands: []int{1000},
 	}
 	// full is the workload for -full.
 	full = sizes{
 		burst: 4000, pairs: 5, idle: []int{10000, 50000, 100000}, steady: time.Minute, late: 2000, perReplica: 300, neighbours: 600,
 		limited: 300, sources: 10000, grouping: 1000, storms: []int{2000, 10000}, used: []int{1000, 10000},
+		commands: []int{1000, 10000},
 	}
 	// gate is a small workload that is enough to detect regressions. The ratio of a single pair can be half of the median.
 	gate = sizes{burst: 300, pairs: 3, idle: []int{200}, limited: 150, sources: 200}

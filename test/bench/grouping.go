@@ -180,10 +180,14 @@ func (f *fixture) startWithAnswerLinks(ctx context.Context, key []byte) ([]*mana
 func readPeakMemory(managers []*manager) float64 {
 	peak := 0.0
 	for _, m := range managers {
-		var kib float64
-		if n, _ := fmt.Sscan(readProcField(fmt.Sprintf("/proc/%d/status", m.Pid()), "VmHWM"), &kib); n == 1 {
-			peak = max(peak, kib/1024)
-		}
+		peak = max(peak, readPeakMiB(m.Pid()))
 	}
 	return peak
+}
+
+// readPeakMiB returns the peak resident memory of a running process, or 0 on a system without /proc.
+func readPeakMiB(pid int) float64 {
+	var kib float64
+	_, _ = fmt.Sscan(readProcField(fmt.Sprintf("/proc/%d/status", pid), "VmHWM"), &kib)
+	return kib / 1024
 }

@@ -18,6 +18,7 @@ import (
 	"io"
 	"os"
 	"os/signal"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strconv"
@@ -59,6 +60,9 @@ type flags struct {
 	soak           time.Duration
 	// markdown is a results file to print instead of running the benchmarks.
 	markdown string
+	// usesTestPlane selects the control plane of the tests, which needs no build of Kubernetes.
+	usesTestPlane bool
+	commands      commandOptions
 }
 
 func parseFlags(args []string, stderr io.Writer) (flags, error) {
@@ -77,6 +81,13 @@ func parseFlags(args []string, stderr io.Writer) (flags, error) {
 	set.StringVar(&f.otherManifests, "other-manifests", "", "apply this `file` for the bursts of the other binaries, such as their install.yaml")
 	set.DurationVar(&f.soak, "soak", 0, "run a soak test for this `duration`: create, complete and delete items while managers are killed")
 	set.StringVar(&f.markdown, "markdown", "", "print the results in this JSON `file` as a Markdown table, and run nothing")
+	set.BoolVar(&f.usesTestPlane, "test-plane", false, "use the control plane of the tests instead of building the pinned one")
+	tasks := set.String("tasks", "", "in the commands case, run only the tasks whose name matches this `regexp`")
+	set.Uint64Var(&f.commands.seed, "seed", 1, "`number` that determines the items of the commands case")
+	set.Func("other-plugin", "also run the commands case with this plugin `binary`", func(path string) (err error) {
+		f.commands.otherPlugin, err = filepath.Abs(path)
+		return err
+	})
 	overrideSizes := addSizeFlags(set)
 	if err := set.Parse(args); err != nil {
 		return f, err
@@ -99,6 +110,10 @@ func parseFlags(args []string, stderr io.Writer) (flags, error) {
 	if err != nil {
 		return f, fmt.Errorf("-run: %w", err)
 	}
+	f.commands.only, err = regexp.Compile(*tasks)
+	if err != nil {
+		return f, fmt.Errorf("-tasks: %w", err)
+	}
 	return f, nil
 }
 
@@ -107,11 +122,12 @@ func addSizeFlags(set *flag.FlagSet) func(*sizes) {
 	var given sizes
 	set.IntVar(&given.burst, "burst", 0, "number of `items` in a burst")
 	set.IntVar(&given.sources, "sources", 0, "number of `objects` that the WorkItemSource selects")
-	set.IntVar(&given.pairs, "pairs", 0, "number of `runs` that compare the operator with the floor (the API writes alone)")
+	set.IntVar(&given.pairs, "pairs", 0, "number of `runs` that compare the operator with the floor (the API writes alone), or a task with kubectl")
 	set.IntVar(&given.grouping, "grouping", 0, "number of `items` in the grouping case")
 	set.Func("idle", "comma-separated `numbers` of idle items", parseCounts(&given.idle))
 	set.Func("used", "comma-separated `numbers` of used items, each with ten retained notifications", parseCounts(&given.used))
 	set.Func("storm", "comma-separated `numbers` of items to group with a raised rate limit", parseCounts(&given.storms))
+	set.Func("commands", "comma-separated `numbers` of items for the commands and the board", parseCounts(&given.commands))
 	return func(s *sizes) {
 		s.burst, s.sources = cmp.Or(max(given.burst, 0), s.burst), cmp.Or(max(given.sources, 0), s.sources)
 		s.pairs, s.grouping = cmp.Or(max(given.pairs, 0), s.pairs), cmp.Or(max(given.grouping, 0), s.grouping)
@@ -123,6 +139,9 @@ func addSizeFlags(set *flag.FlagSet) func(*sizes) {
 		}
 		if given.storms != nil {
 			s.storms = given.storms
+		}
+		if given.commands != nil {
+			s.commands = given.commands
 		}
 	}
 }
@@ -161,7 +180,7 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) (err erro
 	defer func() { err = errors.Join(err, w.close()) }()
 	w.others, w.otherManifests = f.others, f.otherManifests
 	findAssets := controlplane.PinnedAssets
-	if f.strict {
+	if f.strict || f.usesTestPlane {
 		findAssets = controlplane.Assets // The gate's targets hold on any version, so CI needs no build of Kubernetes.
 	}
 	w.assets, err = findAssets(ctx, w.logf)
@@ -200,7 +219,7 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) (err erro
 // cases returns the cases to run.
 func (f *flags) cases() []benchCase {
 	if f.soak == 0 {
-		return slices.Concat(cases, stormCases(f.sizes.storms))
+		return slices.Concat(cases, stormCases(f.sizes.storms), commandCases(f.sizes.commands, f.commands))
 	}
 	return []benchCase{{"soak", func(ctx context.Context, l *lab, _ sizes, r *report) error { return soak(ctx, l, f.soak, r) }}}
 }
@@ -208,7 +227,7 @@ func (f *flags) cases() []benchCase {
 // measure runs one case on its own API server.
 func (w *harness) measure(ctx context.Context, c benchCase, s sizes, r *report) (err error) {
 	var plane launch.PlaneOptions
-	if c.name == caseUsed {
+	if c.name == caseUsed || strings.HasPrefix(c.name, caseCommands) {
 		plane, err = w.prepareUsedPlane(ctx)
 		if err != nil {
 			return err

@@ -33,6 +33,9 @@ func (f figure) isPublished() bool {
 	if f.Target != "" {
 		return true
 	}
+	if strings.HasPrefix(f.Case, caseCommands) {
+		return f.Name == "time" || f.isRatio()
+	}
 	return hasAnyPrefix(f.Case+": "+f.Name, publishedPrefixes) || hasAnyPrefix(f.Name, publishedNames)
 }
 

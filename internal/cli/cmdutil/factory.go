@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/runtime/serializer"
 	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 	"k8s.io/cli-runtime/pkg/genericclioptions"
 	"k8s.io/cli-runtime/pkg/genericiooptions"
@@ -79,6 +80,22 @@ func (f *Factory) RESTConfig() (*rest.Config, error) {
 	}
 	config.WarningHandler = rest.NewWarningWriter(f.MessageWriter(), rest.WarningWriterOptions{Deduplicate: true})
 	return config, nil
+}
+
+// newRESTClient returns a client for the operator's API group, for the requests that controller-runtime's cannot make.
+func (f *Factory) newRESTClient() (*rest.RESTClient, error) {
+	config, err := f.RESTConfig()
+	if err != nil {
+		return nil, err
+	}
+	config.APIPath = "/apis"
+	config.GroupVersion = &v1alpha1.GroupVersion
+	config.NegotiatedSerializer = serializer.NewCodecFactory(Scheme()).WithoutConversion()
+	c, err := rest.RESTClientFor(config)
+	if err != nil {
+		return nil, fmt.Errorf("connecting to the API server: %w", err)
+	}
+	return c, nil
 }
 
 // Namespace returns the namespace from -n or the kubeconfig, or "default".

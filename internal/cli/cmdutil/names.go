@@ -5,6 +5,8 @@ package cmdutil
 
 import (
 	"cmp"
+	"context"
+	"encoding/json"
 	"fmt"
 	"path"
 	"slices"
@@ -14,25 +16,25 @@ import (
 	"github.com/spf13/cobra"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	utilerrors "k8s.io/apimachinery/pkg/util/errors"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
-// completionTimeout limits the list request for shell completion.
-const completionTimeout = 3 * time.Second
+// completionTimeout limits how long shell completion blocks the prompt, including the time to connect.
+const completionTimeout = 5 * time.Second
 
 // kinds describes the kinds whose objects are named in arguments.
 var kinds = map[string]struct {
 	// displayName and listCommand are shown in usage errors.
 	displayName, listCommand string
-	// aliases are the plural and short names.
-	aliases []string
+	// resource is the plural, and aliases are the short names.
+	resource string
+	aliases  []string
 }{
-	v1alpha1.KindWorkItem:             {"work item", "list", []string{"workitems", "wi"}},
-	v1alpha1.KindNotificationOutbox:   {"notification", "outbox list", []string{"notificationoutboxes", "nob"}},
-	v1alpha1.KindNotificationProvider: {"notification provider", "provider list", []string{"notificationproviders", "np"}},
-	v1alpha1.KindWorkItemSchedule:     {"schedule", "schedule list", []string{"workitemschedules", "wis", "schedule", "schedules"}},
+	v1alpha1.KindWorkItem:             {"work item", "list", "workitems", []string{"wi"}},
+	v1alpha1.KindNotificationOutbox:   {"notification", "outbox list", "notificationoutboxes", []string{"nob"}},
+	v1alpha1.KindNotificationProvider: {"notification provider", "provider list", "notificationproviders", []string{"np"}},
+	v1alpha1.KindWorkItemSchedule:     {"schedule", "schedule list", "workitemschedules", []string{"wis", "schedule", "schedules"}},
 }
 
 // IsKind reports whether word, such as workitems.workitem.dev, refers to kind.
@@ -42,7 +44,7 @@ func IsKind(word, kind string) bool {
 	if qualified && !isOwnGroup {
 		return false
 	}
-	return word == strings.ToLower(kind) || slices.Contains(kinds[kind].aliases, word)
+	return word == strings.ToLower(kind) || word == kinds[kind].resource || slices.Contains(kinds[kind].aliases, word)
 }
 
 // TrimKind removes a leading kind argument, as in "complete workitem x". An object whose name is also a kind name can
@@ -138,7 +140,7 @@ func CompleteNames(f *Factory, kind string, limit int) cobra.CompletionFunc {
 		if kind == v1alpha1.KindNotificationProvider && hasPrefix && !IsKind(prefix, kind) {
 			owner = prefix
 		}
-		names, err := listNames(f, cmd, kind, owner)
+		names, err := listNames(cmd.Context(), f, kind, owner)
 		if err != nil {
 			cobra.CompErrorln(err.Error())
 			return nil, cobra.ShellCompDirectiveError
@@ -151,21 +153,35 @@ func CompleteNames(f *Factory, kind string, limit int) cobra.CompletionFunc {
 }
 
 // listNames lists the objects of a kind as OWNER/NAME, or the names in the current namespace if owner is empty.
-func listNames(f *Factory, cmd *cobra.Command, kind, owner string) ([]string, error) {
-	c, namespace, err := f.ClientAndNamespace()
+//
+// It requests a table without objects. A list of metadata would consist mostly of managedFields.
+func listNames(ctx context.Context, f *Factory, kind, owner string) ([]string, error) {
+	namespace, err := f.Namespace()
 	if err != nil {
 		return nil, err
 	}
-	list := &metav1.PartialObjectMetadataList{}
-	list.SetGroupVersionKind(v1alpha1.GroupVersion.WithKind(kind + "List"))
-	timeout := int64(completionTimeout / time.Second)
-	withTimeout := &client.ListOptions{Raw: &metav1.ListOptions{TimeoutSeconds: &timeout}}
-	if err := c.List(cmd.Context(), list, client.InNamespace(cmp.Or(owner, namespace)), withTimeout); err != nil {
+	c, err := f.newRESTClient()
+	if err != nil {
 		return nil, err
 	}
-	names := make([]string, 0, len(list.Items))
-	for i := range list.Items {
-		names = append(names, path.Join(owner, list.Items[i].Name))
+	ctx, cancel := context.WithTimeout(ctx, completionTimeout)
+	defer cancel()
+	result := c.Get().Namespace(cmp.Or(owner, namespace)).Resource(kinds[kind].resource).
+		SetHeader("Accept", "application/json;as=Table;v=v1;g=meta.k8s.io").
+		Param("includeObject", string(metav1.IncludeNone)).
+		Do(ctx)
+	if err := result.Error(); err != nil {
+		return nil, err
+	}
+	body, _ := result.Raw() // Its error is the same, without the API server's message.
+	var table metav1.Table
+	if err := json.Unmarshal(body, &table); err != nil {
+		return nil, fmt.Errorf("decoding the names: %w", err)
+	}
+	names := make([]string, 0, len(table.Rows))
+	for _, row := range table.Rows {
+		name := fmt.Sprint(row.Cells[0]) // The API server puts the name before the columns of a CRD.
+		names = append(names, path.Join(owner, name))
 	}
 	return names, nil
 }

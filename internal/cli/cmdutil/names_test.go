@@ -4,28 +4,36 @@
 package cmdutil_test
 
 import (
+	"fmt"
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
 
 	"github.com/spf13/cobra"
 	"k8s.io/cli-runtime/pkg/genericiooptions"
-	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
-	"github.com/workitem-operator/workitem-operator/test/util/clitest"
-	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
 func TestCompleteNames_OmitsNamesAlreadyGiven(t *testing.T) {
 	t.Parallel()
-	s := clitest.NewShell(t, interceptor.Funcs{}, wrappers.MakeWorkItem("a", "ops").Obj(), wrappers.MakeWorkItem("b", "ops").Obj(),
-		wrappers.MakeWorkItem("c", "elsewhere").Obj(), wrappers.MakeProvider("hook", "ops").Obj(), wrappers.MakeProvider("pager", "platform").Obj())
-	f := cmdutil.NewFactory(genericiooptions.NewTestIOStreamsDiscard())
-	f.NewClient = func(*cmdutil.Factory) (client.WithWatch, error) { return s.Client, nil }
-	*f.ConfigFlags.Namespace = "ops"
+	f := newFactoryFor(t, func(w http.ResponseWriter, req *http.Request) {
+		if !strings.Contains(req.Header.Get("Accept"), "as=Table") || req.FormValue("includeObject") != "None" {
+			t.Errorf("got a request for %s as %s, want a table without objects", req.URL, req.Header.Get("Accept"))
+		}
+		rows := map[string]string{
+			"ops/workitems":                  `{"cells": ["a", "Open"]}, {"cells": ["b", null]}`,
+			"elsewhere/workitems":            `{"cells": ["c", "Open"]}`,
+			"ops/notificationproviders":      `{"cells": ["hook"]}`,
+			"platform/notificationproviders": `{"cells": ["pager"]}`,
+		}
+		fmt.Fprintf(w, `{"rows": [%s]}`, rows[strings.TrimPrefix(req.URL.Path, "/apis/workitem.dev/v1alpha1/namespaces/")])
+	})
 	cmd := &cobra.Command{}
 	cmd.SetContext(t.Context())
 	for _, c := range []struct {
@@ -50,6 +58,32 @@ func TestCompleteNames_OmitsNamesAlreadyGiven(t *testing.T) {
 			t.Errorf("%+v: got %q", c, got)
 		}
 	}
+}
+
+func TestCompleteNames_GivesUpOnAServerThatHangs(t *testing.T) {
+	t.Parallel()
+	f := newFactoryFor(t, func(_ http.ResponseWriter, req *http.Request) { <-req.Context().Done() })
+	cmd := &cobra.Command{}
+	cmd.SetContext(t.Context())
+	if got, directive := cmdutil.CompleteNames(f, v1alpha1.KindWorkItem, 0)(cmd, nil, ""); directive != cobra.ShellCompDirectiveError {
+		t.Errorf("got %q and the directive %d, want an error", got, directive)
+	}
+}
+
+// newFactoryFor returns a Factory for the namespace ops of a mock API server.
+func newFactoryFor(t *testing.T, handler http.HandlerFunc) *cmdutil.Factory {
+	t.Helper()
+	server := httptest.NewServer(handler)
+	t.Cleanup(server.Close)
+	kubeconfig := filepath.Join(t.TempDir(), "kubeconfig")
+	if err := os.WriteFile(kubeconfig, nil, 0o600); err != nil {
+		t.Fatal(err)
+	}
+	f := cmdutil.NewFactory(genericiooptions.NewTestIOStreamsDiscard())
+	*f.ConfigFlags.KubeConfig = kubeconfig
+	*f.ConfigFlags.APIServer = server.URL
+	*f.ConfigFlags.Namespace = "ops"
+	return f
 }
 
 func TestParseName_AcceptsKindPrefix(t *testing.T) {

@@ -140,5 +140,9 @@ func newClient(f *Factory) (client.WithWatch, error) {
 	if err != nil {
 		return nil, fmt.Errorf("connecting to the API server: %w", err)
 	}
-	return strictClient{c}, nil
+	restClient, err := f.newRESTClient()
+	if err != nil {
+		return nil, err
+	}
+	return strictClient{itemListClient{WithWatch: c, rest: restClient}}, nil
 }

@@ -106,7 +106,7 @@ func (p *parser) withIgnoredColumns(table *spreadsheet.Table) *parser {
 	if err != nil {
 		return nil // For example, two columns compete for the status, so no import has read them.
 	}
-	other := &parser{Import: &Import{Options: options, Entries: p.Entries, columns: mapped, missing: p.missing}}
+	other := &parser{Import: &Import{Options: options, Entries: p.Entries, columns: mapped, missing: p.missing}, readings: p.readings}
 	if err := other.prepareDates(); err != nil {
 		return nil
 	}

@@ -161,10 +161,11 @@ func (p *parser) parseDate(column *dateColumn, cell dateCell, rowOrder DateOrder
 	if isRealMidnight {
 		timeOfDay = 0
 	}
-	at, err := parseDue(text, cmp.Or(column.zone, p.Zone), timeOfDay)
+	reading, err := p.readDate(dateText{text, cmp.Or(column.zone, p.Zone), timeOfDay})
 	if err != nil {
 		return parsedDate{}, err
 	}
+	at := reading.at
 	// A cell that names its own time zone must agree with the header.
 	if hasHeaderZone && datetime.Offset(at.Location(), at) != datetime.Offset(column.zone, at) {
 		return parsedDate{}, errors.New("the time zone differs from the one in the header; fix the cell or the header")
@@ -172,11 +173,39 @@ func (p *parser) parseDate(column *dateColumn, cell dateCell, rowOrder DateOrder
 	return parsedDate{
 		at:       &metav1.Time{Time: at.UTC()},
 		day:      datetime.StartOfDay(at, at.Location()),
-		local:    formatLocalTime(text, timeOfDay),
+		local:    reading.local,
 		order:    order,
 		isDay:    !cell.hasTimeOfDay(),
-		isAllDay: datetime.IsDay(text) && !isRealMidnight,
+		isAllDay: reading.isDay && !isRealMidnight,
 	}, nil
+}
+
+// dateText is a date with the zone and the time of day that apply if it lacks them.
+type dateText struct {
+	text      string
+	zone      *time.Location
+	timeOfDay time.Duration
+}
+
+// dateReading is what a dateText means.
+type dateReading struct {
+	at    time.Time
+	local string
+	isDay bool
+}
+
+// readDate parses each date once, because that is slow and the rows of a long list share their days.
+func (p *parser) readDate(d dateText) (dateReading, error) {
+	if reading, ok := p.readings[d]; ok {
+		return reading, nil
+	}
+	at, err := parseDue(d.text, d.zone, d.timeOfDay)
+	if err != nil {
+		return dateReading{}, err
+	}
+	reading := dateReading{at: at, local: formatLocalTime(d.text, d.timeOfDay), isDay: datetime.IsDay(d.text)}
+	p.readings[d] = reading
+	return reading, nil
 }
 
 // formatLocalTime normalizes a valid date to the form "2027-04-03 09:00:00". The next import compares this text to find out

@@ -115,10 +115,14 @@ func (m *matcher) readDays() {
 		column.earlierOrders[c.last.DateStyle] = c.last.DateOrder
 	}
 	stored := groupBy(m.items, (*candidate).titleAndDay)
+	localTimes := map[string]string{} // The rows of a long list share their days.
 	for _, r := range m.Entries {
 		text, _, err := column.resolve(r.dueCell, unknownOrder)
 		if err == nil && text != "" {
-			r.details = formatLocalTime(text, m.TimeOfDay)
+			if localTimes[text] == "" {
+				localTimes[text] = formatLocalTime(text, m.TimeOfDay)
+			}
+			r.details = localTimes[text]
 			r.day = extractDay(r.details)
 		} else {
 			for _, day := range r.dueCell.listDays() {

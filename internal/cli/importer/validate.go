@@ -51,6 +51,28 @@ func validateDefaults(options Options) (errs []error) {
 	return errs
 }
 
+// wasValidated reports whether a row has exactly the values that the last import validated and wrote to its item.
+func (e *Entry) wasValidated() bool {
+	if e.match == nil {
+		return false
+	}
+	row := e.Item.Spec
+	stored := e.match.item.Spec
+	if row.AllDay != stored.AllDay || row.TimeZone != stored.TimeZone {
+		return false // The record has no hashes of these.
+	}
+	for _, field := range listFields(e.Item) {
+		hash := ""
+		if value := field.format(e.Item); value != "" {
+			hash = hashText(value)
+		}
+		if hash != cmp.Or(e.lastImport.Cells[field.name], e.lastImport.Flags[field.name]) {
+			return false
+		}
+	}
+	return true
+}
+
 // validateRow checks a row's item against the WorkItem schema, and reports each error at the cell that caused it. An invalid
 // detail, such as a link, then gets the default.
 func (p *parser) validateRow(entry *Entry) {

@@ -278,6 +278,18 @@ func TestImport_ExplainsAMissingNamespace(t *testing.T) {
 	}
 }
 
+func TestImport_ValidatesARowAgainIfItDiffersFromTheLastImport(t *testing.T) {
+	t.Parallel()
+	s := clitest.NewShell(t, interceptor.Funcs{})
+	const (
+		command = importInZone + " --remind 7d --notify pager"
+		header  = "name,title,due,notes\n"
+	)
+	runImport(t, s, command, header+"a,A,2027-01-01,\n", cmdutil.ExitOK, "1 to create")
+	runImport(t, s, command, header+"a,A,2027-01-01,\n", cmdutil.ExitOK, "1 unchanged")
+	runImport(t, s, command, header+"a,"+strings.Repeat("A", 2000)+",2027-01-01,\n", cmdutil.ExitUsage, "row 2")
+}
+
 func TestImport_KeepsAnActionBetweenPreviewAndWrite(t *testing.T) {
 	t.Parallel()
 	var s *clitest.Shell

@@ -20,11 +20,17 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/internal/cli/importer"
 	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
+	"github.com/workitem-operator/workitem-operator/internal/kube/lister"
 )
+
+// listedPerGet is about how many items the API server can list in the time of one get.
+const listedPerGet = 5
 
 // divideOwnershipOfAll divides the ownership of every item, and returns the first error. It includes unchanged items,
 // which an interrupted import may have written.
-func (o *importOptions) divideOwnershipOfAll(ctx context.Context, changes []*importer.Change) error {
+//
+// It runs after all writes. Right after an item's write, it would conflict with the operator's first status.
+func (o *importOptions) divideOwnershipOfAll(ctx context.Context, importName string, changes []*importer.Change) error {
 	if o.dry.IsEnabled() {
 		return nil
 	}
@@ -39,11 +45,20 @@ func (o *importOptions) divideOwnershipOfAll(ctx context.Context, changes []*imp
 		return fmt.Sprintf("setting the field managers: %d of %d done", divided.Load(), len(keys))
 	})
 	defer stopProgress()
+	// The operator has usually written the status since the import's write, so that response is outdated.
+	listed := map[string]*v1alpha1.WorkItem{}
+	if len(keys)*listedPerGet > len(changes) {
+		add := func(item *v1alpha1.WorkItem) { listed[item.Name] = item }
+		ofImport := client.MatchingLabels{v1alpha1.LabelImport: importName}
+		if err := lister.ForEach(ctx, o.client, &v1alpha1.WorkItemList{}, add, client.InNamespace(o.namespace), ofImport); err != nil {
+			return fmt.Errorf("could not list the items to set their field managers: %w", err)
+		}
+	}
 	group, ctx := errgroup.WithContext(ctx)
 	group.SetLimit(maxConcurrentWrites)
 	for _, key := range keys {
 		group.Go(func() error {
-			err := divideOwnership(ctx, o.client, key)
+			err := divideOwnership(ctx, o.client, key, listed[key.Name])
 			if client.IgnoreNotFound(err) != nil {
 				return fmt.Errorf("could not set the field managers of %s: %w", key.Name, err)
 			}
@@ -55,17 +70,18 @@ func (o *importOptions) divideOwnershipOfAll(ctx context.Context, changes []*imp
 }
 
 // divideOwnership gives the fields that an import has written to the managers of definitions and of user actions. It
-// changes no value.
+// changes no value. item is a recent version, or nil if it has to be read.
 //
 // A request has only one field manager, and a row cannot be written in two: an overdue row that is done would notify
 // between its definition and its completion. If the command ends before this step, no sync removes any of the row's
 // fields, and the next import divides them.
-func divideOwnership(ctx context.Context, c client.Client, key client.ObjectKey) (err error) {
+func divideOwnership(ctx context.Context, c client.Client, key client.ObjectKey, item *v1alpha1.WorkItem) (err error) {
 	for range resource.MaxWriteAttempts {
-		// The operator has usually written the status since the import's write, so that response is outdated.
-		item := &v1alpha1.WorkItem{}
-		if err := c.Get(ctx, key, item); err != nil {
-			return err
+		if item == nil {
+			item = &v1alpha1.WorkItem{}
+			if err := c.Get(ctx, key, item); err != nil {
+				return err
+			}
 		}
 		i := findUpdateEntry(item, cmdutil.ImportManager)
 		if i < 0 {
@@ -75,10 +91,12 @@ func divideOwnership(ctx context.Context, c client.Client, key client.ObjectKey)
 		if err := divideEntry(item, i); err != nil {
 			return err
 		}
-		err = c.Patch(ctx, item, patch)
+		// This manager gains no field, because no value changes. The API server skips the warnings policy for it.
+		err = c.Patch(ctx, item, patch, client.FieldOwner(cmdutil.ImportManager))
 		if !apierrors.IsConflict(err) {
 			break
 		}
+		item = nil
 	}
 	return err
 }

@@ -32,6 +32,7 @@ func TestImport_CountsTheItemsInBothPhases(t *testing.T) {
 	defer func() { _ = terminal.Close() }()
 	lines := bufio.NewScanner(terminal)
 	var s *clitest.Shell
+	var isCreated, hasSecondPhase bool
 	expectProgress := func(ctx context.Context, phase, count string) {
 		ctx, stop := context.WithCancel(ctx)
 		defer stop()
@@ -48,13 +49,17 @@ func TestImport_CountsTheItemsInBothPhases(t *testing.T) {
 	s = clitest.NewShell(t, interceptor.Funcs{
 		Create: func(ctx context.Context, c client.WithWatch, obj client.Object, opts ...client.CreateOption) error {
 			expectProgress(ctx, "still importing", "0 of 1")
+			isCreated = true
 			err := c.Create(ctx, obj, opts...)
 			obj.SetManagedFields([]metav1.ManagedFieldsEntry{{Manager: cmdutil.ImportManager, Operation: metav1.ManagedFieldsOperationUpdate}})
 			return err
 		},
-		Get: func(ctx context.Context, c client.WithWatch, key client.ObjectKey, obj client.Object, opts ...client.GetOption) error {
-			expectProgress(ctx, "still setting the field managers", "0 of 1")
-			return c.Get(ctx, key, obj, opts...)
+		List: func(ctx context.Context, c client.WithWatch, list client.ObjectList, opts ...client.ListOption) error {
+			if isCreated {
+				hasSecondPhase = true
+				expectProgress(ctx, "still setting the field managers", "0 of 1")
+			}
+			return c.List(ctx, list, opts...)
 		},
 	})
 	f := cmdutil.NewFactory(genericiooptions.IOStreams{In: strings.NewReader(rentSheet), Out: io.Discard, ErrOut: terminal})
@@ -62,5 +67,8 @@ func TestImport_CountsTheItemsInBothPhases(t *testing.T) {
 	f.NewClient = func(*cmdutil.Factory) (client.WithWatch, error) { return s.Client, nil }
 	if code := cli.RunWithFactory(t.Context(), f, strings.Fields(importInZone+" -n ops")); code != cmdutil.ExitOK {
 		t.Errorf("got the exit code %d, want 0", code)
+	}
+	if !hasSecondPhase {
+		t.Error("got no list after the write, want one for the field managers")
 	}
 }

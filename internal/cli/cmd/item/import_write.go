@@ -39,7 +39,7 @@ func (o *importOptions) applyPlan(ctx context.Context, im *importer.Import, plan
 		done = append(done, cancelled...)
 	}
 	stopProgress()
-	if err := o.divideOwnershipOfAll(ctx, done); err != nil {
+	if err := o.divideOwnershipOfAll(ctx, im.Name, done); err != nil {
 		// This is no failure, because the items are written and notify as they should.
 		fmt.Fprintf(o.MessageWriter(), "Warning: %v; run the command again before you move the items to Git\n", err)
 	}

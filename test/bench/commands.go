@@ -52,6 +52,8 @@ type comparison struct {
 	isAboutOneItem bool
 	// createsItems gives each run a new namespace, $imported. needsImport means that the tasks read that namespace.
 	createsItems, needsImport bool
+	// addsHistories gives the imported items a history first.
+	addsHistories bool
 }
 
 const importLine = "import items.csv -n $imported --notify prompt --remind 7d --time-zone UTC --yes"
@@ -92,6 +94,9 @@ var comparisons = []comparison{
 		{"first import", importLine, " created\n", "<= 0.5"},
 	}},
 	{kubectl: "get workitems -n $imported -o json", needsImport: true, tasks: []task{
+		{"unchanged import of new items", importLine, " unchanged\n", "<= 0.5"},
+	}},
+	{kubectl: "get workitems -n $imported -o json", needsImport: true, addsHistories: true, tasks: []task{
 		{"unchanged import", importLine, " unchanged\n", "<= 0.5"},
 	}},
 }
@@ -229,14 +234,19 @@ func (c *commandsCase) prepareFor(ctx context.Context, group comparison) error {
 	if err := c.stopBoards(); err != nil {
 		return err
 	}
-	if !group.needsImport || c.hasImport {
-		return nil
+	if group.needsImport && !c.hasImport {
+		if err := c.replaceImported(ctx); err != nil {
+			return err
+		}
+		if _, err := c.measureTask(ctx, c.plugins[0], task{line: importLine}); err != nil {
+			return err
+		}
+		c.hasImport = true
 	}
-	if err := c.replaceImported(ctx); err != nil {
-		return err
+	if group.addsHistories {
+		return c.addHistories(ctx)
 	}
-	_, err := c.measureTask(ctx, c.plugins[0], task{line: importLine})
-	return err
+	return nil
 }
 
 // replaceImported deletes the items of the last import, and creates the namespace for the next one.

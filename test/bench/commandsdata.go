@@ -5,6 +5,7 @@ package main
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
 	"math/rand/v2"
 	"os"
@@ -14,6 +15,7 @@ import (
 	"strings"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -117,6 +119,43 @@ func varyItem(stored string, number int, random *rand.Rand) string {
 		`"payments"`, fmt.Sprintf(`"team-%d"`, number%teams),
 		"grace@", fmt.Sprintf("user%d@", random.IntN(200)),
 	).Replace(stored)
+}
+
+// addHistories gives each imported item the status of the first used item.
+func (c *commandsCase) addHistories(ctx context.Context) error {
+	model := &v1alpha1.WorkItem{}
+	if err := c.client.Get(ctx, client.ObjectKey{Namespace: c.namespace, Name: usedName(0)}, model); err != nil {
+		return fmt.Errorf("reading the first item: %w", err)
+	}
+	statusOwners := slices.DeleteFunc(model.ManagedFields, func(entry metav1.ManagedFieldsEntry) bool { return entry.Subresource != "status" })
+	var list v1alpha1.WorkItemList
+	if err := c.client.List(ctx, &list, client.InNamespace(c.imported.namespace)); err != nil {
+		return fmt.Errorf("listing items: %w", err)
+	}
+	var last client.ObjectKey
+	for chunk := range slices.Chunk(list.Items, txnSizeUnwatched) {
+		var values []keyValue
+		for _, item := range chunk {
+			item.Status = model.Status
+			item.Status.ObservedGeneration = item.Generation
+			item.ManagedFields = append(item.ManagedFields, statusOwners...)
+			item.ResourceVersion = ""
+			value, err := json.Marshal(&item)
+			if err != nil {
+				return fmt.Errorf("encoding an item: %w", err)
+			}
+			last = client.ObjectKeyFromObject(&item)
+			values = append(values, keyValue{Key: []byte(itemPrefix + last.String()), Value: value})
+		}
+		if err := c.writeToEtcd(ctx, values); err != nil {
+			return err
+		}
+	}
+	return await(ctx, "the API server to see the histories", func() (bool, error) {
+		item := &v1alpha1.WorkItem{}
+		err := c.client.Get(ctx, last, item, fromWatchCache())
+		return item.Status.History != nil, err
+	})
 }
 
 const rowManifest = `---

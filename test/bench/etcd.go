@@ -105,11 +105,14 @@ func (f *fixture) deleteDeliveries(ctx context.Context) error {
 // awaitWatchCache waits until an object is in the API server's watch cache, so that the time to catch up with direct etcd writes
 // is not attributed to the manager.
 func (f *fixture) awaitWatchCache(ctx context.Context, key client.ObjectKey, obj client.Object) error {
-	fromCache := &client.GetOptions{Raw: &metav1.GetOptions{ResourceVersion: "0"}}
 	return await(ctx, "the API server to see the objects", func() (bool, error) {
-		err := f.client.Get(ctx, key, obj, fromCache)
+		err := f.client.Get(ctx, key, obj, fromWatchCache())
 		return err == nil, client.IgnoreNotFound(err)
 	})
+}
+
+func fromWatchCache() client.GetOption {
+	return &client.GetOptions{Raw: &metav1.GetOptions{ResourceVersion: "0"}}
 }
 
 // postToEtcd sends a request to etcd's KV API.

@@ -20,12 +20,14 @@ import (
 // question any other name.
 func (b *server) listOwners(namespace string, user *signin.User) []string {
 	owners := map[string]bool{b.describeUser(user.Name): true}
-	for _, entry := range b.loadInventory().entries {
-		if entry.IsScheduled() {
-			continue // The user may lack the permission to read schedules.
+	// The inventory would evaluate and sort all items first. It also has the work of schedules, which the user may not be allowed to read.
+	for _, obj := range b.items.Objects() {
+		item, ok := obj.(*mirroredItem)
+		if !ok || item.Namespace != namespace {
+			continue
 		}
-		if entry.Item.Namespace == namespace && entry.Item.Spec.Assignee != "" {
-			owners[entry.Item.Spec.Assignee] = true
+		if item.Spec.Assignee != "" && !apiutil.IsDigest(item.WorkItem) {
+			owners[item.Spec.Assignee] = true
 		}
 	}
 	return slices.Sorted(maps.Keys(owners))

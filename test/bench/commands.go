@@ -294,10 +294,12 @@ func (c *commandsCase) addResults(group comparison, done, kubectl *contestant) {
 		return
 	}
 	limit := math.Round(120*float64(c.items)/float64(c.fewestItems)) / 100 // 12 for ten times the items.
+	grown := []string{"time", "memory"}
 	if group.isAboutOneItem {
 		limit = 1.5
+		grown = []string{"time"} // The memory of a board is that of all items.
 	}
-	for _, measured := range []string{"time", "memory"} {
+	for _, measured := range grown {
 		base := c.report.findValue(nameCommandsCase(c.fewestItems)+suffix, measured)
 		if base > 0 { // Without /proc, the memory is 0.
 			growth := c.report.findValue(name, measured) / base

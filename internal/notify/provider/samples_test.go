@@ -5,6 +5,7 @@ package provider_test
 
 import (
 	"fmt"
+	"net/http"
 	"net/netip"
 	"net/url"
 	"os"
@@ -223,7 +224,9 @@ func TestSamplesEscapeUserText(t *testing.T) {
 			providerSample.fill(t, s.values)
 			var body []byte
 			providerSample.listen(t, server, func(call deliverytest.Call) deliverytest.Response {
-				body = call.Body
+				if call.Method != http.MethodGet { // A Ticket provider reads after its first creation.
+					body = call.Body
+				}
 				return s.handler(call)
 			})
 			if got := providerSample.send(t, server, newEvent(message.TypeOverdue, title, description)); got.Class != outcome.Accepted {

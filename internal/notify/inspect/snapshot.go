@@ -7,7 +7,6 @@ import (
 	"context"
 	"slices"
 
-	"golang.org/x/sync/errgroup"
 	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -24,9 +23,6 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/view/explain"
 	"github.com/workitem-operator/workitem-operator/internal/view/snapshot"
 )
-
-// maxConcurrentReads limits the requests for the Leases of one item.
-const maxConcurrentReads = 8
 
 // SnapshotLoader loads the objects related to one item. Only the item itself must be readable: other read errors are
 // recorded in the snapshot, and loading continues.
@@ -94,24 +90,12 @@ func (l *SnapshotLoader) loadOutboxes(ctx context.Context) error {
 	return nil
 }
 
-// loadClaims loads the Leases that claim the loaded outboxes. It reads them by name, because no label selects those of one item.
+// loadClaims loads the Leases of all claims in the item's namespace.
 func (l *SnapshotLoader) loadClaims(ctx context.Context) error {
-	d := l.Snapshot
-	leases := make([]coordinationv1.Lease, len(d.Outboxes))
-	group, ctx := errgroup.WithContext(ctx)
-	group.SetLimit(maxConcurrentReads)
-	for i := range d.Outboxes {
-		group.Go(func() error {
-			return client.IgnoreNotFound(l.client.Get(ctx, client.ObjectKeyFromObject(&d.Outboxes[i]), &leases[i]))
-		})
-	}
-	err := group.Wait()
-	for _, lease := range leases {
-		if lease.Labels[v1alpha1.LabelClaim] == v1alpha1.LabelClaimValue {
-			d.Leases = append(d.Leases, lease)
-		}
-	}
-	return err
+	claims := client.MatchingLabels{v1alpha1.LabelClaim: v1alpha1.LabelClaimValue}
+	return lister.ForEach(ctx, l.client, &coordinationv1.LeaseList{}, func(lease *coordinationv1.Lease) {
+		l.Snapshot.Leases = append(l.Snapshot.Leases, *lease)
+	}, l.inNamespace(), claims)
 }
 
 // loadProviders loads the providers in the item's namespace.

@@ -56,12 +56,6 @@ func TestTimeline_ToleratesForbiddenKinds(t *testing.T) {
 		}
 		return apierrors.NewForbidden(schema.GroupResource{Resource: "things"}, "", nil)
 	}}
-	forbidden.Get = func(ctx context.Context, c client.WithWatch, key client.ObjectKey, obj client.Object, opts ...client.GetOption) error {
-		if _, ok := obj.(*v1alpha1.WorkItem); ok {
-			return c.Get(ctx, key, obj, opts...)
-		}
-		return apierrors.NewForbidden(schema.GroupResource{Resource: "things"}, "", nil)
-	}
 	s := clitest.NewOverdueStage(wrappers.MakeProvider("hook", "ops")).RunAttempt(replica, "hook", httpcall.FromStatus(200), 0)
 	out, errOut, code := clitest.NewShellFromStage(t, s, forbidden).Run("timeline renew")
 	if !strings.HasPrefix(errOut, "Warning: could not read Events: ") || strings.Count(errOut, "\n") != 1 {

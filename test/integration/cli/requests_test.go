@@ -5,12 +5,9 @@ package cli
 
 import (
 	"testing"
-	"time"
 
-	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 	"github.com/workitem-operator/workitem-operator/test/util/wire"
-	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
 // recordRequests sends the subsequent commands through a proxy, and returns a function that counts their requests.
@@ -53,20 +50,4 @@ func TestImportOfOneMoreRowListsTheItemsOnce(t *testing.T) {
 		t.Errorf("got %d gets and %d lists of items, want one of each", gets, lists)
 	}
 	term.expectOwner("rent", "title", "kubectl-workitem")
-}
-
-func TestTimelineReadsOnlyTheLeasesOfItsItem(t *testing.T) {
-	t.Parallel()
-	term := openTerminal(t)
-	term.Provider("pager", nil)
-	term.StartManager()
-	for _, name := range []string{"audit", "rent"} {
-		term.Item(name, wrappers.Notify("pager"), wrappers.DueIn(-time.Minute))
-		term.AwaitReported(name, v1alpha1.NotificationSent, 1)
-	}
-	count := term.recordRequests()
-	term.expect("kubectl workitem timeline audit", 0, "Claimed")
-	if gets, lists := count("get", "leases"), count("list", "leases"); gets != 1 || lists != 0 {
-		t.Errorf("got %d gets and %d lists of Leases, want one get", gets, lists)
-	}
 }

@@ -780,6 +780,7 @@ spec:
                 description: |-
                   ticketIdentity tells the ticket of the receipt apart from another one with the same URL and number.
                   It is a digest of the fields id and created_at, and is omitted if the tracker returned neither.
+                  It ends with ".unread" if the new ticket could not be read.
                 maxLength: 64
                 minLength: 1
                 type: string

@@ -24,6 +24,10 @@ const minCutLength = 4096
 // that is too long to be read.
 type identity struct{ id, creationTime string }
 
+// unreadSuffix ends the stored identity of a ticket that could not be read when it was new. The token or a gateway may allow
+// only writes, so a rejected read does not stop its updates.
+const unreadSuffix = ".unread"
+
 func parseIdentity(stored string) identity {
 	id, creationTime, _ := strings.Cut(stored, ".")
 	return identity{id: id, creationTime: creationTime}
@@ -69,28 +73,18 @@ func readScalar(value any) string {
 	return ""
 }
 
-// isWriteOnly reports whether the tracker rejects a read of a new ticket, as a gateway that allows only writes does. Checking that
-// ticket would stop all its updates. Only a new ticket can show this, because a later rejection may concern a stranger's.
-func (s *Sender) isWriteOnly(ctx context.Context, msg delivery.Message, receipt string) bool {
+// canRead reports whether a new ticket can be read. Only a new ticket can show that, because a later rejection may concern a
+// stranger's.
+func (s *Sender) canRead(ctx context.Context, msg delivery.Message, receipt string) bool {
 	if s.hasReadTicket.Load() {
-		return false
+		return true
 	}
 	id, _ := s.parseReceipt(receipt)
-	result := s.read(ctx, msg, id, identity{})
-	if result.Class == outcome.Accepted {
-		s.hasReadTicket.Store(true)
+	if s.read(ctx, msg, id, identity{}).Class != outcome.Accepted {
 		return false
 	}
-	if result.Reason == outcome.ReasonTicketNotFound {
-		result, _ = s.probeRepository(ctx, msg) // A replica of the tracker may not have the new ticket yet.
-	}
-	if result.Class == outcome.Accepted {
-		return false
-	}
-	if result.Follow != outcome.FollowRetry {
-		s.wasReadRejected.Store(true)
-	}
-	return s.wasReadRejected.Load() // After a temporary failure, the result for an earlier ticket counts.
+	s.hasReadTicket.Store(true)
+	return true
 }
 
 // read returns an accepted result if a ticket can be read, and is not known to differ from own.
@@ -106,8 +100,13 @@ func (s *Sender) checkIdentity(ctx context.Context, msg delivery.Message, id str
 	if msg.TicketIdentity == "" {
 		return outcome.Result{}, false
 	}
-	result = s.read(ctx, msg, id, parseIdentity(msg.TicketIdentity))
+	stored, mayBeWriteOnly := strings.CutSuffix(msg.TicketIdentity, unreadSuffix)
+	result = s.read(ctx, msg, id, parseIdentity(stored))
 	if result.Class == outcome.Accepted {
+		return outcome.Result{}, false
+	}
+	isReadRejected := result.Follow != outcome.FollowRetry && result.Reason != outcome.ReasonTicketMismatch
+	if mayBeWriteOnly && isReadRejected {
 		return outcome.Result{}, false
 	}
 	result.Receipt = ""

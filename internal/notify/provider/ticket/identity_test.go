@@ -115,46 +115,28 @@ func TestTicketIsUpdatedWithATokenOrGatewayThatAllowsOnlyWrites(t *testing.T) {
 	t.Parallel()
 	for _, status := range []int{301, 400, 401, 403, 404, 405, 501} {
 		denial := deliverytest.Response{Status: status}
-		result, methods := sendTwice(t, giteaIssue, denial, denial, true)
-		if methods != "PATCH" || result.Class != outcome.Accepted {
-			t.Errorf("%d: got %+v after %s, want it accepted after PATCH", status, result, methods)
+		for _, firstRead := range []deliverytest.Response{denial, {Status: 502}, {Status: 429}, {Drop: true}} {
+			result, methods := sendTwice(t, giteaIssue, firstRead, denial, true)
+			if methods != "GET PATCH" || result.Class != outcome.Accepted {
+				t.Errorf("%+v, then %d: got %+v after %s, want it accepted after GET PATCH", firstRead, status, result, methods)
+			}
 		}
 	}
 }
 
-func TestTemporaryFailureOfTheFirstReadKeepsTheCheck(t *testing.T) {
+func TestFailureOfTheFirstReadKeepsTheCheck(t *testing.T) {
 	t.Parallel()
 	stranger := deliverytest.Response{Body: `{"id":71}`}
-	for _, read := range []deliverytest.Response{{Status: 502}, {Status: 429}, {Status: 403, Body: "API rate limit exceeded"}, {Drop: true}} {
+	for _, read := range []deliverytest.Response{
+		{Status: 502}, {Status: 429}, {Status: 403, Body: "API rate limit exceeded"}, {Drop: true}, {Status: 403}, {Status: 404},
+	} {
 		result, methods := sendTwice(t, giteaIssue, read, stranger, true)
 		if methods != "GET" || result.Reason != outcome.ReasonTicketMismatch {
 			t.Errorf("%+v: got %+v after %s, want TicketMismatch after GET", read, result, methods)
 		}
-	}
-}
-
-func TestOneUnclearReadDoesNotDecideWhetherTicketsAreChecked(t *testing.T) {
-	t.Parallel()
-	for name, tc := range map[string]struct {
-		reads     []int
-		isChecked bool
-	}{
-		"a replica of the tracker lags":       {[]int{http.StatusNotFound}, true},
-		"a write-only gateway has an outage":  {[]int{http.StatusForbidden, http.StatusBadGateway}, false},
-		"a gateway has begun to allow reads":  {[]int{http.StatusForbidden, http.StatusOK}, true},
-		"a gateway has begun to reject reads": {[]int{http.StatusOK, http.StatusForbidden}, true},
-	} {
-		server := deliverytest.StartServer(t, deliverytest.ServerOptions{})
-		issues := server.Endpoint("/issues", deliverytest.None, deliverytest.Always(deliverytest.Response{Body: giteaIssue}))
-		issue := server.Endpoint("/issues/17", deliverytest.None, nil)
-		sender := open(t, providertest.Target{URL: issues.URL()})
-		var last outcome.Result
-		for _, status := range tc.reads {
-			issue.SetScript(deliverytest.AlwaysStatus(status))
-			last = sender.Send(t.Context(), delivery.Message{Key: "k", Body: []byte("{}")})
-		}
-		if (last.TicketIdentity != "") != tc.isChecked {
-			t.Errorf("%s: got %+v, want an identity to be %t", name, last, tc.isChecked)
+		result, methods = sendTwice(t, giteaIssue, read, deliverytest.Response{Status: 502}, true)
+		if methods != "GET" || result.Follow != outcome.FollowRetry {
+			t.Errorf("%+v, then 502: got %+v after %s, want a retry after GET", read, result, methods)
 		}
 	}
 }

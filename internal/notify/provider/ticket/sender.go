@@ -45,8 +45,8 @@ type Sender struct {
 	previousHashes []string
 	// apiURL is set if a user may have copied the URL from a browser.
 	apiURL string
-	// hasReadTicket and wasReadRejected are set once the tracker has accepted or rejected the read of a new ticket.
-	hasReadTicket, wasReadRejected atomic.Bool
+	// hasReadTicket is set once the tracker has accepted the read of a new ticket.
+	hasReadTicket atomic.Bool
 }
 
 // New returns a Sender that builds on the requests of base.
@@ -105,9 +105,9 @@ func (s *Sender) create(ctx context.Context, msg delivery.Message) outcome.Resul
 			"if the repository was renamed, add its old URL to spec.ticket.previousURLs and replay; otherwise update or close the ticket by hand")
 	}
 	result := s.Sender.Send(ctx, msg)
-	if result.TicketIdentity != "" && s.isWriteOnly(ctx, msg, result.Receipt) {
-		result.TicketIdentity = ""
-		result.Message += ", which cannot be read, so it is not checked before an update"
+	if result.TicketIdentity != "" && !s.canRead(ctx, msg, result.Receipt) {
+		result.TicketIdentity += unreadSuffix
+		result.Message += ", which could not be read; if that stays so, it is updated without a check"
 	}
 	return result
 }

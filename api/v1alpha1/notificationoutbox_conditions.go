@@ -8,7 +8,7 @@ package v1alpha1
 const ConditionDelivered = "Delivered"
 
 // ConditionTicketUnconfirmed is True on the outbox that closes a ticket after its WorkItem is deleted, from just before a request
-// that creates the ticket until the result is known.
+// that creates a ticket until every such request has a known result, or the WorkItem has recorded that one has none.
 const ConditionTicketUnconfirmed = "TicketUnconfirmed"
 
 // Reasons for the Delivered condition. While a notification is being retried, the reason comes from its last attempt; see

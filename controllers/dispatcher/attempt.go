@@ -160,7 +160,7 @@ func (r *Reconciler) startJob(ctx context.Context, f outbox.Facts, held *heldCla
 	j.message.Thread = r.findThread(ctx, f, j.start.Recipient)
 	j.message.Root = outbox.FindRootToEdit(f, j.message.Thread)
 	addTicket(&j.message, f)
-	j.closing = outbox.FindUninformedClosing(f, j.message.Thread)
+	j.closing = outbox.FindClosing(f, j.message.Thread)
 	if st := &j.outbox.Status; outbox.HasPartialDelivery(st) {
 		j.message.Thread = st.Receipt // The remaining recipients get the same bytes.
 	}

@@ -34,8 +34,7 @@ type job struct {
 	isOutOfOrder bool
 	// message is sent unless the job shares its request with others.
 	message delivery.Message
-	// closing is the result of outbox.FindUninformedClosing. isOnlyCreation is true if no earlier request can have created the
-	// ticket.
+	// closing is the result of outbox.FindClosing. isOnlyCreation is true if no earlier request can have created an unknown ticket.
 	closing        string
 	isOnlyCreation bool
 	// began is the start of the reconcile that prepared the attempt, and claimed is when the attempt was ready.

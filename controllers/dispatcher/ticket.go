@@ -42,20 +42,30 @@ func addTicket(msg *delivery.Message, f outbox.Facts) {
 	msg.IsFallback = err != nil || payload.ExpressionError != "" // The sender then reports the expression.
 }
 
-// announceTicket records in the deletion resolve of a ticket that a job is about to create or update it.
+// announceTicket records in the deletion resolve of a ticket that a job is about to create or update it. A reopened ticket has a new
+// deletion resolve, which may not have copied the receipt yet.
 func (r *Reconciler) announceTicket(ctx context.Context, j *job) {
+	if j.closing == "" {
+		return
+	}
+	cached := kube.FindOutbox(ctx, r.Client, client.ObjectKey{Namespace: j.outbox.Namespace, Name: j.closing})
+	if j.message.Thread != "" && cached != nil && cached.Status.Receipt != "" {
+		return
+	}
 	r.updateClosing(ctx, j, func(closing *v1alpha1.NotificationOutbox) v1alpha1.NotificationOutboxStatus {
 		if j.message.Thread != "" {
-			return outbox.RecordUpdateStart(closing, j.message.Thread, j.message.TicketIdentity)
+			return outbox.RecordReceipt(closing, j.message.Thread, j.message.TicketIdentity)
 		}
-		j.isOnlyCreation = outbox.HasNoTicket(closing)
+		j.isOnlyCreation = !outbox.IsTicketUnconfirmed(closing)
 		return outbox.RecordCreationStart(closing, r.Clock.Now())
 	})
 }
 
 // concludeCreation records the result of a job in the deletion resolve of the ticket that it was to create.
 func (r *Reconciler) concludeCreation(ctx context.Context, j *job, res outcome.Result) {
-	if j.message.Thread != "" {
+	// A job that was to update a ticket creates one if it finds a stranger's.
+	mayHaveCreated := res.Class != outcome.Rejected && !res.IsIdempotent && !res.IsComment
+	if j.closing == "" || (j.message.Thread != "" && !mayHaveCreated) {
 		return
 	}
 	r.updateClosing(context.WithoutCancel(ctx), j, func(closing *v1alpha1.NotificationOutbox) v1alpha1.NotificationOutboxStatus {
@@ -63,13 +73,10 @@ func (r *Reconciler) concludeCreation(ctx context.Context, j *job, res outcome.R
 	})
 }
 
-// updateClosing writes the status of j.closing, if there is such an outbox. A failure must not stop the notification, so it is only logged.
+// updateClosing writes the status of j.closing, if that outbox exists. A failure must not stop the notification, so it is only logged.
 func (r *Reconciler) updateClosing(
 	ctx context.Context, j *job, next func(*v1alpha1.NotificationOutbox) v1alpha1.NotificationOutboxStatus,
 ) {
-	if j.closing == "" {
-		return
-	}
 	ctx, stop := context.WithTimeout(ctx, requestTimeout)
 	defer stop()
 	write := func() error {

@@ -141,15 +141,16 @@ func (p *reconciliation) findMissingTicketClosings(ctx context.Context) (missing
 	return missing
 }
 
-// observeAbandonedTickets records the tickets that a user has taken out of the operator's hands.
-func (p *reconciliation) observeAbandonedTickets(ctx context.Context) {
+// observeTicketClosings records what only the deletion resolves of the item's tickets know.
+func (p *reconciliation) observeTicketClosings(ctx context.Context) {
 	find := func(name string) *v1alpha1.NotificationOutbox {
 		return kube.FindOutbox(ctx, p.Client, client.ObjectKey{Namespace: p.item.Namespace, Name: name})
 	}
 	p.facts.HasOutbox = func(name string) bool { return find(name) != nil }
 	for _, closing := range lifecycle.ListTicketClosings(p.facts) {
-		if ob := find(closing.Identity.Name()); ob != nil && outbox.IsWaived(ob) {
-			p.facts.AbandonedTickets[closing.Key] = true
+		if ob := find(closing.Identity.Name()); ob != nil {
+			p.facts.AbandonedTickets[closing.Key] = outbox.IsWaived(ob)
+			p.facts.UnconfirmedTickets[closing.Key] = outbox.IsTicketUnconfirmed(ob)
 		}
 	}
 }

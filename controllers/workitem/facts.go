@@ -24,17 +24,18 @@ import (
 // outboxes whose absence must be verified and outboxes that contradict the item's status.
 func (p *reconciliation) gatherFacts(ctx context.Context) error {
 	p.facts = lifecycle.Facts{
-		Item:             p.item,
-		Now:              p.now,
-		Outboxes:         map[string]*v1alpha1.NotificationOutbox{},
-		AbsentOutboxes:   map[string]bool{},
-		MissingProviders: map[string]bool{},
-		SharedNamesakes:  map[string][]string{},
-		NameConflicts:    map[string]bool{},
-		CreateErrors:     map[string]string{},
-		AbandonedTickets: map[string]bool{},
-		Providers:        lifecycle.Providers{},
-		ProviderConfigs:  map[string]lifecycle.ProviderConfig{},
+		Item:               p.item,
+		Now:                p.now,
+		Outboxes:           map[string]*v1alpha1.NotificationOutbox{},
+		AbsentOutboxes:     map[string]bool{},
+		MissingProviders:   map[string]bool{},
+		SharedNamesakes:    map[string][]string{},
+		NameConflicts:      map[string]bool{},
+		CreateErrors:       map[string]string{},
+		AbandonedTickets:   map[string]bool{},
+		UnconfirmedTickets: map[string]bool{},
+		Providers:          lifecycle.Providers{},
+		ProviderConfigs:    map[string]lifecycle.ProviderConfig{},
 	}
 	if err := p.observeOriginal(ctx); err != nil {
 		return err
@@ -47,7 +48,7 @@ func (p *reconciliation) gatherFacts(ctx context.Context) error {
 	if err := p.observeProviders(ctx); err != nil {
 		return err
 	}
-	p.observeAbandonedTickets(ctx)
+	p.observeTicketClosings(ctx)
 	p.evaluate()
 	p.reportMissingProviders()
 	if _, isSilenced := history.FindMoveAfterSnoozing(p.item, p.now); isSilenced {

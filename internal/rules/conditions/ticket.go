@@ -19,7 +19,7 @@ const TicketUnconfirmed = "a request may have created the ticket, but its ID is 
 
 // TicketUnknown is the Delivered condition of a deletion resolve whose ticket is unconfirmed. The argument is a command.
 const TicketUnknown = Template("the WorkItem was deleted after a request that may have created a ticket whose ID is not known; " +
-	"if the ticket exists, close it by hand; then run `$1`")
+	"search the tracker for the item's title, close any open ticket by hand, and run `$1`")
 
 // CreationAbandoned is the Delivered condition of a follow-up that has no ticket for that reason.
 const CreationAbandoned = "a user has abandoned the notification that may have created the ticket"

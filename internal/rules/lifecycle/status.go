@@ -51,6 +51,8 @@ type Facts struct {
 	HasOutbox func(name string) bool
 	// AbandonedTickets is the set of ticket keys whose deletion resolve a user has abandoned or marked as sent.
 	AbandonedTickets map[string]bool
+	// UnconfirmedTickets is the set of ticket keys whose deletion resolve has the condition TicketUnconfirmed.
+	UnconfirmedTickets map[string]bool
 	// CreateErrors holds the API server's error message for each outbox whose creation it denied, by name.
 	CreateErrors map[string]string
 	// StuckProvider is the provider of a notification whose outbox keeps failing to be created without a denial, or "".

@@ -54,10 +54,7 @@ func TestTicketThatNoProviderCanCloseIsReported(t *testing.T) {
 		{trackerWithComments, "day:10 new-provider rename provider-missing complete", false},
 		{leavesOpen, "day:10 collect provider-missing complete", false},
 	} {
-		degraded := meta.FindStatusCondition(runStory(t, tc.provider, tc.steps).item.Status.Conditions, v1alpha1.ConditionDegraded)
-		if got := degraded != nil && degraded.Reason == v1alpha1.ConditionIncidentUnresolved; got != tc.isReported {
-			t.Errorf("%s: got the condition %+v, want IncidentUnresolved to be %t", tc.steps, degraded, tc.isReported)
-		}
+		checkUnresolved(t, tc.provider, tc.steps, tc.isReported)
 	}
 }
 
@@ -94,11 +91,7 @@ func TestReplacedTicketIsReportedUntilItIsAbandoned(t *testing.T) {
 		{trackerWithoutComments, "day:10 snooze:12 new-url day:12 collect complete", false},
 		{leavesOpen, replaced + "complete", false},
 	} {
-		s := runStory(t, tc.provider, tc.steps)
-		degraded := meta.FindStatusCondition(s.item.Status.Conditions, v1alpha1.ConditionDegraded)
-		if got := degraded != nil && degraded.Reason == v1alpha1.ConditionIncidentUnresolved; got != tc.isReported {
-			t.Errorf("%s: got the condition %+v, want IncidentUnresolved to be %t", tc.steps, degraded, tc.isReported)
-		}
+		checkUnresolved(t, tc.provider, tc.steps, tc.isReported)
 	}
 }
 
@@ -122,9 +115,15 @@ func TestFailedClosingIsReportedAfterItsOutboxHasExpired(t *testing.T) {
 		"day:10 receiver-down renew:20 fail-InvalidMessage" + later + " abandon-tickets": false,
 		"day:10 receiver-down renew:20 fail-TicketNotFound" + later:                      false,
 	} {
-		degraded := meta.FindStatusCondition(runStory(t, trackerWithComments, steps).item.Status.Conditions, v1alpha1.ConditionDegraded)
-		if got := degraded != nil && degraded.Reason == v1alpha1.ConditionIncidentUnresolved; got != isReported {
-			t.Errorf("%s: got the condition %+v, want IncidentUnresolved to be %t", steps, degraded, isReported)
-		}
+		checkUnresolved(t, trackerWithComments, steps, isReported)
+	}
+}
+
+// checkUnresolved checks whether the item reports an open ticket after some steps.
+func checkUnresolved(t *testing.T, provider intent.Capabilities, steps string, isReported bool) {
+	t.Helper()
+	degraded := meta.FindStatusCondition(runStory(t, provider, steps).item.Status.Conditions, v1alpha1.ConditionDegraded)
+	if got := degraded != nil && degraded.Reason == v1alpha1.ConditionIncidentUnresolved; got != isReported {
+		t.Errorf("%s: got the condition %+v, want IncidentUnresolved to be %t", steps, degraded, isReported)
 	}
 }

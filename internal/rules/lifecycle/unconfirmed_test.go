@@ -6,9 +6,6 @@ package lifecycle_test
 import (
 	"testing"
 
-	"k8s.io/apimachinery/pkg/api/meta"
-
-	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
@@ -44,10 +41,7 @@ func TestTicketOfALostResponseIsReportedUntilItIsAbandoned(t *testing.T) {
 		{trackerWithComments, "day:3 receiver-down day:10 lose-response snooze:12 receiver-up day:12 complete", false},
 		{trackerWithComments, "day:3 new-provider rename provider-missing receiver-down day:10 lose-response receiver-up complete", false},
 	} {
-		degraded := meta.FindStatusCondition(runStory(t, tc.provider, tc.steps).item.Status.Conditions, v1alpha1.ConditionDegraded)
-		if got := degraded != nil && degraded.Reason == v1alpha1.ConditionIncidentUnresolved; got != tc.isReported {
-			t.Errorf("%s: got the condition %+v, want IncidentUnresolved to be %t", tc.steps, degraded, tc.isReported)
-		}
+		checkUnresolved(t, tc.provider, tc.steps, tc.isReported)
 	}
 }
 

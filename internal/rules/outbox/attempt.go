@@ -151,6 +151,13 @@ func RecordOutcome(
 	trackServerErrors(&st, now)
 
 	message := apiutil.Truncate(res.Message, 1024)
+	if res.IsComplete() && IsTicketUnconfirmed(ob) {
+		// The known ticket is closed, but the item was deleted before it could report another one, for example during a retry.
+		finish(&ob.Spec, &st, v1alpha1.OutboxDeadLettered, provider, now)
+		message += "; " + describeUnknownTicket(ob)
+		setDelivered(&st, metav1.ConditionFalse, outcome.ReasonTicketNotFound, message, ob.Generation, now)
+		return st
+	}
 	if res.IsComplete() {
 		st.SentTime = apiutil.Timestamp(now)
 		st.Receipt = apiutil.Truncate(res.Receipt, 1024)

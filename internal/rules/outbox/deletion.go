@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -117,10 +118,13 @@ func decideWhileItemExists(f Facts, incident intent.Incident) Decision {
 	if hasSuccessor(f) {
 		return requireUncachedItem(f, Decision{Action: Collect})
 	}
-	if IsDormant(f.Outbox) {
-		return WaitFor(CauseDormant, time.Time{})
+	if !IsDormant(f.Outbox) {
+		return decideAfterRestore(f)
 	}
-	return decideAfterRestore(f)
+	if canConfirmTicket(f) {
+		return requireUncachedItem(f, WaitFor(CauseDormant, time.Time{})) // A cached item may lack the latest notification.
+	}
+	return WaitFor(CauseDormant, time.Time{})
 }
 
 // decideAfterRestore handles a deletion resolve whose item was deleted and then restored from a backup. The deletion has
@@ -186,8 +190,10 @@ func activationEnd(f Facts) time.Time {
 func recordDormancy(f Facts) v1alpha1.NotificationOutboxStatus {
 	old := f.Outbox.Status.DeepCopy()
 	st := v1alpha1.NotificationOutboxStatus{Conditions: old.Conditions}
-	receipt, ticketIdentity := findReceiptToResolve(f)
-	setReceiptToResolve(&st, receipt, ticketIdentity)
+	st.Receipt, st.TicketIdentity = findReceiptToResolve(f)
+	if canConfirmTicket(f) {
+		meta.RemoveStatusCondition(&st.Conditions, v1alpha1.ConditionTicketUnconfirmed)
+	}
 	message := "dormant: resolves " + describeResolved(f) + " if the WorkItem is deleted; no action is needed"
 	if delivered := apiutil.DeliveredCondition(old); delivered.Reason == v1alpha1.ReasonAwaitingDeletion {
 		// Keep the stored message. Otherwise two operator versions with different wordings would overwrite each other.
@@ -202,8 +208,7 @@ func recordActivation(f Facts, firstAttempt time.Time) v1alpha1.NotificationOutb
 	st := *f.Outbox.Status.DeepCopy()
 	st.Phase = v1alpha1.OutboxPending
 	st.NextAttemptTime = apiutil.TimestampRoundedUp(firstAttempt)
-	receipt, ticketIdentity := findReceiptToResolve(f)
-	setReceiptToResolve(&st, receipt, ticketIdentity)
+	st.Receipt, st.TicketIdentity = findReceiptToResolve(f)
 	message := "the WorkItem was deleted; " + describeResolved(f) + " is resolved once any request in flight has ended"
 	setDelivered(&st, metav1.ConditionFalse, v1alpha1.ReasonResolvingAfterDeletion, message, f.Outbox.Generation, f.Now)
 	return st

@@ -20,29 +20,28 @@ import (
 // The outbox that creates or reopens a ticket is deleted with its item, possibly during the request. The dispatcher therefore
 // records that request and its result in the ticket's deletion resolve too.
 
-// FindUninformedClosing returns the name of the deletion resolve that must learn of an outbox's request, or "". thread is the receipt
-// of the ticket, or "" for a creation. A reopened ticket has a new deletion resolve, which may not have copied the receipt yet.
-func FindUninformedClosing(f Facts, thread string) string {
+// FindClosing returns the name of the deletion resolve for the ticket that an outbox's request may open, or "". thread is the receipt
+// of the ticket, or "" for a creation.
+func FindClosing(f Facts, thread string) string {
 	if !HasTicket(f.Outbox) || IsDeletionResolve(f.Outbox) || f.Item == nil || !sendsResolved(f.Provider) {
 		return ""
 	}
 	own := FindIntent(f)
-	isUpdate := thread != ""
-	if intent.ClosesTicket(own) || (intent.IsFollowUp(own.Transition) && !isUpdate) {
+	if intent.ClosesTicket(own) || (intent.IsFollowUp(own.Transition) && thread == "") {
 		return "" // The request opens no ticket.
 	}
 	key := intent.TicketKey(f.Item.UID, own.Deadline, intent.TicketOwner(own))
-	name := intent.TicketDeletionIdentity(f.Item.Name, key, f.Outbox.Spec.ProviderName).Name()
-	if closing := f.FindOutbox(name); isUpdate && closing != nil && closing.Status.Receipt != "" {
-		return ""
-	}
-	return name
+	return intent.TicketDeletionIdentity(f.Item.Name, key, f.Outbox.Spec.ProviderName).Name()
+}
+
+// IsTicketUnconfirmed reports whether a request may have created a ticket that neither a deletion resolve nor its item knows of.
+func IsTicketUnconfirmed(closing *v1alpha1.NotificationOutbox) bool {
+	return meta.IsStatusConditionTrue(closing.Status.Conditions, v1alpha1.ConditionTicketUnconfirmed)
 }
 
 // HasNoTicket reports whether a deletion resolve is for a ticket that no request can have created so far.
 func HasNoTicket(closing *v1alpha1.NotificationOutbox) bool {
-	isUnconfirmed := meta.IsStatusConditionTrue(closing.Status.Conditions, v1alpha1.ConditionTicketUnconfirmed)
-	return HasTicket(closing) && closing.Status.Receipt == "" && !isUnconfirmed
+	return HasTicket(closing) && closing.Status.Receipt == "" && !IsTicketUnconfirmed(closing)
 }
 
 // HasNothingToClose reports whether f.Outbox is a deletion resolve that stands for no ticket, not even for an unconfirmed one.
@@ -80,52 +79,61 @@ func countRejections(st *v1alpha1.NotificationOutboxStatus) int32 {
 	return count
 }
 
-// RecordCreationStart returns the status of a deletion resolve just before a request that creates its ticket.
+// RecordCreationStart returns the status of a deletion resolve just before a request that creates a ticket.
 func RecordCreationStart(closing *v1alpha1.NotificationOutbox, now time.Time) v1alpha1.NotificationOutboxStatus {
 	st := *closing.Status.DeepCopy()
-	if HasNoTicket(closing) {
-		meta.SetStatusCondition(&st.Conditions, metav1.Condition{
-			Type: v1alpha1.ConditionTicketUnconfirmed, Status: metav1.ConditionTrue, Reason: v1alpha1.ReasonAttemptRunning,
-			Message: conditions.TicketUnconfirmed, ObservedGeneration: closing.Generation, LastTransitionTime: *apiutil.Timestamp(now),
-		})
-	}
+	meta.SetStatusCondition(&st.Conditions, metav1.Condition{
+		Type: v1alpha1.ConditionTicketUnconfirmed, Status: metav1.ConditionTrue, Reason: v1alpha1.ReasonAttemptRunning,
+		Message: conditions.TicketUnconfirmed, ObservedGeneration: closing.Generation, LastTransitionTime: *apiutil.Timestamp(now),
+	})
 	return st
 }
 
-// RecordUpdateStart returns the status of a deletion resolve just before a request that updates or reopens its ticket.
-func RecordUpdateStart(closing *v1alpha1.NotificationOutbox, receipt, ticketIdentity string) v1alpha1.NotificationOutboxStatus {
+// RecordReceipt returns the status of a deletion resolve that has learned of a ticket. It keeps an earlier ticket, which the item
+// must first give a deletion resolve of its own.
+func RecordReceipt(closing *v1alpha1.NotificationOutbox, receipt, ticketIdentity string) v1alpha1.NotificationOutboxStatus {
 	st := *closing.Status.DeepCopy()
 	if st.Receipt == "" {
-		setReceiptToResolve(&st, receipt, ticketIdentity)
+		st.Receipt = receipt
+		st.TicketIdentity = ticketIdentity
 	}
 	return st
 }
 
 // RecordCreationResult returns the status of a deletion resolve after a creation. isOnlyRequest is false if an earlier one may
-// have created a ticket, which a rejection of this one does not rule out.
+// have created a ticket, which no result of this one rules out.
 func RecordCreationResult(
 	closing *v1alpha1.NotificationOutbox, res outcome.Result, isOnlyRequest bool, now time.Time,
 ) v1alpha1.NotificationOutboxStatus {
-	st := *closing.Status.DeepCopy()
-	if st.Receipt != "" {
-		return st
+	st := RecordReceipt(closing, res.Receipt, res.TicketIdentity)
+	isStored := res.Receipt != "" && st.Receipt == res.Receipt && st.TicketIdentity == res.TicketIdentity
+	if res.Class != outcome.Rejected && !isStored {
+		return RecordCreationStart(closing, now) // The write before the request may have failed.
 	}
-	if res.Class != outcome.Rejected {
-		st = RecordCreationStart(closing, now) // The write before the request may have failed.
-	}
-	setReceiptToResolve(&st, res.Receipt, res.TicketIdentity)
-	if res.Class == outcome.Rejected && isOnlyRequest {
+	if isOnlyRequest {
 		meta.RemoveStatusCondition(&st.Conditions, v1alpha1.ConditionTicketUnconfirmed)
 	}
 	return st
 }
 
-func setReceiptToResolve(st *v1alpha1.NotificationOutboxStatus, receipt, ticketIdentity string) {
-	st.Receipt = receipt
-	st.TicketIdentity = ticketIdentity
-	if receipt != "" {
-		meta.RemoveStatusCondition(&st.Conditions, v1alpha1.ConditionTicketUnconfirmed)
+// canConfirmTicket reports whether a deletion resolve no longer needs its TicketUnconfirmed condition. The item must know its ticket,
+// and have the result of each notification that may have created another one. The item then reports those itself.
+func canConfirmTicket(f Facts) bool {
+	if !IsTicketUnconfirmed(f.Outbox) {
+		return false
 	}
+	triggers := intent.FindIncident(f.Item, f.ResolvedIncident).Triggers
+	for _, trigger := range triggers {
+		phase, _ := sibling{Intent: trigger, outbox: findOutboxOf(f, trigger)}.result()
+		if intent.IsPending(phase) || phase != trigger.Phase {
+			return false
+		}
+	}
+	return slices.ContainsFunc(triggers, intent.HasTicketReceipt)
+}
+
+func describeUnknownTicket(closing *v1alpha1.NotificationOutbox) string {
+	return conditions.TicketUnknown.With(AbandonCommand(closing.Namespace, closing.Name))
 }
 
 // decideWithoutTicket returns the next step for an activated deletion resolve that lacks the receipt of its ticket.
@@ -136,8 +144,7 @@ func decideWithoutTicket(f Facts) Decision {
 	if HasNothingToClose(f) {
 		return requireUncachedItem(f, Decision{Action: Collect})
 	}
-	message := conditions.TicketUnknown.With(AbandonCommand(f.Outbox.Namespace, f.Outbox.Name))
-	return finishAs(v1alpha1.OutboxDeadLettered, outcome.ReasonTicketNotFound).WithMessage(message)
+	return finishAs(v1alpha1.OutboxDeadLettered, outcome.ReasonTicketNotFound).WithMessage(describeUnknownTicket(f.Outbox))
 }
 
 // checkAbandonedCreation abandons a follow-up whose ticket only abandoned notifications can have created. It would be dead-lettered,

@@ -59,3 +59,47 @@ func TestOnlyAttemptsSinceAReplayLeaveItsTicketUnconfirmed(t *testing.T) {
 		}
 	}
 }
+
+func TestTicketStaysUnconfirmedUnlessEveryCreationHasAKnownResult(t *testing.T) {
+	t.Parallel()
+	created := outcome.Result{Class: outcome.Accepted, Receipt: "18@ab"}
+	for name, tc := range map[string]struct {
+		earlierReceipt      string
+		result              outcome.Result
+		isOnly, isConfirmed bool
+	}{
+		"the first request":            {"", created, true, true},
+		"a retry":                      {"", created, false, false},
+		"a rejected retry":             {"", outcome.Result{Class: outcome.Rejected}, false, false},
+		"a rejected replacement":       {"17@cd", outcome.Result{Class: outcome.Rejected}, true, true},
+		"a lost replacement":           {"17@cd", outcome.Result{Class: outcome.Ambiguous}, true, false},
+		"a replacement without a slot": {"17@cd", created, true, false},
+	} {
+		now := time.Unix(2e9, 0)
+		closing := &v1alpha1.NotificationOutbox{}
+		closing.Status.Receipt = tc.earlierReceipt
+		closing.Status = outbox.RecordCreationStart(closing, now)
+		closing.Status = outbox.RecordCreationResult(closing, tc.result, tc.isOnly, now)
+		if outbox.IsTicketUnconfirmed(closing) == tc.isConfirmed {
+			t.Errorf("%s: got %+v, want the ticket to be confirmed: %t", name, closing.Status, tc.isConfirmed)
+		}
+	}
+}
+
+func TestItemTakesOverTheReportOfAnUnconfirmedTicketOnceItHasAllResults(t *testing.T) {
+	t.Parallel()
+	for phase, isConfirmed := range map[v1alpha1.NotificationPhase]bool{
+		v1alpha1.NotificationPending: false, v1alpha1.NotificationSuperseded: true,
+	} {
+		f := newTicketDeletionFacts()
+		f.Item.Status.Notifications[0].Phase = v1alpha1.NotificationSent
+		f.Item.Status.Notifications = append(f.Item.Status.Notifications, v1alpha1.Intent{
+			Transition: v1alpha1.TransitionEscalated, Deadline: 1, ProviderName: "pager", Phase: phase,
+		})
+		f.Outbox.Status = outbox.RecordCreationStart(f.Outbox, f.Now)
+		f.Outbox.Status, _ = outbox.RecordWait(f, outbox.Decide(f))
+		if outbox.IsTicketUnconfirmed(f.Outbox) == isConfirmed {
+			t.Errorf("%s: got %+v, want the ticket to be confirmed: %t", phase, f.Outbox.Status, isConfirmed)
+		}
+	}
+}

@@ -141,7 +141,6 @@ func TestReopeningGivesItsReceiptToTheNewClosing(t *testing.T) {
 	f := newTicketDeletionFacts()
 	closing := f.Outbox
 	closing.Status = v1alpha1.NotificationOutboxStatus{}
-	f.FindOutbox = func(string) *v1alpha1.NotificationOutbox { return closing }
 	f.Item.Status.Notifications = append(f.Item.Status.Notifications, v1alpha1.Intent{
 		OutboxName: "reopening", Transition: v1alpha1.TransitionCleared, Deadline: 1, ProviderName: "pager",
 		Cleared: &v1alpha1.Clearing{Ticket: v1alpha1.TicketReopen},
@@ -149,11 +148,10 @@ func TestReopeningGivesItsReceiptToTheNewClosing(t *testing.T) {
 	f.Outbox = &v1alpha1.NotificationOutbox{Name: "reopening", Spec: v1alpha1.NotificationOutboxSpec{
 		ProviderName: "pager", Payload: v1alpha1.Payload{Format: v1alpha1.ProviderTicket},
 	}}
-	if got := outbox.FindUninformedClosing(f, "17@ab"); got != closing.Name {
+	if got := outbox.FindClosing(f, "17@ab"); got != closing.Name {
 		t.Errorf("got the closing %q, want %q, which lacks the receipt", got, closing.Name)
 	}
-	closing.Status = outbox.RecordUpdateStart(closing, "17@ab", "cd.ef")
-	if got := outbox.FindUninformedClosing(f, "17@ab"); got != "" || closing.Status.TicketIdentity != "cd.ef" {
-		t.Errorf("got the closing %q with %+v, want none once it has the receipt and the identity", got, closing.Status)
+	if got := outbox.RecordReceipt(closing, "17@ab", "cd.ef"); got.Receipt != "17@ab" || got.TicketIdentity != "cd.ef" {
+		t.Errorf("got %+v, want the receipt and the identity", got)
 	}
 }

@@ -40,9 +40,13 @@ func TestNoIssueStaysOpenUnreported(t *testing.T) {
 		"deletion and a lost response":    testDeletionDuringLostCreation,
 		"retried creation":                testRetriedCreation,
 		"retried creation, deleted item":  testRetriedCreationOfDeletedItem,
+		"deletion during the retry":       testDeletionDuringRetry,
+		"lost creation at a new URL":      testLostCreationAtNewURL,
+		"lost replacement":                testLostReplacement,
 		"completion before the retry":     func(t *testing.T, g *gitea) { t.Helper(); testCompletionAfterLostCreation(t, g, false) },
 		"completion of a held creation":   func(t *testing.T, g *gitea) { t.Helper(); testCompletionAfterLostCreation(t, g, true) },
-		"gateway without reads":           testGatewayWithoutReads,
+		"gateway without reads":           func(t *testing.T, g *gitea) { t.Helper(); testGatewayWithoutReads(t, g, http.StatusForbidden) },
+		"such a gateway with an outage":   func(t *testing.T, g *gitea) { t.Helper(); testGatewayWithoutReads(t, g, http.StatusBadGateway) },
 		"deletion after a rejection":      testDeletionAfterRejectedCreation,
 		"renamed item, new names first":   func(t *testing.T, g *gitea) { t.Helper(); testRenamedItemAndProvider(t, g, true) },
 		"renamed item, deletion first":    func(t *testing.T, g *gitea) { t.Helper(); testRenamedItemAndProvider(t, g, false) },
@@ -179,136 +183,18 @@ func testReplacedIssueOfDeletedItem(t *testing.T, g *gitea) {
 	r.wantUnresolved(v1alpha1.ReasonDeadLettered)
 }
 
-// deleteDuringCreation deletes the item and its outbox after Gitea has opened the issue, and before the manager gets the response.
-func deleteDuringCreation(t *testing.T, g *gitea, isResponseLost bool) (r *repository, closing string) {
+// firstStatus is the gateway's response to the first read.
+func testGatewayWithoutReads(t *testing.T, g *gitea, firstStatus int) {
 	t.Helper()
-	opened := make(chan struct{})
-	deleted := make(chan struct{})
-	r = g.newRepository(t, func(call deliverytest.Call, forward func() deliverytest.Response) deliverytest.Response {
-		response := forward()
-		if call.Method == http.MethodPost && strings.HasSuffix(call.Path, "/issues") {
-			close(opened)
-			select {
-			case <-deleted:
-			case <-t.Context().Done():
-			}
-			response.Drop = isResponseLost
-		}
-		return response
-	})
-	m := r.StartManager()
-	r.Item(itemName, wrappers.Notify(tracker))
-	closing = r.awaitClosing("")
-	<-opened
-	trigger := r.GetOutbox(r.GetItem(itemName).Status.Notifications[0].OutboxName)
-	r.Await("deleting the item", r.Client.Delete(t.Context(), r.GetItem(itemName)))
-	r.Await("collecting its outbox", r.Client.Delete(t.Context(), trigger))
-	r.EventuallyOutbox(closing, "is activated", framework.Soon, outbox.IsBacklog)
-	close(deleted)
-	if !isResponseLost {
-		r.EventuallyOutbox(closing, "knows the issue", framework.Soon, func(ob *v1alpha1.NotificationOutbox) bool {
-			return ob.Status.Receipt != ""
-		})
-	}
-	r.skipActivationDelay(m)
-	return r, closing
-}
-
-func testDeletionDuringCreation(t *testing.T, g *gitea) {
-	t.Helper()
-	r, closing := deleteDuringCreation(t, g, false)
-	r.awaitPhase(closing, v1alpha1.OutboxSent)
-	r.wantIssues("closed")
-}
-
-func testDeletionDuringLostCreation(t *testing.T, g *gitea) {
-	t.Helper()
-	r, closing := deleteDuringCreation(t, g, true)
-	r.awaitPhase(closing, v1alpha1.OutboxDeadLettered)
-	r.EventuallyEvent(v1alpha1.KindNotificationOutbox, closing, string(v1alpha1.OutboxDeadLettered))
-	r.wantUnresolved(v1alpha1.ReasonDeadLettered)
-}
-
-// openIssueTwice loses the response to the first creation, so that the retry opens a second issue.
-func openIssueTwice(t *testing.T, g *gitea) (*repository, *framework.Manager) {
-	t.Helper()
-	var hasLost atomic.Bool
-	r := g.newRepository(t, func(_ deliverytest.Call, forward func() deliverytest.Response) deliverytest.Response {
-		response := forward()
-		response.Drop = !hasLost.Swap(true)
-		return response
-	})
-	m := r.StartManager()
-	r.Item(itemName, wrappers.Notify(tracker))
-	awaitSent(r.Env, itemName, v1alpha1.TransitionOverdue)
-	r.wantIssues("open", "open")
-	return r, m
-}
-
-func testRetriedCreation(t *testing.T, g *gitea) {
-	t.Helper()
-	r, _ := openIssueTwice(t, g)
-	advance(r.Env, complete, v1alpha1.TransitionCleared)
-	r.wantIssues("open", "closed")
-	r.abandonReportedIssue("response was lost")
-}
-
-func testRetriedCreationOfDeletedItem(t *testing.T, g *gitea) {
-	t.Helper()
-	r, m := openIssueTwice(t, g)
-	known := r.awaitClosing("2")
-	unknown := r.awaitClosing("")
-	r.deleteAndActivate(known, unknown)
-	r.skipActivationDelay(m)
-	r.awaitPhase(known, v1alpha1.OutboxSent)
-	r.awaitPhase(unknown, v1alpha1.OutboxDeadLettered)
-	r.wantIssues("open", "closed")
-	r.wantUnresolved(v1alpha1.ReasonDeadLettered)
-}
-
-// One command must end the report, and no second report may follow it.
-func testCompletionAfterLostCreation(t *testing.T, g *gitea, isHeld bool) {
-	t.Helper()
-	r := g.newRepository(t, func(_ deliverytest.Call, forward func() deliverytest.Response) deliverytest.Response {
-		response := forward()
-		response.Drop = true
-		return response
-	})
-	r.ChangeProvider(tracker, wrappers.Retry(24*time.Hour, time.Hour, time.Hour))
-	if isHeld {
-		r.ChangeProvider(tracker, wrappers.HoldAmbiguous)
-	}
-	m := r.StartManager()
-	r.Item(itemName, wrappers.Notify(tracker))
-	r.EventuallyItem(itemName, "is overdue", framework.Soon, func(it *v1alpha1.WorkItem) bool { return len(it.Status.Notifications) > 0 })
-	trigger := r.GetItem(itemName).Status.Notifications[0].OutboxName
-	r.EventuallyOutbox(trigger, "has lost its response", framework.Soon, func(ob *v1alpha1.NotificationOutbox) bool {
-		return len(ob.Status.History) > 0
-	})
-	r.ShortenClaims(m.Identity, time.Second)
-	r.ChangeItem(itemName, complete)
-	abandoned := trigger
-	if !isHeld {
-		abandoned = r.AwaitIntent(itemName, tracker, v1alpha1.TransitionCleared, v1alpha1.NotificationDeadLettered).OutboxName
-	}
-	r.EventuallyItem(itemName, "reports the issue", framework.Soon, func(it *v1alpha1.WorkItem) bool {
-		message := framework.Condition(it, v1alpha1.ConditionDegraded).Message
-		return strings.Contains(message, "response was lost") && strings.Contains(message, outbox.AbandonCommand(r.Namespace, abandoned))
-	})
-	r.Decide(abandoned, v1alpha1.DecisionAbandon, "closed the issue", "ada")
-	r.AwaitIntent(itemName, tracker, v1alpha1.TransitionCleared, v1alpha1.NotificationSuperseded)
-	r.EventuallyItem(itemName, "has no problem", framework.Soon, func(it *v1alpha1.WorkItem) bool {
-		return !meta.IsStatusConditionTrue(it.Status.Conditions, v1alpha1.ConditionDegraded)
-	})
-}
-
-func testGatewayWithoutReads(t *testing.T, g *gitea) {
-	t.Helper()
+	var wasRead atomic.Bool
 	r := g.newRepository(t, func(call deliverytest.Call, forward func() deliverytest.Response) deliverytest.Response {
-		if call.Method == http.MethodGet {
-			return deliverytest.Response{Status: http.StatusForbidden}
+		if call.Method != http.MethodGet {
+			return forward()
 		}
-		return forward()
+		if !wasRead.Swap(true) {
+			return deliverytest.Response{Status: firstStatus}
+		}
+		return deliverytest.Response{Status: http.StatusForbidden}
 	})
 	r.openIssue()
 	advance(r.Env, complete, v1alpha1.TransitionCleared)

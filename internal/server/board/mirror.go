@@ -167,6 +167,16 @@ func (m *mirror) IsStale() bool {
 // Objects returns all cached objects.
 func (m *mirror) Objects() []any { return m.informer.GetStore().List() }
 
+// AddIndex adds an index of the cached objects. Call it before Start, and once for each name.
+func (m *mirror) AddIndex(name string, index cache.IndexFunc) {
+	_ = m.informer.AddIndexers(cache.Indexers{name: index}) // It fails only for a stopped informer or a name that is in use.
+}
+
+// IndexValues returns the distinct values that an index has for the cached objects.
+func (m *mirror) IndexValues(name string) []string {
+	return m.informer.GetIndexer().ListIndexFuncValues(name)
+}
+
 // lookup returns a cached object, or nil if there is none.
 func lookup[T client.Object](m *mirror, key client.ObjectKey) (obj T) {
 	if found, ok, err := m.informer.GetStore().GetByKey(key.String()); ok && err == nil {

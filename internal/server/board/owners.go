@@ -16,18 +16,25 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/view/report"
 )
 
+// ownerIndex is the index of the items' mirror whose values have the form NAMESPACE/ASSIGNEE.
+const ownerIndex = "owner"
+
+func indexOwner(obj any) ([]string, error) {
+	item, ok := obj.(*mirroredItem)
+	if !ok || item.Spec.Assignee == "" || apiutil.IsDigest(item.WorkItem) {
+		return nil, nil
+	}
+	return []string{item.Namespace + "/" + item.Spec.Assignee}, nil
+}
+
 // listOwners returns the distinct assignees of a namespace's items and the user, sorted. Forms suggest them, and
 // question any other name.
 func (b *server) listOwners(namespace string, user *signin.User) []string {
 	owners := map[string]bool{b.describeUser(user.Name): true}
 	// The inventory would evaluate and sort all items first. It also has the work of schedules, which the user may not be allowed to read.
-	for _, obj := range b.items.Objects() {
-		item, ok := obj.(*mirroredItem)
-		if !ok || item.Namespace != namespace {
-			continue
-		}
-		if item.Spec.Assignee != "" && !apiutil.IsDigest(item.WorkItem) {
-			owners[item.Spec.Assignee] = true
+	for _, value := range b.items.IndexValues(ownerIndex) {
+		if owner, ok := strings.CutPrefix(value, namespace+"/"); ok {
+			owners[owner] = true
 		}
 	}
 	return slices.Sorted(maps.Keys(owners))

@@ -61,6 +61,7 @@ func (b *server) startMirrors(ctx context.Context, options *client.ListOptions) 
 
 	items := &lister.ListWatcher{Client: b.Client, List: &v1alpha1.WorkItemList{}, Options: options}
 	b.items = newMirror(items, &v1alpha1.WorkItem{}, b.Clock, b.summarizeItem)
+	b.items.AddIndex(ownerIndex, indexOwner)
 
 	// The label selector is meant for items, so all schedules are listed. buildForecast applies the selector to the items that
 	// each schedule will create.

@@ -31,6 +31,9 @@ var (
 // trimRemark returns the day with which a cell starts, such as 2026-11-19 for "2026-11-19 by Ada". It returns a cell unchanged if
 // all of it is a date, or if it does not start with one.
 func trimRemark(cell spreadsheet.Cell) spreadsheet.Cell {
+	if cell.Text == "" {
+		return cell // Most rows are not done, and parsing their empty cells is slow.
+	}
 	if len(newDateCell(cell).listDays()) > 0 {
 		return cell
 	}

@@ -102,7 +102,8 @@ func (p *parser) hasItemsWithIDs() bool {
 	}
 	for i := range p.Existing {
 		item := &p.Existing[i]
-		key := findKey(item)
+		last := readRecord(item)
+		key := last.findKey(item)
 
 		// The item's key is the ID of a row. That is enough for an item of this import. An item outside it may come from the same
 		// file under an earlier file name, or from an unrelated list with the same IDs. So its title must match too.

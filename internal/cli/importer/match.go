@@ -48,7 +48,7 @@ func (p *parser) matchItems(skipped []*Entry) error {
 }
 
 // findKey returns the key of the row from which an item was last imported.
-func findKey(item *v1alpha1.WorkItem) string { return cmp.Or(readRecord(item).Key, item.Name) }
+func (r *record) findKey(item *v1alpha1.WorkItem) string { return cmp.Or(r.Key, item.Name) }
 
 // claim links a row to an item.
 func (e *Entry) claim(c *candidate) {

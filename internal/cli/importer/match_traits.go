@@ -59,7 +59,8 @@ func newMatcher(p *parser, skipped []*Entry) *matcher {
 	for i := range p.Existing {
 		item := &p.Existing[i]
 		p.existingByName[item.Name] = item
-		c := &candidate{item: item, last: readRecord(item), key: findKey(item)}
+		c := &candidate{item: item, last: readRecord(item)}
+		c.key = c.last.findKey(item)
 		c.title = cmp.Or(titles[c.last.Cells[titleName]], titles[c.key], deriveName(item.Spec.Title))
 		owner, isInFile := owners[cmp.Or(c.last.Cells[assigneeName], c.last.Flags[assigneeName])]
 		if !isInFile && c.last.Cells[assigneeName] != "" {

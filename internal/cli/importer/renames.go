@@ -69,7 +69,10 @@ func (im *Import) indexLookalikes() *lookalikes {
 	delete(index.byDate, "")
 	for i := range im.Existing {
 		item := &im.Existing[i]
-		if localDue := readRecord(item).LocalDue; localDue != "" && !im.owns(item) {
+		if im.owns(item) {
+			continue
+		}
+		if localDue := readRecord(item).LocalDue; localDue != "" {
 			index.foreign[dateAndTitle{localDue, item.Spec.Title}] = item
 		}
 	}

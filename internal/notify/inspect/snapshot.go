@@ -7,6 +7,7 @@ import (
 	"context"
 	"slices"
 
+	"golang.org/x/sync/errgroup"
 	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -22,6 +23,13 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/view/explain"
 	"github.com/workitem-operator/workitem-operator/internal/view/snapshot"
+)
+
+const (
+	// maxClaimsByName is the number of an item's outboxes above which one list of all claims replaces a request for each.
+	maxClaimsByName = 50
+	// maxConcurrentReads limits the requests for the claims of one item.
+	maxConcurrentReads = 16
 )
 
 // SnapshotLoader loads the objects related to one item. Only the item itself must be readable: other read errors are
@@ -90,12 +98,46 @@ func (l *SnapshotLoader) loadOutboxes(ctx context.Context) error {
 	return nil
 }
 
-// loadClaims loads the Leases of all claims in the item's namespace.
+// loadClaims loads the Leases that claim the loaded outboxes. No label selects those of one item, so it lists each by name.
+// A get would need another permission.
 func (l *SnapshotLoader) loadClaims(ctx context.Context) error {
-	claims := client.MatchingLabels{v1alpha1.LabelClaim: v1alpha1.LabelClaimValue}
-	return lister.ForEach(ctx, l.client, &coordinationv1.LeaseList{}, func(lease *coordinationv1.Lease) {
-		l.Snapshot.Leases = append(l.Snapshot.Leases, *lease)
-	}, l.inNamespace(), claims)
+	d := l.Snapshot
+	if len(d.Outboxes) == 0 {
+		// There is no claim to load, but the output still names a missing permission.
+		return l.client.List(ctx, &coordinationv1.LeaseList{}, l.inNamespace(), client.Limit(1))
+	}
+	if len(d.Outboxes) > maxClaimsByName {
+		return l.loadAllClaims(ctx)
+	}
+	found := make([][]coordinationv1.Lease, len(d.Outboxes))
+	group, ctx := errgroup.WithContext(ctx)
+	group.SetLimit(maxConcurrentReads)
+	for i := range d.Outboxes {
+		group.Go(func() (err error) {
+			found[i], err = l.listClaims(ctx, client.MatchingFields{"metadata.name": d.Outboxes[i].Name})
+			return err
+		})
+	}
+	err := group.Wait()
+	d.Leases = slices.Concat(found...)
+	return err
+}
+
+// loadAllClaims replaces the loaded Leases with those of all claims in the item's namespace.
+func (l *SnapshotLoader) loadAllClaims(ctx context.Context) error {
+	leases, err := l.listClaims(ctx)
+	if err != nil {
+		return err
+	}
+	l.Snapshot.Leases = leases
+	return nil
+}
+
+func (l *SnapshotLoader) listClaims(ctx context.Context, options ...client.ListOption) (leases []coordinationv1.Lease, err error) {
+	options = append(options, l.inNamespace(), client.MatchingLabels{v1alpha1.LabelClaim: v1alpha1.LabelClaimValue})
+	add := func(lease *coordinationv1.Lease) { leases = append(leases, *lease) }
+	err = lister.ForEach(ctx, l.client, &coordinationv1.LeaseList{}, add, options...)
+	return leases, err
 }
 
 // loadProviders loads the providers in the item's namespace.
@@ -109,7 +151,12 @@ func (l *SnapshotLoader) loadProviders(ctx context.Context) error {
 // loadEvents loads the Events of the item and its outboxes.
 func (l *SnapshotLoader) loadEvents(ctx context.Context) error {
 	d := l.Snapshot
-	for _, kind := range []string{v1alpha1.KindWorkItem, v1alpha1.KindNotificationOutbox} {
+	selectors := []client.MatchingFields{{"involvedObject.uid": string(d.Item.UID)}}
+	if len(d.Outboxes) > 0 {
+		// The API server scans the namespace's Events for every request, so one for each outbox would be slower.
+		selectors = append(selectors, client.MatchingFields{"involvedObject.kind": v1alpha1.KindNotificationOutbox})
+	}
+	for _, selector := range selectors {
 		err := lister.ForEach(ctx, l.client, &corev1.EventList{}, func(ev *corev1.Event) {
 			about := ev.InvolvedObject
 			ob := d.Outbox(about.Name)
@@ -117,7 +164,7 @@ func (l *SnapshotLoader) loadEvents(ctx context.Context) error {
 			if about.UID == d.Item.UID || isAboutOutbox {
 				d.Events = append(d.Events, *ev)
 			}
-		}, l.inNamespace(), client.MatchingFields{"involvedObject.kind": kind})
+		}, l.inNamespace(), selector)
 		if err != nil {
 			return err
 		}
@@ -135,6 +182,18 @@ func (l *SnapshotLoader) loadOtherOutboxes(ctx context.Context) error {
 	}, l.inNamespace())
 	l.warn("could not read the notifications of other items", err)
 	return err
+}
+
+// loadOtherClaims loads the claims of other items, which show whether a provider's slots are full.
+func (l *SnapshotLoader) loadOtherClaims(ctx context.Context) {
+	d := l.Snapshot
+	if d.UnreadCause(snapshot.KindLease) != "" {
+		return
+	}
+	mayHoldSlot := func(ob v1alpha1.NotificationOutbox) bool { return outbox.MayBeInFlight(&ob) }
+	if slices.ContainsFunc(d.Others, mayHoldSlot) {
+		l.recordError(snapshot.KindLease, l.loadAllClaims(ctx))
+	}
 }
 
 // loadSharedProviders loads the providers that show whether a recorded block has ended. Most tenants cannot read them,
@@ -170,7 +229,7 @@ func (l *SnapshotLoader) inNamespace() client.InNamespace {
 	return client.InNamespace(l.Snapshot.Item.Namespace)
 }
 
-// Explain explains the snapshot. It loads the outboxes of other items only if the explanation depends on them.
+// Explain explains the snapshot. It loads the outboxes and claims of other items only if the explanation depends on them.
 func (l *SnapshotLoader) Explain(ctx context.Context) explain.Explanation {
 	l.loadSharedProviders(ctx)
 	l.loadSharedNamesakes(ctx)
@@ -181,5 +240,6 @@ func (l *SnapshotLoader) Explain(ctx context.Context) explain.Explanation {
 	if err := l.loadOtherOutboxes(ctx); err != nil {
 		return found // The user has been warned.
 	}
+	l.loadOtherClaims(ctx)
 	return explain.Build(l.Snapshot)
 }

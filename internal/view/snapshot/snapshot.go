@@ -36,7 +36,7 @@ type Snapshot struct {
 	Outboxes []v1alpha1.NotificationOutbox
 	// Others are the outboxes of other items, which indicate a provider's load and health. It may be empty.
 	Others []v1alpha1.NotificationOutbox
-	// Leases are the claims in the item's namespace.
+	// Leases are the claims of the Outboxes, and of the Others that may be in flight. It may have further claims of the namespace.
 	Leases []coordinationv1.Lease
 	// Providers are the NotificationProviders in the item's namespace.
 	Providers []v1alpha1.NotificationProvider

@@ -57,6 +57,10 @@ func NewShellFromStage(t *testing.T, s *stage.Stage, funcs interceptor.Funcs) *S
 		&v1alpha1.WorkItem{}, &v1alpha1.NotificationOutbox{}, &v1alpha1.NotificationProvider{},
 	).WithIndex(&corev1.Event{}, "involvedObject.kind", func(obj client.Object) []string {
 		return []string{obj.(*corev1.Event).InvolvedObject.Kind}
+	}).WithIndex(&corev1.Event{}, "involvedObject.uid", func(obj client.Object) []string {
+		return []string{string(obj.(*corev1.Event).InvolvedObject.UID)}
+	}).WithIndex(&coordinationv1.Lease{}, "metadata.name", func(obj client.Object) []string {
+		return []string{obj.GetName()}
 	}).WithReturnManagedFields().WithInterceptorFuncs(funcs).Build()
 	return sh
 }

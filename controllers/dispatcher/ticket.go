@@ -48,17 +48,19 @@ func (r *Reconciler) announceTicket(ctx context.Context, j *job) {
 	if j.closing == "" {
 		return
 	}
-	cached := kube.FindOutbox(ctx, r.Client, client.ObjectKey{Namespace: j.outbox.Namespace, Name: j.closing})
-	if j.message.Thread != "" && cached != nil && cached.Status.Receipt != "" {
+	if j.message.Thread == "" {
+		r.updateClosing(ctx, j, func(closing *v1alpha1.NotificationOutbox) v1alpha1.NotificationOutboxStatus {
+			j.isOnlyCreation = !outbox.IsTicketUnconfirmed(closing)
+			return outbox.RecordCreationStart(closing, r.Clock.Now())
+		})
 		return
 	}
-	r.updateClosing(ctx, j, func(closing *v1alpha1.NotificationOutbox) v1alpha1.NotificationOutboxStatus {
-		if j.message.Thread != "" {
+	cached := kube.FindOutbox(ctx, r.Client, client.ObjectKey{Namespace: j.outbox.Namespace, Name: j.closing})
+	if cached == nil || cached.Status.Receipt == "" {
+		r.updateClosing(ctx, j, func(closing *v1alpha1.NotificationOutbox) v1alpha1.NotificationOutboxStatus {
 			return outbox.RecordReceipt(closing, j.message.Thread, j.message.TicketIdentity)
-		}
-		j.isOnlyCreation = !outbox.IsTicketUnconfirmed(closing)
-		return outbox.RecordCreationStart(closing, r.Clock.Now())
-	})
+		})
+	}
 }
 
 // concludeCreation records the result of a job in the deletion resolve of the ticket that it was to create.

@@ -94,6 +94,8 @@ func (s *story) apply(t *testing.T, step string) {
 				ob.Status.Attempts++
 			}
 		}
+	case "announce-creation":
+		s.unconfirmedTickets = map[string]bool{intent.TicketKey(s.item.UID, s.item.Status.Deadline, pager): true}
 	case "collect":
 		clear(s.outboxes)
 	case "unreported":

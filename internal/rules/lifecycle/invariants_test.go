@@ -49,6 +49,8 @@ type world struct {
 	// urlChanges counts how often the tracker has got another URL.
 	urlChanges       int
 	abandonedTickets map[string]bool
+	// unconfirmedTickets is lifecycle.Facts.UnconfirmedTickets.
+	unconfirmedTickets map[string]bool
 }
 
 func newWorld(obj *v1alpha1.WorkItem, providers ...string) *world {
@@ -67,6 +69,7 @@ func (w *world) facts(d lifecycle.Decision) lifecycle.Facts {
 		Item: w.item, Now: w.now, Outboxes: map[string]*v1alpha1.NotificationOutbox{},
 		AbsentOutboxes: map[string]bool{}, MissingProviders: map[string]bool{}, Providers: w.knownCapabilities(),
 		MayUpdateTicket: func(string, string) bool { return true }, AbandonedTickets: w.abandonedTickets,
+		UnconfirmedTickets: w.unconfirmedTickets,
 	}
 	for _, name := range lifecycle.ProviderNames(w.item) {
 		if !w.providers[name] {

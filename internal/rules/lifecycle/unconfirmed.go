@@ -42,7 +42,7 @@ func hasEndedUnconfirmedCreation(f Facts, in *v1alpha1.Intent, intents []v1alpha
 	if ob == nil || !outbox.HasUnconfirmedTicketRequest(ob) {
 		return false
 	}
-	if f.UnconfirmedTickets[intent.TicketKey(f.Item.UID, in.Deadline, intent.TicketOwner(in))] {
+	if in.Receipt == "" && f.UnconfirmedTickets[intent.TicketKey(f.Item.UID, in.Deadline, intent.TicketOwner(in))] {
 		return true // Only the dispatcher knows that the request was a creation, for example because the provider has a new URL.
 	}
 	position := slices.IndexFunc(intents, func(other v1alpha1.Intent) bool { return other.OutboxName == in.OutboxName })

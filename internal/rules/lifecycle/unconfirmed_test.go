@@ -36,7 +36,9 @@ func TestTicketOfALostResponseIsReportedUntilItIsAbandoned(t *testing.T) {
 		{trackerWithComments, lostCreation + "receiver-up complete abandon-tickets", false},
 		{trackerWithComments, lostCreation + "receiver-up complete abandon-tickets reopen day:10 complete", false},
 		{leavesOpen, lostCreation + "receiver-up complete", false},
+		{trackerWithComments, "day:3 new-url receiver-down day:10 announce-creation lose-response complete receiver-up", true},
 		// A repeated update opens no ticket.
+		{trackerWithComments, "day:3 announce-creation receiver-down day:10 lose-response receiver-up complete", false},
 		{trackerWithComments, "day:3 receiver-down day:10 lose-response receiver-up collect complete", false},
 		{trackerWithComments, "day:3 receiver-down day:10 lose-response snooze:12 receiver-up day:12 complete", false},
 		{trackerWithComments, "day:3 new-provider rename provider-missing receiver-down day:10 lose-response receiver-up complete", false},

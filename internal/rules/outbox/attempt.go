@@ -8,6 +8,7 @@ import (
 	"math"
 	"time"
 
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -151,10 +152,13 @@ func RecordOutcome(
 	trackServerErrors(&st, now)
 
 	message := apiutil.Truncate(res.Message, 1024)
+	if IsTicketUnconfirmed(ob) {
+		message += "; " + describeUnknownTicket(ob)
+	}
 	if res.IsComplete() && IsTicketUnconfirmed(ob) {
 		// The known ticket is closed, but the item was deleted before it could report another one, for example during a retry.
 		finish(&ob.Spec, &st, v1alpha1.OutboxDeadLettered, provider, now)
-		message += "; " + describeUnknownTicket(ob)
+		meta.RemoveStatusCondition(&st.Conditions, v1alpha1.ConditionTicketUnconfirmed) // Otherwise no replay could succeed.
 		setDelivered(&st, metav1.ConditionFalse, outcome.ReasonTicketNotFound, message, ob.Generation, now)
 		return st
 	}

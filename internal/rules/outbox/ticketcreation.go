@@ -34,7 +34,7 @@ func FindClosing(f Facts, thread string) string {
 	return intent.TicketDeletionIdentity(f.Item.Name, key, f.Outbox.Spec.ProviderName).Name()
 }
 
-// IsTicketUnconfirmed reports whether a request may have created a ticket that neither a deletion resolve nor its item knows of.
+// IsTicketUnconfirmed reports whether a request may have created a ticket whose ID a deletion resolve lacks.
 func IsTicketUnconfirmed(closing *v1alpha1.NotificationOutbox) bool {
 	return meta.IsStatusConditionTrue(closing.Status.Conditions, v1alpha1.ConditionTicketUnconfirmed)
 }
@@ -125,8 +125,11 @@ func canConfirmTicket(f Facts) bool {
 	triggers := intent.FindIncident(f.Item, f.ResolvedIncident).Triggers
 	for _, trigger := range triggers {
 		phase, _ := sibling{Intent: trigger, outbox: findOutboxOf(f, trigger)}.result()
-		if intent.IsPending(phase) || phase != trigger.Phase {
+		if phase != trigger.Phase {
 			return false
+		}
+		if intent.IsPending(phase) || phase == v1alpha1.NotificationHeld {
+			return false // Only its outbox knows of a lost response, and that is deleted with the item.
 		}
 	}
 	return slices.ContainsFunc(triggers, intent.HasTicketReceipt)

@@ -4,6 +4,7 @@
 package outbox_test
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -89,7 +90,7 @@ func TestTicketStaysUnconfirmedUnlessEveryCreationHasAKnownResult(t *testing.T) 
 func TestItemTakesOverTheReportOfAnUnconfirmedTicketOnceItHasAllResults(t *testing.T) {
 	t.Parallel()
 	for phase, isConfirmed := range map[v1alpha1.NotificationPhase]bool{
-		v1alpha1.NotificationPending: false, v1alpha1.NotificationSuperseded: true,
+		v1alpha1.NotificationPending: false, v1alpha1.NotificationHeld: false, v1alpha1.NotificationSuperseded: true,
 	} {
 		f := newTicketDeletionFacts()
 		f.Item.Status.Notifications[0].Phase = v1alpha1.NotificationSent
@@ -100,6 +101,18 @@ func TestItemTakesOverTheReportOfAnUnconfirmedTicketOnceItHasAllResults(t *testi
 		f.Outbox.Status, _ = outbox.RecordWait(f, outbox.Decide(f))
 		if outbox.IsTicketUnconfirmed(f.Outbox) == isConfirmed {
 			t.Errorf("%s: got %+v, want the ticket to be confirmed: %t", phase, f.Outbox.Status, isConfirmed)
+		}
+	}
+}
+
+func TestClosingReportsAnUnconfirmedTicketWhateverItsResult(t *testing.T) {
+	t.Parallel()
+	for _, res := range []outcome.Result{{Class: outcome.Accepted, Receipt: "17@ab"}, outcome.Unsendable("the URL has changed")} {
+		f := newTicketDeletionFacts()
+		f.Outbox.Status = outbox.RecordCreationStart(f.Outbox, f.Now)
+		st := outbox.RecordOutcome(f.Outbox, f.Provider, outbox.RunningAttempt{Number: 1, At: f.Now}, res, f.Now, f.Now)
+		if st.Phase != v1alpha1.OutboxDeadLettered || !strings.Contains(apiutil.DeliveredCondition(&st).Message, "ID is not known") {
+			t.Errorf("%v: got %+v, want a dead letter that names the unknown ticket", res.Class, st)
 		}
 	}
 }

@@ -107,7 +107,7 @@ func (s *Sender) create(ctx context.Context, msg delivery.Message) outcome.Resul
 	result := s.Sender.Send(ctx, msg)
 	if result.TicketIdentity != "" && !s.canRead(ctx, msg, result.Receipt) {
 		result.TicketIdentity += unreadSuffix
-		result.Message += ", which could not be read; if that stays so, it is updated without a check"
+		result.Message += ", which could not be read; if reads are rejected, it is updated without a check"
 	}
 	return result
 }

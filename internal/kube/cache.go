@@ -12,6 +12,7 @@ import (
 	"sync"
 	"time"
 
+	coordinationv1 "k8s.io/api/coordination/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/rest"
@@ -36,6 +37,8 @@ type storeCache struct {
 }
 
 // NewCache returns the manager's cache; see ListItems, ListOutboxes and FindOutbox.
+//
+// To list the outboxes or the Leases of one namespace, a caller must also select by an indexed field.
 func NewCache(cfg *rest.Config, o crcache.Options) (crcache.Cache, error) {
 	if o.HTTPClient == nil {
 		httpClient, err := rest.HTTPClientFor(cfg)
@@ -61,6 +64,10 @@ func NewCache(cfg *rest.Config, o crcache.Options) (crcache.Cache, error) {
 	) cache.SharedIndexInformer {
 		kind := reflect.TypeOf(example)
 		lw = nameUndecodable(lw, example, api, namespaces)
+		if !needsNamespaceIndex(example) {
+			indexers = maps.Clone(indexers)
+			delete(indexers, cache.NamespaceIndex)
+		}
 		informer := newInformer(limitLists(lw, slots), example, resync, indexers)
 		c.mu.Lock()
 		defer c.mu.Unlock()
@@ -69,6 +76,16 @@ func NewCache(cfg *rest.Config, o crcache.Options) (crcache.Cache, error) {
 	}
 	c.Cache, err = crcache.New(cfg, o)
 	return c, err
+}
+
+// needsNamespaceIndex is false for the most numerous kinds, which no controller lists by namespace alone. The index takes about
+// 50 bytes per object, and each relist builds it again.
+func needsNamespaceIndex(example runtime.Object) bool {
+	switch example.(type) {
+	case *v1alpha1.NotificationOutbox, *coordinationv1.Lease:
+		return false
+	}
+	return true
 }
 
 // nameUndecodable makes the error of a page name its undecodable objects. controller-runtime does not reveal the namespace of lw, so

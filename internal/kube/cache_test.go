@@ -10,9 +10,11 @@ import (
 	"strings"
 	"testing"
 
+	coordinationv1 "k8s.io/api/coordination/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/rest"
+	"k8s.io/client-go/tools/cache"
 	crcache "sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -37,6 +39,10 @@ func newTestCache(t *testing.T) crcache.Cache {
 	if err := v1alpha1.AddToScheme(scheme); err != nil {
 		t.Fatal(err)
 	}
+	if err := coordinationv1.AddToScheme(scheme); err != nil {
+		t.Fatal(err)
+	}
+	mapper.Add(coordinationv1.SchemeGroupVersion.WithKind("Lease"), meta.RESTScopeNamespace)
 	mapper.Add(v1alpha1.GroupVersion.WithKind(v1alpha1.KindWorkItem), meta.RESTScopeNamespace)
 	mapper.Add(v1alpha1.GroupVersion.WithKind(v1alpha1.KindNotificationOutbox), meta.RESTScopeNamespace)
 	c, err := NewCache(&rest.Config{}, crcache.Options{
@@ -77,5 +83,40 @@ func TestFindOutboxSharesTheCachedOutbox(t *testing.T) {
 	}
 	if got := FindOutbox(t.Context(), c, client.ObjectKey{Namespace: "other", Name: "a"}); got != nil {
 		t.Errorf("got %v from another namespace, want nil", got)
+	}
+}
+
+func TestOutboxesAndLeasesHaveNoNamespaceIndex(t *testing.T) {
+	t.Parallel()
+	c := newTestCache(t)
+	for example, want := range map[client.Object]bool{
+		&v1alpha1.WorkItem{}: true, &v1alpha1.NotificationOutbox{}: false, &coordinationv1.Lease{}: false,
+	} {
+		informer, err := c.GetInformer(t.Context(), example)
+		if err != nil {
+			t.Fatal(err)
+		}
+		indexers := informer.(cache.SharedIndexInformer).GetIndexer().GetIndexers()
+		if _, got := indexers[cache.NamespaceIndex]; got != want {
+			t.Errorf("%T has a namespace index: %t, want %t", example, got, want)
+		}
+	}
+}
+
+func TestOutboxesOfANamespaceCanBeListedByAField(t *testing.T) {
+	t.Parallel()
+	c := newTestCache(t)
+	byName := func(obj client.Object) []string { return []string{obj.GetName()} }
+	if err := c.IndexField(t.Context(), &v1alpha1.NotificationOutbox{}, "name", byName); err != nil {
+		t.Fatal(err)
+	}
+	go func() { _ = c.Start(t.Context()) }()
+	c.WaitForCacheSync(t.Context())
+	for namespace, want := range map[string]int{"ops": 1, "other": 0} {
+		var list v1alpha1.NotificationOutboxList
+		err := c.List(t.Context(), &list, client.InNamespace(namespace), client.MatchingFields{"name": "a"})
+		if err != nil || len(list.Items) != want {
+			t.Errorf("got %d outboxes in %s with error %v, want %d", len(list.Items), namespace, err, want)
+		}
 	}
 }

@@ -34,6 +34,9 @@ var cachedAnnotations = []string{
 // claimLabels is shared by the cached Leases that have exactly these labels.
 var claimLabels = map[string]string{v1alpha1.LabelClaim: v1alpha1.LabelClaimValue, v1alpha1.LabelNoBackup: v1alpha1.LabelNoBackupValue}
 
+// sharedTrue is the Controller field of the cached outboxes' owner references.
+var sharedTrue = new(true)
+
 // transformForCache reduces an object to what decisions need. It is idempotent.
 func transformForCache(in any) (any, error) {
 	obj, ok := in.(client.Object)
@@ -117,6 +120,7 @@ func compactOutbox(ob *v1alpha1.NotificationOutbox) {
 	if owner := metav1.GetControllerOfNoCopy(ob); owner != nil {
 		owner.Name = intern(owner.Name)
 		owner.UID = intern(owner.UID)
+		owner.Controller = sharedTrue
 	}
 }
 
@@ -127,6 +131,9 @@ func compactLease(lease *coordinationv1.Lease) {
 	}
 	if holder := lease.Spec.HolderIdentity; holder != nil {
 		*holder = intern(*holder)
+	}
+	if lease.Spec.RenewTime.Equal(lease.Spec.AcquireTime) {
+		lease.Spec.RenewTime = lease.Spec.AcquireTime
 	}
 }
 

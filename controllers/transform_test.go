@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/google/go-cmp/cmp"
 	"github.com/google/go-cmp/cmp/cmpopts"
@@ -21,6 +22,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
+	"github.com/workitem-operator/workitem-operator/internal/rules/claim"
 )
 
 func transform(t *testing.T, obj client.Object) client.Object {
@@ -47,6 +49,36 @@ func TestTransformChangesNoValueOfAnUntrimmedObject(t *testing.T) {
 				t.Fatalf("seed %d (-stored +cached):\n%s", seed, diff)
 			}
 		}
+	}
+}
+
+func TestTransformSharesTheTimesOfALeaseUntilItIsRenewed(t *testing.T) {
+	t.Parallel()
+	acquired := time.Date(2027, 1, 1, 0, 0, 0, 0, time.UTC)
+	lease := claim.New(&v1alpha1.NotificationOutbox{}, "replica", time.Minute, acquired)
+	cached := transform(t, lease).(*coordinationv1.Lease)
+	if cached.Spec.RenewTime != cached.Spec.AcquireTime {
+		t.Error("a new Lease has two copies of its time, want one")
+	}
+	renewed := claim.Renewed(cached, time.Minute, acquired.Add(time.Second))
+	if diff := cmp.Diff(renewed, transform(t, renewed)); diff != "" {
+		t.Errorf("the transform changes a renewed Lease (-stored +cached):\n%s", diff)
+	}
+	if diff := cmp.Diff(lease, cached); diff != "" {
+		t.Errorf("the renewal changes the cached Lease (-stored +cached):\n%s", diff)
+	}
+}
+
+func TestTransformSharesTheControllerFieldOfOutboxes(t *testing.T) {
+	t.Parallel()
+	ob := &v1alpha1.NotificationOutbox{OwnerReferences: []metav1.OwnerReference{{Controller: new(false)}, {Controller: new(true)}}}
+	first := transform(t, ob).GetOwnerReferences()
+	second := transform(t, ob).GetOwnerReferences()
+	if diff := cmp.Diff(ob.OwnerReferences, first); diff != "" {
+		t.Errorf("the transform changes the owners (-stored +cached):\n%s", diff)
+	}
+	if first[1].Controller != second[1].Controller {
+		t.Error("two outboxes have two copies of the field, want one")
 	}
 }
 

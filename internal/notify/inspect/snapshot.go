@@ -110,7 +110,7 @@ func (l *SnapshotLoader) loadClaims(ctx context.Context) error {
 		return l.loadAllClaims(ctx)
 	}
 	found := make([][]coordinationv1.Lease, len(d.Outboxes))
-	group, ctx := errgroup.WithContext(ctx)
+	var group errgroup.Group // If a failure cancelled the other requests, client-go would log errors.
 	group.SetLimit(maxConcurrentReads)
 	for i := range d.Outboxes {
 		group.Go(func() (err error) {

@@ -12,6 +12,7 @@ import (
 
 	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
@@ -69,14 +70,37 @@ func TestSentItemNeedsNoClaimsOrEventsOfOtherItems(t *testing.T) {
 	}
 }
 
-func TestClaimsOfManyOutboxesTakeOneList(t *testing.T) {
-	t.Parallel()
+func newStageWithCopies(count int) *stage.Stage {
 	s := newSentStage()
-	for i := range 100 {
+	for i := range count {
 		ob := s.Outboxes[0].DeepCopy()
 		ob.Name += "-" + strconv.Itoa(i)
 		s.Outboxes = append(s.Outboxes, *ob)
 	}
+	return s
+}
+
+// client-go logs an error for a request that is cancelled during its response.
+func TestDeniedListOfClaimsCancelsNoOtherRequest(t *testing.T) {
+	t.Parallel()
+	deny := func(ctx context.Context, c client.WithWatch, list client.ObjectList, opts ...client.ListOption) error {
+		if ctx.Err() != nil {
+			t.Errorf("a list has the error %v, want none to be cancelled", ctx.Err())
+		}
+		if _, isClaims := list.(*coordinationv1.LeaseList); isClaims {
+			return apierrors.NewForbidden(coordinationv1.Resource("leases"), "", nil)
+		}
+		return c.List(ctx, list, opts...)
+	}
+	out, errOut, code := clitest.NewShellFromStage(t, newStageWithCopies(30), interceptor.Funcs{List: deny}).Run("explain renew")
+	if code != cmdutil.ExitOK || errOut != "" {
+		t.Errorf("want success, got exit code %d, %s\n%s", code, errOut, out)
+	}
+}
+
+func TestClaimsOfManyOutboxesTakeOneList(t *testing.T) {
+	t.Parallel()
+	s := newStageWithCopies(100)
 	var counts listCounts
 	out, errOut, code := clitest.NewShellFromStage(t, s, interceptor.Funcs{List: counts.list}).Run("explain renew")
 	if code != cmdutil.ExitOK || errOut != "" {

@@ -94,6 +94,14 @@ func (s *story) apply(t *testing.T, step string) {
 				ob.Status.Attempts++
 			}
 		}
+	case "hold":
+		held := outbox.Decision{Phase: v1alpha1.OutboxHeld, Reason: v1alpha1.ReasonAmbiguousOutcome}
+		for _, ob := range s.outboxes {
+			if !apiutil.IsFinished(&ob.Status) {
+				ob.Status.Attempts++
+				ob.Status = outbox.RecordFinish(ob, nil, nil, held, s.now)
+			}
+		}
 	case "announce-creation":
 		s.unconfirmedTickets = map[string]bool{intent.TicketKey(s.item.UID, s.item.Status.Deadline, pager): true}
 	case "collect":

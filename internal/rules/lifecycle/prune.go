@@ -19,6 +19,9 @@ const maxFailedResolves = 256
 // maxUnclosedTickets limits for how many deadlines and providers the status keeps the tickets that stay open. The newest are kept.
 const maxUnclosedTickets = 64
 
+// maxHeldCreations limits how many held creations of ended occurrences the status keeps for one deadline and provider.
+const maxHeldCreations = 4
+
 // maxFormerDueTimes limits the number of former due times whose reminders the status keeps.
 const maxFormerDueTimes = 16
 
@@ -28,12 +31,12 @@ func prune(f Facts, d Decision, intents []v1alpha1.Intent) []v1alpha1.Intent {
 	isNeeded := findIncidentRecords(f, d, intents)
 	unclosed := 0
 	for _, t := range slices.Backward(listTickets(f, intents)) {
-		open := t.listUnclosed(f, intents)
+		open := t.listUnclosedRecords(f, intents)
 		hasUnclosed := unclosed < maxUnclosedTickets && len(open) > 0
 		if hasUnclosed {
 			unclosed++
-			for _, ticket := range open {
-				isNeeded[ticket.record] = true
+			for _, record := range open {
+				isNeeded[record] = true
 			}
 		}
 		// For example, the item is renewed twice while its provider is missing. The first ticket must still be closed.
@@ -51,6 +54,17 @@ func prune(f Facts, d Decision, intents []v1alpha1.Intent) []v1alpha1.Intent {
 		}
 	}
 	return kept
+}
+
+// listUnclosedRecords returns the intents that show that a ticket may be open, and that no notification is going to close it.
+func (t ticket) listUnclosedRecords(f Facts, intents []v1alpha1.Intent) []*v1alpha1.Intent {
+	// Without its outbox, no user could end the report of a held creation.
+	records := slices.DeleteFunc(t.listHeldCreations(f), func(in *v1alpha1.Intent) bool { return f.Outboxes[in.OutboxName] == nil })
+	records = records[:min(len(records), maxHeldCreations)]
+	for _, open := range t.listUnclosed(f, intents) {
+		records = append(records, open.record)
+	}
+	return records
 }
 
 // findRecords returns the intents that the status must keep for a ticket, even if their occurrences have ended. isNeeded

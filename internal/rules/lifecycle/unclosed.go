@@ -26,8 +26,15 @@ func listUnclosedTickets(item *v1alpha1.WorkItem, f Facts) []Problem {
 		if closing := t.findFailedClosing(f); closing != nil && isReplayableFollowUp(f, closing) && findCapabilities(f, closing).HasTickets {
 			messages = append(messages, t.describeFailedClosing(item, closing))
 		}
-		if hasEnded := t[0].Deadline != st.Deadline || isFinished(st.Phase); hasEnded {
-			messages = append(messages, t.describeHeldCreations(f)...)
+		hasEnded := t[0].Deadline != st.Deadline || isFinished(st.Phase)
+		for _, held := range t.listHeldCreations(f) {
+			if hasEnded {
+				messages = append(messages, describeUnknownTicket(item, held))
+			} else if slices.Contains(FindReplayable(item), held) {
+				problems = append(problems, describeHeldCreation(item, held))
+			}
+		}
+		if hasEnded {
 			for _, open := range t.listUnclosed(f, st.Notifications) {
 				id, _, _ := outcome.ParseTicketReceipt(open.record.Receipt)
 				abandon := outbox.AbandonCommand(item.Namespace, open.closing.Identity.Name())
@@ -50,16 +57,27 @@ func (t ticket) describeFailedClosing(item *v1alpha1.WorkItem, closing *v1alpha1
 	return conditions.TicketNotClosed.With(closing.ProviderName, closing.Reason, describe, replay)
 }
 
-// describeHeldCreations returns a message for each notification that is held because it may have opened a ticket.
-func (t ticket) describeHeldCreations(f Facts) []string {
-	var messages []string
+// listHeldCreations returns the notifications that are held because they may have opened a ticket.
+func (t ticket) listHeldCreations(f Facts) []*v1alpha1.Intent {
+	var held []*v1alpha1.Intent
 	for _, in := range t {
 		isHeldCreation := in.Phase == v1alpha1.NotificationHeld && !intent.IsFollowUp(in.Transition) && in.Receipt == ""
 		if isHeldCreation && findCapabilities(f, in).HasTickets && wantsClosing(f, in) {
-			messages = append(messages, describeUnknownTicket(f.Item, in))
+			held = append(held, in)
 		}
 	}
-	return messages
+	return held
+}
+
+// describeHeldCreation replaces the general advice for a held notification, which would leave its ticket open.
+func describeHeldCreation(item *v1alpha1.WorkItem, in *v1alpha1.Intent) Problem {
+	action := v1alpha1.DecisionAbandon
+	if intent.IsStillTrue(item, in) {
+		action = v1alpha1.DecisionReplay
+	}
+	const id = ""
+	message := conditions.TicketIDUnknown.With(in.ProviderName, id, decisionCommand(item, in, action))
+	return Problem{Reason: v1alpha1.ReasonHeld, Provider: in.ProviderName, Message: message}
 }
 
 func describeUnknownTicket(item *v1alpha1.WorkItem, in *v1alpha1.Intent) string {

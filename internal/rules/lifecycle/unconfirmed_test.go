@@ -4,8 +4,12 @@
 package lifecycle_test
 
 import (
+	"strings"
 	"testing"
 
+	"k8s.io/apimachinery/pkg/api/meta"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
@@ -37,6 +41,8 @@ func TestTicketOfALostResponseIsReportedUntilItIsAbandoned(t *testing.T) {
 		{trackerWithComments, lostCreation + "receiver-up complete abandon-tickets reopen day:10 complete", false},
 		{leavesOpen, lostCreation + "receiver-up complete", false},
 		{trackerWithComments, "day:3 new-url receiver-down day:10 announce-creation lose-response complete receiver-up", true},
+		{trackerWithComments, "receiver-down day:10 hold receiver-up snooze:12 day:12 complete", true},
+		{trackerWithoutComments, "receiver-down day:10 hold receiver-up snooze:12 day:12 snooze:14 day:14 renew:20 day:23 renew:30", true},
 		// A repeated update opens no ticket.
 		{trackerWithComments, "day:3 announce-creation receiver-down day:10 lose-response receiver-up complete", false},
 		{trackerWithComments, "day:3 receiver-down day:10 lose-response receiver-up collect complete", false},
@@ -64,4 +70,14 @@ func TestRecordOfALostResponseCausesNoNotification(t *testing.T) {
 	checkTickets(t, trackerWithoutComments, map[string]string{
 		steps: "Reminder#1 Overdue#1 Completed#1 Reminder#2 Completed#2 Reminder#3 Completed#3",
 	})
+}
+
+func TestAdviceForAHeldCreationIsToCloseItsTicket(t *testing.T) {
+	t.Parallel()
+	for steps, decision := range map[string]string{"receiver-down day:10 hold": "=Replay", "receiver-down day:10 hold snooze:12": "=Abandon"} {
+		degraded := meta.FindStatusCondition(runStory(t, trackerWithComments, steps).item.Status.Conditions, v1alpha1.ConditionDegraded)
+		if degraded == nil || !strings.Contains(degraded.Message, "close any such ticket") || !strings.Contains(degraded.Message, decision) {
+			t.Errorf("%s: got the condition %+v, want advice to close the ticket, with %s", steps, degraded, decision)
+		}
+	}
 }

@@ -195,6 +195,9 @@ func recordDormancy(f Facts) v1alpha1.NotificationOutboxStatus {
 		meta.RemoveStatusCondition(&st.Conditions, v1alpha1.ConditionTicketUnconfirmed)
 	}
 	message := "dormant: resolves " + describeResolved(f) + " if the WorkItem is deleted; no action is needed"
+	if intent.IsUnconfirmedTicketKey(f.ResolvedIncident) {
+		message = "dormant: stands for a ticket whose ID is not known, which is reported when the deadline ends or the WorkItem is deleted"
+	}
 	if delivered := apiutil.DeliveredCondition(old); delivered.Reason == v1alpha1.ReasonAwaitingDeletion {
 		// Keep the stored message. Otherwise two operator versions with different wordings would overwrite each other.
 		message = delivered.Message

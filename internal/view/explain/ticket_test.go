@@ -23,7 +23,7 @@ func TestHeldTicketOfACompletedItemNeedsADecision(t *testing.T) {
 	p := makeWebhookProvider().OnAmbiguous(v1alpha1.AmbiguousHold).Obj()
 	p.Spec.Type, p.Spec.Webhook, p.Spec.Ticket = v1alpha1.ProviderTicket, nil, &v1alpha1.TicketProvider{}
 	s := newOverdueStage(p).RunAttempt(replicaA, "hook", outcome.NoResponse(outcome.ReasonTimeout, "late"), 0)
-	command := outbox.MarkSentCommand(s.LastOutboxFor("hook"))
+	command := outbox.AbandonCommand("ops", s.LastOutboxFor("hook").Name)
 	s.UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted }).Reconcile()
 	if got := getFinding(t, explain.Build(&s.Snapshot), firstNotification); !strings.Contains(got.Do, "close it") || got.Command != command {
 		t.Errorf("got %+v, want the advice to close the ticket and run %s", got, command)

@@ -19,7 +19,7 @@ func TestEmptyCellIsNotParsedForARemark(t *testing.T) {
 
 // AllocsPerRun does not work in a parallel test.
 func TestLookalikesNeedNoRecordsOfOwnItems(t *testing.T) {
-	im := &Import{Options: Options{Name: "expiries", Existing: make([]v1alpha1.WorkItem, 100)}}
+	im := &Import{Name: "expiries", Existing: make([]v1alpha1.WorkItem, 100)}
 	for i := range im.Existing {
 		im.Existing[i].Labels = map[string]string{v1alpha1.LabelImport: im.Name}
 	}

@@ -72,7 +72,7 @@ func TestOwnersFollowTheItemsWithoutAScan(t *testing.T) {
 
 		ctx, stop := context.WithCancel(t.Context())
 		defer stop()
-		b := &server{Options: Options{Client: c, Clock: clock.RealClock{}}}
+		b := &server{Client: c, Clock: clock.RealClock{}}
 		must(b.startMirrors(ctx, &client.ListOptions{}))
 		synctest.Wait()
 		informer := &countingInformer{SharedIndexInformer: b.items.informer}

@@ -13,7 +13,6 @@ import (
 	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
@@ -54,7 +53,7 @@ func TestSentItemNeedsNoClaimsOrEventsOfOtherItems(t *testing.T) {
 		var counts listCounts
 		shell := clitest.NewShellFromStage(t, s, interceptor.Funcs{List: counts.list})
 		otherEvent := &corev1.Event{
-			ObjectMeta:     metav1.ObjectMeta{Namespace: "ops", Name: "rent.1"},
+			Namespace: "ops", Name: "rent.1",
 			InvolvedObject: corev1.ObjectReference{Kind: v1alpha1.KindWorkItem, Name: "rent", UID: "rent"},
 		}
 		if err := shell.Client.Create(t.Context(), otherEvent); err != nil {

@@ -162,10 +162,12 @@ func (e explainer) adviseOnDeadLetter(ob *v1alpha1.NotificationOutbox) (do, comm
 	case reason == outcome.ReasonPartiallyDelivered:
 		return "Fix or remove the failing addresses in spec.email.to of " + name +
 			", then replay. Recipients who already received the message are skipped.", outbox.ReplayCommand(ob)
-	case outcome.IsTicketLost(reason):
+	case reason == outcome.ReasonTicketMismatch:
+		return adviseOnOtherTicket(ob)
+	case reason == outcome.ReasonTicketNotFound:
 		return e.adviseOnLostTicket(ob)
 	case outbox.HasTicket(ob) && reason == outcome.ReasonInvalidMessage:
-		return unsendableTicketAdvice, outbox.ReplayCommand(ob)
+		return e.adviseOnUnsendableTicket(ob)
 	case outbox.HasTicket(ob) && reason == outcome.ReasonRefused && ob.Status.Receipt != "":
 		return "The ticket was updated, but the comment was rejected. Unlock the ticket or correct spec.ticket.comment.path, " +
 				"then replay. If spec.ticket.comment.body was wrong, a replay cannot succeed: correct it, and add this comment by hand.",

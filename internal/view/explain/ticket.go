@@ -4,8 +4,11 @@
 package explain
 
 import (
+	"slices"
+
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
@@ -35,9 +38,23 @@ func (e explainer) adviseOnLostTicket(ob *v1alpha1.NotificationOutbox) (do, comm
 		outbox.MarkSentCommand(ob)
 }
 
-// unsendableTicketAdvice is for a follow-up that has no ticket at the provider's URL, or whose expression failed.
-const unsendableTicketAdvice = "If the repository was renamed, add its old URL to spec.ticket.previousURLs and replay the notification. " +
-	"Otherwise update or close the ticket by hand, and mark the notification as sent."
+// adviseOnOtherTicket returns advice and a command for a follow-up that has found an unrelated ticket.
+func adviseOnOtherTicket(ob *v1alpha1.NotificationOutbox) (do, command string) {
+	return "If the repository was renamed, set spec.ticket.url and previousURLs, and replay the notification. " +
+		"Otherwise update or close the original ticket by hand, and abandon the notification.", outbox.AbandonCommand(ob.Namespace, ob.Name)
+}
+
+// adviseOnUnsendableTicket returns advice and a command for a follow-up that has no ticket at the provider's URL, or whose
+// expression failed.
+func (e explainer) adviseOnUnsendableTicket(ob *v1alpha1.NotificationOutbox) (do, command string) {
+	own := e.Item.Status.Notification(ob.Name)
+	knowsTicket := func(in v1alpha1.Intent) bool { return in.Deadline == own.Deadline && intent.HasTicketReceipt(&in) }
+	if own != nil && !slices.ContainsFunc(e.Item.Status.Notifications, knowsTicket) {
+		return adviseClosingTicket(ob) + "Then abandon the notification.", outbox.AbandonCommand(ob.Namespace, ob.Name)
+	}
+	return "If the repository was renamed, add its old URL to spec.ticket.previousURLs and replay the notification. " +
+		"Otherwise update or close the ticket by hand, and mark the notification as sent.", outbox.ReplayCommand(ob)
+}
 
 // adviseOnPausedTracker returns advice for a repository that was renamed, is read-only or was not found, and "" for any other pause.
 func adviseOnPausedTracker(p *v1alpha1.NotificationProvider, pause *v1alpha1.ProviderPause) string {

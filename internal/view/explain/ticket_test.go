@@ -4,6 +4,7 @@
 package explain_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -75,5 +76,31 @@ func TestOverdueItemWithADeletedTicketIsAdvisedToGetANewOne(t *testing.T) {
 	s := newOverdueStage(p).RunAttempt(replicaA, "hook", notFound, 0)
 	if got := getFinding(t, explain.Build(&s.Snapshot), firstNotification); !strings.Contains(got.Command, "snooze") {
 		t.Errorf("got %+v, want the command to snooze the item", got)
+	}
+}
+
+func TestFailedClosingGetsAdviceThatCanSucceed(t *testing.T) {
+	t.Parallel()
+	created := outcome.Result{Class: outcome.Accepted, Receipt: "17@ab"}
+	mismatch := outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowDeadLetter, Reason: outcome.ReasonTicketMismatch}
+	for name, tc := range map[string]struct {
+		creation, closing outcome.Result
+		advice, command   string
+	}{
+		"an unrelated ticket": {created, mismatch, "previousURLs", "--mark abandoned"},
+		"another URL":         {created, outcome.Unsendable("no ticket"), "previousURLs", "outbox replay"},
+		"an unknown ticket":   {outcome.Result{Class: outcome.Accepted}, outcome.Unsendable("no ticket"), "close it", "--mark abandoned"},
+	} {
+		p := makeWebhookProvider().Obj()
+		p.Spec.Type, p.Spec.Webhook, p.Spec.Ticket = v1alpha1.ProviderTicket, nil, &v1alpha1.TicketProvider{}
+		p.Spec.OnEnd = v1alpha1.EndNotify
+		s := newOverdueStage(p).RunAttempt(replicaA, "hook", tc.creation, 0).Reconcile()
+		s.UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted }).Reconcile()
+		s.RunAttempt(replicaA, "hook", tc.closing, 0)
+		findings := explain.Build(&s.Snapshot).Findings
+		i := slices.IndexFunc(findings, func(f explain.Finding) bool { return f.State == explain.State(v1alpha1.OutboxDeadLettered) })
+		if i < 0 || !strings.Contains(findings[i].Do, tc.advice) || !strings.Contains(findings[i].Command, tc.command) {
+			t.Errorf("%s: got %+v, want a dead letter with %q and %q", name, findings, tc.advice, tc.command)
+		}
 	}
 }

@@ -655,19 +655,21 @@ type Intent struct {
 
 	// problem is Stalled while the item's Degraded condition reports this notification as NotDelivered.
 	// It is OutboxDeleted if the notification has failed and its NotificationOutbox no longer exists, so
-	// that it cannot be replayed.
+	// that it cannot be replayed. It is TicketUnknown if the notification is held, and may have created a
+	// ticket that is to be closed.
 	// +optional
 	Problem IntentProblem `json:"problem,omitempty"`
 }
 
 // IntentProblem is what the operator has observed about a notification, and its phase does not show.
-// +kubebuilder:validation:Enum=Stalled;OutboxDeleted
+// +kubebuilder:validation:Enum=Stalled;OutboxDeleted;TicketUnknown
 type IntentProblem string
 
 // The values of Intent.Problem.
 const (
 	IntentStalled       IntentProblem = "Stalled"
 	IntentOutboxDeleted IntentProblem = "OutboxDeleted"
+	IntentTicketUnknown IntentProblem = "TicketUnknown"
 )
 
 // MissingProvider is a provider that an item needs, and that does not exist or is not shared with its namespace.

@@ -76,7 +76,12 @@ func markDeletedOutbox(in *v1alpha1.Intent, isOutboxAbsent bool) {
 	markProblem(in, v1alpha1.IntentOutboxDeleted, intent.HasFailed(in) && isDeleted)
 }
 
-// markProblem sets or clears one problem of an intent. Only a pending one stalls, so it cannot have both.
+// markUnknownTicket records that the remedy of a held notification starts with closing its ticket.
+func markUnknownTicket(f Facts, in *v1alpha1.Intent) {
+	markProblem(in, v1alpha1.IntentTicketUnknown, in.Problem != v1alpha1.IntentOutboxDeleted && isHeldCreation(f, in))
+}
+
+// markProblem sets or clears one problem of an intent, which can have only one.
 func markProblem(in *v1alpha1.Intent, problem v1alpha1.IntentProblem, isPresent bool) {
 	if isPresent {
 		in.Problem = problem
@@ -111,22 +116,29 @@ func isFailureOutdated(item *v1alpha1.WorkItem, failed *v1alpha1.Intent, later [
 func describeFailure(item *v1alpha1.WorkItem, in *v1alpha1.Intent) Problem {
 	transition := string(in.Transition)
 	describe := outboxCommand("describe", item, in)
-	replay := decisionCommand(item, in, v1alpha1.DecisionReplay)
+	isOutdated := !intent.IsFollowUp(in.Transition) && !intent.IsStillTrue(item, in)
+	remedy := decisionCommand(item, in, v1alpha1.DecisionReplay)
+	if isOutdated {
+		remedy = decisionCommand(item, in, v1alpha1.DecisionAbandon)
+	}
 	problem := Problem{Provider: in.ProviderName}
 	switch {
+	case in.Problem == v1alpha1.IntentTicketUnknown:
+		problem.Reason = v1alpha1.ReasonHeld
+		problem.Message = describeUnknownTicket(in, remedy)
+		return problem // A later delivery does not close that ticket.
 	case in.Phase == v1alpha1.NotificationHeld:
 		problem.Reason = v1alpha1.ReasonHeld
-		problem.Message = conditions.NotificationHeld.With(in.ProviderName, transition, in.Reason, describe, replay)
+		problem.Message = conditions.NotificationHeld.With(in.ProviderName, transition, in.Reason, describe, remedy)
 	case outcome.IsTicketLost(in.Reason):
 		problem.Reason = outcome.ReasonTicketNotFound
-		problem.Message = conditions.TicketNotFound.With(in.ProviderName, transition, replay)
+		problem.Message = conditions.TicketNotFound.With(in.ProviderName, transition, remedy)
 	default:
 		problem.Reason = v1alpha1.ReasonDeadLettered
-		problem.Message = conditions.NotificationFailed.With(in.ProviderName, transition, in.Reason, describe, replay)
+		problem.Message = conditions.NotificationFailed.With(in.ProviderName, transition, in.Reason, describe, remedy)
 	}
-	if !intent.IsFollowUp(in.Transition) && !intent.IsStillTrue(item, in) {
-		abandon := decisionCommand(item, in, v1alpha1.DecisionAbandon)
-		problem.Message = conditions.FailedAndOutdated.With(in.ProviderName, transition, in.Reason, describe, abandon)
+	if isOutdated {
+		problem.Message = conditions.FailedAndOutdated.With(in.ProviderName, transition, in.Reason, describe, remedy)
 	}
 	problem.Message += conditions.EndsWithDelivery
 	return problem

@@ -19,9 +19,6 @@ const maxFailedResolves = 256
 // maxUnclosedTickets limits for how many deadlines and providers the status keeps the tickets that stay open. The newest are kept.
 const maxUnclosedTickets = 64
 
-// maxHeldCreations limits how many held creations of ended occurrences the status keeps for one deadline and provider.
-const maxHeldCreations = 4
-
 // maxFormerDueTimes limits the number of former due times whose reminders the status keeps.
 const maxFormerDueTimes = 16
 
@@ -58,9 +55,13 @@ func prune(f Facts, d Decision, intents []v1alpha1.Intent) []v1alpha1.Intent {
 
 // listUnclosedRecords returns the intents that show that a ticket may be open, and that no notification is going to close it.
 func (t ticket) listUnclosedRecords(f Facts, intents []v1alpha1.Intent) []*v1alpha1.Intent {
-	// Without its outbox, no user could end the report of a held creation.
-	records := slices.DeleteFunc(t.listHeldCreations(f), func(in *v1alpha1.Intent) bool { return f.Outboxes[in.OutboxName] == nil })
-	records = records[:min(len(records), maxHeldCreations)]
+	var records []*v1alpha1.Intent
+	// One held creation suffices, because its report asks for a search that finds every such ticket. Without its outbox, no user
+	// could end that report.
+	isReportable := func(in *v1alpha1.Intent) bool { return isHeldCreation(f, in) && f.Outboxes[in.OutboxName] != nil }
+	if i := slices.IndexFunc(t, isReportable); i >= 0 {
+		records = append(records, t[i])
+	}
 	for _, open := range t.listUnclosed(f, intents) {
 		records = append(records, open.record)
 	}

@@ -272,6 +272,7 @@ func buildIntents(f Facts, d Decision, syncOutboxes bool) []v1alpha1.Intent {
 			syncWithOutbox(f, d, in, ob)
 		}
 		markDeletedOutbox(in, f.AbsentOutboxes[in.OutboxName] && !intent.IsResolve(in)) // A failed resolve gets a new outbox.
+		markUnknownTicket(f, in)
 		if !intent.IsPending(in.Phase) && intent.IsReplaced(intents, in) {
 			// A later notification replaces this finished reminder or repeat, so it must not be revived. applySuppression
 			// could revive it by mistake, because that function does not see a replacement that this write adds.

@@ -26,15 +26,10 @@ func listUnclosedTickets(item *v1alpha1.WorkItem, f Facts) []Problem {
 		if closing := t.findFailedClosing(f); closing != nil && isReplayableFollowUp(f, closing) && findCapabilities(f, closing).HasTickets {
 			messages = append(messages, t.describeFailedClosing(item, closing))
 		}
-		hasEnded := t[0].Deadline != st.Deadline || isFinished(st.Phase)
-		for _, held := range t.listHeldCreations(f) {
-			if hasEnded {
-				messages = append(messages, describeUnknownTicket(item, held))
-			} else if slices.Contains(FindReplayable(item), held) {
-				problems = append(problems, describeHeldCreation(item, held))
+		if hasEnded := t[0].Deadline != st.Deadline || isFinished(st.Phase); hasEnded {
+			if i := slices.IndexFunc(t, func(in *v1alpha1.Intent) bool { return isHeldCreation(f, in) }); i >= 0 {
+				messages = append(messages, describeUnknownTicket(t[i], outbox.AbandonCommand(item.Namespace, t[i].OutboxName)))
 			}
-		}
-		if hasEnded {
 			for _, open := range t.listUnclosed(f, st.Notifications) {
 				id, _, _ := outcome.ParseTicketReceipt(open.record.Receipt)
 				abandon := outbox.AbandonCommand(item.Namespace, open.closing.Identity.Name())
@@ -50,39 +45,24 @@ func listUnclosedTickets(item *v1alpha1.WorkItem, f Facts) []Problem {
 
 func (t ticket) describeFailedClosing(item *v1alpha1.WorkItem, closing *v1alpha1.Intent) string {
 	if t.findReceipt() == nil {
-		return describeUnknownTicket(item, closing) // A replay would fail again.
+		return describeUnknownTicket(closing, outbox.AbandonCommand(item.Namespace, closing.OutboxName)) // A replay would fail again.
 	}
 	describe := outboxCommand("describe", item, closing)
 	replay := decisionCommand(item, closing, v1alpha1.DecisionReplay)
 	return conditions.TicketNotClosed.With(closing.ProviderName, closing.Reason, describe, replay)
 }
 
-// listHeldCreations returns the notifications that are held because they may have opened a ticket.
-func (t ticket) listHeldCreations(f Facts) []*v1alpha1.Intent {
-	var held []*v1alpha1.Intent
-	for _, in := range t {
-		isHeldCreation := in.Phase == v1alpha1.NotificationHeld && !intent.IsFollowUp(in.Transition) && in.Receipt == ""
-		if isHeldCreation && findCapabilities(f, in).HasTickets && wantsClosing(f, in) {
-			held = append(held, in)
-		}
+// isHeldCreation reports whether a notification is held because it may have opened a ticket that is to be closed.
+func isHeldCreation(f Facts, in *v1alpha1.Intent) bool {
+	if in.Phase != v1alpha1.NotificationHeld || intent.IsFollowUp(in.Transition) || in.Receipt != "" {
+		return false
 	}
-	return held
+	return findCapabilities(f, in).HasTickets && wantsClosing(f, in)
 }
 
-// describeHeldCreation replaces the general advice for a held notification, which would leave its ticket open.
-func describeHeldCreation(item *v1alpha1.WorkItem, in *v1alpha1.Intent) Problem {
-	action := v1alpha1.DecisionAbandon
-	if intent.IsStillTrue(item, in) {
-		action = v1alpha1.DecisionReplay
-	}
+func describeUnknownTicket(in *v1alpha1.Intent, command string) string {
 	const id = ""
-	message := conditions.TicketIDUnknown.With(in.ProviderName, id, decisionCommand(item, in, action))
-	return Problem{Reason: v1alpha1.ReasonHeld, Provider: in.ProviderName, Message: message}
-}
-
-func describeUnknownTicket(item *v1alpha1.WorkItem, in *v1alpha1.Intent) string {
-	const id = ""
-	return conditions.TicketIDUnknown.With(in.ProviderName, id, outbox.AbandonCommand(item.Namespace, in.OutboxName))
+	return conditions.TicketIDUnknown.With(in.ProviderName, id, command)
 }
 
 // unclosedTicket is a ticket that may be open, and that no notification is going to close.

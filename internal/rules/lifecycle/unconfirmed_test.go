@@ -4,6 +4,8 @@
 package lifecycle_test
 
 import (
+	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -75,9 +77,27 @@ func TestRecordOfALostResponseCausesNoNotification(t *testing.T) {
 func TestAdviceForAHeldCreationIsToCloseItsTicket(t *testing.T) {
 	t.Parallel()
 	for steps, decision := range map[string]string{"receiver-down day:10 hold": "=Replay", "receiver-down day:10 hold snooze:12": "=Abandon"} {
-		degraded := meta.FindStatusCondition(runStory(t, trackerWithComments, steps).item.Status.Conditions, v1alpha1.ConditionDegraded)
+		s := runStory(t, trackerWithComments, steps)
+		degraded := meta.FindStatusCondition(s.item.Status.Conditions, v1alpha1.ConditionDegraded)
 		if degraded == nil || !strings.Contains(degraded.Message, "close any such ticket") || !strings.Contains(degraded.Message, decision) {
-			t.Errorf("%s: got the condition %+v, want advice to close the ticket, with %s", steps, degraded, decision)
+			t.Fatalf("%s: got the condition %+v, want advice to close the ticket, with %s", steps, degraded, decision)
 		}
+		if shown := lifecycle.ListProblems(s.item, s.now); len(shown) == 0 || shown[0].Message != degraded.Message {
+			t.Errorf("%s: the views have the problems %+v, want the advice of the condition", steps, shown)
+		}
+	}
+}
+
+func TestManyHeldCreationsKeepOneReportAndASmallStatus(t *testing.T) {
+	t.Parallel()
+	steps := "receiver-down day:10 hold"
+	for day := 11; day < 19; day++ {
+		steps += fmt.Sprintf(" snooze:%d day:%d hold", day, day)
+	}
+	steps += " receiver-up snooze:20 day:20 complete"
+	checkUnresolved(t, trackerWithComments, steps, true)
+	isOther := func(in v1alpha1.Intent) bool { return in.Phase != v1alpha1.NotificationHeld }
+	if held := slices.DeleteFunc(runStory(t, trackerWithComments, steps).item.Status.Notifications, isOther); len(held) != 1 {
+		t.Errorf("got the held notifications %+v, want one, whose advice covers all tickets", held)
 	}
 }

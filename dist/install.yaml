@@ -780,7 +780,7 @@ spec:
                 description: |-
                   ticketIdentity tells the ticket of the receipt apart from another one with the same URL and number.
                   It is a digest of the fields id and created_at, and is omitted if the tracker returned neither.
-                  It ends with ".unread" if the new ticket could not be read.
+                  It ends with ".unread" while no read of the ticket has succeeded.
                 maxLength: 64
                 minLength: 1
                 type: string
@@ -4905,10 +4905,12 @@ spec:
                       description: |-
                         problem is Stalled while the item's Degraded condition reports this notification as NotDelivered.
                         It is OutboxDeleted if the notification has failed and its NotificationOutbox no longer exists, so
-                        that it cannot be replayed.
+                        that it cannot be replayed. It is TicketUnknown if the notification is held, and may have created a
+                        ticket that is to be closed.
                       enum:
                       - Stalled
                       - OutboxDeleted
+                      - TicketUnknown
                       type: string
                     providerName:
                       description: providerName is the NotificationProvider to notify,

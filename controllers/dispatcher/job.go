@@ -34,9 +34,11 @@ type job struct {
 	isOutOfOrder bool
 	// message is sent unless the job shares its request with others.
 	message delivery.Message
-	// closing is the result of outbox.FindClosing. isOnlyCreation is true if no earlier request can have created an unknown ticket.
-	closing        string
-	isOnlyCreation bool
+	// closing is the result of outbox.FindClosing.
+	closing string
+	// isCreation is true once the job has announced a creation in closing, and isOnlyCreation if no earlier request can have created
+	// an unknown ticket.
+	isCreation, isOnlyCreation bool
 	// began is the start of the reconcile that prepared the attempt, and claimed is when the attempt was ready.
 	began, claimed time.Time
 	// attempt is the trace of the attempt.

@@ -49,12 +49,10 @@ func (r *Reconciler) announceTicket(ctx context.Context, j *job) {
 		return
 	}
 	if j.message.Thread == "" {
-		r.updateClosing(ctx, j, func(closing *v1alpha1.NotificationOutbox) v1alpha1.NotificationOutboxStatus {
-			j.isOnlyCreation = !outbox.IsTicketUnconfirmed(closing)
-			return outbox.RecordCreationStart(closing, r.Clock.Now())
-		})
+		r.announceCreation(ctx, j)
 		return
 	}
+	j.message.BeforeReplacement = func(ctx context.Context) { r.announceCreation(ctx, j) }
 	cached := kube.FindOutbox(ctx, r.Client, client.ObjectKey{Namespace: j.outbox.Namespace, Name: j.closing})
 	if cached == nil || cached.Status.Receipt == "" {
 		r.updateClosing(ctx, j, func(closing *v1alpha1.NotificationOutbox) v1alpha1.NotificationOutboxStatus {
@@ -63,11 +61,17 @@ func (r *Reconciler) announceTicket(ctx context.Context, j *job) {
 	}
 }
 
+func (r *Reconciler) announceCreation(ctx context.Context, j *job) {
+	j.isCreation = true
+	r.updateClosing(ctx, j, func(closing *v1alpha1.NotificationOutbox) v1alpha1.NotificationOutboxStatus {
+		j.isOnlyCreation = !outbox.IsTicketUnconfirmed(closing)
+		return outbox.RecordCreationStart(closing, r.Clock.Now())
+	})
+}
+
 // concludeCreation records the result of a job in the deletion resolve of the ticket that it was to create.
 func (r *Reconciler) concludeCreation(ctx context.Context, j *job, res outcome.Result) {
-	// A job that was to update a ticket creates one if it finds a stranger's.
-	mayHaveCreated := res.Class != outcome.Rejected && !res.IsIdempotent && !res.IsComment
-	if j.closing == "" || (j.message.Thread != "" && !mayHaveCreated) {
+	if !j.isCreation {
 		return
 	}
 	r.updateClosing(context.WithoutCancel(ctx), j, func(closing *v1alpha1.NotificationOutbox) v1alpha1.NotificationOutboxStatus {

@@ -1810,10 +1810,12 @@ spec:
                       description: |-
                         problem is Stalled while the item's Degraded condition reports this notification as NotDelivered.
                         It is OutboxDeleted if the notification has failed and its NotificationOutbox no longer exists, so
-                        that it cannot be replayed.
+                        that it cannot be replayed. It is TicketUnknown if the notification is held, and may have created a
+                        ticket that is to be closed.
                       enum:
                       - Stalled
                       - OutboxDeleted
+                      - TicketUnknown
                       type: string
                     providerName:
                       description: providerName is the NotificationProvider to notify,

@@ -63,12 +63,12 @@ func IsTicketTakenOver(item *v1alpha1.WorkItem, provider string, deadline int32)
 
 func hasSameTicketReceipt(a, b *v1alpha1.Intent) bool {
 	if a.Receipt == b.Receipt {
-		return a.TicketIdentity == b.TicketIdentity
+		return outcome.IsSameTicketIdentity(a.TicketIdentity, b.TicketIdentity)
 	}
 	// The receipt changes with the repository's name.
 	idA, _, _ := outcome.ParseTicketReceipt(a.Receipt)
 	idB, _, _ := outcome.ParseTicketReceipt(b.Receipt)
-	return idA == idB && a.TicketIdentity != "" && a.TicketIdentity == b.TicketIdentity
+	return idA == idB && a.TicketIdentity != "" && outcome.IsSameTicketIdentity(a.TicketIdentity, b.TicketIdentity)
 }
 
 // IsTicketChange reports whether an intent is a Cleared that updates, closes or reopens a ticket with comments.

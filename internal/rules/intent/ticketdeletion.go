@@ -198,5 +198,5 @@ func continuesTicket(later, earlier *v1alpha1.Intent) bool {
 	if earlier.TicketIdentity == "" {
 		return later.Receipt == earlier.Receipt // An update adds no identity, so a new URL means a new ticket.
 	}
-	return later.TicketIdentity == earlier.TicketIdentity
+	return outcome.IsSameTicketIdentity(later.TicketIdentity, earlier.TicketIdentity)
 }

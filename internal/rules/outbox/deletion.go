@@ -15,6 +15,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/conditions"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
 // defaultActivationDelay is how long a deletion resolve waits if its provider is missing, so that the provider's timeout is
@@ -100,7 +101,7 @@ func hasReceiptOfTicket(item *v1alpha1.WorkItem, ob *v1alpha1.NotificationOutbox
 			return false
 		}
 		isUnchecked := in.TicketIdentity == "" || ob.Status.TicketIdentity == ""
-		return isUnchecked || in.TicketIdentity == ob.Status.TicketIdentity
+		return isUnchecked || outcome.IsSameTicketIdentity(in.TicketIdentity, ob.Status.TicketIdentity)
 	})
 }
 

@@ -3,7 +3,10 @@
 
 package outcome
 
-import "regexp"
+import (
+	"regexp"
+	"strings"
+)
 
 // ticketReceipt matches no other receipt that intents store, because those have either a slash or no "@".
 var ticketReceipt = regexp.MustCompile(`^([^/@]+)@([0-9a-f]+)$`)
@@ -18,6 +21,15 @@ func ParseTicketReceipt(receipt string) (id, urlHash string, ok bool) {
 		return "", "", false
 	}
 	return parts[1], parts[2], true
+}
+
+// UnreadSuffix ends the identity of a ticket until it has been read once. The token or a gateway may allow only writes, so a
+// rejected read does not stop its updates.
+const UnreadSuffix = ".unread"
+
+// IsSameTicketIdentity reports whether two identities are equal, although the ticket may have been read in between.
+func IsSameTicketIdentity(a, b string) bool {
+	return strings.TrimSuffix(a, UnreadSuffix) == strings.TrimSuffix(b, UnreadSuffix)
 }
 
 // IsTicketLost reports whether a reason means that the provider's URL no longer has the ticket of a receipt.

@@ -4,6 +4,7 @@
 package receivers
 
 import (
+	"errors"
 	"fmt"
 	"net/http"
 	"strings"
@@ -136,8 +137,42 @@ func testLostReplacement(t *testing.T, g *gitea) {
 	r.wantIssues("open", "open")
 }
 
-// completeAfterLostEscalation completes the item before the retry of an escalation, and expects a report of the unknown issue
-// after that of the first one.
+func testCrashDuringReplacement(t *testing.T, g *gitea) {
+	t.Helper()
+	var doomed atomic.Pointer[framework.Manager]
+	r := g.newRepository(t, func(call deliverytest.Call, forward func() deliverytest.Response) deliverytest.Response {
+		response := forward()
+		if m := doomed.Load(); m != nil && isCreation(call) {
+			m.Crash()
+		}
+		return response
+	})
+	m := r.openIssue()
+	r.replaceRepository()
+	doomed.Store(m)
+	r.ChangeItem(itemName, escalate)
+	r.Eventually("the manager crashes", framework.Soon, func() error {
+		if !m.Crashed() {
+			return errors.New("it is running")
+		}
+		return nil
+	})
+	r.ChangeItem(itemName, complete)
+	r.ShortenClaims(m.Identity, time.Second)
+	r.StartManager()
+	r.abandonBothIssues()
+	r.wantIssues("open", "open")
+}
+
+// abandonBothIssues expects the report of an unknown issue after that of the first one, which could not be closed.
+func (r *repository) abandonBothIssues() {
+	r.T.Helper()
+	failed := r.AwaitIntent(itemName, tracker, v1alpha1.TransitionCleared, v1alpha1.NotificationDeadLettered)
+	r.Decide(failed.OutboxName, v1alpha1.DecisionAbandon, "closed the first issue", "ada")
+	r.abandonReportedIssue("response was lost")
+}
+
+// completeAfterLostEscalation completes the item before the retry of an escalation, and expects the reports of both issues.
 func (r *repository) completeAfterLostEscalation() {
 	r.T.Helper()
 	r.ChangeProvider(tracker, wrappers.Retry(24*time.Hour, time.Hour, time.Hour))
@@ -145,9 +180,7 @@ func (r *repository) completeAfterLostEscalation() {
 	r.ChangeItem(itemName, escalate)
 	r.awaitLostResponse(m, v1alpha1.TransitionEscalated)
 	r.ChangeItem(itemName, complete)
-	failed := r.AwaitIntent(itemName, tracker, v1alpha1.TransitionCleared, v1alpha1.NotificationDeadLettered)
-	r.Decide(failed.OutboxName, v1alpha1.DecisionAbandon, "closed the first issue", "ada")
-	r.abandonReportedIssue("response was lost")
+	r.abandonBothIssues()
 }
 
 // awaitLostResponse returns the name of a transition's outbox once its first attempt has ended, and lets its claim expire soon.

@@ -33,24 +33,26 @@ func TestNoIssueStaysOpenUnreported(t *testing.T) {
 	t.Parallel()
 	g := startGitea(t)
 	for name, test := range map[string]func(*testing.T, *gitea){
-		"new URL":                         testIssueAtFormerURL,
-		"new URL and a second issue":      testReplacedIssueAtFormerURL,
-		"unrelated issue, deleted item":   testReplacedIssueOfDeletedItem,
-		"deletion during the creation":    testDeletionDuringCreation,
-		"deletion and a lost response":    testDeletionDuringLostCreation,
-		"retried creation":                testRetriedCreation,
-		"retried creation, deleted item":  testRetriedCreationOfDeletedItem,
-		"deletion during the retry":       testDeletionDuringRetry,
-		"lost creation at a new URL":      testLostCreationAtNewURL,
-		"lost replacement":                testLostReplacement,
-		"completion before the retry":     func(t *testing.T, g *gitea) { t.Helper(); testCompletionAfterLostCreation(t, g, false) },
-		"completion of a held creation":   func(t *testing.T, g *gitea) { t.Helper(); testCompletionAfterLostCreation(t, g, true) },
-		"gateway without reads":           func(t *testing.T, g *gitea) { t.Helper(); testGatewayWithoutReads(t, g, http.StatusForbidden) },
-		"such a gateway with an outage":   func(t *testing.T, g *gitea) { t.Helper(); testGatewayWithoutReads(t, g, http.StatusBadGateway) },
-		"deletion after a rejection":      testDeletionAfterRejectedCreation,
-		"renamed item, new names first":   func(t *testing.T, g *gitea) { t.Helper(); testRenamedItemAndProvider(t, g, true) },
-		"renamed item, deletion first":    func(t *testing.T, g *gitea) { t.Helper(); testRenamedItemAndProvider(t, g, false) },
-		"deleted item and dormant outbox": testDeletedClosing,
+		"new URL":                            testIssueAtFormerURL,
+		"new URL and a second issue":         testReplacedIssueAtFormerURL,
+		"unrelated issue, deleted item":      testReplacedIssueOfDeletedItem,
+		"deletion during the creation":       testDeletionDuringCreation,
+		"deletion and a lost response":       testDeletionDuringLostCreation,
+		"retried creation":                   testRetriedCreation,
+		"retried creation, deleted item":     testRetriedCreationOfDeletedItem,
+		"deletion during the retry":          testDeletionDuringRetry,
+		"lost creation at a new URL":         testLostCreationAtNewURL,
+		"crash during a replacement":         testCrashDuringReplacement,
+		"stranger after a failed first read": testStrangerAfterFailedFirstRead,
+		"lost replacement":                   testLostReplacement,
+		"completion before the retry":        func(t *testing.T, g *gitea) { t.Helper(); testCompletionAfterLostCreation(t, g, false) },
+		"completion of a held creation":      func(t *testing.T, g *gitea) { t.Helper(); testCompletionAfterLostCreation(t, g, true) },
+		"gateway without reads":              func(t *testing.T, g *gitea) { t.Helper(); testGatewayWithoutReads(t, g, http.StatusForbidden) },
+		"such a gateway with an outage":      func(t *testing.T, g *gitea) { t.Helper(); testGatewayWithoutReads(t, g, http.StatusBadGateway) },
+		"deletion after a rejection":         testDeletionAfterRejectedCreation,
+		"renamed item, new names first":      func(t *testing.T, g *gitea) { t.Helper(); testRenamedItemAndProvider(t, g, true) },
+		"renamed item, deletion first":       func(t *testing.T, g *gitea) { t.Helper(); testRenamedItemAndProvider(t, g, false) },
+		"deleted item and dormant outbox":    testDeletedClosing,
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -199,6 +201,31 @@ func testGatewayWithoutReads(t *testing.T, g *gitea, firstStatus int) {
 	r.openIssue()
 	advance(r.Env, complete, v1alpha1.TransitionCleared)
 	r.wantIssues("closed")
+}
+
+// The escalation shows that the issue can be read, so a later rejection may concern a stranger's.
+func testStrangerAfterFailedFirstRead(t *testing.T, g *gitea) {
+	t.Helper()
+	var readStatus atomic.Int32
+	readStatus.Store(http.StatusServiceUnavailable)
+	r := g.newRepository(t, func(call deliverytest.Call, forward func() deliverytest.Response) deliverytest.Response {
+		if status := int(readStatus.Load()); call.Method == http.MethodGet && status != http.StatusOK {
+			return deliverytest.Response{Status: status}
+		}
+		return forward()
+	})
+	r.openIssue()
+	readStatus.Store(http.StatusOK)
+	advance(r.Env, escalate, v1alpha1.TransitionEscalated)
+	unrelated := r.replaceRepository()
+	readStatus.Store(http.StatusMethodNotAllowed)
+	r.ChangeItem(itemName, complete)
+	failed := r.AwaitIntent(itemName, tracker, v1alpha1.TransitionCleared, v1alpha1.NotificationDeadLettered)
+	r.wantUnchanged(unrelated)
+	r.Decide(failed.OutboxName, v1alpha1.DecisionAbandon, "closed the issue", "ada")
+	r.EventuallyItem(itemName, "reports no second issue", framework.Soon, func(it *v1alpha1.WorkItem) bool {
+		return !meta.IsStatusConditionTrue(it.Status.Conditions, v1alpha1.ConditionDegraded)
+	})
 }
 
 // Deleting items whose issues were never opened must leave nothing to clean up.

@@ -24,10 +24,6 @@ const minCutLength = 4096
 // that is too long to be read.
 type identity struct{ id, creationTime string }
 
-// unreadSuffix ends the stored identity of a ticket that could not be read when it was new. The token or a gateway may allow
-// only writes, so a rejected read does not stop its updates.
-const unreadSuffix = ".unread"
-
 func parseIdentity(stored string) identity {
 	id, creationTime, _ := strings.Cut(stored, ".")
 	return identity{id: id, creationTime: creationTime}
@@ -95,22 +91,25 @@ func (s *Sender) read(ctx context.Context, msg delivery.Message, id string, own 
 	return s.request(ctx, http.MethodGet, id, msg, classify)
 }
 
-// checkIdentity reads a ticket before its update. If the update must not be sent, it returns the result of the attempt.
-func (s *Sender) checkIdentity(ctx context.Context, msg delivery.Message, id string) (result outcome.Result, isBlocked bool) {
+// checkIdentity reads a ticket before its update. If the update may be sent, the result is accepted, and has the ticket's identity
+// from now on. Otherwise it is the result of the attempt.
+func (s *Sender) checkIdentity(ctx context.Context, msg delivery.Message, id string) outcome.Result {
+	unchecked := outcome.Result{Class: outcome.Accepted, TicketIdentity: msg.TicketIdentity}
 	if msg.TicketIdentity == "" {
-		return outcome.Result{}, false
+		return unchecked
 	}
-	stored, mayBeWriteOnly := strings.CutSuffix(msg.TicketIdentity, unreadSuffix)
-	result = s.read(ctx, msg, id, parseIdentity(stored))
+	stored, mayBeWriteOnly := strings.CutSuffix(msg.TicketIdentity, outcome.UnreadSuffix)
+	result := s.read(ctx, msg, id, parseIdentity(stored))
 	if result.Class == outcome.Accepted {
-		return outcome.Result{}, false
+		result.TicketIdentity = stored
+		return result
 	}
 	isReadRejected := result.Follow != outcome.FollowRetry && result.Reason != outcome.ReasonTicketMismatch
 	if mayBeWriteOnly && isReadRejected {
-		return outcome.Result{}, false
+		return unchecked
 	}
 	result.Receipt = ""
-	return result, true
+	return result
 }
 
 // classifyCheck returns an accepted result if the update may be sent.

@@ -106,7 +106,7 @@ func (s *Sender) create(ctx context.Context, msg delivery.Message) outcome.Resul
 	}
 	result := s.Sender.Send(ctx, msg)
 	if result.TicketIdentity != "" && !s.canRead(ctx, msg, result.Receipt) {
-		result.TicketIdentity += unreadSuffix
+		result.TicketIdentity += outcome.UnreadSuffix
 		result.Message += ", which could not be read; if reads are rejected, it is updated without a check"
 	}
 	return result
@@ -116,10 +116,10 @@ func (s *Sender) create(ctx context.Context, msg delivery.Message) outcome.Resul
 func (s *Sender) updateOrReplace(ctx context.Context, msg delivery.Message, id string) outcome.Result {
 	result := s.updateAndComment(ctx, msg, id)
 	if result.Reason == outcome.ReasonTicketMismatch && !msg.IsFollowUp {
+		if msg.BeforeReplacement != nil {
+			msg.BeforeReplacement(ctx)
+		}
 		return s.create(ctx, msg)
-	}
-	if result.Receipt != "" {
-		result.TicketIdentity = msg.TicketIdentity
 	}
 	return result
 }
@@ -140,7 +140,9 @@ func (s *Sender) updateAndComment(ctx context.Context, msg delivery.Message, id 
 	if s.cfg.CommentPath == "" {
 		return result // A user has removed spec.ticket.comment since the message was rendered.
 	}
-	return s.comment(ctx, msg, id)
+	commented := s.comment(ctx, msg, id)
+	commented.TicketIdentity = result.TicketIdentity
+	return commented
 }
 
 // updateSilently sends a message that was rendered for a provider without comments.
@@ -170,11 +172,16 @@ func (s *Sender) update(ctx context.Context, msg delivery.Message, id string) ou
 }
 
 func (s *Sender) checkAndUpdate(ctx context.Context, msg delivery.Message, id string) outcome.Result {
-	if result, isBlocked := s.checkIdentity(ctx, msg, id); isBlocked {
-		return result
+	check := s.checkIdentity(ctx, msg, id)
+	if check.Class != outcome.Accepted {
+		return check
 	}
 	classify := func(response httpcall.Response) outcome.Result { return s.classifyUpdate(response, id) }
-	return s.request(ctx, cmp.Or(s.cfg.UpdateMethod, http.MethodPatch), id, msg, classify)
+	result := s.request(ctx, cmp.Or(s.cfg.UpdateMethod, http.MethodPatch), id, msg, classify)
+	if result.Receipt != "" {
+		result.TicketIdentity = check.TicketIdentity
+	}
+	return result
 }
 
 // probeRepository finds out whether a failure concerns the whole repository, or only one ticket. Trackers respond alike to

@@ -780,7 +780,7 @@ spec:
                 description: |-
                   ticketIdentity tells the ticket of the receipt apart from another one with the same URL and number.
                   It is a digest of the fields id and created_at, and is omitted if the tracker returned neither.
-                  It ends with ".unread" while no read of the ticket has succeeded.
+                  It ends with ".unread" if the ticket could not be read when it was created, nor for any update since.
                 maxLength: 64
                 minLength: 1
                 type: string

@@ -441,7 +441,7 @@ type NotificationOutboxStatus struct {
 
 	// ticketIdentity tells the ticket of the receipt apart from another one with the same URL and number.
 	// It is a digest of the fields id and created_at, and is omitted if the tracker returned neither.
-	// It ends with ".unread" while no read of the ticket has succeeded.
+	// It ends with ".unread" if the ticket could not be read when it was created, nor for any update since.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=64

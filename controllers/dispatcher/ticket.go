@@ -52,7 +52,12 @@ func (r *Reconciler) announceTicket(ctx context.Context, j *job) {
 		r.announceCreation(ctx, j)
 		return
 	}
-	j.message.BeforeReplacement = func(ctx context.Context) { r.announceCreation(ctx, j) }
+	j.message.BeforeCreation = func(ctx context.Context) {
+		_, timeout := j.provider.Spec.AnswerTimeout()
+		ctx, stop := context.WithTimeout(ctx, timeout/3) // The rest is for the tracker.
+		defer stop()
+		r.announceCreation(ctx, j)
+	}
 	cached := kube.FindOutbox(ctx, r.Client, client.ObjectKey{Namespace: j.outbox.Namespace, Name: j.closing})
 	if cached == nil || cached.Status.Receipt == "" {
 		r.updateClosing(ctx, j, func(closing *v1alpha1.NotificationOutbox) v1alpha1.NotificationOutboxStatus {

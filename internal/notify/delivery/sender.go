@@ -28,8 +28,8 @@ type Message struct {
 	Thread string
 	// TicketIdentity is the outcome.Result.TicketIdentity of the ticket in Thread. If it is empty, the ticket is not checked.
 	TicketIdentity string
-	// BeforeReplacement, if set, is called before the sender creates a ticket because the one in Thread is a stranger's.
-	BeforeReplacement func(context.Context)
+	// BeforeCreation, if set, is called before the sender creates a ticket. It does so despite Thread if that ticket is a stranger's.
+	BeforeCreation func(context.Context)
 	// Root is the receipt of the first message in Thread, if that must be edited to show this message too.
 	Root string
 	// IsFollowUp is true if the message only updates an earlier one and needs no action.

@@ -25,7 +25,8 @@ func TicketKey(uid types.UID, deadline int32, owner string) string {
 
 // ReplacedTicketKey is TicketKey for a ticket that a later one has replaced. record is the last intent that has written it.
 func ReplacedTicketKey(uid types.UID, record *v1alpha1.Intent) string {
-	return TicketKey(uid, record.Deadline, record.ProviderName) + ":" + record.Receipt + ":" + record.TicketIdentity
+	identity := strings.TrimSuffix(record.TicketIdentity, outcome.UnreadSuffix)
+	return TicketKey(uid, record.Deadline, record.ProviderName) + ":" + record.Receipt + ":" + identity
 }
 
 // unconfirmedSuffix takes the place of the receipt and the identity in the key of a replaced ticket.

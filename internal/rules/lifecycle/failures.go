@@ -121,12 +121,11 @@ func describeFailure(item *v1alpha1.WorkItem, in *v1alpha1.Intent) Problem {
 	if isOutdated {
 		remedy = decisionCommand(item, in, v1alpha1.DecisionAbandon)
 	}
+	if in.Problem == v1alpha1.IntentTicketUnknown {
+		return Problem{Reason: v1alpha1.ReasonHeld, Provider: in.ProviderName, Message: describeUnknownTicket(in, remedy)}
+	}
 	problem := Problem{Provider: in.ProviderName}
 	switch {
-	case in.Problem == v1alpha1.IntentTicketUnknown:
-		problem.Reason = v1alpha1.ReasonHeld
-		problem.Message = describeUnknownTicket(in, remedy)
-		return problem // A later delivery does not close that ticket.
 	case in.Phase == v1alpha1.NotificationHeld:
 		problem.Reason = v1alpha1.ReasonHeld
 		problem.Message = conditions.NotificationHeld.With(in.ProviderName, transition, in.Reason, describe, remedy)

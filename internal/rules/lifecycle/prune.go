@@ -56,11 +56,9 @@ func prune(f Facts, d Decision, intents []v1alpha1.Intent) []v1alpha1.Intent {
 // listUnclosedRecords returns the intents that show that a ticket may be open, and that no notification is going to close it.
 func (t ticket) listUnclosedRecords(f Facts, intents []v1alpha1.Intent) []*v1alpha1.Intent {
 	var records []*v1alpha1.Intent
-	// One held creation suffices, because its report asks for a search that finds every such ticket. Without its outbox, no user
-	// could end that report.
-	isReportable := func(in *v1alpha1.Intent) bool { return isHeldCreation(f, in) && f.Outboxes[in.OutboxName] != nil }
-	if i := slices.IndexFunc(t, isReportable); i >= 0 {
-		records = append(records, t[i])
+	// Without its outbox, no user could end the report of a held creation.
+	if held := t.findHeldCreation(f); held != nil && f.Outboxes[held.OutboxName] != nil {
+		records = append(records, held)
 	}
 	for _, open := range t.listUnclosed(f, intents) {
 		records = append(records, open.record)

@@ -270,6 +270,7 @@ func buildIntents(f Facts, d Decision, syncOutboxes bool) []v1alpha1.Intent {
 		in := &intents[i]
 		if ob := f.Outboxes[in.OutboxName]; syncOutboxes && ob != nil {
 			syncWithOutbox(f, d, in, ob)
+			recordTicketRead(intents[:i], ob)
 		}
 		markDeletedOutbox(in, f.AbsentOutboxes[in.OutboxName] && !intent.IsResolve(in)) // A failed resolve gets a new outbox.
 		markUnknownTicket(f, in)

@@ -10,6 +10,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
+	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
 // ticket has the intents that concern one ticket, oldest first. It is never empty. Like an incident, it is derived from the
@@ -264,4 +265,18 @@ func (t ticket) findClosingReason(item *v1alpha1.WorkItem, d Decision) v1alpha1.
 		return v1alpha1.ClearCompleted
 	}
 	return v1alpha1.ClearRescheduled // For example, Git has next year's date.
+}
+
+// recordTicketRead removes the mark of an unread ticket from the earlier intents once an outbox has read it. The intent of a
+// follow-up stores no identity.
+func recordTicketRead(earlier []v1alpha1.Intent, ob *v1alpha1.NotificationOutbox) {
+	read := ob.Status.TicketIdentity
+	if read == "" {
+		return
+	}
+	for i := range earlier {
+		if earlier[i].TicketIdentity == read+outcome.UnreadSuffix {
+			earlier[i].TicketIdentity = read
+		}
+	}
 }

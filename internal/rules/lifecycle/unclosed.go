@@ -27,8 +27,8 @@ func listUnclosedTickets(item *v1alpha1.WorkItem, f Facts) []Problem {
 			messages = append(messages, t.describeFailedClosing(item, closing))
 		}
 		if hasEnded := t[0].Deadline != st.Deadline || isFinished(st.Phase); hasEnded {
-			if i := slices.IndexFunc(t, func(in *v1alpha1.Intent) bool { return isHeldCreation(f, in) }); i >= 0 {
-				messages = append(messages, describeUnknownTicket(t[i], outbox.AbandonCommand(item.Namespace, t[i].OutboxName)))
+			if held := t.findHeldCreation(f); held != nil {
+				messages = append(messages, describeUnknownTicket(held, outbox.AbandonCommand(item.Namespace, held.OutboxName)))
 			}
 			for _, open := range t.listUnclosed(f, st.Notifications) {
 				id, _, _ := outcome.ParseTicketReceipt(open.record.Receipt)
@@ -50,6 +50,22 @@ func (t ticket) describeFailedClosing(item *v1alpha1.WorkItem, closing *v1alpha1
 	describe := outboxCommand("describe", item, closing)
 	replay := decisionCommand(item, closing, v1alpha1.DecisionReplay)
 	return conditions.TicketNotClosed.With(closing.ProviderName, closing.Reason, describe, replay)
+}
+
+// findHeldCreation returns the held creation that the item reports, or nil. One suffices, because its report asks for a search that
+// finds every such ticket. It prefers one that has an outbox to abandon.
+func (t ticket) findHeldCreation(f Facts) *v1alpha1.Intent {
+	var found *v1alpha1.Intent
+	for _, in := range t {
+		if !isHeldCreation(f, in) {
+			continue
+		}
+		if f.Outboxes[in.OutboxName] != nil {
+			return in
+		}
+		found = in
+	}
+	return found
 }
 
 // isHeldCreation reports whether a notification is held because it may have opened a ticket that is to be closed.

@@ -106,7 +106,7 @@ func RecordCreationResult(
 	closing *v1alpha1.NotificationOutbox, res outcome.Result, isOnlyRequest bool, now time.Time,
 ) v1alpha1.NotificationOutboxStatus {
 	st := RecordReceipt(closing, res.Receipt, res.TicketIdentity)
-	isStored := res.Receipt != "" && st.Receipt == res.Receipt && st.TicketIdentity == res.TicketIdentity
+	isStored := res.Receipt != "" && st.Receipt == res.Receipt && outcome.IsSameTicketIdentity(st.TicketIdentity, res.TicketIdentity)
 	if res.Class != outcome.Rejected && !isStored {
 		return RecordCreationStart(closing, now) // The write before the request may have failed.
 	}

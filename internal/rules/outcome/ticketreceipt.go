@@ -23,8 +23,8 @@ func ParseTicketReceipt(receipt string) (id, urlHash string, ok bool) {
 	return parts[1], parts[2], true
 }
 
-// UnreadSuffix ends the identity of a ticket until it has been read once. The token or a gateway may allow only writes, so a
-// rejected read does not stop its updates.
+// UnreadSuffix ends the identity of a ticket until its creation or an update has read it. The token or a gateway may allow only
+// writes, so a rejected read does not stop its updates.
 const UnreadSuffix = ".unread"
 
 // IsSameTicketIdentity reports whether two identities are equal, although the ticket may have been read in between.

@@ -47,13 +47,18 @@ func adviseOnOtherTicket(ob *v1alpha1.NotificationOutbox) (do, command string) {
 // adviseOnUnsendableTicket returns advice and a command for a follow-up that has no ticket at the provider's URL, or whose
 // expression failed.
 func (e explainer) adviseOnUnsendableTicket(ob *v1alpha1.NotificationOutbox) (do, command string) {
-	own := e.Item.Status.Notification(ob.Name)
-	knowsTicket := func(in v1alpha1.Intent) bool { return in.Deadline == own.Deadline && intent.HasTicketReceipt(&in) }
-	if own != nil && !slices.ContainsFunc(e.Item.Status.Notifications, knowsTicket) {
+	if own := e.Item.Status.Notification(ob.Name); own != nil && !e.knowsTicketOf(own) {
 		return adviseClosingTicket(ob) + "Then abandon the notification.", outbox.AbandonCommand(ob.Namespace, ob.Name)
 	}
 	return "If the repository was renamed, add its old URL to spec.ticket.previousURLs and replay the notification. " +
 		"Otherwise update or close the ticket by hand, and mark the notification as sent.", outbox.ReplayCommand(ob)
+}
+
+// knowsTicketOf reports whether the item has the ID of a ticket that a follow-up could update.
+func (e explainer) knowsTicketOf(followUp *v1alpha1.Intent) bool {
+	return slices.ContainsFunc(e.Item.Status.Notifications, func(in v1alpha1.Intent) bool {
+		return intent.IsSameTicket(&in, followUp) && intent.HasTicketReceipt(&in)
+	})
 }
 
 // adviseOnPausedTracker returns advice for a repository that was renamed, is read-only or was not found, and "" for any other pause.

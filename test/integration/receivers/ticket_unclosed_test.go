@@ -44,6 +44,7 @@ func TestNoIssueStaysOpenUnreported(t *testing.T) {
 		"lost creation at a new URL":         testLostCreationAtNewURL,
 		"crash during a replacement":         testCrashDuringReplacement,
 		"stranger after a failed first read": testStrangerAfterFailedFirstRead,
+		"the same with a deleted item":       testStrangerOfDeletedItemAfterFailedFirstRead,
 		"lost replacement":                   testLostReplacement,
 		"completion before the retry":        func(t *testing.T, g *gitea) { t.Helper(); testCompletionAfterLostCreation(t, g, false) },
 		"completion of a held creation":      func(t *testing.T, g *gitea) { t.Helper(); testCompletionAfterLostCreation(t, g, true) },
@@ -203,10 +204,9 @@ func testGatewayWithoutReads(t *testing.T, g *gitea, firstStatus int) {
 	r.wantIssues("closed")
 }
 
-// The escalation shows that the issue can be read, so a later rejection may concern a stranger's.
-func testStrangerAfterFailedFirstRead(t *testing.T, g *gitea) {
+// openUnreadIssue opens an issue whose first read fails. The gateway then responds to reads with readStatus, or forwards them for 200.
+func openUnreadIssue(t *testing.T, g *gitea, readStatus *atomic.Int32) (*repository, *framework.Manager) {
 	t.Helper()
-	var readStatus atomic.Int32
 	readStatus.Store(http.StatusServiceUnavailable)
 	r := g.newRepository(t, func(call deliverytest.Call, forward func() deliverytest.Response) deliverytest.Response {
 		if status := int(readStatus.Load()); call.Method == http.MethodGet && status != http.StatusOK {
@@ -214,8 +214,35 @@ func testStrangerAfterFailedFirstRead(t *testing.T, g *gitea) {
 		}
 		return forward()
 	})
-	r.openIssue()
+	m := r.openIssue()
 	readStatus.Store(http.StatusOK)
+	return r, m
+}
+
+// The snooze shows that the issue can be read, and the closing of a deleted item must learn of that.
+func testStrangerOfDeletedItemAfterFailedFirstRead(t *testing.T, g *gitea) {
+	t.Helper()
+	var readStatus atomic.Int32
+	r, m := openUnreadIssue(t, g, &readStatus)
+	snooze := func(it *v1alpha1.WorkItem) { it.Spec.SnoozedUntil = wrappers.DueTime(time.Now().Add(24 * time.Hour)) }
+	advance(r.Env, snooze, v1alpha1.TransitionCleared)
+	closing := r.awaitClosing("1")
+	r.EventuallyOutbox(closing, "knows of the read", framework.Soon, func(ob *v1alpha1.NotificationOutbox) bool {
+		return !strings.HasSuffix(ob.Status.TicketIdentity, outcome.UnreadSuffix)
+	})
+	unrelated := r.replaceRepository()
+	readStatus.Store(http.StatusMethodNotAllowed)
+	r.deleteAndActivate(closing)
+	r.skipActivationDelay(m)
+	r.awaitPhase(closing, v1alpha1.OutboxDeadLettered)
+	r.wantUnchanged(unrelated)
+}
+
+// The escalation shows that the issue can be read, so a later rejection may concern a stranger's.
+func testStrangerAfterFailedFirstRead(t *testing.T, g *gitea) {
+	t.Helper()
+	var readStatus atomic.Int32
+	r, _ := openUnreadIssue(t, g, &readStatus)
 	advance(r.Env, escalate, v1alpha1.TransitionEscalated)
 	unrelated := r.replaceRepository()
 	readStatus.Store(http.StatusMethodNotAllowed)

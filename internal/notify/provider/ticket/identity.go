@@ -69,8 +69,7 @@ func readScalar(value any) string {
 	return ""
 }
 
-// canRead reports whether a new ticket can be read. Only a new ticket can show that, because a later rejection may concern a
-// stranger's.
+// canRead reports whether a new ticket can be read. Once one could be, the sender takes that for granted.
 func (s *Sender) canRead(ctx context.Context, msg delivery.Message, receipt string) bool {
 	if s.hasReadTicket.Load() {
 		return true
@@ -101,8 +100,10 @@ func (s *Sender) checkIdentity(ctx context.Context, msg delivery.Message, id str
 	stored, mayBeWriteOnly := strings.CutSuffix(msg.TicketIdentity, outcome.UnreadSuffix)
 	result := s.read(ctx, msg, id, parseIdentity(stored))
 	if result.Class == outcome.Accepted {
-		result.TicketIdentity = stored
-		return result
+		if result.TicketIdentity == "" {
+			return unchecked // The response is no ticket, for example a gateway's maintenance page.
+		}
+		return outcome.Result{Class: outcome.Accepted, TicketIdentity: stored}
 	}
 	isReadRejected := result.Follow != outcome.FollowRetry && result.Reason != outcome.ReasonTicketMismatch
 	if mayBeWriteOnly && isReadRejected {
@@ -112,13 +113,14 @@ func (s *Sender) checkIdentity(ctx context.Context, msg delivery.Message, id str
 	return result
 }
 
-// classifyCheck returns an accepted result if the update may be sent.
+// classifyCheck returns an accepted result, with the identity in the response, if the update may be sent.
 func (s *Sender) classifyCheck(response httpcall.Response, id string, own identity) outcome.Result {
 	result := classifyStatus(response)
 	if result.Class != outcome.Accepted {
 		return classifyUnread(result, id)
 	}
 	found := s.readIdentity(response.Body)
+	result.TicketIdentity = found.format()
 	hasStalled := !response.IsComplete && len(response.Body) < minCutLength
 	if found.differsFrom(own) {
 		result = newOtherTicket(response.Status, id)

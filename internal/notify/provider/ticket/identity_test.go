@@ -4,6 +4,7 @@
 package ticket_test
 
 import (
+	"context"
 	"net/http"
 	"slices"
 	"strings"
@@ -164,5 +165,26 @@ func TestResponseWithoutATicketIDIsNotQuoted(t *testing.T) {
 	result := sender.Send(t.Context(), delivery.Message{Key: "k", Body: []byte("{}")})
 	if result.Reason != outcome.ReasonUnclearAnswer || strings.Contains(result.Message, "tok-4711") {
 		t.Errorf("got %+v, want UnclearAnswer without the body", result)
+	}
+}
+
+func TestPageOfAGatewayDoesNotShowThatATicketCanBeRead(t *testing.T) {
+	t.Parallel()
+	result, _ := sendTwice(t, giteaIssue, deliverytest.Response{Status: 403}, deliverytest.Response{Body: "<html>Maintenance</html>"}, true)
+	if result.Class != outcome.Accepted || !strings.HasSuffix(result.TicketIdentity, outcome.UnreadSuffix) {
+		t.Errorf("got %+v, want the update to be accepted, and the ticket to stay unread", result)
+	}
+}
+
+func TestCreationForAReceiptOfAnotherURLIsAnnounced(t *testing.T) {
+	t.Parallel()
+	server := deliverytest.StartServer(t, deliverytest.ServerOptions{})
+	issues := server.Endpoint("/issues", deliverytest.None, deliverytest.Always(deliverytest.Response{Body: `{"number":17}`}))
+	var callsAtAnnouncements []int
+	announce := func(context.Context) { callsAtAnnouncements = append(callsAtAnnouncements, len(issues.Calls())) }
+	msg := delivery.Message{Key: "k", Body: []byte("{}"), Thread: "17@ab", BeforeCreation: announce}
+	result := open(t, providertest.Target{URL: issues.URL()}).Send(t.Context(), msg)
+	if result.Class != outcome.Accepted || !slices.Equal(callsAtAnnouncements, []int{0}) {
+		t.Errorf("got %+v with announcements after %v requests, want one before the creation", result, callsAtAnnouncements)
 	}
 }

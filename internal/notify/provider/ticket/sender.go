@@ -104,6 +104,9 @@ func (s *Sender) create(ctx context.Context, msg delivery.Message) outcome.Resul
 		return outcome.Unsendable("no ticket is known at the provider's URL, for example because the response to its creation was lost; " +
 			"if the repository was renamed, add its old URL to spec.ticket.previousURLs and replay; otherwise update or close the ticket by hand")
 	}
+	if msg.BeforeCreation != nil {
+		msg.BeforeCreation(ctx)
+	}
 	result := s.Sender.Send(ctx, msg)
 	if result.TicketIdentity != "" && !s.canRead(ctx, msg, result.Receipt) {
 		result.TicketIdentity += outcome.UnreadSuffix
@@ -116,9 +119,6 @@ func (s *Sender) create(ctx context.Context, msg delivery.Message) outcome.Resul
 func (s *Sender) updateOrReplace(ctx context.Context, msg delivery.Message, id string) outcome.Result {
 	result := s.updateAndComment(ctx, msg, id)
 	if result.Reason == outcome.ReasonTicketMismatch && !msg.IsFollowUp {
-		if msg.BeforeReplacement != nil {
-			msg.BeforeReplacement(ctx)
-		}
 		return s.create(ctx, msg)
 	}
 	return result

@@ -8,7 +8,7 @@ const (
 	TicketOrphaned = Template("the ticket $2 is still open, because the Ticket provider $1 no longer exists; " +
 		"create it again, or replace it in the item with one for the same repository; if you have closed the ticket, run `$3`")
 	TicketReplaced = Template("the ticket $2 may still be open, because $1 no longer found it at its URL and opened another one; " +
-		"close it by hand at the former URL, and run `$3`")
+		"close it by hand in the repository where it was opened, and run `$3`")
 	TicketIDUnknown = Template("a request of $1 may have opened a ticket whose ID is not known, because its response was lost or a " +
 		"backup lacks it; search the tracker for the item's title, close any such ticket by hand, and run `$3`")
 	TicketClosingExpired = Template("the ticket $2 may still be open, because $1 failed to close it; close it by hand, and run `$3`")

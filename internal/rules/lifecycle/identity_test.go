@@ -4,6 +4,7 @@
 package lifecycle_test
 
 import (
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -100,6 +101,13 @@ func (s *story) apply(t *testing.T, step string) {
 			if !apiutil.IsFinished(&ob.Status) {
 				ob.Status.Attempts++
 				ob.Status = outbox.RecordFinish(ob, nil, nil, held, s.now)
+			}
+		}
+	case "abandon-held":
+		for _, name := range slices.Sorted(maps.Keys(s.outboxes)) {
+			if ob := s.outboxes[name]; ob.Status.Phase == v1alpha1.OutboxHeld {
+				ob.Status = outbox.RecordDecision(ob, nil, nil, v1alpha1.Decision{Action: v1alpha1.DecisionAbandon}, s.now)
+				break
 			}
 		}
 	case "announce-creation":

@@ -16,7 +16,7 @@ import (
 // status. Older failed resolves are dropped from the status, but their outboxes remain.
 const maxFailedResolves = 256
 
-// maxUnclosedTickets limits for how many deadlines and providers the status keeps the tickets that stay open. The newest are kept.
+// maxUnclosedTickets limits how many tickets that stay open the status keeps. Those of the newest deadlines are kept.
 const maxUnclosedTickets = 64
 
 // maxFormerDueTimes limits the number of former due times whose reminders the status keeps.
@@ -31,7 +31,7 @@ func prune(f Facts, d Decision, intents []v1alpha1.Intent) []v1alpha1.Intent {
 		open := t.listUnclosedRecords(f, intents)
 		hasUnclosed := unclosed < maxUnclosedTickets && len(open) > 0
 		if hasUnclosed {
-			unclosed++
+			unclosed += len(open)
 			for _, record := range open {
 				isNeeded[record] = true
 			}
@@ -56,9 +56,11 @@ func prune(f Facts, d Decision, intents []v1alpha1.Intent) []v1alpha1.Intent {
 // listUnclosedRecords returns the intents that show that a ticket may be open, and that no notification is going to close it.
 func (t ticket) listUnclosedRecords(f Facts, intents []v1alpha1.Intent) []*v1alpha1.Intent {
 	var records []*v1alpha1.Intent
-	// Without its outbox, no user could end the report of a held creation.
-	if held := t.findHeldCreation(f); held != nil && f.Outboxes[held.OutboxName] != nil {
-		records = append(records, held)
+	for _, in := range t {
+		// Without its outbox, no user could end the report of a held creation.
+		if isHeldCreation(f, in) && f.Outboxes[in.OutboxName] != nil && len(records) < maxUnclosedTickets {
+			records = append(records, in)
+		}
 	}
 	for _, open := range t.listUnclosed(f, intents) {
 		records = append(records, open.record)

@@ -52,8 +52,7 @@ func (t ticket) describeFailedClosing(item *v1alpha1.WorkItem, closing *v1alpha1
 	return conditions.TicketNotClosed.With(closing.ProviderName, closing.Reason, describe, replay)
 }
 
-// findHeldCreation returns the held creation that the item reports, or nil. One suffices, because its report asks for a search that
-// finds every such ticket. It prefers one that has an outbox to abandon.
+// findHeldCreation returns the held creation that the item reports next, or nil. It prefers one that has an outbox to abandon.
 func (t ticket) findHeldCreation(f Facts) *v1alpha1.Intent {
 	var found *v1alpha1.Intent
 	for _, in := range t {

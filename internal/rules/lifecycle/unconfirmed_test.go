@@ -5,7 +5,6 @@ package lifecycle_test
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 	"testing"
 
@@ -88,16 +87,14 @@ func TestAdviceForAHeldCreationIsToCloseItsTicket(t *testing.T) {
 	}
 }
 
-func TestManyHeldCreationsKeepOneReportAndASmallStatus(t *testing.T) {
+func TestEachHeldCreationIsReportedUntilItIsAbandoned(t *testing.T) {
 	t.Parallel()
+	const count = 9
 	steps := "receiver-down day:10 hold"
-	for day := 11; day < 19; day++ {
+	for day := 11; day < 10+count; day++ {
 		steps += fmt.Sprintf(" snooze:%d day:%d hold", day, day)
 	}
 	steps += " receiver-up snooze:20 day:20 complete"
-	checkUnresolved(t, trackerWithComments, steps, true)
-	isOther := func(in v1alpha1.Intent) bool { return in.Phase != v1alpha1.NotificationHeld }
-	if held := slices.DeleteFunc(runStory(t, trackerWithComments, steps).item.Status.Notifications, isOther); len(held) != 1 {
-		t.Errorf("got the held notifications %+v, want one, whose advice covers all tickets", held)
-	}
+	checkUnresolved(t, trackerWithComments, steps+strings.Repeat(" abandon-held", count-1), true)
+	checkUnresolved(t, trackerWithComments, steps+strings.Repeat(" abandon-held", count), false)
 }

@@ -47,18 +47,30 @@ func adviseOnOtherTicket(ob *v1alpha1.NotificationOutbox) (do, command string) {
 // adviseOnUnsendableTicket returns advice and a command for a follow-up that has no ticket at the provider's URL, or whose
 // expression failed.
 func (e explainer) adviseOnUnsendableTicket(ob *v1alpha1.NotificationOutbox) (do, command string) {
-	if own := e.Item.Status.Notification(ob.Name); own != nil && !e.knowsTicketOf(own) {
+	if own := e.Item.Status.Notification(ob.Name); own != nil && e.findKnownTicket(own) == "" {
 		return adviseClosingTicket(ob) + "Then abandon the notification.", outbox.AbandonCommand(ob.Namespace, ob.Name)
 	}
 	return "If the repository was renamed, add its old URL to spec.ticket.previousURLs and replay the notification. " +
 		"Otherwise update or close the ticket by hand, and mark the notification as sent.", outbox.ReplayCommand(ob)
 }
 
-// knowsTicketOf reports whether the item has the ID of a ticket that a follow-up could update.
-func (e explainer) knowsTicketOf(followUp *v1alpha1.Intent) bool {
-	return slices.ContainsFunc(e.Item.Status.Notifications, func(in v1alpha1.Intent) bool {
-		return intent.IsSameTicket(&in, followUp) && intent.HasTicketReceipt(&in)
-	})
+// findKnownTicket returns the ID of the latest ticket that the item has for a notification's deadline and provider, or "".
+func (e explainer) findKnownTicket(own *v1alpha1.Intent) string {
+	for _, in := range slices.Backward(e.Item.Status.Notifications) {
+		if id, _, isTicket := outcome.ParseTicketReceipt(in.Receipt); isTicket && intent.IsSameTicket(&in, own) {
+			return id
+		}
+	}
+	return ""
+}
+
+// adviseKeepingTicket names the ticket of the current deadline, which a search for an unknown one finds too.
+func (e explainer) adviseKeepingTicket(ob *v1alpha1.NotificationOutbox) string {
+	id := e.findKnownTicket(&v1alpha1.Intent{ProviderName: ob.Spec.ProviderName, Deadline: e.Item.Status.Deadline})
+	if id == "" {
+		return ""
+	}
+	return "Keep the ticket " + id + ", which the operator updates. "
 }
 
 // adviseOnPausedTracker returns advice for a repository that was renamed, is read-only or was not found, and "" for any other pause.

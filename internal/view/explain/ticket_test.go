@@ -17,6 +17,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/internal/view/explain"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
 func TestHeldTicketOfACompletedItemNeedsADecision(t *testing.T) {
@@ -102,5 +103,18 @@ func TestFailedClosingGetsAdviceThatCanSucceed(t *testing.T) {
 		if i < 0 || !strings.Contains(findings[i].Do, tc.advice) || !strings.Contains(findings[i].Command, tc.command) {
 			t.Errorf("%s: got %+v, want a dead letter with %q and %q", name, findings, tc.advice, tc.command)
 		}
+	}
+}
+
+func TestAdviceForAnOutdatedHeldCreationSparesTheCurrentTicket(t *testing.T) {
+	t.Parallel()
+	p := makeWebhookProvider().OnAmbiguous(v1alpha1.AmbiguousHold).Obj()
+	p.Spec.Type, p.Spec.Webhook, p.Spec.Ticket = v1alpha1.ProviderTicket, nil, &v1alpha1.TicketProvider{}
+	s := newOverdueStage(p).RunAttempt(replicaA, "hook", outcome.NoResponse(outcome.ReasonTimeout, "late"), 0).Reconcile()
+	end := s.Now.Add(time.Hour)
+	s.UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.SnoozedUntil = wrappers.DueTime(end) }).Reconcile()
+	s.AdvanceTime(time.Hour).Reconcile().RunAttempt(replicaA, "hook", outcome.Result{Class: outcome.Accepted, Receipt: "17@ab"}, 0).Reconcile()
+	if got := getFinding(t, explain.Build(&s.Snapshot), firstNotification); !strings.Contains(got.Do, "Keep the ticket 17") {
+		t.Errorf("got %+v, want the advice to keep the ticket 17", got)
 	}
 }

@@ -21,20 +21,27 @@ import (
 )
 
 const (
-	// indexIncidentUID indexes items by the UIDs whose incidents they may act on.
+	// indexIncidentUID indexes items by the prefixes of the UIDs whose incidents they may act on.
 	indexIncidentUID = "status.notifications.incidentUID"
+	// uidPrefixLength divides the items among 256 index values. With whole UIDs, each item would have its own index value,
+	// which takes about 700 bytes.
+	uidPrefixLength = 2
 	// pageSize is the number of WorkItems per list request.
 	pageSize = 500
 	// liveIndexTTL is how long the items of one restore can share a list.
 	liveIndexTTL = time.Minute
 )
 
-func incidentUIDs(obj client.Object) []string {
+func incidentUIDPrefixes(obj client.Object) []string {
 	var values []string
 	for _, uid := range lifecycle.NewLineage(obj.(*v1alpha1.WorkItem)).IncidentUIDs {
-		values = append(values, string(uid))
+		values = append(values, uidPrefix(uid))
 	}
 	return values
+}
+
+func uidPrefix(uid types.UID) string {
+	return string(uid[:min(len(uid), uidPrefixLength)])
 }
 
 // observeOriginal records whether a restored item is a copy of an item that still exists.
@@ -63,10 +70,10 @@ func (p *reconciliation) listByIncidentUID(ctx context.Context, uid types.UID) (
 		return index[uid], err
 	}
 	var list v1alpha1.WorkItemList
-	err := p.Client.List(ctx, &list, client.MatchingFields{indexIncidentUID: string(uid)}, client.UnsafeDisableDeepCopy)
+	err := p.Client.List(ctx, &list, client.MatchingFields{indexIncidentUID: uidPrefix(uid)}, client.UnsafeDisableDeepCopy)
 	index := lineageIndex{}
 	index.add(list.Items)
-	return index[uid], err
+	return index[uid], err // The list also has unrelated items, whose UIDs only share the prefix.
 }
 
 // lineageIndex has items by the UIDs whose incidents they may act on.

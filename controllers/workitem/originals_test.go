@@ -5,11 +5,13 @@ package workitem
 
 import (
 	"context"
+	"slices"
 	"strconv"
 	"testing"
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/types"
 	clocktesting "k8s.io/utils/clock/testing"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -77,6 +79,57 @@ func TestSearchForTheOriginalContinuesInTheNextReconcile(t *testing.T) {
 			}
 			if isCopy, err := observe(2); err != nil || !isCopy {
 				t.Errorf("with time for all pages, the search returned %t, %v", isCopy, err)
+			}
+		})
+	}
+}
+
+// indexedItems lists items by indexIncidentUID, as the cache does.
+type indexedItems struct {
+	client.Client
+
+	items []v1alpha1.WorkItem
+}
+
+func (c indexedItems) List(_ context.Context, list client.ObjectList, options ...client.ListOption) error {
+	value, _ := (&client.ListOptions{}).ApplyOptions(options).FieldSelector.RequiresExactMatch(indexIncidentUID)
+	found := list.(*v1alpha1.WorkItemList)
+	for _, item := range c.items {
+		if slices.Contains(incidentUIDPrefixes(&item), value) {
+			found.Items = append(found.Items, item)
+		}
+	}
+	return nil
+}
+
+func TestOnlyTheWholeUIDIdentifiesTheOriginal(t *testing.T) {
+	t.Parallel()
+	const originalUID types.UID = "8ad7db32-f9b7-4a39-85da-9d9a8e25424d"
+	for name, tc := range map[string]struct {
+		otherUID types.UID
+		wantCopy bool
+	}{
+		"the original":                 {otherUID: originalUID, wantCopy: true},
+		"an item with the same prefix": {otherUID: "8a01c6e4-52d0-4c1b-9f37-0b6a1d7e93c5"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			clk := clocktesting.NewFakeClock(time.Now())
+			restored := &v1alpha1.WorkItem{UID: "copy"}
+			restored.Status.UID = originalUID
+			restored.Status.Notifications = []v1alpha1.Intent{intent.New(intent.Identity{WorkItemUID: originalUID}, clk.Now())}
+			other := v1alpha1.WorkItem{UID: tc.otherUID}
+			if values := incidentUIDPrefixes(&other); !slices.Equal(values, []string{"8a"}) {
+				t.Errorf("the other item has the index values %q, want only the prefix of its UID", values)
+			}
+
+			r := New(Options{Client: indexedItems{items: []v1alpha1.WorkItem{other, *restored}}, Clock: clk})
+			p := &reconciliation{Reconciler: r, item: restored, now: clk.Now()}
+			if err := p.observeOriginal(t.Context()); err != nil {
+				t.Fatal(err)
+			}
+			if p.facts.IsCopy != tc.wantCopy {
+				t.Errorf("IsCopy is %t, want %t", p.facts.IsCopy, tc.wantCopy)
 			}
 		})
 	}

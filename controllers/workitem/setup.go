@@ -47,7 +47,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, ele
 	if err := fields.IndexField(ctx, &v1alpha1.WorkItem{}, indexProviderName, providerNames); err != nil {
 		return fmt.Errorf("indexing WorkItems by provider: %w", err)
 	}
-	if err := fields.IndexField(ctx, &v1alpha1.WorkItem{}, indexIncidentUID, incidentUIDs); err != nil {
+	if err := fields.IndexField(ctx, &v1alpha1.WorkItem{}, indexIncidentUID, incidentUIDPrefixes); err != nil {
 		return fmt.Errorf("indexing WorkItems by incident: %w", err)
 	}
 	controller := ctrl.NewControllerManagedBy(mgr).

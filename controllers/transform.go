@@ -82,7 +82,23 @@ func compactItem(item *v1alpha1.WorkItem) {
 	item.Spec.Escalations = shrink(item.Spec.Escalations)
 	item.Spec.RecentActions = shrink(item.Spec.RecentActions)
 	compactMetadata(item, &item.ObjectMeta)
+	if item.Status.UID == item.UID {
+		item.Status.UID = item.UID
+	}
+	item.Spec.Assignee = intern(item.Spec.Assignee)
+	item.Spec.Priority = intern(item.Spec.Priority)
+	item.Spec.State = intern(item.Spec.State)
+	for i := range item.Spec.Notify {
+		target := &item.Spec.Notify[i]
+		target.ProviderName = intern(target.ProviderName)
+	}
+	item.Status.Assignee = intern(item.Status.Assignee)
+	item.Status.Phase = intern(item.Status.Phase)
 	compactConditions(item.Status.Conditions)
+	for i := range item.Status.Conditions {
+		c := &item.Status.Conditions[i]
+		c.Message = intern(c.Message)
+	}
 	for i := range item.Status.Notifications {
 		in := &item.Status.Notifications[i]
 		in.Transition = intern(in.Transition)

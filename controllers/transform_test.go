@@ -8,15 +8,19 @@ import (
 	"go/parser"
 	"go/token"
 	"path/filepath"
+	"runtime"
 	"slices"
 	"strings"
 	"testing"
 	"time"
+	"unique"
+	"unsafe"
 
 	"github.com/google/go-cmp/cmp"
 	"github.com/google/go-cmp/cmp/cmpopts"
 	coordinationv1 "k8s.io/api/coordination/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/randfill"
 
@@ -80,6 +84,39 @@ func TestTransformSharesTheControllerFieldOfOutboxes(t *testing.T) {
 	if first[1].Controller != second[1].Controller {
 		t.Error("two outboxes have two copies of the field, want one")
 	}
+}
+
+func TestTransformSharesTheRepeatedStringsOfAnItem(t *testing.T) {
+	t.Parallel()
+	const text = "repeated"
+	shared := unique.Make(text)
+	defer runtime.KeepAlive(shared) // A garbage collection would otherwise end the sharing.
+	item := &v1alpha1.WorkItem{UID: text}
+	item.Spec = v1alpha1.WorkItemSpec{Assignee: text, Priority: text, State: text, Notify: []v1alpha1.NotifyTarget{{ProviderName: text}}}
+	item.Status = v1alpha1.WorkItemStatus{Assignee: text, Phase: text, Conditions: []metav1.Condition{{Message: text}}}
+	item.Status.UID = types.UID(strings.Clone(text))
+
+	cached := transform(t, item).(*v1alpha1.WorkItem)
+	for field, value := range map[string]string{
+		"spec.assignee":             cached.Spec.Assignee,
+		"spec.priority":             string(cached.Spec.Priority),
+		"spec.state":                string(cached.Spec.State),
+		"spec.notify.providerName":  cached.Spec.Notify[0].ProviderName,
+		"status.assignee":           cached.Status.Assignee,
+		"status.phase":              string(cached.Status.Phase),
+		"status.conditions.message": cached.Status.Conditions[0].Message,
+	} {
+		if !sharesMemory(value, shared.Value()) {
+			t.Errorf("%s has its own copy of the string, want the shared one", field)
+		}
+	}
+	if !sharesMemory(cached.Status.UID, cached.UID) {
+		t.Error("the item has two copies of its UID, want one")
+	}
+}
+
+func sharesMemory[S ~string](a, b S) bool {
+	return unsafe.StringData(string(a)) == unsafe.StringData(string(b))
 }
 
 func TestTransformDropsAnnotationsThatNoControllerReads(t *testing.T) {

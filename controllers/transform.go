@@ -83,7 +83,7 @@ func compactItem(item *v1alpha1.WorkItem) {
 	item.Spec.RecentActions = shrink(item.Spec.RecentActions)
 	compactMetadata(item, &item.ObjectMeta)
 	if item.Status.UID == item.UID {
-		item.Status.UID = item.UID
+		item.Status.UID = item.UID // The two strings then share their bytes.
 	}
 	item.Spec.Assignee = intern(item.Spec.Assignee)
 	item.Spec.Priority = intern(item.Spec.Priority)

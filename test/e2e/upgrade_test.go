@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/test/util/deliverytest"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
@@ -119,7 +120,7 @@ func createAllPhases(env *framework.Env) map[string]string {
 		env.ChangeItem(name, func(item *v1alpha1.WorkItem) { item.Spec.State = state })
 	}
 	want := map[string]string{
-		"open": "Open", "sent": "Overdue Sent", "held": "Overdue Held", "dead": "Overdue DeadLettered", "pending": "Overdue Recorded",
+		"open": "Open", "sent": "Overdue Sent", "held": "Overdue Held", "dead": "Overdue DeadLettered", "pending": "Overdue Pending",
 		"completed": "Completed Superseded", "cancelled": "Cancelled Superseded", "recorded": "Overdue Recorded",
 	}
 	awaitPhases(env, want)
@@ -130,10 +131,18 @@ func createAllPhases(env *framework.Env) map[string]string {
 func awaitPhases(env *framework.Env, want map[string]string) {
 	env.T.Helper()
 	env.Eventually("the phases of items and notifications", framework.Later, func() error {
+		outboxes := map[string]*v1alpha1.NotificationOutbox{}
+		for _, ob := range env.Outboxes() {
+			outboxes[ob.Name] = &ob
+		}
 		got := map[string]string{}
 		for _, item := range env.Items() {
 			phase := string(item.Status.Phase)
 			for _, in := range item.Status.Notifications {
+				if in.Phase == v1alpha1.NotificationRecorded {
+					// The item copies Pending only with its next write, such as the one that fills a new field after an upgrade.
+					in.Phase = lifecycle.PhaseOf(&in, outboxes[in.OutboxName])
+				}
 				phase += " " + string(in.Phase)
 			}
 			got[item.Name] = phase

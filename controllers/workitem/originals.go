@@ -23,9 +23,9 @@ import (
 const (
 	// indexIncidentUID indexes items by the prefixes of the UIDs whose incidents they may act on.
 	indexIncidentUID = "status.notifications.incidentUID"
-	// uidPrefixLength divides the items among 256 index values. With whole UIDs, each item would have its own index value,
-	// which takes about 700 bytes.
-	uidPrefixLength = 2
+	// uidPrefixLength divides the items among 4,096 index values. With whole UIDs, each item would have its own index value,
+	// which takes about 700 bytes. With a shorter prefix, the restore of 100,000 items would mostly read unrelated ones.
+	uidPrefixLength = 3
 	// pageSize is the number of WorkItems per list request.
 	pageSize = 500
 	// liveIndexTTL is how long the items of one restore can share a list.

@@ -110,7 +110,7 @@ func TestOnlyTheWholeUIDIdentifiesTheOriginal(t *testing.T) {
 		wantCopy bool
 	}{
 		"the original":                 {otherUID: originalUID, wantCopy: true},
-		"an item with the same prefix": {otherUID: "8a01c6e4-52d0-4c1b-9f37-0b6a1d7e93c5"},
+		"an item with the same prefix": {otherUID: "8ad1c6e4-52d0-4c1b-9f37-0b6a1d7e93c5"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -119,7 +119,7 @@ func TestOnlyTheWholeUIDIdentifiesTheOriginal(t *testing.T) {
 			restored.Status.UID = originalUID
 			restored.Status.Notifications = []v1alpha1.Intent{intent.New(intent.Identity{WorkItemUID: originalUID}, clk.Now())}
 			other := v1alpha1.WorkItem{UID: tc.otherUID}
-			if values := incidentUIDPrefixes(&other); !slices.Equal(values, []string{"8a"}) {
+			if values := incidentUIDPrefixes(&other); !slices.Equal(values, []string{"8ad"}) {
 				t.Errorf("the other item has the index values %q, want only the prefix of its UID", values)
 			}
 

@@ -28,7 +28,7 @@ type Message struct {
 	Thread string
 	// TicketIdentity is the outcome.Result.TicketIdentity of the ticket in Thread. If it is empty, the ticket is not checked.
 	TicketIdentity string
-	// BeforeCreation, if set, is called before the sender creates a ticket. It does so despite Thread if that ticket is a stranger's.
+	// BeforeCreation, if set, is called before the sender creates a ticket, for example because the one in Thread is a stranger's.
 	BeforeCreation func(context.Context)
 	// Root is the receipt of the first message in Thread, if that must be edited to show this message too.
 	Root string

@@ -81,6 +81,14 @@ func TestFixturesCoverTheStoredFeatures(t *testing.T) {
 			checkContainsDaysAndChoices(t, commit)
 			checkContainsProblems(t, commit)
 		}
+		if commit == wholeDays {
+			checkContainsSilencedItems(t, commit)
+		}
+		if isAtLeast(commit, actionRecords) {
+			checkContainsDueDates(t, commit)
+			checkContainsActionRecords(t, commit)
+			checkContainsClosingsAndAdoptions(t, commit)
+		}
 	}
 }
 
@@ -273,8 +281,7 @@ func checkContainsProblems(t *testing.T, commit string) {
 	t.Helper()
 	wanted := map[string]func(v1alpha1.WorkItem) bool{}
 	for _, reason := range []string{
-		v1alpha1.ReasonProviderNotFound, v1alpha1.ReasonDeadLettered, v1alpha1.ReasonHeld,
-		v1alpha1.ReasonMovedWhileFinished, v1alpha1.ReasonMovedWhileSnoozed, v1alpha1.ReasonAssigneeNotReached,
+		v1alpha1.ReasonProviderNotFound, v1alpha1.ReasonDeadLettered, v1alpha1.ReasonHeld, v1alpha1.ReasonAssigneeNotReached,
 	} {
 		wanted["that is Degraded with "+reason] = func(it v1alpha1.WorkItem) bool { return problemOf(&it) == reason }
 	}

@@ -26,10 +26,12 @@ const (
 	numberedDeadlines = "8bcdf6fc"
 	// wholeDays adds whole days, halfway reminders, Degraded, rerouted mail, notes on snoozes and remembered columns.
 	wholeDays = "f88c4f5c"
+	// actionRecords adds dueDate, records of actions, lapsed actions, outboxes that close tickets, and adopted items.
+	actionRecords = "bccaab6f"
 )
 
 // formats are the commits that have a fixture, oldest first. A release that stores nothing new needs none.
-var formats = []string{threeKinds, fiveKinds, withHistory, withRenewals, numberedDeadlines, wholeDays}
+var formats = []string{threeKinds, fiveKinds, withHistory, withRenewals, numberedDeadlines, wholeDays, actionRecords}
 
 // isAtLeast reports whether a fixture has a format or a later one. The name of a fixture starts with its commit.
 func isAtLeast(fixture, format string) bool {

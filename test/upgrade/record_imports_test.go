@@ -50,3 +50,16 @@ func (r *recorder) recordRememberedColumns() {
 		r.EventuallyItem(name, "reconciled", framework.Soon, isReconciled)
 	}
 }
+
+// importLeases passes periods that have a shorter spelling.
+func importLeases(runPlugin plugin) {
+	runPlugin("import", "testdata/imports/leases.csv", "--remind=168h0m0s", "--repeat=1.5h", "--renew=1w2d",
+		"--notify=plain", "--time-zone=UTC", "--yes")
+}
+
+// recordSpelledPeriods leaves an imported item whose reminders a user has edited.
+func (r *recorder) recordSpelledPeriods() {
+	r.T.Helper()
+	importLeases(r.runPlugin)
+	editAndAwait(r.Env, "lease-office", func(item *v1alpha1.WorkItem) { item.Spec.Reminders = []v1alpha1.Reminder{{Before: "30d"}} })
+}

@@ -4,6 +4,7 @@
 package upgrade
 
 import (
+	"cmp"
 	"net/http"
 	"slices"
 	"time"
@@ -21,13 +22,15 @@ const (
 	day = 24 * time.Hour
 	// mainSource is the recorded source that has an item in every state.
 	mainSource = "expiries"
+	// adopter is the new name of a renamed schedule, and of a renamed source.
+	adopter = "renamed"
 	// editedTitle is the title that a user gave to an item of mainSource.
 	editedTitle = "Edited by a user"
 )
 
 func (r *recorder) createSchedule(name string, spec v1alpha1.WorkItemScheduleSpec) {
 	r.T.Helper()
-	spec.Template.Spec.Title = "Review access"
+	spec.Template.Spec.Title = cmp.Or(spec.Template.Spec.Title, "Review "+name) // Equal schedules would share their items.
 	if spec.Template.Spec.Notify == nil {
 		spec.Template.Spec.Notify = wrappers.Targets([]string{"plain"})
 	}
@@ -53,7 +56,9 @@ func (r *recorder) recordSchedules() {
 	r.createSchedule("waiting", v1alpha1.WorkItemScheduleSpec{Schedule: yearly})
 	r.createSchedule("run-early", v1alpha1.WorkItemScheduleSpec{Schedule: yearly})
 	r.createSchedule("suspended", v1alpha1.WorkItemScheduleSpec{Schedule: yearly, Suspend: true})
-	r.createSchedule("invalid", v1alpha1.WorkItemScheduleSpec{Schedule: yearly, TimeZone: "Europe/Nowhere"})
+	r.createSchedule("invalid", v1alpha1.WorkItemScheduleSpec{Schedule: yearly})
+	r.awaitCondition(v1alpha1.KindWorkItemSchedule, "invalid", v1alpha1.ReasonReconciled)
+	framework.Change(r.Env, &v1alpha1.WorkItemSchedule{}, "invalid", func(s *v1alpha1.WorkItemSchedule) { s.Spec.Schedule = "0 25 * * *" })
 	r.createSchedule("interval", v1alpha1.WorkItemScheduleSpec{
 		Recurrence: &v1alpha1.Recurrence{Every: "90d", Start: time.Now().Add(3*day).Format(time.DateOnly) + "T09:00"},
 	})
@@ -227,6 +232,29 @@ func (r *recorder) recordSourceConditions() {
 		"invalid": v1alpha1.ReasonExpressionInvalid, "not-installed": v1alpha1.ReasonKindNotInstalled,
 	} {
 		r.awaitCondition(v1alpha1.KindWorkItemSource, name, reason)
+	}
+}
+
+// recordAdoptedItems renames a schedule and a source, each with an item that has notified.
+func (r *recorder) recordAdoptedItems() {
+	r.T.Helper()
+	schedule := v1alpha1.WorkItemScheduleSpec{
+		Schedule: time.Now().Add(5 * day).Format("0 9 2 1 *"),
+		Template: v1alpha1.WorkItemTemplate{Spec: v1alpha1.WorkItemTemplateSpec{Title: "Audit", Reminders: []v1alpha1.Reminder{{Before: "7d"}}}},
+	}
+	r.createSchedule("former", schedule)
+	scheduled := r.AwaitReported(awaitPlannedItem(r.Env, "former"), v1alpha1.NotificationSent, 1).Name
+	r.deleteObject(&v1alpha1.WorkItemSchedule{Namespace: r.Namespace, Name: "former"})
+	r.createSchedule(adopter, schedule)
+
+	source := r.createSource("former")
+	createConfigMap(r.Env, "former", "cm-adopted", formatDateIn(-3*day))
+	tracked := r.AwaitReported(awaitPlannedItem(r.Env, "cm-adopted"), v1alpha1.NotificationSent, 1).Name
+	r.deleteObject(source)
+	r.Create(&v1alpha1.WorkItemSource{Name: adopter, Spec: source.Spec})
+
+	for name, label := range map[string]string{scheduled: v1alpha1.LabelSchedule, tracked: v1alpha1.LabelSource} {
+		r.EventuallyItem(name, "is adopted", framework.Soon, func(item *v1alpha1.WorkItem) bool { return item.Labels[label] == adopter })
 	}
 }
 

@@ -9,22 +9,6 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
-// recordHiddenMoves moves the due times of a completed item and of one that was snoozed with a note. Both become Degraded.
-func (r *recorder) recordHiddenMoves() {
-	r.T.Helper()
-	for _, name := range []string{"moved-while-finished", "moved-while-snoozed"} {
-		r.Item(name, wrappers.Notify("plain"))
-		r.AwaitReported(name, v1alpha1.NotificationSent, 1)
-	}
-	editAndAwait(r.Env, "moved-while-finished", func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted })
-	r.ChangeItem("moved-while-finished", wrappers.DueIn(60*day))
-	r.awaitCondition(v1alpha1.KindWorkItem, "moved-while-finished", v1alpha1.ReasonMovedWhileFinished)
-
-	r.actOn("moved-while-snoozed", "snooze", "--for=20d", "--note=Waiting for the quote")
-	r.ChangeItem("moved-while-snoozed", wrappers.DueIn(10*day))
-	r.awaitCondition(v1alpha1.KindWorkItem, "moved-while-snoozed", v1alpha1.ReasonMovedWhileSnoozed)
-}
-
 // recordReroutedMail leaves a mail that went to the default recipients because its assignee was refused, one that has yet to
 // go there, and one whose assignee is deferred. The provider then fails until it is suspended.
 func (r *recorder) recordReroutedMail() {

@@ -46,7 +46,7 @@ func receivers() map[string]receiver {
 	return map[string]receiver{
 		"accepting":    {options: []wrappers.ProviderChange{wrappers.KeyedIdempotency(v1alpha1.DialectIETF)}},
 		"plain":        {},
-		"tracker":      {options: []wrappers.ProviderChange{func(p *v1alpha1.NotificationProvider) { p.Spec.OnEnd = releasedNotify }}},
+		"tracker":      {options: []wrappers.ProviderChange{func(p *v1alpha1.NotificationProvider) { p.Spec.OnEnd = v1alpha1.EndNotify }}},
 		"failing":      {script: deliverytest.AlwaysStatus(http.StatusInternalServerError), options: []wrappers.ProviderChange{soon, shortLease}},
 		"limited":      {script: deliverytest.Always(limited), options: []wrappers.ProviderChange{soon, shortLease}},
 		"silent":       {script: deliverytest.Always(deliverytest.Response{Hold: make(chan struct{})}), options: []wrappers.ProviderChange{wrappers.MaxInFlight(1), shortLease}},
@@ -82,6 +82,7 @@ func TestRecord(t *testing.T) {
 	}
 	manager := startManager(t, release)
 	r.createChannels()
+	r.Item(unseenItem, wrappers.Notify("plain"), wrappers.DueIn(30*day))
 	backedUp := r.recordBackedUpItems()
 	manager.Kill()
 	r.restoreItems(backedUp...)
@@ -96,21 +97,27 @@ func TestRecord(t *testing.T) {
 	r.recordBoardItems(framework.BuildRelease(t, *record, "kubectl-workitem"), plane.Kubeconfig())
 	r.recordImports()
 	r.recordRememberedColumns()
+	r.recordSpelledPeriods()
 	r.recordWholeDays()
+	r.recordDueDates()
 	r.recordHalfwayReminder()
-	r.recordHiddenMoves()
+	r.recordMovedActions()
+	r.recordUndo()
 	r.recordTicketsAndEdits()
+	r.deleteTrackedItem()
 	r.recordComments()
 	r.recordChannels()
 	r.recordGroups()
 	r.recordSchedules()
 	r.recordSourceConditions()
+	r.recordAdoptedItems()
 	r.recordDigests()
 	r.awaitItemsOfDeletedObjects()
 	recordFailures(env, services.endpoints)
 	recordDecisions(env)
 	manager.Kill()
 	r.restoreItems("restored-last")
+	r.recordUnseenAction()
 	info := recording{Time: metav1.Time{Time: time.Now().UTC().Truncate(time.Second)}}
 	commit, err := exec.Command("git", "rev-parse", *record+"^{commit}").Output()
 	if err != nil {

@@ -6,6 +6,7 @@ package upgrade
 import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/test/util/deliverytest"
+	"github.com/workitem-operator/workitem-operator/test/util/framework"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
@@ -24,7 +25,7 @@ func (r *recorder) createUpdatingProviders() {
 	r.Create(&v1alpha1.NotificationProvider{
 		Namespace: r.Namespace, Name: ticketProvider,
 		Spec: v1alpha1.NotificationProviderSpec{
-			Type: v1alpha1.ProviderTicket, OnEnd: releasedNotify, OnAcknowledge: v1alpha1.AcknowledgeNotify, OnAmbiguous: v1alpha1.AmbiguousHold,
+			Type: v1alpha1.ProviderTicket, OnEnd: v1alpha1.EndNotify, OnAcknowledge: v1alpha1.AcknowledgeNotify, OnAmbiguous: v1alpha1.AmbiguousHold,
 			Ticket: &v1alpha1.TicketProvider{
 				URL: r.services.endpoints[ticketProvider].URL(), IDField: "number",
 				Body: "{'title': event.data.headline, 'state': event.data.transition == 'Cleared' ? 'closed' : 'open'}",
@@ -49,7 +50,9 @@ func (r *recorder) recordTicketsAndEdits() {
 	create := func(name string, providers ...string) {
 		r.Item(name, wrappers.Notify(providers...), func(item *v1alpha1.WorkItem) { item.Spec.Title = name })
 	}
-	for _, name := range []string{"tracked-open", "tracked-acknowledged", "tracked-completed", "tracked-renewed", "tracked-closing"} {
+	for _, name := range []string{
+		"tracked-open", "tracked-acknowledged", "tracked-completed", "tracked-renewed", "tracked-closing", "tracked-deleted",
+	} {
 		create(name, providers...)
 		r.AwaitReported(name, v1alpha1.NotificationSent, len(providers))
 	}
@@ -82,6 +85,15 @@ func (r *recorder) recordTicketsAndEdits() {
 		r.AwaitIntent("tracked-closing", provider, v1alpha1.TransitionCleared, v1alpha1.NotificationPending)
 		r.OutboxOf("tracked-closing", provider)
 	}
+}
+
+// deleteTrackedItem leaves an outbox that has yet to close the ticket of a deleted item. ticketProvider must be suspended.
+func (r *recorder) deleteTrackedItem() {
+	r.T.Helper()
+	const name = "tracked-deleted"
+	closing := awaitDormantOutbox(r.Env, name)
+	r.deleteItem(name)
+	r.EventuallyOutbox(closing, "is activated", framework.Soon, isActiveResolve)
 }
 
 // recordComments leaves tickets with sent and pending comments, and an item with a ticket for each of two deadlines. It ends

@@ -69,6 +69,8 @@ func TestRollingUpgradeAndRollback(t *testing.T) {
 	checkStateIsUsable(env, services, releasedPlugin)
 	checkCommentsContinue(env, services, releasedPlugin)
 	checkColumnsAreRemembered(env, releasedPlugin)
+	checkActionsKeepTheirDates(env, releasedPlugin)
+	checkPeriodsAreNotImportedAgain(env, releasedPlugin)
 }
 
 // rollout runs managers of two versions.
@@ -149,8 +151,12 @@ func (r *rollout) storeFeatures() {
 	r.recordReschedules()
 	r.recordImports()
 	r.recordRememberedColumns()
+	r.recordSpelledPeriods()
 	r.recordWholeDays()
+	r.recordDueDates()
 	r.recordHalfwayReminder()
+	r.recordMovedActions()
+	r.recordUndo()
 	r.recordTicketsAndEdits()
 	r.recordComments()
 	r.recordWithdrawnItems()

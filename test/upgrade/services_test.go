@@ -134,7 +134,7 @@ func (s *services) listReceived() map[string][]string {
 	for name, endpoint := range s.endpoints {
 		calls := endpoint.Calls()
 		if updates := s.updates[name]; updates != nil {
-			calls = append(calls, updates.Calls()...)
+			calls = append(calls, slices.DeleteFunc(updates.Calls(), isRead)...)
 		}
 		var keys []string
 		for _, call := range calls {

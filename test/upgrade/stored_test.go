@@ -4,7 +4,6 @@
 package upgrade
 
 import (
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -12,7 +11,6 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
@@ -26,13 +24,7 @@ func TestOpenIncidentGetsADormantResolveWithoutARequest(t *testing.T) {
 	})
 	env.ChangeProvider("pager", resumeProvider)
 	env.StartManager(framework.WithClock(clk))
-	env.Eventually("the incident has a dormant resolve with its receipt", framework.Soon, func() error {
-		isReady := func(ob v1alpha1.NotificationOutbox) bool { return outbox.IsDormant(&ob) && ob.Status.Receipt != "" }
-		if !slices.ContainsFunc(env.Outboxes(), isReady) {
-			return errors.New("it has none")
-		}
-		return nil
-	})
+	awaitDormantOutbox(env, "channels-sent")
 	services.checkReceived(t, nil)
 }
 

@@ -93,6 +93,12 @@ func checkTakeover(t *testing.T, commit string) {
 	if isAtLeast(commit, wholeDays) {
 		checkColumnsAreRemembered(env, newCurrentPlugin(env, clk))
 	}
+	if isAtLeast(commit, actionRecords) {
+		checkTicketIsClosed(t, services, "tracked-deleted")
+		checkUnseenActionIsRecordedOnce(env)
+		checkActionsKeepTheirDates(env, newCurrentPlugin(env, clk))
+		checkPeriodsAreNotImportedAgain(env, newCurrentPlugin(env, clk))
+	}
 	checkNoErrors(t, second)
 }
 
@@ -274,6 +280,9 @@ func checkDueTimeKept(t *testing.T, was, is *v1alpha1.WorkItem) {
 	t.Helper()
 	// was.CurrentDueTime would apply this version's rule to both sides.
 	want := was.Spec.DueTime
+	if was.Spec.DueDate != "" {
+		want = was.Status.History.Observed.DueTime
+	}
 	if was.Status.RescheduledDueTime != nil {
 		want = was.Status.RescheduledDueTime
 	}
@@ -344,8 +353,12 @@ func checkRecordsKept(t *testing.T, was, is *v1alpha1.WorkItem) {
 func checkOutboxesKept(env *framework.Env, before []v1alpha1.NotificationOutbox, items map[string]v1alpha1.WorkItem) {
 	env.T.Helper()
 	for _, was := range before {
-		if _, exists := items[was.Spec.WorkItemRef.Name]; !exists {
+		item, exists := items[was.Spec.WorkItemRef.Name]
+		if !exists {
 			continue
+		}
+		if outbox.IsDormant(&was) && item.Status.Phase == v1alpha1.PhaseCompleted {
+			continue // The pending completion has closed the ticket, so this outbox is no longer needed.
 		}
 		is := env.GetOutbox(was.Name)
 		isAtRest := apiutil.IsFinished(&was.Status) || outbox.IsDormant(&was)

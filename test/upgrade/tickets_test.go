@@ -36,7 +36,6 @@ func (tt ticketTest) sampleSpec(provider string) v1alpha1.NotificationProviderSp
 	sample.Spec.Ticket.URL = tt.services.endpoints[provider].URL()
 	sample.Spec.Ticket.URLFrom = nil
 	sample.Spec.Ticket.Headers = nil
-	sample.Spec.OnEnd = releasedNotify // The previous release uses the provider too.
 	return sample.Spec
 }
 
@@ -151,24 +150,35 @@ func TestDeletingAnItemClosesItsStoredTicket(t *testing.T) {
 	t.Parallel()
 	tt, _ := takeOverTickets(t, ticketTest.useSample)
 	const name = "tracked-open"
-	var dormant string
-	tt.Eventually("the ticket has a dormant outbox", framework.Soon, func() error {
-		for _, ob := range tt.Outboxes() {
-			if ob.Spec.WorkItemRef.Name == name && outbox.IsDormant(&ob) && ob.Status.Receipt != "" {
-				dormant = ob.Name
-				return nil
-			}
-		}
-		return errors.New("it has none")
-	})
+	dormant := awaitDormantOutbox(tt.Env, name)
 	tt.Await("deleting the item", tt.Client.Delete(t.Context(), tt.GetItem(name)))
 	tt.EventuallyOutbox(dormant, "is activated", framework.Soon, framework.HasReason(v1alpha1.ReasonResolvingAfterDeletion))
 	framework.ChangeStatus(tt.Env, &v1alpha1.NotificationOutbox{}, dormant, func(ob *v1alpha1.NotificationOutbox) {
 		ob.Status.NextAttemptTime = &ob.Status.Conditions[0].LastTransitionTime // Skips the wait for requests in flight.
 	})
 	tt.EventuallyOutbox(dormant, "is sent", framework.Soon, framework.HasReason(v1alpha1.ReasonSent))
-	isClosed := func(ticket issue) bool { return strings.Contains(ticket.Title, name) && ticket.State == "closed" }
-	if tickets := tt.services.tracker.list(); !slices.ContainsFunc(tickets, isClosed) {
-		t.Errorf("the tickets are %+v, want that of %s closed", tickets, name)
+	checkTicketIsClosed(t, tt.services, name)
+}
+
+func checkTicketIsClosed(t *testing.T, services *services, item string) {
+	t.Helper()
+	isClosed := func(ticket issue) bool { return strings.Contains(ticket.Title, item) && ticket.State == "closed" }
+	if tickets := services.tracker.list(); !slices.ContainsFunc(tickets, isClosed) {
+		t.Errorf("the tickets are %+v, want that of %s closed", tickets, item)
 	}
+}
+
+// awaitDormantOutbox returns the name of the outbox that would close an item's ticket or incident, once that has its receipt.
+func awaitDormantOutbox(env *framework.Env, item string) (name string) {
+	env.T.Helper()
+	env.Eventually(item+" has a dormant outbox with a receipt", framework.Soon, func() error {
+		for _, ob := range env.Outboxes() {
+			if ob.Spec.WorkItemRef.Name == item && outbox.IsDormant(&ob) && ob.Status.Receipt != "" {
+				name = ob.Name
+				return nil
+			}
+		}
+		return errors.New("it has none")
+	})
+	return name
 }

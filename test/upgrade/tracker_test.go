@@ -36,7 +36,12 @@ func (tr *issueTracker) create(call deliverytest.Call) deliverytest.Response {
 		return deliverytest.Response{Status: http.StatusBadRequest}
 	}
 	tr.issues = append(tr.issues, created)
-	return deliverytest.Response{Status: http.StatusCreated, Body: fmt.Sprintf(`{"number":%d}`, len(tr.issues))}
+	return deliverytest.Response{Status: http.StatusCreated, Body: describeIssue(len(tr.issues))}
+}
+
+// describeIssue returns the JSON of an issue. The operator identifies it by its id.
+func describeIssue(number int) string {
+	return fmt.Sprintf(`{"number":%d,"id":%d}`, number, 1000+number)
 }
 
 func (tr *issueTracker) update(call deliverytest.Call) deliverytest.Response {
@@ -49,11 +54,16 @@ func (tr *issueTracker) update(call deliverytest.Call) deliverytest.Response {
 	if number < 1 || number > len(tr.issues) {
 		return deliverytest.Response{Status: http.StatusNotFound}
 	}
+	if isRead(call) {
+		return deliverytest.Response{Body: describeIssue(number)}
+	}
 	if err := json.Unmarshal(call.Body, &tr.issues[number-1]); err != nil {
 		return deliverytest.Response{Status: http.StatusBadRequest}
 	}
 	return deliverytest.Response{}
 }
+
+func isRead(call deliverytest.Call) bool { return call.Method == http.MethodGet }
 
 // serveComments adds the comment endpoints of more issues than any test creates.
 func (tr *issueTracker) serveComments(server *deliverytest.Server, issuesPath string) {

@@ -162,3 +162,32 @@ func checkBoardItemsAreEditable(env *framework.Env) {
 		}
 	}
 }
+
+func checkUnseenActionIsRecordedOnce(env *framework.Env) {
+	env.T.Helper()
+	item := env.EventuallyItem(unseenItem, "reconciled", framework.Soon, isReconciled)
+	actions := item.Status.History.Actions
+	if len(actions) != 1 || actions[0].Type != v1alpha1.ActionAssigned {
+		env.T.Errorf("%s has the actions %+v, want one assignment", unseenItem, actions)
+	}
+}
+
+// checkActionsKeepTheirDates returns items to the dates that recordMovedActions and recordDueDates have acted on.
+func checkActionsKeepTheirDates(env *framework.Env, runPlugin plugin) {
+	env.T.Helper()
+	env.ChangeItem("lapsed-completion", moveDueTime(-60*day))
+	env.EventuallyItem("lapsed-completion", "Completed, because its date has returned", framework.Soon, isInPhase(v1alpha1.PhaseCompleted))
+
+	runPlugin("reopen", "date-renewed")
+	env.EventuallyItem("date-renewed", "Overdue, because the renewal was undone", framework.Soon, isInPhase(v1alpha1.PhaseOverdue))
+}
+
+// checkPeriodsAreNotImportedAgain repeats the import of recordSpelledPeriods, which must keep the user's edit.
+func checkPeriodsAreNotImportedAgain(env *framework.Env, runPlugin plugin) {
+	env.T.Helper()
+	before := env.GetItem("lease-office")
+	importLeases(runPlugin)
+	if diff := cmp.Diff(before, env.GetItem("lease-office")); diff != "" {
+		env.T.Errorf("importing the same periods again changed the item (-before +after):\n%s", diff)
+	}
+}

@@ -617,3 +617,146 @@
       dueTime: '2026-12-01T09:00:00Z'
       state: Completed
       title: Also not filed
+- args: statuses.csv
+  commit: a163f13e
+  reason: The items are named after row numbers, which no longer name new ones.
+  time: '2027-01-05T04:03:02Z'
+  want:
+  - 2026-11-01T09:00:00Z Active
+  - 2026-11-01T09:00:00Z Active
+  - 2026-11-01T09:00:00Z Cancelled
+  - 2026-11-01T09:00:00Z Completed
+  items:
+  - apiVersion: workitem.dev/v1alpha1
+    kind: WorkItem
+    metadata:
+      annotations:
+        workitem.dev/last-imported: '{"cells":{"allDay":"7e5f76c94a63","dueTime":"ae08979bc5d8","title":"ed077f3d8125"},"flags":{"label
+          workitem.dev/import":"145a211dae5f"},"localDue":"2026-11-01 09:00:00","timeZone":"UTC"}'
+      labels:
+        workitem.dev/import: statuses
+      name: "1"
+    spec:
+      allDay: true
+      dueTime: "2026-11-01T09:00:00Z"
+      timeZone: UTC
+      title: Open
+  - apiVersion: workitem.dev/v1alpha1
+    kind: WorkItem
+    metadata:
+      annotations:
+        workitem.dev/last-imported: '{"cells":{"allDay":"7e5f76c94a63","dueTime":"ae08979bc5d8","state":"22a970d2e5b1","title":"11a6767d5674"},"flags":{"label
+          workitem.dev/import":"145a211dae5f"},"localDue":"2026-11-01 09:00:00","timeZone":"UTC"}'
+      labels:
+        workitem.dev/import: statuses
+      name: "2"
+    spec:
+      allDay: true
+      completion:
+        dueTime: "2026-11-01T09:00:00Z"
+        note: Marked as done in the imported file
+      dueTime: "2026-11-01T09:00:00Z"
+      state: Completed
+      timeZone: UTC
+      title: Done
+  - apiVersion: workitem.dev/v1alpha1
+    kind: WorkItem
+    metadata:
+      annotations:
+        workitem.dev/last-imported: '{"cells":{"allDay":"7e5f76c94a63","dueTime":"ae08979bc5d8","state":"d353a99eb455","title":"d353a99eb455"},"flags":{"label
+          workitem.dev/import":"145a211dae5f"},"localDue":"2026-11-01 09:00:00","timeZone":"UTC"}'
+      labels:
+        workitem.dev/import: statuses
+      name: "3"
+    spec:
+      allDay: true
+      dueTime: "2026-11-01T09:00:00Z"
+      state: Cancelled
+      timeZone: UTC
+      title: Cancelled
+  - apiVersion: workitem.dev/v1alpha1
+    kind: WorkItem
+    metadata:
+      annotations:
+        workitem.dev/last-imported: '{"cells":{"allDay":"7e5f76c94a63","dueTime":"ae08979bc5d8","title":"b764cdc0eab7"},"flags":{"label
+          workitem.dev/import":"145a211dae5f"},"localDue":"2026-11-01 09:00:00","timeZone":"UTC"}'
+      labels:
+        workitem.dev/import: statuses
+      name: "4"
+    spec:
+      allDay: true
+      dueTime: "2026-11-01T09:00:00Z"
+      timeZone: UTC
+      title: Unknown
+- args: issue-key-blank.csv
+  commit: a163f13e
+  reason: A key column with an empty cell is now refused, but only without stored items.
+  time: '2027-01-05T04:03:02Z'
+  want:
+  - 2027-03-01T09:00:00Z Active
+  - 2027-04-01T09:00:00Z Active
+  items:
+  - apiVersion: workitem.dev/v1alpha1
+    kind: WorkItem
+    metadata:
+      annotations:
+        workitem.dev/last-imported: '{"cells":{"allDay":"7e5f76c94a63","dueTime":"14f0e35fb44d","title":"1c0405390890"},"flags":{"label
+          workitem.dev/import":"11a176129ae0"},"localDue":"2027-03-01 09:00:00","timeZone":"UTC"}'
+      labels:
+        workitem.dev/import: issue-key-blank
+      name: renew-a
+    spec:
+      allDay: true
+      dueTime: "2027-03-01T09:00:00Z"
+      timeZone: UTC
+      title: Renew A
+  - apiVersion: workitem.dev/v1alpha1
+    kind: WorkItem
+    metadata:
+      annotations:
+        workitem.dev/last-imported: '{"cells":{"allDay":"7e5f76c94a63","dueTime":"e9166d4738ab","title":"a6b9c61e4bfb"},"flags":{"label
+          workitem.dev/import":"11a176129ae0"},"localDue":"2027-04-01 09:00:00","timeZone":"UTC"}'
+      labels:
+        workitem.dev/import: issue-key-blank
+      name: renew-b
+    spec:
+      allDay: true
+      dueTime: "2027-04-01T09:00:00Z"
+      timeZone: UTC
+      title: Renew B
+- args: issue-key-repeated.csv
+  commit: a163f13e
+  reason: A key column with a repeated cell is now refused, but only without stored items.
+  time: '2027-01-05T04:03:02Z'
+  want:
+  - 2027-03-01T09:00:00Z Active
+  - 2027-04-01T09:00:00Z Active
+  items:
+  - apiVersion: workitem.dev/v1alpha1
+    kind: WorkItem
+    metadata:
+      annotations:
+        workitem.dev/last-imported: '{"cells":{"allDay":"7e5f76c94a63","dueTime":"14f0e35fb44d","title":"1c0405390890"},"flags":{"label
+          workitem.dev/import":"eb0416e98a40"},"localDue":"2027-03-01 09:00:00","timeZone":"UTC"}'
+      labels:
+        workitem.dev/import: issue-key-repeated
+      name: renew-a
+    spec:
+      allDay: true
+      dueTime: "2027-03-01T09:00:00Z"
+      timeZone: UTC
+      title: Renew A
+  - apiVersion: workitem.dev/v1alpha1
+    kind: WorkItem
+    metadata:
+      annotations:
+        workitem.dev/last-imported: '{"cells":{"allDay":"7e5f76c94a63","dueTime":"e9166d4738ab","title":"a6b9c61e4bfb"},"flags":{"label
+          workitem.dev/import":"eb0416e98a40"},"localDue":"2027-04-01 09:00:00","timeZone":"UTC"}'
+      labels:
+        workitem.dev/import: issue-key-repeated
+      name: renew-b
+    spec:
+      allDay: true
+      dueTime: "2027-04-01T09:00:00Z"
+      timeZone: UTC
+      title: Renew B

@@ -18,7 +18,7 @@ import (
 )
 
 // PreviousRelease is the only commit that can run beside this version, and to which it can be rolled back.
-const PreviousRelease = "a163f13e"
+const PreviousRelease = "bccaab6f"
 
 // CheckOut extracts a commit into a temporary directory. A commit that is not in the git history counts as a missing
 // prerequisite.

@@ -230,14 +230,13 @@ linters:
           files: ["${base-path}/controllers/**", "!$test"]
           deny:
             - {pkg: net/http$, desc: "only internal/notify/provider talks to receivers"}
-        # Senders are independent of Kubernetes. In a provider's directory only type.go and compat.go see its API types.
+        # Senders are independent of Kubernetes. In a provider's directory only type.go sees its API types.
         delivery:
           list-mode: lax
           files:
             - ${base-path}/internal/notify/delivery/**
             - ${base-path}/internal/notify/provider/*/**
             - "!${base-path}/internal/notify/provider/*/type.go"
-            - "!${base-path}/internal/notify/provider/*/compat.go"
             - "!$test"
           deny:
             - {pkg: k8s.io/, desc: "a sender never sees Kubernetes types; translate them in type.go"}

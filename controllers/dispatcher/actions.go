@@ -158,7 +158,7 @@ func (r *Reconciler) finishClaimed(ctx context.Context, f outbox.Facts, held *he
 
 // revive requeues a superseded outbox because the reason for superseding it no longer applies. The cached item may
 // predate that reason, so it is read from the API server first. The write needs no claim: the outbox's resourceVersion
-// admits one writer, and the next attempt claims the outbox and is counted as usual. A contested revival takes that claim early.
+// admits one writer, and the next attempt claims the outbox and is counted as usual.
 func (r *Reconciler) revive(ctx context.Context, f outbox.Facts) error {
 	item, err := r.getItem(ctx, r.API, f.Outbox)
 	if err != nil {
@@ -167,12 +167,6 @@ func (r *Reconciler) revive(ctx context.Context, f outbox.Facts) error {
 	f.Item = item
 	if outbox.Decide(f).Action != outbox.Revive {
 		return requeueError{staleRetry}
-	}
-	if outbox.IsRevivalContested(item) {
-		if _, err := r.acquireClaim(ctx, f, nil); err != nil {
-			return err
-		}
-		defer r.workers.unlock(f.Outbox.UID)
 	}
 	if _, err := r.updateStatus(ctx, f.Outbox, outbox.RecordRevival(f.Outbox, f.Now)); err != nil {
 		return err

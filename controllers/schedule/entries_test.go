@@ -169,20 +169,20 @@ func TestUpgrade_CreatesItemsOnlyForEntriesThatAreAddedLater(t *testing.T) {
 	t.Parallel()
 	l := newFixtureWithEntries(t, "billing")
 	l.editSpec(setEntries("billing", "web"))
-	l.rewriteAsPreviousRelease()
+	l.rewriteInOlderFormat()
 	l.reconcile()
 	l.expectItems("after the upgrade", billing5, billing10)
 	l.apply(setEntries("billing", "web", "shop"))
 	l.expectItems("after an edit", billing5, billing10, shop5, shop10)
 }
 
-func TestRollingUpgrade_RecreatesNoDeletedItemOfAnAddedEntry(t *testing.T) {
+func TestUpgrade_RecreatesNoDeletedItemOfAnAddedEntry(t *testing.T) {
 	t.Parallel()
 	l := newFixtureWithEntries(t, "billing")
 	l.apply(setEntries("billing", "shop"))
 	l.deleteItem(billing5)
 	l.deleteItem(shop10)
-	l.rewriteAsPreviousRelease()
+	l.rewriteInOlderFormat()
 	l.reconcile()
 	l.expectItems("after the record was dropped", billing10, shop5)
 	version := l.schedule().ResourceVersion

@@ -31,8 +31,8 @@ func (l *fixture) editStatus(change func(*v1alpha1.WorkItemScheduleStatus)) {
 	}
 }
 
-// rewriteAsPreviousRelease leaves only what a163f13e keeps when it writes the status.
-func (l *fixture) rewriteAsPreviousRelease() {
+// rewriteInOlderFormat leaves only what a163f13e keeps when it writes the status.
+func (l *fixture) rewriteInOlderFormat() {
 	l.Helper()
 	l.editStatus(func(st *v1alpha1.WorkItemScheduleStatus) {
 		*st = v1alpha1.WorkItemScheduleStatus{
@@ -86,7 +86,7 @@ func TestRepair_CreatesTheLatestMissedItem(t *testing.T) {
 		"digest": func(spec *v1alpha1.WorkItemScheduleSpec) { spec.Digest = &v1alpha1.Digest{Within: "soon"} },
 	} {
 		for writer, rewrite := range map[string]func(*fixture){
-			"this version": func(*fixture) {}, "the previous release": (*fixture).rewriteAsPreviousRelease,
+			"this version": func(*fixture) {}, "a163f13e": (*fixture).rewriteInOlderFormat,
 		} {
 			t.Run(name+" seen by "+writer, func(t *testing.T) {
 				t.Parallel()
@@ -183,7 +183,7 @@ func TestRepair_RetriesARejectedItemOfThePreviousRule(t *testing.T) {
 	l := newIdleFixture(t)
 	l.editSpec(mistypeZone)
 	l.reconcile()
-	l.rewriteAsPreviousRelease()
+	l.rewriteInOlderFormat()
 	l.editSpec(func(spec *v1alpha1.WorkItemScheduleSpec) { spec.Schedule, spec.TimeZone = "0 9 20 * *", "" })
 	l.accepts = quota(0)
 	l.reconcileAt(march(6))
@@ -244,13 +244,13 @@ func TestSuspension_ReportsWhatAnInvalidScheduleHasMissed(t *testing.T) {
 	l.expectMissed("2027-03-05T09:00:00Z")
 }
 
-// The previous release would remove the start time again in each reconcile.
+// The previous release removes the start time too, so the two would keep overwriting each other.
 func TestInvalidSchedule_DoesNotRestoreItsStartTime(t *testing.T) {
 	t.Parallel()
 	l := newIdleFixture(t)
 	l.editSpec(mistypeZone)
 	l.reconcile()
-	l.rewriteAsPreviousRelease()
+	l.rewriteInOlderFormat()
 	l.reconcile()
 	if start := l.status().StartTime; start != nil {
 		t.Errorf("got the start time %s, want none", start)
@@ -260,26 +260,16 @@ func TestInvalidSchedule_DoesNotRestoreItsStartTime(t *testing.T) {
 func TestUpgrade_CatchesUpOnAScheduleThatItMakesValid(t *testing.T) {
 	t.Parallel()
 	l := newIdleFixture(t)
-	l.editSpec(mistypeZone) // It stands for the long exclusion, which only the previous release rejects.
+	l.editSpec(mistypeZone) // It stands for the long exclusion, which only a163f13e rejects.
 	l.reconcile()
 	l.editSpec(func(spec *v1alpha1.WorkItemScheduleSpec) {
 		spec.Schedule, spec.TimeZone, spec.Recurrence = "", "", &v1alpha1.Recurrence{
 			Cron: spec.Schedule, Exclude: []v1alpha1.ExcludedDate{"SAT-SUN", "2027-07-01/2099-12-31"}, OnExcluded: v1alpha1.ExclusionNextWorkingDay,
 		}
 	})
-	l.rewriteAsPreviousRelease()
+	l.rewriteInOlderFormat()
 	l.reconcileAt(march(11))
 	l.reconcile()
 	l.expectItems("after the upgrade", "review-20270310t0900")
 	l.expectMissed("2027-03-05T09:00:00Z")
-	l.deleteItem("review-20270310t0900")
-
-	// The previous release still runs, and marks the schedule as invalid again.
-	l.editStatus(func(st *v1alpha1.WorkItemScheduleStatus) {
-		ready := meta.FindStatusCondition(st.Conditions, v1alpha1.ConditionReady)
-		ready.Status, ready.Reason, ready.LastTransitionTime.Time = "False", v1alpha1.ReasonScheduleInvalid, march(12)
-	})
-	l.rewriteAsPreviousRelease()
-	l.reconcileAt(march(15))
-	l.expectItems("at the next due time", "review-20270315t0900")
 }

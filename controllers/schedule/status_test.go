@@ -63,7 +63,7 @@ func TestReconcile_ReportsAMisleadingScheduleOnce(t *testing.T) {
 	}
 }
 
-func TestReconcile_StoredExtendedSyntaxDoesNotOutliveASuspension(t *testing.T) {
+func TestReconcile_RemovesAStoredExtendedSyntax(t *testing.T) {
 	t.Parallel()
 	l := newFixture(t, func(s *v1alpha1.WorkItemSchedule) {
 		s.Spec.Suspend = true

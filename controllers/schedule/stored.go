@@ -9,8 +9,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
-// removeStoredConditions removes ExtendedSyntax, which the formats from 3b38408 to a163f13e have. It holds a copy of
-// status.startTime. If it outlived a suspension, a163f13e would create the items of the suspended time after a rollback.
+// removeStoredConditions removes ExtendedSyntax, which the formats from 3b38408 to a163f13e have.
 func removeStoredConditions(st *v1alpha1.WorkItemScheduleStatus) {
 	meta.RemoveStatusCondition(&st.Conditions, "ExtendedSyntax")
 }

@@ -20,7 +20,7 @@ func TestCreateReadsTheDueTimeInTheGivenZone(t *testing.T) {
 	}
 }
 
-func TestCreateStoresDurationsThatARollbackCanRead(t *testing.T) {
+func TestCreateStoresPeriodsAsTheyWereTyped(t *testing.T) {
 	t.Parallel()
 	s := newDayStory(t)
 	s.run("create tax --due 1w1.5h --notify mail --remind 168h0m0s,2w,1mo --repeat 1.5h --renew 1w2d --escalate 1d=mail")
@@ -29,5 +29,5 @@ func TestCreateStoresDurationsThatARollbackCanRead(t *testing.T) {
 		t.Fatal(err)
 	}
 	s.expect("the spec", string(spec),
-		`[{"before":"7d"},{"before":"2w"},{"before":"1mo"}]`, `"repeatEvery":"1h30m"`, `"every":"9d"`, `"after":"24h0m0s"`)
+		`[{"before":"168h0m0s"},{"before":"2w"},{"before":"1mo"}]`, `"repeatEvery":"1.5h"`, `"every":"1w2d"`, `"after":"24h0m0s"`)
 }

@@ -44,7 +44,7 @@ var specFields = []itemField{
 	newSpecField("links", FieldLink, func(s *v1alpha1.WorkItemSpec) *[]v1alpha1.Link { return &s.Links }, formatLinks),
 	newSpecField("notify", "", func(s *v1alpha1.WorkItemSpec) *[]v1alpha1.NotifyTarget { return &s.Notify }, formatTargets),
 	newSpecField("reminders", FieldRemind, func(s *v1alpha1.WorkItemSpec) *[]v1alpha1.Reminder { return &s.Reminders }, formatReminders),
-	newTextField("repeatEvery", "", func(s *v1alpha1.WorkItemSpec) *string { return &s.RepeatEvery }),
+	newSpecField("repeatEvery", "", func(s *v1alpha1.WorkItemSpec) *string { return &s.RepeatEvery }, formatPeriod),
 	newSpecField("escalations", "", func(s *v1alpha1.WorkItemSpec) *[]v1alpha1.EscalationStep { return &s.Escalations }, formatEscalations),
 	{name: "renewal", format: formatRenewal, set: setRenewal},
 	{name: stateName, column: FieldStatus, format: formatState, set: setState},
@@ -106,7 +106,7 @@ func formatTargets(targets []v1alpha1.NotifyTarget) string {
 }
 
 func formatReminders(reminders []v1alpha1.Reminder) string {
-	return formatEach(reminders, func(r v1alpha1.Reminder) string { return r.Before + "=" + formatTargets(r.Notify) })
+	return formatEach(reminders, func(r v1alpha1.Reminder) string { return formatPeriod(r.Before) + "=" + formatTargets(r.Notify) })
 }
 
 func formatEscalations(steps []v1alpha1.EscalationStep) string {
@@ -121,7 +121,7 @@ func formatRenewal(item *v1alpha1.WorkItem) string {
 	if r == nil {
 		return ""
 	}
-	return r.Every + " from " + string(cmp.Or(r.From, v1alpha1.RenewFromDueTime))
+	return formatInterval(r.Every) + " from " + string(cmp.Or(r.From, v1alpha1.RenewFromDueTime))
 }
 
 // setRenewal copies a renewal interval, but keeps the time zone that an item already has.

@@ -35,7 +35,7 @@ func addReminders(defaults []v1alpha1.Reminder, text string) ([]v1alpha1.Reminde
 			return nil, errors.New("the value is not a period before the due date; use one such as 3mo or 90d, or several with commas")
 		}
 		if !seen[lead] {
-			added = append(added, v1alpha1.Reminder{Before: datetime.SpellPeriod(period, lead.Longest())})
+			added = append(added, v1alpha1.Reminder{Before: period})
 		}
 		seen[lead] = true
 	}

@@ -15,11 +15,6 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/view/display"
 )
 
-// LocalTime formats t as RFC 3339 in the time zone of now, so that users can check how their input was interpreted.
-func LocalTime(t *metav1.Time, now time.Time) string {
-	return t.In(now.Location()).Format(time.RFC3339)
-}
-
 // Age formats the time since t like kubectl's AGE column.
 func Age(t metav1.Time, now time.Time) string {
 	if t.IsZero() {

@@ -5,8 +5,8 @@
 // rest of the operator is independent of the provider type.
 //
 // Each type has a subpackage here, an API type in api/v1alpha1, an entry in types.go and one in apiutil/traits.go. It
-// must pass the conformance suite in package providertest. Within a subpackage, only type.go and compat.go use API
-// types; the other files work with a configuration and an event.
+// must pass the conformance suite in package providertest. Within a subpackage, only type.go uses API types; the
+// other files work with a configuration and an event.
 package provider
 
 import (

@@ -48,8 +48,8 @@ func FindMoveAfterFinishing(item *v1alpha1.WorkItem, now time.Time) (finishedDue
 	return finishedDue, true
 }
 
-// omitReappliedFinishes removes the records that a163f13e adds if it becomes the leader again during a rollout. It applies a lapsed
-// completion or cancellation again, and records that as a new one without a user, although no one has reopened the item.
+// omitReappliedFinishes removes the records that a163f13e stored if it became the leader again during a rollout. It applied a lapsed
+// completion or cancellation again, and recorded that as a new one without a user, although no one had reopened the item.
 func omitReappliedFinishes(item *v1alpha1.WorkItem, actions []v1alpha1.ActionRecord) []v1alpha1.ActionRecord {
 	finish := item.Spec.FindAction(v1alpha1.ActionType(item.Spec.State))
 	if item.Status.Due != "" || finish.DueTime.Equal(item.CurrentDueTime()) {
@@ -133,8 +133,8 @@ func movesSinceSnooze(item *v1alpha1.WorkItem, now time.Time) (seen *metav1.Time
 	return seen, moveTimes
 }
 
-// The formats up to f88c4f5c have no spec.recentActions. If a163f13e leads during a rollout, it records the actions of new pages
-// from the other fields, and drops observed.actionNumber. A history also lacks that number until it gets its first record.
+// The formats up to f88c4f5c have no spec.recentActions. If a163f13e led during a rollout, it recorded the actions of new pages
+// from the other fields, and dropped observed.actionNumber. A history also lacks that number until it gets its first record.
 
 // findObservedNumber returns the number of the last record in spec.recentActions that the stored history accounts for, or 0.
 func findObservedNumber(item *v1alpha1.WorkItem) int32 {

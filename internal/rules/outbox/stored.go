@@ -5,11 +5,8 @@ package outbox
 
 import (
 	"regexp"
-	"slices"
 	"strings"
 	"time"
-
-	"k8s.io/apimachinery/pkg/api/meta"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
@@ -32,40 +29,6 @@ func TransitionTime(ob *v1alpha1.NotificationOutbox) (at time.Time, ok bool) {
 		return ob.Spec.TransitionTime.Time, true
 	}
 	return message.ParseEventTime(ob.Spec.Payload.Body)
-}
-
-// IsRevivalContested reports whether a dispatcher of a163f13e, which sees an item with a lapsed action as finished or snoozed,
-// would supersede its outboxes again during a rolling upgrade. Holding the claim keeps it from doing so before the next attempt.
-// Remove it once a163f13e is no longer the previous release.
-func IsRevivalContested(item *v1alpha1.WorkItem) bool {
-	return slices.ContainsFunc(item.Status.MovedActions, func(action v1alpha1.MovedAction) bool { return action.IsLapsed() })
-}
-
-// contestDelay is how long the condition of a contested closing is left as it is.
-const contestDelay = 10 * time.Minute
-
-// isContestedClosing reports whether a dispatcher of a163f13e has marked the deletion resolve of a ticket as NotRequested. During a
-// rolling upgrade, it does so again after each change of the condition. Remove it once a163f13e is no longer the previous release.
-func isContestedClosing(ob *v1alpha1.NotificationOutbox, d Decision) bool {
-	isMarked := apiutil.DeliveredCondition(&ob.Status).Reason == v1alpha1.ReasonNotRequested
-	return isMarked && IsDeletionResolve(ob) && HasTicket(ob) && d.Cause != CauseNotRequested
-}
-
-// recordContestedWait is RecordWait, but corrects the conditions only after contestDelay, so that two versions do not keep
-// overwriting each other. The rest of the status is written at once, so the ticket is closed on time.
-func recordContestedWait(f Facts, d Decision) (st v1alpha1.NotificationOutboxStatus, next time.Time) {
-	stored := f.Outbox.Status.DeepCopy()
-	f.Outbox = f.Outbox.DeepCopy()
-	// A new lastTransitionTime starts the delay again.
-	meta.RemoveStatusCondition(&f.Outbox.Status.Conditions, v1alpha1.ConditionDelivered)
-	st, next = RecordWait(f, d)
-	end := apiutil.DeliveredCondition(stored).LastTransitionTime.Add(contestDelay)
-	if f.Now.Before(end) {
-		st.Conditions = stored.Conditions
-		st.ObservedGeneration = stored.ObservedGeneration
-		next = apiutil.Earlier(next, end)
-	}
-	return st, next
 }
 
 // The formats up to a163f13e quote the response to an accepted request, which can hold a secret of the receiver.

@@ -5,9 +5,6 @@ package outbox_test
 
 import (
 	"testing"
-	"time"
-
-	"k8s.io/apimachinery/pkg/api/equality"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
@@ -104,7 +101,8 @@ func TestDeletionResolveClosesTheNewestTicket(t *testing.T) {
 	}
 }
 
-func TestPreviousReleaseDoesNotMakeTheDeletionResolveOfATicketFlap(t *testing.T) {
+// A dispatcher of a163f13e could not parse the payload, and stored that no item had requested the outbox.
+func TestStoredNotRequestedOfATicketsDeletionResolveIsCorrected(t *testing.T) {
 	t.Parallel()
 	for _, isDeleted := range []bool{false, true} {
 		f := newTicketDeletionFacts()
@@ -112,24 +110,12 @@ func TestPreviousReleaseDoesNotMakeTheDeletionResolveOfATicketFlap(t *testing.T)
 			f.Item = nil
 			f.Provider = nil
 		}
-		previous := f
-		previous.ResolvedIncident = "" // It cannot parse the payload.
-		writes := 0
-		for range 60 {
-			f.Now = f.Now.Add(time.Minute)
-			previous.Now = f.Now
-			for _, facts := range []outbox.Facts{previous, f} {
-				st, _ := outbox.RecordWait(facts, outbox.Decide(facts))
-				if !equality.Semantic.DeepEqual(st, f.Outbox.Status) {
-					writes++
-				}
-				f.Outbox.Status = st
-			}
+		unparsed := f
+		unparsed.ResolvedIncident = ""
+		f.Outbox.Status, _ = outbox.RecordWait(unparsed, outbox.Decide(unparsed))
+		if reason := apiutil.DeliveredCondition(&f.Outbox.Status).Reason; reason != v1alpha1.ReasonNotRequested {
+			t.Fatalf("got the stored reason %s, want NotRequested", reason)
 		}
-		if writes > 15 {
-			t.Errorf("got %d writes in an hour, want two for every ten minutes", writes)
-		}
-		f.Now = f.Now.Add(10 * time.Minute)
 		if st, _ := outbox.RecordWait(f, outbox.Decide(f)); apiutil.DeliveredCondition(&st).Reason == v1alpha1.ReasonNotRequested {
 			t.Errorf("got %+v after the upgrade, want the condition corrected", st)
 		}

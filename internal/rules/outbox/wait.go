@@ -17,9 +17,6 @@ import (
 // RecordWait returns the status of an outbox after the decision to wait. next is when to decide again, or zero if only a
 // change to an object can end the wait. Recording the same decision twice changes nothing.
 func RecordWait(f Facts, d Decision) (st v1alpha1.NotificationOutboxStatus, next time.Time) {
-	if isContestedClosing(f.Outbox, d) {
-		return recordContestedWait(f, d)
-	}
 	st = recordCause(f, d)
 
 	// An earlier wait may have paused the retry deadline, for example while the provider was suspended. If the outbox now

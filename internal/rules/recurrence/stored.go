@@ -24,8 +24,8 @@ func inferApplied(item, desired *v1alpha1.WorkItem) map[string]string {
 	return applied
 }
 
-// observedEntries returns status.observedEntries. The formats up to a163f13e lack it, and a replica of that release drops it. The
-// current entries then count as observed, because an item that a user deleted looks like one that was never created.
+// observedEntries returns status.observedEntries. The formats up to a163f13e lack it. The current entries then count as
+// observed, because an item that a user deleted looks like one that was never created.
 func observedEntries(s *v1alpha1.WorkItemSchedule) []v1alpha1.ObservedEntry {
 	if len(s.Status.ObservedEntries) == 0 {
 		return entryNames(s)

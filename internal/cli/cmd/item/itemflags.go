@@ -82,11 +82,10 @@ func (o *itemFlags) applyTo(item *v1alpha1.WorkItem) (err error) {
 		spec.Notify = addTarget(spec.Notify, name)
 	}
 	if o.repeat != "" {
-		every, err := datetime.ParsePeriod(o.repeat)
-		if err != nil {
+		if _, err := datetime.ParsePeriod(o.repeat); err != nil {
 			return cmdutil.UsageErrorf("invalid --repeat value %q: %w", o.repeat, err)
 		}
-		spec.RepeatEvery = datetime.SpellPeriod(o.repeat, every)
+		spec.RepeatEvery = o.repeat
 	}
 	spec.Renewal, err = parseRenewal(o.renew, o.renewFrom)
 	if err != nil {
@@ -108,13 +107,12 @@ func parseRenewal(every, from string) (*v1alpha1.Renewal, error) {
 	if every == "" {
 		return nil, cmdutil.UsageErrorf("--renew-from requires --renew")
 	}
-	interval, err := datetime.ParseInterval(every)
-	if err != nil {
+	if _, err := datetime.ParseInterval(every); err != nil {
 		return nil, cmdutil.UsageErrorf("invalid --renew value %q: %w", every, err)
 	}
 	for _, base := range []v1alpha1.RenewalBase{"", v1alpha1.RenewFromDueTime, v1alpha1.RenewFromCompletion} {
 		if strings.EqualFold(from, string(base)) {
-			return &v1alpha1.Renewal{Every: datetime.SpellInterval(every, interval), From: base}, nil
+			return &v1alpha1.Renewal{Every: every, From: base}, nil
 		}
 	}
 	return nil, cmdutil.UsageErrorf("invalid --renew-from value %q: must be DueTime or Completion", from)
@@ -171,7 +169,7 @@ func parseReminders(texts []string) ([]v1alpha1.Reminder, error) {
 		if !known {
 			at = len(all)
 			indexByLength[length] = at
-			all = append(all, v1alpha1.Reminder{Before: datetime.SpellPeriod(before, length.Longest())})
+			all = append(all, v1alpha1.Reminder{Before: before})
 		}
 		canMerge := named && len(all[at].Notify) > 0 // Both this entry and the earlier one name a provider.
 		if known && !canMerge {

@@ -59,8 +59,8 @@ func (Type) Timeout(p *v1alpha1.NotificationProvider) time.Duration { return p.S
 // Render returns the event in the CloudEvents JSON format, whichever media type is configured. If the receiver
 // rejected the media type, fixing the provider therefore also fixes pending notifications. This body is also the
 // fallback for a failed body expression.
-func (Type) Render(p *v1alpha1.NotificationProvider, event message.Event) (body, contentType string) {
-	return renderBody(event), storedContentType(p, event)
+func (Type) Render(_ *v1alpha1.NotificationProvider, event message.Event) (body, contentType string) {
+	return renderBody(event), ""
 }
 
 // configuredMediaType returns the media type that spec.webhook.format selects, or "" for CloudEvents.

@@ -41,6 +41,19 @@ func TestFormatSelectsMediaType(t *testing.T) {
 	}
 }
 
+// A stored media type would keep a corrected format from applying to a pending notification.
+func TestNoEventStoresItsMediaType(t *testing.T) {
+	t.Parallel()
+	p := wrappers.MakeProvider("hook", "ops").Obj()
+	for _, eventType := range []string{
+		message.TypeOverdue, message.TypeEscalated, message.TypeReminder, message.TypeRepeated, message.TypeAcknowledged, message.TypeCleared,
+	} {
+		if _, contentType := (webhook.Type{}).Render(p, message.Event{Type: eventType}); contentType != "" {
+			t.Errorf("%s is stored as %q, want no media type", eventType, contentType)
+		}
+	}
+}
+
 func TestBodyIsEventWithinSizeLimit(t *testing.T) {
 	t.Parallel()
 	event := message.Event{Data: message.Data{Title: "Renew", Description: "It expires."}}

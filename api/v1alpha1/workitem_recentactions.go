@@ -57,7 +57,7 @@ type RecentAction struct {
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:Schemaless
 	// +kubebuilder:validation:MaxLength=64
-	// +kubebuilder:validation:XValidation:rule=`self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z$') && timestamp(self) >= timestamp('1970-01-01T00:00:00Z')`,message="time must be a UTC time such as 2026-12-01T09:00:00Z, with whole seconds and a year from 1970 to 9999"
+	// +kubebuilder:validation:XValidation:rule=`{{isUTCTime}}`,message="time must be a UTC time such as 2026-12-01T09:00:00Z, with whole seconds and a year from 1970 to 9999"
 	Time *metav1.Time `json:"time,omitempty"`
 
 	// dueTime is the item's due time before the action. It is omitted if the item had none.
@@ -65,7 +65,7 @@ type RecentAction struct {
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:Schemaless
 	// +kubebuilder:validation:MaxLength=64
-	// +kubebuilder:validation:XValidation:rule=`self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z$') && timestamp(self) >= timestamp('1970-01-01T00:00:00Z')`,message="dueTime must be a UTC time such as 2026-12-01T09:00:00Z, with whole seconds and a year from 1970 to 9999"
+	// +kubebuilder:validation:XValidation:rule=`{{isUTCTime}}`,message="dueTime must be a UTC time such as 2026-12-01T09:00:00Z, with whole seconds and a year from 1970 to 9999"
 	DueTime *metav1.Time `json:"dueTime,omitempty"`
 
 	// newDueTime is the item's due time after the action, if that has changed it.
@@ -73,7 +73,7 @@ type RecentAction struct {
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:Schemaless
 	// +kubebuilder:validation:MaxLength=64
-	// +kubebuilder:validation:XValidation:rule=`self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z$') && timestamp(self) >= timestamp('1970-01-01T00:00:00Z')`,message="newDueTime must be a UTC time such as 2026-12-01T09:00:00Z, with whole seconds and a year from 1970 to 9999"
+	// +kubebuilder:validation:XValidation:rule=`{{isUTCTime}}`,message="newDueTime must be a UTC time such as 2026-12-01T09:00:00Z, with whole seconds and a year from 1970 to 9999"
 	NewDueTime *metav1.Time `json:"newDueTime,omitempty"`
 
 	// completedDueTime is the due time that a Completed action names, if that is not dueTime.
@@ -81,7 +81,7 @@ type RecentAction struct {
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:Schemaless
 	// +kubebuilder:validation:MaxLength=64
-	// +kubebuilder:validation:XValidation:rule=`self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z$') && timestamp(self) >= timestamp('1970-01-01T00:00:00Z')`,message="completedDueTime must be a UTC time such as 2026-12-01T09:00:00Z, with whole seconds and a year from 1970 to 9999"
+	// +kubebuilder:validation:XValidation:rule=`{{isUTCTime}}`,message="completedDueTime must be a UTC time such as 2026-12-01T09:00:00Z, with whole seconds and a year from 1970 to 9999"
 	CompletedDueTime *metav1.Time `json:"completedDueTime,omitempty"`
 
 	// until is when a snooze or an acknowledgement ends.
@@ -89,7 +89,7 @@ type RecentAction struct {
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:Schemaless
 	// +kubebuilder:validation:MaxLength=64
-	// +kubebuilder:validation:XValidation:rule=`self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z$') && timestamp(self) >= timestamp('1970-01-01T00:00:00Z')`,message="until must be a UTC time such as 2026-12-01T09:00:00Z, with whole seconds and a year from 1970 to 9999"
+	// +kubebuilder:validation:XValidation:rule=`{{isUTCTime}}`,message="until must be a UTC time such as 2026-12-01T09:00:00Z, with whole seconds and a year from 1970 to 9999"
 	Until *metav1.Time `json:"until,omitempty"`
 
 	// previousSnoozedUntil is the value of spec.snoozedUntil that undoing a Completed or Snoozed action
@@ -98,7 +98,7 @@ type RecentAction struct {
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:Schemaless
 	// +kubebuilder:validation:MaxLength=64
-	// +kubebuilder:validation:XValidation:rule=`self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}Z$') && timestamp(self) >= timestamp('1970-01-01T00:00:00Z')`,message="previousSnoozedUntil must be a UTC time such as 2026-12-01T09:00:00Z, with whole seconds and a year from 1970 to 9999"
+	// +kubebuilder:validation:XValidation:rule=`{{isUTCTime}}`,message="previousSnoozedUntil must be a UTC time such as 2026-12-01T09:00:00Z, with whole seconds and a year from 1970 to 9999"
 	PreviousSnoozedUntil *metav1.Time `json:"previousSnoozedUntil,omitempty"`
 
 	// assignee is the assignee after an Assigned action. It is omitted if the assignee was removed.

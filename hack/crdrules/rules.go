@@ -19,6 +19,8 @@ var rules = template.FuncMap{
 	"isInterval": isInterval,
 	"isZone":     isZone,
 	"isDate":     isDate,
+	"isTime":     isTime,
+	"isUTCTime":  isUTCTime,
 }
 
 func isDuration(value string) string {
@@ -66,4 +68,18 @@ func isDate() string {
 	const days = "(0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|[12][0-9])"
 	return fmt.Sprintf("self.matches('^[0-9]{4}-(%s)(%s)?$') && [int(self.substring(0, 4))].all(y, y > 1970 && y < 9999 && "+
 		"(!self.contains('-02-29') || y %% 4 == 0 && (y %% 100 != 0 || y %% 400 == 0)))", days, v1alpha1.DateSuffix)
+}
+
+// isTime allows an RFC 3339 time in whole seconds. An offset could move a time of the year 9999 beyond what Go can encode.
+func isTime() string {
+	return isTimeWithSuffix(`(\\.0{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])`) +
+		" && timestamp(self) <= timestamp('9999-12-31T23:59:59Z')"
+}
+
+// isUTCTime allows only the spelling that the operator writes.
+func isUTCTime() string { return isTimeWithSuffix("Z") }
+
+func isTimeWithSuffix(pattern string) string {
+	return "self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}" + pattern + "$') && " +
+		"timestamp(self) >= timestamp('1970-01-01T00:00:00Z')"
 }

@@ -36,10 +36,10 @@ jobs:
     env:
       VERSION: ${{ github.ref_name }}
     steps:
-    - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
+    - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       with:
         persist-credentials: false
-    - uses: actions/setup-go@4a3601121dd01d1626a1e23e37211e3254c1c06c # v6.4.0
+    - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
       with:
         go-version: "1.27"
         check-latest: true
@@ -54,13 +54,13 @@ jobs:
       env:
         GITHUB_TOKEN: ${{ github.token }}
     - run: make release-push release-sign VERSION="$VERSION"
-    - uses: actions/attest-build-provenance@977bb373ede98d70efdf65b84cb5f73e068dcc2a # v3.0.0
+    - uses: actions/attest-build-provenance@4d101475d8b20a2381f78447822ac1eab6504dd8 # v4.2.2
       if: ${{ !github.event.repository.private }}
       with:
         subject-name: ${{ steps.build.outputs.registry }}/manager
         subject-digest: ${{ steps.build.outputs.digest }}
         push-to-registry: true
-    - uses: actions/attest-build-provenance@977bb373ede98d70efdf65b84cb5f73e068dcc2a # v3.0.0
+    - uses: actions/attest-build-provenance@4d101475d8b20a2381f78447822ac1eab6504dd8 # v4.2.2
       if: ${{ !github.event.repository.private }}
       with:
         subject-name: ${{ steps.build.outputs.registry }}/kubectl-workitem

@@ -219,9 +219,12 @@ func (b *backlog) dispatch(t *testing.T, r *Reconciler, d time.Duration) cost {
 }
 
 // The cost of an outage depends on its length, and not on the number of outboxes that wait.
-func TestRetriesStayCheapWithAThousandOutboxes(t *testing.T) {
+func TestRetriesStayCheap(t *testing.T) {
 	t.Parallel()
-	const size = 1000
+	size := 1000
+	if testing.Short() {
+		size = 200 // One attempt for each is still three times the limit of an outage.
+	}
 	const sample = 10 * time.Minute
 	// The circuit breaker allows a request every 15 seconds. Each one writes the Lease, its start and its outcome.
 	probesIn := func(d time.Duration) int { return int(d/(15*time.Second)) + 1 }

@@ -10,7 +10,9 @@ PATH=$root/bin:$PATH
 
 # Nothing in the caller's environment may change the bytes of an artifact.
 umask 022
-export TZ=UTC LC_ALL=C CGO_ENABLED=0 GOFLAGS=-buildvcs=false GOEXPERIMENT='' GOFIPS140=off GOAMD64=v1 GOARM64=v8.0 GOWORK=off
+export TZ=UTC LC_ALL=C CGO_ENABLED=0 GOEXPERIMENT='' GOFIPS140=off GOAMD64=v1 GOARM64=v8.0 GOWORK=off
+# With the compiler flags of the Makefile, the packages that the tests have compiled are reused.
+export GOFLAGS='-buildvcs=false -gcflags=all=-dwarf=false'
 export MODULE=github.com/workitem-operator/workitem-operator
 # A fork keeps the module path, but its artifacts link to the fork. GitHub Actions sets both variables.
 export REPOSITORY_URL=${GITHUB_SERVER_URL:-https://github.com}/${GITHUB_REPOSITORY:-${MODULE#github.com/}}

@@ -153,8 +153,12 @@ func playDays(t *testing.T, seed uint64, chooseForm func() int) []string {
 
 func TestDueDateGivesTheMessagesOfItsDueTimeForm(t *testing.T) {
 	t.Parallel()
+	storiesPerZone := 6
+	if testing.Short() {
+		storiesPerZone = 2
+	}
 	messages := 0
-	for seed := range uint64(6 * len(dayZones)) {
+	for seed := range uint64(storiesPerZone * len(dayZones)) {
 		want := playDays(t, seed, func() int { return 2 })
 		messages += len(want) - 1
 		switching := rand.New(rand.NewPCG(seed, 1))
@@ -166,8 +170,8 @@ func TestDueDateGivesTheMessagesOfItsDueTimeForm(t *testing.T) {
 			}
 		}
 	}
-	if messages < 300 {
-		t.Errorf("the stories have %d messages, want at least 300", messages)
+	if want := 50 * storiesPerZone; messages < want {
+		t.Errorf("the stories have %d messages, want at least %d", messages, want)
 	}
 }
 

@@ -123,7 +123,8 @@ func TestKubectlWarnsAboutAMistypedCompletionInEveryCommand(t *testing.T) {
 		want   = guideItem + " has no record of the due time " + typo + "; to complete the work that is due on " + guideDueDate
 		fields = `{"state": "Completed", "completion": {"dueTime": "` + typo + `"}}`
 		patch  = "kubectl patch workitem " + guideItem + " --field-manager=workitem-cli "
-		edited = patch + "--type=merge -p 'spec: " + fields + "' --dry-run=client -o yaml | "
+		// A manifest has no resourceVersion, which would conflict with the manager's next write of the status.
+		edited = patch + "--type=merge -p 'spec: " + fields + "' --dry-run=client -o yaml | grep -v '^  resourceVersion:' | "
 	)
 	for name, command := range map[string]string{
 		"JSON patch":        patch + `--type=json -p '[{op: add, path: /spec/completion, value: {dueTime: "` + typo + `"}}]'`,

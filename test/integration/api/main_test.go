@@ -20,6 +20,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/test/controlplane"
+	"github.com/workitem-operator/workitem-operator/test/util/framework"
 )
 
 const (
@@ -44,6 +45,9 @@ func TestMain(m *testing.M) {
 }
 
 func runWithAPIServer(m *testing.M) (code int, err error) {
+	if err := framework.LimitChildProcesses(); err != nil {
+		return 0, err
+	}
 	ctx := context.Background()
 	plane, err = controlplane.Start(ctx, controlplane.Options{
 		CRDDirs: []string{crdDir},

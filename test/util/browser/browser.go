@@ -28,6 +28,10 @@ import (
 
 var errNotInstalled = errors.New("chromium is not on PATH: run make test-tools")
 
+// disabledFeatures has the popups of the address bar, which even a headless browser renders. That more than doubles the CPU time
+// of a start.
+const disabledFeatures = "Translate,WebUIOmniboxPopup,WebUIOmniboxAimPopup"
+
 // Start starts a browser and returns the chromedp context of its tab. stop ends the browser and removes its files.
 //
 // chromedp connects over pipes, so no other process can reach the browser and the start has no timeout. It adds
@@ -48,6 +52,7 @@ func Start(ctx context.Context, options ...chromedp.ExecAllocatorOption) (tab co
 		chromedp.Env("TMPDIR="+dir), // Chromium does not remove its temporary files when it is killed.
 		chromedp.Flag("disable-gpu", true), chromedp.Flag("disable-quic", true), chromedp.Flag("disable-sync", true),
 		chromedp.Flag("disable-background-networking", true), chromedp.Flag("disable-component-update", true),
+		chromedp.Flag("disable-features", disabledFeatures),
 		// Chromium's child processes outlive it briefly and write to the profile. They inherit this pipe, so cancel waits for them.
 		chromedp.ModifyCmdFunc(func(cmd *exec.Cmd) { cmd.Stderr, cmd.WaitDelay = &stderr, time.Minute }),
 	), chromedp.WithAllocatorOptions(options...))
@@ -111,7 +116,7 @@ func Submit(tab context.Context, t *testing.T) {
 // memory evicts no page.
 func BackForwardCache(isOn bool) chromedp.ExecAllocatorOption {
 	if isOn {
-		return chromedp.Flag("disable-features", "Translate,BackForwardCacheEntryTimeout,BackForwardCacheMemoryControls")
+		return chromedp.Flag("disable-features", disabledFeatures+",BackForwardCacheEntryTimeout,BackForwardCacheMemoryControls")
 	}
 	return chromedp.Flag("disable-back-forward-cache", true)
 }

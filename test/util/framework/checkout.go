@@ -68,7 +68,7 @@ func BuildRelease(t *testing.T, commit, command string) string {
 	// With the settings of the working tree's builds, every package that has not changed comes from Go's build cache.
 	build := exec.Command("go", "build", "-trimpath", "-buildvcs=false", "-ldflags=-w", "-o", unfinished, "./cmd/"+command)
 	build.Dir = CheckOut(t, hash)
-	build.Env = append(build.Environ(), "CGO_ENABLED=0")
+	build.Env = append(build.Environ(), "CGO_ENABLED=0", "GOMAXPROCS=") // LimitChildProcesses would slow it down.
 	if out, err := build.CombinedOutput(); err != nil {
 		t.Fatalf("building %s of %s: %v\n%s", command, commit, err, out)
 	}

@@ -10,6 +10,8 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"runtime"
+	"strconv"
 	"sync"
 	"testing"
 	"time"
@@ -62,6 +64,9 @@ func runSuite(m *testing.M) (code int, err error) {
 	if err := setDefaultParallelism(); err != nil {
 		return 0, err
 	}
+	if err := LimitChildProcesses(); err != nil {
+		return 0, err
+	}
 	s := &suite{common: NewJournal()}
 	s.build = sync.OnceValues(func() (string, error) {
 		binary := filepath.Join(s.dir, "manager")
@@ -110,6 +115,15 @@ func AtEnd(end func()) {
 	shared.mu.Lock()
 	defer shared.mu.Unlock()
 	shared.atEnd = append(shared.atEnd, end)
+}
+
+// LimitChildProcesses gives half the cores to each Go program that this process starts. The API servers, their etcds and the tests
+// compete for the same cores. On two of them, a server with one thread needs a quarter less CPU time for the same requests.
+func LimitChildProcesses() error {
+	if IsFullRun() {
+		return nil // A slow suite runs alone, and may load a single API server.
+	}
+	return os.Setenv("GOMAXPROCS", strconv.Itoa(max(1, runtime.GOMAXPROCS(0)/2)))
 }
 
 // setDefaultParallelism runs more tests in parallel than there are CPUs, unless -parallel is set.

@@ -46,6 +46,7 @@ func buildCommand(ctx context.Context, source, command, binary string, flags ...
 	// Linking is faster without debug information. Stack traces do not need it.
 	cmd := exec.CommandContext(ctx, "go", slices.Concat([]string{"build", "-ldflags=-w", "-o", binary}, flags, []string{"./cmd/" + command})...)
 	cmd.Dir = source
+	cmd.Env = append(cmd.Environ(), "GOMAXPROCS=") // A suite limits its child processes, but waits for this one.
 	if out, err := cmd.CombinedOutput(); err != nil {
 		return fmt.Errorf("building %s: %w\n%s", command, err, out)
 	}

@@ -18,7 +18,12 @@ concurrency:
 jobs:
   ci:
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        # Each job compiles the operator, so the short steps share one.
+        steps: [verify chart compatibility demo, lint, test, features, deployment, e2e, race]
     steps:
     - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       with:
@@ -32,10 +37,10 @@ jobs:
     - uses: actions/setup-node@949feb2413d6458794dcd2491c4babbbce0c15c1 # v7.1.0
       with:
         node-version: "26"
-    # GitHub guarantees only 14 GB of free disk space, and this job compiles Kubernetes and many variants of the operator.
+    # GitHub guarantees only 14 GB of free disk space, and the e2e step compiles Kubernetes.
     - run: sudo rm -rf /usr/local/lib/android /usr/share/dotnet
     # The e2e cluster needs root.
-    - run: sudo env PATH="$PATH" REQUIRE_E2E=1 .ci/run
+    - run: sudo env PATH="$PATH" REQUIRE_E2E=1 .ci/run tools ${{ matrix.steps }}
 
   integration:
     runs-on: ubuntu-24.04

@@ -223,7 +223,7 @@ func TestRetriesStayCheap(t *testing.T) {
 	t.Parallel()
 	size := 1000
 	if testing.Short() {
-		size = 200 // One attempt for each is still three times the limit of an outage.
+		size = 200 // If each outbox were tried once, the requests would still be three times the limit.
 	}
 	const sample = 10 * time.Minute
 	// The circuit breaker allows a request every 15 seconds. Each one writes the Lease, its start and its outcome.

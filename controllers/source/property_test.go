@@ -67,7 +67,11 @@ type simulation struct {
 // than a day destroys user state.
 func TestEveryObjectIsAccountedFor(t *testing.T) {
 	t.Parallel()
-	for seed := range *sequences {
+	count := *sequences
+	if testing.Short() {
+		count = min(count, 5)
+	}
+	for seed := range count {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			t.Parallel()
 			synctest.Test(t, func(t *testing.T) {

@@ -181,7 +181,7 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) (err erro
 	w.others, w.otherManifests = f.others, f.otherManifests
 	findAssets := controlplane.PinnedAssets
 	if f.strict || f.usesTestPlane {
-		findAssets = controlplane.Assets // The gate's targets hold on any version, so CI needs no build of Kubernetes.
+		findAssets = controlplane.Assets // The gate's targets hold on any version, so it needs no build of Kubernetes.
 	}
 	w.assets, err = findAssets(ctx, w.logf)
 	if err != nil {

@@ -40,6 +40,9 @@ type cluster struct {
 
 func newCluster(t *testing.T) *cluster {
 	t.Helper()
+	if testing.Short() {
+		t.Skip("make test-chart runs this test without -short")
+	}
 	ctx, stop := context.WithTimeout(t.Context(), startTimeout)
 	defer stop()
 	c := &cluster{kubeconfig: filepath.Join(t.TempDir(), "kubeconfig")}

@@ -20,11 +20,10 @@ var (
 	script          = regexp.MustCompile(`^(\.ci/run|(hack|test)/[\w/-]+\.sh)$`)
 )
 
-// prefixLengths has the number of words that a keyword or a wrapper puts before a command. The scripts define step and
-// quietly.
+// prefixLengths has the number of words that a keyword or a wrapper puts before a command. The scripts define quietly.
 var prefixLengths = map[string]int{
 	"if": 1, "elif": 1, "then": 1, "else": 1, "do": 1, "!": 1, "{": 1,
-	"env": 1, "nice": 1, "-n": 2, "step": 2, "quietly": 1,
+	"env": 1, "nice": 1, "-n": 2, "quietly": 1,
 }
 
 // process is what a command inherits from its caller.

@@ -5,6 +5,7 @@ package workflows
 
 import (
 	"os"
+	"os/exec"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -27,6 +28,10 @@ type job struct {
 	RunsOn string `yaml:"runs-on"`
 	Env    map[string]string
 	Steps  []step
+
+	Strategy struct {
+		Matrix map[string][]string
+	}
 }
 
 type step struct {
@@ -67,6 +72,41 @@ func TestWorkflowsUseTheNewestPatchOfGo(t *testing.T) {
 				}
 			}
 		}
+	}
+}
+
+func TestParallelJobsRunEveryStepOfCI(t *testing.T) {
+	t.Parallel()
+	declared := regexp.MustCompile(`(?m)^steps=\((.*)\)$`).FindStringSubmatch(readFile(t, ".ci/run"))
+	if declared == nil {
+		t.Fatal("want a list of steps in .ci/run")
+	}
+	want := strings.Fields(declared[1])
+	got := []string{"tools"} // Every job begins with it.
+	for _, steps := range parseWorkflow(t, readFile(t, ".github/workflows/ci.yaml")).Jobs["ci"].Strategy.Matrix["steps"] {
+		got = append(got, strings.Fields(steps)...)
+	}
+	slices.Sort(want)
+	slices.Sort(got)
+	if !slices.Equal(got, want) {
+		t.Errorf("the jobs run the steps %q, want %q", got, want)
+	}
+}
+
+// go test passes if its pattern matches no test.
+func TestCISelectsExistingInstallationTests(t *testing.T) {
+	t.Parallel()
+	selected := regexp.MustCompile(`test-e2e PROOF_FLAGS='-run (\w+)'`).FindStringSubmatch(readFile(t, ".ci/run"))
+	if selected == nil || !strings.Contains(readFile(t, "test/e2e/install_test.go"), "\nfunc "+selected[1]) {
+		t.Errorf("got %q, want the step e2e to select tests of install_test.go", selected)
+	}
+}
+
+func TestCIRejectsAnUnknownStepBeforeItRunsAny(t *testing.T) {
+	t.Parallel()
+	out, err := exec.CommandContext(t.Context(), filepath.Join(root, ".ci/run"), "verify", "lnit").CombinedOutput()
+	if err == nil || !strings.HasPrefix(string(out), `Unknown step "lnit". The steps are: tools`) {
+		t.Errorf("got %q and %v, want an error that lists the steps", out, err)
 	}
 }
 

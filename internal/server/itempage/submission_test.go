@@ -31,7 +31,11 @@ func TestOnlyStoredSubmissionsSucceed(t *testing.T) {
 	t.Parallel()
 	type form struct{ seal, kind, user, note string }
 	kinds := []string{"have", "release", "week", "done", "undo"}
-	for seed := range uint64(30) {
+	sequences := uint64(30)
+	if testing.Short() {
+		sequences = 10
+	}
+	for seed := range sequences {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			runWithFixture(t, func(s *fixture) {
 				random := rand.New(rand.NewPCG(seed, 0))

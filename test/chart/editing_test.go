@@ -23,6 +23,7 @@ func TestEditingIsOffByDefault(t *testing.T) {
 }
 
 func TestExemptKeysCoverTheBoardsCreations(t *testing.T) {
+	skipIfShort(t)
 	for account, install := range map[string]func(*installation){
 		"default:deadlines-board": func(i *installation) {
 			values := ",board.editing=true,fullnameOverride=deadlines,crds.enabled=false,policies.exemptKeys={team,example.com/modified-by}"

@@ -18,6 +18,7 @@ import (
 )
 
 func TestExemptKeysAllowActionsBesideAMutatingWebhook(t *testing.T) {
+	skipIfShort(t)
 	for name, install := range map[string]func(*installation){
 		"chart": func(i *installation) {
 			i.helm(release, chartDir, "default", "crds.enabled=false,policies.exemptKeys={team,example.com/modified-by},"+withPage)

@@ -40,6 +40,7 @@ const (
 // ServiceAccounts and has them deliver an item in kube-system. Other accounts in the operator's namespace must neither
 // lose nor gain anything, even if they are cluster administrators, as GitOps and backup tools are.
 func TestInstallationLeavesNeighborsAlone(t *testing.T) {
+	skipIfShort(t)
 	file, err := os.ReadFile(root + "/dist/install.yaml")
 	if err != nil {
 		t.Fatal(err)

@@ -38,11 +38,17 @@ type cluster struct {
 	kubectlPath string
 }
 
-func newCluster(t *testing.T) *cluster {
+// skipIfShort skips a test that starts its own API server.
+func skipIfShort(t *testing.T) {
 	t.Helper()
 	if testing.Short() {
 		t.Skip("make test-chart runs this test without -short")
 	}
+}
+
+func newCluster(t *testing.T) *cluster {
+	t.Helper()
+	skipIfShort(t)
 	ctx, stop := context.WithTimeout(t.Context(), startTimeout)
 	defer stop()
 	c := &cluster{kubeconfig: filepath.Join(t.TempDir(), "kubeconfig")}

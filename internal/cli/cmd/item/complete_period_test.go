@@ -5,8 +5,13 @@ package item_test
 
 import (
 	"testing"
+	"time"
+
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+	"github.com/workitem-operator/workitem-operator/test/util/clitest"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
 func TestComplete_RefusesAPeriodThatWouldShiftALateItem(t *testing.T) {
@@ -23,4 +28,19 @@ func TestComplete_RefusesAPeriodThatWouldShiftALateItem(t *testing.T) {
 		"early":               {steps: complete + "1y", state: "Active 2027-12-01", output: quiet},
 		"a date":              {steps: late + complete + "2027-12-01", state: "Active 2027-12-01", output: quiet},
 	})
+}
+
+func TestPeriodKeepsTheHourOfAnAllDayItem(t *testing.T) {
+	t.Parallel()
+	for _, command := range []string{"complete x --next 1y", "reschedule x --to 1y", "reschedule x --to 365d"} {
+		item := wrappers.MakeWorkItem("x", "ops").Obj()
+		item.Spec.DueDate = "2027-03-10"
+		item.Spec.TimeZone = "Asia/Tokyo"
+		sh := clitest.NewShell(t, interceptor.Funcs{}, item)
+		sh.Clock.SetTime(time.Date(2027, time.January, 9, 15, 9, 24, 0, time.UTC)) // It is the 10th in Tokyo.
+		out, errOut, _ := sh.Run(command)
+		if got := sh.GetItem("x").Spec.Rescheduled; got == nil || got.DueDate != "2028-01-10" {
+			t.Errorf("%s: got %+v, want the whole day 2028-01-10:\n%s%s", command, got, out, errOut)
+		}
+	}
 }

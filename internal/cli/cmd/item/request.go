@@ -105,6 +105,9 @@ func (r *requester) skipApplied(participle string) resource.ChangeResult {
 // is Tuesday in Sydney for a user in Los Angeles.
 func inItemZone(date action.Date, text string, item *v1alpha1.WorkItem, now time.Time) action.Date {
 	zone := deadline.DayZone(item, nil)
+	if period, isPeriod := parseCalendarPeriod(strings.TrimSpace(text)); isPeriod && deadline.CalendarOf(item).IsAllDay {
+		return action.Date{Time: period.After(now.In(zone), 1), IsDay: true} // The item keeps its hour, and not that of the command.
+	}
 	if zone == nil || !datetime.IsDay(text) {
 		return date
 	}

@@ -6,6 +6,7 @@ package item
 import (
 	"errors"
 	"fmt"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -102,7 +103,8 @@ func (o *rescheduleOptions) reschedule(item *v1alpha1.WorkItem) (resource.Change
 
 // describeTimeOfDay returns a note if the user has entered a time of day for an all-day item.
 func describeTimeOfDay(item *v1alpha1.WorkItem, entered string) []string {
-	if !item.Spec.IsAllDay() || entered == "" || datetime.IsDay(entered) {
+	_, isPeriod := parseCalendarPeriod(strings.TrimSpace(entered))
+	if !item.Spec.IsAllDay() || entered == "" || datetime.IsDay(entered) || isPeriod {
 		return nil
 	}
 	return []string{"notifies at that time, but is on time for the whole day while it has spec.dueDate or spec.allDay"}

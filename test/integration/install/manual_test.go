@@ -207,8 +207,8 @@ func TestKubectlCompletesAfterAColleagueRenewed(t *testing.T) {
 	reader.awaitPhase(v1alpha1.PhaseOpen)
 
 	item := reader.complete(next.Format(time.DateOnly), v1alpha1.PhaseCompleted)
-	if c := item.Spec.Completion; c.By != "" || c.Note != "" || c.Time != nil {
-		t.Errorf("got the completion %+v, want only its due time", c)
+	if c := item.Spec.Completion; c.By != "ada" || c.Note != "" || c.Time != nil {
+		t.Errorf("got the completion %+v, want only its due time and the reader's name", c)
 	}
 }
 

@@ -109,6 +109,15 @@ func compactItem(item *v1alpha1.WorkItem) {
 		if history.Observed.Title == item.Spec.Title {
 			history.Observed.Title = item.Spec.Title
 		}
+		if history.Observed.DueTime.Equal(item.Spec.DueTime) {
+			history.Observed.DueTime = item.Spec.DueTime
+		}
+		if history.StartTime.Equal(item.Status.TransitionTime) {
+			history.StartTime = item.Status.TransitionTime
+		}
+		history.Observed.Priority = intern(history.Observed.Priority)
+		history.Observed.TimeZone = intern(history.Observed.TimeZone)
+		compactDeadlines(history.Deadlines)
 		history.Actions = shrink(history.Actions)
 		history.Deliveries = shrink(history.Deliveries)
 		for i := range history.Deliveries {
@@ -117,6 +126,21 @@ func compactItem(item *v1alpha1.WorkItem) {
 			d.ProviderName = intern(d.ProviderName)
 			d.Result = intern(d.Result)
 		}
+	}
+}
+
+func compactDeadlines(deadlines *v1alpha1.Deadlines) {
+	if deadlines == nil {
+		return
+	}
+	deadlines.Ended = shrink(deadlines.Ended)
+	for i := range deadlines.Ended {
+		record := &deadlines.Ended[i]
+		record.TimeZone = intern(record.TimeZone)
+		record.Outcome = intern(record.Outcome)
+		record.By = intern(record.By)
+		record.Title = intern(record.Title)
+		record.Priority = intern(record.Priority)
 	}
 }
 

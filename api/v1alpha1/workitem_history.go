@@ -165,8 +165,8 @@ type ActionRecord struct {
 	// +kubebuilder:validation:MaxLength=253
 	PreviousAssignee *string `json:"previousAssignee,omitempty"`
 
-	// previousTitle is the title that the item had at a Completed, Cancelled or Rescheduled action. It
-	// is added when the title changes.
+	// previousTitle is the title that the item had at a Completed, Cancelled or Rescheduled action, if it
+	// has changed since. Only builds up to bccaab6f set it.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=256
@@ -254,6 +254,16 @@ type ObservedSpec struct {
 	// +kubebuilder:validation:MaxLength=256
 	Title string `json:"title,omitempty"`
 
+	// priority is the last observed value of spec.priority.
+	// +optional
+	Priority WorkItemPriority `json:"priority,omitempty"`
+
+	// timeZone is the time zone that decided the day of dueTime, if there was one.
+	// +optional
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=64
+	TimeZone string `json:"timeZone,omitempty"`
+
 	// recorded identifies the acknowledgement, completion and lastAction that the operator has observed.
 	// +optional
 	// +listType=atomic
@@ -265,15 +275,24 @@ type ObservedSpec struct {
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=2147483647
 	ActionNumber int32 `json:"actionNumber,omitempty"`
+
+	// allDay means that dueTime stood for a whole day.
+	// +optional
+	AllDay bool `json:"allDay,omitempty"`
 }
 
-// History contains the latest user actions and notifications of an item. It is best-effort: it is
-// bounded, and it is lost if the item is deleted.
+// History contains the latest deadlines, user actions and notifications of an item. It is best-effort:
+// it is bounded, and it is lost if the item is deleted.
 type History struct {
 	// startTime is when the operator began to record the history.
 	// +required
 	// +kubebuilder:validation:XValidation:rule="self.getFullYear() >= 1970 && self.getFullYear() <= 9999",message="startTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z"
 	StartTime *metav1.Time `json:"startTime,omitempty"`
+
+	// deadlines has the records of the item's deadlines. It is omitted while the item is open for its
+	// first due time.
+	// +optional
+	Deadlines *Deadlines `json:"deadlines,omitempty"`
 
 	// actions lists the latest 32 user actions, oldest first.
 	// +optional

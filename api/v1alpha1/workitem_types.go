@@ -933,7 +933,7 @@ type WorkItemStatus struct {
 	// +kubebuilder:validation:MaxItems=2048
 	Notifications []Intent `json:"notifications,omitempty"`
 
-	// history contains the latest user actions and notifications.
+	// history contains the latest deadlines, user actions and notifications.
 	// +optional
 	History *History `json:"history,omitempty"`
 }

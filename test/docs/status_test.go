@@ -27,6 +27,7 @@ var (
 	// expandedTypes have fields with writers of their own, which the page lists too. It describes other types as a whole.
 	expandedTypes = []reflect.Type{
 		reflect.TypeFor[v1alpha1.Intent](), reflect.TypeFor[v1alpha1.History](), reflect.TypeFor[v1alpha1.ObservedSpec](),
+		reflect.TypeFor[v1alpha1.Deadlines](),
 	}
 	firstCell = regexp.MustCompile(`(?m)^\|[^|]*`)
 	codeSpan  = regexp.MustCompile("`([^`]+)`")

@@ -1251,7 +1251,7 @@ mutations:
     protects: [I15]
     mechanism: a restored item leaves the incidents to an original that still exists
     change: completing a copy resolves the incident of its original
-    file: internal/rules/lifecycle/status.go
+    file: internal/rules/lifecycle/intents.go
     old: 'if f.IsCopy && intent.IsRestored(f.Item) {'
     new: 'if f.IsCopy && !intent.IsRestored(f.Item) {'
     package: ./internal/rules/lifecycle

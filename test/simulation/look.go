@@ -189,7 +189,7 @@ func (v *viewReader) readBoard(browse browser, due time.Time) {
 		heading = match[1]
 	}
 	// Only a snoozed or finished row names its state. For the others, the user reads the heading, such as Overdue or Later.
-	state := cmp.Or(findGroup(phasePattern, row), heading)
+	state := cmp.Or(strings.TrimSuffix(findGroup(phasePattern, row), " late"), heading)
 	if row != "" && state == "" {
 		v.err = errors.Join(v.err, errors.New("the board's list shows no state"))
 	}

@@ -1255,7 +1255,8 @@ spec:
                 minimum: 0
                 type: integer
               history:
-                description: history contains the latest user actions and notifications.
+                description: history contains the latest deadlines, user actions and
+                  notifications.
                 properties:
                   actions:
                     description: actions lists the latest 32 user actions, oldest
@@ -1336,8 +1337,8 @@ spec:
                           type: string
                         previousTitle:
                           description: |-
-                            previousTitle is the title that the item had at a Completed, Cancelled or Rescheduled action. It
-                            is added when the title changes.
+                            previousTitle is the title that the item had at a Completed, Cancelled or Rescheduled action, if it
+                            has changed since. Only builds up to bccaab6f set it.
                           maxLength: 256
                           minLength: 1
                           type: string
@@ -1389,6 +1390,494 @@ spec:
                     maxItems: 32
                     type: array
                     x-kubernetes-list-type: atomic
+                  deadlines:
+                    description: |-
+                      deadlines has the records of the item's deadlines. It is omitted while the item is open for its
+                      first due time.
+                    properties:
+                      completedFormerDueTime:
+                        description: |-
+                          completedFormerDueTime is a due time that a user completed after lastMove had replaced it. If the
+                          same work is completed again for the current due time, it counts once.
+                        format: date-time
+                        type: string
+                        x-kubernetes-validations:
+                        - message: completedFormerDueTime must be an RFC 3339 time
+                            such as 2026-12-01T09:00:00Z
+                          rule: self.getFullYear() >= 1970 && self.getFullYear() <=
+                            9999
+                      current:
+                        description: |-
+                          current is the item's deadline. It has an outcome only while the item is completed or cancelled,
+                          and then keeps the due time that was finished.
+                        properties:
+                          allDay:
+                            description: allDay means that the work was on time until
+                              that day ended.
+                            type: boolean
+                          anchorTime:
+                            description: |-
+                              anchorTime is the earlier due time whose day of the month and time of day the item's renewals keep.
+                              For example, it stays 31 January while a monthly item is due on 28 February.
+                            format: date-time
+                            type: string
+                            x-kubernetes-validations:
+                            - message: anchorTime must be an RFC 3339 time such as
+                                2026-12-01T09:00:00Z
+                              rule: self.getFullYear() >= 1970 && self.getFullYear()
+                                <= 9999
+                          assignee:
+                            description: |-
+                              assignee is the item's assignee when the deadline ended. It is empty if there was none, and omitted
+                              if it is unknown.
+                            maxLength: 253
+                            minLength: 0
+                            type: string
+                          by:
+                            description: by is the user who completed, cancelled or
+                              postponed the deadline, if the change named one.
+                            maxLength: 253
+                            minLength: 1
+                            type: string
+                          dueTime:
+                            description: dueTime is the deadline's last due time.
+                              It is omitted if there was none.
+                            format: date-time
+                            type: string
+                            x-kubernetes-validations:
+                            - message: dueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
+                              rule: self.getFullYear() >= 1970 && self.getFullYear()
+                                <= 9999
+                          firstDueTime:
+                            description: firstDueTime is the deadline's first due
+                              time, if it was moved.
+                            format: date-time
+                            type: string
+                            x-kubernetes-validations:
+                            - message: firstDueTime must be an RFC 3339 time such
+                                as 2026-12-01T09:00:00Z
+                              rule: self.getFullYear() >= 1970 && self.getFullYear()
+                                <= 9999
+                          formerAssignees:
+                            description: formerAssignees lists the first 8 assignees
+                              who were replaced while the work was late.
+                            items:
+                              description: FormerAssignee is an assignee who was replaced.
+                              properties:
+                                name:
+                                  description: name is the assignee. It is empty if
+                                    there was none, and omitted if it is unknown.
+                                  maxLength: 253
+                                  minLength: 0
+                                  type: string
+                                until:
+                                  description: until is when the item was reassigned.
+                                  format: date-time
+                                  type: string
+                                  x-kubernetes-validations:
+                                  - message: until must be an RFC 3339 time such as
+                                      2026-12-01T09:00:00Z
+                                    rule: self.getFullYear() >= 1970 && self.getFullYear()
+                                      <= 9999
+                              required:
+                              - until
+                              type: object
+                            maxItems: 8
+                            type: array
+                            x-kubernetes-list-type: atomic
+                          linkUser:
+                            description: linkUser describes the user of an answer
+                              link.
+                            minProperties: 1
+                            properties:
+                              name:
+                                description: name is the name that the user entered.
+                                  The maximum length is 100 characters.
+                                maxLength: 100
+                                minLength: 1
+                                type: string
+                              recipient:
+                                description: recipient is the address or channel to
+                                  which the link was sent, if the history has it.
+                                maxLength: 320
+                                minLength: 1
+                                type: string
+                            type: object
+                          newDueTime:
+                            description: newDueTime is the due time to which the item
+                              was postponed.
+                            format: date-time
+                            type: string
+                            x-kubernetes-validations:
+                            - message: newDueTime must be an RFC 3339 time such as
+                                2026-12-01T09:00:00Z
+                              rule: self.getFullYear() >= 1970 && self.getFullYear()
+                                <= 9999
+                          note:
+                            description: |-
+                              note is the user's comment, truncated to 2102 characters. If the records exceed 96 KiB, the oldest
+                              notes are truncated further.
+                            maxLength: 2102
+                            minLength: 1
+                            type: string
+                          outcome:
+                            description: |-
+                              outcome is CompletedOnTime, CompletedLate, Completed, Cancelled, Missed, Extended, Rescheduled or
+                              Unknown. It is omitted while the deadline is open.
+                            enum:
+                            - CompletedOnTime
+                            - CompletedLate
+                            - Completed
+                            - Cancelled
+                            - Missed
+                            - Extended
+                            - Rescheduled
+                            - Unknown
+                            type: string
+                          outcomeTime:
+                            description: outcomeTime is when the deadline ended. It
+                              is omitted if that is unknown.
+                            format: date-time
+                            type: string
+                            x-kubernetes-validations:
+                            - message: outcomeTime must be an RFC 3339 time such as
+                                2026-12-01T09:00:00Z
+                              rule: self.getFullYear() >= 1970 && self.getFullYear()
+                                <= 9999
+                          priority:
+                            description: priority is the item's priority when the
+                              deadline ended.
+                            enum:
+                            - Low
+                            - Normal
+                            - High
+                            - Critical
+                            type: string
+                          renewedDueTime:
+                            description: |-
+                              renewedDueTime is the due time that a user set when completing the last completed deadline before
+                              this one. It is omitted if a manifest set the next due time.
+                            format: date-time
+                            type: string
+                            x-kubernetes-validations:
+                            - message: renewedDueTime must be an RFC 3339 time such
+                                as 2026-12-01T09:00:00Z
+                              rule: self.getFullYear() >= 1970 && self.getFullYear()
+                                <= 9999
+                          skipped:
+                            description: skipped describes the later dates of a renewing
+                              item that passed before this deadline ended.
+                            properties:
+                              count:
+                                description: count is the number of dates, which follow
+                                  the record's dueTime.
+                                format: int32
+                                maximum: 2147483647
+                                minimum: 1
+                                type: integer
+                              every:
+                                description: every is the renewal interval.
+                                maxLength: 32
+                                minLength: 2
+                                type: string
+                              timeZone:
+                                description: timeZone is the time zone in which the
+                                  intervals count, if the item had one.
+                                maxLength: 64
+                                minLength: 1
+                                type: string
+                            required:
+                            - count
+                            - every
+                            type: object
+                          startTime:
+                            description: startTime is when the deadline was set, or
+                              was last moved before the work was late.
+                            format: date-time
+                            type: string
+                            x-kubernetes-validations:
+                            - message: startTime must be an RFC 3339 time such as
+                                2026-12-01T09:00:00Z
+                              rule: self.getFullYear() >= 1970 && self.getFullYear()
+                                <= 9999
+                          timeZone:
+                            description: timeZone is the time zone that decided the
+                              day of dueTime, if the item had one.
+                            maxLength: 64
+                            minLength: 1
+                            type: string
+                          title:
+                            description: title is the item's title when the deadline
+                              ended.
+                            maxLength: 256
+                            minLength: 1
+                            type: string
+                        required:
+                        - startTime
+                        type: object
+                      ended:
+                        description: |-
+                          ended lists the latest 128 earlier deadlines, in the order in which they ended. A completion or
+                          a cancellation takes precedence over another record of the same due time.
+                        items:
+                          description: DeadlineRecord describes a deadline as it was
+                            when it ended. Later edits of the item do not change it.
+                          properties:
+                            allDay:
+                              description: allDay means that the work was on time
+                                until that day ended.
+                              type: boolean
+                            anchorTime:
+                              description: |-
+                                anchorTime is the earlier due time whose day of the month and time of day the item's renewals keep.
+                                For example, it stays 31 January while a monthly item is due on 28 February.
+                              format: date-time
+                              type: string
+                              x-kubernetes-validations:
+                              - message: anchorTime must be an RFC 3339 time such
+                                  as 2026-12-01T09:00:00Z
+                                rule: self.getFullYear() >= 1970 && self.getFullYear()
+                                  <= 9999
+                            assignee:
+                              description: |-
+                                assignee is the item's assignee when the deadline ended. It is empty if there was none, and omitted
+                                if it is unknown.
+                              maxLength: 253
+                              minLength: 0
+                              type: string
+                            by:
+                              description: by is the user who completed, cancelled
+                                or postponed the deadline, if the change named one.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            dueTime:
+                              description: dueTime is the deadline's last due time.
+                                It is omitted if there was none.
+                              format: date-time
+                              type: string
+                              x-kubernetes-validations:
+                              - message: dueTime must be an RFC 3339 time such as
+                                  2026-12-01T09:00:00Z
+                                rule: self.getFullYear() >= 1970 && self.getFullYear()
+                                  <= 9999
+                            firstDueTime:
+                              description: firstDueTime is the deadline's first due
+                                time, if it was moved.
+                              format: date-time
+                              type: string
+                              x-kubernetes-validations:
+                              - message: firstDueTime must be an RFC 3339 time such
+                                  as 2026-12-01T09:00:00Z
+                                rule: self.getFullYear() >= 1970 && self.getFullYear()
+                                  <= 9999
+                            formerAssignees:
+                              description: formerAssignees lists the first 8 assignees
+                                who were replaced while the work was late.
+                              items:
+                                description: FormerAssignee is an assignee who was
+                                  replaced.
+                                properties:
+                                  name:
+                                    description: name is the assignee. It is empty
+                                      if there was none, and omitted if it is unknown.
+                                    maxLength: 253
+                                    minLength: 0
+                                    type: string
+                                  until:
+                                    description: until is when the item was reassigned.
+                                    format: date-time
+                                    type: string
+                                    x-kubernetes-validations:
+                                    - message: until must be an RFC 3339 time such
+                                        as 2026-12-01T09:00:00Z
+                                      rule: self.getFullYear() >= 1970 && self.getFullYear()
+                                        <= 9999
+                                required:
+                                - until
+                                type: object
+                              maxItems: 8
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            linkUser:
+                              description: linkUser describes the user of an answer
+                                link.
+                              minProperties: 1
+                              properties:
+                                name:
+                                  description: name is the name that the user entered.
+                                    The maximum length is 100 characters.
+                                  maxLength: 100
+                                  minLength: 1
+                                  type: string
+                                recipient:
+                                  description: recipient is the address or channel
+                                    to which the link was sent, if the history has
+                                    it.
+                                  maxLength: 320
+                                  minLength: 1
+                                  type: string
+                              type: object
+                            newDueTime:
+                              description: newDueTime is the due time to which the
+                                item was postponed.
+                              format: date-time
+                              type: string
+                              x-kubernetes-validations:
+                              - message: newDueTime must be an RFC 3339 time such
+                                  as 2026-12-01T09:00:00Z
+                                rule: self.getFullYear() >= 1970 && self.getFullYear()
+                                  <= 9999
+                            note:
+                              description: |-
+                                note is the user's comment, truncated to 2102 characters. If the records exceed 96 KiB, the oldest
+                                notes are truncated further.
+                              maxLength: 2102
+                              minLength: 1
+                              type: string
+                            outcome:
+                              description: |-
+                                outcome is CompletedOnTime, CompletedLate, Completed, Cancelled, Missed, Extended, Rescheduled or
+                                Unknown. It is omitted while the deadline is open.
+                              enum:
+                              - CompletedOnTime
+                              - CompletedLate
+                              - Completed
+                              - Cancelled
+                              - Missed
+                              - Extended
+                              - Rescheduled
+                              - Unknown
+                              type: string
+                            outcomeTime:
+                              description: outcomeTime is when the deadline ended.
+                                It is omitted if that is unknown.
+                              format: date-time
+                              type: string
+                              x-kubernetes-validations:
+                              - message: outcomeTime must be an RFC 3339 time such
+                                  as 2026-12-01T09:00:00Z
+                                rule: self.getFullYear() >= 1970 && self.getFullYear()
+                                  <= 9999
+                            priority:
+                              description: priority is the item's priority when the
+                                deadline ended.
+                              enum:
+                              - Low
+                              - Normal
+                              - High
+                              - Critical
+                              type: string
+                            renewedDueTime:
+                              description: |-
+                                renewedDueTime is the due time that a user set when completing the last completed deadline before
+                                this one. It is omitted if a manifest set the next due time.
+                              format: date-time
+                              type: string
+                              x-kubernetes-validations:
+                              - message: renewedDueTime must be an RFC 3339 time such
+                                  as 2026-12-01T09:00:00Z
+                                rule: self.getFullYear() >= 1970 && self.getFullYear()
+                                  <= 9999
+                            skipped:
+                              description: skipped describes the later dates of a
+                                renewing item that passed before this deadline ended.
+                              properties:
+                                count:
+                                  description: count is the number of dates, which
+                                    follow the record's dueTime.
+                                  format: int32
+                                  maximum: 2147483647
+                                  minimum: 1
+                                  type: integer
+                                every:
+                                  description: every is the renewal interval.
+                                  maxLength: 32
+                                  minLength: 2
+                                  type: string
+                                timeZone:
+                                  description: timeZone is the time zone in which
+                                    the intervals count, if the item had one.
+                                  maxLength: 64
+                                  minLength: 1
+                                  type: string
+                              required:
+                              - count
+                              - every
+                              type: object
+                            startTime:
+                              description: startTime is when the deadline was set,
+                                or was last moved before the work was late.
+                              format: date-time
+                              type: string
+                              x-kubernetes-validations:
+                              - message: startTime must be an RFC 3339 time such as
+                                  2026-12-01T09:00:00Z
+                                rule: self.getFullYear() >= 1970 && self.getFullYear()
+                                  <= 9999
+                            timeZone:
+                              description: timeZone is the time zone that decided
+                                the day of dueTime, if the item had one.
+                              maxLength: 64
+                              minLength: 1
+                              type: string
+                            title:
+                              description: title is the item's title when the deadline
+                                ended.
+                              maxLength: 256
+                              minLength: 1
+                              type: string
+                          required:
+                          - startTime
+                          type: object
+                        maxItems: 128
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      gapEndTime:
+                        description: gapEndTime is the due time before which deadlines
+                          may be missing from ended.
+                        format: date-time
+                        type: string
+                        x-kubernetes-validations:
+                        - message: gapEndTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
+                          rule: self.getFullYear() >= 1970 && self.getFullYear() <=
+                            9999
+                      lastMove:
+                        description: lastMove is the latest change of the current
+                          deadline's due time.
+                        properties:
+                          formerDueTime:
+                            description: |-
+                              formerDueTime is the due time that the deadline had before. It counts again if the new one turns out
+                              to be a typo.
+                            format: date-time
+                            type: string
+                            x-kubernetes-validations:
+                            - message: formerDueTime must be an RFC 3339 time such
+                                as 2026-12-01T09:00:00Z
+                              rule: self.getFullYear() >= 1970 && self.getFullYear()
+                                <= 9999
+                          origin:
+                            description: origin is User or Manifest.
+                            enum:
+                            - User
+                            - Manifest
+                            type: string
+                          time:
+                            description: time is when the due time was changed.
+                            format: date-time
+                            type: string
+                            x-kubernetes-validations:
+                            - message: time must be an RFC 3339 time such as 2026-12-01T09:00:00Z
+                              rule: self.getFullYear() >= 1970 && self.getFullYear()
+                                <= 9999
+                        required:
+                        - origin
+                        - time
+                        type: object
+                    required:
+                    - current
+                    type: object
                   deliveries:
                     description: deliveries lists the latest 64 results of notifications,
                       oldest first.
@@ -1501,6 +1990,9 @@ spec:
                         maximum: 2147483647
                         minimum: 1
                         type: integer
+                      allDay:
+                        description: allDay means that dueTime stood for a whole day.
+                        type: boolean
                       dueTime:
                         description: dueTime is the last observed due time.
                         format: date-time
@@ -1509,6 +2001,14 @@ spec:
                         - message: dueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
                           rule: self.getFullYear() >= 1970 && self.getFullYear() <=
                             9999
+                      priority:
+                        description: priority is the last observed value of spec.priority.
+                        enum:
+                        - Low
+                        - Normal
+                        - High
+                        - Critical
+                        type: string
                       recorded:
                         description: recorded identifies the acknowledgement, completion
                           and lastAction that the operator has observed.
@@ -1529,6 +2029,12 @@ spec:
                         - message: snoozedUntil must be an RFC 3339 time such as 2026-12-01T09:00:00Z
                           rule: self.getFullYear() >= 1970 && self.getFullYear() <=
                             9999
+                      timeZone:
+                        description: timeZone is the time zone that decided the day
+                          of dueTime, if there was one.
+                        maxLength: 64
+                        minLength: 1
+                        type: string
                       title:
                         description: title is the last observed value of spec.title.
                         maxLength: 256

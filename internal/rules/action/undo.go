@@ -14,6 +14,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/past"
 )
 
 // maxClockSkew is how far a link's release is backdated, so that it applies at once on a controller whose clock is behind.
@@ -56,8 +57,9 @@ func wasRenewedBeforeMove(item *v1alpha1.WorkItem, now time.Time) bool {
 	if deadline.RelationOf(item) != deadline.NextFromUser {
 		return false
 	}
-	recorded := deadline.Replay(history.Of(item, now))
-	return recorded.RenewedDue != nil && recorded.Completion.DueTime.Equal(deadline.Of(item).Previous.DueTime)
+	d := deadline.Of(item)
+	completed, _ := past.RenewalBefore(lifecycle.HistoryOf(item, now).Deadlines, d.Due)
+	return completed != nil && completed.DueTime.Equal(d.Previous.DueTime)
 }
 
 // Undo undoes exactly the one thing that a page's button names.
@@ -171,12 +173,13 @@ func undo(c *change, what history.Undone) {
 // restoreRenewal brings back the renewal whose record the undone completion has replaced.
 func restoreRenewal(c *change) {
 	undone := deadline.LastCompletion(c.before)
-	recorded := deadline.Replay(history.Of(c.before, c.Time))
-	if undone == nil || recorded.Completion == nil || !recorded.Completion.DueTime.Equal(undone.DueTime) {
+	if undone == nil {
 		return
 	}
-	recorded.Undo()
-	deadline.RestoreRenewal(c.item, recorded)
+	completed, renewedDue := past.RenewalBefore(lifecycle.HistoryOf(c.before, c.Time).Deadlines, undone.DueTime)
+	if completed != nil {
+		deadline.RestoreRenewal(c.item, completed, renewedDue)
+	}
 }
 
 func restoreSnooze(c *change) {

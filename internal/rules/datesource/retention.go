@@ -11,6 +11,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/past"
 )
 
 const (
@@ -73,12 +74,8 @@ func hasMissedDeadline(item *v1alpha1.WorkItem) bool {
 	if deadline.Of(item).Due.Before(item.Status.TransitionTime) {
 		return true
 	}
-	if item.Status.History == nil {
-		return false
-	}
-	return slices.ContainsFunc(item.Status.History.Actions, func(a v1alpha1.ActionRecord) bool {
-		return a.Type == v1alpha1.ActionRescheduled && a.DueTime.Before(a.RecordedTime)
-	})
+	records := past.List(lifecycle.HistoryOf(item, item.Status.TransitionTime.Time).Deadlines)
+	return slices.ContainsFunc(records, func(record *v1alpha1.DeadlineRecord) bool { return record.Outcome == v1alpha1.DeadlineMissed })
 }
 
 // isWorthReviving reports whether to keep a withdrawn item for revivalPeriod, in case its date returns. Keeping all would fill the

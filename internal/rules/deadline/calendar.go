@@ -32,6 +32,20 @@ func CalendarOf(item *v1alpha1.WorkItem) Calendar {
 	return Calendar{Zone: zone, IsAllDay: true}
 }
 
+// RecordedCalendar returns the calendar that a status has stored as the results of ZoneName and IsAllDay.
+func RecordedCalendar(zoneName string, isAllDay bool) Calendar {
+	zone, isKnown := v1alpha1.LoadZone(zoneName)
+	return Calendar{Zone: zone, IsAllDay: isAllDay && isKnown}
+}
+
+// ZoneName returns the name of the calendar's zone, or "".
+func (c Calendar) ZoneName() string {
+	if c.Zone == nil {
+		return ""
+	}
+	return c.Zone.String()
+}
+
 func renewalZoneName(item *v1alpha1.WorkItem) string {
 	if item.Spec.Renewal == nil {
 		return ""

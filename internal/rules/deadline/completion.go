@@ -22,7 +22,7 @@ import (
 //	a completed and renewed due time   also, if it is nearer to the completed due time than to the renewed one
 //	a due time that a user set         less than maxCorrection away; this only hides a warning
 //
-// The report counts two completions of one piece of work once; see Recorded.IsRepeatedBy.
+// Two completions of one piece of work get one record; see IsSameWork.
 
 const maxCorrection = 24 * time.Hour
 
@@ -94,6 +94,20 @@ func HasJustBegun(item *v1alpha1.WorkItem, now time.Time) bool {
 // unknown, so the times are compared.
 func AdoptsDay(byManifest, byUser time.Time) bool {
 	return byManifest.Sub(byUser).Abs() < maxCorrection
+}
+
+// IsSameWork reports whether the second of two completed deadlines repeats the first, whose due time a move had already replaced. For
+// example, the 10th is extended to the 15th, and the owner runs the command from the old message, and then the one that it advises.
+func IsSameWork(item *v1alpha1.WorkItem, first, second *v1alpha1.DeadlineRecord, move v1alpha1.MoveOrigin) bool {
+	if !first.DueTime.Before(second.DueTime) {
+		return false
+	}
+	if move == v1alpha1.MovedByManifest {
+		// Only the distance shows whether the manifest has corrected the date or has set the next one.
+		return isNear(item, first.DueTime, second.DueTime, maxCorrection)
+	}
+	// A user may have rescheduled the item to next year instead of renewing it. That work is completed much later.
+	return second.OutcomeTime != nil && isNear(item, first.OutcomeTime, second.OutcomeTime, MaxPostponement)
 }
 
 func isNearCompleted(item *v1alpha1.WorkItem, d Deadline) bool {

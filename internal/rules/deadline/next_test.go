@@ -13,7 +13,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
-	"github.com/workitem-operator/workitem-operator/internal/rules/history"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
 // nineOn returns 09:00 UTC on a day.
@@ -136,7 +136,10 @@ func TestDefaultNextDueTimeReturnsToADayThatAnEarlierDateHad(t *testing.T) {
 		dates := strings.Fields(tc.dates)
 		item := recurringItem(nineOn(t, dates[0]), v1alpha1.Renewal{Every: tc.every})
 		now := nineOn(t, "2027-01-01").Time
-		observe := func() { item.Status.History = history.Of(item, now) }
+		observe := func() {
+			item.Generation++
+			item.Status = lifecycle.NextStatus(lifecycle.Facts{Item: item, Now: now}, lifecycle.Evaluate(item, nil, now)).Status
+		}
 		observe()
 		for _, date := range dates[1:] {
 			now = now.Add(time.Minute)

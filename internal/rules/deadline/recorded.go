@@ -76,22 +76,6 @@ func (r *Recorded) IsCompleted(due *metav1.Time) bool {
 	return r.Completion != nil && !r.Completion.DueTime.Before(due)
 }
 
-// IsRepeatedBy reports whether a completion is for the same work as the latest one, which named a due time that the item had
-// already left. For example, the 10th is extended to the 15th, and the owner runs the command from the old message, and then the
-// one that it advises.
-func (r *Recorded) IsRepeatedBy(item *v1alpha1.WorkItem, completion *v1alpha1.ActionRecord) bool {
-	first := r.Completion
-	if first == nil || !first.DueTime.Before(completion.DueTime) {
-		return false
-	}
-	if r.Relation == NextFromManifest {
-		// Only the distance shows whether the manifest has corrected the date or has set the next one.
-		return isNear(item, first.DueTime, completion.DueTime, maxCorrection)
-	}
-	// A user may have rescheduled the item to next year instead of renewing it. That work is completed much later.
-	return r.Relation == Corrected && isNear(item, first.RecordedTime, completion.RecordedTime, MaxPostponement)
-}
-
 func (r *Recorded) addCompletion(completion *v1alpha1.ActionRecord) {
 	if r.RenewedDue != nil && !r.Completion.DueTime.Equal(completion.DueTime) {
 		r.replaced = append(r.replaced, renewal{r.Completion, r.RenewedDue})

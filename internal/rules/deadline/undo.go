@@ -14,24 +14,24 @@ import (
 
 // RestoreRenewal gives an active item back the renewal that began its deadline, after the completion that replaced it was undone.
 // An outdated manifest could otherwise move the item back to a due time that was completed.
-func RestoreRenewal(item *v1alpha1.WorkItem, recorded *Recorded) {
+// record is the deadline that the renewal completed, and renewedDue the due time that it set.
+func RestoreRenewal(item *v1alpha1.WorkItem, record *v1alpha1.DeadlineRecord, renewedDue *metav1.Time) {
 	due := item.CurrentDueTime()
-	if recorded.RenewedDue == nil || !recorded.Completion.DueTime.Before(due) {
+	if record.OutcomeTime == nil || !record.DueTime.Before(due) {
 		return
 	}
 	if item.Spec.Completion != nil || !item.IsRescheduled() {
 		return // For example, a manifest has adopted the renewed due time.
 	}
-	record := recorded.Completion
 	restored := item.DeepCopy()
 	spec := &restored.Spec
-	spec.Completion = &v1alpha1.Completion{By: record.By, LinkUser: record.LinkUser, Note: record.Note, Time: record.Time}
+	spec.Completion = &v1alpha1.Completion{By: record.By, LinkUser: record.LinkUser, Note: record.Note, Time: record.OutcomeTime}
 	spec.Completion.DueTime, spec.Completion.DueDate = spec.Spell(record.DueTime)
-	if due.Equal(recorded.RenewedDue) {
-		spec.Rescheduled.Time = record.Time // See findOrigin.
+	if due.Equal(renewedDue) {
+		spec.Rescheduled.Time = record.OutcomeTime // See findOrigin.
 	}
 	// With its old time, spec.rescheduled could be one that a manifest has overridden.
-	if record.Time != nil && due.Equal(restored.CurrentDueTime()) {
+	if due.Equal(restored.CurrentDueTime()) {
 		item.Spec = restored.Spec
 	}
 }
@@ -70,8 +70,15 @@ func HasRestoredCompletion(item *v1alpha1.WorkItem) bool {
 	isNew := hasUnobserved(item, func(record v1alpha1.RecentAction) bool {
 		return record.Type == v1alpha1.ActionCompleted && record.DueTime.Equal(previous.DueTime)
 	})
-	return !isNew && slices.ContainsFunc(item.Status.History.Actions, func(record v1alpha1.ActionRecord) bool {
-		return record.Type == v1alpha1.ActionCompleted && record.DueTime.Equal(previous.DueTime) && record.Time.Equal(previous.Time)
+	return !isNew && hasRecord(item.Status.History, previous)
+}
+
+func hasRecord(h *v1alpha1.History, completion *v1alpha1.Completion) bool {
+	if LacksRecords(h) {
+		return hasCompletedAction(h, completion)
+	}
+	return h.Deadlines != nil && slices.ContainsFunc(h.Deadlines.Ended, func(record v1alpha1.DeadlineRecord) bool {
+		return record.Outcome.IsCompletion() && record.DueTime.Equal(completion.DueTime) && record.OutcomeTime.Equal(completion.Time)
 	})
 }
 

@@ -26,12 +26,14 @@ type declaration struct {
 	isApplied bool
 }
 
-// recordActions adds the user actions since the last status write to a history, and then updates h.Observed for the next one.
+// recordActions adds the user actions since the last status write to a history, returns them, and updates h.Observed.
 // The plugin and the pages record theirs in spec.recentActions. All others are found by comparing the spec with h.Observed.
-func recordActions(h *v1alpha1.History, item *v1alpha1.WorkItem, now time.Time) {
+func recordActions(h *v1alpha1.History, item *v1alpha1.WorkItem, now time.Time) []v1alpha1.ActionRecord {
+	calendar := deadline.CalendarOf(item)
 	// The snooze is read from the spec, because no user acts when it lapses or applies again.
 	nextObserved := v1alpha1.ObservedSpec{
 		DueTime: item.CurrentDueTime(), SnoozedUntil: deadline.RequestedSnoozeEnd(item), Title: item.Spec.Title,
+		Priority: cmp.Or(item.Spec.Priority, v1alpha1.PriorityNormal), TimeZone: calendar.ZoneName(), AllDay: calendar.IsAllDay,
 		ActionNumber: item.Spec.LastActionNumber(),
 	}
 	known := newKnownState(item, &h.Observed)
@@ -74,18 +76,13 @@ func recordActions(h *v1alpha1.History, item *v1alpha1.WorkItem, now time.Time) 
 	}
 
 	added := merge(copied, others, now)
-	if h.Observed.Title != item.Spec.Title {
-		for i := range h.Actions {
-			keepTitle(&h.Actions[i], h.Observed.Title)
-		}
-		for i := range added {
-			if !added[i].DueTime.Equal(nextObserved.DueTime) { // The new title belongs to the current due time.
-				keepTitle(&added[i], h.Observed.Title)
-			}
-		}
+	for i := range added {
+		added[i].RecordedTime = apiutil.Timestamp(now)
+		added[i].Note = apiutil.Shorten(added[i].Note, v1alpha1.MaxRecordedNoteLength)
 	}
-	appendActions(h, added, now)
+	h.Actions = keepLatest(append(h.Actions, added...), MaxActions, &h.DroppedActions)
 	h.Observed = nextObserved
+	return added
 }
 
 // merge orders new records. The copied ones keep their order, whatever their users' clocks showed.
@@ -98,16 +95,6 @@ func merge(copied, others []v1alpha1.ActionRecord, now time.Time) []v1alpha1.Act
 		older++
 	}
 	return slices.Insert(others, older, copied...)
-}
-
-// keepTitle stores a replaced title with an action that ends a deadline. The status of most items, whose title never changes,
-// therefore does not grow with each action.
-func keepTitle(action *v1alpha1.ActionRecord, title string) {
-	switch action.Type {
-	case v1alpha1.ActionCompleted, v1alpha1.ActionCancelled, v1alpha1.ActionRescheduled:
-		action.PreviousTitle = cmp.Or(action.PreviousTitle, title)
-	case v1alpha1.ActionAcknowledged, v1alpha1.ActionSnoozed, v1alpha1.ActionReopened, v1alpha1.ActionAssigned, v1alpha1.ActionEdited:
-	}
 }
 
 // listImpliedReopening returns a Reopened record if an added action moves an item back to a due time whose cancellation still
@@ -131,17 +118,6 @@ func listImpliedReopening(earlier, added []v1alpha1.ActionRecord) []v1alpha1.Act
 
 func canEndSnooze(action v1alpha1.ActionRecord) bool {
 	return action.Type == v1alpha1.ActionRescheduled || action.Type == v1alpha1.ActionAssigned
-}
-
-// appendActions fills in the remaining fields of new actions, and appends them to a history. If the history then exceeds
-// MaxActions, its oldest actions are dropped.
-func appendActions(h *v1alpha1.History, actions []v1alpha1.ActionRecord, now time.Time) {
-	for _, action := range actions {
-		action.RecordedTime = apiutil.Timestamp(now)
-		action.Note = apiutil.Shorten(action.Note, v1alpha1.MaxRecordedNoteLength)
-		h.Actions = append(h.Actions, action)
-	}
-	h.Actions = keepLatest(h.Actions, MaxActions, &h.DroppedActions)
 }
 
 // findChangedAcknowledgement returns the recorded acknowledgement that has the same time, user and note as an action, but

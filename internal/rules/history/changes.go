@@ -21,7 +21,7 @@ func Diff(before, after *v1alpha1.History) (actions []v1alpha1.ActionRecord, del
 	for i, action := range after.Actions {
 		oldIndex := i + newlyDropped
 		existed := oldIndex >= 0 && oldIndex < len(before.Actions)
-		if !existed || !isSameAction(action, before.Actions[oldIndex]) {
+		if !existed || !equality.Semantic.DeepEqual(action, before.Actions[oldIndex]) {
 			actions = append(actions, action)
 		}
 	}
@@ -34,12 +34,6 @@ func Diff(before, after *v1alpha1.History) (actions []v1alpha1.ActionRecord, del
 		}
 	}
 	return actions, deliveries
-}
-
-// isSameAction ignores PreviousTitle, which a later edit of the title adds to old records.
-func isSameAction(a, b v1alpha1.ActionRecord) bool {
-	a.PreviousTitle = b.PreviousTitle
-	return equality.Semantic.DeepEqual(a, b)
 }
 
 // WasMovedBack reports whether a move among actions was recorded together with others that returned the item to its due time.

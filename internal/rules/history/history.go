@@ -28,8 +28,20 @@ const (
 
 // Of returns a copy of an item's stored history, plus the actions in the spec that the operator has not recorded yet.
 // Those actions get now as their RecordedTime. If the item has no stored history, the result has now as its StartTime.
+// Its Deadlines are the stored ones, which it shares with the item. Package past updates them.
 func Of(item *v1alpha1.WorkItem, now time.Time) *v1alpha1.History {
-	h := item.Status.History.DeepCopy()
+	h, _ := Observe(item, now)
+	return h
+}
+
+// Observe is Of, but also returns the new actions. There can be more than the history keeps.
+func Observe(item *v1alpha1.WorkItem, now time.Time) (h *v1alpha1.History, added []v1alpha1.ActionRecord) {
+	if item.Status.History != nil {
+		stored := *item.Status.History
+		stored.Deadlines = nil
+		h = stored.DeepCopy()
+		h.Deadlines = item.Status.History.Deadlines
+	}
 	if h == nil {
 		h = &v1alpha1.History{StartTime: apiutil.Timestamp(now), Observed: v1alpha1.ObservedSpec{DueTime: item.CurrentDueTime()}}
 		if recent := item.Spec.RecentActions; len(recent) > 0 {
@@ -40,16 +52,15 @@ func Of(item *v1alpha1.WorkItem, now time.Time) *v1alpha1.History {
 			h.Observed.SnoozedUntil = until
 		}
 	}
-	recordActions(h, item, now)
-	return h
+	return h, recordActions(h, item, now)
 }
 
-// Next returns the history to store with the item's next status: the result of Of, plus the new results of notifications.
-// The maps hold the outboxes and providers of the item's intents by name.
-func Next(
-	item *v1alpha1.WorkItem, outboxes map[string]*v1alpha1.NotificationOutbox, providers map[string]intent.Capabilities, now time.Time,
-) *v1alpha1.History {
-	h := Of(item, now)
+// AddDeliveries adds the new results of an item's notifications to its next history. The maps hold the outboxes and providers of the
+// item's intents by name.
+func AddDeliveries(
+	h *v1alpha1.History, item *v1alpha1.WorkItem, outboxes map[string]*v1alpha1.NotificationOutbox, providers map[string]intent.Capabilities,
+	now time.Time,
+) {
 	for i := range item.Status.Notifications {
 		in := &item.Status.Notifications[i]
 		ob := outboxes[in.OutboxName]
@@ -63,7 +74,6 @@ func Next(
 		}
 	}
 	h.Deliveries = keepLatest(h.Deliveries, MaxDeliveries, &h.DroppedDeliveries)
-	return h
 }
 
 // TimeOf returns when an action was taken, or else when it was recorded.

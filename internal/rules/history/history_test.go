@@ -316,7 +316,7 @@ func TestDefaultRecipientsAreRecorded(t *testing.T) {
 			outboxes["ob"].Namespace = "ops"
 			providers := lifecycle.Providers{tt.provider: {Routing: apiutil.Routing{Defaults: tt.to}}}
 			var got []string
-			for _, d := range history.Next(item, outboxes, providers, day(10).Time).Deliveries {
+			for _, d := range addDeliveries(item, outboxes, providers).Deliveries {
 				got = append(got, fmt.Sprint(d.Result, " ", d.Recipient))
 			}
 			if diff := cmp.Diff(tt.want, got); diff != "" {
@@ -324,4 +324,12 @@ func TestDefaultRecipientsAreRecorded(t *testing.T) {
 			}
 		})
 	}
+}
+
+func addDeliveries(
+	item *v1alpha1.WorkItem, outboxes map[string]*v1alpha1.NotificationOutbox, providers map[string]intent.Capabilities,
+) *v1alpha1.History {
+	h := history.Of(item, day(10).Time)
+	history.AddDeliveries(h, item, outboxes, providers, day(10).Time)
+	return h
 }

@@ -20,6 +20,8 @@ const (
 	PhaseScheduled v1alpha1.WorkItemPhase = "Scheduled"
 	// PhaseMissed is a deadline that was moved after it had passed.
 	PhaseMissed v1alpha1.WorkItemPhase = "Missed"
+	// PhaseExtended is a deadline that a manifest, a sheet or a source moved much later, before it had passed.
+	PhaseExtended v1alpha1.WorkItemPhase = "Extended"
 	// PhaseSkipped is a date of a renewing item that passed while an earlier one was still open.
 	PhaseSkipped v1alpha1.WorkItemPhase = "Skipped"
 	// PhaseUnknown is a deadline whose history no longer shows how or when it ended.
@@ -36,7 +38,7 @@ var (
 
 // PastPhases are those that only past deadlines have, and FinishedPhases all in which there is nothing left to do.
 var (
-	PastPhases     = []v1alpha1.WorkItemPhase{PhaseMissed, PhaseSkipped, PhaseUnknown}
+	PastPhases     = []v1alpha1.WorkItemPhase{PhaseMissed, PhaseExtended, PhaseSkipped, PhaseUnknown}
 	FinishedPhases = append([]v1alpha1.WorkItemPhase{v1alpha1.PhaseCompleted, v1alpha1.PhaseCancelled}, PastPhases...)
 )
 
@@ -63,10 +65,19 @@ type Entry struct {
 	Due time.Time
 	// Title and Assignee are those of the item, or those that it had when the deadline ended.
 	Title, Assignee string
+	// Ended is set for a past deadline that has a record.
+	Ended *Ended
 	// Index is the deadline's position in its Timeline.
-	Index          int
-	Kind           Kind
-	IsAcknowledged bool
+	Index           int
+	Kind            Kind
+	IsAcknowledged  bool
+	IsCompletedLate bool
+}
+
+// Ended has the properties of an ended deadline that an edit of its item does not change.
+type Ended struct {
+	Calendar deadline.Calendar
+	Priority v1alpha1.WorkItemPriority
 }
 
 // NewEntry evaluates an item's current deadline at now. It computes the phase instead of reading the status, so that a filter for
@@ -88,9 +99,20 @@ func NewPlannedEntry(template *v1alpha1.WorkItem, due time.Time) Entry {
 	return Entry{Item: template, Phase: PhaseScheduled, Due: due, Title: template.Spec.Title, Assignee: template.Spec.Assignee, Kind: Planned}
 }
 
-// Priority returns the item's priority, or the default for an item that the API server has not defaulted.
+// Priority returns the deadline's priority, or the default for an item that the API server has not defaulted.
 func (e Entry) Priority() v1alpha1.WorkItemPriority {
+	if e.Ended != nil {
+		return e.Ended.Priority
+	}
 	return cmp.Or(e.Item.Spec.Priority, v1alpha1.PriorityNormal)
+}
+
+// Calendar returns the calendar that decides the deadline's day.
+func (e Entry) Calendar() deadline.Calendar {
+	if e.Ended != nil {
+		return e.Ended.Calendar
+	}
+	return deadline.CalendarOf(e.Item)
 }
 
 // IsFinished reports whether there is nothing left to do for the deadline.

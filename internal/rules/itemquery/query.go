@@ -50,7 +50,7 @@ func (q *Query) IsMatch(e Entry) bool {
 }
 
 func (q *Query) shownPhase(e Entry) v1alpha1.WorkItemPhase {
-	if q.IsOpenAllDay && e.Phase == v1alpha1.PhaseOverdue && deadline.CalendarOf(e.Item).IsDueToday(e.Due, q.Now) {
+	if q.IsOpenAllDay && e.Phase == v1alpha1.PhaseOverdue && e.Calendar().IsDueToday(e.Due, q.Now) {
 		return v1alpha1.PhaseOpen
 	}
 	return e.Phase
@@ -121,7 +121,7 @@ func (q *Query) isInDueRange(e Entry) bool {
 	if !q.HasDueRange() {
 		return true
 	}
-	first, last := q.DueRange(deadline.CalendarOf(e.Item))
+	first, last := q.DueRange(e.Calendar())
 	if e.Due.IsZero() || e.Due.Before(first) {
 		return false
 	}

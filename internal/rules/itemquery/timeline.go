@@ -21,6 +21,8 @@ type Timeline struct {
 	Past []Entry
 	// Renewals follow the current deadline. It is nil unless the item is active and renews.
 	Renewals *deadline.Series
+	// Start is when the current deadline was set, or zero. The dates of Renewals up to then do not count as skipped.
+	Start time.Time
 	// GapEnd is the time before which deadlines may be missing from Past, or zero if there is no sign of that.
 	GapEnd time.Time
 }
@@ -29,7 +31,7 @@ type Timeline struct {
 func NewTimeline(item *v1alpha1.WorkItem, now time.Time) Timeline {
 	t := Timeline{Current: NewEntry(item, now)}
 	if !t.Current.IsFinished() {
-		t.Renewals = deadline.SeriesAfter(item, t.Current.Due.UTC()) // An item without a zone renews in UTC.
+		t.Renewals = deadline.SeriesAfter(item, t.Current.Due.In(now.Location()))
 	}
 	return t
 }
@@ -59,7 +61,7 @@ func (q *Query) Select(t *Timeline) Selection {
 		if !q.hasPhase(past.Phase) || !q.isInDueRange(past) {
 			continue
 		}
-		if compared == nil || past.Title != compared.Title || past.Assignee != compared.Assignee {
+		if compared == nil || past.Title != compared.Title || past.Assignee != compared.Assignee || past.Priority() != compared.Priority() {
 			compared = &t.Past[i]
 			hasProperties = q.hasProperties(past)
 		}
@@ -85,11 +87,12 @@ func (q *Query) addRenewals(selected *Selection, t *Timeline) {
 		return
 	}
 	series := t.Renewals.IfOpenUntil(q.Now)
-	first, last := q.DueRange(deadline.CalendarOf(e.Item))
+	first, last := q.DueRange(e.Calendar())
 	skipped := series.CountUpTo(q.Now)
 
 	// The dates from begin to end, as counted by Series.At, are selected.
 	begin := series.CountUpTo(first.Add(-time.Nanosecond)) + 1
+	begin = max(begin, min(series.CountUpTo(t.Start), skipped)+1)
 	if !q.hasPhase(PhaseSkipped) {
 		begin = max(begin, skipped+1)
 	}
@@ -117,7 +120,7 @@ func (q *Query) addRenewals(selected *Selection, t *Timeline) {
 
 // countProjected returns the number of the last date of a series that the query asks for.
 func (q *Query) countProjected(series deadline.Series, current Entry) int {
-	first, last := q.DueRange(deadline.CalendarOf(current.Item))
+	first, last := q.DueRange(current.Calendar())
 	if q.HasForecast && !last.IsZero() {
 		return series.CountUpTo(last)
 	}

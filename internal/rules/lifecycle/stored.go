@@ -103,6 +103,18 @@ func lacksDue(item *v1alpha1.WorkItem) bool {
 	return item.Status.Due == "" && item.CurrentDueTime() != nil
 }
 
+// lacksRecords reports whether a status has one of the formats up to bccaab6f, and needs a write to keep its past. The records must be
+// built before an edit changes the spec from which they take the zone and the interval.
+func lacksRecords(item *v1alpha1.WorkItem) bool {
+	h := item.Status.History
+	if h == nil || !deadline.LacksRecords(h) {
+		return false
+	}
+	return slices.ContainsFunc(h.Actions, func(action v1alpha1.ActionRecord) bool {
+		return action.Type == v1alpha1.ActionRescheduled || action.Type == v1alpha1.ActionCompleted || action.Type == v1alpha1.ActionCancelled
+	})
+}
+
 // omitNewFields keeps the writes that only add new status fields from delaying transitions after an upgrade. It clears those
 // fields in the desired status, which NextStatus then compares with the committed status. The cleared status is never written.
 func omitNewFields(desired *v1alpha1.WorkItemStatus, item *v1alpha1.WorkItem) {
@@ -268,6 +280,24 @@ func listSilenced(item *v1alpha1.WorkItem, now time.Time) []Problem {
 		return []Problem{{Reason: v1alpha1.ReasonMovedWhileSnoozed, Message: conditions.MovedWhileSnoozed}}
 	}
 	return nil
+}
+
+// recordedState returns the state of an item's current deadline in its records. It is Active if reopenSilenced leaves the item completed,
+// although no user has completed its due time.
+func recordedState(item *v1alpha1.WorkItem, now time.Time) v1alpha1.WorkItemState {
+	state := item.Wanted()
+	if state != v1alpha1.StateCompleted {
+		return state
+	}
+	due := item.CurrentDueTime()
+	if completion := deadline.LastCompletion(item); completion != nil && due.Before(completion.DueTime) {
+		return state // For example, 11 May was completed, and was then corrected to 3 May and to 4 May.
+	}
+	completedDue, hasMoved := history.FindMoveAfterFinishing(item, now)
+	if !hasMoved || due.Before(completedDue) {
+		return state // An earlier date cannot be the next deadline, so the work is done.
+	}
+	return v1alpha1.StateActive
 }
 
 // problemTime returns the time for which the controller lists problems. MovedWhileSnoozed ends with time, and a replica whose

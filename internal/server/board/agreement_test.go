@@ -47,6 +47,7 @@ func drawItem(t *rapid.T, name string) *v1alpha1.WorkItem {
 		from := rapid.SampledFrom([]v1alpha1.RenewalBase{"", v1alpha1.RenewFromCompletion}).Draw(t, "from")
 		item.Spec.Renewal = &v1alpha1.Renewal{Every: every, From: from}
 	}
+	edit(item, day(-90), func(deadline.Author) {}) // Otherwise the first record would be from before the item had its zone.
 	for at := day(-89).Add(hours(1, 24*40)); at.Before(auditTime); at = at.Add(hours(1, 24*40)) {
 		action := rapid.SampledFrom([]string{"finish", "finish", "move", "manifest", "undo", "cancel", "assign"}).Draw(t, "action")
 		other := clitest.MetaTime(item.CurrentDueTime().Add(hours(-24*10, 24*40)))
@@ -102,7 +103,7 @@ func (v views) check(err error) {
 	}
 }
 
-var listRowPattern = regexp.MustCompile(`(?s)<tr class="row.*?href="items/ops/([^?"]*)(.*?)"date"><time datetime="(.*?)"`)
+var listRowPattern = regexp.MustCompile(`(?s)<tr class="row.*?href="items/ops/([^?"@]*)(.*?)"date"><time datetime="(.*?)"`)
 
 func (v views) readBoard(filters string) (recorded, all []string) {
 	for _, row := range listRowPattern.FindAllStringSubmatch(v.get("?"+filters), -1) {

@@ -134,6 +134,18 @@ func TestListHasRenewedMovedAndSkippedDeadlines(t *testing.T) {
 	}
 }
 
+func TestRowOfAPastDeadlineShowsThatItWasLateAndOpensIt(t *testing.T) {
+	t.Parallel()
+	get := openTeam(t, newAuditShell(t, makeNeglectedItems()...))
+	list := get("?phase=Completed&" + december)
+	expectTexts(t, list, "Completed late")
+	link := regexp.MustCompile(`href="(items/ops/dec-renew[^"]*)"`).FindStringSubmatch(list)
+	if link == nil {
+		t.Fatalf("want a link to the renewed deadline in\n%s", list)
+	}
+	expectTexts(t, get(html.UnescapeString(link[1])), "Completed late", "10 December 2026", "!December 2027", `href="/items/ops/dec-renew?`)
+}
+
 func TestCalendarAndListHaveProjectedRenewals(t *testing.T) {
 	t.Parallel()
 	sh := newAuditShell(t, makeRenewing("vat", "3mo", day(69)), renew(makeRenewing("insurance", "1y", day(75)), auditTime, day(440)))
@@ -257,7 +269,7 @@ func TestWorkbookKeepsTextAsTextAndHasDates(t *testing.T) {
 		t.Errorf("got %+v and %v, want a frozen header", panes, err)
 	}
 	markup, _ := file.Pkg.Load("xl/worksheets/sheet1.xml")
-	if text, _ := markup.([]byte); !strings.Contains(string(text), `<autoFilter ref="$A$1:$Z$2"`) {
+	if text, _ := markup.([]byte); !strings.Contains(string(text), `<autoFilter ref="$A$1:$AA$2"`) {
 		t.Errorf("the sheet has no filters:\n%s", text)
 	}
 }

@@ -34,8 +34,10 @@ func expectTexts(t *testing.T, page string, texts ...string) {
 func makeAllDay(name, zoneName string, dayOfNovember int) *v1alpha1.WorkItem {
 	zone, _ := v1alpha1.LoadZone(zoneName)
 	item := makeContract(name, time.Date(2026, 11, dayOfNovember, 9, 0, 0, 0, zone))
-	item.Spec.AllDay = true
-	item.Spec.TimeZone = zoneName
+	edit(item, day(-90), func(deadline.Author) {
+		item.Spec.AllDay = true
+		item.Spec.TimeZone = zoneName
+	})
 	return item
 }
 

@@ -159,7 +159,7 @@ func (inv *inventory) isDueToday(e itemquery.Entry) bool {
 	if e.IsFinished() || e.Due.IsZero() || inv.countDaysUntil(e) != 0 {
 		return false
 	}
-	return deadline.CalendarOf(e.Item).IsAllDay || e.Due.After(inv.now)
+	return e.Calendar().IsAllDay || e.Due.After(inv.now)
 }
 
 // countDaysUntil counts in the time zone that decides an entry's day.
@@ -168,7 +168,7 @@ func (inv *inventory) countDaysUntil(e itemquery.Entry) int {
 }
 
 func (inv *inventory) nowInZoneOf(e itemquery.Entry) time.Time {
-	return deadline.CalendarOf(e.Item).InOwnZone(inv.now, inv.now.Location())
+	return e.Calendar().InOwnZone(inv.now, inv.now.Location())
 }
 
 func isImportant(e itemquery.Entry) bool {

@@ -126,8 +126,12 @@ func (b *server) route(req *http.Request) (int, ui.Page) {
 		}
 		return status, page
 	}
+	listURL := overviewLink + strings.TrimPrefix(findListURL(req), "/")
+	if key, due, ok := parsePastPath(path); ok {
+		return b.servePast(req.Context(), key, due, listURL)
+	}
 	if key, ok := parseItemPath(path); ok {
-		return b.serveItem(req.Context(), key, overviewLink+strings.TrimPrefix(findListURL(req), "/"))
+		return b.serveItem(req.Context(), key, listURL)
 	}
 	return http.StatusNotFound, ui.Notice{
 		Title:    "Page not found",

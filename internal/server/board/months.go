@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
-	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/itemquery"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 )
@@ -47,7 +46,7 @@ func (r monthRange) lastDay(month int) time.Time { return r.firstDay(month+1).Ad
 
 // findMonth returns the month of an entry's day in its own zone.
 func (r monthRange) findMonth(e itemquery.Entry) int {
-	due := deadline.CalendarOf(e.Item).InOwnZone(e.Due, r.now.Location())
+	due := e.Calendar().InOwnZone(e.Due, r.now.Location())
 	month := (due.Year()-r.now.Year())*monthsPerYear + int(due.Month()-r.now.Month())
 	return max(month, r.first) // 31 March is still today in Honolulu when April begins in Berlin.
 }

@@ -17,6 +17,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/itemquery"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
+	"github.com/workitem-operator/workitem-operator/internal/view/report"
 	"github.com/workitem-operator/workitem-operator/internal/view/snapshot"
 )
 
@@ -39,7 +40,7 @@ func (b *server) buildRows(ctx context.Context, inv *inventory, entries []itemqu
 // buildRow returns the row of a deadline. The caller holds b.mu.
 func (b *server) buildRow(ctx context.Context, inv *inventory, entry itemquery.Entry) ui.Row {
 	item := entry.Item
-	calendar := deadline.CalendarOf(item)
+	calendar := entry.Calendar()
 	row := ui.Row{
 		Title:       entry.Title,
 		IsScheduled: entry.IsScheduled(),
@@ -57,6 +58,8 @@ func (b *server) buildRow(ctx context.Context, inv *inventory, entry itemquery.E
 		row.Due = ui.NewDueDay(calendar, entry.Due, inv.now)
 	}
 	switch {
+	case entry.IsCompletedLate:
+		row.Outcome = report.OutcomeCompletedLate.Label()
 	case entry.IsFinished():
 		row.Outcome = string(entry.Phase)
 	case entry.Due.IsZero():
@@ -77,6 +80,9 @@ func (b *server) buildRow(ctx context.Context, inv *inventory, entry itemquery.E
 	row.ID = row.Link
 	if entry.Kind != itemquery.Current {
 		row.ID += "@" + strconv.Itoa(entry.Index)
+		if entry.Ended != nil {
+			row.Link += pastSeparator + strconv.FormatInt(entry.Due.Unix(), 10)
+		}
 		return row
 	}
 	d := deadline.Of(item)

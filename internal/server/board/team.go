@@ -138,6 +138,9 @@ func (t *teamBoard) routeUser(w http.ResponseWriter, req *http.Request, user *si
 		status, page := t.serveNewItem(w, req, user)
 		return status, page, nil
 	}
+	if key, due, ok := parsePastPath(path); ok {
+		return t.serveUserPast(w, req, user, key, due)
+	}
 	if key, ok := parseItemPath(path); ok {
 		return t.serveUserItem(w, req, user, key)
 	}

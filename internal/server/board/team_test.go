@@ -98,10 +98,10 @@ func makeContracts() []client.Object {
 	renewed := renew(makeContract("renewed", day(20)), day(19), day(400))
 	edit(renewed, day(29), func(deadline.Author) { renewed.Spec.Assignee = "bob" })
 	weekly := makeContract("weekly", day(-6))
+	edit(weekly, day(-90), func(deadline.Author) { weekly.Spec.Priority = v1alpha1.PriorityHigh })
 	for _, due := range []int{-6, 1, 8} {
 		renew(weekly, day(due), day(due+7))
 	}
-	weekly.Spec.Priority = v1alpha1.PriorityHigh
 	snoozed := makeContract("snoozed", day(21))
 	edit(snoozed, day(22), func(deadline.Author) { deadline.SetSnooze(snoozed, clitest.MetaTime(day(70))) })
 	moved := makeContract("moved", day(2))

@@ -24,13 +24,15 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/history"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/rules/message"
+	"github.com/workitem-operator/workitem-operator/internal/rules/past"
 )
 
 // version identifies the format of a line. Fields may be added within a version.
 const version = "workitem.dev/v1"
 
-// line is one entry of the log. It has one of Action, Delivery, Deletion, Overdue and Decision.
+// line is one entry of the log. It has one of Action, Deadline, Delivery, Deletion, Overdue and Decision.
 type line struct {
 	Audit string `json:"audit"`
 	// ID is the same if a line is repeated, by any replica.
@@ -46,6 +48,7 @@ type line struct {
 	Tickets map[string]string `json:"tickets,omitempty"`
 
 	Action   *v1alpha1.ActionRecord   `json:"action,omitempty"`
+	Deadline *v1alpha1.DeadlineRecord `json:"deadline,omitempty"`
 	Delivery *v1alpha1.DeliveryRecord `json:"delivery,omitempty"`
 	Deletion *deletion                `json:"deletion,omitempty"`
 	Overdue  *overdue                 `json:"overdue,omitempty"`
@@ -137,6 +140,11 @@ func (l *Log) recordHistory(
 		content.RecordedTime = nil
 		err = errors.Join(err, l.write(item, entry, now, stored.StartTime, history.CountActions(stored), content))
 	}
+	for _, record := range past.Diff(stored.Deadlines, cmp.Or(next, stored).Deadlines) {
+		// As for an action, the ID omits what changes if the status write is retried: the time, and whether that was late.
+		identity := []any{stored.StartTime, history.CountActions(stored), record.DueTime, record.Outcome.IsFinish(), record.By, record.Note}
+		err = errors.Join(err, l.write(item, line{Deadline: record}, now, identity...))
+	}
 	for _, d := range deliveries {
 		entry := line{Delivery: &d}
 		if ob := history.FindOutbox(item, outboxes, &d); ob != nil {
@@ -201,7 +209,7 @@ func (l *Log) RecordDecision(item *v1alpha1.WorkItem, ob *v1alpha1.NotificationO
 // RecordDeletion writes the deletion of an item, after the actions that no status write has recorded.
 func (l *Log) RecordDeletion(item *v1alpha1.WorkItem, now time.Time) error {
 	last := &deletion{State: item.Wanted(), DueTime: item.CurrentDueTime(), Assignee: item.Spec.Assignee}
-	historyErr := l.recordHistory(item, history.Of(item, now), nil, now)
+	historyErr := l.recordHistory(item, lifecycle.HistoryOf(item, now), nil, now)
 	deletionErr := l.write(item, line{Deletion: last, Tickets: listTickets(&item.Status, item.Status.Deadline)}, now)
 	return errors.Join(historyErr, deletionErr)
 }

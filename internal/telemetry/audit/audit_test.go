@@ -13,6 +13,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/history"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/telemetry/audit"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
@@ -47,7 +48,8 @@ var now = time.Date(2026, time.December, 1, 9, 0, 0, 0, time.UTC)
 func logNextHistory(t *testing.T, item *v1alpha1.WorkItem, outboxes map[string]*v1alpha1.NotificationOutbox) string {
 	t.Helper()
 	var out strings.Builder
-	next := &v1alpha1.WorkItemStatus{History: history.Next(item, outboxes, nil, now)}
+	next := &v1alpha1.WorkItemStatus{History: history.Of(item, now)}
+	history.AddDeliveries(next.History, item, outboxes, nil, now)
 	if err := audit.NewLog(&out, "", strings.Clone).RecordStatus(item, next, outboxes, now); err != nil {
 		t.Fatal(err)
 	}
@@ -93,5 +95,28 @@ func TestDecisionIsLoggedWithoutItsItem(t *testing.T) {
 	err := audit.NewLog(&out, "", strings.Clone).RecordDecision(nil, ob, v1alpha1.Decision{Action: v1alpha1.DecisionAbandon, By: "ada"}, now)
 	if err != nil || !strings.Contains(out.String(), `"namespace":"ops","name":"renew"`) {
 		t.Errorf("want a line about ops/renew, got %v: %s", err, &out)
+	}
+}
+
+func TestEndedDeadlineIsLoggedOnce(t *testing.T) {
+	item := wrappers.MakeWorkItem("renew", "ops").Due(now).Obj()
+	var out strings.Builder
+	log := audit.NewLog(&out, "", strings.Clone)
+	for _, edit := range []func(){
+		func() {},
+		func() { deadline.Complete(item, item.Spec.DueTime, deadline.Author{By: "ada", Time: now}) },
+		func() { item.Spec.DueTime = wrappers.DueTime(now.AddDate(1, 0, 0)) },
+	} {
+		edit()
+		item.Generation++
+		next := lifecycle.NextStatus(lifecycle.Facts{Item: item, Now: now}, lifecycle.Evaluate(item, nil, now)).Status
+		if err := log.RecordStatus(item, &next, nil, now); err != nil {
+			t.Fatal(err)
+		}
+		item.Status = next
+	}
+	const want = `"deadline":{"dueTime":"2026-12-01T09:00:00Z","outcome":"CompletedOnTime"`
+	if got := strings.Count(out.String(), want); got != 1 {
+		t.Errorf("got %d lines with %s, want 1 in %s", got, want, &out)
 	}
 }

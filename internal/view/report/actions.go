@@ -5,7 +5,6 @@ package report
 
 import (
 	"cmp"
-	"slices"
 	"strings"
 	"time"
 
@@ -29,10 +28,51 @@ func NewAction(actions []v1alpha1.ActionRecord, i int) Action {
 	return Action{
 		Type: a.Type, By: a.By, LinkUser: a.LinkUser, Note: apiutil.OmitLinkName(a.Note, a.LinkUser),
 		Time: toUTC(a.Time), Until: toUTC(a.Until), Assignee: a.Assignee, Undone: history.FindUndone(actions, i),
-		NewDueTime: toUTC(a.NewDueTime), dueTime: toUTC(a.DueTime), previousAssignee: a.PreviousAssignee, previousTitle: a.PreviousTitle,
-		renewedUntil:  toUTC(findRenewedDueTime(actions, i)),
-		isRenewalMove: IsImpliedMove(actions, i) && a.DueTime.Before(a.NewDueTime),
+		NewDueTime: toUTC(a.NewDueTime), dueTime: toUTC(a.DueTime),
+		renewedUntil:  toUTC(history.FindRenewedDueTime(actions, i)),
+		isRenewalMove: history.IsImpliedMove(actions, i) && a.DueTime.Before(a.NewDueTime),
 	}
+}
+
+// addHistory gives each of an item's deadlines its actions and notifications. The last deadline is the current one.
+func addHistory(deadlines []Deadline, item *v1alpha1.WorkItem, h *v1alpha1.History) {
+	byDueTime := map[time.Time]*Deadline{}
+	for i := range deadlines {
+		d := &deadlines[i]
+		d.Note = expandNote(d.Note, item)
+		if d.Outcome != OutcomeSkipped {
+			byDueTime[d.DueTime] = d
+		}
+	}
+	actions := listActions(item, h)
+	// A due time that was moved in time has no deadline of its own, so its entries follow the moves.
+	find := func(due, at time.Time, moves []Action) *Deadline {
+		for _, move := range moves {
+			if byDueTime[due] == nil && move.Type == v1alpha1.ActionRescheduled && move.dueTime.Equal(due) {
+				due = move.NewDueTime
+			}
+		}
+		return cmp.Or(byDueTime[due], findOpenAt(deadlines, at))
+	}
+	for i, a := range actions {
+		d := find(cmp.Or(a.dueTime, a.NewDueTime), a.findTime(), actions[i:])
+		a.Calendar = d.Calendar
+		d.Actions = append(d.Actions, a)
+	}
+	for _, sent := range h.Deliveries {
+		d := find(toUTC(sent.DueTime), toUTC(sent.Time), actions)
+		d.Notifications = append(d.Notifications, NewNotification(&sent))
+	}
+}
+
+// findOpenAt returns the first deadline that ended at or after a time, or else the current one.
+func findOpenAt(deadlines []Deadline, at time.Time) *Deadline {
+	for i := range deadlines {
+		if !at.IsZero() && !deadlines[i].OutcomeTime.Before(at) {
+			return &deadlines[i]
+		}
+	}
+	return &deadlines[len(deadlines)-1]
 }
 
 func listActions(item *v1alpha1.WorkItem, h *v1alpha1.History) []Action {
@@ -43,48 +83,14 @@ func listActions(item *v1alpha1.WorkItem, h *v1alpha1.History) []Action {
 		stored = len(before.Actions) - newlyDropped
 	}
 	actions := make([]Action, len(h.Actions))
-	var completedDue time.Time
 	for i, a := range h.Actions {
 		actions[i] = NewAction(h.Actions, i)
-		actions[i].Calendar = deadline.CalendarOf(item)
-		if a.Type == v1alpha1.ActionCompleted {
-			completedDue = actions[i].dueTime
-		}
-		if actions[i].Undone == history.UndoneCompletion {
-			// The action names the current due time, but the completion may have named the one before a move.
-			actions[i].dueTime = apiutil.Earlier(actions[i].dueTime, completedDue)
-		}
 		actions[i].Note = expandNote(a.Note, item)
 		if i < stored { // The others carry the time of the export, although they may be years old.
 			actions[i].RecordedTime = toUTC(a.RecordedTime)
 		}
 	}
-	mergeRepeatedCompletions(actions, item, h)
-	if h.DroppedActions > 0 {
-		actions = restoreCompletion(actions, deadline.Of(item))
-	}
-	for i := range actions {
-		actions[i].number = i + 1
-	}
 	return actions
-}
-
-// restoreCompletion adds the completion that the spec still has, if the history has dropped its record. It is then older
-// than all other actions.
-func restoreCompletion(actions []Action, d deadline.Deadline) []Action {
-	c := cmp.Or(d.Completion, d.Previous)
-	if c == nil {
-		return actions
-	}
-	due := toUTC(cmp.Or(c.DueTime, d.Due))
-	isItsRecord := func(a Action) bool {
-		return a.Type == v1alpha1.ActionCompleted && (a.dueTime.Equal(due) || c.DueTime == nil)
-	}
-	if slices.ContainsFunc(actions, isItsRecord) {
-		return actions
-	}
-	restored := Action{Type: v1alpha1.ActionCompleted, By: c.By, LinkUser: c.LinkUser, Note: c.Note, Time: toUTC(c.Time), dueTime: due}
-	return slices.Insert(actions, 0, restored)
 }
 
 // expandNote returns the complete text of a note that the history has truncated, if the spec still has it.
@@ -109,14 +115,3 @@ func expandNote(note string, item *v1alpha1.WorkItem) string {
 
 // findTime returns when an action was taken or else recorded, or zero if neither is known.
 func (a Action) findTime() time.Time { return cmp.Or(a.Time, a.RecordedTime) }
-
-// findDueTimeAt returns the deadline for an entry that names none: the one that the item had at that time, or got next.
-func findDueTimeAt(actions []Action, at, current time.Time) time.Time {
-	for _, a := range actions {
-		isLater := a.findTime().IsZero() || !a.findTime().Before(at)
-		if a.Type == v1alpha1.ActionRescheduled && !a.dueTime.IsZero() && isLater {
-			return a.dueTime
-		}
-	}
-	return current
-}

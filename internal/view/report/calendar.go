@@ -41,7 +41,7 @@ func (r *Report) WriteCalendar(w io.Writer) error {
 	calendar.SetDescription(description)
 	calendar.SetXWRCalDesc(description)
 	for _, row := range r.listDatedRows() {
-		calendar.AddVEvent(r.inZoneOf(row.Item).newEvent(row.Item, row.Deadline))
+		calendar.AddVEvent(r.inZoneOf(row.Deadline).newEvent(row.Item, row.Deadline))
 	}
 	if len(calendar.Components) == 0 {
 		addUTCZone(calendar) // RFC 5545 requires a component, and calendars do not display this one.
@@ -81,7 +81,7 @@ func (r *Report) sequence() int {
 // summaryPrefixes marks the outcomes for which events have no status.
 var summaryPrefixes = map[Outcome]string{
 	OutcomeCompletedOnTime: "Completed: ", OutcomeCompletedLate: "Completed: ", OutcomeCompleted: "Completed: ",
-	OutcomeMissed: "Missed: ", OutcomeSkipped: "Skipped: ", OutcomeRescheduled: "Rescheduled: ",
+	OutcomeExtended: "Extended: ", OutcomeMissed: "Missed: ", OutcomeSkipped: "Skipped: ", OutcomeRescheduled: "Rescheduled: ",
 }
 
 func (r *Report) newEvent(item *Item, d *Deadline) *ics.VEvent {
@@ -90,7 +90,7 @@ func (r *Report) newEvent(item *Item, d *Deadline) *ics.VEvent {
 	event.SetSequence(r.sequence())
 	setEventTime(event, d)
 	event.SetTimeTransparency(ics.TransparencyTransparent)
-	event.SetPriority(calendarPriorities[item.Priority])
+	event.SetPriority(calendarPriorities[d.Priority])
 	event.SetSummary(summaryPrefixes[d.Outcome] + joinLines(d.Title))
 	status := ics.ObjectStatusConfirmed
 	if d.Outcome == OutcomeCancelled {

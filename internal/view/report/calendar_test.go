@@ -93,7 +93,9 @@ func TestReschedulingMovesTheEvent(t *testing.T) {
 	got := summarizeEvents(t, newReport(t, "2027", s), "UID", "DTSTART")
 	s.move("2027-01-10", "2027-08-01").item.UID = "restored"
 	got = append(got, summarizeEvents(t, newReport(t, "2027", s), "UID", "DTSTART")...)
-	if diff := cmp.Diff([]string{uid + " 20270301T090000Z", uid + " 20270801T090000Z"}, got); diff != "" {
+	const extendedUID = "3f5ca409-eb7c-5777-a20d-c3368c6e10cd"
+	want := []string{uid + " 20270301T090000Z", extendedUID + " 20270301T090000Z", uid + " 20270801T090000Z"}
+	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
 }

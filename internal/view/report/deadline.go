@@ -8,185 +8,167 @@ import (
 	"slices"
 	"time"
 
+	"k8s.io/utils/ptr"
+
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
-	"github.com/workitem-operator/workitem-operator/internal/rules/history"
+	"github.com/workitem-operator/workitem-operator/internal/rules/itemquery"
+	"github.com/workitem-operator/workitem-operator/internal/rules/past"
 )
 
-// listDeadlines returns the deadlines that an item has had: the past ones by due time, and then the current one.
-func listDeadlines(item *v1alpha1.WorkItem, h *v1alpha1.History, now time.Time) []Deadline {
-	actions := listActions(item, h)
-	deadlines := divideHistory(item, actions, h.Deliveries)
-	present := deadline.Of(item)
-	deadlines[0].decideCurrent(item, actions, now)
-	for i := 1; i < len(deadlines); i++ {
-		d := &deadlines[i]
-		isRenewed := present.Origin == deadline.Renewed && d.DueTime.Equal(toUTC(present.Previous.DueTime))
-		d.decideEarlier(toUTC(h.StartTime), isRenewed)
-		if hasLostActions(h) && d.mayHaveLostOutcome(item, actions) {
-			unknown := newDeadline(d.Calendar, d.DueTime, OutcomeUnknown)
-			unknown.Title = d.Title
-			unknown.Actions = d.Actions
-			unknown.Notifications = d.Notifications
-			*d = unknown
+// UnknownAssignee is shown in place of an assignee whom the history has not recorded.
+const UnknownAssignee = "(unknown)"
+
+// listDeadlines returns the deadlines that an item has had, without their actions: the past ones by due time, and then the current
+// one. The zone of now is the reader's.
+func listDeadlines(item *v1alpha1.WorkItem, records *v1alpha1.Deadlines, now time.Time) []Deadline {
+	records = past.AtDueTimeOf(item, records)
+	current := newEndedDeadline(&records.Current)
+	if records.Current.Outcome == "" {
+		current = newOpenDeadline(item, &records.Current, now)
+	}
+
+	// A due time has one row. The current deadline comes first, then a completion or cancellation, and a skipped date last.
+	isTaken := map[dateKey]bool{current.key(): true}
+	var earlier []Deadline
+	skipped := current.listSkipped(&records.Current, now.Location())
+	for _, isFinish := range []bool{true, false} {
+		for i := range slices.Backward(records.Ended) {
+			record := &records.Ended[i]
+			if record.Outcome.IsFinish() != isFinish {
+				continue
+			}
+			d := newEndedDeadline(record)
+			if !isTaken[d.key()] || d.DueTime.IsZero() {
+				isTaken[d.key()] = true
+				skipped = append(skipped, d.listSkipped(record, now.Location())...)
+				earlier = append(earlier, d)
+			}
 		}
 	}
-	deadlines = settleMoves(deadlines, item, actions, now)
-
-	var skipped []Deadline
-	for i := range deadlines {
-		d := &deadlines[i]
-		d.decideAssignees(item, actions)
-		d.Title = cmp.Or(d.Title, item.Spec.Title)
-		skipped = append(skipped, d.listSkipped(item, deadlines)...)
+	for _, d := range skipped {
+		if !isTaken[d.key()] {
+			isTaken[d.key()] = true
+			earlier = append(earlier, d)
+		}
 	}
-	past := slices.Concat(deadlines[1:], skipped)
-	slices.SortStableFunc(past, compareDueTimes)
-	return append(past, deadlines[0])
+	slices.SortStableFunc(earlier, compareDueTimes)
+	return append(earlier, current)
 }
 
-func newDeadline(calendar deadline.Calendar, due time.Time, outcome Outcome) Deadline {
-	return Deadline{
-		DueTime: due.UTC(), DueDay: formatDay(calendar, due), Outcome: outcome, Calendar: calendar,
-		Actions: []Action{}, Notifications: []Notification{},
+// dateKey identifies a whole day, or else an instant.
+type dateKey struct {
+	day     string
+	instant int64
+}
+
+func (d *Deadline) key() dateKey {
+	if d.DueDay != "" {
+		return dateKey{day: d.DueDay}
 	}
+	return dateKey{instant: d.DueTime.Unix()}
 }
 
 func compareDueTimes(a, b Deadline) int { return datetime.CompareZeroLast(a.DueTime, b.DueTime) }
 
-// divideHistory divides an item's history by the due time that each entry refers to. The current due time comes first.
-func divideHistory(item *v1alpha1.WorkItem, actions []Action, deliveries []v1alpha1.DeliveryRecord) []Deadline {
+func newDeadline(calendar deadline.Calendar, due time.Time, outcome Outcome) Deadline {
+	return Deadline{
+		DueTime: due.UTC(), DueDay: formatDay(calendar, due), TimeZone: calendar.ZoneName(), Outcome: outcome, Calendar: calendar,
+		Actions: []Action{}, Notifications: []Notification{},
+	}
+}
+
+func newOpenDeadline(item *v1alpha1.WorkItem, record *v1alpha1.DeadlineRecord, now time.Time) Deadline {
 	present := deadline.Of(item)
-	calendar := deadline.CalendarOf(item)
-	current := toUTC(present.Due)
-	retimed := retimedDueTimes(actions, calendar)
-	var deadlines []Deadline
-	findOrAdd := func(due time.Time) *Deadline {
-		due = cmp.Or(retimed[due], due)
-		i := slices.IndexFunc(deadlines, func(d Deadline) bool { return d.DueTime.Equal(due) })
-		if i < 0 {
-			i = len(deadlines)
-			deadlines = append(deadlines, newDeadline(calendar, due, OutcomeUnknown))
-		}
-		return &deadlines[i]
+	d := newDeadline(deadline.CalendarOf(item), toUTC(present.Due), OutcomeOpen)
+	d.Title = item.Spec.Title
+	d.Priority = cmp.Or(item.Spec.Priority, v1alpha1.PriorityNormal)
+	d.MovedFrom = toUTC(record.FirstDueTime)
+	d.Assignee = item.Spec.Assignee
+	d.setAssigneeWhenDue(record)
+	if present.Due != nil && !now.Before(d.DueTime) && !d.Calendar.IsDueToday(d.DueTime, now) {
+		d.Outcome = OutcomeOverdue
+		d.OverdueSeconds = now.Unix() - d.end().Unix()
 	}
-	findOrAdd(current)
-	for _, a := range actions {
-		due := cmp.Or(a.dueTime, a.NewDueTime, findDueTimeAt(actions, a.findTime(), current))
-		d := findOrAdd(due)
-		d.Actions = append(d.Actions, a)
+	if present.IsSnoozedAt(now) {
+		d.SnoozedUntil = toUTC(present.SnoozeEnd)
 	}
-	for _, n := range deliveries {
-		due := cmp.Or(toUTC(n.DueTime), findDueTimeAt(actions, toUTC(n.Time), current))
-		d := findOrAdd(due)
-		d.Notifications = append(d.Notifications, NewNotification(&n))
-	}
-	if present.Origin == deadline.Moved && present.Previous == nil && item.Spec.ManifestDueTime() != nil {
-		findOrAdd(toUTC(item.Spec.ManifestDueTime())) // A user has moved this due time, even if the history no longer shows it.
-	}
-	return deadlines
+	return d
 }
 
-// decideCurrent takes the outcome from the spec, which is right even if the history has gaps.
-func (d *Deadline) decideCurrent(item *v1alpha1.WorkItem, actions []Action, now time.Time) {
-	present := deadline.Of(item)
-	if present.IsActive() || hasOutlivedCompletion(item, now) {
-		d.Outcome = OutcomeOpen
-		if present.Due != nil && !now.Before(d.DueTime) && !d.Calendar.IsDueToday(d.DueTime, now) {
-			d.Outcome = OutcomeOverdue
-			d.OverdueSeconds = now.Unix() - d.end().Unix()
-		}
-		if present.IsSnoozedAt(now) {
-			d.SnoozedUntil = toUTC(present.SnoozeEnd)
-		}
-		return
+func newEndedDeadline(record *v1alpha1.DeadlineRecord) Deadline {
+	d := newDeadline(past.CalendarOf(record), toUTC(record.DueTime), Outcome(record.Outcome))
+	d.Title = record.Title
+	d.Priority = record.Priority
+	d.MovedFrom = toUTC(record.FirstDueTime)
+	d.OutcomeTime = toUTC(record.OutcomeTime)
+	d.LinkUser = record.LinkUser
+	d.Note = record.Note
+	d.NewDueTime = toUTC(record.NewDueTime)
+	d.NewDueDay = formatDay(d.Calendar, d.NewDueTime)
+	if record.Outcome.IsFinish() {
+		d.By = record.By
+	} else {
+		d.PostponedBy = record.By
 	}
-	state := item.Wanted()
-	// The action may name another due time: one that was cancelled, or corrected after the completion.
-	last := Action{Type: v1alpha1.ActionType(state)}
-	for _, a := range actions {
-		if a.Type == last.Type {
-			last = a
-		}
+	d.Assignee = ptr.Deref(record.Assignee, "")
+	d.IsAssigneeUnknown = record.Assignee == nil
+	d.setAssigneeWhenDue(record)
+	if series := deadline.SkippedSeries(record, time.UTC); series != nil {
+		d.omittedAfter = min(int(record.Skipped.Count), series.CountUpTo(apiutil.TimeOf(record.StartTime)))
 	}
-	if last.Time.IsZero() && item.Status.Phase == v1alpha1.WorkItemPhase(state) {
-		// The phase does not change when a user completes the next due time of an item that has stayed completed.
-		followsCompletion := slices.ContainsFunc(actions, func(a Action) bool {
-			return a.Type == v1alpha1.ActionCompleted && a.dueTime.Before(last.dueTime)
-		})
-		hasReturned := item.FindMovedAction(last.Type) != nil && !last.RecordedTime.IsZero()
-		if !followsCompletion && !hasReturned {
-			last.RecordedTime = cmp.Or(toUTC(item.Status.TransitionTime), last.RecordedTime)
-		}
-		if item.Status.Occurrence == 0 && d.Calendar.IsLate(d.DueTime, item.CreationTimestamp.Time) && !d.DueTime.IsZero() {
-			last.RecordedTime = time.Time{} // The item was created as the record of finished work, at an unrelated time.
-		}
+	if record.DueTime != nil && record.OutcomeTime != nil {
+		d.OverdueSeconds = max(0, d.OutcomeTime.Unix()-d.end().Unix())
 	}
-	d.closeWith(last)
+	return d
 }
 
-// decideEarlier takes the outcome from the last completion or cancellation that was not undone. Without one, the
-// deadline ended when it was moved.
-//
-// isRenewed is true if the spec shows that the deadline's completion still stands. The order of the actions can suggest
-// otherwise, as when a user undoes a snooze and renews the item within one second.
-func (d *Deadline) decideEarlier(historyStart time.Time, isRenewed bool) {
-	var finished Action
-	moved := Action{Type: v1alpha1.ActionRescheduled}
-	for _, a := range d.Actions {
-		switch a.Type {
-		case v1alpha1.ActionCompleted, v1alpha1.ActionCancelled:
-			finished = a
-		case v1alpha1.ActionReopened:
-			isOnlySilence := a.Undone == history.UndoneSnooze || a.Undone == history.UndoneAcknowledgement
-			if !isOnlySilence && !isRenewed {
-				finished = Action{}
-			}
-		case v1alpha1.ActionRescheduled:
-			moved = a
-		case v1alpha1.ActionAcknowledged, v1alpha1.ActionSnoozed, v1alpha1.ActionAssigned, v1alpha1.ActionEdited:
+// setAssigneeWhenDue finds who had the deadline when it passed. Call it after setting the last assignee.
+func (d *Deadline) setAssigneeWhenDue(record *v1alpha1.DeadlineRecord) {
+	d.AssigneeWhenDue = d.Assignee
+	d.IsAssigneeWhenDueUnknown = d.IsAssigneeUnknown
+	for _, former := range record.FormerAssignees {
+		if former.Until.After(d.end()) && !d.DueTime.IsZero() {
+			d.AssigneeWhenDue = ptr.Deref(former.Name, "")
+			d.IsAssigneeWhenDueUnknown = former.Name == nil
+			return
 		}
 	}
-	// An item that was finished when its history began was finished at some earlier time, which need not be after the deadline.
-	if finished.RecordedTime.Equal(historyStart) && d.Calendar.IsLate(d.DueTime, historyStart) {
-		finished.RecordedTime = time.Time{}
-	}
-	ending := cmp.Or(finished, moved)
-	d.Title = cmp.Or(ending.previousTitle, moved.previousTitle)
-	d.closeWith(ending)
 }
 
-// closeWith sets the outcome from a completion, a cancellation or a change of the due time.
-func (d *Deadline) closeWith(a Action) {
-	d.ending = a
-	d.OutcomeTime = a.findTime()
-	d.By = a.By
-	d.LinkUser = a.LinkUser
-	d.Note = a.Note
-	d.NewDueTime = a.NewDueTime
-	d.NewDueDay = formatDay(d.Calendar, a.NewDueTime)
-	hasTimes := !d.DueTime.IsZero() && !d.OutcomeTime.IsZero()
-	if hasTimes && d.Calendar.IsLate(d.DueTime, d.OutcomeTime) {
-		d.OverdueSeconds = d.OutcomeTime.Unix() - d.end().Unix()
+// listSkipped returns the skipped dates of the deadline's record, up to itemquery.MaxRenewals.
+func (d *Deadline) listSkipped(record *v1alpha1.DeadlineRecord, reader *time.Location) []Deadline {
+	series := deadline.SkippedSeries(record, reader)
+	if series == nil {
+		return nil
 	}
-	switch {
-	case a.Note == apiutil.ImportedCompletionNote && a.Time.IsZero():
-		// The time of the import shows only that the work was done by then.
-		d.Outcome = OutcomeCompleted
-		if hasTimes && d.OverdueSeconds == 0 {
-			d.Outcome = OutcomeCompletedOnTime
-		}
-		d.OutcomeTime = time.Time{}
-		d.OverdueSeconds = 0
-	case a.Type != v1alpha1.ActionCompleted || !hasTimes:
-		d.Outcome = Outcome(a.Type)
-	case d.OverdueSeconds > 0:
-		d.Outcome = OutcomeCompletedLate
-	default:
-		d.Outcome = OutcomeCompletedOnTime
+	last := min(int(record.Skipped.Count), d.omittedAfter+itemquery.MaxRenewals)
+	var skipped []Deadline
+	for n := d.omittedAfter + 1; n <= last; n++ {
+		skipped = append(skipped, d.repeatAt(series.At(n), OutcomeSkipped, record))
 	}
+	return skipped
+}
+
+// repeatAt returns a later date of the same work. record is that of d.
+func (d *Deadline) repeatAt(due time.Time, outcome Outcome, record *v1alpha1.DeadlineRecord) Deadline {
+	later := newDeadline(d.Calendar, due, outcome)
+	later.Title = d.Title
+	later.Priority = d.Priority
+	later.Assignee = d.Assignee
+	later.IsAssigneeUnknown = d.IsAssigneeUnknown
+	later.setAssigneeWhenDue(record)
+	return later
+}
+
+// describeAssignee returns the name of an assignee, or "" if there was none.
+func describeAssignee(name string, isUnknown bool) string {
+	if isUnknown {
+		return UnknownAssignee
+	}
+	return name
 }
 
 // end returns the last second in which the work was on time, or zero if it has no due time.

@@ -54,19 +54,19 @@ func TestSpecFillsTheGapsOfAHistory(t *testing.T) {
 		want  []string
 	}{
 		"the renewal was dropped from the history": {
-			due().renew("2026-03-03", "2027-09-01").reassignOften(history.MaxActions),
+			due().renew("2026-03-03", "2027-09-01").reassignOften(history.MaxActions).dropRecords(),
 			[]string{"03-01 CompletedLate ada +2d"},
 		},
 		"only the completion was dropped": {
-			due().renew("2026-03-03", "2027-09-01").reassignOften(history.MaxActions - 1),
+			due().renew("2026-03-03", "2027-09-01").reassignOften(history.MaxActions - 1).dropRecords(),
 			[]string{"03-01 CompletedLate ada +2d"},
 		},
 		"the completion of the current deadline was dropped": {
-			due().complete("2026-03-03", "ada", "").reassignOften(history.MaxActions),
+			due().complete("2026-03-03", "ada", "").reassignOften(history.MaxActions).dropRecords(),
 			[]string{"03-01 CompletedLate ada +2d"},
 		},
 		"the move was dropped from the history": {
-			due().reschedule("2026-03-03", "2027-09-01").reassignOften(history.MaxActions), []string{"03-01 Rescheduled"},
+			due().reschedule("2026-03-03", "2027-09-01").reassignOften(history.MaxActions).dropRecords(), []string{"03-01 Rescheduled"},
 		},
 		"moved, and the history is lost":         {due().reschedule("2026-03-03", "2027-09-01").loseHistory(), []string{"03-01 Rescheduled"}},
 		"moved in time, and the history is lost": {due().reschedule("2026-02-03", "2026-03-20").loseHistory(), []string{"03-20 Overdue +301d"}},

@@ -27,26 +27,41 @@ func newEventUIDs(t *itemquery.Timeline, deadlines []Deadline) func(index int) s
 		byDueTime[i] = i
 	}
 	slices.SortStableFunc(byDueTime, func(a, b int) int { return compareDueTimes(deadlines[a], deadlines[b]) })
-	oldest := byDueTime[0]
-	series := deadline.SeriesAfter(item, deadlines[oldest].firstDueTime())
 	fragments := make([]string, len(deadlines))
+	var series *deadline.Series
+	oldest := -1
 	number := 0
 	previous := &Deadline{}
+	var extendedFrom time.Time
 	for _, i := range byDueTime {
-		due := deadlines[i].firstDueTime()
-		isExtension := series != nil && previous.Outcome == OutcomeMissed && series.IsNear(previous.DueTime, due)
-		previous = &deadlines[i]
-		if series == nil || isExtension {
+		d := &deadlines[i]
+		due := cmp.Or(extendedFrom, d.MovedFrom, d.DueTime)
+		if d.Outcome == OutcomeExtended {
+			// The event moves on to the new date, as with any move in time. The extended date gets a new one.
+			fragments[i] = "#extended-" + d.DueTime.Format(time.RFC3339)
+			extendedFrom = due
+			continue
+		}
+		extendedFrom = time.Time{}
+		if oldest < 0 {
+			oldest = i
+			series = deadline.SeriesAfter(item, due)
+		}
+		isPostponed := series != nil && previous.Outcome == OutcomeMissed && series.IsNear(previous.DueTime, due)
+		previous = d
+		if series == nil || isPostponed {
 			fragments[i] = "#" + due.Format(time.RFC3339)
+			number += d.omittedAfter
 			continue
 		}
 		// The dates of a renewing item shift when one of them is moved, so they are numbered. The numbers start from the date of
-		// the oldest deadline instead of from 0, so that they stay when the history drops it.
+		// the oldest deadline instead of from 0, so that they stay when its record is dropped.
 		number++
 		if i == oldest {
 			number = series.PeriodNumber(due)
 		}
 		fragments[i] = "#" + strconv.Itoa(number)
+		number += d.omittedAfter
 	}
 	if t.GapEnd.IsZero() || len(deadlines) == 1 {
 		fragments[oldest] = "" // This UID is known before a schedule creates the item.
@@ -58,8 +73,6 @@ func newEventUIDs(t *itemquery.Timeline, deadlines []Deadline) func(index int) s
 		return formatEventUID(item, "#"+strconv.Itoa(number+1+index-len(fragments)))
 	}
 }
-
-func (d *Deadline) firstDueTime() time.Time { return cmp.Or(d.MovedFrom, d.DueTime) }
 
 // formatEventUID uses the item's namespace and name, which survive a restore.
 func formatEventUID(item *v1alpha1.WorkItem, fragment string) string {

@@ -97,6 +97,7 @@ func TestCSVHasOneRowPerDeadline(t *testing.T) {
 			"2026-12-12 10:00 Last of 2 repeats sent to mail (ada@example.com)",
 		"Description": "", "Labels": "team=sre", "Time zone": "Europe/Berlin", "History gaps": "", "Notice": report.Notice,
 		"Current assignee": "Zoë", "Snoozed until": "", "Due day": "", "New due day": "", "Assignee when due": "Zoë", "Moved from": "",
+		"Postponed by": "",
 	}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)

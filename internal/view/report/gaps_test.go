@@ -29,7 +29,7 @@ func TestTruncatedHistoryInventsNoOutcome(t *testing.T) {
 		"only the move is left":       due().renewWeekly(16).reassignOften(1),
 		"only spec.dueTime is left":   due().renewWeekly(18).reopen(undoRenewal),
 	} {
-		r := newReport(t, "2026-02", s)
+		r := newReport(t, "2026-02", s.dropRecords())
 		got := summarizeDeadlines(r)
 		if len(got) != 1 || strings.TrimSuffix(got[0], " notified") != "02-27 Unknown" || r.Summary.ItemsWithGaps != 1 {
 			t.Errorf("%s: got %q and %+v, want one unknown outcome and a gap", name, got, r.Summary)
@@ -45,10 +45,10 @@ func TestPeriodBeforeTheRetainedHistoryHasAGap(t *testing.T) {
 		period string
 		gaps   int
 	}{
-		"truncated":              {due().renewWeekly(17), "2026-02", 1},
-		"completed in advance":   {due().renewWeekly(30), "2026-04", 1},
+		"truncated":              {due().renewWeekly(17).dropRecords(), "2026-02", 1},
+		"completed in advance":   {due().renewWeekly(30).dropRecords(), "2026-04", 1},
 		"lost":                   {due().renewWeekly(3).loseHistory(), "2026-02", 1},
-		"after the last date":    {due().renewWeekly(17), "2028", 0},
+		"after the last date":    {due().renewWeekly(17).dropRecords(), "2028", 0},
 		"before a whole history": {due().renewWeekly(3), "2026-01", 0},
 	} {
 		r := newReport(t, tc.period, tc.story)
@@ -66,7 +66,7 @@ func TestPeriodBeforeTheRetainedHistoryHasAGap(t *testing.T) {
 
 func TestWholeDayWithAnUnknownOutcomeKeepsItsDay(t *testing.T) {
 	t.Parallel()
-	s := newStory("x", "2026-02-27").notify("2026-02-27", nil).renewWeekly(17)
+	s := newStory("x", "2026-02-27").notify("2026-02-27", nil).renewWeekly(17).dropRecords()
 	s.item.Spec.AllDay = true
 	s.item.Spec.TimeZone = "Pacific/Pago_Pago"
 	page := render(t, newReport(t, "2026-02", s).WriteHTML)

@@ -50,7 +50,8 @@ func (r *Report) WriteHTML(w io.Writer) error {
 	})
 	return page.Execute(w, map[string]any{
 		"Report": r, "Scope": r.describeScope(), "Period": r.describePeriod(), "Outcomes": shown, "Snoozed": snoozed,
-		"Rows": rows, "EarlierRows": listRows(r.EarlierOverdue), "Missed": OutcomeMissed, "Skipped": OutcomeSkipped,
+		"Rows": rows, "EarlierRows": listRows(r.EarlierOverdue),
+		"Extended": OutcomeExtended, "Missed": OutcomeMissed, "Skipped": OutcomeSkipped,
 	})
 }
 

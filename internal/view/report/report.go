@@ -20,6 +20,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 	"github.com/workitem-operator/workitem-operator/internal/rules/itemquery"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/rules/recurrence"
 )
 
@@ -77,9 +78,10 @@ func (r *Report) AddItem(source *v1alpha1.WorkItem) {
 		return
 	}
 	query := &r.options.Query
-	h := history.Of(source, r.ExportTime)
-	deadlines := listDeadlines(source, h, query.Now)
-	timeline := newTimeline(source, h, deadlines, query.Now)
+	h := lifecycle.HistoryOf(source, r.ExportTime)
+	deadlines := listDeadlines(source, h.Deadlines, query.Now)
+	addHistory(deadlines, source, h)
+	timeline := newTimeline(source, h.Deadlines, deadlines, query.Now)
 	item := newItem(source)
 	item.History = newCoverage(source, h)
 	r.addEarlierOverdue(item, &timeline, deadlines)
@@ -94,7 +96,7 @@ func (r *Report) AddItem(source *v1alpha1.WorkItem) {
 		if (entry.IsScheduled() && !r.options.IsCalendar) || !r.passesFilter(entry) {
 			continue
 		}
-		d := findDeadline(entry, deadlines)
+		d := findDeadline(entry, h.Deadlines, deadlines)
 		d.eventUID = eventUID(entry.Index)
 		if entry.IsScheduled() {
 			upcoming.Deadlines = append(upcoming.Deadlines, d)
@@ -109,6 +111,9 @@ func (r *Report) AddItem(source *v1alpha1.WorkItem) {
 		r.warnAboutOmission(&item, selected.OmittedFrom)
 	}
 	mayLackDeadlines := query.MayLack(&timeline) && r.passesFilter(timeline.Current)
+	if mayLackDeadlines {
+		r.warnAboutGap(&item)
+	}
 	if len(item.Deadlines) > 0 || mayLackDeadlines {
 		r.count(item)
 	}
@@ -138,12 +143,22 @@ func (r *Report) warnAboutOmission(item *Item, from time.Time) {
 		"export a shorter period.", item.Namespace, item.Name, itemquery.MaxRenewals))
 }
 
+// warnAboutGap adds one warning for all items that may lack deadlines of the period.
+func (r *Report) warnAboutGap(item *Item) {
+	if r.hasGap {
+		return
+	}
+	r.hasGap = true
+	r.Warnings = append(r.Warnings, fmt.Sprintf("Deadlines may be missing, because items such as %s/%s no longer have their oldest records; "+
+		"the report marks these items.", item.Namespace, item.Name))
+}
+
 // addEarlierOverdue adds the deadlines that were due before the period, and were overdue at its start or still are.
 func (r *Report) addEarlierOverdue(item Item, timeline *itemquery.Timeline, deadlines []Deadline) {
-	start, _ := r.options.Query.DueRange(item.calendar)
 	anyDate := r.options.Query
 	anyDate.DueFrom, anyDate.DueTo = time.Time{}, time.Time{}
 	for i, d := range deadlines {
+		start, _ := r.options.Query.DueRange(d.Calendar)
 		if d.OverdueSeconds == 0 || !d.DueTime.Before(start) {
 			continue
 		}
@@ -183,10 +198,11 @@ func newItem(source *v1alpha1.WorkItem) Item {
 
 func newCoverage(source *v1alpha1.WorkItem, h *v1alpha1.History) Coverage {
 	c := Coverage{
-		Truncated:            hasLostActions(h) || h.DroppedDeliveries > 0,
 		DroppedActions:       h.DroppedActions + history.CountMissed(h),
 		DroppedNotifications: h.DroppedDeliveries,
+		GapEnd:               toUTC(h.Deadlines.GapEndTime),
 	}
+	c.Truncated = c.DroppedActions > 0 || c.DroppedNotifications > 0
 	if source.Status.History != nil {
 		c.StartTime = toUTC(h.StartTime)
 	}
@@ -206,7 +222,10 @@ func listRows(items []Item) []row {
 	for i := range items {
 		item := &items[i]
 		if len(item.Deadlines) == 0 { // A table can show the gap only in a row.
-			gap := &Deadline{Title: item.Title, Outcome: OutcomeUnknown, IsAssigneeUnknown: true, IsAssigneeWhenDueUnknown: true}
+			gap := &Deadline{
+				Title: item.Title, Priority: item.Priority, Calendar: item.calendar, Outcome: OutcomeUnknown,
+				IsAssigneeUnknown: true, IsAssigneeWhenDueUnknown: true,
+			}
 			rows = append(rows, row{item, gap})
 		}
 		for j := range item.Deadlines {

@@ -141,7 +141,7 @@ func summarizeDeadlines(r *report.Report) []string {
 	var lines []string
 	for _, item := range r.Items {
 		for _, d := range item.Deadlines {
-			line := fmt.Sprint(d.DueTime.Format("01-02"), " ", d.Outcome, " ", d.By)
+			line := fmt.Sprint(d.DueTime.Format("01-02"), " ", d.Outcome, " ", d.By, d.PostponedBy)
 			if d.OverdueSeconds > 0 {
 				line += fmt.Sprintf(" +%dd", d.OverdueSeconds/86400)
 			}
@@ -171,7 +171,8 @@ func TestEachDeadlineHasItsOwnOutcome(t *testing.T) {
 			[]string{"03-01 CompletedOnTime ada"},
 		},
 		"moved in time, with its notification": {
-			due().notify("2026-02-01", nil).move("2026-02-02", "2026-03-02").move("2026-02-03", "2027-09-01"), []string{"09-01 Open notified"},
+			due().notify("2026-02-01", nil).move("2026-02-02", "2026-03-02").move("2026-02-03", "2027-09-01"),
+			[]string{"03-02 Extended notified", "09-01 Open"},
 		},
 		"a missed date is corrected to an earlier one": {due().move("2026-03-04", "2026-02-28"), []string{"02-28 Overdue +321d"}},
 		"the date is removed after it has passed": {
@@ -179,7 +180,7 @@ func TestEachDeadlineHasItsOwnOutcome(t *testing.T) {
 		},
 		"a reopened completion does not count": {
 			due().complete("2026-02-01", "ada", "").setState("2026-02-02", v1alpha1.StateActive).move("2026-02-03", "2027-09-01"),
-			[]string{"09-01 Open"},
+			[]string{"03-01 Extended", "09-01 Open"},
 		},
 		"a snooze does not extend the deadline": {
 			due().edit("2026-03-01", func(item *v1alpha1.WorkItem) { item.Spec.SnoozedUntil = metaAt("2026-04-01") }).

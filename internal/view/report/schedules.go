@@ -22,6 +22,7 @@ func (r *Report) AddSchedule(s *v1alpha1.WorkItemSchedule) error {
 		}
 		d := newDeadline(item.calendar, item.DueTime, outcomeScheduled)
 		d.Title = item.Title
+		d.Priority = item.Priority
 		d.Assignee = item.Assignee
 		d.eventUID = formatEventUID(&planned[i], "")
 		item.schedule = s.Name

@@ -16,7 +16,7 @@ import (
 var Columns = []string{
 	"Namespace", "Name", "Title", "Assignee", "Priority", "Due", "Outcome", "Outcome time", "By", "Note", "Days overdue", "New due",
 	"Notified", "Actions", "Notifications", "Description", "Labels", "Time zone", "History gaps", "Notice", "Current assignee",
-	"Snoozed until", "Due day", "New due day", "Assignee when due", "Moved from",
+	"Snoozed until", "Due day", "New due day", "Assignee when due", "Moved from", "Postponed by",
 }
 
 // CellType is what the text of a Cell stands for.
@@ -44,7 +44,7 @@ func (r *Report) Table(items []Item) iter.Seq[[]Cell] { return r.listTable(items
 func (r *Report) listTable(items []Item, limits string) iter.Seq[[]Cell] {
 	return func(yield func([]Cell) bool) {
 		for _, row := range listRows(items) {
-			if !yield(r.inZoneOf(row.Item).listCells(row.Item, row.Deadline, limits)) {
+			if !yield(r.inZoneOf(row.Deadline).listCells(row.Item, row.Deadline, limits)) {
 				return
 			}
 		}
@@ -75,7 +75,7 @@ func (r *Report) listCells(item *Item, d *Deadline, limits string) []Cell {
 		text(item.Name),
 		text(d.Title),
 		text(r.describeOwner(d.Assignee, d.IsAssigneeUnknown)),
-		text(string(item.Priority)),
+		text(string(d.Priority)),
 		due(d.DueTime),
 		text(d.Outcome.Label()),
 		instant(d.OutcomeTime),
@@ -97,5 +97,6 @@ func (r *Report) listCells(item *Item, d *Deadline, limits string) []Cell {
 		typed(d.NewDueDay, CellDay),
 		text(r.describeOwner(d.AssigneeWhenDue, d.IsAssigneeWhenDueUnknown)),
 		due(d.MovedFrom),
+		text(r.omitPrefix(d.PostponedBy)),
 	}
 }

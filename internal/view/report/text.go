@@ -46,10 +46,10 @@ func (r *Report) formatDue(calendar deadline.Calendar, due time.Time) string {
 	return calendar.Format(due, r.zone(), dueLayout)
 }
 
-// inZoneOf returns the report that formats the times of an item's row. They are in the zone that decides its day. Otherwise, work
+// inZoneOf returns the report that formats the times of a deadline's row. They are in the zone that decides its day. Otherwise, work
 // that was done on its evening in Los Angeles would be "on time" a day late in Berlin.
-func (r *Report) inZoneOf(item *Item) *Report {
-	zone := item.calendar.Zone
+func (r *Report) inZoneOf(d *Deadline) *Report {
+	zone := d.Calendar.Zone
 	if zone == nil {
 		return r
 	}
@@ -132,6 +132,12 @@ func (r *Report) describeGaps(item *Item) string {
 	if h.Truncated {
 		gaps = append(gaps, fmt.Sprintf("History is truncated (older actions dropped: %d, notifications: %d).",
 			h.DroppedActions, h.DroppedNotifications))
+	}
+	if h.Truncated && !h.StartsLate && h.GapEnd.IsZero() {
+		gaps = append(gaps, "No deadline is missing.")
+	}
+	if !h.GapEnd.IsZero() {
+		gaps = append(gaps, "Deadlines before "+r.formatMinute(h.GapEnd)+" may be missing.")
 	}
 	return strings.Join(gaps, " ")
 }

@@ -32,8 +32,8 @@ func TestAnEarlierDeadlineKeepsItsTitle(t *testing.T) {
 		"the date first":       {completed().move("2026-04-01", "2026-09-01").edit("2026-04-02", retitle("Sign")), "Draft Sign"},
 		"cancelled":            {draft().cancel("2026-02-01", "ada").edit("2026-04-01", nextStep), "Draft Sign"},
 		"not finished":         {draft().edit("2026-04-01", nextStep), "Draft Sign"},
-		"corrected while open": {draft().edit("2026-01-03", retitle("Sign")).move("2026-02-01", "2026-09-01"), "Sign"},
-		"the current deadline": {completed().edit("2026-04-01", retitle("Sign")), "Sign"},
+		"corrected while open": {draft().edit("2026-01-03", retitle("Sign")).move("2026-02-01", "2026-03-09"), "Sign"},
+		"a finished item":      {completed().edit("2026-04-01", retitle("Sign")), "Draft"},
 		"three steps": {
 			completed().edit("2026-04-01", nextStep).move("2026-10-01", "2027-09-01").edit("2026-10-02", retitle("File")), "Draft Sign File",
 		},

@@ -40,6 +40,8 @@ type Report struct {
 	earlierCount int
 	// hasOmission is set if an item has more than itemquery.MaxRenewals dates.
 	hasOmission bool
+	// hasGap is set if an item may have had deadlines in the period whose records are lost.
+	hasGap bool
 }
 
 // Summary has the counts of a report.
@@ -82,14 +84,18 @@ type Coverage struct {
 	Truncated            bool      `json:"truncated"`
 	DroppedActions       int32     `json:"droppedActions,omitempty"`
 	DroppedNotifications int32     `json:"droppedNotifications,omitempty"`
+	// GapEnd is the due time before which deadlines may be missing.
+	GapEnd time.Time `json:"deadlinesMissingBefore,omitzero"`
 }
 
 // Deadline is one deadline that an item has had, and what became of it.
 type Deadline struct {
 	DueTime time.Time `json:"dueTime,omitzero"`
 	Outcome Outcome   `json:"outcome"`
-	// Title is the one that the item had when an earlier deadline ended, and otherwise its current one.
-	Title string `json:"title"`
+	// Title, Priority and TimeZone are those that the item had when the deadline ended, and otherwise its current ones.
+	Title    string                    `json:"title"`
+	Priority v1alpha1.WorkItemPriority `json:"priority,omitempty"`
+	TimeZone string                    `json:"timeZone,omitempty"`
 	// MovedFrom is the first due time of a deadline that was moved in time.
 	MovedFrom time.Time `json:"movedFrom,omitzero"`
 	// Assignee is the one when the deadline ended, or else the current one. AssigneeWhenDue is the one at the due time, or at an
@@ -98,9 +104,10 @@ type Deadline struct {
 	IsAssigneeUnknown        bool   `json:"assigneeUnknown,omitempty"`
 	AssigneeWhenDue          string `json:"assigneeWhenDue,omitempty"`
 	IsAssigneeWhenDueUnknown bool   `json:"assigneeWhenDueUnknown,omitempty"`
-	// OutcomeTime, By, Note and NewDueTime come from the action that completed, cancelled or rescheduled the deadline.
+	// OutcomeTime, Note and NewDueTime come from the action that ended the deadline. By has completed or cancelled it.
 	OutcomeTime    time.Time          `json:"outcomeTime,omitzero"`
 	By             string             `json:"by,omitempty"`
+	PostponedBy    string             `json:"postponedBy,omitempty"`
 	LinkUser       *v1alpha1.LinkUser `json:"unverifiedUser,omitempty"`
 	Note           string             `json:"note,omitempty"`
 	NewDueTime     time.Time          `json:"newDueTime,omitzero"`
@@ -112,11 +119,11 @@ type Deadline struct {
 	// DueDay and NewDueDay are the days of an all-day item.
 	DueDay    string `json:"dueDay,omitempty"`
 	NewDueDay string `json:"newDueDay,omitempty"`
-	// Calendar is that of the item.
+	// Calendar is that of the item when the deadline ended.
 	Calendar deadline.Calendar `json:"-"`
 
-	// ending is the action that has decided the outcome.
-	ending Action
+	// omittedAfter is the number of dates of the series that follow the deadline, but had passed when it was set.
+	omittedAfter int
 	// eventUID identifies the deadline in calendars.
 	eventUID string
 }
@@ -137,11 +144,7 @@ type Action struct {
 	// Calendar is that of the item.
 	Calendar deadline.Calendar `json:"-"`
 
-	// number counts the recorded actions from 1. It is 0 for an action that only the item's state implies.
-	number           int
-	dueTime          time.Time
-	previousAssignee *string
-	previousTitle    string
+	dueTime time.Time
 	// A renewal is recorded as two actions. Its completion has renewedUntil, and its move has isRenewalMove.
 	renewedUntil  time.Time
 	isRenewalMove bool
@@ -171,6 +174,8 @@ const (
 	OutcomeCancelled Outcome = "Cancelled"
 	// OutcomeMissed is a deadline that was moved after it had passed.
 	OutcomeMissed Outcome = "Missed"
+	// OutcomeExtended is a deadline that a manifest, a sheet or a source moved much later, before it had passed.
+	OutcomeExtended Outcome = "Extended"
 	// OutcomeSkipped is a date of a renewing item that passed while an earlier one was still open.
 	OutcomeSkipped Outcome = "Skipped"
 	// OutcomeRescheduled is a deadline that was moved at an unknown time, so that it may have been missed.
@@ -184,6 +189,6 @@ const (
 )
 
 var outcomes = []Outcome{
-	OutcomeCompletedOnTime, OutcomeCompletedLate, OutcomeCompleted, OutcomeMissed, OutcomeSkipped,
+	OutcomeCompletedOnTime, OutcomeCompletedLate, OutcomeCompleted, OutcomeExtended, OutcomeMissed, OutcomeSkipped,
 	OutcomeOverdue, OutcomeOpen, OutcomeRescheduled, OutcomeCancelled,
 }

@@ -56,5 +56,6 @@ func TestADeadlineHasTheAssigneeOfItsTime(t *testing.T) {
 	for i := range s.item.Status.History.Actions {
 		s.item.Status.History.Actions[i].PreviousAssignee = nil // As release 3 records it.
 	}
+	s.dropRecords()
 	check("(unknown)/eve bob/eve eve/eve ")
 }

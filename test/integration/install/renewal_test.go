@@ -18,7 +18,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/action"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
-	"github.com/workitem-operator/workitem-operator/internal/rules/history"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
@@ -123,7 +123,7 @@ func TestPoliciesAllowRenewalsAndNoMore(t *testing.T) {
 		if err := c.Get(ctx, client.ObjectKey{Namespace: env.Namespace, Name: "recorded"}, stored); err != nil {
 			return err
 		}
-		stored.Status.History = history.Of(stored, now)
+		stored.Status.History = lifecycle.HistoryOf(stored, now)
 		if err := c.Status().Update(ctx, stored); err != nil {
 			return err
 		}

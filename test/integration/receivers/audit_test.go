@@ -35,6 +35,7 @@ type auditLog struct {
 type auditLine struct {
 	Audit, ID string
 	Action    *v1alpha1.ActionRecord
+	Deadline  *v1alpha1.DeadlineRecord
 	Delivery  *v1alpha1.DeliveryRecord
 	Deletion  *struct{ State string }
 	Overdue   *struct{ Occurrence int }
@@ -67,6 +68,8 @@ func summarizeAudit(t *testing.T, log string) []string {
 		switch {
 		case line.Action != nil:
 			out = append(out, string(line.Action.Type))
+		case line.Deadline != nil:
+			out = append(out, "deadline ended")
 		case line.Delivery != nil:
 			out = append(out, strings.TrimSpace(fmt.Sprintf("%s %s %s", line.Delivery.Transition, line.Delivery.Result, line.DecidedBy)))
 		case line.Overdue != nil:
@@ -91,6 +94,9 @@ func (l *auditLog) wantHistory(t *testing.T, st v1alpha1.WorkItemStatus) {
 	}
 	for _, a := range h.Actions {
 		want = append(want, string(a.Type))
+		if a.Type == v1alpha1.ActionCompleted {
+			want = append(want, "deadline ended")
+		}
 	}
 	for _, d := range h.Deliveries {
 		want = append(want, string(d.Transition)+" "+string(d.Result))
@@ -152,7 +158,7 @@ func TestAuditLogOutlastsTheItemAndHasNoSecrets(t *testing.T) {
 	})
 	env.Await("deleting the item", env.Client.Delete(t.Context(), env.GetItem(itemName)))
 
-	want := []string{"Completed", "Overdue Sent", "Rescheduled", "deleted when Completed", "occurrence 1"}
+	want := []string{"Completed", "Overdue Sent", "Rescheduled", "deadline ended", "deleted when Completed", "occurrence 1"}
 	env.Eventually("the audit log is complete", framework.Soon, func() error {
 		if got := summarizeAudit(t, strings.Join(process.Log(), "\n")); !slices.Equal(got, want) {
 			return fmt.Errorf("it has %v, want %v", got, want)
@@ -191,7 +197,7 @@ func TestAuditLogShowsAMissedDeadlineAndItsRenewal(t *testing.T) {
 	next := wrappers.DueTime(time.Now().AddDate(1, 0, 0))
 	env.ChangeItem(itemName, func(it *v1alpha1.WorkItem) { deadline.Renew(it, next, ada) })
 	awaitPhase(v1alpha1.PhaseOpen)
-	log.wantLines(t, "Completed", "occurrence 1")
+	log.wantLines(t, "Completed", "deadline ended", "occurrence 1")
 	for _, want := range []string{`"assignee":"bob"`, `"newDueTime":"` + next.UTC().Format(time.RFC3339)} {
 		if !strings.Contains(log.String(), want) {
 			t.Errorf("want %s in the audit log:\n%s", want, log)
@@ -203,7 +209,7 @@ func TestAuditLogShowsAMissedDeadlineAndItsRenewal(t *testing.T) {
 		deadline.Attribute(it, v1alpha1.ActionReopened, ada)
 	})
 	awaitPhase(v1alpha1.PhaseOverdue)
-	log.wantLines(t, "Completed", "Reopened", "occurrence 1", "occurrence 2")
+	log.wantLines(t, "Completed", "Reopened", "deadline ended", "occurrence 1", "occurrence 2")
 }
 
 func TestAuditLogNamesTheUserOfADecisionDespiteACrash(t *testing.T) {

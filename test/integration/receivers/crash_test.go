@@ -181,7 +181,8 @@ func testCrashAtEachRequest(t *testing.T, g *gitea) {
 			s.check(step)
 		}
 		want := []string{
-			"Completed", "Escalated Sent", "Overdue Sent", "Reminder Sent", "Reminder Sent", "Rescheduled", "Snoozed", "occurrence 1",
+			"Completed", "Escalated Sent", "Overdue Sent", "Reminder Sent", "Reminder Sent", "Rescheduled", "Snoozed",
+			"deadline ended", "occurrence 1",
 		}
 		if got := summarizeAudit(t, log.String()); !slices.Equal(got, want) {
 			t.Errorf("the audit log has %q, want %q", got, want)

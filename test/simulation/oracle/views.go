@@ -103,7 +103,7 @@ func (j *journalJudge) listOutcomes(look Entry, earlier []Entry) map[time.Time]s
 	outcomes := map[time.Time]string{}
 	var lastCompleted time.Time
 	isCompletedAgain := false
-	for _, e := range earlier[1:] { // The first entry creates the item.
+	for i, e := range earlier[1:] { // The first entry creates the item.
 		staysFinished := e.Before.State != Active && e.After.State != Active
 		if staysFinished && e.Before.State != e.After.State {
 			outcomes[e.Before.Due] = e.After.State // For example, the user has cancelled a completed item.
@@ -127,7 +127,7 @@ func (j *journalJudge) listOutcomes(look Entry, earlier []Entry) map[time.Time]s
 			}
 		}
 		isCorrection := e.After.Due.Before(e.Before.Due) || j.isSameDay(e.Before.Due, e.After.Due)
-		if e.Before.State == Active && e.Before.Due.Before(e.At) && !j.isDueToday(e) && !isCorrection {
+		if e.Before.State == Active && e.Before.Due.Before(e.At) && !j.isDueToday(e) && !isCorrection && !isTypo(earlier[:i+2]) {
 			outcomes[e.Before.Due] = anyOutcome // A date that was missed stays in reports, even if it is postponed.
 		}
 		if e.completesDeadline() {
@@ -151,6 +151,17 @@ func (j *journalJudge) listOutcomes(look Entry, earlier []Entry) map[time.Time]s
 		outcomes[item.Due] = overdue
 	}
 	return outcomes
+}
+
+// isTypo reports whether the last entry replaces a due time that had already passed when it was set, less than an hour earlier.
+func isTypo(entries []Entry) bool {
+	last := entries[len(entries)-1]
+	for _, e := range slices.Backward(entries[:len(entries)-1]) {
+		if !e.Before.Due.Equal(e.After.Due) {
+			return last.At.Sub(e.At) < time.Hour && !e.After.Due.After(e.At)
+		}
+	}
+	return false
 }
 
 func (r Row) isDue(due time.Time) bool {

@@ -39,8 +39,9 @@ sorted by due time. --sort-by selects another order; urgency puts the overdue it
 An item must match every filter. With --watch, the change after which an item no longer matches is also printed.
 
 For a range of days, a finished phase such as Completed, or --phase All, the table also has the past deadlines of
-each item, named NAME@DAY. Missed means moved after it had passed. Skipped is a date of a renewing item that passed
-while an earlier one was open. A deadline belongs to its day in its own time zone, as in "export".
+each item, named NAME@DAY. Missed means moved after it had passed. Extended means that a manifest moved it by 28 days
+or more before that. Skipped is a date of a renewing item that passed while an earlier one was open. A deadline
+belongs to its day in its own time zone, as in "export".
 
 PHASE and --phase reflect the latest edit and the current time, even if the operator has not recorded them yet.
 PHASE is <none> until the operator first sees the item. It shows Digest instead of Overdue for a schedule's digest

@@ -12,7 +12,6 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
-	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/itemquery"
 )
 
@@ -55,12 +54,12 @@ func toListedItem(e itemquery.Entry, reader *time.Location) v1alpha1.WorkItem {
 	if e.Kind == itemquery.Current || e.Kind == itemquery.Planned {
 		return *source
 	}
-	calendar := deadline.CalendarOf(source)
+	calendar := e.Calendar()
 	item := v1alpha1.WorkItem{
 		Name:      source.Name + daySeparator + calendar.InOwnZone(e.Due, reader).Format(time.DateOnly),
 		Namespace: source.Namespace, Labels: source.Labels, CreationTimestamp: source.CreationTimestamp,
 		Spec: v1alpha1.WorkItemSpec{
-			Title: e.Title, Assignee: e.Assignee, Priority: source.Spec.Priority, DueTime: apiutil.Timestamp(e.Due), AllDay: calendar.IsAllDay,
+			Title: e.Title, Assignee: e.Assignee, Priority: e.Priority(), DueTime: apiutil.Timestamp(e.Due), AllDay: calendar.IsAllDay,
 		},
 		Status: v1alpha1.WorkItemStatus{Phase: e.Phase},
 	}

@@ -66,7 +66,7 @@ func TestList_RejectsInvalidFilters(t *testing.T) {
 	t.Parallel()
 	s := newQueryShell(t, interceptor.Funcs{})
 	for flags, want := range map[string]string{
-		"--phase overdeu":           `invalid --phase value "overdeu": use Overdue, Open, Completed, Cancelled, Missed, Skipped, Unknown or All`,
+		"--phase overdeu":           `invalid --phase value "overdeu": use Overdue, Open, Completed, Cancelled, Missed, Extended, Skipped, Unknown or All`,
 		"--phase scheduled":         `invalid --phase value "scheduled"`,
 		"--priority urgent":         `invalid --priority value "urgent"`,
 		"--priority=":               "--priority is empty",

@@ -1,14 +1,13 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package report
+package history
 
 import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
-	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 )
 
 // IsImpliedMove reports whether actions[i] is the move that belongs to a renewal or its undo.
@@ -16,8 +15,8 @@ func IsImpliedMove(actions []v1alpha1.ActionRecord, i int) bool {
 	return isMoveOf(actions, i, i-1) || isMoveOf(actions, i, i+1)
 }
 
-// findRenewedDueTime returns the next due time if actions[i] is the completion of a renewal, and nil otherwise.
-func findRenewedDueTime(actions []v1alpha1.ActionRecord, i int) *metav1.Time {
+// FindRenewedDueTime returns the next due time if actions[i] is the completion of a renewal, and nil otherwise.
+func FindRenewedDueTime(actions []v1alpha1.ActionRecord, i int) *metav1.Time {
 	if actions[i].Type != v1alpha1.ActionCompleted {
 		return nil
 	}
@@ -41,5 +40,5 @@ func isMoveOf(actions []v1alpha1.ActionRecord, i, j int) bool {
 	if !deadline.IsRecordedWith(move, cause) {
 		return false
 	}
-	return history.FindUndone(actions, j) == history.UndoneRenewal && cause.DueTime.Equal(move.NewDueTime)
+	return FindUndone(actions, j) == UndoneRenewal && cause.DueTime.Equal(move.NewDueTime)
 }

@@ -1,0 +1,42 @@
+// SPDX-FileCopyrightText: The WorkItem Operator Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package deadline
+
+import (
+	"slices"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+)
+
+// The formats up to bccaab6f have no records of deadlines. Until the controller has built them, the history's actions stand in.
+
+// LacksRecords reports whether a stored history has one of those formats. An item always has a priority, which they do not observe.
+func LacksRecords(h *v1alpha1.History) bool { return h.Observed.Priority == "" }
+
+// listLeftDueTimes returns the due times that a renewal or a manifest has replaced, oldest first.
+func listLeftDueTimes(h *v1alpha1.History) []*metav1.Time {
+	var left []*metav1.Time
+	for _, action := range h.Actions {
+		if action.Type == v1alpha1.ActionRescheduled && action.Time == nil {
+			left = append(left, action.DueTime)
+		}
+	}
+	return left
+}
+
+// LastMoveTime returns when a user last rescheduled or renewed an item, or nil. It stands in for an action that was dropped.
+func LastMoveTime(item *v1alpha1.WorkItem) *metav1.Time {
+	if item.Spec.Rescheduled == nil {
+		return nil
+	}
+	return item.Spec.Rescheduled.Time
+}
+
+func hasCompletedAction(h *v1alpha1.History, completion *v1alpha1.Completion) bool {
+	return slices.ContainsFunc(h.Actions, func(action v1alpha1.ActionRecord) bool {
+		return action.Type == v1alpha1.ActionCompleted && action.DueTime.Equal(completion.DueTime) && action.Time.Equal(completion.Time)
+	})
+}

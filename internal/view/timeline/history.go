@@ -74,16 +74,39 @@ func (t *builder) restoreActionOrder() {
 	}
 }
 
-// addHistory adds the user actions that the spec no longer shows, or shows without a user. It omits those whose time is
-// unknown.
+// findActionTime returns when t.actions[i] happened. It is nil if that is unknown, or if another fact shows the action.
+func (t *builder) findActionTime(i int) *metav1.Time {
+	a := &t.actions[i]
+	if t.isShownBySpec(i) && a.Time != nil {
+		return nil
+	}
+	if a.Time != nil {
+		return a.Time
+	}
+	// A manifest or a patch names no time, so the controller's counts. What the history began with may be much older.
+	if i >= t.recorded || a.RecordedTime.Equal(t.Item.Status.History.StartTime) || history.IsImpliedMove(t.actions, i) {
+		return nil
+	}
+	isLastOfType := !slices.ContainsFunc(t.actions[i+1:], func(later v1alpha1.ActionRecord) bool { return later.Type == a.Type })
+	isCurrentPhase := string(a.Type) == string(t.Item.Status.Phase)
+	isCurrentSnooze := a.Type == v1alpha1.ActionSnoozed && a.Until.Equal(t.deadline.SnoozeEnd)
+	isCurrentAcknowledgement := a.Type == v1alpha1.ActionAcknowledged && t.isInSpec(a)
+	if isLastOfType && (isCurrentPhase || isCurrentSnooze || isCurrentAcknowledgement) {
+		return nil
+	}
+	return a.RecordedTime
+}
+
+// addHistory adds the actions that the spec no longer shows, or shows without a user.
 func (t *builder) addHistory() {
 	for i := range t.actions {
 		a := &t.actions[i]
-		if a.Time == nil || t.isShownBySpec(i) {
+		at := t.findActionTime(i)
+		if at == nil {
 			continue
 		}
 		f := Fact{
-			Time: *a.Time, What: FactType(a.Type), Source: t.itemSource("status.history"), By: a.By,
+			Time: *at, What: FactType(a.Type), Source: t.itemSource("status.history"), By: a.By,
 			Detail: describeNote(a.By, a.LinkUser, a.Note), actionNumber: i + 1,
 		}
 		if a.Type == v1alpha1.ActionCompleted {
@@ -103,8 +126,8 @@ func (t *builder) addHistory() {
 		if a.NewDueTime != nil {
 			f.Detail = joinDetails("to "+formatTime(a.NewDueTime.Time), f.Detail)
 		}
-		if a.Assignee != "" {
-			f.Detail = joinDetails("to "+a.Assignee, f.Detail)
+		if a.Type == v1alpha1.ActionAssigned {
+			f.Detail = joinDetails("to "+cmp.Or(a.Assignee, "no assignee"), f.Detail)
 		}
 		t.addFact(withUndone(f, history.FindUndone(t.actions, i)))
 	}

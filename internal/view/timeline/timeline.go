@@ -113,12 +113,15 @@ type builder struct {
 	*snapshot.Snapshot
 	deadline deadline.Deadline
 	actions  []v1alpha1.ActionRecord
+	// recorded is the number of actions that the controller has recorded.
+	recorded int
 	facts    []Fact
 }
 
 // Build builds the timeline of an item.
 func Build(d *snapshot.Snapshot) Timeline {
-	t := &builder{Snapshot: d, deadline: deadline.Of(d.Item), actions: history.Of(d.Item, d.Now).Actions}
+	h, added := history.Observe(d.Item, d.Now)
+	t := &builder{Snapshot: d, deadline: deadline.Of(d.Item), actions: h.Actions, recorded: len(h.Actions) - len(added)}
 	t.addItemLifecycle()
 	t.addAcknowledgement()
 	t.addTransitions()

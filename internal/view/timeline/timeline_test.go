@@ -243,6 +243,7 @@ func TestEarlierOccurrencesAreReadFromOutboxes(t *testing.T) {
 12:00:00 Attempt hook/overdue-1 [here_11111111-2222] attempt 1 ended Accepted (HTTP 200) (NotificationOutbox)
 12:00:00 Sent hook/overdue-1 [] after 1 attempt (NotificationOutbox)
 12:00:00 Guarantee hook/overdue-1 [] EffectivelyOnce: hook deduplicates this key until 2026-12-02T12:00:00Z, so a retry creates no duplicate (NotificationOutbox)
+12:01:00 Rescheduled  [] to 2026-12-01T13:00:00Z (WorkItem)
 13:00:00 Due  [] the due time passed (WorkItem)
 13:01:00 Overdue  [workitem-operator] occurrence 2, recorded 60s after the due time (WorkItem)
 13:01:00 Intent hook/overdue-2 [] recorded with the transition; key work-item:UID:status:Overdue:2:hook (WorkItem)
@@ -520,5 +521,20 @@ func TestActionsWithinOneSecondKeepTheirOrder(t *testing.T) {
 	want := []timeline.FactType{"Acknowledged", "Reopened", "Acknowledged", "Cancelled", "Reopened", "Done", "Reopened", "Done"}
 	if !slices.Equal(got, want) {
 		t.Errorf("got %v, want %v", got, want)
+	}
+}
+
+func TestTimelineShowsASyncThatRevertsAnAssignment(t *testing.T) {
+	t.Parallel()
+	s := newOverdueStage(newWebhookProvider().Obj()).AdvanceTime(time.Minute)
+	s.UpdateSpec(func(item *v1alpha1.WorkItem) {
+		item.Spec.Assignee = "bob"
+		item.Spec.LastAction = &v1alpha1.LastAction{Type: v1alpha1.ActionAssigned, By: "ada", Time: &metav1.Time{Time: s.Now}, Assignee: "bob"}
+	}).Reconcile().AdvanceTime(time.Minute)
+	s.UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.Assignee = "" }).Reconcile()
+	got := slices.DeleteFunc(formatFacts(t, s), func(line string) bool { return !strings.Contains(line, " Assigned ") })
+	want := []string{"12:01:00 Assigned  [ada] to bob (WorkItem)", "12:02:00 Assigned  [] to no assignee (WorkItem)"}
+	if diff := cmp.Diff(want, got); diff != "" {
+		t.Errorf("(-want +got):\n%s", diff)
 	}
 }

@@ -57,22 +57,29 @@ type site struct {
 	flags []string
 }
 
+var installation framework.SharedSetup
+
 func newSite(t *testing.T) *site {
 	t.Helper()
-	s := &site{Env: framework.New(t), plugin: filepath.Join(t.TempDir(), "kubectl-workitem")}
-	for _, args := range [][]string{{"-f", root + "/dist/install.yaml"}, {"-k", root + "/config/board/rbac"}} {
-		if out, err := s.Kubectl("", append([]string{"apply", "--server-side", "--force-conflicts"}, args...)...); err != nil {
-			t.Fatalf("%v: %s", err, out)
-		}
+	s := &site{Env: framework.New(t), plugin: framework.BuildPlugin(t)}
+	installation.Do(s.install)
+	s.url, s.api = "http://"+s.FreeAddress(), s.Proxy("board")
+	if err := s.api.SetTarget(s.Account(system, account)); err != nil {
+		t.Fatal(err)
 	}
-	serviceAccount := fmt.Sprintf("apiVersion: v1\nkind: ServiceAccount\nmetadata: {name: %s, namespace: %s}", account, system)
-	if out, err := s.Kubectl(serviceAccount, "apply", "-f", "-"); err != nil {
-		t.Fatalf("%v: %s", err, out)
-	}
-	probe, board := s.Item("probe"), s.As("system:serviceaccount:"+system+":"+account)
+	return s
+}
+
+// install applies the shipped manifests, and waits until they are in effect.
+func (s *site) install() {
+	s.T.Helper()
+	s.runKubectl("", "apply", "--server-side", "--force-conflicts", "-f", root+"/dist/install.yaml")
+	s.runKubectl("", "apply", "--server-side", "--force-conflicts", "-k", root+"/config/board/rbac")
+	s.runKubectl(fmt.Sprintf("apiVersion: v1\nkind: ServiceAccount\nmetadata: {name: %s, namespace: %s}", account, system), "apply", "-f", "-")
+	probe, board := s.Item("probe"), s.asBoard()
 	s.Eventually("the role and the policies are in effect", framework.Soon, func() error {
 		for change, want := range map[string]string{`{"title":"x"}`: "workitem-editor", `{"completion":{"by":"ada"}}`: "your own user name"} {
-			err := board.Patch(t.Context(), probe.DeepCopy(), client.RawPatch(types.MergePatchType, []byte(`{"spec":`+change+`}`)), client.DryRunAll)
+			err := board.Patch(s.T.Context(), probe.DeepCopy(), client.RawPatch(types.MergePatchType, []byte(`{"spec":`+change+`}`)), client.DryRunAll)
 			if err == nil || !strings.Contains(err.Error(), want) {
 				return fmt.Errorf("%s: %w", change, err)
 			}
@@ -80,18 +87,6 @@ func newSite(t *testing.T) *site {
 		return nil
 	})
 	s.remove(probe)
-	root, err := filepath.Abs(root)
-	if err == nil {
-		err = launch.BuildCached(t.Context(), root, "kubectl-workitem", s.plugin)
-	}
-	if err != nil {
-		t.Fatal(err)
-	}
-	s.url, s.api = "http://"+s.FreeAddress(), s.Proxy("board")
-	if err := s.api.SetTarget(s.Account(system, account)); err != nil {
-		t.Fatal(err)
-	}
-	return s
 }
 
 func (s *site) remove(obj client.Object) {

@@ -23,7 +23,7 @@ import (
 // TestResponderRoleAllowsOnlyActions checks which writes the workitem-responder role allows and denies.
 func TestResponderRoleAllowsOnlyActions(t *testing.T) {
 	env := framework.New(t)
-	apply(env, readInstallManifest(t))
+	install(env)
 	for _, role := range []string{"responder", "editor"} {
 		env.Bind("workitem-"+role, rbacv1.Subject{APIGroup: rbacv1.GroupName, Kind: rbacv1.UserKind, Name: role})
 	}
@@ -70,7 +70,7 @@ func TestResponderRoleAllowsOnlyActions(t *testing.T) {
 // compromised.
 func TestActionPageMayOnlyWriteActions(t *testing.T) {
 	env := framework.New(t)
-	apply(env, readInstallManifest(t))
+	install(env)
 	apply(env, build(t, "config/answers/rbac"))
 	page, admin := env.As("system:serviceaccount:"+system+":workitem-operator-answers"), env.As("admin", masters)
 	item, done := env.Item("renew", wrappers.Notify("ops")), env.Item("done")
@@ -126,7 +126,7 @@ func TestActionPageMayOnlyWriteActions(t *testing.T) {
 // TestActionByKubectlReturnsAWarning checks the warning for an action written with a field manager that Flux reverts.
 func TestActionByKubectlReturnsAWarning(t *testing.T) {
 	env := framework.New(t)
-	apply(env, readInstallManifest(t))
+	install(env)
 	env.Item("renew")
 	patchItem := func(change string, flags ...string) string {
 		out, err := env.Kubectl("", append([]string{"patch", "workitems.workitem.dev", "renew", "-n", env.Namespace, "--type=merge", "--dry-run=server", "-p", change}, flags...)...)

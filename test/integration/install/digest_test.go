@@ -18,7 +18,7 @@ import (
 
 func TestPlannerMayListAndFinishDigests(t *testing.T) {
 	env := framework.New(t)
-	apply(env, readInstallManifest(t))
+	install(env)
 	planner := env.As("system:serviceaccount:" + system + ":workitem-operator-planner")
 	sent, replaced := env.Item("sent"), env.Item("replaced")
 	listNamespaces := func(ctx context.Context, c client.Client) error { return c.List(ctx, &corev1.NamespaceList{}) }

@@ -73,11 +73,19 @@ func apply(env *framework.Env, manifests string) {
 	}
 }
 
-// startInstalledManager applies dist/install.yaml and starts a manager with its ServiceAccount. The admission policies
+var sharedInstallation framework.SharedSetup
+
+// install applies dist/install.yaml to the package's API server. A test that changes the installation needs an API server of its own.
+func install(env *framework.Env) {
+	env.T.Helper()
+	sharedInstallation.Do(func() { apply(env, readInstallManifest(env.T)) })
+}
+
+// startInstalledManager starts a manager with the ServiceAccount of the shared installation. The admission policies
 // are cluster-wide, so a manager with any other identity could not write a status.
 func startInstalledManager(env *framework.Env) (*framework.Process, *launch.Proxy) {
 	env.T.Helper()
-	apply(env, readInstallManifest(env.T))
+	install(env)
 	proxy := env.Proxy("manager")
 	if err := proxy.SetTarget(env.Account(system, "workitem-operator")); err != nil {
 		env.T.Fatal(err)

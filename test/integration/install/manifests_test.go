@@ -25,16 +25,24 @@ import (
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 )
 
+var allInstallations struct {
+	setup     framework.SharedSetup
+	manifests map[string]string
+}
+
 // buildAllInstallations returns the manifests of every installation variant.
 func buildAllInstallations(t *testing.T) map[string]string {
 	t.Helper()
-	return map[string]string{
-		"dist/install.yaml":              readInstallManifest(t),
-		"config/namespaced":              build(t, "config/namespaced"),
-		"config/split":                   build(t, "config/split"),
-		"docs/operations/customizing.md": buildDocumentedOverlay(t),
-		"docs/guides/answer-links.md":    buildActionPageOverlay(t),
-	}
+	allInstallations.setup.Do(func() {
+		allInstallations.manifests = map[string]string{
+			"dist/install.yaml":              readInstallManifest(t),
+			"config/namespaced":              build(t, "config/namespaced"),
+			"config/split":                   build(t, "config/split"),
+			"docs/operations/customizing.md": buildDocumentedOverlay(t),
+			"docs/guides/answer-links.md":    buildActionPageOverlay(t),
+		}
+	})
+	return allInstallations.manifests
 }
 
 // buildActionPageOverlay builds an installation with the additions from docs/guides/answer-links.md.
@@ -61,10 +69,14 @@ func buildDocumentedOverlay(t *testing.T) string {
 // TestManifestsAreAcceptedAndPodsAdmitted applies every manifest with strict field
 // validation, and creates a pod of every Deployment in the namespace of the manifests, which
 // enforces the Pod Security Standard restricted.
+//
+//nolint:tparallel // The variants replace each other on one API server.
 func TestManifestsAreAcceptedAndPodsAdmitted(t *testing.T) {
+	t.Parallel()
+	plane := framework.NewPlane(t)
 	for name, manifests := range buildAllInstallations(t) {
 		t.Run(name, func(t *testing.T) {
-			env := framework.New(t)
+			env := plane.New(t)
 			apply(env, strings.ReplaceAll(manifests, "team-a", env.Namespace))
 			deployments := decodeAll[appsv1.Deployment](t, manifests, "Deployment")
 			if len(deployments) == 0 {

@@ -23,7 +23,7 @@ func inYears(n int) string { return time.Now().UTC().AddDate(n, 0, 0).Format(`"`
 
 func TestPauseWithAMistypedYearIsDenied(t *testing.T) {
 	env := framework.New(t)
-	apply(env, readInstallManifest(t))
+	install(env)
 	env.Bind("workitem-editor", rbacv1.Subject{APIGroup: rbacv1.GroupName, Kind: rbacv1.UserKind, Name: "editor"})
 	editor := env.As("editor")
 	ancient := env.Item("ancient", wrappers.Due(time.Now().AddDate(-30, 0, 0)))

@@ -62,7 +62,7 @@ func runAttempts(t *testing.T, attempts []attempt) {
 func newEnvWithPolicies(t *testing.T) *framework.Env {
 	t.Helper()
 	env := framework.New(t)
-	apply(env, readInstallManifest(t))
+	install(env)
 	operator := env.As(operatorUser)
 	// Each policy takes effect independently, shortly after it is created.
 	ob := createOutbox(env)

@@ -53,10 +53,7 @@ func TestPrivateCAIsAddedToThePublicRoots(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	plugin := filepath.Join(t.TempDir(), "kubectl-workitem")
-	if err := launch.BuildCached(t.Context(), root(t), "kubectl-workitem", plugin); err != nil {
-		t.Fatal(err)
-	}
+	plugin := framework.BuildPlugin(t)
 	testProvider := func(name string) ([]byte, error) {
 		cmd := exec.CommandContext(t.Context(), plugin, "provider", "test", name, "--allow-provider-cidr=127.0.0.1/32",
 			"--kubeconfig", env.Kubeconfig(), "--namespace", env.Namespace)

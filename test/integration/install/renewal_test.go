@@ -25,7 +25,7 @@ import (
 
 func TestPoliciesAllowRenewalsAndNoMore(t *testing.T) {
 	env := framework.New(t)
-	apply(env, readInstallManifest(t))
+	install(env)
 	apply(env, build(t, "config/answers/rbac"))
 	env.Bind("workitem-responder", rbacv1.Subject{APIGroup: rbacv1.GroupName, Kind: rbacv1.UserKind, Name: "responder"})
 	page, responder := env.As("system:serviceaccount:"+system+":workitem-operator-answers"), env.As("responder")

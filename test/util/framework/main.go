@@ -41,7 +41,8 @@ type suite struct {
 	dir   string
 	// common receives the log lines that cannot be attributed to a manager.
 	common *Journal
-	build  func() (string, error)
+	// buildManager and buildPlugin return the path of a binary, which the first call builds.
+	buildManager, buildPlugin func() (string, error)
 
 	mu    sync.Mutex
 	atEnd []func()
@@ -68,10 +69,8 @@ func runSuite(m *testing.M) (code int, err error) {
 		return 0, err
 	}
 	s := &suite{common: NewJournal()}
-	s.build = sync.OnceValues(func() (string, error) {
-		binary := filepath.Join(s.dir, "manager")
-		return binary, launch.BuildCached(context.Background(), s.root, "manager", binary)
-	})
+	s.buildManager = s.newBuilder("manager")
+	s.buildPlugin = s.newBuilder("kubectl-workitem")
 	logger := logr.New(logSink{journal: s.common, name: "shared"})
 	ctrl.SetLogger(logger)
 	klog.SetLogger(logger)
@@ -104,6 +103,23 @@ func runSuite(m *testing.M) (code int, err error) {
 		}
 	}()
 	return m.Run(), nil
+}
+
+func (s *suite) newBuilder(command string) func() (string, error) {
+	return sync.OnceValues(func() (string, error) {
+		binary := filepath.Join(s.dir, command)
+		return binary, launch.BuildCached(context.Background(), s.root, command, binary)
+	})
+}
+
+// BuildPlugin returns the path of the kubectl plugin, which is built once for the tests of a package.
+func BuildPlugin(t *testing.T) string {
+	t.Helper()
+	binary, err := shared.buildPlugin()
+	if err != nil {
+		t.Fatal(err)
+	}
+	return binary
 }
 
 // Config returns an administrator's client configuration for the package's API server.

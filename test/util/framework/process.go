@@ -45,7 +45,7 @@ func (e *Env) StartProcessWith(o launch.Options) *Process {
 func (e *Env) LaunchProcess(o launch.Options) (*Process, error) {
 	if o.Binary == "" {
 		var err error
-		o.Binary, err = shared.build()
+		o.Binary, err = shared.buildManager()
 		if err != nil {
 			return nil, err
 		}

@@ -33,7 +33,7 @@ var badReminders = map[string]invalidCase{
 	"at most 16 reminder providers":     {`spec: {reminders: [{before: 1d, notify: ` + flowList(17, `{providerName: p%d}`) + `}]}`, "spec.reminders[0].notify", "must have at most 16 items"},
 	"a reminder's provider has a name":  {`spec: {reminders: [{before: 1d, notify: [{providerName: a.b}]}]}`, "spec.reminders[0].notify[0].providerName", dnsLabel},
 	"repeatEvery has a unit":            badRepeatEvery("30"),
-	"repeatEvery is not empty":          {`spec: {repeatEvery: ""}`, "spec.repeatEvery", "at least 2 chars"},
+	"repeatEvery is not empty":          {`spec: {repeatEvery: ""}`, "spec.repeatEvery", "at least 2 char"},
 	"repeatEvery is at least 5m":        badRepeatEvery("4m"),
 	"repeatEvery is within 520 weeks":   badRepeatEvery("3641d"),
 	"repeatEvery is a period":           badRepeatEvery("daily"),

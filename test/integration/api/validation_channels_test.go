@@ -88,7 +88,7 @@ var badChannels = map[string]invalidCase{
 	"a wildcard domain":                 badEmail(`assigneeDomains: ["*.example.com"]`, "email.assigneeDomains", "must be an ASCII domain name"),
 	"a domain with an @":                badEmail(`assigneeDomains: ["@example.com"]`, "email.assigneeDomains", "without @ or wildcards"),
 	"to as a string":                    badEmail(`to: ops@example.com`, "email.to", "must be of type array"),
-	"an empty to list":                  badEmail(`to: []`, "email.to", "should have at least 1 items"),
+	"an empty to list":                  badEmail(`to: []`, "email.to", "at least 1 item"),
 	"51 to entries":                     badEmail(`to: `+flowList(51, "a%d@example.com"), "email.to", "must have at most 50 items"),
 
 	"an account without a credential": badEmail(`auth: {username: ops}`, "email.auth", "exactly one of passwordFrom and oauth2 must be set"),
@@ -122,7 +122,7 @@ var badChannels = map[string]invalidCase{
 	"a channel without #":                 badRecipients(`payments: payments`, "channels (#payments or C0123456789)"),
 	"a channel-wide mention":              badRecipients(`ops: "<!channel>"`, "recipients must be channels"),
 	"an address in Slack":                 badRecipients(`ada: ada@example.com`, "recipients must be channels"),
-	"a recipient that is empty":           badRecipients(`ada: ""`, "should be at least 1 chars"),
+	"a recipient that is empty":           badRecipients(`ada: ""`, "at least 1 char"),
 	"a recipient for no assignee":         badRecipients(`"": "#ops"`, "items without an assignee use the default recipient"),
 	"an assignee that is too long":        badRecipients(strings.Repeat("x", 254)+`: "#ops"`, "of 1 to 253 characters"),
 	"201 recipients":                      badRecipients(strings.Trim(flowList(201, `a%d: "#ops"`), "[]"), "must have at most 200 items"),

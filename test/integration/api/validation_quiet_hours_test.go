@@ -24,7 +24,7 @@ var badQuietHours = map[string]invalidCase{
 	"quiet times without an end":      badQuiet(`weekly: [{from: "20:00"}]`, ".weekly[0].to", "Required value"),
 	"an empty quiet time":             badQuiet(`weekly: [{}]`, ".weekly[0].from", "Required value"),
 	"a quiet time from 24:00":         badQuiet(`weekly: [{from: "24:00", to: "07:00"}]`, ".weekly[0].from", quietFrom),
-	"a quiet time by the hour":        badQuiet(`weekly: [{from: "20", to: "07:00"}]`, ".weekly[0].from", "should be at least 5 chars long"),
+	"a quiet time by the hour":        badQuiet(`weekly: [{from: "20", to: "07:00"}]`, ".weekly[0].from", "at least 5 char"),
 	"a quiet time that is a number":   badQuiet(`weekly: [{from: 1200, to: "07:00"}]`, ".weekly[0].from", "must be of type string"),
 	"a quiet time until 25:00":        badQuiet(`weekly: [{from: "20:00", to: "25:00"}]`, ".weekly[0].to", quietTo),
 	"a quiet time until 7pm":          badQuiet(`weekly: [{from: "08:00", to: "07 pm"}]`, ".weekly[0].to", quietTo),

@@ -37,7 +37,7 @@ var badWorkItems = map[string]invalidCase{
 	"a title has no U+009F":                    {`spec: {title: "a\u009f"}`, "title", noControls},
 	"a description has at most 4096 chars":     {fmt.Sprintf(`spec: {description: %s}`, strings.Repeat("x", 4097)), "spec.description", "may not be more than 4096"},
 	"a note has no BEL":                        {`spec: {completion: {note: "a\u0007b"}}`, "note", noControls},
-	"a completion is not empty":                {`spec: {completion: {}}`, "spec.completion", "at least 1 properties"},
+	"a completion is not empty":                {`spec: {completion: {}}`, "spec.completion", "have at least 1"},
 	"a lastAction is not a completion":         {`spec: {lastAction: {type: Completed}}`, "spec.lastAction.type", "must be Cancelled, Snoozed, Reopened, Assigned or Rescheduled"},
 	"a renewal interval has no minutes":        {`spec: {renewal: {every: 3m}}`, "spec.renewal.every", "every must be whole days"},
 	"a renewal interval is not zero":           {`spec: {renewal: {every: 0d}}`, "spec.renewal.every", "every must be whole days"},

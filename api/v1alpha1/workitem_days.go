@@ -177,7 +177,7 @@ func (w *WorkItem) extendToManifest(completed *metav1.Time) *metav1.Time {
 	if r == nil {
 		return manifest
 	}
-	if r.Replaces.Equal(manifest) && !s.Rescheduled.Equal(w.Status.OverriddenReschedule) {
+	if r.Replaces.Equal(manifest) && !w.WasOverridden() {
 		return completed // The user's due time applies, and not the manifest's.
 	}
 	if completed.Before(r.DueTime) && s.isSameWholeDay(completed, r.DueTime) {

@@ -5,9 +5,10 @@ package v1alpha1
 
 import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-// The length limits of Deadlines.Ended and DeadlineRecord.FormerAssignees.
+// The length limits of the lists in Deadlines and DeadlineRecord.
 const (
 	MaxEndedDeadlines  = 128
+	MaxFormerDueTimes  = 32
 	MaxFormerAssignees = 8
 )
 
@@ -28,6 +29,19 @@ type Deadlines struct {
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="self.getFullYear() >= 1970 && self.getFullYear() <= 9999",message="completedFormerDueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z"
 	CompletedFormerDueTime *metav1.Time `json:"completedFormerDueTime,omitempty"`
+
+	// unfinishedDueTime is a due time that a manifest or a sheet has replaced before anyone finished it.
+	// A user who completes the item without naming a due time may mean this one.
+	// +optional
+	// +kubebuilder:validation:XValidation:rule="self.getFullYear() >= 1970 && self.getFullYear() <= 9999",message="unfinishedDueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z"
+	UnfinishedDueTime *metav1.Time `json:"unfinishedDueTime,omitempty"`
+
+	// formerDueTimes lists the latest 32 due times that the item has left, oldest first. A command from
+	// an old message can name one of them.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=32
+	FormerDueTimes []FormerDueTime `json:"formerDueTimes,omitempty"`
 
 	// ended lists the latest 128 earlier deadlines, in the order in which they ended. A completion or
 	// a cancellation takes precedence over another record of the same due time.
@@ -148,7 +162,8 @@ type DeadlineRecord struct {
 	// +kubebuilder:validation:XValidation:rule="self.getFullYear() >= 1970 && self.getFullYear() <= 9999",message="firstDueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z"
 	FirstDueTime *metav1.Time `json:"firstDueTime,omitempty"`
 
-	// newDueTime is the due time to which the item was postponed.
+	// newDueTime is the due time to which the item was postponed. A completion or a cancellation has it
+	// only if the item was postponed first.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="self.getFullYear() >= 1970 && self.getFullYear() <= 9999",message="newDueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z"
 	NewDueTime *metav1.Time `json:"newDueTime,omitempty"`
@@ -168,6 +183,19 @@ type DeadlineRecord struct {
 	// skipped describes the later dates of a renewing item that passed before this deadline ended.
 	// +optional
 	Skipped *SkippedDates `json:"skipped,omitempty"`
+}
+
+// FormerDueTime is a due time that was replaced or removed.
+type FormerDueTime struct {
+	// dueTime is the due time that the item had.
+	// +required
+	// +kubebuilder:validation:XValidation:rule="self.getFullYear() >= 1970 && self.getFullYear() <= 9999",message="dueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z"
+	DueTime *metav1.Time `json:"dueTime,omitempty"`
+
+	// until is when the operator recorded the change.
+	// +required
+	// +kubebuilder:validation:XValidation:rule="self.getFullYear() >= 1970 && self.getFullYear() <= 9999",message="until must be an RFC 3339 time such as 2026-12-01T09:00:00Z"
+	Until *metav1.Time `json:"until,omitempty"`
 }
 
 // FormerAssignee is an assignee who was replaced.
@@ -206,8 +234,8 @@ type SkippedDates struct {
 	Count int32 `json:"count,omitempty"`
 }
 
-// MoveOrigin is who changed a due time.
-// +kubebuilder:validation:Enum=User;Manifest
+// MoveOrigin is what changed a due time.
+// +kubebuilder:validation:Enum=User;Manifest;Renewal;Undo
 type MoveOrigin string
 
 // The origins of a move.
@@ -216,6 +244,10 @@ const (
 	MovedByUser MoveOrigin = "User"
 	// MovedByManifest is a change that names no user, as from a manifest, a sheet or a source.
 	MovedByManifest MoveOrigin = "Manifest"
+	// MovedByRenewal sets the next due time together with a completion.
+	MovedByRenewal MoveOrigin = "Renewal"
+	// MovedByUndo returns to the due time that an undone renewal had completed.
+	MovedByUndo MoveOrigin = "Undo"
 )
 
 // DeadlineMove is a change of the due time of an unfinished item.
@@ -225,7 +257,7 @@ type DeadlineMove struct {
 	// +kubebuilder:validation:XValidation:rule="self.getFullYear() >= 1970 && self.getFullYear() <= 9999",message="time must be an RFC 3339 time such as 2026-12-01T09:00:00Z"
 	Time *metav1.Time `json:"time,omitempty"`
 
-	// origin is User or Manifest.
+	// origin is what changed it.
 	// +required
 	Origin MoveOrigin `json:"origin,omitempty"`
 

@@ -3,7 +3,11 @@
 
 package v1alpha1
 
-import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+import (
+	"slices"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+)
 
 // IsRescheduled reports whether spec.rescheduled applies. A change of the manifest's due time overrides it, even if that is
 // reverted later. The exception is a change to a due time that was already completed, which would silence the next one.
@@ -19,8 +23,24 @@ func (w *WorkItem) IsRescheduled() bool {
 			return true
 		}
 	}
-	isOverridden := !r.Replaces.Equal(due) || w.Spec.Rescheduled.Equal(w.Status.OverriddenReschedule)
+	isOverridden := !r.Replaces.Equal(due) || w.WasOverridden()
 	return !isOverridden
+}
+
+// WasOverridden reports whether the controller has seen a change of the manifest's due time override spec.rescheduled, which must be set.
+func (w *WorkItem) WasOverridden() bool {
+	if !w.Spec.Rescheduled.Equal(w.Status.OverriddenReschedule) {
+		return false
+	}
+	h := w.Status.History
+	if h == nil || h.Observed.ActionNumber == 0 {
+		return true
+	}
+	// A script can repeat the move within its second, which gives the same value.
+	due := w.ResolvedRescheduled().DueTime
+	return !slices.ContainsFunc(w.Spec.RecentActions, func(action RecentAction) bool {
+		return action.Number > h.Observed.ActionNumber && due.Equal(action.NewDueTime)
+	})
 }
 
 // CurrentDueTime returns the item's deadline: that of spec.rescheduled if it applies, and otherwise ManifestDueTime.

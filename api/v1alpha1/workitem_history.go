@@ -29,6 +29,21 @@ const (
 	ActionEdited ActionType = "Edited"
 )
 
+// Undone is what a Reopened action has undone.
+// +kubebuilder:validation:Enum=Completion;Renewal;Cancellation;Snooze;Acknowledgement
+type Undone string
+
+// The things that a user can undo.
+const (
+	// UndoneNothing means that there is nothing to undo, or that an edit has not shown what it undid.
+	UndoneNothing         Undone = ""
+	UndoneCompletion      Undone = "Completion"
+	UndoneRenewal         Undone = "Renewal"
+	UndoneCancellation    Undone = "Cancellation"
+	UndoneSnooze          Undone = "Snooze"
+	UndoneAcknowledgement Undone = "Acknowledgement"
+)
+
 // LinkUser describes who used an answer link. It is not verified: anyone can enter any name, and a
 // link can be forwarded.
 // +kubebuilder:validation:MinProperties=1
@@ -146,6 +161,16 @@ type ActionRecord struct {
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="self.getFullYear() >= 1970 && self.getFullYear() <= 9999",message="newDueTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z"
 	NewDueTime *metav1.Time `json:"newDueTime,omitempty"`
+
+	// origin is the cause of a Rescheduled action: User, Manifest, Renewal or Undo. The last two follow
+	// the Completed or Reopened action that they belong to.
+	// +optional
+	Origin MoveOrigin `json:"origin,omitempty"`
+
+	// undone is what a Reopened action has undone: Completion, Renewal, Cancellation, Snooze or
+	// Acknowledgement. It is omitted if that is unknown.
+	// +optional
+	Undone Undone `json:"undone,omitempty"`
 
 	// until is when a snooze or an acknowledgement ends.
 	// +optional

@@ -12,6 +12,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
+	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
 // A user who renews something may enter next year's date first, and "done" after an hourly import has run. This file gives those
@@ -45,7 +46,7 @@ func (r *record) applyDoneToUnfinishedDeadline(item *v1alpha1.WorkItem, entry *E
 	if !d.IsActive() || d.Origin != deadline.FromManifest {
 		return // A user has decided about the item.
 	}
-	unfinished := cmp.Or(r.UnfinishedDue, unfinishedInHistory(item)) // Not every stored record has it.
+	unfinished := cmp.Or(r.UnfinishedDue, lifecycle.HistoryOf(item, now).Deadlines.UnfinishedDueTime) // Not every stored record has it.
 	if !isLater(due, unfinished) {
 		return
 	}
@@ -54,26 +55,6 @@ func (r *record) applyDoneToUnfinishedDeadline(item *v1alpha1.WorkItem, entry *E
 	}
 	deadline.Complete(item, unfinished, newAuthor(deadline.LastCompletion(entry.Item).Time))
 	r.rememberCell(stateName, hashText(formatState(entry.Item)))
-}
-
-// unfinishedInHistory returns the due time from which an item last moved, or nil if that one was ever completed.
-func unfinishedInHistory(item *v1alpha1.WorkItem) *metav1.Time {
-	if item.Status.History == nil {
-		return nil
-	}
-	var left, completed *metav1.Time
-	for _, action := range item.Status.History.Actions {
-		if action.Type == v1alpha1.ActionRescheduled {
-			left = action.DueTime
-		}
-		if action.Type == v1alpha1.ActionCompleted {
-			completed = action.DueTime
-		}
-	}
-	if completed != nil && !completed.Before(left) {
-		return nil
-	}
-	return left
 }
 
 func isFarAhead(due *metav1.Time, now time.Time) bool {

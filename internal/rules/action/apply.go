@@ -74,10 +74,11 @@ func (d Date) isDayOf(due *metav1.Time, item *v1alpha1.WorkItem, userZone *time.
 
 // Apply decides what a request does to an item. It does not modify the item.
 func Apply(item *v1alpha1.WorkItem, request Request) Result {
+	records := lifecycle.HistoryOf(item, request.Time).Deadlines
 	item = lifecycle.WithMovedActions(item, request.Time)
-	c := &change{Request: request, before: item, item: item.DeepCopy()}
+	c := &change{Request: request, before: item, item: item.DeepCopy(), records: records}
 	c.result = Result{Target: TargetCurrent, OldDue: item.CurrentDueTime()}
-	if request.SeenDue != nil && !hasHadDueTime(item, request.SeenDue, request.Time) {
+	if request.SeenDue != nil && !c.hasHadDueTime(request.SeenDue) {
 		c.result.Refusal = UnknownDueTime
 		return c.result
 	}
@@ -103,10 +104,15 @@ type change struct {
 
 	// before is the stored item, and item is the copy that the action modifies.
 	before, item *v1alpha1.WorkItem
-	result       Result
+	// records are the deadlines of before, with the edits that the controller has not seen.
+	records *v1alpha1.Deadlines
+	result  Result
 }
 
-func (c *change) isChanged() bool { return !equality.Semantic.DeepEqual(&c.before.Spec, &c.item.Spec) }
+// isChanged reports whether the action has had an effect. One that repeats an overridden move may leave the spec as it is.
+func (c *change) isChanged() bool {
+	return !equality.Semantic.DeepEqual(&c.before.Spec, &c.item.Spec) || !c.item.CurrentDueTime().Equal(c.before.CurrentDueTime())
+}
 
 func (c *change) author() deadline.Author {
 	return deadline.Author{By: c.Actor.RecordedName(), LinkUser: c.Actor.linkUser(), Note: c.Note, Time: c.Time}

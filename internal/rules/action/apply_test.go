@@ -13,7 +13,6 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/action"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
-	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
@@ -90,17 +89,17 @@ func TestRequestForAnEarlierDueTimeNeverSilencesTheCurrentOne(t *testing.T) {
 
 func TestLinkUndoesOnlyWhatALinkDid(t *testing.T) {
 	t.Parallel()
-	for what, a := range map[history.Undone]action.Action{
-		history.UndoneCompletion:      action.Complete{IsFinal: true},
-		history.UndoneRenewal:         action.Complete{},
-		history.UndoneSnooze:          action.Snooze{Until: inDays(20)},
-		history.UndoneAcknowledgement: action.Acknowledge{Period: lifecycle.PeriodOf(v1alpha1.PhaseOpen, 0)},
+	for what, a := range map[v1alpha1.Undone]action.Action{
+		v1alpha1.UndoneCompletion:      action.Complete{IsFinal: true},
+		v1alpha1.UndoneRenewal:         action.Complete{},
+		v1alpha1.UndoneSnooze:          action.Snooze{Until: inDays(20)},
+		v1alpha1.UndoneAcknowledgement: action.Acknowledge{Period: lifecycle.PeriodOf(v1alpha1.PhaseOpen, 0)},
 	} {
 		undo := action.Undo{What: what}
 		if got := apply(makeItem(t, ada, a), link, undo).Refusal; got != action.NotPermitted {
 			t.Errorf("%s by a user: got the refusal %q, want NotPermitted", what, got)
 		}
-		if left := action.FindUndoable(makeItem(t, link, a, undo), now); left != history.UndoneUnknown {
+		if left := action.FindUndoable(makeItem(t, link, a, undo), now); left != v1alpha1.UndoneNothing {
 			t.Errorf("%s by a link: after the undo, %s is left, want nothing", what, left)
 		}
 	}

@@ -5,7 +5,6 @@ package action
 
 import (
 	"cmp"
-	"slices"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -13,8 +12,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
-	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/past"
 )
 
 // Complete completes a deadline. If a next due time follows, it renews the item.
@@ -76,9 +75,10 @@ func (a Complete) findTarget(c *change) Target {
 		return TargetCurrent
 	}
 	// The message that follows a snooze can name the end of the snooze, which is after the due time.
-	isSameOccurrence := isCurrentDeadline(item, seen, c.Time)
+	isSameOccurrence := c.isCurrentDeadline(seen)
 	isRenewed := d.IsActive() && d.IsRenewed()
-	if isRenewed && !isSameOccurrence && d.Previous.DueTime.Before(seen) && !wasBroughtForwardFrom(item, seen, c.Time) {
+	wasBroughtForward := d.Due.Before(seen) && seen.Equal(past.LastDueTime(c.records))
+	if isRenewed && !isSameOccurrence && d.Previous.DueTime.Before(seen) && !wasBroughtForward {
 		// The item has had no due time between the completed one and the current one, so the user saw this one before the
 		// renewal. For example, the item moved from 11 to 2 December, and "complete --due" with the 11th is run twice.
 		return TargetRenewed
@@ -111,7 +111,8 @@ func isRetimed(item *v1alpha1.WorkItem, seen *metav1.Time) bool {
 }
 
 // isCurrentDeadline reports whether a due time that a user saw is still the item's deadline.
-func isCurrentDeadline(item *v1alpha1.WorkItem, seen *metav1.Time, now time.Time) bool {
+func (c *change) isCurrentDeadline(seen *metav1.Time) bool {
+	item := c.before
 	if seen.Equal(item.CurrentDueTime()) {
 		return true
 	}
@@ -124,37 +125,26 @@ func isCurrentDeadline(item *v1alpha1.WorkItem, seen *metav1.Time, now time.Time
 		return true
 	}
 	// A message names another time than status.overdueTime if it follows a snooze, or comes between two corrections.
-	return slices.ContainsFunc(history.Of(item, now).Actions, func(record v1alpha1.ActionRecord) bool {
-		isDuringOccurrence := item.Status.OccurrenceTime.Before(record.RecordedTime)
-		return isDuringOccurrence && record.Type == v1alpha1.ActionRescheduled && seen.Equal(record.DueTime)
-	})
-}
-
-// wasBroughtForwardFrom reports whether the item was moved from a later due time to its current one.
-func wasBroughtForwardFrom(item *v1alpha1.WorkItem, seen *metav1.Time, now time.Time) bool {
-	due := item.CurrentDueTime()
-	return due.Before(seen) && slices.ContainsFunc(history.Of(item, now).Actions, func(record v1alpha1.ActionRecord) bool {
-		return record.Type == v1alpha1.ActionRescheduled && record.DueTime.Equal(seen) && record.NewDueTime.Equal(due)
-	})
+	return past.HasLeftSince(c.records, seen, item.Status.OccurrenceTime)
 }
 
 // isRepeatedRenewal reports whether a request that names no due time is probably a retry of the latest renewal, or comes from
 // a colleague who does not know of it.
 func (a Complete) isRepeatedRenewal(c *change) bool {
-	if a.IsFinal || !wasJustRenewed(c.before, c.Time) {
+	if a.IsFinal || !c.wasJustRenewed() {
 		return false
 	}
 	// Some scripts reuse an item: they complete it, apply a later dueTime, and complete it again. Without an interval or a next
 	// due time, that is not a renewal.
 	wouldRenew := a.Next != nil || deadline.HasRenewalInterval(c.before)
-	return wouldRenew || deadline.RelationOf(c.before) == deadline.NextFromUser
+	return wouldRenew || deadline.RelationOf(c.before, c.records) == deadline.NextFromUser
 }
 
 // wasJustRenewed reports whether an active item got its next due time so recently that another completion is probably a
 // mistake. For example, the item was renewed from January to July, and a user completes it again a minute later. The result
 // becomes false when a notification names July, or halfway between the renewal and July.
-func wasJustRenewed(item *v1alpha1.WorkItem, now time.Time) bool {
-	return deadline.HasJustBegun(item, now) && lifecycle.HasUnnotifiedDueTime(item)
+func (c *change) wasJustRenewed() bool {
+	return deadline.HasJustBegun(c.before, c.records, c.Time) && lifecycle.HasUnnotifiedDueTime(c.before)
 }
 
 // FindDefaultNext returns the due time that follows if an item is completed now and the user gives none, or nil. A renewal
@@ -324,7 +314,7 @@ func warnIfCompletionMoved(c *change) {
 // renewed the item, or has entered next year's date in the spreadsheet.
 func warnIfRenewalIsEarly(c *change) {
 	item := c.before
-	if wasJustRenewed(item, c.Time) {
+	if c.wasJustRenewed() {
 		c.warn(JustRenewed)
 		return
 	}

@@ -9,7 +9,6 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/action"
-	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
@@ -36,7 +35,7 @@ func TestActionThatEndsASnoozeHasOneRecord(t *testing.T) {
 		if !slices.Equal(got, wantTypes) {
 			t.Errorf("the history has %v, want %v", got, wantTypes)
 		}
-		if undone := history.FindUndone(actions, len(actions)-1); undone != history.UndoneAcknowledgement {
+		if undone := actions[len(actions)-1].Undone; undone != v1alpha1.UndoneAcknowledgement {
 			t.Errorf("after %s, the last action undid %q, want the acknowledgement", want, undone)
 		}
 	}

@@ -9,13 +9,12 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/action"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
-	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 )
 
-// applyObserved applies a request, before and after which the controller records the history.
+// applyObserved applies a request, before and after which the controller writes the status.
 func applyObserved(t *testing.T, item *v1alpha1.WorkItem, request action.Request) {
 	t.Helper()
-	item.Status.History = history.Of(item, now)
+	observe(item, now)
 	request.Actor = ada
 	request.Time = now
 	result := action.Apply(item, request)
@@ -23,7 +22,7 @@ func applyObserved(t *testing.T, item *v1alpha1.WorkItem, request action.Request
 		t.Fatalf("%#v gave %+v, want a change", request.Action, result)
 	}
 	item.Spec = *result.Spec
-	item.Status.History = history.Of(item, now)
+	observe(item, now)
 }
 
 func rescheduleTo(days int) action.Request {
@@ -47,7 +46,7 @@ func TestReschedulingDoesNotTurnAManifestsMoveIntoARenewal(t *testing.T) {
 	t.Parallel()
 	item := makeItem(t, ada)
 	item.Spec.Renewal = nil
-	item.Status.History = history.Of(item, now)
+	observe(item, now)
 	renewed := item.DeepCopy()
 
 	item.Spec.DueTime = inDays(15)
@@ -67,7 +66,7 @@ func TestRenewalStaysOneAfterItsCompletionIsTakenOver(t *testing.T) {
 	t.Parallel()
 	item := makeItem(t, ada)
 	item.Spec.Renewal = nil
-	item.Status.History = history.Of(item, now)
+	observe(item, now)
 	deadline.Renew(item, inDays(15), deadline.Author{By: "bob", Time: now})
 	applyObserved(t, item, action.Request{Action: action.Complete{TakeOver: true}, SeenDue: inDays(10)})
 	applyObserved(t, item, rescheduleTo(20))
@@ -98,5 +97,53 @@ func TestOldDateCompletesTheNextDeadlineAfterALateRecord(t *testing.T) {
 	applyObserved(t, item, action.Request{Action: action.Complete{}, SeenDue: inDays(100)})
 	if d := deadline.Of(item); !d.IsCompleted() {
 		t.Errorf("got %+v, want day 99 to be completed", d)
+	}
+}
+
+func TestManifestsDateAfterACompletionIsNoRenewal(t *testing.T) {
+	t.Parallel()
+	item := makeObservedItem()
+	item.Spec = *apply(item, ada, action.Complete{IsFinal: true}).Spec
+	item.Spec.DueTime = inDays(375) // The controller sees both edits at once.
+	applyObserved(t, item, rescheduleTo(380))
+	if got := item.Status.History.Actions[1].Origin; got != v1alpha1.MovedByManifest {
+		t.Errorf("the first move has the origin %q, want the manifest", got)
+	}
+	if result := apply(item, ada, action.Reopen{}); result.IsChanged() {
+		t.Errorf("got %+v, want no return to the completed date", result.Spec)
+	}
+}
+
+func TestReopenedDateIsUnfinishedAgain(t *testing.T) {
+	t.Parallel()
+	item := makeObservedItem()
+	applyObserved(t, item, action.Request{Action: action.Cancel{}})
+	applyObserved(t, item, action.Request{Action: action.Reopen{}})
+	item.Spec.DueTime = inDays(375)
+	if result := apply(item, ada, action.Complete{}); result.Refusal != action.AmbiguousDeadline {
+		t.Errorf("got %+v, want the question which date is meant", result)
+	}
+}
+
+func TestActionsWithinOneSecondKeepTheirMeaningAndTheirTime(t *testing.T) {
+	t.Parallel()
+	item := makeObservedItem()
+	applyObserved(t, item, action.Request{Action: action.Complete{}})
+	applyObserved(t, item, rescheduleTo(400))
+	if got := deadline.Of(item).Origin; got != deadline.Moved {
+		t.Errorf("got the origin %s, want a move", got)
+	}
+
+	// A commit overrides the move, and another one changes the date again or reverts that. The user then repeats the move.
+	for _, days := range []int{20, 10} {
+		item = makeObservedItem()
+		applyObserved(t, item, rescheduleTo(400))
+		item.Spec.DueTime = inDays(30)
+		observe(item, now)
+		item.Spec.DueTime = inDays(days)
+		applyObserved(t, item, rescheduleTo(400))
+		if !deadline.Of(item).Due.Equal(inDays(400)) || !item.Spec.Rescheduled.Time.Equal(inDays(0)) {
+			t.Errorf("got %+v, want day 400 and the time of the action", item.Spec.Rescheduled)
+		}
 	}
 }

@@ -65,8 +65,8 @@ var drawAction = rapid.SampledFrom([]action.Action{
 	action.Assign{Assignee: "bob"},
 	action.Assign{},
 	action.Reopen{},
-	action.Undo{What: history.UndoneAcknowledgement},
-	action.Undo{What: history.UndoneRenewal},
+	action.Undo{What: v1alpha1.UndoneAcknowledgement},
+	action.Undo{What: v1alpha1.UndoneRenewal},
 })
 
 func TestHistoryDoesNotDependOnWhenTheControllerRuns(t *testing.T) {

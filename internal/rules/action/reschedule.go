@@ -4,7 +4,7 @@
 package action
 
 import (
-	"slices"
+	"cmp"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
@@ -46,7 +46,7 @@ func (a Reschedule) apply(c *change) Refusal {
 		return InThePast
 	}
 	if isMove || confirmsDueTime || d.IsSnoozedPastDue() {
-		deadline.Reschedule(c.item, to, c.Time)
+		c.reschedule(c.item, to)
 	}
 	if isMove {
 		c.warnIfFarAhead(to)
@@ -54,6 +54,15 @@ func (a Reschedule) apply(c *change) Refusal {
 	}
 	c.attribute(v1alpha1.ActionRescheduled)
 	return NotRefused
+}
+
+// reschedule moves a copy of the item.
+func (c *change) reschedule(item *v1alpha1.WorkItem, to *metav1.Time) {
+	if deadline.RelationOf(c.before, c.records) == deadline.Corrected {
+		// The work has to be completed again. Next to the old completion, the new due time would look like the next deadline.
+		deadline.RemoveCompletion(item)
+	}
+	deadline.Reschedule(item, to, c.Time)
 }
 
 // warnIfSeriesShifts warns if a move also changes all later due times. For example, a monthly item that moves from the 10th to
@@ -68,7 +77,7 @@ func warnIfSeriesShifts(c *change) {
 	}
 	completedAt := d.Due.In(c.Time.Location())
 	unmoved := c.before.DeepCopy()
-	deadline.Reschedule(unmoved, findUnmovedDueTime(c.before), c.Time)
+	c.reschedule(unmoved, c.findUnmovedDueTime())
 	former := deadline.DefaultNextDueTime(unmoved, completedAt)
 	shifted := deadline.DefaultNextDueTime(c.item, completedAt)
 	if !former.Equal(shifted) {
@@ -78,22 +87,14 @@ func warnIfSeriesShifts(c *change) {
 
 // findUnmovedDueTime returns the due time that a manifest or a renewal gave the current deadline. For example, it returns the
 // 10th if users have rescheduled the item from the 10th to the 20th, and then to the 22nd.
-func findUnmovedDueTime(item *v1alpha1.WorkItem) *metav1.Time {
-	d := deadline.Of(item)
-	due := d.Due
-	if d.Origin != deadline.Moved || item.Status.History == nil {
-		return due
+func (c *change) findUnmovedDueTime() *metav1.Time {
+	d := deadline.Of(c.before)
+	if d.Origin != deadline.Moved {
+		return d.Due
 	}
-	for _, record := range slices.Backward(item.Status.History.Actions) {
-		if record.Type != v1alpha1.ActionRescheduled || !record.NewDueTime.Equal(due) {
-			continue
-		}
-		isByUser := record.Time != nil
-		isRenewal := d.Previous != nil && d.Previous.DueTime.Equal(record.DueTime)
-		if !isByUser || isRenewal || record.DueTime == nil {
-			break
-		}
-		due = record.DueTime
+	manifest := c.before.Spec.ManifestDueTime()
+	if isManifestOutdated := d.Previous != nil && !d.Previous.DueTime.Before(manifest); isManifestOutdated {
+		return cmp.Or(c.records.Current.RenewedDueTime, d.Due)
 	}
-	return due
+	return cmp.Or(manifest, c.records.Current.FirstDueTime, d.Due)
 }

@@ -10,7 +10,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 )
 
 // Result is what a request does to an item: it changes the spec, is already applied, or is refused.
@@ -28,7 +27,7 @@ type Result struct {
 	// OtherDue is the due time that the user may mean instead: of OldDue for AmbiguousDeadline, and of NewDue for AmbiguousZone.
 	OtherDue *metav1.Time
 	// Undone is what Reopen or Undo has undone.
-	Undone history.Undone
+	Undone v1alpha1.Undone
 }
 
 // IsChanged reports whether there is a spec to write.

@@ -12,22 +12,22 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
-	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/past"
 )
 
 // hasHadDueTime reports whether a message or a view may have shown a time as the item's due time.
-func hasHadDueTime(item *v1alpha1.WorkItem, at *metav1.Time, now time.Time) bool {
-	if item.Status.History == nil {
+func (c *change) hasHadDueTime(at *metav1.Time) bool {
+	if c.before.Status.History == nil {
 		return true // Nothing shows which due times the item has had.
 	}
-	return slices.ContainsFunc(listDueTimes(item, now), at.Equal)
+	return slices.ContainsFunc(listDueTimes(c.before, c.records), at.Equal)
 }
 
 // DueTimeOn returns the due time that an all-day item has or had on a day, and otherwise the default hour of that day.
 func DueTimeOn(item *v1alpha1.WorkItem, day v1alpha1.Date, now time.Time) *metav1.Time {
 	zone := deadline.CalendarOf(item).Zone
-	for _, due := range listDueTimes(item, now) {
+	for _, due := range listDueTimes(item, lifecycle.HistoryOf(item, now).Deadlines) {
 		if due != nil && v1alpha1.DateOf(due.In(zone)) == day {
 			return due
 		}
@@ -36,19 +36,22 @@ func DueTimeOn(item *v1alpha1.WorkItem, day v1alpha1.Date, now time.Time) *metav
 }
 
 // listDueTimes returns the known due times of an item, with the current one first. Some are nil.
-func listDueTimes(item *v1alpha1.WorkItem, now time.Time) []*metav1.Time {
+func listDueTimes(item *v1alpha1.WorkItem, records *v1alpha1.Deadlines) []*metav1.Time {
 	st := &item.Status
 	d := deadline.Of(item)
 	known := []*metav1.Time{d.Due, item.Spec.ManifestDueTime(), st.OverdueTime, st.PreviousDueTime, d.Dropped}
 	if completion := deadline.LastCompletion(item); completion != nil {
 		known = append(known, completion.DueTime)
 	}
-	h := history.Of(item, now)
-	for _, record := range h.Actions {
-		known = append(known, record.DueTime, record.NewDueTime, record.Until) // The message after a snooze can name its end.
+	known = append(known, past.ListDueTimes(records)...)
+	known = append(known, deadline.RequestedSnoozeEnd(item)) // The message after a snooze can name its end.
+	for _, action := range item.Spec.RecentActions {
+		known = append(known, action.Until)
 	}
-	for _, record := range h.Deliveries {
-		known = append(known, record.DueTime)
+	if st.History != nil {
+		for _, sent := range st.History.Deliveries {
+			known = append(known, sent.DueTime)
+		}
 	}
 	return known
 }
@@ -63,7 +66,7 @@ func (c *change) isAmbiguous() bool {
 
 // checkSeenDue refuses a request that names a deadline that the item no longer has.
 func (c *change) checkSeenDue() Refusal {
-	if c.SeenDue == nil || isCurrentDeadline(c.before, c.SeenDue, c.Time) {
+	if c.SeenDue == nil || c.isCurrentDeadline(c.SeenDue) {
 		return NotRefused
 	}
 	c.result.Target = TargetOther
@@ -91,7 +94,7 @@ func (c *change) warnIfMoved() {
 	if c.SeenDue != nil || !lifecycle.HasMovedSinceNotification(c.before) {
 		return
 	}
-	if deadline.Of(c.before).Origin == deadline.Renewed && deadline.RelationOf(c.before) == deadline.NextFromUser {
+	if deadline.Of(c.before).Origin == deadline.Renewed && deadline.RelationOf(c.before, c.records) == deadline.NextFromUser {
 		c.warn(RenewedSinceNotification)
 		return
 	}

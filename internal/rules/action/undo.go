@@ -12,7 +12,6 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
-	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/rules/past"
 )
@@ -20,88 +19,89 @@ import (
 // maxClockSkew is how far a link's release is backdated, so that it applies at once on a controller whose clock is behind.
 const maxClockSkew = time.Minute
 
-// FindUndoable returns what a user can undo next, or UndoneUnknown if there is nothing. A snooze or an acknowledgement of the
+// FindUndoable returns what a user can undo next, or UndoneNothing if there is nothing. A snooze or an acknowledgement of the
 // next due time has to be undone before the renewal.
-func FindUndoable(item *v1alpha1.WorkItem, now time.Time) history.Undone {
+func FindUndoable(item *v1alpha1.WorkItem, now time.Time) v1alpha1.Undone {
 	d := deadline.Of(item)
 	switch {
 	case d.IsCancelled():
-		return history.UndoneCancellation
+		return v1alpha1.UndoneCancellation
 	case d.IsCompleted():
-		return history.UndoneCompletion
+		return v1alpha1.UndoneCompletion
 	case d.IsSnoozedAt(now):
-		return history.UndoneSnooze
+		return v1alpha1.UndoneSnooze
 	case lifecycle.Evaluate(item, nil, now).IsAcknowledged:
-		return history.UndoneAcknowledgement
+		return v1alpha1.UndoneAcknowledgement
 	}
 	return FindUndoableRenewal(item, now)
 }
 
 // FindUndoableRenewal is FindUndoable for an active item, but disregards its snooze and its acknowledgement.
-func FindUndoableRenewal(item *v1alpha1.WorkItem, now time.Time) history.Undone {
+func FindUndoableRenewal(item *v1alpha1.WorkItem, now time.Time) v1alpha1.Undone {
 	d := deadline.Of(item)
 	if d.Origin == deadline.FromManifest || !d.Due.After(now) {
-		return history.UndoneUnknown
+		return v1alpha1.UndoneNothing
 	}
-	if deadline.IsCompletedAfterMove(item) {
-		return history.UndoneCompletion
+	records := lifecycle.HistoryOf(item, now).Deadlines
+	if deadline.IsCompletedAfterMove(item, records) {
+		return v1alpha1.UndoneCompletion
 	}
-	if d.Origin == deadline.Renewed || wasRenewedBeforeMove(item, now) {
-		return history.UndoneRenewal
+	if d.Origin == deadline.Renewed || wasRenewedBeforeMove(item, records) {
+		return v1alpha1.UndoneRenewal
 	}
-	return history.UndoneUnknown
+	return v1alpha1.UndoneNothing
 }
 
 // wasRenewedBeforeMove reports whether the due time that a user has rescheduled came from a renewal, and not from a manifest.
-func wasRenewedBeforeMove(item *v1alpha1.WorkItem, now time.Time) bool {
-	if deadline.RelationOf(item) != deadline.NextFromUser {
+func wasRenewedBeforeMove(item *v1alpha1.WorkItem, records *v1alpha1.Deadlines) bool {
+	if deadline.RelationOf(item, records) != deadline.NextFromUser {
 		return false
 	}
 	d := deadline.Of(item)
-	completed, _ := past.RenewalBefore(lifecycle.HistoryOf(item, now).Deadlines, d.Due)
+	completed := past.RenewalBefore(records, d.Due)
 	return completed != nil && completed.DueTime.Equal(d.Previous.DueTime)
 }
 
 // Undo undoes exactly the one thing that a page's button names.
 type Undo struct {
-	What history.Undone
+	What v1alpha1.Undone
 }
 
 func (a Undo) apply(c *change) Refusal {
-	if a.What == history.UndoneUnknown || a.What != FindUndoable(c.before, c.Time) {
+	if a.What == v1alpha1.UndoneNothing || a.What != FindUndoable(c.before, c.Time) {
 		return NothingToUndo
 	}
 	if !c.Actor.CanUndoActionBy(findAuthor(c.before, a.What)) {
 		return NotPermitted
 	}
-	if isLink(c.Actor) && a.What == history.UndoneRenewal && c.before.Spec.State != v1alpha1.StateCompleted {
+	if isLink(c.Actor) && a.What == v1alpha1.UndoneRenewal && c.before.Spec.State != v1alpha1.StateCompleted {
 		return NotPermitted // A manifest or a move has set the state since, and the admission policy would deny the write.
 	}
-	if isLink(c.Actor) && keepsMove(c.before, a.What) {
+	if isLink(c.Actor) && c.keepsMove(a.What) {
 		return NotPermitted // The admission policy lets a link return only to the completed due time.
 	}
 	undo(c, a.What)
 	// The admission policy does not let a link record a release in spec.lastAction.
-	if a.What != history.UndoneAcknowledgement || !isLink(c.Actor) {
+	if a.What != v1alpha1.UndoneAcknowledgement || !isLink(c.Actor) {
 		c.attribute(v1alpha1.ActionReopened)
 	}
 	return NotRefused
 }
 
 // findAuthor returns who did what FindUndoable has returned, or "" if that is unknown.
-func findAuthor(item *v1alpha1.WorkItem, what history.Undone) string {
+func findAuthor(item *v1alpha1.WorkItem, what v1alpha1.Undone) string {
 	switch what {
-	case history.UndoneCompletion, history.UndoneRenewal:
+	case v1alpha1.UndoneCompletion, v1alpha1.UndoneRenewal:
 		if completion := deadline.LastCompletion(item); completion != nil {
 			return completion.By
 		}
-	case history.UndoneSnooze:
+	case v1alpha1.UndoneSnooze:
 		if snooze := deadline.SnoozeAction(item); snooze != nil {
 			return snooze.By
 		}
-	case history.UndoneAcknowledgement:
+	case v1alpha1.UndoneAcknowledgement:
 		return item.Spec.Acknowledgement.By
-	case history.UndoneCancellation, history.UndoneUnknown: // A link never cancels, so the author does not matter.
+	case v1alpha1.UndoneCancellation, v1alpha1.UndoneNothing: // A link never cancels, so the author does not matter.
 	}
 	return ""
 }
@@ -122,15 +122,15 @@ func (a Reopen) apply(c *change) Refusal {
 	what := FindUndoable(c.before, c.Time)
 	// A later due time in the manifest has made the item active. Its completion can still be undone, but the due time stays.
 	isActiveAgain := c.before.Spec.State == v1alpha1.StateCompleted && deadline.Of(c.before).Origin != deadline.Renewed
-	if what == history.UndoneUnknown && isActiveAgain {
-		what = history.UndoneCompletion
+	if what == v1alpha1.UndoneNothing && isActiveAgain {
+		what = v1alpha1.UndoneCompletion
 	}
-	if what == history.UndoneCompletion && deadline.FindDroppedRenewal(c.before) != nil {
+	if what == v1alpha1.UndoneCompletion && deadline.FindDroppedRenewal(c.before) != nil {
 		// The dropped due time was set with that completion, and goes with it. Confirming the current due time discards it.
-		deadline.Reschedule(c.item, c.result.OldDue, c.Time)
+		c.reschedule(c.item, c.result.OldDue)
 	}
 	undo(c, what)
-	if what == history.UndoneUnknown {
+	if what == v1alpha1.UndoneNothing {
 		c.item.Spec.Acknowledgement = nil // It has ended, or is for another due time.
 	}
 	if a.SnoozeUntil != nil {
@@ -141,32 +141,32 @@ func (a Reopen) apply(c *change) Refusal {
 }
 
 // keepsMove reports whether an undo removes the completion of a due time from which a user had already moved the item.
-func keepsMove(item *v1alpha1.WorkItem, what history.Undone) bool {
-	return what == history.UndoneCompletion && deadline.Of(item).IsActive() && deadline.IsCompletedAfterMove(item)
+func (c *change) keepsMove(what v1alpha1.Undone) bool {
+	return what == v1alpha1.UndoneCompletion && deadline.Of(c.before).IsActive() && deadline.IsCompletedAfterMove(c.before, c.records)
 }
 
-func undo(c *change, what history.Undone) {
+func undo(c *change, what v1alpha1.Undone) {
 	c.result.Undone = what
-	if keepsMove(c.before, what) {
-		deadline.Reschedule(c.item, c.result.OldDue, c.Time)
+	if c.keepsMove(what) {
+		c.reschedule(c.item, c.result.OldDue)
 	}
 	switch what {
-	case history.UndoneCancellation:
+	case v1alpha1.UndoneCancellation:
 		deadline.Reopen(c.item, c.Time)
 		restoreSnooze(c)
-	case history.UndoneCompletion:
+	case v1alpha1.UndoneCompletion:
 		deadline.Reopen(c.item, c.Time)
 		restoreRenewal(c)
 		restoreSnooze(c)
-	case history.UndoneRenewal:
+	case v1alpha1.UndoneRenewal:
 		deadline.UndoRenewal(c.item, c.Time)
 		restoreRenewal(c)
 		restoreSnooze(c)
-	case history.UndoneSnooze:
+	case v1alpha1.UndoneSnooze:
 		replaceSnooze(c, findExpiredSnooze(c.before, c.Time))
-	case history.UndoneAcknowledgement:
+	case v1alpha1.UndoneAcknowledgement:
 		release(c)
-	case history.UndoneUnknown: // An expired snooze stays, because escalations count from its end.
+	case v1alpha1.UndoneNothing: // An expired snooze stays, because escalations count from its end.
 	}
 }
 
@@ -176,9 +176,8 @@ func restoreRenewal(c *change) {
 	if undone == nil {
 		return
 	}
-	completed, renewedDue := past.RenewalBefore(lifecycle.HistoryOf(c.before, c.Time).Deadlines, undone.DueTime)
-	if completed != nil {
-		deadline.RestoreRenewal(c.item, completed, renewedDue)
+	if completed := past.RenewalBefore(c.records, undone.DueTime); completed != nil {
+		deadline.RestoreRenewal(c.item, completed)
 	}
 }
 

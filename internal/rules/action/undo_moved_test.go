@@ -6,8 +6,8 @@ package action_test
 import (
 	"testing"
 
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/action"
-	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 )
 
 func TestMoveThatPrecededTheCompletionIsNoRenewalToUndo(t *testing.T) {
@@ -15,7 +15,7 @@ func TestMoveThatPrecededTheCompletionIsNoRenewalToUndo(t *testing.T) {
 	item := makeItem(t, ada)
 	applyObserved(t, item, rescheduleTo(15))
 	applyObserved(t, item, completeDayTen)
-	if result := apply(item, ada, action.Undo{What: history.UndoneRenewal}); result.Refusal != action.NothingToUndo {
+	if result := apply(item, ada, action.Undo{What: v1alpha1.UndoneRenewal}); result.Refusal != action.NothingToUndo {
 		t.Errorf("got %+v, want nothing to undo", result)
 	}
 }
@@ -26,7 +26,7 @@ func TestUndoingTheCompletionOfAFormerDueTimeKeepsTheMove(t *testing.T) {
 	applyObserved(t, item, rescheduleTo(15))
 	moved := item.CurrentDueTime()
 	applyObserved(t, item, completeDayTen)
-	applyObserved(t, item, action.Request{Action: action.Undo{What: history.UndoneCompletion}})
+	applyObserved(t, item, action.Request{Action: action.Undo{What: v1alpha1.UndoneCompletion}})
 	if item.Spec.Completion != nil || !item.CurrentDueTime().Equal(moved) {
 		t.Errorf("got %+v, want no completion and the due time %v", item.Spec, moved)
 	}

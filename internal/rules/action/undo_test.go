@@ -16,7 +16,6 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/action"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
-	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
@@ -93,7 +92,7 @@ func (s *story) expectUntil(day int, want ...string) {
 }
 
 var (
-	undoRenewal        = action.Undo{What: history.UndoneRenewal}
+	undoRenewal        = action.Undo{What: v1alpha1.UndoneRenewal}
 	acknowledgeOverdue = action.Acknowledge{Period: lifecycle.PeriodOf(v1alpha1.PhaseOverdue, 1), Until: inDays(14)}
 )
 
@@ -106,7 +105,7 @@ func forEachMistake(t *testing.T, test func(s *story, makeAndUndo func())) {
 	}{
 		"renewal on a link":     {link, []action.Action{action.Complete{}, undoRenewal}},
 		"renewal in the plugin": {ada, []action.Action{action.Complete{}, action.Reopen{}}},
-		"completion on a link":  {link, []action.Action{action.Complete{IsFinal: true}, action.Undo{What: history.UndoneCompletion}}},
+		"completion on a link":  {link, []action.Action{action.Complete{IsFinal: true}, action.Undo{What: v1alpha1.UndoneCompletion}}},
 		"cancellation":          {ada, []action.Action{action.Cancel{}, action.Reopen{}}},
 		"twice":                 {ada, []action.Action{action.Complete{}, undoRenewal, action.Complete{IsFinal: true}, action.Reopen{}}},
 		"two renewals":          {ada, []action.Action{action.Complete{}, action.Complete{}, undoRenewal, undoRenewal}},
@@ -189,7 +188,7 @@ func TestUndoingASnoozeEscalatesToNoOneAgain(t *testing.T) {
 	s := newStory(t)
 	s.take(link, action.Snooze{Until: inDays(20)})
 	s.runUntil(22)
-	s.take(link, action.Snooze{Until: inDays(40)}, action.Snooze{Until: inDays(50)}, action.Undo{What: history.UndoneSnooze})
+	s.take(link, action.Snooze{Until: inDays(40)}, action.Snooze{Until: inDays(50)}, action.Undo{What: v1alpha1.UndoneSnooze})
 	s.expectUntil(30, "22 Overdue team", "25 Escalated board")
 }
 
@@ -368,8 +367,8 @@ func TestUndoAfterAZoneChangeContinuesTheDeadline(t *testing.T) {
 		}
 		actions := s.item.Status.History.Actions
 		reopened := slices.IndexFunc(actions, func(a v1alpha1.ActionRecord) bool { return a.Type == v1alpha1.ActionReopened })
-		if got := history.FindUndone(actions, reopened); got != history.UndoneRenewal {
-			s.t.Errorf("the history shows %q, want that the renewal was undone", got.Describe())
+		if got := actions[reopened].Undone; got != v1alpha1.UndoneRenewal {
+			s.t.Errorf("the history shows %q, want that the renewal was undone", got)
 		}
 	})
 }

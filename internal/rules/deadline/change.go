@@ -153,23 +153,3 @@ func countPassedReminders(item *v1alpha1.WorkItem, now time.Time) int {
 	}
 	return count
 }
-
-func findOrigin(item *v1alpha1.WorkItem) Origin {
-	if !item.IsRescheduled() {
-		return FromManifest
-	}
-	rescheduled := item.ResolvedRescheduled()
-	completion := item.ResolvedCompletion()
-	if !rescheduled.Follows(completion) {
-		return Moved
-	}
-	// A renewal leaves spec.state at Completed. The item is active because its due time is after the completed one.
-	if item.Spec.State == v1alpha1.StateCompleted {
-		return Renewed
-	}
-	// A manifest or a cancellation may have overwritten the state. A renewal writes both records at once, and a move is later.
-	if rescheduled.Time.Equal(completion.Time) {
-		return Renewed
-	}
-	return Moved
-}

@@ -4,6 +4,7 @@
 package deadline
 
 import (
+	"slices"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -12,8 +13,8 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 )
 
-// This file decides what a completion means once the item has a later due time than the completed one. recorded.go reads the
-// order of moves and completions from the history.
+// This file decides what a completion means once the item has a later due time than the completed one. records must include
+// the edits that the controller has not seen, as those of lifecycle.HistoryOf do.
 //
 // A user's action says whether that is the same work or the next deadline. For a manifest or a sheet, these thresholds guess:
 //
@@ -43,7 +44,7 @@ const (
 )
 
 // RelationOf returns how an item's current due time relates to the last completed one.
-func RelationOf(item *v1alpha1.WorkItem) Relation {
+func RelationOf(item *v1alpha1.WorkItem, records *v1alpha1.Deadlines) Relation {
 	d := Of(item)
 	if d.Previous == nil {
 		return First
@@ -55,26 +56,43 @@ func RelationOf(item *v1alpha1.WorkItem) Relation {
 	if !isUsersDate && isNearCompleted(item, d) {
 		return Corrected
 	}
-	if d.Origin == Moved && wasLeftBeforeCompletion(item, d.Previous) {
-		return NextFromManifest // The user has only rescheduled the manifest's date.
+	if d.nextByUser == nil {
+		return NextFromManifest
 	}
-	if d.nextByUser != nil && !wasMovedBeforeCompletion(item, d) {
+	movedTo := findMoveBeforeCompletion(item, records, d)
+	if movedTo == nil {
 		return NextFromUser
 	}
-	if isUsersDate {
+	if isUsersDate && d.Due.Equal(movedTo) {
 		return Corrected // The user has chosen a move over a renewal, so the distance does not matter.
 	}
-	return NextFromManifest
+	return NextFromManifest // For example, the user has only rescheduled the manifest's date.
+}
+
+// findMoveBeforeCompletion returns the due time that an item already had when its former one was completed, or nil. For example, it
+// moves from the 10th to the 15th, and the owner then runs the command from the reminder for the 10th.
+func findMoveBeforeCompletion(item *v1alpha1.WorkItem, records *v1alpha1.Deadlines, d Deadline) *metav1.Time {
+	completed := d.Previous.DueTime
+	for _, record := range slices.Backward(records.Ended) {
+		if record.Outcome.IsFinish() && (record.DueTime.Equal(completed) || MayBeSameDay(item, record.DueTime, completed)) {
+			return record.NewDueTime
+		}
+	}
+	if isSameDate(item, completed, d.Due) {
+		return d.Due // Another hour of a whole day gets no record.
+	}
+	return nil
 }
 
 // IsCompletedAfterMove reports whether an item only looks renewed: it was moved, and then completed for its former due time.
-func IsCompletedAfterMove(item *v1alpha1.WorkItem) bool {
-	return Of(item).Origin == Renewed && RelationOf(item) == Corrected
+func IsCompletedAfterMove(item *v1alpha1.WorkItem, records *v1alpha1.Deadlines) bool {
+	d := Of(item)
+	return d.Origin != FromManifest && d.nextByUser != nil && RelationOf(item, records) == Corrected
 }
 
 // HasJustBegun reports whether an active item's deadline follows a completed one, and is less than halfway from that completion
 // to its due time.
-func HasJustBegun(item *v1alpha1.WorkItem, now time.Time) bool {
+func HasJustBegun(item *v1alpha1.WorkItem, records *v1alpha1.Deadlines, now time.Time) bool {
 	d := Of(item)
 	if !d.IsActive() || d.Previous == nil || d.Previous.Time == nil {
 		return false
@@ -82,7 +100,7 @@ func HasJustBegun(item *v1alpha1.WorkItem, now time.Time) bool {
 	// For example, a weekly item was rescheduled by a month and then completed. Its interval cannot give a later due time.
 	next := DefaultNextDueTime(item, now)
 	isPastInterval := d.IsRenewed() && next != nil && !d.Due.Before(next)
-	if RelationOf(item) == Corrected && !isPastInterval {
+	if RelationOf(item, records) == Corrected && !isPastInterval {
 		return false
 	}
 	elapsed := now.Sub(d.Previous.Time.Time)

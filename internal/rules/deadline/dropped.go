@@ -4,6 +4,8 @@
 package deadline
 
 import (
+	"slices"
+
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -24,34 +26,27 @@ func (d Deadline) HasDroppedDay() bool {
 	return !AdoptsDay(d.Due.Time, d.Dropped.Time)
 }
 
-// findRenewedFrom returns the completed due time from which a user renewed an item to spec.rescheduled. It returns nil if the user
-// has only moved the manifest's deadline.
+// findRenewedFrom returns the completed due time from which a user renewed an item to spec.rescheduled, which must be set. It returns
+// nil if the user has only moved the manifest's deadline.
 func findRenewedFrom(item *v1alpha1.WorkItem) *metav1.Time {
 	rescheduled := item.ResolvedRescheduled()
-	if rescheduled == nil {
-		return nil
+	completed := findCompletedBefore(item, rescheduled)
+	// The user may have moved the renewed date since, while the manifest still had the completed one.
+	if isSetByRenewal(item, rescheduled.DueTime) || isNearer(rescheduled.Replaces, completed, rescheduled.DueTime) {
+		return completed
 	}
+	return nil
+}
+
+// findCompletedBefore returns the last due time that was completed before a user set spec.rescheduled, or nil.
+func findCompletedBefore(item *v1alpha1.WorkItem, rescheduled *v1alpha1.Rescheduled) *metav1.Time {
 	if completion := item.ResolvedCompletion(); rescheduled.Follows(completion) {
-		isRenewal := rescheduled.Time.Equal(completion.Time)
-		// The user may have moved the renewed date since, while the manifest still had the completed one.
-		if isRenewal || isNearer(rescheduled.Replaces, completion.DueTime, rescheduled.DueTime) {
-			return completion.DueTime
-		}
+		return completion.DueTime
 	}
-	if item.Status.History == nil {
-		return nil
-	}
-	// Reopening the item removes spec.completion, even if it only ends a snooze.
-	var recorded Recorded
-	for _, action := range item.Status.History.Actions {
-		recorded.Add(&action)
-		if recorded.Completion == nil || !action.NewDueTime.Equal(rescheduled.DueTime) {
-			continue
-		}
-		completed := recorded.Completion.DueTime
-		isRenewal := IsRenewal(recorded.Completion, &action)
-		if isRenewal || isNearer(rescheduled.Replaces, completed, rescheduled.DueTime) {
-			return completed
+	// Reopening the item has removed spec.completion.
+	for _, record := range slices.Backward(listEnded(item)) {
+		if record.Outcome.IsCompletion() && record.DueTime.Before(rescheduled.DueTime) {
+			return record.DueTime
 		}
 	}
 	return nil

@@ -54,8 +54,7 @@ func isOverridden(item *v1alpha1.WorkItem) bool {
 		return false
 	}
 	differsNow := !rescheduled.Replaces.Equal(item.Spec.ManifestDueTime())
-	differedEarlier := item.Spec.Rescheduled.Equal(item.Status.OverriddenReschedule)
-	return differsNow || differedEarlier
+	return differsNow || item.WasOverridden()
 }
 
 // findObserved returns the spec as of the last status write.

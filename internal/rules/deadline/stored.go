@@ -35,8 +35,26 @@ func LastMoveTime(item *v1alpha1.WorkItem) *metav1.Time {
 	return item.Spec.Rescheduled.Time
 }
 
-func hasCompletedAction(h *v1alpha1.History, completion *v1alpha1.Completion) bool {
-	return slices.ContainsFunc(h.Actions, func(action v1alpha1.ActionRecord) bool {
-		return action.Type == v1alpha1.ActionCompleted && action.DueTime.Equal(completion.DueTime) && action.Time.Equal(completion.Time)
-	})
+// listStoredCompletions returns a partial record of each completion that no user has undone.
+func listStoredCompletions(h *v1alpha1.History) []v1alpha1.DeadlineRecord {
+	var records []v1alpha1.DeadlineRecord
+	for _, action := range h.Actions {
+		if action.Type == v1alpha1.ActionCompleted {
+			records = append(records, v1alpha1.DeadlineRecord{DueTime: action.DueTime, Outcome: v1alpha1.DeadlineCompleted, OutcomeTime: action.Time})
+		}
+		if action.Type == v1alpha1.ActionReopened {
+			records = slices.DeleteFunc(records, func(record v1alpha1.DeadlineRecord) bool { return !record.DueTime.Before(action.DueTime) })
+		}
+	}
+	return records
+}
+
+// isUnrecordedRenewal stands in for the record of a due time, also after a patch that the controller has not seen. A renewal writes
+// spec.completion and spec.rescheduled with one time.
+func isUnrecordedRenewal(item *v1alpha1.WorkItem, due *metav1.Time) bool {
+	if h := item.Status.History; h != nil && !LacksRecords(h) && due.Equal(h.Observed.DueTime) {
+		return false
+	}
+	completion := item.Spec.Completion
+	return completion != nil && completion.Time.Equal(item.Spec.Rescheduled.Time)
 }

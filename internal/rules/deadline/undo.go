@@ -14,25 +14,19 @@ import (
 
 // RestoreRenewal gives an active item back the renewal that began its deadline, after the completion that replaced it was undone.
 // An outdated manifest could otherwise move the item back to a due time that was completed.
-// record is the deadline that the renewal completed, and renewedDue the due time that it set.
-func RestoreRenewal(item *v1alpha1.WorkItem, record *v1alpha1.DeadlineRecord, renewedDue *metav1.Time) {
-	due := item.CurrentDueTime()
-	if record.OutcomeTime == nil || !record.DueTime.Before(due) {
+// record is the deadline that the renewal completed.
+func RestoreRenewal(item *v1alpha1.WorkItem, record *v1alpha1.DeadlineRecord) {
+	spec := &item.Spec
+	if record.OutcomeTime == nil || !record.DueTime.Before(item.CurrentDueTime()) {
 		return
 	}
-	if item.Spec.Completion != nil || !item.IsRescheduled() {
+	if spec.Completion != nil || !item.IsRescheduled() {
 		return // For example, a manifest has adopted the renewed due time.
 	}
-	restored := item.DeepCopy()
-	spec := &restored.Spec
 	spec.Completion = &v1alpha1.Completion{By: record.By, LinkUser: record.LinkUser, Note: record.Note, Time: record.OutcomeTime}
 	spec.Completion.DueTime, spec.Completion.DueDate = spec.Spell(record.DueTime)
-	if due.Equal(renewedDue) {
-		spec.Rescheduled.Time = record.OutcomeTime // See findOrigin.
-	}
-	// With its old time, spec.rescheduled could be one that a manifest has overridden.
-	if due.Equal(restored.CurrentDueTime()) {
-		item.Spec = restored.Spec
+	if spec.Rescheduled.Time.Before(record.OutcomeTime) {
+		spec.Rescheduled.Time = record.OutcomeTime // As in moveTo, the completion's clock was ahead.
 	}
 }
 
@@ -51,7 +45,7 @@ func hasUndoneObservedRenewal(item *v1alpha1.WorkItem) bool {
 
 // IsUndoOfRenewal reports whether an action has returned an item to a completed due time. No other undo moves the item.
 func IsUndoOfRenewal(record v1alpha1.RecentAction) bool {
-	return record.Type == v1alpha1.ActionReopened && record.NewDueTime != nil
+	return record.Type == v1alpha1.ActionReopened && record.NewDueTime.Before(record.DueTime)
 }
 
 // MayBeSameDay reports whether two due times of an all-day item can be the same day, before and after an edit of its time
@@ -70,15 +64,8 @@ func HasRestoredCompletion(item *v1alpha1.WorkItem) bool {
 	isNew := hasUnobserved(item, func(record v1alpha1.RecentAction) bool {
 		return record.Type == v1alpha1.ActionCompleted && record.DueTime.Equal(previous.DueTime)
 	})
-	return !isNew && hasRecord(item.Status.History, previous)
-}
-
-func hasRecord(h *v1alpha1.History, completion *v1alpha1.Completion) bool {
-	if LacksRecords(h) {
-		return hasCompletedAction(h, completion)
-	}
-	return h.Deadlines != nil && slices.ContainsFunc(h.Deadlines.Ended, func(record v1alpha1.DeadlineRecord) bool {
-		return record.Outcome.IsCompletion() && record.DueTime.Equal(completion.DueTime) && record.OutcomeTime.Equal(completion.Time)
+	return !isNew && slices.ContainsFunc(listEnded(item), func(record v1alpha1.DeadlineRecord) bool {
+		return record.Outcome.IsCompletion() && record.DueTime.Equal(previous.DueTime) && record.OutcomeTime.Equal(previous.Time)
 	})
 }
 

@@ -109,8 +109,7 @@ func isReplacementCompleted(rescheduled *v1alpha1.Rescheduled, completion *v1alp
 func hasManifestMovedOn(item *v1alpha1.WorkItem) bool {
 	rescheduled := item.ResolvedRescheduled()
 	st := &item.Status
-	wasOverridden := item.Spec.Rescheduled.Equal(st.OverriddenReschedule) && st.RescheduledDueTime == nil
-	if !wasOverridden {
+	if !item.WasOverridden() || st.RescheduledDueTime != nil {
 		return false // The controller has not seen the first change yet.
 	}
 	if meta.IsStatusConditionTrue(st.Conditions, v1alpha1.ConditionDueTimeDropped) {

@@ -33,9 +33,6 @@ func Complete(item *v1alpha1.WorkItem, due *metav1.Time, a Author) {
 	case due.Before(item.CurrentDueTime()):
 		// The user completes January after the item was rescheduled to July. This is stored like a renewal from January to
 		// July, whose spec.rescheduled is not older than the completion, so the time is updated.
-		if Of(item).Origin == Moved && item.Spec.Rescheduled.Time.Equal(apiutil.Timestamp(a.Time)) {
-			a.Time = a.Time.Add(time.Second) // wasMovedBeforeCompletion needs the order, and a script does both in one second.
-		}
 		item.Spec.Rescheduled.Time = apiutil.Timestamp(a.Time)
 	case isOverridden(item):
 		// The item was renewed from January to July. A manifest then changed spec.dueTime to December of the year before.
@@ -60,6 +57,9 @@ func Complete(item *v1alpha1.WorkItem, due *metav1.Time, a Author) {
 
 // SetCompletionNote replaces the note of the item's latest completion, which must exist.
 func SetCompletionNote(item *v1alpha1.WorkItem, note string) { item.Spec.Completion.Note = note }
+
+// RemoveCompletion removes the record of the item's latest completion.
+func RemoveCompletion(item *v1alpha1.WorkItem) { item.Spec.Completion = nil }
 
 // isLaterDueTimeSnoozed reports whether the item's snooze was set for a due time after the given one. For example, the item
 // moved from January to July, a user snoozed July, and the given due time is January.
@@ -87,13 +87,6 @@ func Renew(item *v1alpha1.WorkItem, next *metav1.Time, a Author) {
 // Reschedule moves the due time of an active item. It keeps spec.completion, so that an outdated manifest cannot move the
 // item back to a due time that was already completed.
 func Reschedule(item *v1alpha1.WorkItem, due *metav1.Time, now time.Time) {
-	if RelationOf(item) == Corrected {
-		// The work has to be completed again. Next to the old completion, the new due time would look like the next deadline.
-		item.Spec.Completion = nil
-	}
-	if completion := item.Spec.Completion; completion != nil && completion.Time != nil {
-		now = datetime.Later(now, completion.Time.Add(time.Second)) // A move at the time of the completion would be a renewal.
-	}
 	item.Spec.State = v1alpha1.StateActive
 	moveTo(item, due, now)
 }
@@ -177,8 +170,7 @@ func moveTo(item *v1alpha1.WorkItem, due *metav1.Time, now time.Time) {
 	spec.Rescheduled = &v1alpha1.Rescheduled{Replaces: spec.DueTime, ReplacesDate: spec.DueDate.Day(), Time: apiutil.Timestamp(movedAt)}
 	spec.Rescheduled.DueTime, spec.Rescheduled.DueDate = spec.Spell(due)
 	if spec.Rescheduled.Equal(item.Status.OverriddenReschedule) {
-		// The status lists a move with the same values and the same time as overridden. The new move would be mistaken for
-		// that move and ignored, so its time is advanced by a second.
-		spec.Rescheduled.Time = apiutil.Timestamp(movedAt.Add(time.Second))
+		// The move is repeated within its second. The status is not written, so only the action's record shows that; see wasOverridden.
+		item.Status.OverriddenReschedule = nil
 	}
 }

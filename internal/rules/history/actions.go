@@ -80,6 +80,9 @@ func recordActions(h *v1alpha1.History, item *v1alpha1.WorkItem, now time.Time) 
 		added[i].RecordedTime = apiutil.Timestamp(now)
 		added[i].Note = apiutil.Shorten(added[i].Note, v1alpha1.MaxRecordedNoteLength)
 	}
+	if len(added) > 0 {
+		newUndoable(item, h).classify(added, deadline.Of(item).Origin == deadline.Renewed)
+	}
 	h.Actions = keepLatest(append(h.Actions, added...), MaxActions, &h.DroppedActions)
 	h.Observed = nextObserved
 	return added
@@ -107,7 +110,9 @@ func listImpliedReopening(earlier, added []v1alpha1.ActionRecord) []v1alpha1.Act
 	move := &added[i]
 	for _, action := range slices.Backward(slices.Concat(earlier, added)) {
 		if action.Type == v1alpha1.ActionCancelled && action.DueTime.Equal(move.NewDueTime) {
-			return []v1alpha1.ActionRecord{{Type: v1alpha1.ActionReopened, By: move.By, Time: move.Time, DueTime: move.NewDueTime}}
+			return []v1alpha1.ActionRecord{{
+				Type: v1alpha1.ActionReopened, Undone: v1alpha1.UndoneCancellation, By: move.By, Time: move.Time, DueTime: move.NewDueTime,
+			}}
 		}
 		if action.Type == v1alpha1.ActionReopened || action.Type == v1alpha1.ActionCompleted {
 			break

@@ -3,8 +3,9 @@
 
 // Package history maintains the bounded record of an item's user actions and notifications.
 //
-// The records never cause a write: they are updated only when the status is written for another reason. The rules read them to
-// learn how an item got its due time. History.Observed is updated with them, and deadline.Classify compares the spec with it.
+// The records never cause a write: they are updated only when the status is written for another reason. Views and follow-ups read
+// them, and package past applies each new action to the records of deadlines. History.Observed is updated with them, and
+// deadline.Classify compares the spec with it.
 package history
 
 import (
@@ -36,12 +37,7 @@ func Of(item *v1alpha1.WorkItem, now time.Time) *v1alpha1.History {
 
 // Observe is Of, but also returns the new actions. There can be more than the history keeps.
 func Observe(item *v1alpha1.WorkItem, now time.Time) (h *v1alpha1.History, added []v1alpha1.ActionRecord) {
-	if item.Status.History != nil {
-		stored := *item.Status.History
-		stored.Deadlines = nil
-		h = stored.DeepCopy()
-		h.Deadlines = item.Status.History.Deadlines
-	}
+	h = Stored(item)
 	if h == nil {
 		h = &v1alpha1.History{StartTime: apiutil.Timestamp(now), Observed: v1alpha1.ObservedSpec{DueTime: item.CurrentDueTime()}}
 		if recent := item.Spec.RecentActions; len(recent) > 0 {
@@ -53,6 +49,19 @@ func Observe(item *v1alpha1.WorkItem, now time.Time) (h *v1alpha1.History, added
 		}
 	}
 	return h, recordActions(h, item, now)
+}
+
+// Stored returns a copy of an item's stored history, or nil. It shares its Deadlines with the item.
+func Stored(item *v1alpha1.WorkItem) *v1alpha1.History {
+	if item.Status.History == nil {
+		return nil
+	}
+	stored := *item.Status.History
+	stored.Deadlines = nil
+	h := stored.DeepCopy()
+	h.Deadlines = item.Status.History.Deadlines
+	classifyStored(h.Actions)
+	return h
 }
 
 // AddDeliveries adds the new results of an item's notifications to its next history. The maps hold the outboxes and providers of the
@@ -78,6 +87,19 @@ func AddDeliveries(
 
 // TimeOf returns when an action was taken, or else when it was recorded.
 func TimeOf(a *v1alpha1.ActionRecord) *metav1.Time { return cmp.Or(a.Time, a.RecordedTime) }
+
+// IsImpliedMove reports whether an action is the move that belongs to the renewal or the undo before it.
+func IsImpliedMove(action *v1alpha1.ActionRecord) bool {
+	return action.Origin == v1alpha1.MovedByRenewal || action.Origin == v1alpha1.MovedByUndo
+}
+
+// FindImpliedMove returns the move that belongs to actions[i], or nil.
+func FindImpliedMove(actions []v1alpha1.ActionRecord, i int) *v1alpha1.ActionRecord {
+	if i+1 < len(actions) && IsImpliedMove(&actions[i+1]) {
+		return &actions[i+1]
+	}
+	return nil
+}
 
 // keepLatest drops the oldest records that exceed the limit, and adds their number to the counter *dropped.
 func keepLatest[T any](records []T, limit int, dropped *int32) []T {

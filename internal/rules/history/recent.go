@@ -75,9 +75,6 @@ func copyRecent(h *v1alpha1.History, item *v1alpha1.WorkItem, known *knownState)
 		h.DroppedActions = previous // They are older than the history, as after a restore without the status.
 	}
 	for _, recent := range listUnrecorded(item) {
-		if deadline.IsUndoOfRenewal(recent) {
-			recent.NewDueTime = findCompletedDueTime(item, slices.Concat(h.Actions, added), recent.NewDueTime)
-		}
 		records := slices.Concat(listMoveBefore(&recent, item, known), expand(&recent, known))
 		records[0].MissedBefore = max(0, recent.Number-previous-1)
 		previous = max(previous, recent.Number)
@@ -91,16 +88,6 @@ func copyRecent(h *v1alpha1.History, item *v1alpha1.WorkItem, known *knownState)
 	return added
 }
 
-// findCompletedDueTime returns the due time to which an undo has returned an item, as the recorded completion names it. If a new
-// time zone has given that day another instant, the history then shows the undo, and after it a move.
-func findCompletedDueTime(item *v1alpha1.WorkItem, actions []v1alpha1.ActionRecord, due *metav1.Time) *metav1.Time {
-	completion := deadline.Replay(&v1alpha1.History{Actions: actions}).Completion
-	if completion != nil && deadline.MayBeSameDay(item, completion.DueTime, due) {
-		return completion.DueTime
-	}
-	return due
-}
-
 // listMoveBefore returns the move that has given an item the due time on which a user acted, unless the history has it. It comes
 // from a manifest, or from a patch that names its user only in spec.lastAction.
 func listMoveBefore(recent *v1alpha1.RecentAction, item *v1alpha1.WorkItem, known *knownState) []v1alpha1.ActionRecord {
@@ -112,6 +99,7 @@ func listMoveBefore(recent *v1alpha1.RecentAction, item *v1alpha1.WorkItem, know
 	if last != nil && last.Type == v1alpha1.ActionRescheduled && last.DueTime.Equal(recent.DueTime) && !isAccountedFor(last, item) {
 		move.By, move.Note, move.Time = last.By, last.Note, last.Time
 	}
+	move.Origin = originOf(&move)
 	return []v1alpha1.ActionRecord{move}
 }
 
@@ -133,6 +121,7 @@ func expand(recent *v1alpha1.RecentAction, known *knownState) []v1alpha1.ActionR
 	}
 	if recent.Type == v1alpha1.ActionRescheduled {
 		record.NewDueTime = recent.NewDueTime
+		record.Origin = v1alpha1.MovedByUser
 		return []v1alpha1.ActionRecord{record}
 	}
 	if recent.Type == v1alpha1.ActionAssigned {
@@ -142,10 +131,16 @@ func expand(recent *v1alpha1.RecentAction, known *knownState) []v1alpha1.ActionR
 		return []v1alpha1.ActionRecord{record}
 	}
 	// A renewal and its undo have a second record for the move. The undo names the due time to which the item returns.
+	move := v1alpha1.ActionRecord{Type: v1alpha1.ActionRescheduled, DueTime: recent.DueTime, NewDueTime: recent.NewDueTime}
+	move.Origin = v1alpha1.MovedByRenewal
 	if recent.Type == v1alpha1.ActionReopened {
 		record.DueTime = recent.NewDueTime
+		move.Origin = v1alpha1.MovedByUser // For example, reopening with a snooze has given the item its first due time.
 	}
-	move := v1alpha1.ActionRecord{Type: v1alpha1.ActionRescheduled, DueTime: recent.DueTime, NewDueTime: recent.NewDueTime}
+	if deadline.IsUndoOfRenewal(*recent) {
+		record.Undone = v1alpha1.UndoneRenewal
+		move.Origin = v1alpha1.MovedByUndo
+	}
 	return []v1alpha1.ActionRecord{record, move}
 }
 

@@ -14,6 +14,43 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 )
 
+// The formats up to bccaab6f store neither the origin of a move nor what an action undid, and bccaab6f drops both if it leads again.
+
+// classifyStored adds them to all actions of a history.
+func classifyStored(actions []v1alpha1.ActionRecord) {
+	isClassified := func(action v1alpha1.ActionRecord) bool {
+		return action.Origin != "" || action.Undone != v1alpha1.UndoneNothing
+	}
+	if slices.ContainsFunc(actions, isClassified) {
+		return
+	}
+	state := &undoable{}
+	for start := 0; start < len(actions); {
+		end := EndOfWrite(actions, start)
+		state.classify(actions[start:end], true)
+		start = end
+	}
+}
+
+// EndOfWrite returns the index after the last action that was recorded together with actions[i].
+func EndOfWrite(actions []v1alpha1.ActionRecord, i int) int {
+	end := i + 1
+	for end < len(actions) && actions[end].RecordedTime.Equal(actions[i].RecordedTime) {
+		end++
+	}
+	return end
+}
+
+// addStoredFinishes stands in for the records of deadlines, which those formats lack too.
+func (s *undoable) addStoredFinishes(actions []v1alpha1.ActionRecord) {
+	replayed := &undoable{}
+	for i := range actions {
+		replayed.apply(&actions[i])
+	}
+	s.finishes = replayed.finishes
+	s.hasFormerCompletion = replayed.hasFormerCompletion
+}
+
 // The formats up to f88c4f5c have no status.movedActions, so only their history shows that an action silences another deadline.
 // The next functions find such actions, and ignore those that the field lists.
 

@@ -14,7 +14,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 )
 
-func TestReopenedActionsNameWhatTheyUndid(t *testing.T) {
+func TestStoredActionsNameWhatTheyUndid(t *testing.T) {
 	type record = v1alpha1.ActionRecord
 	day := func(n int) *metav1.Time { return new(metav1.Date(2026, time.December, n, 9, 0, 0, 0, time.UTC)) }
 	today, due, next := day(2), day(10), day(20)
@@ -33,6 +33,10 @@ func TestReopenedActionsNameWhatTheyUndid(t *testing.T) {
 		reschedule  = record{Type: v1alpha1.ActionRescheduled, Time: today, RecordedTime: today, DueTime: next, NewDueTime: due}
 		edit        = record{Type: v1alpha1.ActionReopened, RecordedTime: today, DueTime: due}
 	)
+	ahead := func(action record) record {
+		action.Time = day(3)
+		return action
+	}
 	const released = "Acknowledgement released"
 	for name, c := range map[string]struct {
 		actions []record
@@ -42,7 +46,7 @@ func TestReopenedActionsNameWhatTheyUndid(t *testing.T) {
 		"completion by a manifest": {[]record{complete, edit}, []string{"Completion undone"}},
 		"cancellation":             {[]record{complete, cancel, reopen, reopen}, []string{"Cancellation undone", "Reopened"}},
 		"renewal":                  {[]record{complete, moveOn, reopen, moveBack}, []string{"Renewal undone"}},
-		"renewal, clock ahead":     {[]record{moveOn, complete, moveBack, reopen}, []string{"Renewal undone"}},
+		"renewal, clock ahead":     {[]record{moveOn, ahead(complete), moveBack, ahead(reopen)}, []string{"Renewal undone"}},
 		"completion after an undone renewal": {
 			[]record{complete, moveOn, reopen, moveBack, complete, reopen}, []string{"Renewal undone", "Completion undone"},
 		},
@@ -52,7 +56,7 @@ func TestReopenedActionsNameWhatTheyUndid(t *testing.T) {
 			[]record{complete, moveOn, reopen, moveBack, moveOn, complete, reopenNext}, []string{"Renewal undone", "Completion undone"},
 		},
 		"snooze of the next due time, then renewal": {
-			[]record{complete, moveOn, byUser(v1alpha1.ActionSnoozed, next, day(25)), reopenNext, reopen},
+			[]record{complete, moveOn, byUser(v1alpha1.ActionSnoozed, next, day(25)), reopenNext, reopen, moveBack},
 			[]string{"Snooze undone", "Renewal undone"},
 		},
 		"snooze, then acknowledgement": {[]record{acknowledge, snooze, reopen, reopen}, []string{"Snooze undone", released}},
@@ -70,11 +74,12 @@ func TestReopenedActionsNameWhatTheyUndid(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			var got []string
-			for i, action := range c.actions {
-				undone := history.FindUndone(c.actions, i)
+			item := &v1alpha1.WorkItem{Status: v1alpha1.WorkItemStatus{History: &v1alpha1.History{Actions: c.actions}}}
+			for _, action := range history.Stored(item).Actions {
+				undone := action.Undone
 				if action.Type == v1alpha1.ActionReopened {
-					got = append(got, undone.Describe())
-				} else if undone != history.UndoneUnknown {
+					got = append(got, history.DescribeUndone(undone))
+				} else if undone != v1alpha1.UndoneNothing {
 					t.Errorf("%s undid %s, want nothing", action.Type, undone)
 				}
 			}
@@ -98,7 +103,7 @@ func TestReschedulingToACancelledDueTimeUndoesTheCancellation(t *testing.T) {
 	}}
 	actions := history.Of(item, day(3).Time).Actions
 	last := len(actions) - 1
-	if history.FindUndone(actions, last) != history.UndoneCancellation || actions[last].By != "ada" {
+	if actions[last].Undone != v1alpha1.UndoneCancellation || actions[last].By != "ada" {
 		t.Errorf("the last action is %+v, want that ada undid the cancellation", actions[last])
 	}
 }

@@ -12,7 +12,6 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
-	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
@@ -37,7 +36,7 @@ func FindUnfinishedDueTime(item *v1alpha1.WorkItem, now time.Time) *metav1.Time 
 		return nil // A source applies the action to the previous date by itself.
 	}
 	due := item.CurrentDueTime()
-	left := findLeftDueTime(history.Of(item, now).Actions)
+	left := HistoryOf(item, now).Deadlines.UnfinishedDueTime
 	if !left.Before(due) || deadline.CalendarOf(item).IsSameDay(left.Time, due.Time) {
 		return nil
 	}
@@ -45,27 +44,6 @@ func FindUnfinishedDueTime(item *v1alpha1.WorkItem, now time.Time) *metav1.Time 
 	looksLikeNextDeadline := due.Sub(now) > deadline.MaxPostponement && due.Sub(left.Time) > left.Sub(now)
 	if !hasPassed && !looksLikeNextDeadline {
 		return nil
-	}
-	return left
-}
-
-// findLeftDueTime returns the due time that a manifest or a sheet has replaced before anyone finished it, or nil. Of several, it
-// is the last that was missed, or else the first.
-func findLeftDueTime(actions []v1alpha1.ActionRecord) (left *metav1.Time) {
-	var finished *metav1.Time
-	for _, action := range actions {
-		if action.Type == v1alpha1.ActionCompleted || action.Type == v1alpha1.ActionCancelled {
-			finished = action.DueTime
-			left = nil
-		}
-		if action.Type != v1alpha1.ActionRescheduled {
-			continue
-		}
-		if action.Time != nil || action.DueTime.Equal(finished) {
-			left = nil // A user has moved the same deadline, or the next one has begun.
-		} else if left == nil || action.DueTime.Before(action.RecordedTime) {
-			left = action.DueTime
-		}
 	}
 	return left
 }

@@ -16,6 +16,7 @@ import (
 
 // finish applies a completion or a cancellation.
 func (l *ledger) finish(action *v1alpha1.ActionRecord) {
+	l.UnfinishedDueTime = nil
 	due := action.DueTime
 	hasLeftDue := due != nil && (l.due == nil || due.Before(l.due))
 	if hasLeftDue && !l.isFor(&l.Current, due) {
@@ -44,8 +45,10 @@ func (l *ledger) finish(action *v1alpha1.ActionRecord) {
 	l.describe(&l.Current, action)
 	setFinish(&l.Current, action)
 	l.Current.Skipped = deadline.Skipped(l.edit.Item, &l.Current, l.edit.Now)
-	l.removeSameWork(&l.Current)
-	l.CompletedFormerDueTime = nil
+	if action.Type == v1alpha1.ActionCompleted {
+		l.removeSameWork(&l.Current)
+		l.CompletedFormerDueTime = nil
+	}
 	l.hasLeftFinished = false
 }
 
@@ -65,10 +68,13 @@ func (l *ledger) finishFormer(action *v1alpha1.ActionRecord) {
 	var record v1alpha1.DeadlineRecord
 	if i := l.findPostponed(due); i >= 0 {
 		record = l.Ended[i] // That record stays, and counts again after an undo.
-		record.NewDueTime = nil
 	} else {
 		record = l.splitOff(due)
 		l.describe(&record, action)
+	}
+	record.NewDueTime = nil
+	if l.LastMove != nil { // Otherwise the action is older than the history, as after a restore.
+		record.NewDueTime = l.due
 	}
 	setFinish(&record, action)
 	l.removeSameWork(&record)
@@ -137,8 +143,7 @@ func correct(record *v1alpha1.DeadlineRecord, action *v1alpha1.ActionRecord) {
 }
 
 // reopen applies an undo.
-func (l *ledger) reopen(i int) {
-	action := &l.actions[i]
+func (l *ledger) reopen(action *v1alpha1.ActionRecord) {
 	d := deadline.Of(l.edit.Item)
 	if d.Origin == deadline.Renewed && d.Previous.DueTime.Equal(action.DueTime) && d.Previous.Time.Equal(action.Time) {
 		return // The completion stands. For example, a script has undone a snooze and renewed the item within one second.
@@ -147,11 +152,11 @@ func (l *ledger) reopen(i int) {
 		l.clearOutcome()
 		return
 	}
-	undone := history.FindUndone(l.actions, i)
-	if undone == history.UndoneSnooze || undone == history.UndoneAcknowledgement {
+	if action.Undone == v1alpha1.UndoneSnooze || action.Undone == v1alpha1.UndoneAcknowledgement {
 		return
 	}
 	if finished := l.findFinished(action.DueTime); finished >= 0 {
+		l.leave(action, action.DueTime)
 		l.resume(finished)
 		l.due = l.Current.DueTime
 		l.clearOutcome()
@@ -164,7 +169,12 @@ func (l *ledger) reopen(i int) {
 	if former == nil || (d.Previous != nil && d.Previous.DueTime.Equal(former)) {
 		return
 	}
-	if finished := l.findFinished(former); finished >= 0 {
+	finished := l.findFinished(former)
+	if finished < 0 {
+		return
+	}
+	// Another rescheduling removes the completion from the spec, and so leaves nothing to undo.
+	if movedTo := l.Ended[finished].NewDueTime; movedTo == nil || l.isFor(&l.Current, movedTo) {
 		l.rejoin(finished, &l.Current)
 	}
 }

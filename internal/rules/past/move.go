@@ -32,6 +32,7 @@ func (l *ledger) move(i int) {
 	if to.Equal(l.due) {
 		return // An undo or applyMoveTo has moved the item already.
 	}
+	l.leave(action, to)
 	at := l.findMoveTime(i)
 	if l.isFinished() {
 		l.moveFinished(i, at)
@@ -47,7 +48,7 @@ func (l *ledger) move(i int) {
 		return
 	}
 
-	move := &v1alpha1.DeadlineMove{Time: apiutil.Timestamp(at), Origin: originOf(action)}
+	move := &v1alpha1.DeadlineMove{Time: apiutil.Timestamp(at), Origin: action.Origin}
 	last := cmp.Or(l.LastMove, &v1alpha1.DeadlineMove{Time: l.Current.StartTime})
 	if move.Origin != v1alpha1.MovedByUser || last.Origin != v1alpha1.MovedByUser {
 		l.CompletedFormerDueTime = nil
@@ -77,14 +78,6 @@ func (l *ledger) move(i int) {
 	l.endByMove(action, outcome, at)
 }
 
-// originOf returns who has made a move. Only a user's rescheduling has a time.
-func originOf(move *v1alpha1.ActionRecord) v1alpha1.MoveOrigin {
-	if move.Time != nil {
-		return v1alpha1.MovedByUser
-	}
-	return v1alpha1.MovedByManifest
-}
-
 // revokeExtension continues the deadline that a typo has extended, if the corrected date is no extension. For example, a move by four
 // days had a wrong year.
 func (l *ledger) revokeExtension(corrected *metav1.Time) {
@@ -109,8 +102,8 @@ func (l *ledger) findMoveTime(i int) time.Time {
 		return move.Time.Time
 	}
 	at := apiutil.Earlier(apiutil.TimeOf(move.RecordedTime), l.edit.Now)
-	for _, later := range l.actions[i+1:] {
-		if later.RecordedTime.Equal(move.RecordedTime) && later.DueTime.Equal(move.NewDueTime) {
+	for _, later := range l.actions[i+1 : history.EndOfWrite(l.actions, i)] {
+		if later.DueTime.Equal(move.NewDueTime) {
 			at = apiutil.Earlier(at, apiutil.TimeOf(later.Time))
 		}
 	}
@@ -123,7 +116,7 @@ func (l *ledger) findMoveOutcome(move *v1alpha1.ActionRecord, at time.Time) v1al
 	if l.due == nil || (to != nil && !l.isLate(to.Time)) {
 		return "" // An earlier date lets no one escape this one.
 	}
-	isByManifest := originOf(move) == v1alpha1.MovedByManifest
+	isByManifest := move.Origin == v1alpha1.MovedByManifest
 	if isByManifest && l.due.Equal(l.doubtfulDue) {
 		return v1alpha1.DeadlineUnknown // The lost actions may have renewed the item.
 	}
@@ -161,6 +154,9 @@ func (l *ledger) retime(to *metav1.Time) {
 		retimed := datetime.AtTimeOfDay(day, l.calendarOf(to).In(to.Time, nil))
 		l.Current.AnchorTime = storableAnchor(apiutil.Timestamp(retimed))
 	}
+	if l.Current.RenewedDueTime.Equal(l.due) {
+		l.Current.RenewedDueTime = to
+	}
 	l.setDueTime(to)
 }
 
@@ -168,7 +164,7 @@ func (l *ledger) retime(to *metav1.Time) {
 // item active at a cancelled date undoes that cancellation.
 func (l *ledger) findContinued(move *v1alpha1.ActionRecord) int {
 	to := move.NewDueTime
-	staysActive := originOf(move) == v1alpha1.MovedByUser || (l.isPresent(to) && l.edit.Item.Spec.State == v1alpha1.StateActive)
+	staysActive := move.Origin == v1alpha1.MovedByUser || (l.isPresent(to) && l.edit.Item.Spec.State == v1alpha1.StateActive)
 	if i := l.findFinished(to); i >= 0 && staysActive && l.Ended[i].Outcome == v1alpha1.DeadlineCancelled {
 		return i
 	}
@@ -231,8 +227,7 @@ func (l *ledger) moveFinished(i int, at time.Time) {
 	l.LastMove = nil
 	l.CompletedFormerDueTime = nil
 	l.hasLeftFinished = true
-	isRenewal := i > 0 && deadline.IsRenewal(&l.actions[i-1], move)
-	if isCompleted && (isRenewal || originOf(move) == v1alpha1.MovedByUser) {
+	if isCompleted && move.Origin != v1alpha1.MovedByManifest {
 		l.Current.RenewedDueTime = to
 	}
 }
@@ -244,7 +239,7 @@ func (l *ledger) holdsAfter(i int, at time.Time) bool {
 	isFollowed := slices.ContainsFunc(l.actions[i+1:], func(later v1alpha1.ActionRecord) bool {
 		return later.Type == v1alpha1.ActionRescheduled || later.Time != nil
 	})
-	if originOf(move) == v1alpha1.MovedByUser || !isFollowed {
+	if move.Origin == v1alpha1.MovedByUser || !isFollowed {
 		return false
 	}
 	to := move.NewDueTime

@@ -34,16 +34,17 @@ type Edit struct {
 
 // Apply returns an item's deadlines after an edit. The result may be the stored value, and must not be modified.
 func Apply(e Edit) *v1alpha1.Deadlines {
-	l, first := newLedger(e)
+	l := newLedger(e)
 	isFinished := e.State != v1alpha1.StateActive
-	if first == len(l.actions) && l.isFinished() == isFinished {
+	if len(l.actions) == 0 && l.isFinished() == isFinished {
 		return l.Deadlines
 	}
 	l.Deadlines = l.DeepCopy()
-	for i := first; i < len(l.actions); i++ {
+	for i := range l.actions {
 		l.apply(i)
 	}
 	l.settle()
+	l.addRenewalFromSpec()
 	l.trim()
 	return l.Deadlines
 }
@@ -72,7 +73,7 @@ type ledger struct {
 	*v1alpha1.Deadlines
 
 	edit Edit
-	// actions are the stored ones, followed by the new ones.
+	// actions are those to apply.
 	actions []v1alpha1.ActionRecord
 	// observed is the item before the edit.
 	observed v1alpha1.ObservedSpec
@@ -90,22 +91,18 @@ type ledger struct {
 	hasLeftFinished bool
 }
 
-// newLedger also returns the index of the first action to apply.
-func newLedger(e Edit) (l *ledger, first int) {
-	h := e.Item.Status.History
-	if h == nil || deadline.LacksRecords(h) {
-		return newLedgerFromTraces(e), 0
+func newLedger(e Edit) *ledger {
+	if lacksRecords(e.Item) {
+		return newLedgerFromTraces(e)
 	}
-	l = &ledger{Deadlines: h.Deadlines, edit: e, actions: h.Actions, observed: h.Observed, due: h.Observed.DueTime}
+	h := e.Item.Status.History
+	l := &ledger{Deadlines: h.Deadlines, edit: e, actions: e.Actions, observed: h.Observed, due: h.Observed.DueTime}
 	l.presentDue = e.Item.CurrentDueTime()
 	l.assignee = new(e.Item.Status.Assignee)
-	if len(e.Actions) > 0 {
-		l.actions = slices.Concat(h.Actions, e.Actions)
-	}
 	if l.Deadlines == nil {
 		l.Deadlines = firstDeadline(e.Item, l.due, e.Now)
 	}
-	return l, len(h.Actions)
+	return l
 }
 
 func (l *ledger) apply(i int) {
@@ -119,7 +116,7 @@ func (l *ledger) apply(i int) {
 		l.applyMoveTo(action.DueTime, i)
 		l.finish(action)
 	case v1alpha1.ActionReopened:
-		l.reopen(i)
+		l.reopen(action)
 	case v1alpha1.ActionRescheduled:
 		l.move(i)
 	case v1alpha1.ActionAssigned:
@@ -131,9 +128,9 @@ func (l *ledger) apply(i int) {
 // applyMoveTo applies a manifest's move to a due time early, if it was recorded together with actions[i]. A commit that sets a date
 // and completes it has no order of its own.
 func (l *ledger) applyMoveTo(due *metav1.Time, i int) {
-	for j := i + 1; j < len(l.actions); j++ {
+	for j := i + 1; j < history.EndOfWrite(l.actions, i); j++ {
 		move := &l.actions[j]
-		if deadline.IsRecordedWith(move, &l.actions[i]) && move.DueTime.Equal(l.due) && move.NewDueTime.Equal(due) {
+		if move.Origin == v1alpha1.MovedByManifest && move.DueTime.Equal(l.due) && move.NewDueTime.Equal(due) {
 			l.move(j)
 		}
 	}

@@ -92,18 +92,16 @@ func isOn(record *v1alpha1.DeadlineRecord, own deadline.Calendar, due *metav1.Ti
 	return own.Zone == nil && calendar.Day(record.DueTime.Time) == day // Without a zone, it may stand for its day in the new one.
 }
 
-// RenewalBefore returns the completed deadline from which a user's renewal has led to a due time, and the due time that it set. It
-// returns nil if there is none.
-func RenewalBefore(deadlines *v1alpha1.Deadlines, due *metav1.Time) (completed *v1alpha1.DeadlineRecord, renewedDue *metav1.Time) {
-	records := append(slices.Clone(deadlines.Ended), deadlines.Current)
-	for i := len(records) - 1; i >= 0; i-- {
-		record := &records[i]
-		if renewedDue != nil && record.Outcome.IsCompletion() {
-			return record, renewedDue
+// RenewalBefore returns the completed deadline from which a user's renewal has led to a due time, or nil.
+func RenewalBefore(deadlines *v1alpha1.Deadlines, due *metav1.Time) *v1alpha1.DeadlineRecord {
+	isRenewed := false
+	for _, record := range slices.Backward(append(slices.Clone(deadlines.Ended), deadlines.Current)) {
+		if isRenewed && record.Outcome.IsCompletion() {
+			return &record
 		}
-		if renewedDue == nil && record.DueTime.Equal(due) {
-			renewedDue = record.RenewedDueTime
+		if record.DueTime.Equal(due) && record.RenewedDueTime != nil {
+			isRenewed = true
 		}
 	}
-	return nil, nil
+	return nil
 }

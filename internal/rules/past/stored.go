@@ -13,15 +13,20 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
+	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 )
 
 // The formats up to bccaab6f have no records, and bccaab6f drops them if it leads again. An item that was restored without its status has
 // none either. Their first records come from the actions that are left, and from the spec.
 
+func lacksRecords(item *v1alpha1.WorkItem) bool {
+	return item.Status.History == nil || deadline.LacksRecords(item.Status.History)
+}
+
 // newLedgerFromTraces returns the ledger that precedes all known actions of an item.
 func newLedgerFromTraces(e Edit) *ledger {
 	item := e.Item
-	stored := cmp.Or(item.Status.History, &v1alpha1.History{StartTime: apiutil.Timestamp(e.Now)})
+	stored := cmp.Or(history.Stored(item), &v1alpha1.History{StartTime: apiutil.Timestamp(e.Now)})
 	calendar := deadline.CalendarOf(item)
 	l := &ledger{edit: e, actions: slices.Concat(stored.Actions, e.Actions), presentDue: item.CurrentDueTime()}
 	l.due = l.presentDue
@@ -154,6 +159,16 @@ func (l *ledger) addCompletionFromSpec() {
 		Type: v1alpha1.ActionCompleted, By: completion.By, LinkUser: completion.LinkUser, Time: completion.Time,
 		Note: apiutil.Shorten(completion.Note, v1alpha1.MaxRecordedNoteLength), DueTime: cmp.Or(completion.DueTime, l.due),
 	})
+}
+
+// addRenewalFromSpec adds the renewal that only the spec still shows. Call it after the actions have been applied.
+func (l *ledger) addRenewalFromSpec() {
+	if !lacksRecords(l.edit.Item) || l.Current.RenewedDueTime != nil || l.LastMove != nil {
+		return
+	}
+	if d := deadline.Of(l.edit.Item); d.Origin == deadline.Renewed {
+		l.Current.RenewedDueTime = d.Due
+	}
 }
 
 // addFinishFromStatus adds the completion or cancellation that only the phase still shows. It holds for the last stored due time.

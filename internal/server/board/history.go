@@ -30,7 +30,7 @@ func (b *server) buildHistory(item *v1alpha1.WorkItem) ui.History {
 			summary := apiutil.Pluralize(missed, "action", "actions") + " could not be recorded while the operator was down"
 			out.Records = append(out.Records, ui.Record{At: record.At, Summary: summary})
 		}
-		if !history.IsImpliedMove(recorded.Actions, i) {
+		if !history.IsImpliedMove(&recorded.Actions[i]) {
 			out.Records = append(out.Records, record)
 		}
 	}

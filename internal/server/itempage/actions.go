@@ -13,7 +13,6 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/boarditem"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
-	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 )
 
@@ -141,7 +140,7 @@ func buildSnoozeForm(item *v1alpha1.WorkItem, who actor, now time.Time) ui.Form 
 func listUndoForms(item *v1alpha1.WorkItem, who actor, now time.Time) []ui.Form {
 	var forms []ui.Form
 	var renewalHint string
-	if who.isUser() && action.FindUndoableRenewal(item, now) == history.UndoneRenewal {
+	if who.isUser() && action.FindUndoableRenewal(item, now) == v1alpha1.UndoneRenewal {
 		renewalHint = ". The renewal can be undone after that"
 	}
 	if findScope(item, who, now).canSubmit(actionRelease) && canRelease(item, who, now) {
@@ -154,10 +153,10 @@ func listUndoForms(item *v1alpha1.WorkItem, who actor, now time.Time) []ui.Form 
 		return forms
 	}
 	undoable := action.FindUndoable(item, now)
-	if undoable == history.UndoneCompletion {
+	if undoable == v1alpha1.UndoneCompletion {
 		return append(forms, ui.Form{Title: "Undo completion", Effect: "Keeps the current due date", Answer: actionUndo})
 	}
-	if undoable == history.UndoneRenewal {
+	if undoable == v1alpha1.UndoneRenewal {
 		return append(forms, ui.Form{Title: "Undo renewal", Effect: "Returns to the previous due date, as it was", Answer: actionUndo})
 	}
 	return forms

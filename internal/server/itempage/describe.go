@@ -11,7 +11,6 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/action"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
-	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 )
@@ -19,7 +18,7 @@ import (
 const notSaved = "Your action was not saved: "
 
 // describeSuccess returns the message for an action that was written.
-func (a submission) describeSuccess(item *v1alpha1.WorkItem, undone history.Undone) ui.Sentence {
+func (a submission) describeSuccess(item *v1alpha1.WorkItem, undone v1alpha1.Undone) ui.Sentence {
 	if item.Generation != a.pageState.generation+1 {
 		return a.describeOvertaken(item)
 	}
@@ -118,7 +117,7 @@ func hasUnsentReminder(item *v1alpha1.WorkItem) bool {
 }
 
 // describeUndo confirms an undo, and tells the user whether notifications resume.
-func (a submission) describeUndo(item *v1alpha1.WorkItem, undone history.Undone) ui.Sentence {
+func (a submission) describeUndo(item *v1alpha1.WorkItem, undone v1alpha1.Undone) ui.Sentence {
 	d := deadline.Of(item)
 	text := describeUndone(undone)
 	switch {
@@ -133,17 +132,17 @@ func (a submission) describeUndo(item *v1alpha1.WorkItem, undone history.Undone)
 }
 
 // describeUndone names what was undone. That is unknown if the form was resubmitted.
-func describeUndone(undone history.Undone) string {
+func describeUndone(undone v1alpha1.Undone) string {
 	switch undone {
-	case history.UndoneSnooze:
+	case v1alpha1.UndoneSnooze:
 		return "Undone. The snooze has ended."
-	case history.UndoneRenewal:
+	case v1alpha1.UndoneRenewal:
 		return "Undone. The deadline has its previous due date again."
-	case history.UndoneCompletion:
+	case v1alpha1.UndoneCompletion:
 		return "Undone. The deadline is no longer marked as done."
-	case history.UndoneCancellation:
+	case v1alpha1.UndoneCancellation:
 		return "Undone. The deadline is no longer cancelled."
-	case history.UndoneUnknown, history.UndoneAcknowledgement:
+	case v1alpha1.UndoneNothing, v1alpha1.UndoneAcknowledgement:
 	}
 	return "Undone."
 }

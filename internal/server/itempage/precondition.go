@@ -6,7 +6,6 @@ package itempage
 import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/action"
-	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 )
 
 // decision is what the server does with a submitted form.
@@ -95,5 +94,5 @@ func (a submission) isUndoOfCompletion(item *v1alpha1.WorkItem) bool {
 	if item.Generation != a.pageState.generation {
 		return false // The spec has changed, so the user may not have seen the current completion.
 	}
-	return a.findUndoButton(item) != history.UndoneSnooze
+	return a.findUndoButton(item) != v1alpha1.UndoneSnooze
 }

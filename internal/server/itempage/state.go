@@ -8,7 +8,6 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/action"
-	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
@@ -44,5 +43,5 @@ func canRelease(item *v1alpha1.WorkItem, who actor, now time.Time) bool {
 		return false
 	}
 	// The result is false during a snooze, because releasing the acknowledgement would not resume the notifications.
-	return who.try(item, action.Undo{What: history.UndoneAcknowledgement}, now).IsChanged()
+	return who.try(item, action.Undo{What: v1alpha1.UndoneAcknowledgement}, now).IsChanged()
 }

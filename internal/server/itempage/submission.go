@@ -14,7 +14,6 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/action"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
-	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
@@ -148,7 +147,7 @@ func (a submission) buildRequest(item *v1alpha1.WorkItem) (action.Request, error
 	case actionUndo:
 		request.Action = action.Undo{What: a.findUndoButton(item)}
 	case actionRelease:
-		request.Action = action.Undo{What: history.UndoneAcknowledgement}
+		request.Action = action.Undo{What: v1alpha1.UndoneAcknowledgement}
 	case actionAssign:
 		request.Action = action.Assign{Assignee: a.assignee}
 	}

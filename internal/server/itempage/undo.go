@@ -11,7 +11,6 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/action"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
-	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/server/signedlink"
 )
@@ -25,7 +24,7 @@ func canUndoCompletion(item *v1alpha1.WorkItem, who actor, now time.Time) bool {
 		return false
 	}
 	what := action.FindUndoable(item, now)
-	if what == history.UndoneSnooze || what == history.UndoneAcknowledgement {
+	if what == v1alpha1.UndoneSnooze || what == v1alpha1.UndoneAcknowledgement {
 		return false
 	}
 	if !who.try(item, action.Undo{What: what}, now).IsChanged() {
@@ -34,7 +33,7 @@ func canUndoCompletion(item *v1alpha1.WorkItem, who actor, now time.Time) bool {
 	if who.isUser() {
 		return true
 	}
-	if what == history.UndoneRenewal {
+	if what == v1alpha1.UndoneRenewal {
 		return isLinkedRenewal(item, who.link, now)
 	}
 	return isLinkedDueTime(item, who.link, now)
@@ -45,17 +44,17 @@ func canUndoSnooze(item *v1alpha1.WorkItem, who actor, now time.Time) bool {
 	if !findScope(item, who, now).canSubmit(actionUndo) {
 		return false
 	}
-	return who.try(item, action.Undo{What: history.UndoneSnooze}, now).IsChanged()
+	return who.try(item, action.Undo{What: v1alpha1.UndoneSnooze}, now).IsChanged()
 }
 
 // findUndoButton returns what the user wants to undo. The buttons that reopen an item and that end a snooze both send
 // actionUndo, so the state that the page showed decides which one the user pressed.
-func (a submission) findUndoButton(item *v1alpha1.WorkItem) history.Undone {
+func (a submission) findUndoButton(item *v1alpha1.WorkItem) v1alpha1.Undone {
 	// Suppose that a renewed item was snoozed when the page was opened, and the snooze has ended since. The user wanted to
 	// undo the snooze, so the renewal must stay.
 	wasSnoozed := deadline.Of(item).IsSnoozedAt(a.openedAt)
 	if wasSnoozed || !canUndoCompletion(item, a.actor, a.receivedAt) {
-		return history.UndoneSnooze
+		return v1alpha1.UndoneSnooze
 	}
 	return action.FindUndoable(item, a.receivedAt)
 }

@@ -154,18 +154,18 @@ func listAcknowledgements(item *v1alpha1.WorkItem, who actor, now time.Time) []u
 	var events []ui.Event
 	actions := history.Of(item, now).Actions
 	isAcknowledged := observeState(item, now).isAcknowledged
-	for i, record := range slices.Backward(actions) {
+	for _, record := range slices.Backward(actions) {
 		if isAcknowledged && record.Type == v1alpha1.ActionAcknowledged {
 			isAcknowledged = false // The page shows the current one above.
 			continue
 		}
-		isRelease := history.FindUndone(actions, i) == history.UndoneAcknowledgement
+		isRelease := record.Undone == v1alpha1.UndoneAcknowledgement
 		if (record.Type != v1alpha1.ActionAcknowledged && !isRelease) || !record.DueTime.Equal(item.CurrentDueTime()) {
 			continue
 		}
 		label := "Acknowledgement"
 		if isRelease {
-			label = history.UndoneAcknowledgement.Describe()
+			label = history.DescribeUndone(record.Undone)
 		}
 		label += " by " + who.describeAuthor(record.By, record.LinkUser)
 		if note := apiutil.OmitLinkName(record.Note, record.LinkUser); note != "" {

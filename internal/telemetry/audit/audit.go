@@ -13,7 +13,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"slices"
 	"sync"
 	"time"
 
@@ -22,7 +21,6 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
-	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/rules/message"
@@ -55,7 +53,7 @@ type line struct {
 	Decision *decision                `json:"decision,omitempty"`
 
 	// Undone is what a Reopened action undid, if the history shows that.
-	Undone history.Undone `json:"undone,omitempty"`
+	Undone v1alpha1.Undone `json:"undone,omitempty"`
 	// NewDueTime is the due time after a renewal, or after the undo of one.
 	NewDueTime *metav1.Time `json:"newDueTime,omitempty"`
 	// Outbox is the name of the outbox of a delivery or a decision.
@@ -122,18 +120,10 @@ func (l *Log) RecordStatus(
 func (l *Log) recordHistory(
 	item *v1alpha1.WorkItem, next *v1alpha1.History, outboxes map[string]*v1alpha1.NotificationOutbox, now time.Time,
 ) error {
-	stored := cmp.Or(item.Status.History, &v1alpha1.History{})
+	stored := cmp.Or(history.Stored(item), &v1alpha1.History{})
 	actions, deliveries := history.Diff(stored, cmp.Or(next, stored))
-	var entries []line
-	for i, a := range actions {
-		entry := line{Action: &a, Tickets: listTickets(&item.Status, item.Status.Deadline)}
-		if a.Type == v1alpha1.ActionReopened {
-			entry.Undone = history.FindUndone(next.Actions, len(next.Actions)-len(actions)+i) // It is new, so all after it are too.
-		}
-		entries = append(entries, entry)
-	}
 	var err error
-	for _, entry := range mergeRenewals(item, entries) {
+	for _, entry := range listActionLines(item, actions) {
 		// The ID omits recordedTime, which changes if the status write is retried. It includes the length of the stored
 		// history, so that an equal action at a later time gets another ID.
 		content := *entry.Action
@@ -159,36 +149,23 @@ func (l *Log) recordHistory(
 	return err
 }
 
-// mergeRenewals gives a renewal, or the undo of one, a single line. The history has a second record for the new due time,
-// which names no user and so looks like an edit of the manifest.
-func mergeRenewals(item *v1alpha1.WorkItem, entries []line) []line {
-	isMerged := map[*v1alpha1.ActionRecord]bool{}
-	for _, entry := range entries {
-		move := entry.Action
-		if move.Type != v1alpha1.ActionRescheduled || move.By != "" {
+// listActionLines gives each action a line. A renewal, or the undo of one, shares it with its move.
+func listActionLines(item *v1alpha1.WorkItem, actions []v1alpha1.ActionRecord) []line {
+	var entries []line
+	for i, action := range actions {
+		if history.IsImpliedMove(&action) {
 			continue
 		}
-		cause := slices.IndexFunc(entries, func(other line) bool { return other.NewDueTime == nil && isCauseOfMove(item, &other, move) })
-		if cause >= 0 {
-			entries[cause].NewDueTime = move.NewDueTime
-			isMerged[move] = true
+		entry := line{Action: &action, Undone: action.Undone, Tickets: listTickets(&item.Status, item.Status.Deadline)}
+		if move := history.FindImpliedMove(actions, i); move != nil {
+			entry.NewDueTime = move.NewDueTime
 		}
+		// Without these, replicas of two versions give the line the same ID.
+		action.Origin = ""
+		action.Undone = v1alpha1.UndoneNothing
+		entries = append(entries, entry)
 	}
-	return slices.DeleteFunc(entries, func(entry line) bool { return isMerged[entry.Action] })
-}
-
-func isCauseOfMove(item *v1alpha1.WorkItem, entry *line, move *v1alpha1.ActionRecord) bool {
-	action := entry.Action
-	if entry.Undone == history.UndoneRenewal {
-		return action.DueTime.Equal(move.NewDueTime)
-	}
-	if action.Type != v1alpha1.ActionCompleted || !action.DueTime.Equal(move.DueTime) {
-		return false
-	}
-	isRecordedRenewal := slices.ContainsFunc(item.Spec.RecentActions, func(recent v1alpha1.RecentAction) bool {
-		return recent.Type == action.Type && recent.Time.Equal(action.Time) && move.NewDueTime != nil && recent.NewDueTime.Equal(move.NewDueTime)
-	})
-	return isRecordedRenewal || deadline.Of(item).Origin == deadline.Renewed // Otherwise a manifest has set the next due time.
+	return entries
 }
 
 // RecordDecision writes a manual decision on an outbox. Call it before the outbox's status is written. item may be nil.

@@ -22,9 +22,9 @@ func TestReopenedLineNamesWhatWasUndone(t *testing.T) {
 	now := metav1.Date(2026, time.December, 1, 9, 0, 0, 0, time.UTC)
 	actions := []v1alpha1.ActionRecord{
 		{Type: v1alpha1.ActionCancelled, Time: &now},
-		{Type: v1alpha1.ActionReopened, Time: &now},
+		{Type: v1alpha1.ActionReopened, Time: &now, Undone: v1alpha1.UndoneCancellation},
 		{Type: v1alpha1.ActionAcknowledged, Time: &now},
-		{Type: v1alpha1.ActionReopened, Time: &now},
+		{Type: v1alpha1.ActionReopened, Time: &now, Undone: v1alpha1.UndoneAcknowledgement},
 		{Type: v1alpha1.ActionAssigned, Time: &now},
 	}
 	item := &v1alpha1.WorkItem{Status: v1alpha1.WorkItemStatus{History: &v1alpha1.History{Actions: actions[:3]}}}

@@ -25,13 +25,15 @@ func NewNotification(n *v1alpha1.DeliveryRecord) Notification {
 // NewAction converts actions[i] of an item's history, without its recorded time.
 func NewAction(actions []v1alpha1.ActionRecord, i int) Action {
 	a := &actions[i]
-	return Action{
+	action := Action{
 		Type: a.Type, By: a.By, LinkUser: a.LinkUser, Note: apiutil.OmitLinkName(a.Note, a.LinkUser),
-		Time: toUTC(a.Time), Until: toUTC(a.Until), Assignee: a.Assignee, Undone: history.FindUndone(actions, i),
-		NewDueTime: toUTC(a.NewDueTime), dueTime: toUTC(a.DueTime),
-		renewedUntil:  toUTC(history.FindRenewedDueTime(actions, i)),
-		isRenewalMove: history.IsImpliedMove(actions, i) && a.DueTime.Before(a.NewDueTime),
+		Time: toUTC(a.Time), Until: toUTC(a.Until), Assignee: a.Assignee, Undone: a.Undone,
+		NewDueTime: toUTC(a.NewDueTime), dueTime: toUTC(a.DueTime), isRenewalMove: a.Origin == v1alpha1.MovedByRenewal,
 	}
+	if move := history.FindImpliedMove(actions, i); move != nil && move.Origin == v1alpha1.MovedByRenewal {
+		action.renewedUntil = toUTC(move.NewDueTime)
+	}
+	return action
 }
 
 // addHistory gives each of an item's deadlines its actions and notifications. The last deadline is the current one.

@@ -106,12 +106,12 @@ func newEndedDeadline(record *v1alpha1.DeadlineRecord) Deadline {
 	d.OutcomeTime = toUTC(record.OutcomeTime)
 	d.LinkUser = record.LinkUser
 	d.Note = record.Note
-	d.NewDueTime = toUTC(record.NewDueTime)
-	d.NewDueDay = formatDay(d.Calendar, d.NewDueTime)
 	if record.Outcome.IsFinish() {
 		d.By = record.By
 	} else {
 		d.PostponedBy = record.By
+		d.NewDueTime = toUTC(record.NewDueTime)
+		d.NewDueDay = formatDay(d.Calendar, d.NewDueTime)
 	}
 	d.Assignee = ptr.Deref(record.Assignee, "")
 	d.IsAssigneeUnknown = record.Assignee == nil

@@ -182,9 +182,9 @@ func (a Action) Summarize(formatTime func(time.Time) string) string {
 	case a.Type == v1alpha1.ActionAssigned:
 		text += " to " + cmp.Or(a.Assignee, "no assignee")
 	case a.Type == v1alpha1.ActionReopened:
-		text = a.Undone.Describe()
+		text = history.DescribeUndone(a.Undone)
 		// Releasing an acknowledgement leaves an earlier snooze in place, and sets none.
-		if !a.Until.IsZero() && a.Undone != history.UndoneAcknowledgement {
+		if !a.Until.IsZero() && a.Undone != v1alpha1.UndoneAcknowledgement {
 			text += " and snoozed until " + formatTime(a.Until)
 		}
 	case !a.Until.IsZero():

@@ -8,7 +8,6 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
-	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 	"github.com/workitem-operator/workitem-operator/internal/rules/recurrence"
 )
 
@@ -140,7 +139,7 @@ type Action struct {
 	Assignee     string              `json:"assignee,omitempty"`
 	NewDueTime   time.Time           `json:"newDueTime,omitzero"`
 	// Undone is what a Reopened action undid, if the history shows it.
-	Undone history.Undone `json:"undone,omitempty"`
+	Undone v1alpha1.Undone `json:"undone,omitempty"`
 	// Calendar is that of the item.
 	Calendar deadline.Calendar `json:"-"`
 

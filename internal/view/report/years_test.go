@@ -5,12 +5,12 @@ package report_test
 
 import (
 	"encoding/json"
-	"fmt"
 	"slices"
 	"testing"
 	"time"
 
 	"github.com/google/go-cmp/cmp"
+	"github.com/google/go-cmp/cmp/cmpopts"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"pgregory.net/rapid"
 
@@ -34,6 +34,10 @@ type years struct {
 	formerDay v1alpha1.Date
 	// keepsCalendar leaves the time zone and the interval alone.
 	keepsCalendar bool
+	// dueTimes has the due time before each step.
+	dueTimes []*metav1.Time
+	// twin, if set, gets the same steps, and must respond to each action as the item does.
+	twin *v1alpha1.WorkItem
 }
 
 func newYears(t *rapid.T) *years {
@@ -62,6 +66,7 @@ func (y *years) run(reconcile func(kinds []string)) {
 }
 
 func (y *years) step() string {
+	y.dueTimes = append(y.dueTimes, y.item.CurrentDueTime())
 	due := y.item.CurrentDueTime().Time
 	inDays := func(from time.Time) time.Time {
 		return from.AddDate(0, 0, rapid.SampledFrom([]int{30, 365, 3, -3, -40}).Draw(y.t, "days"))
@@ -73,19 +78,19 @@ func (y *years) step() string {
 	spec := &y.item.Spec
 	switch kind {
 	case "complete":
-		y.take(y.now, user, action.Complete{})
+		y.request(user, action.Complete{})
 	case "end":
-		y.take(y.now, user, action.Complete{IsFinal: true})
+		y.request(user, action.Complete{IsFinal: true})
 	case "cancel":
-		y.take(y.now, user, action.Cancel{})
+		y.request(user, action.Cancel{})
 	case "undo":
-		y.take(y.now, user, action.Reopen{})
+		y.request(user, action.Reopen{})
 	case "reschedule":
-		y.take(y.now, user, action.Reschedule{To: action.Date{Time: inDays(datetime.Later(due, y.now)), IsDay: true}})
+		y.request(user, action.Reschedule{To: action.Date{Time: inDays(datetime.Later(due, y.now)), IsDay: true}})
 	case "assign":
-		y.take(y.now, user, action.Assign{Assignee: user})
+		y.request(user, action.Assign{Assignee: user})
 	case "snooze":
-		y.take(y.now, user, action.Snooze{Until: apiutil.Timestamp(y.now.AddDate(0, 0, 7))})
+		y.request(user, action.Snooze{Until: apiutil.Timestamp(y.now.AddDate(0, 0, 7))})
 	case "commit":
 		y.commit(v1alpha1.DateOf(inDays(due)))
 	case "adopt":
@@ -103,8 +108,29 @@ func (y *years) step() string {
 	case "restore":
 		y.restore()
 	}
+	if y.twin != nil {
+		y.twin.ObjectMeta = *y.item.ObjectMeta.DeepCopy()
+		y.twin.Spec = *y.item.Spec.DeepCopy()
+	}
 	y.t.Logf("%s %s: due %s, %s", y.now.Format(time.DateTime), kind, deadline.FormatDue(y.item), y.item.Wanted())
 	return kind
+}
+
+// request takes an action that names the current due time, a former one or none.
+func (y *years) request(user string, a action.Action) {
+	latest := y.dueTimes[max(0, len(y.dueTimes)-4):]
+	seen := rapid.SampledFrom(slices.Concat([]*metav1.Time{y.item.CurrentDueTime(), nil}, latest)).Draw(y.t, "seen")
+	request := action.Request{Action: a, Actor: action.User{Name: user}, SeenDue: seen, Note: "by " + user, Time: y.now}
+	result := action.Apply(y.item, request)
+	if y.twin != nil {
+		if diff := cmp.Diff(result, action.Apply(y.twin, request)); diff != "" {
+			y.t.Fatalf("the result of %T (-item +twin):\n%s", a, diff)
+		}
+	}
+	if result.IsChanged() {
+		y.item.Spec = *result.Spec
+		y.item.Generation++
+	}
 }
 
 func (y *years) commit(day v1alpha1.Date) {
@@ -144,8 +170,8 @@ func TestEndedDeadlineKeepsItsRecord(t *testing.T) {
 				if slices.ContainsFunc(after, func(other *v1alpha1.DeadlineRecord) bool { return cmp.Equal(record, other) }) {
 					continue
 				}
-				isCurrent := wasFinished && i == len(before)-1
-				if !slices.ContainsFunc(added, func(a v1alpha1.ActionRecord) bool { return mayChange(&a, record, isCurrent) }) {
+				isLatest := i == len(before)-1
+				if !slices.ContainsFunc(added, func(a v1alpha1.ActionRecord) bool { return mayChange(&a, record, isLatest, wasFinished) }) {
 					rt.Fatalf("%s has changed the record %+v, want it unchanged in %s", kinds, record, cmp.Diff(before, after))
 				}
 			}
@@ -162,52 +188,39 @@ func TestEndedDeadlineKeepsItsRecord(t *testing.T) {
 	})
 }
 
-// mayChange reports whether an action undoes a deadline's end, returns to it or corrects its completion. isCurrent is true for the
-// record of a finished item.
-func mayChange(a *v1alpha1.ActionRecord, record *v1alpha1.DeadlineRecord, isCurrent bool) bool {
+// mayChange reports whether an action undoes a deadline's end, returns to it or corrects its completion. isLatest is true for the
+// last record, which is the current deadline if the item is finished.
+func mayChange(a *v1alpha1.ActionRecord, record *v1alpha1.DeadlineRecord, isLatest, isFinished bool) bool {
 	isItsDay := func(due *metav1.Time) bool { return due != nil && due.Sub(record.DueTime.Time).Abs() < 24*time.Hour }
 	if a.Type != v1alpha1.ActionRescheduled {
 		isNewCompletion := a.Type == v1alpha1.ActionCompleted && (a.Time != nil || !record.Outcome.IsCompletion())
 		isAboutEnd := a.Type == v1alpha1.ActionReopened || a.Type == v1alpha1.ActionCancelled || isNewCompletion
-		return isAboutEnd && (isCurrent || isItsDay(a.DueTime))
+		// The completion of a former due time belongs to the deadline that the item has kept.
+		isForFormerDueTime := record.Outcome.IsCompletion() && record.NewDueTime != nil
+		return isAboutEnd && (isItsDay(a.DueTime) || (isLatest && (isFinished || isForFormerDueTime)))
 	}
 	isQuickCorrection := record.Outcome == v1alpha1.DeadlineExtended && a.RecordedTime.Sub(record.OutcomeTime.Time) < time.Hour
 	revertsExtension := isQuickCorrection && a.NewDueTime.Sub(record.DueTime.Time) < 28*24*time.Hour
 	return revertsExtension || (!record.Outcome.IsCompletion() && isItsDay(a.NewDueTime))
 }
 
-func TestRecordsDoNotDependOnTheListOfActions(t *testing.T) {
+func TestNothingDependsOnTheListOfActions(t *testing.T) {
 	t.Parallel()
 	rapid.Check(t, func(rt *rapid.T) {
 		y := newYears(rt)
-		twin := story{y.item.DeepCopy()}
+		y.twin = y.item.DeepCopy()
 		y.run(func([]string) {
-			twin.item.ObjectMeta = *y.item.ObjectMeta.DeepCopy()
-			twin.item.Spec = *y.item.Spec.DeepCopy()
-			if rapid.Bool().Draw(rt, "empty") {
-				twin.item.Status.History.Actions = nil
-			}
 			y.reconcile(y.now)
-			twin.reconcile(y.now)
-			if diff := cmp.Diff(summarizeRecords(y.item), summarizeRecords(twin.item)); diff != "" {
+			story{y.twin}.reconcile(y.now)
+			y.twin.Status.History.Actions = nil
+			if diff := cmp.Diff(y.item.Status.History.Deadlines, y.twin.Status.History.Deadlines, cmpopts.EquateEmpty()); diff != "" {
 				rt.Fatalf("the records (-with actions +without):\n%s", diff)
 			}
-			if want, got := action.FindDefaultNext(y.item, y.now), action.FindDefaultNext(twin.item, y.now); !got.Equal(want) {
-				rt.Fatalf("got the next due time %s without actions, want %s", got, want)
+			if diff := cmp.Diff(y.item.Status.Conditions, y.twin.Status.Conditions); diff != "" {
+				rt.Fatalf("the conditions (-with actions +without):\n%s", diff)
 			}
 		})
 	})
-}
-
-// summarizeRecords shows a due time as its day, because an undo after a change of the zone finds the hour in the actions.
-func summarizeRecords(item *v1alpha1.WorkItem) []string {
-	var lines []string
-	for _, r := range listRecords(item) {
-		day := past.CalendarOf(r).Day(r.DueTime.Time)
-		span := apiutil.FormatTimestamp(r.StartTime) + "/" + apiutil.FormatTimestamp(r.OutcomeTime)
-		lines = append(lines, fmt.Sprintln(day, r.Outcome, span, r.By, r.Note, r.Title, *r.Assignee, r.Skipped))
-	}
-	return lines
 }
 
 // dropRecords gives an item the format bccaab6f.
@@ -217,6 +230,10 @@ func (s story) dropRecords() story {
 	h.Observed.Priority = ""
 	h.Observed.TimeZone = ""
 	h.Observed.AllDay = false
+	for i := range h.Actions {
+		h.Actions[i].Origin = ""
+		h.Actions[i].Undone = ""
+	}
 	return s
 }
 

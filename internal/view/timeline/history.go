@@ -84,7 +84,7 @@ func (t *builder) findActionTime(i int) *metav1.Time {
 		return a.Time
 	}
 	// A manifest or a patch names no time, so the controller's counts. What the history began with may be much older.
-	if i >= t.recorded || a.RecordedTime.Equal(t.Item.Status.History.StartTime) || history.IsImpliedMove(t.actions, i) {
+	if i >= t.recorded || a.RecordedTime.Equal(t.Item.Status.History.StartTime) || history.IsImpliedMove(a) {
 		return nil
 	}
 	isLastOfType := !slices.ContainsFunc(t.actions[i+1:], func(later v1alpha1.ActionRecord) bool { return later.Type == a.Type })
@@ -129,18 +129,18 @@ func (t *builder) addHistory() {
 		if a.Type == v1alpha1.ActionAssigned {
 			f.Detail = joinDetails("to "+cmp.Or(a.Assignee, "no assignee"), f.Detail)
 		}
-		t.addFact(withUndone(f, history.FindUndone(t.actions, i)))
+		t.addFact(withUndone(f, a.Undone))
 	}
 }
 
 // withUndone adds what an action undid to its fact.
-func withUndone(f Fact, undone history.Undone) Fact {
-	if undone == history.UndoneUnknown {
+func withUndone(f Fact, undone v1alpha1.Undone) Fact {
+	if undone == v1alpha1.UndoneNothing {
 		return f
 	}
 	f.Undone = undone
-	f.Detail = joinDetails(strings.ToLower(undone.Describe()), f.Detail)
-	wasFinished := undone == history.UndoneCompletion || undone == history.UndoneCancellation
+	f.Detail = joinDetails(strings.ToLower(history.DescribeUndone(undone)), f.Detail)
+	wasFinished := undone == v1alpha1.UndoneCompletion || undone == v1alpha1.UndoneCancellation
 	if !wasFinished {
 		f.Label = "Undone" // The item was active all along, so it was not reopened.
 	}

@@ -68,7 +68,7 @@ type Fact struct {
 	// What is the type of the fact.
 	What FactType `json:"what"`
 	// Undone is what a Reopened fact undid, if the history shows that.
-	Undone history.Undone `json:"undone,omitempty"`
+	Undone v1alpha1.Undone `json:"undone,omitempty"`
 	// Notification is the label of the notification, such as ops-webhook/overdue-1. It is empty for facts about the
 	// item itself.
 	Notification string `json:"notification,omitempty"`

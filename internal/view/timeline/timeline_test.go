@@ -17,7 +17,6 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
 	"github.com/workitem-operator/workitem-operator/internal/rules/action"
-	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/internal/view/snapshot"
@@ -490,7 +489,7 @@ func TestTimelineSeparatesStepsThatShareANumberAfterAnEdit(t *testing.T) {
 func TestReleasedAcknowledgementKeepsItsEnd(t *testing.T) {
 	s := newOverdueStage(newWebhookProvider().Obj())
 	acknowledge := action.Acknowledge{Period: lifecycle.PeriodOf(v1alpha1.PhaseOverdue, 1)}
-	for _, a := range []action.Action{acknowledge, action.Undo{What: history.UndoneAcknowledgement}} {
+	for _, a := range []action.Action{acknowledge, action.Undo{What: v1alpha1.UndoneAcknowledgement}} {
 		s.Item.Spec = *action.Apply(s.Item, action.Request{Action: a, Actor: action.Link{Provider: "hook"}, Time: noon}).Spec
 		s.Item.Generation++
 		s.Reconcile()

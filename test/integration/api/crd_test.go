@@ -168,6 +168,7 @@ func TestListsOfObjectsAreKeyedOrAtomic(t *testing.T) {
 		"workitems.status.previousUIDs":                                             "atomic",
 		"workitems.status.history.actions":                                          "atomic",
 		"workitems.status.history.deadlines.current.formerAssignees":                "atomic",
+		"workitems.status.history.deadlines.formerDueTimes":                         "atomic",
 		"workitems.status.history.deadlines.ended":                                  "atomic",
 		"workitems.status.history.deadlines.ended[].formerAssignees":                "atomic",
 		"workitems.status.history.deliveries":                                       "atomic",

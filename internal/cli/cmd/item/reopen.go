@@ -18,7 +18,6 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/action"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
-	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/view/display"
 )
@@ -87,7 +86,7 @@ func (r *requester) describeReopening(
 	d := deadline.Of(item)
 	output := r.report(item, result, "reopened")
 	output.Notes = describeUndone(item, result, now)
-	if result.Undone == history.UndoneRenewal {
+	if result.Undone == v1alpha1.UndoneRenewal {
 		output.Operation += ", due " + formatDueTime(item, d.Due, now) + " (renewal undone)"
 	}
 	if until != nil {
@@ -105,14 +104,14 @@ func (r *requester) describeReopening(
 		output.Notes = append(output.Notes, note)
 		return output
 	}
-	wasNotifying := result.Undone == history.UndoneAcknowledgement || result.Undone == history.UndoneUnknown
+	wasNotifying := result.Undone == v1alpha1.UndoneAcknowledgement || result.Undone == v1alpha1.UndoneNothing
 	if d.StateAt(now) == deadline.Missed && !wasNotifying {
 		note := "was due " + display.RelativeTime(d.Due, now) + ", so it becomes overdue again now"
 		if deadline.CalendarOf(item).IsDueToday(d.Due.Time, now) {
 			note = "is due today, so it returns to the phase Overdue now"
 		}
 		output.Notes = append(output.Notes, note+describeEscalation(item, now))
-	} else if wasActive && result.Undone == history.UndoneCompletion && d.Origin == deadline.FromManifest {
+	} else if wasActive && result.Undone == v1alpha1.UndoneCompletion && d.Origin == deadline.FromManifest {
 		output.Notes = append(output.Notes,
 			"stays due "+formatDueTime(item, d.Due, now)+", which spec."+deadline.ManifestField(item)+" sets; "+
 				"change it there to return to an earlier deadline")
@@ -124,21 +123,21 @@ func (r *requester) describeReopening(
 func describeUndone(item *v1alpha1.WorkItem, result action.Result, now time.Time) []string {
 	var note string
 	switch result.Undone {
-	case history.UndoneRenewal:
+	case v1alpha1.UndoneRenewal:
 		flags := " --due " + printers.Timestamp(item.CurrentDueTime()) + " --next " + printers.Timestamp(result.OldDue)
 		renew := apiutil.PluginCommand(item.Namespace, "complete "+item.Name+flags)
 		return []string{"is no longer renewed to " + formatDueTime(item, result.OldDue, now) + ". To renew it again, run: " + renew}
-	case history.UndoneAcknowledgement:
+	case v1alpha1.UndoneAcknowledgement:
 		note = "is no longer acknowledged"
-	case history.UndoneSnooze:
+	case v1alpha1.UndoneSnooze:
 		if deadline.Of(item).IsSnoozedAt(now) {
 			return nil // The command has replaced the snooze.
 		}
 		note = "is no longer snoozed"
-	case history.UndoneCompletion, history.UndoneCancellation, history.UndoneUnknown:
+	case v1alpha1.UndoneCompletion, v1alpha1.UndoneCancellation, v1alpha1.UndoneNothing:
 		return nil
 	}
-	if action.FindUndoable(item, now) == history.UndoneRenewal {
+	if action.FindUndoable(item, now) == v1alpha1.UndoneRenewal {
 		note += "; to undo its renewal too, run the command again"
 	}
 	return []string{note}
@@ -149,7 +148,7 @@ func describeSilence(item *v1alpha1.WorkItem, now time.Time) string {
 	if d := deadline.Of(item); d.IsSnoozedAt(now) {
 		return "is still snoozed until " + printers.Timestamp(d.SnoozeEnd) + "; to end the snooze, run the command again"
 	}
-	if action.FindUndoable(item, now) == history.UndoneAcknowledgement {
+	if action.FindUndoable(item, now) == v1alpha1.UndoneAcknowledgement {
 		return "is still acknowledged; to release the acknowledgement, run the command again"
 	}
 	return ""

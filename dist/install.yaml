@@ -4423,6 +4423,16 @@ spec:
                           maxLength: 2102
                           minLength: 1
                           type: string
+                        origin:
+                          description: |-
+                            origin is the cause of a Rescheduled action: User, Manifest, Renewal or Undo. The last two follow
+                            the Completed or Reopened action that they belong to.
+                          enum:
+                          - User
+                          - Manifest
+                          - Renewal
+                          - Undo
+                          type: string
                         previousAssignee:
                           description: |-
                             previousAssignee is the assignee before an Assigned action. It is empty if there was none, and
@@ -4468,6 +4478,17 @@ spec:
                           - Assigned
                           - Rescheduled
                           - Edited
+                          type: string
+                        undone:
+                          description: |-
+                            undone is what a Reopened action has undone: Completion, Renewal, Cancellation, Snooze or
+                            Acknowledgement. It is omitted if that is unknown.
+                          enum:
+                          - Completion
+                          - Renewal
+                          - Cancellation
+                          - Snooze
+                          - Acknowledgement
                           type: string
                         until:
                           description: until is when a snooze or an acknowledgement
@@ -4599,8 +4620,9 @@ spec:
                                 type: string
                             type: object
                           newDueTime:
-                            description: newDueTime is the due time to which the item
-                              was postponed.
+                            description: |-
+                              newDueTime is the due time to which the item was postponed. A completion or a cancellation has it
+                              only if the item was postponed first.
                             format: date-time
                             type: string
                             x-kubernetes-validations:
@@ -4814,8 +4836,9 @@ spec:
                                   type: string
                               type: object
                             newDueTime:
-                              description: newDueTime is the due time to which the
-                                item was postponed.
+                              description: |-
+                                newDueTime is the due time to which the item was postponed. A completion or a cancellation has it
+                                only if the item was postponed first.
                               format: date-time
                               type: string
                               x-kubernetes-validations:
@@ -4928,6 +4951,39 @@ spec:
                         maxItems: 128
                         type: array
                         x-kubernetes-list-type: atomic
+                      formerDueTimes:
+                        description: |-
+                          formerDueTimes lists the latest 32 due times that the item has left, oldest first. A command from
+                          an old message can name one of them.
+                        items:
+                          description: FormerDueTime is a due time that was replaced
+                            or removed.
+                          properties:
+                            dueTime:
+                              description: dueTime is the due time that the item had.
+                              format: date-time
+                              type: string
+                              x-kubernetes-validations:
+                              - message: dueTime must be an RFC 3339 time such as
+                                  2026-12-01T09:00:00Z
+                                rule: self.getFullYear() >= 1970 && self.getFullYear()
+                                  <= 9999
+                            until:
+                              description: until is when the operator recorded the
+                                change.
+                              format: date-time
+                              type: string
+                              x-kubernetes-validations:
+                              - message: until must be an RFC 3339 time such as 2026-12-01T09:00:00Z
+                                rule: self.getFullYear() >= 1970 && self.getFullYear()
+                                  <= 9999
+                          required:
+                          - dueTime
+                          - until
+                          type: object
+                        maxItems: 32
+                        type: array
+                        x-kubernetes-list-type: atomic
                       gapEndTime:
                         description: gapEndTime is the due time before which deadlines
                           may be missing from ended.
@@ -4953,10 +5009,12 @@ spec:
                               rule: self.getFullYear() >= 1970 && self.getFullYear()
                                 <= 9999
                           origin:
-                            description: origin is User or Manifest.
+                            description: origin is what changed it.
                             enum:
                             - User
                             - Manifest
+                            - Renewal
+                            - Undo
                             type: string
                           time:
                             description: time is when the due time was changed.
@@ -4970,6 +5028,17 @@ spec:
                         - origin
                         - time
                         type: object
+                      unfinishedDueTime:
+                        description: |-
+                          unfinishedDueTime is a due time that a manifest or a sheet has replaced before anyone finished it.
+                          A user who completes the item without naming a due time may mean this one.
+                        format: date-time
+                        type: string
+                        x-kubernetes-validations:
+                        - message: unfinishedDueTime must be an RFC 3339 time such
+                            as 2026-12-01T09:00:00Z
+                          rule: self.getFullYear() >= 1970 && self.getFullYear() <=
+                            9999
                     required:
                     - current
                     type: object
@@ -8809,14 +8878,17 @@ spec:
     name: returnsToCompleted
   - expression: dyn(object.spec).?completion.orValue({})
     name: completion
-  - expression: variables.completed && object.spec.state == 'Active' && has(object.spec.rescheduled)
+  - expression: dyn(oldObject).?status.?history.orValue({})
+    name: history
+  - expression: 'variables.completed && object.spec.state == ''Active'' && has(object.spec.rescheduled)
       && has(variables.completion.time) && variables.newRecords.exists(r, r.type ==
-      'Reopened') && variables.newCompleted.all(t, t < variables.newDue) && [dyn(oldObject.spec).?recentActions.orValue([]),
-      dyn(oldObject).?status.?history.?actions.orValue([])].exists(records, records.exists(r,
-      r.type == 'Completed' && r.?time == variables.completion.?time && r.?by.orValue('')
-      == variables.completion.?by.orValue('') && r.?note.orValue('') == variables.completion.?note.orValue('')
-      && r.?linkUser == variables.completion.?linkUser && has(r.dueTime) && variables.newCompleted
-      == [timestamp(r.dueTime)]))
+      ''Reopened'') && variables.newCompleted.all(t, t < variables.newDue) && [dyn(oldObject.spec).?recentActions.orValue([]),
+      variables.history.?actions.orValue([]), variables.history.?deadlines.?ended.orValue([])].exists(records,
+      records.exists(r, (has(r.type) ? r.type : r.?outcome.orValue('''')).startsWith(''Completed'')
+      && (has(r.type) ? r.?time : r.?outcomeTime) == variables.completion.?time &&
+      r.?by.orValue('''') == variables.completion.?by.orValue('''') && r.?note.orValue('''')
+      == variables.completion.?note.orValue('''') && r.?linkUser == variables.completion.?linkUser
+      && has(r.dueTime) && variables.newCompleted == [timestamp(r.dueTime)]))'
     name: restoresCompletion
   - expression: variables.action == 'Reopened' && oldObject.spec.?completion.?by.orValue('').startsWith('link:')
       && oldObject.spec.state == 'Completed' && object.spec.state == 'Active' && (!has(object.spec.completion)

@@ -288,14 +288,18 @@ spec:
       t.getDate(variables.zone) == variables.newDue.getDate(variables.zone)))
   - name: completion
     expression: dyn(object.spec).?completion.orValue({})
+  - name: history
+    expression: dyn(oldObject).?status.?history.orValue({})
   # An undo brings back the completion of the renewal before, which may be another user's. It must be on record, and must not
   # complete the current due time.
   - name: restoresCompletion
     expression: >-
       variables.completed && object.spec.state == 'Active' && has(object.spec.rescheduled) && has(variables.completion.time) &&
       variables.newRecords.exists(r, r.type == 'Reopened') && variables.newCompleted.all(t, t < variables.newDue) &&
-      [dyn(oldObject.spec).?recentActions.orValue([]), dyn(oldObject).?status.?history.?actions.orValue([])].exists(records,
-      records.exists(r, r.type == 'Completed' && r.?time == variables.completion.?time &&
+      [dyn(oldObject.spec).?recentActions.orValue([]), variables.history.?actions.orValue([]),
+      variables.history.?deadlines.?ended.orValue([])].exists(records, records.exists(r,
+      (has(r.type) ? r.type : r.?outcome.orValue('')).startsWith('Completed') &&
+      (has(r.type) ? r.?time : r.?outcomeTime) == variables.completion.?time &&
       r.?by.orValue('') == variables.completion.?by.orValue('') && r.?note.orValue('') == variables.completion.?note.orValue('') &&
       r.?linkUser == variables.completion.?linkUser && has(r.dueTime) && variables.newCompleted == [timestamp(r.dueTime)]))
   - name: undoesCompletion

@@ -273,14 +273,17 @@ spec:
     name: returnsToCompleted
   - expression: dyn(object.spec).?completion.orValue({})
     name: completion
-  - expression: variables.completed && object.spec.state == 'Active' && has(object.spec.rescheduled)
+  - expression: dyn(oldObject).?status.?history.orValue({})
+    name: history
+  - expression: 'variables.completed && object.spec.state == ''Active'' && has(object.spec.rescheduled)
       && has(variables.completion.time) && variables.newRecords.exists(r, r.type ==
-      'Reopened') && variables.newCompleted.all(t, t < variables.newDue) && [dyn(oldObject.spec).?recentActions.orValue([]),
-      dyn(oldObject).?status.?history.?actions.orValue([])].exists(records, records.exists(r,
-      r.type == 'Completed' && r.?time == variables.completion.?time && r.?by.orValue('')
-      == variables.completion.?by.orValue('') && r.?note.orValue('') == variables.completion.?note.orValue('')
-      && r.?linkUser == variables.completion.?linkUser && has(r.dueTime) && variables.newCompleted
-      == [timestamp(r.dueTime)]))
+      ''Reopened'') && variables.newCompleted.all(t, t < variables.newDue) && [dyn(oldObject.spec).?recentActions.orValue([]),
+      variables.history.?actions.orValue([]), variables.history.?deadlines.?ended.orValue([])].exists(records,
+      records.exists(r, (has(r.type) ? r.type : r.?outcome.orValue('''')).startsWith(''Completed'')
+      && (has(r.type) ? r.?time : r.?outcomeTime) == variables.completion.?time &&
+      r.?by.orValue('''') == variables.completion.?by.orValue('''') && r.?note.orValue('''')
+      == variables.completion.?note.orValue('''') && r.?linkUser == variables.completion.?linkUser
+      && has(r.dueTime) && variables.newCompleted == [timestamp(r.dueTime)]))'
     name: restoresCompletion
   - expression: variables.action == 'Reopened' && oldObject.spec.?completion.?by.orValue('').startsWith('link:')
       && oldObject.spec.state == 'Completed' && object.spec.state == 'Active' && (!has(object.spec.completion)

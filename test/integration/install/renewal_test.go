@@ -39,6 +39,7 @@ func TestPoliciesAllowRenewalsAndNoMore(t *testing.T) {
 	env.Item("recorded", func(it *v1alpha1.WorkItem) {
 		it.Spec = v1alpha1.WorkItemSpec{Title: "Day", DueDate: "2021-03-14", TimeZone: "America/Adak", Renewal: &v1alpha1.Renewal{Every: "1y"}}
 	})
+	env.Item("displaced", wrappers.DueIn(time.Hour), func(it *v1alpha1.WorkItem) { it.Spec.Renewal = &v1alpha1.Renewal{Every: "1y"} })
 	env.Item("generated", func(it *v1alpha1.WorkItem) { it.Labels = map[string]string{v1alpha1.LabelSchedule: "audit"} })
 	const actionsOnly, linkOnly, generated = "requires the workitem-editor role", "must start with link:", "from its schedule or source"
 	env.Eventually("the policies are enforced", framework.Soon, func() error {
@@ -117,19 +118,27 @@ func TestPoliciesAllowRenewalsAndNoMore(t *testing.T) {
 		}
 	}
 	restore := undoAnd(func(*v1alpha1.WorkItemSpec) {})
-	// moveRecordsToHistory leaves only the history, as for an action that a163f13e or many later actions have left no record of.
-	moveRecordsToHistory := func(ctx context.Context, c client.Client) error {
-		stored := &v1alpha1.WorkItem{}
-		if err := c.Get(ctx, client.ObjectKey{Namespace: env.Namespace, Name: "recorded"}, stored); err != nil {
-			return err
+	// keepOnly empties spec.recentActions and reduces the history, as many later actions or an earlier release do.
+	keepOnly := func(name string, reduce func(*v1alpha1.History)) func(context.Context, client.Client) error {
+		return func(ctx context.Context, c client.Client) error {
+			stored := &v1alpha1.WorkItem{}
+			if err := c.Get(ctx, client.ObjectKey{Namespace: env.Namespace, Name: name}, stored); err != nil {
+				return err
+			}
+			stored.Status.History = lifecycle.HistoryOf(stored, now)
+			reduce(stored.Status.History)
+			if err := c.Status().Update(ctx, stored); err != nil {
+				return err
+			}
+			stored.Spec.RecentActions = nil
+			return c.Update(ctx, stored)
 		}
-		stored.Status.History = lifecycle.HistoryOf(stored, now)
-		if err := c.Status().Update(ctx, stored); err != nil {
-			return err
-		}
-		stored.Spec.RecentActions = nil
-		return c.Update(ctx, stored)
 	}
+	actions := func(h *v1alpha1.History) {
+		h.Deadlines = nil
+		h.Observed.Priority = ""
+	}
+	deadlines := func(h *v1alpha1.History) { h.Actions = nil }
 	const link, ownName = "link:mail", "must be your own user name"
 	runAttempts(t, []attempt{
 		{"the page reschedules", page, act("contract", link, move), linkOnly},
@@ -191,7 +200,7 @@ func TestPoliciesAllowRenewalsAndNoMore(t *testing.T) {
 		{"the page undoes the restored renewal", page, act("shared", link, undo), linkOnly},
 		{"the page renews a day with a record", page, act("recorded", link, renewWithRecord), ""},
 		{"a responder renews that day", responder, act("recorded", "responder", renewWithRecord), ""},
-		{"the records move to the history", env.Client, moveRecordsToHistory, ""},
+		{"the records move to the history", env.Client, keepOnly("recorded", actions), ""},
 		{"a responder restores another name", responder, act("recorded", "responder", undoAnd(func(s *v1alpha1.WorkItemSpec) {
 			s.Completion.By = "eve"
 		})), ownName},
@@ -200,6 +209,13 @@ func TestPoliciesAllowRenewalsAndNoMore(t *testing.T) {
 			s.Rescheduled = nil
 		})), ownName},
 		{"a responder restores the link's renewal", responder, act("recorded", "responder", restore), ""},
+		{"the page renews another item", page, act("displaced", link, renewWithRecord), ""},
+		{"a responder renews it again", responder, act("displaced", "responder", renewWithRecord), ""},
+		{"only its deadlines are left", env.Client, keepOnly("displaced", deadlines), ""},
+		{"a responder restores a deadline with another note", responder, act("displaced", "responder", undoAnd(func(s *v1alpha1.WorkItemSpec) {
+			s.Completion.Note = "x"
+		})), ownName},
+		{"a responder restores the link's deadline", responder, act("displaced", "responder", restore), ""},
 		{"a responder reschedules a generated item", responder, act("generated", "responder", move), generated},
 	})
 }

@@ -322,7 +322,7 @@ linters:
           msg: update the status with the resourceVersion that was read, and decide again on a conflict
         - pattern: ^time\.Time\.ZoneBounds$
           msg: it is wrong on the last day of a leap year; use datetime.NextOffsetChange
-        - pattern: ^v1alpha1\.(WorkItemSpec\.(Rescheduled|SnoozedUntil|Completion)|WorkItem\.IsRescheduled)$
+        - pattern: ^v1alpha1\.WorkItemSpec\.(Rescheduled|SnoozedUntil|Completion)$
           msg: read and write a deadline through package deadline
         - pattern: ^os\.Exit$
           msg: return an error; only main ends the process

@@ -88,11 +88,3 @@ func (r *Rescheduled) Equal(other *Rescheduled) bool {
 	hasSameDays := r.DueDate == other.DueDate && r.ReplacesDate == other.ReplacesDate
 	return hasSameDays && r.DueTime.Equal(other.DueTime) && r.Replaces.Equal(other.Replaces) && r.Time.Equal(other.Time)
 }
-
-// Follows reports whether r is the next due time after a completion. Both must be resolved, or nil.
-func (r *Rescheduled) Follows(c *Completion) bool {
-	if r == nil || c == nil {
-		return false
-	}
-	return c.DueTime.Before(r.DueTime) && !r.Time.Before(c.Time)
-}

@@ -138,7 +138,7 @@ func checkProgress(items []v1alpha1.WorkItem) (notifications int, done bool) {
 			wanted += len(step.Notify)
 		}
 		if !deadline.Of(item).IsActive() {
-			if string(item.Status.Phase) != string(item.Wanted()) {
+			if string(item.Status.Phase) != string(deadline.Wanted(item)) {
 				done = false // The controller has not committed the state yet.
 			}
 			wanted = len(item.Status.Notifications)

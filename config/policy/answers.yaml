@@ -251,7 +251,7 @@ spec:
       .map(t, t + duration(string((t.getDate(variables.zone) == t.getDate('UTC') ? 9 : 33) * 60 -
       t.getHours(variables.zone) * 60 - t.getMinutes(variables.zone)) + 'm'))
       .map(t, t + duration(string(9 * 60 - t.getHours(variables.zone) * 60 - t.getMinutes(variables.zone)) + 'm'))))
-  # Only the status has a renewed day that has moved to another time zone, as in WorkItem.FormerZone.
+  # Only the status has a renewed day that has moved to another time zone, as in deadline.formerZone.
   - name: oldDueTimes
     expression: >-
       variables.times[0] + variables.times[1] + [dyn(oldObject).?status.orValue({})]

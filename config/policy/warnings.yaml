@@ -92,13 +92,13 @@ spec:
       variables.spec.?dueTime.orValue('').endsWith('T00:00:00Z') && variables.missesDay[0] &&
       (variables.creates || !variables.missesDay[1] || variables.after.manifest != variables.before.manifest) &&
       !dyn(object.metadata).?labels.orValue({}).exists(key, key in ['workitem.dev/schedule', 'workitem.dev/source'])
-  # A renewed item ignores a change to a due time that is already completed, as in WorkItem.IsRescheduled.
+  # A renewed item ignores a change to a due time that is already completed, as in deadline.isRescheduled.
   - name: keepsRenewal
     expression: >-
       variables.after.manifest <= variables.after.completed && variables.after.completed < variables.after.rescheduled
   - name: namesCompleted
     expression: variables.spec.?completion.?dueTime.hasValue() || variables.spec.?completion.?dueDate.hasValue()
-  # A completion of an earlier due time leaves the item active, as in WorkItem.Wanted. So does an action that has lapsed.
+  # A completion of an earlier due time leaves the item active, as in deadline.Wanted. So does an action that has lapsed.
   - name: hasLaterDeadline
     expression: >-
       variables.namesCompleted && (variables.after.completed < variables.after.manifest || variables.keepsRenewal)
@@ -112,7 +112,7 @@ spec:
       variables.isItem && !variables.creates && variables.namesCompleted &&
       (variables.spec.completion.?dueDate != variables.oldSpec.?completion.?dueDate ||
       variables.after.completed != variables.before.completed)
-  # As in WorkItem.IsRescheduled. The status would name the former date until the operator has seen a renewal.
+  # As in deadline.isRescheduled. The status would name the former date until the operator has seen a renewal.
   - name: wasRescheduled
     expression: >-
       has(variables.oldSpec.rescheduled) &&

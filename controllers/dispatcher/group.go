@@ -290,7 +290,7 @@ func newEntry(ob *v1alpha1.NotificationOutbox, item *v1alpha1.WorkItem, to v1alp
 	}
 	entry.Priority = item.Spec.Priority
 	// The entry's headline was rendered for the time of the transition, and the group's must agree with it.
-	due := apiutil.TimeOf(item.CurrentDueTime())
+	due := apiutil.TimeOf(deadline.CurrentDueTime(item))
 	for _, notification := range item.Status.Notifications {
 		if notification.OutboxName == ob.Name {
 			entry.IsDueToday = deadline.CalendarOf(item).IsDueToday(due, apiutil.TimeOf(notification.TransitionTime))

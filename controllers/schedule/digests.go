@@ -62,7 +62,7 @@ func (p *reconciliation) finishDigests(ctx context.Context) error {
 		switch state {
 		case recurrence.DigestSent:
 			_, err = p.patchDigest(ctx, name, "be completed", func(item *v1alpha1.WorkItem) {
-				deadline.Complete(item, item.CurrentDueTime(), deadline.Author{Note: "The digest was sent.", Time: p.now})
+				deadline.Complete(item, deadline.CurrentDueTime(item), deadline.Author{Note: "The digest was sent.", Time: p.now})
 			})
 		case recurrence.DigestReplaced:
 			err = p.cancelDigest(ctx, name)

@@ -20,6 +20,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/recurrence"
 )
 
@@ -189,7 +190,7 @@ func (p *reconciliation) createItem(ctx context.Context, item *v1alpha1.WorkItem
 	err = p.Client.Create(ctx, item)
 	switch {
 	case err == nil:
-		logf.FromContext(ctx).Info("Created WorkItem", "workItem", klog.KObj(item), "dueTime", item.CurrentDueTime().Time)
+		logf.FromContext(ctx).Info("Created WorkItem", "workItem", klog.KObj(item), "dueTime", deadline.CurrentDueTime(item).Time)
 		p.items[item.Name] = item
 		return true, nil
 	case apierrors.IsAlreadyExists(err):

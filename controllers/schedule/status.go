@@ -116,7 +116,7 @@ func (p *reconciliation) computeStatus() v1alpha1.WorkItemScheduleStatus {
 			continue
 		}
 		st.OpenItems++
-		due := item.CurrentDueTime()
+		due := deadline.CurrentDueTime(item)
 		if due == nil || !due.After(p.now) {
 			continue
 		}

@@ -84,8 +84,8 @@ func (l *fixture) expectWork(want ...string) {
 	l.Helper()
 	var got []string
 	for _, it := range l.allItems() {
-		due := it.CurrentDueTime().UTC().Format("Jan 2 15:04")
-		got = append(got, fmt.Sprintf("%s %s %s", it.Labels[v1alpha1.LabelSchedule], due, it.Wanted()))
+		due := deadline.CurrentDueTime(&it).UTC().Format("Jan 2 15:04")
+		got = append(got, fmt.Sprintf("%s %s %s", it.Labels[v1alpha1.LabelSchedule], due, deadline.Wanted(&it)))
 	}
 	slices.Sort(got)
 	slices.Sort(want)
@@ -310,7 +310,7 @@ func TestMorningItemStandsOnlyForANewTimeOfItsDay(t *testing.T) {
 		l.clock.SetTime(inMarch(1, 13))
 		l.reconcile()
 		done := l.allItems()[0]
-		deadline.Complete(&done, done.CurrentDueTime(), deadline.Author{Time: l.clock.Now()})
+		deadline.Complete(&done, deadline.CurrentDueTime(&done), deadline.Author{Time: l.clock.Now()})
 		l.must(l.client.Update(t.Context(), &done))
 		l.editSpec(func(s *spec) { s.Schedule = "0 18 1 * *" })
 		l.reconcile()

@@ -75,7 +75,7 @@ var repeatPrefixes = map[v1alpha1.RepeatCause]string{
 
 func (p *reconciliation) recordReminderOrRepeatEvent(item *v1alpha1.WorkItem, f lifecycle.Firing) {
 	prefix := "Reminder: due at"
-	due := item.CurrentDueTime()
+	due := deadline.CurrentDueTime(item)
 	if f.Transition == v1alpha1.TransitionRepeated {
 		prefix = repeatPrefixes[f.Cause] + ": due at"
 		due = item.Status.OverdueTime
@@ -158,24 +158,24 @@ func (p *reconciliation) recordProviderAddedEvent(item *v1alpha1.WorkItem, added
 func (p *reconciliation) recordLapseEvent(before, after *v1alpha1.WorkItem) {
 	var lapsed []string
 	for _, action := range after.Status.MovedActions {
-		if action.IsLapsed() && !before.HasLapsed(action.Type) {
+		if action.IsLapsed() && !deadline.HasLapsed(before, action.Type) {
 			lapsed = append(lapsed, string(action.Type)+" for "+cmp.Or(apiutil.FormatTimestamp(action.DueTime), "no due time"))
 		}
 	}
 	if len(lapsed) > 0 {
 		p.Events.Eventf(after, nil, corev1.EventTypeNormal, reasonLapsed, actionTransition,
-			"Now due at %s, so this no longer applies: %s", apiutil.FormatTimestamp(after.CurrentDueTime()), strings.Join(lapsed, ", "))
+			"Now due at %s, so this no longer applies: %s", apiutil.FormatTimestamp(deadline.CurrentDueTime(after)), strings.Join(lapsed, ", "))
 	}
 }
 
 // recordUnnamedFinishEvent warns that a completion or cancellation without a due time may have been meant for the previous one.
 func (p *reconciliation) recordUnnamedFinishEvent(before, after *v1alpha1.WorkItem) {
-	finished := after.Wanted()
+	finished := deadline.Wanted(after)
 	if finished == v1alpha1.StateActive || before.Status.Phase == after.Status.Phase {
 		return
 	}
 	actionType := v1alpha1.ActionType(finished)
-	if after.Spec.FindAction(actionType).DueTime != nil || before.HasLapsed(actionType) {
+	if deadline.FindAction(after, actionType).DueTime != nil || deadline.HasLapsed(before, actionType) {
 		return
 	}
 	unfinished := before.DeepCopy()
@@ -190,7 +190,7 @@ func (p *reconciliation) recordUnnamedFinishEvent(before, after *v1alpha1.WorkIt
 	}
 	p.Events.Eventf(after, nil, corev1.EventTypeWarning, reasonDueMoved, actionTransition,
 		"%s for %s, which no notification has named. If you meant %s, %s",
-		finished, apiutil.FormatTimestamp(after.CurrentDueTime()), apiutil.FormatTimestamp(previous), remedy)
+		finished, apiutil.FormatTimestamp(deadline.CurrentDueTime(after)), apiutil.FormatTimestamp(previous), remedy)
 }
 
 // recordStepRescheduledEvent warns about the steps that an edit repeats.
@@ -222,7 +222,7 @@ func listRepeatedSteps(item *v1alpha1.WorkItem) (repeats []string) {
 		for _, target := range step.Notify {
 			if name := target.ProviderName; surplus[name] > 0 {
 				delete(surplus, name)
-				at := apiutil.TimeOf(item.EscalationStart()).Add(step.After.Duration)
+				at := apiutil.TimeOf(deadline.EscalationStart(item)).Add(step.After.Duration)
 				repeats = append(repeats, name+" at "+at.UTC().Format(time.RFC3339))
 			}
 		}

@@ -18,6 +18,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
@@ -65,7 +66,9 @@ func (r *Reconciler) enqueueAll(ctx context.Context, q requestQueue) {
 		return
 	}
 	// The items that have been overdue the longest come first.
-	slices.SortFunc(items, func(a, b *v1alpha1.WorkItem) int { return apiutil.TimeOf(a.DueAt()).Compare(apiutil.TimeOf(b.DueAt())) })
+	slices.SortFunc(items, func(a, b *v1alpha1.WorkItem) int {
+		return apiutil.TimeOf(deadline.DueAt(a)).Compare(apiutil.TimeOf(deadline.DueAt(b)))
+	})
 	stagger := &kube.Stagger{PerSecond: idlePerSecond}
 	for _, item := range items {
 		r.enqueueAtStartup(ctx, q, item, stagger)

@@ -19,6 +19,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
@@ -106,7 +107,7 @@ func (r *Reconciler) listDueItems(ctx context.Context, namespace string) ([]type
 			due = append(due, item)
 		}
 	}
-	slices.SortStableFunc(due, func(a, b *v1alpha1.WorkItem) int { return a.DueAt().Compare(b.DueAt().Time) })
+	slices.SortStableFunc(due, func(a, b *v1alpha1.WorkItem) int { return deadline.DueAt(a).Compare(deadline.DueAt(b).Time) })
 	var keys []types.NamespacedName
 	for _, item := range due {
 		keys = append(keys, client.ObjectKeyFromObject(item))

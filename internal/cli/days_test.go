@@ -22,6 +22,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/digest"
 	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 	"github.com/workitem-operator/workitem-operator/internal/server/board"
@@ -282,5 +283,5 @@ func (s *dayStory) edit(change func(*v1alpha1.WorkItem)) {
 func (s *dayStory) expectItem(want string) {
 	s.t.Helper()
 	item := s.GetItem("tax")
-	s.expect("the item", fmt.Sprintln(item.CurrentDueTime().UTC().Format(time.RFC3339), item.Spec.AllDay, item.Spec.TimeZone), want)
+	s.expect("the item", fmt.Sprintln(deadline.CurrentDueTime(item).UTC().Format(time.RFC3339), item.Spec.AllDay, item.Spec.TimeZone), want)
 }

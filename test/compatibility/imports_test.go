@@ -22,6 +22,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/test/util/clitest"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 )
@@ -194,7 +195,7 @@ func summarize(items []v1alpha1.WorkItem) []string {
 		if item.Spec.DueTime != nil {
 			due = item.Spec.DueTime.UTC().Format(time.RFC3339)
 		}
-		lines = append(lines, fmt.Sprint(item.Name, " ", due, " ", item.Wanted()))
+		lines = append(lines, fmt.Sprint(item.Name, " ", due, " ", deadline.Wanted(item)))
 	}
 	slices.Sort(lines)
 	return lines

@@ -177,7 +177,7 @@ func takeUserActions(c *cluster) {
 			case "snoozed":
 				item.Spec.SnoozedUntil = wrappers.DueTime(time.Now().Add(day))
 			case "completed", "license":
-				deadline.Complete(item, item.CurrentDueTime(), deadline.Author{Time: time.Now()})
+				deadline.Complete(item, deadline.CurrentDueTime(item), deadline.Author{Time: time.Now()})
 			}
 		})
 	}

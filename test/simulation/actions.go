@@ -12,6 +12,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/test/simulation/oracle"
 )
@@ -86,7 +87,7 @@ func (w *world) applyEdit(ctx context.Context, stored *v1alpha1.WorkItem, s step
 	if !w.editItem(ctx, item, s, &a) {
 		return nil
 	}
-	isUrgent := a.Kind == oracle.Reschedule && dependsOnDelay(stored, item.CurrentDueTime())
+	isUrgent := a.Kind == oracle.Reschedule && dependsOnDelay(stored, deadline.CurrentDueTime(item))
 	isSeenAtOnce := w.isResponsive() && isObserved(stored)
 	if isUrgent && !isSeenAtOnce {
 		return nil
@@ -141,18 +142,18 @@ func (w *world) editItem(ctx context.Context, item *v1alpha1.WorkItem, s step, a
 		return wasAcknowledged
 	case oracle.Snooze:
 		a.Time = time.Now().Add(s.offset)
-		if toTimestamp(a.Time).Before(item.SnoozeEnd()) {
+		if toTimestamp(a.Time).Before(deadline.SnoozeEnd(item)) {
 			return false // Shortening a snooze could bring back an earlier deadline.
 		}
 		return w.runCommand(ctx, item, defaultUser, "snooze", "--until", formatTimestamp(a.Time))
 	case oracle.Unsnooze:
-		isSnoozedEarly := toTimestamp(time.Now()).Before(item.SnoozeEnd()) && item.SnoozeEnd().Before(item.CurrentDueTime())
+		isSnoozedEarly := toTimestamp(time.Now()).Before(deadline.SnoozeEnd(item)) && deadline.SnoozeEnd(item).Before(deadline.CurrentDueTime(item))
 		return isSnoozedEarly && w.runCommand(ctx, item, defaultUser, "reopen")
 	case oracle.Complete:
 		// Without "--next none", the item would return to a renewal that a manifest has dropped.
-		return w.runKeepingSnooze(ctx, item, "complete", "--due", formatTimestamp(item.CurrentDueTime().Time), "--next", "none")
+		return w.runKeepingSnooze(ctx, item, "complete", "--due", formatTimestamp(deadline.CurrentDueTime(item).Time), "--next", "none")
 	case oracle.Cancel:
-		return w.runKeepingSnooze(ctx, item, "cancel", "--due", formatTimestamp(item.CurrentDueTime().Time))
+		return w.runKeepingSnooze(ctx, item, "cancel", "--due", formatTimestamp(deadline.CurrentDueTime(item).Time))
 	case oracle.Reapply:
 		spec.State = v1alpha1.StateActive
 	case oracle.Prioritize:
@@ -169,7 +170,7 @@ func (w *world) editItem(ctx context.Context, item *v1alpha1.WorkItem, s step, a
 }
 
 func isActive(item *v1alpha1.WorkItem) bool {
-	return lifecycle.WithMovedActions(item, time.Now()).Wanted() == v1alpha1.StateActive
+	return deadline.Wanted(lifecycle.WithMovedActions(item, time.Now())) == v1alpha1.StateActive
 }
 
 func (w *world) acknowledge(ctx context.Context, item *v1alpha1.WorkItem, s step, a *oracle.Action) bool {
@@ -200,7 +201,7 @@ func (w *world) runCommand(ctx context.Context, item *v1alpha1.WorkItem, by stri
 // runKeepingSnooze is runCommand, but leaves a snooze in place, as an edit of spec.state does. The oracle assumes that no
 // action moves a deadline into the past.
 func (w *world) runKeepingSnooze(ctx context.Context, item *v1alpha1.WorkItem, args ...string) bool {
-	snoozedUntil := item.SnoozeEnd()
+	snoozedUntil := deadline.SnoozeEnd(item)
 	hasChanged := w.runCommand(ctx, item, defaultUser, args...)
 	item.Spec.SnoozedUntil = snoozedUntil
 	return hasChanged

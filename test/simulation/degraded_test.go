@@ -14,6 +14,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/test/simulation/oracle"
 )
 
@@ -79,7 +80,7 @@ func (w *world) sampleHealth(seen objects) []oracle.Health {
 		isAcknowledged := meta.IsStatusConditionTrue(item.Status.Conditions, v1alpha1.ConditionAcknowledged)
 		health := oracle.Health{
 			At:              time.Now(),
-			IsHandled:       isAcknowledged || item.Wanted() != v1alpha1.StateActive,
+			IsHandled:       isAcknowledged || deadline.Wanted(item) != v1alpha1.StateActive,
 			IsSecretMissing: ready.Reason == v1alpha1.ReasonSecretNotFound,
 			Outboxes:        w.listCurrentOutboxes(seen),
 		}

@@ -18,7 +18,7 @@ import (
 
 // editUserDate is editItem for the commands that set or complete another due time than the current one.
 func (w *world) editUserDate(ctx context.Context, item *v1alpha1.WorkItem, s step, a *oracle.Action) bool {
-	due := item.CurrentDueTime().Time
+	due := deadline.CurrentDueTime(item).Time
 	completion := item.Spec.Completion
 	switch s.kind { //nolint:exhaustive // The caller handles the other actions.
 	case oracle.Move:
@@ -34,7 +34,7 @@ func (w *world) editUserDate(ctx context.Context, item *v1alpha1.WorkItem, s ste
 		if completion == nil || !canReturnToDueTime(item) {
 			return false
 		}
-		return w.runCommand(ctx, item, defaultUser, "reopen") && item.CurrentDueTime().Equal(completion.DueTime)
+		return w.runCommand(ctx, item, defaultUser, "reopen") && deadline.CurrentDueTime(item).Equal(completion.DueTime)
 	case oracle.CompletePrevious:
 		a.Time = w.findDueTime(item, func(o oracle.Action) bool { return o.Time.Before(due) })
 		hasLaterCompletion := completion != nil && !completion.DueTime.Time.Before(a.Time)
@@ -54,7 +54,7 @@ func (w *world) editUserDate(ctx context.Context, item *v1alpha1.WorkItem, s ste
 func (w *world) editManifestDate(item *v1alpha1.WorkItem, s step, a *oracle.Action) bool {
 	before := item.DeepCopy()
 	spec := &item.Spec
-	due := item.CurrentDueTime().Time
+	due := deadline.CurrentDueTime(item).Time
 	a.Time = time.Now().Add(s.offset)
 	switch s.kind { //nolint:exhaustive // Reschedule keeps that time.
 	case syncRenewed:
@@ -71,7 +71,7 @@ func (w *world) editManifestDate(item *v1alpha1.WorkItem, s step, a *oracle.Acti
 		return false
 	}
 	a.Kind, spec.DueTime = oracle.Reschedule, toTimestamp(a.Time)
-	switch next := item.CurrentDueTime().Time; {
+	switch next := deadline.CurrentDueTime(item).Time; {
 	case w.isUnusedTime(item, a.Time) && (next.Equal(a.Time) || next.Equal(due)):
 		return true
 	case next.Equal(due):
@@ -84,19 +84,19 @@ func (w *world) editManifestDate(item *v1alpha1.WorkItem, s step, a *oracle.Acti
 // canReturnToDueTime reports whether the oracle can judge a return to an earlier due time. It identifies a deadline by its time,
 // so the manager must have seen the item leave that one.
 func canReturnToDueTime(item *v1alpha1.WorkItem) bool {
-	return isObserved(item) && item.Status.Phase != v1alpha1.PhaseOverdue && item.CurrentDueTime().After(time.Now()) &&
+	return isObserved(item) && item.Status.Phase != v1alpha1.PhaseOverdue && deadline.CurrentDueTime(item).After(time.Now()) &&
 		item.Spec.SnoozedUntil == nil
 }
 
 // dependsOnDelay reports whether the effect of a new due time depends on how soon the manager sees it, which the oracle cannot know.
 // For example, a date that has passed by then only corrects the one that a user has snoozed.
 func dependsOnDelay(item *v1alpha1.WorkItem, due *metav1.Time) bool {
-	if due.Equal(item.CurrentDueTime()) {
+	if due.Equal(deadline.CurrentDueTime(item)) {
 		return false
 	}
 	isSnoozed := toTimestamp(time.Now()).Before(item.Spec.SnoozedUntil)
 	precedesCompletion := item.Spec.Completion != nil && due.Before(item.Spec.Completion.DueTime)
-	return isSnoozed || precedesCompletion || (!isActive(item) && due.Before(item.CurrentDueTime()))
+	return isSnoozed || precedesCompletion || (!isActive(item) && due.Before(deadline.CurrentDueTime(item)))
 }
 
 // isResponsive reports whether a manager runs, and no step has arranged for it to crash.

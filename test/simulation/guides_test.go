@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/test/simulation/oracle"
 )
 
@@ -132,7 +133,7 @@ func (l *longRun) commitRealExpiry(ctx context.Context, shift time.Duration) err
 func (l *longRun) commitNextYear(ctx context.Context) error {
 	item := l.readItem()
 	state := describeItem(item)
-	if state.State == oracle.Active && item.IsRescheduled() {
+	if state.State == oracle.Active && deadline.Of(item).Origin != deadline.FromManifest {
 		return nil // The commit would drop a user's date.
 	}
 	return l.syncManifest(ctx, state.Due.AddDate(1, 0, 0))
@@ -143,7 +144,7 @@ func (l *longRun) patchCompletion(ctx context.Context) error {
 	if !isActive(item) || l.setup.months > 0 {
 		return nil // An item with a renewal interval needs a next date.
 	}
-	due := item.CurrentDueTime()
+	due := deadline.CurrentDueTime(item)
 	if renewed := item.Spec.Rescheduled; renewed != nil && due.Before(renewed.DueTime) {
 		return nil // The renewed date would apply again, and DueTimeCompleted would rightly report that.
 	}

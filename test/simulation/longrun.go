@@ -16,6 +16,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/server/signedlink"
 	"github.com/workitem-operator/workitem-operator/test/simulation/oracle"
@@ -72,7 +73,7 @@ func (l *longRun) run(ctx context.Context, plan []longStep) error {
 		}
 	}
 	// Whatever is still open must be notified in the end.
-	return errors.Join(l.repairTracker(ctx), l.pass(ctx, l.readItem().DueAt().Add(time.Hour)))
+	return errors.Join(l.repairTracker(ctx), l.pass(ctx, deadline.DueAt(l.readItem()).Add(time.Hour)))
 }
 
 // runStep repairs the tracker before any wait, because a failing notification would not be retried for days.
@@ -160,7 +161,7 @@ func (l *longRun) applyLong(ctx context.Context, s longStep) error {
 	case correctManifest:
 		return l.syncManifest(ctx, item.Spec.DueTime.Add(s.shift))
 	case syncRenewed:
-		return l.syncManifest(ctx, item.CurrentDueTime().Time)
+		return l.syncManifest(ctx, deadline.CurrentDueTime(item).Time)
 	case oracle.Reschedule:
 		return l.syncManifest(ctx, item.Spec.DueTime.Add(s.period))
 	case patchState:
@@ -168,7 +169,7 @@ func (l *longRun) applyLong(ctx context.Context, s longStep) error {
 	case awaitMessage:
 		return l.pass(ctx, l.findNextEvent(time.Now().AddDate(2, 0, 0)))
 	case approachDueTime:
-		return l.pass(ctx, item.CurrentDueTime().Add(-s.period))
+		return l.pass(ctx, deadline.CurrentDueTime(item).Add(-s.period))
 	case oracle.Look:
 		return l.look(ctx, s)
 	case repeatCompletion:
@@ -217,8 +218,8 @@ func (l *longRun) commit(ctx context.Context, e oracle.Entry, edited *v1alpha1.W
 func (l *longRun) readItem() *v1alpha1.WorkItem { return l.store.objects.findItem(longItemName) }
 
 func describeItem(item *v1alpha1.WorkItem) oracle.ItemState {
-	s := oracle.ItemState{Due: item.CurrentDueTime().UTC(), State: string(item.Wanted())}
-	if until := item.SnoozeEnd(); until != nil {
+	s := oracle.ItemState{Due: deadline.CurrentDueTime(item).UTC(), State: string(deadline.Wanted(item))}
+	if until := deadline.SnoozeEnd(item); until != nil {
 		s.SnoozedUntil = until.UTC()
 	}
 	for _, c := range item.Status.Conditions {
@@ -253,7 +254,7 @@ func (l *longRun) pass(ctx context.Context, end time.Time) error {
 // findNextEvent returns the next reminder, due time or end of a silence, or limit if that is earlier.
 func (l *longRun) findNextEvent(limit time.Time) time.Time {
 	item := l.readItem()
-	due := item.CurrentDueTime().Time
+	due := deadline.CurrentDueTime(item).Time
 	times := []time.Time{limit, due, describeItem(item).SnoozedUntil}
 	for _, lead := range l.setup.reminders {
 		times = append(times, due.Add(-lead))
@@ -287,7 +288,7 @@ func (l *longRun) settle(ctx context.Context) error {
 		grant, hasLink := signedlink.GrantForIntent(item, &in)
 		if hasLink && !intent.IsFollowUp(in.Transition) && in.ProviderName == oracle.Hook && !in.TransitionTime.Time.Before(start) {
 			link := grant.Sign([]byte(grant.UnsignedURL("http://answers.invalid")), linkKeys)
-			l.messages = append(l.messages, message{link: string(link), due: item.CurrentDueTime().UTC()})
+			l.messages = append(l.messages, message{link: string(link), due: deadline.CurrentDueTime(item).UTC()})
 		}
 	}
 	if hasEventAtEnd {

@@ -16,6 +16,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/test/simulation/oracle"
 )
 
@@ -46,7 +47,7 @@ func (l *longRun) look(ctx context.Context, s longStep) error {
 		v.readAnswerPage(ctx, link)
 	}
 	err := v.visitBoard(ctx, func(b browser) error {
-		v.readBoard(b, item.CurrentDueTime().In(v.itemZone))
+		v.readBoard(b, deadline.CurrentDueTime(item).In(v.itemZone))
 		return nil
 	})
 	if err := errors.Join(v.err, err); err != nil {

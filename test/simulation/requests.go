@@ -41,7 +41,7 @@ var buttons = map[oracle.Kind]string{
 }
 
 func (l *longRun) newRequest(s longStep) request {
-	due := l.readItem().CurrentDueTime().UTC()
+	due := deadline.CurrentDueTime(l.readItem()).UTC()
 	m := l.findMessage(s.messageAge)
 	r := request{Kind: s.kind, Via: s.via, user: s.user, link: m.link}
 	needsSignIn := s.kind == oracle.Move || s.kind == oracle.Cancel
@@ -212,7 +212,7 @@ func (r request) fillDate(form url.Values) {
 // compareFrontends returns the spec that each frontend writes if a request is about the current due time. It omits a page
 // that does not offer the action.
 func (l *longRun) compareFrontends(ctx context.Context, r request) (map[oracle.Frontend]string, error) {
-	r.Named = l.readItem().CurrentDueTime().UTC()
+	r.Named = deadline.CurrentDueTime(l.readItem()).UTC()
 	latest := l.findMessage(0)
 	r.link = latest.link
 	if r.Kind == oracle.Move && !isOrdinaryMove(l.readItem(), r.Date) {

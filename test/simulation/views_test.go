@@ -116,7 +116,7 @@ func (s state) isInFirstAttempt(ob *v1alpha1.NotificationOutbox) bool {
 
 // listSituations describes what may affect the views. Only a state with a new situation is worth rendering.
 func (s state) listSituations() []string {
-	out := []string{fmt.Sprintln(s.item.Status.Phase, s.item.Wanted(), s.item.Spec.Acknowledgement != nil)}
+	out := []string{fmt.Sprintln(s.item.Status.Phase, deadline.Wanted(s.item), s.item.Spec.Acknowledgement != nil)}
 	for _, in := range s.item.Status.Notifications {
 		out = append(out, fmt.Sprintln(in.Phase, in.Reason, s.findOutbox(in.OutboxName) == nil, s.findProvider(in.ProviderName) == nil))
 	}
@@ -276,7 +276,7 @@ func checkPageState(t *testing.T, s state, page string) {
 	t.Helper()
 	isOverdue := s.item.Status.Phase == v1alpha1.PhaseOverdue
 	label := "Overdue"
-	if isOverdue && deadline.CalendarOf(s.item).IsDueToday(apiutil.TimeOf(s.item.CurrentDueTime()), s.now) {
+	if isOverdue && deadline.CalendarOf(s.item).IsDueToday(apiutil.TimeOf(deadline.CurrentDueTime(s.item)), s.now) {
 		label = "Due today"
 	}
 	if strings.Contains(page, ">"+label+"<") != isOverdue {

@@ -11,6 +11,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/boarditem"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
@@ -165,7 +166,7 @@ func checkContainsImportedAndWithdrawnItems(t *testing.T, commit string) {
 	isWithdrawn := func(it v1alpha1.WorkItem) bool { return it.Annotations[v1alpha1.AnnotationWithdrawnDate] != "" }
 	wanted := map[string]func(v1alpha1.WorkItem) bool{
 		"that was imported and then renewed": func(it v1alpha1.WorkItem) bool {
-			return isImported(it) && it.Spec.Rescheduled.Follows(it.Spec.Completion)
+			return isImported(it) && deadline.Of(&it).Origin == deadline.Renewed
 		},
 		"that was acknowledged and then withdrawn": func(it v1alpha1.WorkItem) bool {
 			return isWithdrawn(it) && it.Spec.Acknowledgement != nil

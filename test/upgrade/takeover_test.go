@@ -18,6 +18,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/options"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/test/util/deliverytest"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
@@ -247,7 +248,7 @@ func checkItemsUnchanged(t *testing.T, before, after map[string]v1alpha1.WorkIte
 // checkReopened fails the test unless an item that an action had silenced is open for its upcoming due time. It then updates was.
 func checkReopened(t *testing.T, was, is *v1alpha1.WorkItem) {
 	t.Helper()
-	if is.Status.Phase != v1alpha1.PhaseOpen || !is.DueAt().Equal(is.CurrentDueTime()) || problemOf(is) != "" {
+	if is.Status.Phase != v1alpha1.PhaseOpen || !deadline.DueAt(is).Equal(deadline.CurrentDueTime(is)) || problemOf(is) != "" {
 		t.Errorf("WorkItem %s is still silenced: %+v", is.Name, is.Status)
 	}
 	was.Status.Phase, was.Status.TransitionTime = is.Status.Phase, is.Status.TransitionTime
@@ -286,7 +287,7 @@ func checkDueTimeKept(t *testing.T, was, is *v1alpha1.WorkItem) {
 	if was.Status.RescheduledDueTime != nil {
 		want = was.Status.RescheduledDueTime
 	}
-	if got := is.CurrentDueTime(); !got.Equal(want) {
+	if got := deadline.CurrentDueTime(is); !got.Equal(want) {
 		t.Errorf("WorkItem %s is due at %v, want %v", was.Name, got, want)
 	}
 	if got, want := is.Status.RescheduledDueTime, was.Status.RescheduledDueTime; !got.Equal(want) {

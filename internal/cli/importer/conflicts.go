@@ -83,7 +83,7 @@ func (im *Import) describeConflicts() (errs []error) {
 		if len(errs) < maxErrors {
 			errs = append(errs, fmt.Errorf("row %d (%s) may be the item %s (%s, %s); if it is, add %s, and otherwise %s", c.row.Row,
 				describeTask(c.row.Item.Spec.Title, c.row.traits), item.Name, describeTask(item.Spec.Title, c.item.traits),
-				item.Wanted(), same, other))
+				deadline.Wanted(item), same, other))
 		}
 	}
 	remedy := "an ID column whose values stay with their rows avoids this question"

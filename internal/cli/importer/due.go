@@ -92,7 +92,7 @@ func (e *Entry) namesDayOf(item *v1alpha1.WorkItem) bool {
 	if e.fitsDueDate(item) {
 		return item.Spec.DueDate.Day() == v1alpha1.DateOf(e.due.day)
 	}
-	return e.isOnDueDay(item.Spec.ManifestDueTime())
+	return e.isOnDueDay(deadline.ManifestDueTime(item))
 }
 
 // resolveDueDay returns the entry with the due time that its cell means for an item. A cell names the deadline that the item has

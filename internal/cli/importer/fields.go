@@ -13,6 +13,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 )
 
 // itemField is a part of an item that an import can set.
@@ -92,10 +93,12 @@ func formatEach[T any](values []T, format func(T) string) string {
 }
 
 func formatDueTime(item *v1alpha1.WorkItem) string {
-	return apiutil.FormatTimestamp(item.Spec.ManifestDueTime())
+	return apiutil.FormatTimestamp(deadline.ManifestDueTime(item))
 }
 
-func setDueTime(to, from *v1alpha1.WorkItem) { to.Spec.SetManifestDueTime(from.Spec.ManifestDueTime()) }
+func setDueTime(to, from *v1alpha1.WorkItem) {
+	deadline.SetManifestDueTime(to, deadline.ManifestDueTime(from))
+}
 
 func formatLinks(links []v1alpha1.Link) string {
 	return formatEach(links, func(l v1alpha1.Link) string { return l.Title + "=" + l.URL })

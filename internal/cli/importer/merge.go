@@ -34,7 +34,7 @@ func (im *Import) merge(item *v1alpha1.WorkItem, entry *Entry) (kept []string) {
 	// An unchanged due cell leaves the due time alone, unless the user asks to read the cell in another time zone. Decide this
 	// first: a zone applies only to an active item, and mergeCompletion may complete the item.
 	isDueUnchanged := entry.due.local == base.LocalDue && !im.shouldApplyZone(item, &base)
-	formerDue := item.CurrentDueTime()
+	formerDue := deadline.CurrentDueTime(item)
 	resolved := entry.resolveDueDay(item)
 	// A row that is done and has a later due date completes the old due time. Handle that before mergeFields replaces that time.
 	base.mergeCompletion(item, resolved, im.Now)

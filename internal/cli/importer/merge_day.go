@@ -48,7 +48,7 @@ func (im *Import) canUseDayZone(item *v1alpha1.WorkItem, entry *Entry, base *rec
 	if item.Spec.DueDate != "" {
 		return isStated && entry.Item.Spec.TimeZone != "" // Its day is the same in every zone.
 	}
-	shownDay := deadline.CalendarOf(item).Day(item.Spec.ManifestDueTime().Time)
+	shownDay := deadline.CalendarOf(item).Day(deadline.ManifestDueTime(item).Time)
 	showsOtherDay := shownDay != "" && shownDay != entry.due.day.Format(time.DateOnly)
 	if showsOtherDay && entry.due.local != base.LocalDue {
 		return true // For example, a new date was read as 09:00 in Los Angeles, which is the next day in the item's Sydney.

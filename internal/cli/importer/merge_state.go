@@ -72,7 +72,7 @@ func (r *record) applyDoneToPreviousDeadline(item *v1alpha1.WorkItem, entry *Ent
 	isNewlyDone := isDateNew || r.Cells[stateName] != doneHash
 	// spec.dueTime is still the previous deadline. If a user has completed it and renewed the item in the cluster, setState would
 	// complete the renewed deadline instead.
-	if isLaterThanItem && isNewlyDone && !deadline.Of(item).IsRenewedPast(item.Spec.ManifestDueTime()) {
+	if isLaterThanItem && isNewlyDone && !deadline.Of(item).IsRenewedPast(deadline.ManifestDueTime(item)) {
 		if deadline.Of(item).IsPostponedTo(entry.Item.Spec.DueTime, deadline.LastCompletion(entry.Item).Time, now) {
 			delete(r.Cells, stateName) // mergeFields then completes the new due time.
 			return
@@ -109,13 +109,13 @@ func (r *record) applyEarlierDate(item *v1alpha1.WorkItem, entry *Entry) {
 	if done.local == r.LocalDone {
 		return // An earlier run has applied this date.
 	}
-	if done.isLongBefore(item.CurrentDueTime()) {
+	if done.isLongBefore(deadline.CurrentDueTime(item)) {
 		return // The date is too early for the previous deadline too.
 	}
 	r.LocalDone = done.local
 	// The row is not merged yet, so spec.dueTime is still the previous deadline: 2026 in the example. If a user has completed
 	// it and renewed the item in the cluster, the item is active again, and complete would finish the renewed deadline instead.
-	isPreviousDeadlineOpen := deadline.Of(item).IsActive() && !deadline.Of(item).IsRenewedPast(item.Spec.ManifestDueTime())
+	isPreviousDeadlineOpen := deadline.Of(item).IsActive() && !deadline.Of(item).IsRenewedPast(deadline.ManifestDueTime(item))
 	if isPreviousDeadlineOpen {
 		complete(item, done.at)
 	}
@@ -123,7 +123,7 @@ func (r *record) applyEarlierDate(item *v1alpha1.WorkItem, entry *Entry) {
 
 // isMovedLater reports whether a row's due cell has changed since the last import, to a time after the item's current due time.
 func (r *record) isMovedLater(item *v1alpha1.WorkItem, entry *Entry) bool {
-	return entry.due.local != r.LocalDue && isLater(entry.Item.CurrentDueTime(), item.CurrentDueTime())
+	return entry.due.local != r.LocalDue && isLater(deadline.CurrentDueTime(entry.Item), deadline.CurrentDueTime(item))
 }
 
 // formatState returns the state of an item or a row as the text that the merge compares and hashes. An unfinished item has the
@@ -185,7 +185,7 @@ func complete(item *v1alpha1.WorkItem, at *metav1.Time) {
 		deadline.Renew(item, next, newAuthor(at))
 		return
 	}
-	deadline.Complete(item, item.CurrentDueTime(), newAuthor(at))
+	deadline.Complete(item, deadline.CurrentDueTime(item), newAuthor(at))
 }
 
 // newAuthor returns the author of an imported completion. It names no user, because the file does not say who did the work. at

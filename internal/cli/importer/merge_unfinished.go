@@ -24,7 +24,7 @@ func (r *record) rememberUnfinishedDeadline(item *v1alpha1.WorkItem, entry *Entr
 		return
 	}
 	d := deadline.Of(item)
-	isOpen := d.IsActive() && !d.IsRenewedPast(item.Spec.ManifestDueTime())
+	isOpen := d.IsActive() && !d.IsRenewedPast(deadline.ManifestDueTime(item))
 	if !isOpen || !isFarAhead(entry.Item.Spec.DueTime, now) {
 		r.UnfinishedDue = nil
 		return

@@ -137,7 +137,7 @@ func (im *Import) recordCancellation(before, after *v1alpha1.WorkItem) {
 	if !deadline.Of(before).IsActive() || !deadline.Of(after).IsCancelled() {
 		return
 	}
-	if before.Spec.State == v1alpha1.StateCancelled || !before.CurrentDueTime().Equal(after.CurrentDueTime()) {
+	if before.Spec.State == v1alpha1.StateCancelled || !deadline.CurrentDueTime(before).Equal(deadline.CurrentDueTime(after)) {
 		deadline.Attribute(after, v1alpha1.ActionCancelled, deadline.Author{Time: im.Now})
 	}
 }
@@ -172,12 +172,12 @@ func (c *Change) ListDifferences() []Difference {
 		before, after := field.format(c.Before), field.format(c.After)
 		if field.column == FieldStatus {
 			// Compare the effective states. A later due time makes a completed item active, but spec.state stays Completed.
-			before, after = string(c.Before.Wanted()), string(c.After.Wanted())
+			before, after = string(deadline.Wanted(c.Before)), string(deadline.Wanted(c.After))
 		}
 		if field.name == dueTimeName {
 			// A user may have renewed or rescheduled the item since spec.dueTime was imported.
-			before = apiutil.FormatTimestamp(c.Before.CurrentDueTime())
-			after = apiutil.FormatTimestamp(c.After.CurrentDueTime())
+			before = apiutil.FormatTimestamp(deadline.CurrentDueTime(c.Before))
+			after = apiutil.FormatTimestamp(deadline.CurrentDueTime(c.After))
 		}
 		// An empty priority means Normal, so a change between the two is not a difference.
 		if field.column == FieldPriority {
@@ -188,7 +188,7 @@ func (c *Change) ListDifferences() []Difference {
 	}
 	differences = append(differences, Difference{wholeDayName, formatWholeDay(c.Before), formatWholeDay(c.After)})
 	// A change to the completion is listed only if the state does not show it.
-	if c.Before.Wanted() == c.After.Wanted() {
+	if deadline.Wanted(c.Before) == deadline.Wanted(c.After) {
 		before := cmp.Or(deadline.LastCompletion(c.Before), &v1alpha1.Completion{})
 		after := cmp.Or(deadline.LastCompletion(c.After), &v1alpha1.Completion{})
 		differences = append(differences,

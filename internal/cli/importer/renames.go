@@ -58,7 +58,7 @@ func (im *Import) indexLookalikes() *lookalikes {
 		return !isSettled && !c.last.isCancelledAsMissing(c.item)
 	})
 	slices.SortStableFunc(removed, func(a, b *candidate) int {
-		return apiutil.TimeOf(b.item.CurrentDueTime()).Compare(apiutil.TimeOf(a.item.CurrentDueTime()))
+		return apiutil.TimeOf(deadline.CurrentDueTime(b.item)).Compare(apiutil.TimeOf(deadline.CurrentDueTime(a.item)))
 	})
 	index := &lookalikes{
 		removed: removed,
@@ -85,7 +85,7 @@ func (l *lookalikes) describeLookalike(entry *Entry) string {
 	if item := l.findPredecessor(entry); item != nil {
 		return fmt.Sprintf("row %d (%s) gets a new item, and the item %s (%s, %s) has no row; if they are the same task, "+
 			"add --rename %s=%s", entry.Row, spreadsheet.Quote(title),
-			item.Name, spreadsheet.Quote(item.Spec.Title), item.Wanted(), item.Name, entry.reference)
+			item.Name, spreadsheet.Quote(item.Spec.Title), deadline.Wanted(item), item.Name, entry.reference)
 	}
 	if item := l.foreign[dateAndTitle{entry.due.local, title}]; item != nil {
 		return fmt.Sprintf("row %d (%s) gets a new item, although %s has the same title and date; if this file replaces that "+
@@ -103,10 +103,10 @@ func (l *lookalikes) findPredecessor(entry *Entry) *v1alpha1.WorkItem {
 	hasID := entry.keyField == FieldID && !entry.isKeyless
 	if len(alike) == 0 && !hasID {
 		// A row that is due over a month after a finished item is a new deadline, and should notify.
-		monthBeforeRow := apiutil.TimeOf(entry.Item.CurrentDueTime()).AddDate(0, -1, 0)
+		monthBeforeRow := apiutil.TimeOf(deadline.CurrentDueTime(entry.Item)).AddDate(0, -1, 0)
 		alike = filter(limit(l.removed), func(c *candidate) bool {
 			isSimilar := 4*countCommon(title, c.item.Spec.Title) >= 3*max(len(title), len(c.item.Spec.Title))
-			return isSimilar && (deadline.Of(c.item).IsActive() || !apiutil.TimeOf(c.item.CurrentDueTime()).Before(monthBeforeRow))
+			return isSimilar && (deadline.Of(c.item).IsActive() || !apiutil.TimeOf(deadline.CurrentDueTime(c.item)).Before(monthBeforeRow))
 		})
 	}
 	if len(alike) == 0 {

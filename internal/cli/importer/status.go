@@ -44,7 +44,7 @@ func (p *parser) setStatus(entry *Entry) {
 // the WorkItem schema rejects.
 func (p *parser) findCompletionTime(entry *Entry, done parsedDate) *metav1.Time {
 	at := done.at
-	due := entry.Item.CurrentDueTime()
+	due := deadline.CurrentDueTime(entry.Item)
 	// A date without a time gets the default time of day, such as 09:00. Work that was due at 08:00 on the same day would then
 	// seem late, so use the due time instead.
 	isDoneOnDueDay := done.isDay && strings.HasPrefix(entry.due.local, extractDay(done.local))

@@ -125,7 +125,7 @@ func checkFinished(ctx context.Context, c client.Reader, written *v1alpha1.WorkI
 		return "", errors.New("it was replaced by another item with the same name")
 	}
 	if d := deadline.Of(item); d.IsActive() && d.Origin != deadline.Renewed {
-		return "", fmt.Errorf("it is still active, with the due time %s", printers.Timestamp(item.CurrentDueTime()))
+		return "", fmt.Errorf("it is still active, with the due time %s", printers.Timestamp(deadline.CurrentDueTime(item)))
 	}
 	if item.Status.ObservedGeneration < item.Generation {
 		return "the operator has not observed the change; check that it is running and that the API server accepts its writes", nil

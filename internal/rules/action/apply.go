@@ -51,7 +51,7 @@ func (d Date) resolve(item *v1alpha1.WorkItem, userZone *time.Location) *metav1.
 		return apiutil.Timestamp(d.Time)
 	}
 	zone := deadline.DayZone(item, userZone)
-	if due := item.CurrentDueTime(); due != nil {
+	if due := deadline.CurrentDueTime(item); due != nil {
 		return apiutil.Timestamp(datetime.AtTimeOfDay(d.Time, due.In(zone)))
 	}
 	if deadline.CalendarOf(item).Zone == nil {
@@ -77,7 +77,7 @@ func Apply(item *v1alpha1.WorkItem, request Request) Result {
 	records := lifecycle.HistoryOf(item, request.Time).Deadlines
 	item = lifecycle.WithMovedActions(item, request.Time)
 	c := &change{Request: request, before: item, item: item.DeepCopy(), records: records}
-	c.result = Result{Target: TargetCurrent, OldDue: item.CurrentDueTime()}
+	c.result = Result{Target: TargetCurrent, OldDue: deadline.CurrentDueTime(item)}
 	if request.SeenDue != nil && !c.hasHadDueTime(request.SeenDue) {
 		c.result.Refusal = UnknownDueTime
 		return c.result
@@ -111,7 +111,7 @@ type change struct {
 
 // isChanged reports whether the action has had an effect. One that repeats an overridden move may leave the spec as it is.
 func (c *change) isChanged() bool {
-	return !equality.Semantic.DeepEqual(&c.before.Spec, &c.item.Spec) || !c.item.CurrentDueTime().Equal(c.before.CurrentDueTime())
+	return !equality.Semantic.DeepEqual(&c.before.Spec, &c.item.Spec) || !deadline.CurrentDueTime(c.item).Equal(deadline.CurrentDueTime(c.before))
 }
 
 func (c *change) author() deadline.Author {

@@ -113,7 +113,7 @@ func isRetimed(item *v1alpha1.WorkItem, seen *metav1.Time) bool {
 // isCurrentDeadline reports whether a due time that a user saw is still the item's deadline.
 func (c *change) isCurrentDeadline(seen *metav1.Time) bool {
 	item := c.before
-	if seen.Equal(item.CurrentDueTime()) {
+	if seen.Equal(deadline.CurrentDueTime(item)) {
 		return true
 	}
 	// If an item became overdue at 09:00, and its due time is then corrected to 08:00, the occurrence continues. A user
@@ -325,7 +325,7 @@ func warnIfRenewalIsEarly(c *change) {
 	if err != nil {
 		return // Validation rejects such an interval.
 	}
-	due := item.CurrentDueTime().UTC()
+	due := deadline.CurrentDueTime(item).UTC()
 	interval := every.After(due, 1).Sub(due)
 	if due.Sub(c.Time) > interval/2 {
 		c.warn(RenewsEarly)

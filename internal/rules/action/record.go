@@ -36,7 +36,7 @@ func RecordEdit(item *v1alpha1.WorkItem, request Request) {
 func (r Request) newRecord(before *v1alpha1.WorkItem) v1alpha1.RecentAction {
 	return v1alpha1.RecentAction{
 		Submission: r.Submission, By: r.Actor.RecordedName(), LinkUser: r.Actor.linkUser(), Note: r.Note,
-		Time: apiutil.Timestamp(r.Time), DueTime: before.CurrentDueTime(),
+		Time: apiutil.Timestamp(r.Time), DueTime: deadline.CurrentDueTime(before),
 	}
 }
 
@@ -44,17 +44,17 @@ func (r Request) newRecord(before *v1alpha1.WorkItem) v1alpha1.RecentAction {
 func (c *change) record() {
 	record := c.newRecord(c.before)
 	record.Type = c.findType()
-	if due := c.item.CurrentDueTime(); !due.Equal(record.DueTime) {
+	if due := deadline.CurrentDueTime(c.item); !due.Equal(record.DueTime) {
 		record.NewDueTime = due
 	}
 	switch record.Type {
 	case v1alpha1.ActionAcknowledged:
 		record.Until = c.item.Spec.Acknowledgement.Until
 	case v1alpha1.ActionSnoozed:
-		record.Until = c.item.SnoozeEnd()
+		record.Until = deadline.SnoozeEnd(c.item)
 		record.PreviousSnoozedUntil = findExpiredSnooze(c.before, c.Time)
 	case v1alpha1.ActionReopened:
-		record.Until = c.item.SnoozeEnd() // One action can reopen an item and snooze it.
+		record.Until = deadline.SnoozeEnd(c.item) // One action can reopen an item and snooze it.
 	case v1alpha1.ActionAssigned:
 		record.Assignee = c.item.Spec.Assignee
 	case v1alpha1.ActionCompleted:
@@ -71,7 +71,7 @@ func (c *change) record() {
 
 // findType returns what the action has done, which is not always what it is called.
 func (c *change) findType() v1alpha1.ActionType {
-	hasMoved := !c.item.CurrentDueTime().Equal(c.before.CurrentDueTime())
+	hasMoved := !deadline.CurrentDueTime(c.item).Equal(deadline.CurrentDueTime(c.before))
 	switch c.Action.(type) {
 	case Acknowledge:
 		return v1alpha1.ActionAcknowledged

@@ -15,6 +15,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/action"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
@@ -35,7 +36,7 @@ func makeObservedItem() *v1alpha1.WorkItem {
 
 // take applies an action with a note, and reports whether it has changed the item.
 func take(item *v1alpha1.WorkItem, actor action.Actor, a action.Action, note string, at time.Time) bool {
-	result := action.Apply(item, action.Request{Action: a, Actor: actor, SeenDue: item.CurrentDueTime(), Note: note, Time: at})
+	result := action.Apply(item, action.Request{Action: a, Actor: actor, SeenDue: deadline.CurrentDueTime(item), Note: note, Time: at})
 	if result.IsChanged() {
 		item.Spec = *result.Spec
 		item.Generation++

@@ -92,7 +92,7 @@ func (c *change) findUnmovedDueTime() *metav1.Time {
 	if d.Origin != deadline.Moved {
 		return d.Due
 	}
-	manifest := c.before.Spec.ManifestDueTime()
+	manifest := deadline.ManifestDueTime(c.before)
 	if isManifestOutdated := d.Previous != nil && !d.Previous.DueTime.Before(manifest); isManifestOutdated {
 		return cmp.Or(c.records.Current.RenewedDueTime, d.Due)
 	}

@@ -54,7 +54,7 @@ func (a Acknowledge) apply(c *change) Refusal {
 	author := c.author()
 	c.item.Spec.Acknowledgement = &v1alpha1.Acknowledgement{
 		By: author.By, LinkUser: author.LinkUser, Note: author.Note, Time: apiutil.Timestamp(c.Time), Until: until,
-		UID: c.item.UID, Occurrence: a.Period.Occurrence, Phase: a.Period.Phase, DueTime: c.item.CurrentDueTime(),
+		UID: c.item.UID, Occurrence: a.Period.Occurrence, Phase: a.Period.Phase, DueTime: deadline.CurrentDueTime(c.item),
 	}
 	c.warnIfMoved()
 	return NotRefused
@@ -95,7 +95,7 @@ func (a Snooze) snooze(c *change) Refusal {
 	if IsFarAhead(a.Until, c.Time) {
 		return TooFarAhead
 	}
-	due := c.item.CurrentDueTime()
+	due := deadline.CurrentDueTime(c.item)
 	if due == nil {
 		if !a.SetsMissingDueTime {
 			return NoDueTime

@@ -39,7 +39,7 @@ func DueTimeOn(item *v1alpha1.WorkItem, day v1alpha1.Date, now time.Time) *metav
 func listDueTimes(item *v1alpha1.WorkItem, records *v1alpha1.Deadlines) []*metav1.Time {
 	st := &item.Status
 	d := deadline.Of(item)
-	known := []*metav1.Time{d.Due, item.Spec.ManifestDueTime(), st.OverdueTime, st.PreviousDueTime, d.Dropped}
+	known := []*metav1.Time{d.Due, deadline.ManifestDueTime(item), st.OverdueTime, st.PreviousDueTime, d.Dropped}
 	if completion := deadline.LastCompletion(item); completion != nil {
 		known = append(known, completion.DueTime)
 	}

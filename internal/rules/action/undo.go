@@ -182,7 +182,7 @@ func restoreRenewal(c *change) {
 }
 
 func restoreSnooze(c *change) {
-	if until := findSnoozeOf(c.before, c.item.CurrentDueTime()); until != nil {
+	if until := findSnoozeOf(c.before, deadline.CurrentDueTime(c.item)); until != nil {
 		deadline.SetSnooze(c.item, until)
 	}
 }

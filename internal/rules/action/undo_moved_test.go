@@ -8,6 +8,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/action"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 )
 
 func TestMoveThatPrecededTheCompletionIsNoRenewalToUndo(t *testing.T) {
@@ -24,10 +25,10 @@ func TestUndoingTheCompletionOfAFormerDueTimeKeepsTheMove(t *testing.T) {
 	t.Parallel()
 	item := makeItem(t, ada)
 	applyObserved(t, item, rescheduleTo(15))
-	moved := item.CurrentDueTime()
+	moved := deadline.CurrentDueTime(item)
 	applyObserved(t, item, completeDayTen)
 	applyObserved(t, item, action.Request{Action: action.Undo{What: v1alpha1.UndoneCompletion}})
-	if item.Spec.Completion != nil || !item.CurrentDueTime().Equal(moved) {
+	if item.Spec.Completion != nil || !deadline.CurrentDueTime(item).Equal(moved) {
 		t.Errorf("got %+v, want no completion and the due time %v", item.Spec, moved)
 	}
 }

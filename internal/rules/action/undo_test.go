@@ -277,7 +277,7 @@ func TestUndoRestoresTheEarlierRenewal(t *testing.T) {
 			t.Errorf("%s: the history has the completions %+v, want two", name, completions)
 		}
 		s.item.Spec.DueTime = inDays(5)
-		if d := deadline.Of(s.item); !d.Due.Equal(want.CurrentDueTime()) {
+		if d := deadline.Of(s.item); !d.Due.Equal(deadline.CurrentDueTime(want)) {
 			t.Errorf("%s: an outdated manifest makes the item due at %s, want the renewed date", name, d.Due)
 		}
 	}

@@ -82,10 +82,10 @@ func DescribeDateField(item *v1alpha1.WorkItem, zone *time.Location) string {
 	if calendar := deadline.CalendarOf(item); calendar.IsAllDay {
 		return DescribeWholeDay(calendar.Zone)
 	}
-	if item.CurrentDueTime() == nil {
+	if deadline.CurrentDueTime(item) == nil {
 		return ""
 	}
-	due := item.CurrentDueTime().In(deadline.DayZone(item, zone))
+	due := deadline.CurrentDueTime(item).In(deadline.DayZone(item, zone))
 	name := due.Location().String()
 	if _, isKnown := v1alpha1.LoadZone(name); !isKnown {
 		name = due.Format("MST")

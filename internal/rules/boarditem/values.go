@@ -53,7 +53,7 @@ func ReadValues(item *v1alpha1.WorkItem, zone *time.Location) Values {
 	stored := Values{
 		FieldTitle: spec.Title, FieldOwner: spec.Assignee, FieldPriority: string(spec.Priority), FieldDescription: spec.Description,
 	}
-	if due := item.CurrentDueTime(); due != nil {
+	if due := deadline.CurrentDueTime(item); due != nil {
 		stored[FieldDate] = due.In(deadline.DayZone(item, zone)).Format(time.DateOnly)
 	}
 	if len(spec.Links) > 0 {

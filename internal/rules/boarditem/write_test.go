@@ -41,8 +41,8 @@ func changeField(item *v1alpha1.WorkItem, field, value string) Submission {
 func TestYearlyItemKeepsItsDayWhenRenewedInAnotherZone(t *testing.T) {
 	item := newContract(Settings{})
 	for year := 2027; year < 2034; year++ {
-		if want := time.Date(year, 3, 1, 9, 0, 0, 0, auckland); !item.CurrentDueTime().Time.Equal(want) {
-			t.Fatalf("got the due time %v, want %v", item.CurrentDueTime(), want)
+		if want := time.Date(year, 3, 1, 9, 0, 0, 0, auckland); !deadline.CurrentDueTime(item).Time.Equal(want) {
+			t.Fatalf("got the due time %v, want %v", deadline.CurrentDueTime(item), want)
 		}
 		renew(item)
 	}

@@ -248,7 +248,7 @@ func findLastDue(items []*v1alpha1.WorkItem, isCandidate func(*v1alpha1.WorkItem
 
 // isDueLater reports whether a is due after b. An item without a due time counts as the earliest.
 func isDueLater(a, b *v1alpha1.WorkItem) bool {
-	return apiutil.TimeOf(a.Spec.ManifestDueTime()).After(apiutil.TimeOf(b.Spec.ManifestDueTime()))
+	return apiutil.TimeOf(deadline.ManifestDueTime(a)).After(apiutil.TimeOf(deadline.ManifestDueTime(b)))
 }
 
 func isActive(item *v1alpha1.WorkItem) bool { return deadline.Of(item).IsActive() }

@@ -10,6 +10,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datesource"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 )
 
 // dateHistory reconciles an object whose date changes.
@@ -66,7 +67,7 @@ func (h *dateHistory) editSource(expression string) {
 func (h *dateHistory) String() string {
 	var states []string
 	for _, item := range h.items {
-		states = append(states, string(item.Wanted())+item.Spec.DueTime.Format(" Jan"))
+		states = append(states, string(deadline.Wanted(item))+item.Spec.DueTime.Format(" Jan"))
 	}
 	return strings.Join(states, ", ")
 }

@@ -12,6 +12,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datesource"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/test/util/pemtest"
 )
 
@@ -28,7 +29,7 @@ func syncCertificates(t *testing.T, items []*v1alpha1.WorkItem, expression strin
 		items = append(items, s.NewItem(o, task, "shop", func(string) bool { return false }))
 	}
 	for _, item := range items {
-		if item.Wanted() == v1alpha1.StateActive {
+		if deadline.Wanted(item) == v1alpha1.StateActive {
 			years += item.Spec.DueTime.Format(" 06")
 		}
 	}

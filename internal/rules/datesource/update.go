@@ -39,7 +39,7 @@ func (s *Source) updateItem(item *v1alpha1.WorkItem, o *Object, task *Task, now 
 		updated.Annotations[v1alpha1.AnnotationPreviousDate] = previousDate
 	}
 	writeTrackedExpiries(updated, task)
-	updated.Spec.SetManifestDueTime(&metav1.Time{Time: task.Due})
+	deadline.SetManifestDueTime(updated, &metav1.Time{Time: task.Due})
 	if isWithdrawn(item) {
 		updated.Spec.State = v1alpha1.StateActive
 	}
@@ -47,7 +47,7 @@ func (s *Source) updateItem(item *v1alpha1.WorkItem, o *Object, task *Task, now 
 	if !isActive(updated) {
 		reopen(updated, now)
 	}
-	deadline.EndHidingSnooze(updated, item.CurrentDueTime(), now)
+	deadline.EndHidingSnooze(updated, deadline.CurrentDueTime(item), now)
 
 	// If the item reopens for the same deadline, a user's earlier acknowledgement still applies. It must not apply to a new deadline.
 	hasSameDateReturned := isWithdrawn(item) && !hasMoved

@@ -40,17 +40,17 @@ func findAnchor(item *v1alpha1.WorkItem, every datetime.Interval, due time.Time)
 
 // listFormerAnchors returns the times from which an item's intervals have counted, oldest first. Some are nil.
 func listFormerAnchors(item *v1alpha1.WorkItem) []*metav1.Time {
-	anchors := []*metav1.Time{item.Spec.ManifestDueTime()} // After a restore without the status, only the spec is left.
+	anchors := []*metav1.Time{ManifestDueTime(item)} // After a restore without the status, only the spec is left.
 	var observedDue *metav1.Time
 	if h := item.Status.History; h != nil {
 		observedDue = h.Observed.DueTime
 		anchors = append(anchors, listRecordedAnchors(h)...)
 	}
-	completion := item.ResolvedCompletion()
+	completion := resolvedCompletion(item)
 	if completion == nil || completion.DueTime.Before(observedDue) {
 		return anchors
 	}
-	if completion.DueTime.Before(item.CurrentDueTime()) {
+	if completion.DueTime.Before(CurrentDueTime(item)) {
 		anchors = append(anchors, completion.DueTime) // The controller has not recorded this renewal yet.
 	}
 	return anchors

@@ -21,11 +21,11 @@ type Calendar struct {
 
 // CalendarOf returns the calendar of an item.
 func CalendarOf(item *v1alpha1.WorkItem) Calendar {
-	if !item.Spec.IsAllDay() {
+	if !IsAllDay(item) {
 		zone, _ := v1alpha1.LoadZone(item.Spec.TimeZone)
 		return Calendar{Zone: zone}
 	}
-	zone, isKnown := item.Spec.DayZone()
+	zone, isKnown := SpecZone(item)
 	if !isKnown && item.Spec.DueDate == "" {
 		return Calendar{} // The day in another zone may be the wrong one, whereas the exact time is always right.
 	}

@@ -20,7 +20,7 @@ func CatchUpTime(item *v1alpha1.WorkItem, kind Kind, former, now time.Time) *met
 		return nil // A drifting date or a short-lived certificate would cause a reminder every day.
 	}
 	st := &item.Status
-	due := item.CurrentDueTime().Time
+	due := CurrentDueTime(item).Time
 	zone := DayZone(item, time.UTC)
 	if due.Before(datetime.StartOfDay(former.In(zone), zone)) {
 		return apiutil.Timestamp(now)

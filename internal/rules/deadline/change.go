@@ -143,7 +143,7 @@ func isRescheduledByUser(item *v1alpha1.WorkItem, d Deadline, observed v1alpha1.
 func HasSource(item *v1alpha1.WorkItem) bool { return item.Labels[v1alpha1.LabelSource] != "" }
 
 func countPassedReminders(item *v1alpha1.WorkItem, now time.Time) int {
-	due := item.CurrentDueTime().Time
+	due := CurrentDueTime(item).Time
 	count := 0
 	for _, reminder := range item.Spec.Reminders {
 		lead, err := datetime.ParseLeadTime(reminder.Before)

@@ -70,24 +70,24 @@ type Deadline struct {
 // Of returns the current deadline of an item.
 func Of(item *v1alpha1.WorkItem) Deadline {
 	d := Deadline{
-		Due:       item.CurrentDueTime(),
-		AlertTime: item.DueAt(),
-		SnoozeEnd: item.SnoozeEnd(),
+		Due:       CurrentDueTime(item),
+		AlertTime: DueAt(item),
+		SnoozeEnd: SnoozeEnd(item),
 		Origin:    findOrigin(item),
 		Dropped:   findDropped(item),
-		wanted:    item.Wanted(),
+		wanted:    Wanted(item),
 	}
-	if completion := item.ResolvedCompletion(); completion != nil {
+	if completion := resolvedCompletion(item); completion != nil {
 		switch {
 		case completion.DueTime.Before(d.Due):
 			d.Previous = completion
 		case d.IsCompleted():
 			d.Completion = completion
-		case d.IsActive() && !item.HasLapsed(v1alpha1.ActionType(item.Spec.State)):
+		case d.IsActive() && !HasLapsed(item, v1alpha1.ActionType(item.Spec.State)):
 			d.Reverted = completion
 		}
 	}
-	if rescheduled := item.ResolvedRescheduled(); rescheduled.Follows(d.Previous) {
+	if rescheduled := resolvedRescheduled(item); follows(rescheduled, d.Previous) {
 		d.nextByUser = rescheduled.DueTime
 	}
 	if d.Dropped != nil {
@@ -132,7 +132,7 @@ func (d Deadline) IsSnoozedPastDue() bool { return d.Due.Before(d.SnoozeEnd) }
 
 // LastCompletion returns the record of the item's latest completion, whichever deadline it was for, or nil. It is for
 // showing who did what. To find a state, use the fields of Deadline.
-func LastCompletion(item *v1alpha1.WorkItem) *v1alpha1.Completion { return item.ResolvedCompletion() }
+func LastCompletion(item *v1alpha1.WorkItem) *v1alpha1.Completion { return resolvedCompletion(item) }
 
 // CompletionDigest identifies the item's latest completion, or the lack of one.
 func CompletionDigest(item *v1alpha1.WorkItem) v1alpha1.ActionDigest {

@@ -47,7 +47,7 @@ func applySteps(t *testing.T, steps string) *v1alpha1.WorkItem {
 		case "move":
 			deadline.Reschedule(item, at, user.Time)
 		case "complete":
-			deadline.Complete(item, item.CurrentDueTime(), user)
+			deadline.Complete(item, deadline.CurrentDueTime(item), user)
 		case "snooze":
 			deadline.SetSnooze(item, at)
 		case "sync":

@@ -29,7 +29,7 @@ func (d Deadline) HasDroppedDay() bool {
 // findRenewedFrom returns the completed due time from which a user renewed an item to spec.rescheduled, which must be set. It returns
 // nil if the user has only moved the manifest's deadline.
 func findRenewedFrom(item *v1alpha1.WorkItem) *metav1.Time {
-	rescheduled := item.ResolvedRescheduled()
+	rescheduled := resolvedRescheduled(item)
 	completed := findCompletedBefore(item, rescheduled)
 	// The user may have moved the renewed date since, while the manifest still had the completed one.
 	if isSetByRenewal(item, rescheduled.DueTime) || isNearer(rescheduled.Replaces, completed, rescheduled.DueTime) {
@@ -40,7 +40,7 @@ func findRenewedFrom(item *v1alpha1.WorkItem) *metav1.Time {
 
 // findCompletedBefore returns the last due time that was completed before a user set spec.rescheduled, or nil.
 func findCompletedBefore(item *v1alpha1.WorkItem, rescheduled *v1alpha1.Rescheduled) *metav1.Time {
-	if completion := item.ResolvedCompletion(); rescheduled.Follows(completion) {
+	if completion := resolvedCompletion(item); follows(rescheduled, completion) {
 		return completion.DueTime
 	}
 	// Reopening the item has removed spec.completion.

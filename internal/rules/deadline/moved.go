@@ -23,12 +23,12 @@ var movableActions = []v1alpha1.ActionType{
 
 // ListMovedActions returns the next value of status.movedActions. An item that has that value gives the same result.
 func ListMovedActions(item *v1alpha1.WorkItem, now time.Time) []v1alpha1.MovedAction {
-	due := item.CurrentDueTime()
+	due := CurrentDueTime(item)
 	hasMoved := item.Status.Phase != "" && !due.Equal(findObserved(item).DueTime)
 	mayBeRestored := item.Status.Phase == ""
 	var list []v1alpha1.MovedAction
 	for _, actionType := range movableActions {
-		action := item.FindMovedAction(actionType)
+		action := FindMovedAction(item, actionType)
 		if action != nil && !hasMoved {
 			list = append(list, *action)
 			continue
@@ -55,7 +55,7 @@ func ListMovedActions(item *v1alpha1.WorkItem, now time.Time) []v1alpha1.MovedAc
 
 // findMovableAction returns an action in the spec that could silence another deadline, with the due time for which it holds.
 func findMovableAction(item *v1alpha1.WorkItem, actionType v1alpha1.ActionType, now time.Time) *v1alpha1.MovedAction {
-	action := item.Spec.FindAction(actionType)
+	action := FindAction(item, actionType)
 	if action == nil || !canSilenceNextDeadline(item, action, now) {
 		return nil
 	}
@@ -74,19 +74,19 @@ func canSilenceNextDeadline(item *v1alpha1.WorkItem, action *v1alpha1.MovedActio
 		// Any other acknowledgement is bound to the date that it names, or ends with its occurrence.
 		return action.DueTime == nil && item.Spec.Acknowledgement.Occurrence > item.Status.Occurrence
 	}
-	return item.Wanted() != v1alpha1.StateActive || isForDayInFormerZone(item, action)
+	return Wanted(item) != v1alpha1.StateActive || isForDayInFormerZone(item, action)
 }
 
 // isForDayInFormerZone reports whether an action is for the item's day, although an edit of the time zone has just put its due time
 // on another one: 09:00 in Sydney is the day before in Berlin.
 func isForDayInFormerZone(item *v1alpha1.WorkItem, action *v1alpha1.MovedAction) bool {
-	return keepsShownDay(item) && isForFormerDay(item, action) && !isSameDate(item, action.DueTime, item.CurrentDueTime())
+	return keepsShownDay(item) && isForFormerDay(item, action) && !isSameDate(item, action.DueTime, CurrentDueTime(item))
 }
 
 // isForFormerDay reports whether an action is for the day of a due time that the item has just left.
 func isForFormerDay(item *v1alpha1.WorkItem, action *v1alpha1.MovedAction) bool {
 	former := findObserved(item).DueTime
-	if former == nil || action.DueTime == nil || former.Equal(item.CurrentDueTime()) {
+	if former == nil || action.DueTime == nil || former.Equal(CurrentDueTime(item)) {
 		return false
 	}
 	if action.State == v1alpha1.MovedActionHolding {
@@ -116,12 +116,12 @@ func FindFinishedDueTime(item *v1alpha1.WorkItem, now time.Time) *metav1.Time {
 	if action := findMovableAction(item, v1alpha1.ActionType(item.Spec.State), now); action != nil {
 		return action.DueTime
 	}
-	return item.CurrentDueTime()
+	return CurrentDueTime(item)
 }
 
 // findDueTimeOf returns the due time for which an action holds. action.DueTime is the one that its record names.
 func findDueTimeOf(item *v1alpha1.WorkItem, action *v1alpha1.MovedAction, now time.Time) *metav1.Time {
-	due := item.CurrentDueTime()
+	due := CurrentDueTime(item)
 	named := action.DueTime
 	if item.Status.Phase == "" {
 		return cmp.Or(named, due) // For example, a backup without the status is restored next to the new date from Git.
@@ -150,7 +150,7 @@ func isTakenWithMove(item *v1alpha1.WorkItem, action *v1alpha1.MovedAction, obse
 	switch action.Type { //nolint:exhaustive // The default is an acknowledgement.
 	case v1alpha1.ActionCompleted:
 		// With a date that is still ahead, the edit probably means "done, and next due then".
-		return item.Status.Phase != v1alpha1.PhaseCompleted && !isAhead(item.CurrentDueTime(), now)
+		return item.Status.Phase != v1alpha1.PhaseCompleted && !isAhead(CurrentDueTime(item), now)
 	case v1alpha1.ActionCancelled:
 		return item.Status.Phase != v1alpha1.PhaseCancelled
 	case v1alpha1.ActionSnoozed:
@@ -162,7 +162,7 @@ func isTakenWithMove(item *v1alpha1.WorkItem, action *v1alpha1.MovedAction, obse
 
 // hasLapsed reports whether the due time to which an item has just moved is another deadline than that of an action.
 func hasLapsed(item *v1alpha1.WorkItem, action *v1alpha1.MovedAction, now time.Time) bool {
-	due := item.CurrentDueTime()
+	due := CurrentDueTime(item)
 	if due == nil {
 		return action.IsLapsed()
 	}
@@ -171,7 +171,7 @@ func hasLapsed(item *v1alpha1.WorkItem, action *v1alpha1.MovedAction, now time.T
 	if due.Equal(action.DueTime) || (isSameDate(item, action.DueTime, due) && !hasLeftDay) {
 		return false
 	}
-	if action.Type == v1alpha1.ActionCompleted && due.Equal(item.Spec.FindAction(action.Type).DueTime) {
+	if action.Type == v1alpha1.ActionCompleted && due.Equal(FindAction(item, action.Type).DueTime) {
 		return false // The completion was made in advance for this date.
 	}
 	if action.IsLapsed() || action.Type == v1alpha1.ActionAcknowledged {
@@ -185,7 +185,7 @@ func hasLapsed(item *v1alpha1.WorkItem, action *v1alpha1.MovedAction, now time.T
 }
 
 func hasSnoozeLapsed(item *v1alpha1.WorkItem, snooze *v1alpha1.MovedAction, now time.Time) bool {
-	d := Deadline{Due: item.CurrentDueTime(), SnoozeEnd: snooze.Until, wanted: v1alpha1.StateActive}
+	d := Deadline{Due: CurrentDueTime(item), SnoozeEnd: snooze.Until, wanted: v1alpha1.StateActive}
 	if drifts := HasSource(item) || item.Labels[v1alpha1.LabelImport] != ""; drifts {
 		// Only the last move counts, as in EndHidingSnooze. An item that was restored without its status does not know it.
 		former := snooze.DueTime
@@ -217,7 +217,7 @@ func isAhead(t *metav1.Time, now time.Time) bool { return t != nil && t.After(no
 // takeAgain makes an action apply to the current deadline although its value in the spec does not change. The caller must then
 // write a new record with Attribute, because the status is not written.
 func takeAgain(item *v1alpha1.WorkItem, actionType v1alpha1.ActionType) {
-	if item.HasLapsed(actionType) {
+	if HasLapsed(item, actionType) {
 		isOfType := func(moved v1alpha1.MovedAction) bool { return moved.Type == actionType }
 		item.Status.MovedActions = slices.DeleteFunc(slices.Clone(item.Status.MovedActions), isOfType)
 	}

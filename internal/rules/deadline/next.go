@@ -22,7 +22,7 @@ func CanReschedule(item *v1alpha1.WorkItem) bool {
 
 // HasRenewalInterval reports whether spec.renewal gives an item a next due time.
 func HasRenewalInterval(item *v1alpha1.WorkItem) bool {
-	return item.Spec.Renewal != nil && item.CurrentDueTime() != nil && CanReschedule(item)
+	return item.Spec.Renewal != nil && CurrentDueTime(item) != nil && CanReschedule(item)
 }
 
 // Zone returns the time zone in which an item's days and months are counted, so that the next due time does not depend on
@@ -54,7 +54,7 @@ func findImportZone(item *v1alpha1.WorkItem, fallback *time.Location) *time.Loca
 		zone = chosen
 	}
 	// A zone in the header of the due column takes precedence. It can also be an abbreviation or an offset.
-	year := apiutil.TimeOf(item.Spec.ManifestDueTime()).Year()
+	year := apiutil.TimeOf(ManifestDueTime(item)).Year()
 	if inHeader, err := datetime.ParseZone(record.HeaderZone, zone, year); err == nil {
 		return inHeader
 	}
@@ -72,7 +72,7 @@ func DefaultNextDueTime(item *v1alpha1.WorkItem, now time.Time) *metav1.Time {
 		return nil
 	}
 	zone := Zone(item, now.Location())
-	series := seriesOf(item, every, item.CurrentDueTime().In(zone))
+	series := seriesOf(item, every, CurrentDueTime(item).In(zone))
 	if series.isFromCompletion {
 		// Count from today, but keep the time of day. A weekly item that is due at 09:00 and completed on Tuesday at 15:00
 		// is next due on the following Tuesday at 09:00.
@@ -93,7 +93,7 @@ func ListSkipped(item *v1alpha1.WorkItem, next *metav1.Time, now time.Time) []ti
 		return nil
 	}
 	zone := Zone(item, now.Location())
-	series := seriesOf(item, every, item.CurrentDueTime().In(zone)).IfOpenUntil(now)
+	series := seriesOf(item, every, CurrentDueTime(item).In(zone)).IfOpenUntil(now)
 	nextDay := datetime.StartOfDay(next.In(zone), zone)
 	count := series.CountUpTo(apiutil.Earlier(now, nextDay.Add(-time.Second)))
 	var skipped []time.Time

@@ -12,11 +12,11 @@ import (
 )
 
 func findOrigin(item *v1alpha1.WorkItem) Origin {
-	if !item.IsRescheduled() {
+	if !isRescheduled(item) {
 		return FromManifest
 	}
-	rescheduled := item.ResolvedRescheduled()
-	if !rescheduled.Follows(item.ResolvedCompletion()) {
+	rescheduled := resolvedRescheduled(item)
+	if !follows(rescheduled, resolvedCompletion(item)) {
 		return Moved
 	}
 	// A renewal leaves spec.state at Completed, but a manifest, a cancellation or an undo may have overwritten it.

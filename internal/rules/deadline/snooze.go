@@ -17,7 +17,7 @@ import (
 // has, if it has the same end.
 func SnoozeAction(item *v1alpha1.WorkItem) *v1alpha1.LastAction {
 	last := item.Spec.LastAction
-	if last == nil || last.Until == nil || !last.Until.Equal(item.SnoozeEnd()) {
+	if last == nil || last.Until == nil || !last.Until.Equal(SnoozeEnd(item)) {
 		return nil
 	}
 	return last

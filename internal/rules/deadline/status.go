@@ -16,8 +16,8 @@ func RecordReschedule(st *v1alpha1.WorkItemStatus, item *v1alpha1.WorkItem) {
 	st.RescheduledDueTime = nil
 	st.RescheduledTimeZone = ""
 	st.OverriddenReschedule = nil
-	if item.IsRescheduled() {
-		st.RescheduledDueTime = item.CurrentDueTime()
+	if isRescheduled(item) {
+		st.RescheduledDueTime = CurrentDueTime(item)
 		st.RescheduledTimeZone = rescheduledZoneName(item)
 	}
 	if isOverridden(item) {
@@ -33,12 +33,12 @@ func rescheduledZoneName(item *v1alpha1.WorkItem) string {
 	if dayIn(FormatDue(item)) == "" {
 		return ""
 	}
-	return cmp.Or(item.FormerZone(), CalendarOf(item).Zone, time.UTC).String()
+	return cmp.Or(formerZone(item), CalendarOf(item).Zone, time.UTC).String()
 }
 
 // FormatDue returns the value of status.due. Without a zone it is the exact time, because the day in UTC may not be the user's.
 func FormatDue(item *v1alpha1.WorkItem) string {
-	due := item.CurrentDueTime()
+	due := CurrentDueTime(item)
 	zone := CalendarOf(item).Zone
 	if due == nil || zone == nil {
 		return apiutil.FormatTimestamp(due)
@@ -49,12 +49,12 @@ func FormatDue(item *v1alpha1.WorkItem) string {
 // isOverridden reports whether spec.dueTime has changed since spec.rescheduled was set. The result stays true if a user
 // reverts that change, because status.overriddenReschedule remembers it.
 func isOverridden(item *v1alpha1.WorkItem) bool {
-	rescheduled := item.ResolvedRescheduled()
+	rescheduled := resolvedRescheduled(item)
 	if rescheduled == nil {
 		return false
 	}
-	differsNow := !rescheduled.Replaces.Equal(item.Spec.ManifestDueTime())
-	return differsNow || item.WasOverridden()
+	differsNow := !rescheduled.Replaces.Equal(ManifestDueTime(item))
+	return differsNow || wasOverridden(item)
 }
 
 // findObserved returns the spec as of the last status write.
@@ -64,7 +64,7 @@ func findObserved(item *v1alpha1.WorkItem) v1alpha1.ObservedSpec {
 		return st.History.Observed
 	}
 	// The formats fcd4b56 and 0e26efe have no history. They lack spec.rescheduled too, so that is new.
-	observed := v1alpha1.ObservedSpec{DueTime: cmp.Or(st.RescheduledDueTime, item.Spec.ManifestDueTime())}
+	observed := v1alpha1.ObservedSpec{DueTime: cmp.Or(st.RescheduledDueTime, ManifestDueTime(item))}
 	if st.ObservedGeneration == item.Generation {
 		observed.SnoozedUntil = item.Spec.SnoozedUntil
 	}

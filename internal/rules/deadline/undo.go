@@ -17,14 +17,14 @@ import (
 // record is the deadline that the renewal completed.
 func RestoreRenewal(item *v1alpha1.WorkItem, record *v1alpha1.DeadlineRecord) {
 	spec := &item.Spec
-	if record.OutcomeTime == nil || !record.DueTime.Before(item.CurrentDueTime()) {
+	if record.OutcomeTime == nil || !record.DueTime.Before(CurrentDueTime(item)) {
 		return
 	}
-	if spec.Completion != nil || !item.IsRescheduled() {
+	if spec.Completion != nil || !isRescheduled(item) {
 		return // For example, a manifest has adopted the renewed due time.
 	}
 	spec.Completion = &v1alpha1.Completion{By: record.By, LinkUser: record.LinkUser, Note: record.Note, Time: record.OutcomeTime}
-	spec.Completion.DueTime, spec.Completion.DueDate = spec.Spell(record.DueTime)
+	spec.Completion.DueTime, spec.Completion.DueDate = spell(item, record.DueTime)
 	if spec.Rescheduled.Time.Before(record.OutcomeTime) {
 		spec.Rescheduled.Time = record.OutcomeTime // As in moveTo, the completion's clock was ahead.
 	}
@@ -52,7 +52,7 @@ func IsUndoOfRenewal(record v1alpha1.RecentAction) bool {
 // zone or its hour.
 func MayBeSameDay(item *v1alpha1.WorkItem, a, b *metav1.Time) bool {
 	const longestDay = 50 * time.Hour // From its start at UTC+14 to its end at UTC-12.
-	return item.Spec.IsAllDay() && a != nil && b != nil && a.Sub(b.Time).Abs() < longestDay
+	return IsAllDay(item) && a != nil && b != nil && a.Sub(b.Time).Abs() < longestDay
 }
 
 // HasRestoredCompletion reports whether spec.completion is not new, but an undo has brought it back since the last status write.

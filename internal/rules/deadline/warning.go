@@ -54,7 +54,7 @@ func findWarning(item *v1alpha1.WorkItem, d Deadline) Warning {
 // That overrides only a move within that day, but a stored status may record the override of any.
 func hasOnlyHourChanged(item *v1alpha1.WorkItem) bool {
 	former := item.Spec.Rescheduled.Replaces
-	current := item.Spec.ManifestDueTime()
+	current := ManifestDueTime(item)
 	if former == nil || current == nil || former.Equal(current) {
 		return false
 	}
@@ -63,20 +63,20 @@ func hasOnlyHourChanged(item *v1alpha1.WorkItem) bool {
 
 // findDropped returns the due time in spec.rescheduled if a change of spec.dueTime has replaced it with another one.
 func findDropped(item *v1alpha1.WorkItem) *metav1.Time {
-	rescheduled := item.ResolvedRescheduled()
-	if rescheduled == nil || item.IsRescheduled() {
+	rescheduled := resolvedRescheduled(item)
+	if rescheduled == nil || isRescheduled(item) {
 		return nil
 	}
-	if rescheduled.DueTime.Equal(item.Spec.ManifestDueTime()) {
+	if rescheduled.DueTime.Equal(ManifestDueTime(item)) {
 		return nil // The manifest has adopted the user's due time.
 	}
-	if isCompletedAfterMove(rescheduled, item.ResolvedCompletion()) {
+	if isCompletedAfterMove(rescheduled, resolvedCompletion(item)) {
 		return nil
 	}
-	if finish := item.FindMovedAction(v1alpha1.ActionType(item.Spec.State)); finish != nil && rescheduled.DueTime.Equal(finish.DueTime) {
+	if finish := FindMovedAction(item, v1alpha1.ActionType(item.Spec.State)); finish != nil && rescheduled.DueTime.Equal(finish.DueTime) {
 		return nil // For example, a user has moved this year's date and then cancelled it.
 	}
-	if isReplacementCompleted(rescheduled, item.ResolvedCompletion()) {
+	if isReplacementCompleted(rescheduled, resolvedCompletion(item)) {
 		return nil
 	}
 	if hasManifestMovedOn(item) {
@@ -107,9 +107,9 @@ func isReplacementCompleted(rescheduled *v1alpha1.Rescheduled, completion *v1alp
 // For example, a user renews an item to 2027, Git is updated to 2027, and a year later to 2028. Nothing is lost then,
 // although spec.rescheduled still says 2027.
 func hasManifestMovedOn(item *v1alpha1.WorkItem) bool {
-	rescheduled := item.ResolvedRescheduled()
+	rescheduled := resolvedRescheduled(item)
 	st := &item.Status
-	if !item.WasOverridden() || st.RescheduledDueTime != nil {
+	if !wasOverridden(item) || st.RescheduledDueTime != nil {
 		return false // The controller has not seen the first change yet.
 	}
 	if meta.IsStatusConditionTrue(st.Conditions, v1alpha1.ConditionDueTimeDropped) {
@@ -117,7 +117,7 @@ func hasManifestMovedOn(item *v1alpha1.WorkItem) bool {
 	}
 	// The format 2d021a5c lacks that condition. A date near the one that the user replaced has not moved on in any case.
 	// Next year's date is not near it, although it is nearer to it than to a user's earlier date.
-	isNearerToReplaced := isNearer(item.Spec.ManifestDueTime(), rescheduled.Replaces, rescheduled.DueTime)
-	isWithinMove := isNearer(rescheduled.Replaces, item.Spec.ManifestDueTime(), rescheduled.DueTime)
+	isNearerToReplaced := isNearer(ManifestDueTime(item), rescheduled.Replaces, rescheduled.DueTime)
+	isWithinMove := isNearer(rescheduled.Replaces, ManifestDueTime(item), rescheduled.DueTime)
 	return !isNearerToReplaced || !isWithinMove
 }

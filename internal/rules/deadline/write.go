@@ -27,10 +27,10 @@ type Author struct {
 // Complete completes an item for the given due time. If the item has since moved to a later due time, it stays active.
 func Complete(item *v1alpha1.WorkItem, due *metav1.Time, a Author) {
 	switch {
-	case !item.IsRescheduled():
+	case !isRescheduled(item):
 		// spec.dueTime applies. Any spec.rescheduled is a leftover that a change of spec.dueTime has overridden.
 		item.Spec.Rescheduled = nil
-	case due.Before(item.CurrentDueTime()):
+	case due.Before(CurrentDueTime(item)):
 		// The user completes January after the item was rescheduled to July. This is stored like a renewal from January to
 		// July, whose spec.rescheduled is not older than the completion, so the time is updated.
 		item.Spec.Rescheduled.Time = apiutil.Timestamp(a.Time)
@@ -38,11 +38,11 @@ func Complete(item *v1alpha1.WorkItem, due *metav1.Time, a Author) {
 		// The item was renewed from January to July. A manifest then changed spec.dueTime to December of the year before.
 		// Such a change normally overrides July, but is ignored as long as spec.completion names January. The code below
 		// replaces that completion, so July is set anew to stay in effect.
-		moveTo(item, item.CurrentDueTime(), a.Time)
+		moveTo(item, CurrentDueTime(item), a.Time)
 	}
 	item.Spec.State = v1alpha1.StateCompleted
 	item.Spec.Completion = &v1alpha1.Completion{By: a.By, LinkUser: a.LinkUser, Note: a.Note}
-	item.Spec.Completion.DueTime, item.Spec.Completion.DueDate = item.Spec.Spell(due)
+	item.Spec.Completion.DueTime, item.Spec.Completion.DueDate = spell(item, due)
 	if isTimeKnown := !a.Time.IsZero(); isTimeKnown { // An imported row may not say when the work was done.
 		item.Spec.Completion.Time = apiutil.Timestamp(a.Time)
 	}
@@ -80,7 +80,7 @@ func Renew(item *v1alpha1.WorkItem, next *metav1.Time, a Author) {
 		Attribute(item, v1alpha1.ActionRescheduled, a)
 		return
 	}
-	Complete(item, item.CurrentDueTime(), a)
+	Complete(item, CurrentDueTime(item), a)
 	moveTo(item, next, a.Time)
 }
 
@@ -93,11 +93,11 @@ func Reschedule(item *v1alpha1.WorkItem, due *metav1.Time, now time.Time) {
 
 // Reopen undoes a completion or a cancellation, and ends any snooze. The due time does not change.
 func Reopen(item *v1alpha1.WorkItem, now time.Time) {
-	due := item.CurrentDueTime()
+	due := CurrentDueTime(item)
 	wasCancelled := item.Spec.State == v1alpha1.StateCancelled
 	wasRenewed := Of(item).Origin == Renewed
 	// If the item was renewed from January to July, the completion of January is kept.
-	hasEarlierCompletion := item.IsRescheduled() && item.ResolvedRescheduled().Follows(item.ResolvedCompletion())
+	hasEarlierCompletion := isRescheduled(item) && follows(resolvedRescheduled(item), resolvedCompletion(item))
 	keepsDroppedRenewal := wasCancelled && FindDroppedRenewal(item) != nil
 	if !hasEarlierCompletion && !keepsDroppedRenewal {
 		item.Spec.Completion = nil
@@ -110,7 +110,7 @@ func Reopen(item *v1alpha1.WorkItem, now time.Time) {
 
 // UndoRenewal returns a renewed item to the due time that was completed, and ends any snooze.
 func UndoRenewal(item *v1alpha1.WorkItem, now time.Time) {
-	due := item.ResolvedCompletion().DueTime
+	due := resolvedCompletion(item).DueTime
 	item.Spec.Completion = nil
 	activate(item, due, now)
 }
@@ -120,7 +120,7 @@ func activate(item *v1alpha1.WorkItem, due *metav1.Time, now time.Time) {
 	item.Spec.SnoozedUntil = nil
 	// CurrentDueTime depends on spec.completion: if a manifest has changed spec.dueTime to January since a renewal, removing
 	// the completion of January has already made January current.
-	if !due.Equal(item.CurrentDueTime()) {
+	if !due.Equal(CurrentDueTime(item)) {
 		moveTo(item, due, now)
 	}
 }
@@ -141,10 +141,10 @@ func Cancel(item *v1alpha1.WorkItem) {
 func Attribute(item *v1alpha1.WorkItem, actionType v1alpha1.ActionType, a Author) {
 	last := &v1alpha1.LastAction{
 		Type: actionType, By: a.By, LinkUser: a.LinkUser, Note: a.Note,
-		Time: apiutil.Timestamp(a.Time), DueTime: item.CurrentDueTime(),
+		Time: apiutil.Timestamp(a.Time), DueTime: CurrentDueTime(item),
 	}
 	if actionType == v1alpha1.ActionSnoozed || actionType == v1alpha1.ActionReopened {
-		last.Until = item.SnoozeEnd() // One action can reopen an item and snooze it.
+		last.Until = SnoozeEnd(item) // One action can reopen an item and snooze it.
 	}
 	if actionType == v1alpha1.ActionAssigned {
 		last.Assignee = item.Spec.Assignee
@@ -156,7 +156,7 @@ func Attribute(item *v1alpha1.WorkItem, actionType v1alpha1.ActionType, a Author
 func moveTo(item *v1alpha1.WorkItem, due *metav1.Time, now time.Time) {
 	spec := &item.Spec
 	spec.SnoozedUntil = nil // A snooze would silence the new due time (I13).
-	if due.Equal(spec.ManifestDueTime()) {
+	if due.Equal(ManifestDueTime(item)) {
 		spec.Rescheduled = nil
 		return
 	}
@@ -168,7 +168,7 @@ func moveTo(item *v1alpha1.WorkItem, due *metav1.Time, now time.Time) {
 		movedAt = datetime.Later(movedAt, apiutil.TimeOf(spec.Completion.Time))
 	}
 	spec.Rescheduled = &v1alpha1.Rescheduled{Replaces: spec.DueTime, ReplacesDate: spec.DueDate.Day(), Time: apiutil.Timestamp(movedAt)}
-	spec.Rescheduled.DueTime, spec.Rescheduled.DueDate = spec.Spell(due)
+	spec.Rescheduled.DueTime, spec.Rescheduled.DueDate = spell(item, due)
 	if spec.Rescheduled.Equal(item.Status.OverriddenReschedule) {
 		// The move is repeated within its second. The status is not written, so only the action's record shows that; see wasOverridden.
 		item.Status.OverriddenReschedule = nil

@@ -13,7 +13,7 @@ import (
 // RenewalDays returns the day on which an item is shown as due, and the day from which it renews. They can differ after a user has
 // corrected only one of its time zones.
 func RenewalDays(item *v1alpha1.WorkItem) (shown, counted string) {
-	due := item.CurrentDueTime()
+	due := CurrentDueTime(item)
 	if due == nil {
 		return "", ""
 	}
@@ -27,6 +27,6 @@ func LeadTime(item *v1alpha1.WorkItem, lead datetime.LeadTime, due time.Time) ti
 	if lead.Months() == 0 {
 		return lead.Before(due) // The zone can be costly to find.
 	}
-	zone, _ := item.Spec.DayZone()
+	zone, _ := SpecZone(item)
 	return lead.Before(due.In(zone))
 }

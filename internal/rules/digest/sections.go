@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/itemquery"
 )
 
@@ -65,7 +66,7 @@ func moveCriticalItemsFirst(sections []section) []section {
 func compareItems(a, b *v1alpha1.WorkItem) int {
 	return cmp.Or(
 		rankPriority(a)-rankPriority(b),
-		a.CurrentDueTime().Compare(b.CurrentDueTime().Time),
+		deadline.CurrentDueTime(a).Compare(deadline.CurrentDueTime(b).Time),
 		cmp.Compare(a.Namespace, b.Namespace),
 		cmp.Compare(a.Name, b.Name),
 	)

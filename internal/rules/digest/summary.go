@@ -106,7 +106,7 @@ func isOverdue(item *v1alpha1.WorkItem, now time.Time) bool {
 }
 
 func isDueToday(item *v1alpha1.WorkItem, now time.Time) bool {
-	return deadline.CalendarOf(item).IsDueToday(item.CurrentDueTime().Time, now)
+	return deadline.CalendarOf(item).IsDueToday(deadline.CurrentDueTime(item).Time, now)
 }
 
 // isSnoozed reports whether an item has a running snooze that lasts beyond its due time.

@@ -32,7 +32,7 @@ func recordActions(h *v1alpha1.History, item *v1alpha1.WorkItem, now time.Time) 
 	calendar := deadline.CalendarOf(item)
 	// The snooze is read from the spec, because no user acts when it lapses or applies again.
 	nextObserved := v1alpha1.ObservedSpec{
-		DueTime: item.CurrentDueTime(), SnoozedUntil: deadline.RequestedSnoozeEnd(item), Title: item.Spec.Title,
+		DueTime: deadline.CurrentDueTime(item), SnoozedUntil: deadline.RequestedSnoozeEnd(item), Title: item.Spec.Title,
 		Priority: cmp.Or(item.Spec.Priority, v1alpha1.PriorityNormal), TimeZone: calendar.ZoneName(), AllDay: calendar.IsAllDay,
 		ActionNumber: item.Spec.LastActionNumber(),
 	}
@@ -160,7 +160,7 @@ func describes(declared, change *v1alpha1.ActionRecord) bool {
 // those that the history already has.
 func listDeclarations(item *v1alpha1.WorkItem, knownDue *metav1.Time) []declaration {
 	spec := &item.Spec
-	due := item.CurrentDueTime()
+	due := deadline.CurrentDueTime(item)
 	var declarations []declaration
 	if ack := spec.Acknowledgement; ack != nil {
 		// An acknowledgement with another item's UID was copied from that item, and has no effect here.
@@ -227,7 +227,7 @@ func declareLastAction(item *v1alpha1.WorkItem, knownDue *metav1.Time) declarati
 // listChanges returns a record, without a user, for each difference between the spec and what the history describes.
 func listChanges(item *v1alpha1.WorkItem, known *knownState, now time.Time) []v1alpha1.ActionRecord {
 	spec := &item.Spec
-	due := item.CurrentDueTime()
+	due := deadline.CurrentDueTime(item)
 	var changes []v1alpha1.ActionRecord
 	if !due.Equal(known.due) {
 		changes = append(changes, v1alpha1.ActionRecord{Type: v1alpha1.ActionRescheduled, DueTime: known.due, NewDueTime: due})
@@ -247,7 +247,7 @@ func listChanges(item *v1alpha1.WorkItem, known *knownState, now time.Time) []v1
 // findStateChange returns Completed, Cancelled or Reopened, or "" if the item's state is unchanged. Removing a snooze before it
 // ends counts as Reopened.
 func findStateChange(item *v1alpha1.WorkItem, known *knownState, now time.Time) v1alpha1.ActionType {
-	state := item.Wanted() // Unlike spec.state, this is Active if the completion was for an earlier due time.
+	state := deadline.Wanted(item) // Unlike spec.state, this is Active if the completion was for an earlier due time.
 	wasCompleted := known.phase == v1alpha1.PhaseCompleted
 	wasCancelled := known.phase == v1alpha1.PhaseCancelled
 	if state == v1alpha1.StateCompleted && !wasCompleted {

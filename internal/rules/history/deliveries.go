@@ -14,6 +14,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
@@ -68,7 +69,7 @@ func LastDelivery(item *v1alpha1.WorkItem, in *v1alpha1.Intent) *v1alpha1.Delive
 	}
 	notifiedDue := findDueTime(item, in)
 	for _, record := range slices.Backward(item.Status.History.Deliveries) {
-		isEarlierDeadline := record.DueTime.Before(notifiedDue) && record.DueTime.Before(item.CurrentDueTime())
+		isEarlierDeadline := record.DueTime.Before(notifiedDue) && record.DueTime.Before(deadline.CurrentDueTime(item))
 		if record.ProviderName == in.ProviderName && !isEarlierDeadline {
 			return &record
 		}
@@ -168,7 +169,7 @@ func findDueTime(item *v1alpha1.WorkItem, in *v1alpha1.Intent) *metav1.Time {
 	}
 	stored := item.Status.History
 	if stored == nil {
-		return item.CurrentDueTime()
+		return deadline.CurrentDueTime(item)
 	}
 	// If the item was rescheduled after the intent was committed, the first such action has the old due time in DueTime.
 	for _, action := range stored.Actions {

@@ -39,7 +39,7 @@ func Of(item *v1alpha1.WorkItem, now time.Time) *v1alpha1.History {
 func Observe(item *v1alpha1.WorkItem, now time.Time) (h *v1alpha1.History, added []v1alpha1.ActionRecord) {
 	h = Stored(item)
 	if h == nil {
-		h = &v1alpha1.History{StartTime: apiutil.Timestamp(now), Observed: v1alpha1.ObservedSpec{DueTime: item.CurrentDueTime()}}
+		h = &v1alpha1.History{StartTime: apiutil.Timestamp(now), Observed: v1alpha1.ObservedSpec{DueTime: deadline.CurrentDueTime(item)}}
 		if recent := item.Spec.RecentActions; len(recent) > 0 {
 			h.Observed.DueTime = recent[0].DueTime // For example, the item was restored without its status.
 		}

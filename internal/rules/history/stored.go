@@ -58,7 +58,7 @@ func (s *undoable) addStoredFinishes(actions []v1alpha1.ActionRecord) {
 // no notification. finishedDue is the due time for which the item was finished, or nil if it had none.
 func FindMoveAfterFinishing(item *v1alpha1.WorkItem, now time.Time) (finishedDue *metav1.Time, hasMoved bool) {
 	d := deadline.Of(item)
-	if d.IsActive() || d.Due == nil || item.FindMovedAction(v1alpha1.ActionType(item.Spec.State)) != nil {
+	if d.IsActive() || d.Due == nil || deadline.FindMovedAction(item, v1alpha1.ActionType(item.Spec.State)) != nil {
 		return nil, false
 	}
 	if d.Completion != nil && d.Due.Equal(d.Completion.DueTime) {
@@ -88,8 +88,8 @@ func FindMoveAfterFinishing(item *v1alpha1.WorkItem, now time.Time) (finishedDue
 // omitReappliedFinishes removes the records that a163f13e stored if it became the leader again during a rollout. It applied a lapsed
 // completion or cancellation again, and recorded that as a new one without a user, although no one had reopened the item.
 func omitReappliedFinishes(item *v1alpha1.WorkItem, actions []v1alpha1.ActionRecord) []v1alpha1.ActionRecord {
-	finish := item.Spec.FindAction(v1alpha1.ActionType(item.Spec.State))
-	if item.Status.Due != "" || finish.DueTime.Equal(item.CurrentDueTime()) {
+	finish := deadline.FindAction(item, v1alpha1.ActionType(item.Spec.State))
+	if item.Status.Due != "" || finish.DueTime.Equal(deadline.CurrentDueTime(item)) {
 		return actions
 	}
 	var kept []v1alpha1.ActionRecord
@@ -135,7 +135,7 @@ func mayFollow(move, finish *v1alpha1.ActionRecord) bool {
 // for which the item was snoozed, or nil if it had none.
 func FindMoveAfterSnoozing(item *v1alpha1.WorkItem, now time.Time) (snoozedDue *metav1.Time, hasMoved bool) {
 	d := deadline.Of(item)
-	if !d.IsSnoozedAt(now) || item.FindMovedAction(v1alpha1.ActionSnoozed) != nil {
+	if !d.IsSnoozedAt(now) || deadline.FindMovedAction(item, v1alpha1.ActionSnoozed) != nil {
 		return nil, false
 	}
 	if !d.IsSnoozedPastDue() {

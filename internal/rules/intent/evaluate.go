@@ -167,7 +167,7 @@ func IsStillTrue(item *v1alpha1.WorkItem, trigger *v1alpha1.Intent) bool {
 // checkActive suppresses the notifications of an item that is completed or cancelled. It uses Wanted instead of
 // spec.state, because an item that was completed for an earlier due time is active again.
 func checkActive(f Facts, _ *v1alpha1.Intent) string {
-	switch f.Item.Wanted() {
+	switch deadline.Wanted(f.Item) {
 	case v1alpha1.StateCompleted:
 		return v1alpha1.ReasonWorkItemCompleted
 	case v1alpha1.StateCancelled:

@@ -203,7 +203,7 @@ func CoversStep(item *v1alpha1.WorkItem, in *v1alpha1.Intent, index int) bool {
 		return false
 	}
 	committed := apiutil.TimeOf(in.TransitionTime)
-	due := apiutil.TimeOf(item.EscalationStart())
+	due := apiutil.TimeOf(deadline.EscalationStart(item))
 	if hasStepLevel := int(in.EscalationLevel) == index+1; !hasStepLevel { // Levels are counted from 1.
 		return !committed.Before(due.Add(step.After.Duration))
 	}

@@ -10,6 +10,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
@@ -18,7 +19,7 @@ import (
 // the item is reassigned. An end that no reconcile has handled yet is reported in d.UnhandledExpiry.
 func applyAcknowledgement(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
 	ack := item.Spec.Acknowledgement
-	if ack == nil || !isForOccurrence(d, item, ack) || item.HasLapsed(v1alpha1.ActionAcknowledged) {
+	if ack == nil || !isForOccurrence(d, item, ack) || deadline.HasLapsed(item, v1alpha1.ActionAcknowledged) {
 		return
 	}
 	isEndedByReassignment := d.EndedAcknowledgementDigest != ""
@@ -70,7 +71,7 @@ func isForOccurrence(d *Decision, item *v1alpha1.WorkItem, ack *v1alpha1.Acknowl
 		return false
 	}
 	if d.Phase == v1alpha1.PhaseOpen && ack.DueTime != nil {
-		return ack.DueTime.Equal(item.CurrentDueTime())
+		return ack.DueTime.Equal(deadline.CurrentDueTime(item))
 	}
 	return true
 }

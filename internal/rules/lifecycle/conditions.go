@@ -230,7 +230,7 @@ func isOpenWithNewDueTime(st *v1alpha1.WorkItemStatus, item *v1alpha1.WorkItem) 
 	if st.Phase != v1alpha1.PhaseOpen {
 		return false
 	}
-	due := item.CurrentDueTime()
+	due := deadline.CurrentDueTime(item)
 	started := cmp.Or(st.OccurrenceTime, st.OverdueTime)
 	return due == nil || started.Before(due)
 }

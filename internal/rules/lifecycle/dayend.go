@@ -19,7 +19,7 @@ func applyDayEnd(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
 	if !calendar.IsAllDay {
 		return
 	}
-	nextDay := calendar.End(item.CurrentDueTime().Time).Add(time.Second)
+	nextDay := calendar.End(deadline.CurrentDueTime(item).Time).Add(time.Second)
 	targets := listAnswerable(d, item)
 	if every, isSet := parseRepeatEvery(item); isSet && every <= 24*time.Hour {
 		targets = omitTargets(targets, findLatestTargets(d, item))

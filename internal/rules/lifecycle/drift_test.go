@@ -23,7 +23,7 @@ func (s *story) drift(t *testing.T, by time.Duration) {
 	s.item.Spec.DueTime = metaTime(former.Add(by))
 	deadline.EndHidingSnooze(s.item, former, s.now)
 	s.runUntil(t, s.now.Add(time.Minute))
-	if s.item.HasLapsed(v1alpha1.ActionSnoozed) || deadline.Of(s.item).IsSnoozedPastDue() {
+	if deadline.HasLapsed(s.item, v1alpha1.ActionSnoozed) || deadline.Of(s.item).IsSnoozedPastDue() {
 		t.Errorf("the snooze until %v hides the due time %v", s.item.Spec.SnoozedUntil, s.item.Spec.DueTime)
 	}
 }
@@ -112,7 +112,7 @@ func TestSnoozeOutlastsDriftsPastTheDateThatItsUserSaw(t *testing.T) {
 		deadline.EndHidingSnooze(s.item, former, s.now)
 	}
 	s.runUntil(t, minute(12*day))
-	if got := s.item.DueAt(); !got.Equal(metaTime(minute(20 * day))) {
+	if got := deadline.DueAt(s.item); !got.Equal(metaTime(minute(20 * day))) {
 		t.Errorf("the item becomes overdue at %v, want day 20", got)
 	}
 }

@@ -69,7 +69,7 @@ func (w *dayWorld) edit(change func(*v1alpha1.WorkItemSpec)) {
 
 func (w *dayWorld) act(a action.Action) {
 	w.t.Helper()
-	request := action.Request{Action: a, Actor: action.User{Name: "ada"}, SeenDue: w.item.CurrentDueTime(), Time: w.now}
+	request := action.Request{Action: a, Actor: action.User{Name: "ada"}, SeenDue: deadline.CurrentDueTime(w.item), Time: w.now}
 	w.edit(func(spec *v1alpha1.WorkItemSpec) {
 		if result := action.Apply(w.item, request); result.IsChanged() {
 			*spec = *result.Spec
@@ -144,7 +144,7 @@ func playDays(t *testing.T, seed uint64, chooseForm func() int) []string {
 		case 6:
 			day = later
 		case 7:
-			day = deadline.CalendarOf(w.item).In(w.item.CurrentDueTime().Time, nil) // Git adopts the user's day.
+			day = deadline.CalendarOf(w.item).In(deadline.CurrentDueTime(w.item).Time, nil) // Git adopts the user's day.
 		}
 		w.edit(func(spec *v1alpha1.WorkItemSpec) { writeDay(t, spec, day, chooseForm()) })
 	}
@@ -267,7 +267,7 @@ func TestRenewedDayStaysInAnotherFormOrZone(t *testing.T) {
 		expect(zone, "2027-05-01")
 	}
 	w.act(action.Reopen{})
-	if got := w.item.CurrentDueTime(); !got.Equal(w.item.Spec.ManifestDueTime()) {
+	if got := deadline.CurrentDueTime(w.item); !got.Equal(deadline.ManifestDueTime(w.item)) {
 		t.Errorf("undoing the renewal gives %s, want the manifest's day in the new zone", got)
 	}
 }
@@ -290,7 +290,7 @@ func TestRenewalThatNamesInstantsKeepsItsDaysInEveryZone(t *testing.T) {
 					spec.TimeZone = zone
 					writeDay(t, spec, due, 0)
 				})
-				day := w.item.CurrentDueTime().In(mustLoadZone(t, zone)).Format(time.DateOnly)
+				day := deadline.CurrentDueTime(w.item).In(mustLoadZone(t, zone)).Format(time.DateOnly)
 				problems := lifecycle.ListProblems(w.item, w.now)
 				if day != "2027-04-01" || len(problems) > 0 || len(w.sent) != sent {
 					t.Fatalf("%d:00 in %q, then %q: got %s with %v and %q, want 1 April, quietly", hour, first, zone, day, problems, w.sent[sent:])
@@ -303,7 +303,7 @@ func TestRenewalThatNamesInstantsKeepsItsDaysInEveryZone(t *testing.T) {
 			}
 			w.item = renewed
 			w.edit(func(spec *v1alpha1.WorkItemSpec) { writeDay(t, spec, due.Add(10*fullDay), 0) })
-			if got := w.item.CurrentDueTime(); !got.Equal(w.item.Spec.ManifestDueTime()) {
+			if got := deadline.CurrentDueTime(w.item); !got.Equal(deadline.ManifestDueTime(w.item)) {
 				t.Errorf("%d:00 in %q: another day in the manifest gives %s, want that day", hour, first, got)
 			}
 		}
@@ -317,7 +317,7 @@ func TestLaterHourThatAUserChoseIsAnotherDueTime(t *testing.T) {
 	for form := range 3 {
 		w := newDayWorld(t, due.Add(10*time.Hour), func(spec *v1alpha1.WorkItemSpec) { writeDay(t, spec, due, form) })
 		w.act(action.Complete{Next: &action.Date{Time: evening}})
-		w.edit(func(spec *v1alpha1.WorkItemSpec) { spec.SetManifestDueTime(wrappers.DueTime(evening)) })
+		w.edit(func(*v1alpha1.WorkItemSpec) { deadline.SetManifestDueTime(w.item, wrappers.DueTime(evening)) })
 		w.runUntil(evening)
 		if st := w.item.Status; st.Phase != v1alpha1.PhaseOverdue || st.Occurrence != 2 {
 			t.Errorf("form %d: got %s in occurrence %d, want the evening to notify", form, st.Phase, st.Occurrence)
@@ -361,7 +361,7 @@ func TestReminderCountsMonthsInTheItemsZone(t *testing.T) {
 				spec.Reminders = append(spec.Reminders, v1alpha1.Reminder{Before: before, Notify: targets(team)})
 			}
 		})
-		w.runUntil(w.item.CurrentDueTime().Add(-time.Hour))
+		w.runUntil(deadline.CurrentDueTime(w.item).Add(-time.Hour))
 		var got []string
 		for _, in := range w.item.Status.Notifications {
 			if keyLength, _, _ := intent.ParseReminder(&in); in.Phase == v1alpha1.NotificationSent {

@@ -10,6 +10,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
@@ -33,7 +34,7 @@ func applyEscalations(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
 
 	d.Level = 0
 	for index, step := range item.Spec.Escalations {
-		at := item.EscalationStart().Add(step.After.Duration)
+		at := deadline.EscalationStart(item).Add(step.After.Duration)
 		delay := v1alpha1.StepDelay(step.After.String())
 		unnotified := omitNotified(d, item, step.Notify, func(in *v1alpha1.Intent) bool {
 			if in.Reason == v1alpha1.ReasonGivenUp && !slices.Contains(fired, delay) {

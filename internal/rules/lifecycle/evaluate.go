@@ -170,7 +170,7 @@ func becomeOverdue(d *Decision, item *v1alpha1.WorkItem, providers Providers, no
 	}
 	// OverdueTime is set once per occurrence. It stays 09:00 if a user later corrects the due time to 08:00.
 	if d.OverdueTime == nil {
-		d.OverdueTime = &metav1.Time{Time: item.DueAt().Time}
+		d.OverdueTime = &metav1.Time{Time: deadline.DueAt(item).Time}
 	}
 
 	applyAcknowledgement(d, item, now) // An acknowledgement pauses escalations and repeats, so it is applied first.
@@ -200,7 +200,7 @@ func startOccurrence(d *Decision, item *v1alpha1.WorkItem) {
 // isOverdueCommitted reports whether the status already records the current due time as passed. This keeps a replica
 // whose clock is behind from reopening the item.
 func isOverdueCommitted(item *v1alpha1.WorkItem) bool {
-	return item.Status.Phase == v1alpha1.PhaseOverdue && item.Status.OverdueTime.Equal(item.DueAt())
+	return item.Status.Phase == v1alpha1.PhaseOverdue && item.Status.OverdueTime.Equal(deadline.DueAt(item))
 }
 
 // isOverdueAgain reports whether an overdue item needs a new occurrence, because its due time has moved past the start of
@@ -210,14 +210,14 @@ func isOverdueCommitted(item *v1alpha1.WorkItem) bool {
 // Call isOverdueAgain only if the due time has passed.
 func isOverdueAgain(item *v1alpha1.WorkItem) bool {
 	started := item.Status.OccurrenceTime
-	return started != nil && item.DueAt().After(started.Time)
+	return started != nil && deadline.DueAt(item).After(started.Time)
 }
 
 // UnrecordedSince reports whether an item is overdue without its status showing that, and since when. An item that was
 // created after its due time counts from its creation.
 func UnrecordedSince(item *v1alpha1.WorkItem, now time.Time) (since time.Time, late bool) {
 	item = WithMovedActions(item, now)
-	due := item.DueAt()
+	due := deadline.DueAt(item)
 	isPastDue := due != nil && !now.Before(due.Time)
 	if !isPastDue || !deadline.Of(item).IsActive() {
 		return time.Time{}, false
@@ -226,7 +226,7 @@ func UnrecordedSince(item *v1alpha1.WorkItem, now time.Time) (since time.Time, l
 	if isRecorded {
 		return time.Time{}, false
 	}
-	return intent.DueSince(item, item.EscalationStart().Time), true
+	return intent.DueSince(item, deadline.EscalationStart(item).Time), true
 }
 
 // ProviderNames returns the distinct providers in an item's notify, reminders and escalations, or nil if the item is

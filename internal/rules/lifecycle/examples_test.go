@@ -16,6 +16,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
@@ -54,7 +55,7 @@ func TestDocumentedExamples(t *testing.T) {
 	worlds := loadExamples(t, "guides/escalations-and-reminders.md")
 	got := map[string][]string{}
 	for name, w := range worlds {
-		got[name] = w.simulateUntil(t, w.item.CurrentDueTime().Add(-40*24*time.Hour), w.item.CurrentDueTime().Add(54*time.Hour))
+		got[name] = w.simulateUntil(t, deadline.CurrentDueTime(w.item).Add(-40*24*time.Hour), deadline.CurrentDueTime(w.item).Add(54*time.Hour))
 	}
 	want := map[string][]string{
 		"rotate-database-password": {

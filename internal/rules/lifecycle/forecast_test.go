@@ -12,6 +12,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
@@ -29,7 +30,7 @@ func TestForecastMatchesWhatTheControllerDoes(t *testing.T) {
 		spec.RepeatEvery = rapid.SampledFrom([]string{"", "20m", "1h"}).Draw(t, "repeat")
 		if rapid.Bool().Draw(t, "acknowledged") {
 			spec.Acknowledgement = &v1alpha1.Acknowledgement{
-				UID: w.item.UID, Phase: v1alpha1.PhaseOverdue, Occurrence: 1, DueTime: w.item.CurrentDueTime(),
+				UID: w.item.UID, Phase: v1alpha1.PhaseOverdue, Occurrence: 1, DueTime: deadline.CurrentDueTime(w.item),
 				Time: metaTime(noon), Until: metaTime(noon.Add(150 * time.Minute)),
 			}
 		}

@@ -143,7 +143,7 @@ func (s *story) edit(t *testing.T, verb string, at time.Time) {
 	case "move":
 		deadline.Reschedule(s.item, apiutil.Timestamp(at), s.now)
 	case "complete":
-		deadline.Complete(s.item, s.item.CurrentDueTime(), user)
+		deadline.Complete(s.item, deadline.CurrentDueTime(s.item), user)
 	case "complete-for":
 		deadline.Complete(s.item, apiutil.Timestamp(at), user)
 	case "reopen":

@@ -17,6 +17,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
@@ -237,7 +238,7 @@ func (w *world) checkOccurrence(t fataler, before, after v1alpha1.WorkItemStatus
 	t.Helper()
 	want := before.Occurrence
 	if after.Phase == v1alpha1.PhaseOverdue {
-		missedAgain := before.OccurrenceTime != nil && w.item.DueAt().After(before.OccurrenceTime.Time)
+		missedAgain := before.OccurrenceTime != nil && deadline.DueAt(w.item).After(before.OccurrenceTime.Time)
 		if before.Phase != v1alpha1.PhaseOverdue || missedAgain {
 			want++
 		}

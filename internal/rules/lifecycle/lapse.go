@@ -19,7 +19,7 @@ func WithMovedActions(item *v1alpha1.WorkItem, now time.Time) *v1alpha1.WorkItem
 }
 
 func replaceMovedActions(item *v1alpha1.WorkItem, actions []v1alpha1.MovedAction, reopenTime *metav1.Time) *v1alpha1.WorkItem {
-	if !item.CurrentDueTime().Before(reopenTime) {
+	if !deadline.CurrentDueTime(item).Before(reopenTime) {
 		reopenTime = nil
 	}
 	if len(actions) == 0 && len(item.Status.MovedActions) == 0 && reopenTime.Equal(item.Status.ReopenTime) {

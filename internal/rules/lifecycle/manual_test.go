@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
@@ -83,7 +84,7 @@ func observeChange(t *testing.T, change dateChange) (toDeadline, toReminder stri
 		return toDeadline, "Sent at once"
 	}
 	today := int(after.now.Sub(minute(0)).Minutes()) / day
-	dueDay := int(after.item.CurrentDueTime().Sub(minute(0)).Minutes()) / day
+	dueDay := int(deadline.CurrentDueTime(after.item).Sub(minute(0)).Minutes()) / day
 	dayAfterHalfway := max(today, (today+dueDay)/2+1)
 	if countReminders(tell(fmt.Sprintf("%s day:%d", change.step, dayAfterHalfway))) > countReminders(before) {
 		return toDeadline, "Sent halfway"

@@ -39,7 +39,7 @@ func CheckItemReminders(item *v1alpha1.WorkItem, created time.Time) string {
 		return ""
 	}
 	// Without a due time, notice is negative, so there is no warning.
-	notice := apiutil.TimeOf(item.CurrentDueTime()).Sub(created)
+	notice := apiutil.TimeOf(deadline.CurrentDueTime(item)).Sub(created)
 	return CheckReminderUnits(item.Spec.Reminders, notice)
 }
 
@@ -56,7 +56,7 @@ func misleadingCondition(item *v1alpha1.WorkItem) condition {
 		command := apiutil.PluginCommand(item.Namespace, "complete "+item.Name+" --due "+due)
 		return trueCondition(v1alpha1.ReasonCompletionOutdated, conditions.CompletionOutdated.With(completed, due, command))
 	case deadline.DueTimeCompleted:
-		ignored := cmp.Or(string(item.Spec.DueDate.Day()), apiutil.FormatTimestamp(item.Spec.ManifestDueTime()))
+		ignored := cmp.Or(string(item.Spec.DueDate.Day()), apiutil.FormatTimestamp(deadline.ManifestDueTime(item)))
 		return trueCondition(v1alpha1.ReasonDueTimeCompleted, conditions.DueTimeCompleted.With(deadline.ManifestField(item), ignored, due))
 	case deadline.DueTimeDropped, deadline.NoWarning:
 	}

@@ -57,7 +57,7 @@ func TestManifestsAndRenewalsDecideTheDueTime(t *testing.T) {
 			item.Generation++
 			item.Status = lifecycle.NextStatus(lifecycle.Facts{Item: item, Now: now}, lifecycle.Evaluate(item, nil, now)).Status
 		}
-		got := string(item.Status.Phase) + item.CurrentDueTime().Format(" 2006")
+		got := string(item.Status.Phase) + deadline.CurrentDueTime(item).Format(" 2006")
 		if c := meta.FindStatusCondition(item.Status.Conditions, v1alpha1.ConditionMisleading); c != nil {
 			got += " " + c.Reason
 		}
@@ -77,7 +77,7 @@ func applyDueTimeStep(t *testing.T, item *v1alpha1.WorkItem, step string, user d
 	case "sync":
 		item.Spec.DueTime = parseDay(t, year+"-01-10")
 	case "complete":
-		deadline.Complete(item, item.CurrentDueTime(), user)
+		deadline.Complete(item, deadline.CurrentDueTime(item), user)
 	case "old-complete":
 		item.Spec.State, item.Spec.Completion = v1alpha1.StateCompleted, &v1alpha1.Completion{DueTime: item.Spec.DueTime, Time: &metav1.Time{Time: user.Time}}
 	case "reopen":

@@ -11,6 +11,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
@@ -28,7 +29,7 @@ func applyRepeats(d *Decision, item *v1alpha1.WorkItem, providers Providers, now
 	isDue := false
 	if every, isSet := parseRepeatEvery(item); isSet && len(targets) > 0 {
 		isDue = isRepeatDue(d, item, every, now)
-		d.checkAgainAt(nextMultiple(item.DueAt().Time, every, now))
+		d.checkAgainAt(nextMultiple(deadline.DueAt(item).Time, every, now))
 	}
 
 	// A rerouted provider gets its repeat even if it also gets another notification now, because the other notification may
@@ -154,7 +155,7 @@ func isRepeatDue(d *Decision, item *v1alpha1.WorkItem, every time.Duration, now 
 			lastNotified = datetime.Later(lastNotified, apiutil.TimeOf(in.TransitionTime))
 		}
 	}
-	due := item.DueAt().Time
+	due := deadline.DueAt(item).Time
 	return !now.Before(nextMultiple(due, every, lastNotified))
 }
 

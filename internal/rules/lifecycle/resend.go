@@ -139,7 +139,7 @@ func isSnoozeUnhandled(item *v1alpha1.WorkItem, edit deadline.Edit) bool {
 	if last == nil || !isNew {
 		return false
 	}
-	return last.Until.Equal(until) && last.DueTime.Equal(item.CurrentDueTime())
+	return last.Until.Equal(until) && last.DueTime.Equal(deadline.CurrentDueTime(item))
 }
 
 // mayBeRerouted reports whether a reassignment may have changed the recipient of a provider.
@@ -163,7 +163,7 @@ func IsRemindedAfterSnooze(item *v1alpha1.WorkItem, until, now time.Time) bool {
 		return true
 	}
 	isDuringSnooze := func(r reminder) bool { return r.at.After(now) && !r.at.After(until) }
-	return slices.ContainsFunc(listReminders(item, item.CurrentDueTime().Time), isDuringSnooze)
+	return slices.ContainsFunc(listReminders(item, deadline.CurrentDueTime(item).Time), isDuringSnooze)
 }
 
 // listResendable returns each provider's latest reminder for the current due time, and the resend number for sending these
@@ -177,7 +177,7 @@ func listResendable(item *v1alpha1.WorkItem) (latest []*v1alpha1.Intent, number 
 			continue
 		}
 		isUpcoming := in.Occurrence > item.Status.Occurrence
-		if !isUpcoming || !due.Equal(apiutil.TimeOf(item.CurrentDueTime())) {
+		if !isUpcoming || !due.Equal(apiutil.TimeOf(deadline.CurrentDueTime(item))) {
 			continue
 		}
 		number = max(number, intent.ResendNumber(in.IdempotencyKey)+1)

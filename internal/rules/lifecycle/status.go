@@ -101,9 +101,9 @@ func buildStatus(f Facts, d Decision, syncOutboxes bool) v1alpha1.WorkItemStatus
 	st.ObservedEscalations = nil
 	switch d.Phase {
 	case v1alpha1.PhaseCompleted:
-		st.CompletedDueTime = f.Item.CurrentDueTime()
+		st.CompletedDueTime = deadline.CurrentDueTime(f.Item)
 	case v1alpha1.PhaseCancelled:
-		st.CancelledDueTime = f.Item.CurrentDueTime()
+		st.CancelledDueTime = deadline.CurrentDueTime(f.Item)
 	case v1alpha1.PhaseOverdue:
 		st.ObservedEscalations = listStepDelays(f.Item)
 	case v1alpha1.PhaseOpen:

@@ -100,7 +100,7 @@ func omitSkippedRepeats(
 
 // lacksDue reports whether a status has one of the formats up to f88c4f5c, and needs a write to show its due time.
 func lacksDue(item *v1alpha1.WorkItem) bool {
-	return item.Status.Due == "" && item.CurrentDueTime() != nil
+	return item.Status.Due == "" && deadline.CurrentDueTime(item) != nil
 }
 
 // lacksRecords reports whether a status has one of the formats up to bccaab6f, and needs a write to keep its past. The records must be
@@ -234,12 +234,12 @@ const maxReopenedAge = 30 * 24 * time.Hour
 // reopenSilenced adds the actions that silence another deadline in a status of the formats up to f88c4f5c, which have no
 // movedActions.
 func reopenSilenced(item *v1alpha1.WorkItem, now time.Time) *v1alpha1.WorkItem {
-	due := item.CurrentDueTime()
+	due := deadline.CurrentDueTime(item)
 	if due == nil || now.Sub(due.Time) > maxReopenedAge {
 		return item
 	}
 	bind := func(actionType v1alpha1.ActionType, actionDue *metav1.Time) {
-		action := item.Spec.FindAction(actionType)
+		action := deadline.FindAction(item, actionType)
 		action.DueTime = actionDue
 		action.State = v1alpha1.MovedActionHolding
 		reopenTime := item.Status.ReopenTime
@@ -285,11 +285,11 @@ func listSilenced(item *v1alpha1.WorkItem, now time.Time) []Problem {
 // recordedState returns the state of an item's current deadline in its records. It is Active if reopenSilenced leaves the item completed,
 // although no user has completed its due time.
 func recordedState(item *v1alpha1.WorkItem, now time.Time) v1alpha1.WorkItemState {
-	state := item.Wanted()
+	state := deadline.Wanted(item)
 	if state != v1alpha1.StateCompleted {
 		return state
 	}
-	due := item.CurrentDueTime()
+	due := deadline.CurrentDueTime(item)
 	if completion := deadline.LastCompletion(item); completion != nil && due.Before(completion.DueTime) {
 		return state // For example, 11 May was completed, and was then corrected to 3 May and to 4 May.
 	}

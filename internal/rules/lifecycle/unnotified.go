@@ -35,7 +35,7 @@ func FindUnfinishedDueTime(item *v1alpha1.WorkItem, now time.Time) *metav1.Time 
 	if deadline.HasSource(item) || !HasUnnotifiedDueTime(item) {
 		return nil // A source applies the action to the previous date by itself.
 	}
-	due := item.CurrentDueTime()
+	due := deadline.CurrentDueTime(item)
 	left := HistoryOf(item, now).Deadlines.UnfinishedDueTime
 	if !left.Before(due) || deadline.CalendarOf(item).IsSameDay(left.Time, due.Time) {
 		return nil
@@ -51,12 +51,12 @@ func FindUnfinishedDueTime(item *v1alpha1.WorkItem, now time.Time) *metav1.Time 
 // HasUnnotifiedDueTime reports whether an item has a due time that neither an overdue notification nor a reminder has
 // named.
 func HasUnnotifiedDueTime(item *v1alpha1.WorkItem) bool {
-	if item.CurrentDueTime() == nil || HasBeenOverdue(item) {
+	if deadline.CurrentDueTime(item) == nil || HasBeenOverdue(item) {
 		return false
 	}
 	return !slices.ContainsFunc(item.Status.Notifications, func(in v1alpha1.Intent) bool {
 		_, due, isReminder := intent.ParseReminder(&in)
-		return isReminder && due.Equal(item.CurrentDueTime().Time)
+		return isReminder && due.Equal(deadline.CurrentDueTime(item).Time)
 	})
 }
 
@@ -65,7 +65,7 @@ func HasUnnotifiedDueTime(item *v1alpha1.WorkItem) bool {
 func HasBeenOverdue(item *v1alpha1.WorkItem) bool {
 	// Not every stored status has occurrenceTime.
 	started := cmp.Or(item.Status.OccurrenceTime, item.Status.OverdueTime)
-	due := item.CurrentDueTime()
+	due := deadline.CurrentDueTime(item)
 	if started == nil || due == nil {
 		return false
 	}

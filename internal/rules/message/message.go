@@ -199,7 +199,7 @@ func NewEvent(item *v1alpha1.WorkItem, notification *v1alpha1.Intent) Event {
 // The two differ if a user changes the due time of an overdue item, for example from 3 May to 1 May. The occurrence
 // continues and its events still report 3 May, but the commands must name the current due time, 1 May.
 func findCorrectedDueTime(item *v1alpha1.WorkItem) string {
-	due := item.CurrentDueTime()
+	due := deadline.CurrentDueTime(item)
 	occurrenceStart := item.Status.OccurrenceTime
 	if occurrenceStart == nil || occurrenceStart.Before(due) {
 		return "" // No occurrence has started since the current due time.
@@ -361,22 +361,22 @@ func convertLinks(item *v1alpha1.WorkItem) []Link {
 // findReportedTimes returns the times for Data.DueTime and Data.SnoozedUntil. Either may be nil.
 func findReportedTimes(item *v1alpha1.WorkItem, notification *v1alpha1.Intent) (due, snoozedUntil *metav1.Time) {
 	if notification.Transition == v1alpha1.TransitionReminder {
-		return item.CurrentDueTime(), nil // Nothing has been missed yet.
+		return deadline.CurrentDueTime(item), nil // Nothing has been missed yet.
 	}
 	if notification.Transition != v1alpha1.TransitionCleared {
 		return findMissedDueTime(item, notification.Occurrence)
 	}
 	// A Cleared event reports the item's new state, such as the date to which it was rescheduled.
 	if notification.Cleared != nil && notification.Cleared.Reason == v1alpha1.ClearSnoozed {
-		return item.CurrentDueTime(), deadline.Of(item).SnoozeEnd
+		return deadline.CurrentDueTime(item), deadline.Of(item).SnoozeEnd
 	}
-	return item.CurrentDueTime(), nil
+	return deadline.CurrentDueTime(item), nil
 }
 
 // findMissedDueTime returns the due time that started an occurrence, and the end of the snooze that delayed the
 // occurrence, if any. It prefers status.overdueTime to the spec, because a user may have changed the due time since.
 func findMissedDueTime(item *v1alpha1.WorkItem, occurrence int32) (due, snoozedUntil *metav1.Time) {
-	due = item.CurrentDueTime()
+	due = deadline.CurrentDueTime(item)
 	overdueTime := item.Status.OverdueTime
 	if occurrence != item.Status.Occurrence || overdueTime == nil {
 		return due, nil // The status describes only the latest occurrence.

@@ -39,10 +39,10 @@ func isTrueAgain(item *v1alpha1.WorkItem, ob *v1alpha1.NotificationOutbox) bool 
 	if wasNotifiedSince {
 		return false
 	}
-	currentEnd := v1alpha1.ActionType(item.Wanted()) // The states Completed and Cancelled are named after their actions.
+	currentEnd := v1alpha1.ActionType(deadline.Wanted(item)) // The states Completed and Cancelled are named after their actions.
 	return slices.ContainsFunc(history.Actions, func(action v1alpha1.ActionRecord) bool {
 		isAnnounced := action.RecordedTime.Equal(ob.Spec.TransitionTime)
-		return isAnnounced && action.Type == currentEnd && action.DueTime.Equal(item.CurrentDueTime())
+		return isAnnounced && action.Type == currentEnd && action.DueTime.Equal(deadline.CurrentDueTime(item))
 	})
 }
 

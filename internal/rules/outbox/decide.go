@@ -13,6 +13,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/conditions"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
 )
@@ -192,7 +193,7 @@ func FindIntent(f Facts) *v1alpha1.Intent {
 		return &rebuilt // The deadline stays unknown, so that last year's closing cannot match this year's ticket.
 	}
 	_, due, isReminder := intent.ParseReminder(&rebuilt)
-	if !isReminder || due.Equal(apiutil.TimeOf(f.Item.CurrentDueTime())) {
+	if !isReminder || due.Equal(apiutil.TimeOf(deadline.CurrentDueTime(f.Item))) {
 		rebuilt.Deadline = f.Item.Status.Deadline
 	}
 	return &rebuilt

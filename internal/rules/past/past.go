@@ -97,7 +97,7 @@ func newLedger(e Edit) *ledger {
 	}
 	h := e.Item.Status.History
 	l := &ledger{Deadlines: h.Deadlines, edit: e, actions: e.Actions, observed: h.Observed, due: h.Observed.DueTime}
-	l.presentDue = e.Item.CurrentDueTime()
+	l.presentDue = deadline.CurrentDueTime(e.Item)
 	l.assignee = new(e.Item.Status.Assignee)
 	if l.Deadlines == nil {
 		l.Deadlines = firstDeadline(e.Item, l.due, e.Now)

@@ -52,7 +52,7 @@ func Diff(before, after *v1alpha1.Deadlines) []*v1alpha1.DeadlineRecord {
 // AtDueTimeOf returns deadlines whose current one has an item's due time. They differ from the stored ones if the item has stayed finished
 // with another date, because every view must also show it under that date.
 func AtDueTimeOf(item *v1alpha1.WorkItem, stored *v1alpha1.Deadlines) *v1alpha1.Deadlines {
-	due := item.CurrentDueTime()
+	due := deadline.CurrentDueTime(item)
 	calendar := deadline.CalendarOf(item)
 	finished := stored.Current
 	if finished.Outcome == "" || due == nil || isOn(&finished, CalendarOf(&finished), due, calendar) {

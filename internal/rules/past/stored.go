@@ -28,7 +28,7 @@ func newLedgerFromTraces(e Edit) *ledger {
 	item := e.Item
 	stored := cmp.Or(history.Stored(item), &v1alpha1.History{StartTime: apiutil.Timestamp(e.Now)})
 	calendar := deadline.CalendarOf(item)
-	l := &ledger{edit: e, actions: slices.Concat(stored.Actions, e.Actions), presentDue: item.CurrentDueTime()}
+	l := &ledger{edit: e, actions: slices.Concat(stored.Actions, e.Actions), presentDue: deadline.CurrentDueTime(item)}
 	l.due = l.presentDue
 	l.observed = v1alpha1.ObservedSpec{
 		Title: cmp.Or(stored.Observed.Title, item.Spec.Title), Priority: cmp.Or(item.Spec.Priority, v1alpha1.PriorityNormal),
@@ -81,7 +81,7 @@ func findFirst(actions []v1alpha1.ActionRecord, types ...v1alpha1.ActionType) *v
 // a manifest's due time before that shows them.
 func hasRenewedBefore(item *v1alpha1.WorkItem, stored *v1alpha1.History) bool {
 	previous := deadline.Of(item).Previous
-	if previous == nil || !item.Spec.ManifestDueTime().Before(previous.DueTime) {
+	if previous == nil || !deadline.ManifestDueTime(item).Before(previous.DueTime) {
 		return false
 	}
 	if item.Status.History == nil {
@@ -113,7 +113,7 @@ func (l *ledger) addLostDeadlines(stored *v1alpha1.History) {
 func (l *ledger) addMovedManifestDate() {
 	item := l.edit.Item
 	d := deadline.Of(item)
-	due := item.Spec.ManifestDueTime()
+	due := deadline.ManifestDueTime(item)
 	if d.Origin != deadline.Moved || d.Previous != nil || due == nil || l.isKnown(due) {
 		return
 	}

@@ -231,7 +231,7 @@ func TransferItem(s *v1alpha1.WorkItemSchedule, item *v1alpha1.WorkItem, to Slot
 	isMovedByUser := d.Origin != deadline.FromManifest || !apiutil.TimeOf(d.Due).Equal(from.Due)
 	staysOverdue := !datetime.Later(from.Due, to.Due).After(now)
 	if !isMovedByUser && !staysOverdue {
-		transferred.Spec.SetManifestDueTime(&metav1.Time{Time: to.Due})
+		deadline.SetManifestDueTime(transferred, &metav1.Time{Time: to.Due})
 	}
 	isAdopted := !BelongsToSchedule(s, item)
 	// In its former time zone, the new time could be on another day.

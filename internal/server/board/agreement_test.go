@@ -50,7 +50,7 @@ func drawItem(t *rapid.T, name string) *v1alpha1.WorkItem {
 	edit(item, day(-90), func(deadline.Author) {}) // Otherwise the first record would be from before the item had its zone.
 	for at := day(-89).Add(hours(1, 24*40)); at.Before(auditTime); at = at.Add(hours(1, 24*40)) {
 		action := rapid.SampledFrom([]string{"finish", "finish", "move", "manifest", "undo", "cancel", "assign"}).Draw(t, "action")
-		other := clitest.MetaTime(item.CurrentDueTime().Add(hours(-24*10, 24*40)))
+		other := clitest.MetaTime(deadline.CurrentDueTime(item).Add(hours(-24*10, 24*40)))
 		edit(item, at, func(a deadline.Author) {
 			present := deadline.Of(item)
 			next := deadline.DefaultNextDueTime(item, at)

@@ -55,7 +55,7 @@ func moveTo(item *v1alpha1.WorkItem, at, due time.Time) *v1alpha1.WorkItem {
 func completeAt(item *v1alpha1.WorkItem, at time.Time) *v1alpha1.WorkItem {
 	edit(item, at, func(a deadline.Author) {
 		a.By = "oidc:ada"
-		deadline.Complete(item, item.CurrentDueTime(), a)
+		deadline.Complete(item, deadline.CurrentDueTime(item), a)
 	})
 	return item
 }

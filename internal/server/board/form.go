@@ -119,7 +119,7 @@ func (f *itemForm) describeDoubtfulOwner(team string) string {
 
 // describeDoubtfulDate returns why an item's date may be a typo, or "".
 func describeDoubtfulDate(item *v1alpha1.WorkItem, now time.Time) string {
-	due := item.CurrentDueTime()
+	due := deadline.CurrentDueTime(item)
 	if calendar := deadline.CalendarOf(item); calendar.IsLate(due.Time, now) {
 		layout := deadline.Layout{Day: "2 January 2006", Time: "2 January 2006, 15:04"}
 		return calendar.Format(due.Time, now.Location(), layout) + " has passed, so the deadline will be overdue at once."

@@ -39,7 +39,7 @@ func listMailboxesInsteadOfOwner(item *v1alpha1.WorkItem, now time.Time) []strin
 	for _, sent := range recorded.Deliveries {
 		if !sent.Time.Before(handover.RecordedTime) {
 			since = append(since, sent)
-		} else if sent.DueTime.Equal(item.CurrentDueTime()) {
+		} else if sent.DueTime.Equal(deadline.CurrentDueTime(item)) {
 			before = append(before, sent)
 		}
 	}

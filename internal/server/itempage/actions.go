@@ -61,7 +61,7 @@ func (p *Pages) listForms(item *v1alpha1.WorkItem, who actor, now time.Time) []u
 }
 
 func buildRescheduleForm(item *v1alpha1.WorkItem) ui.Form {
-	due := item.CurrentDueTime().In(deadline.DayZone(item, time.Local))
+	due := deadline.CurrentDueTime(item).In(deadline.DayZone(item, time.Local))
 	return ui.Form{
 		Title: "Change the due date", Effect: "Corrects the date, and marks nothing as done", Button: "Save the date",
 		Answer: actionReschedule,
@@ -72,7 +72,7 @@ func buildRescheduleForm(item *v1alpha1.WorkItem) ui.Form {
 
 // canChangeDueDate reports whether a page can give an item another due time. Pages may not set the first one.
 func canChangeDueDate(item *v1alpha1.WorkItem) bool {
-	return item.CurrentDueTime() != nil && deadline.CanReschedule(item)
+	return deadline.CurrentDueTime(item) != nil && deadline.CanReschedule(item)
 }
 
 // listCompletionForms returns the ways to complete an item, with the usual one first.

@@ -13,6 +13,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/action"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/server/signedlink"
 )
@@ -70,7 +71,7 @@ func (who actor) recordedName() string { return who.identify().RecordedName() }
 // newRequest returns a request without an action. It names the item's current due time, because that is what a page shows.
 // findScope decides whether a link may act on that due time.
 func (who actor) newRequest(item *v1alpha1.WorkItem, now time.Time) action.Request {
-	return action.Request{Actor: who.identify(), SeenDue: item.CurrentDueTime(), Time: now}
+	return action.Request{Actor: who.identify(), SeenDue: deadline.CurrentDueTime(item), Time: now}
 }
 
 // try returns what an action would do, so that a page offers only actions that work.

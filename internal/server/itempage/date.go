@@ -32,7 +32,7 @@ func (a submission) parseDate(field string) (action.Date, error) {
 
 // parseRescheduling reads the field for a corrected due date.
 func (a submission) parseRescheduling(item *v1alpha1.WorkItem) (action.Reschedule, error) {
-	if item.CurrentDueTime() == nil {
+	if deadline.CurrentDueTime(item) == nil {
 		return action.Reschedule{}, errors.New("this deadline has no due date to change")
 	}
 	to, err := a.parseDate(fieldDue)

@@ -112,7 +112,7 @@ func hasUnsentReminder(item *v1alpha1.WorkItem) bool {
 	return slices.ContainsFunc(item.Status.Notifications, func(in v1alpha1.Intent) bool {
 		_, due, isReminder := intent.ParseReminder(&in)
 		isUnsent := intent.IsPending(in.Phase) || in.Reason == v1alpha1.ReasonLapsed
-		return isReminder && isUnsent && due.Equal(apiutil.TimeOf(item.CurrentDueTime()))
+		return isReminder && isUnsent && due.Equal(apiutil.TimeOf(deadline.CurrentDueTime(item)))
 	})
 }
 
@@ -180,7 +180,7 @@ func (a submission) describeConflict(item *v1alpha1.WorkItem, refusal action.Ref
 		// The snooze would have no effect. If the item is not due yet, the snooze is too short, such as one hour for an item that
 		// is due next week. Otherwise, the chosen end has passed, as when the user submits "Until it is due" after the due
 		// time. That case gets one of the general messages below.
-		if due := apiutil.TimeOf(item.CurrentDueTime()); due.After(a.receivedAt) {
+		if due := apiutil.TimeOf(deadline.CurrentDueTime(item)); due.After(a.receivedAt) {
 			return ui.Sentence{
 				Before: notSaved + "there is nothing to snooze, because no notification is due before",
 				At:     findNextNotificationTime(item, a.receivedAt), After: ".",

@@ -84,13 +84,13 @@ func findDueTimeAt(item *v1alpha1.WorkItem, at, now time.Time) *metav1.Time {
 			return record.DueTime
 		}
 	}
-	return item.CurrentDueTime()
+	return deadline.CurrentDueTime(item)
 }
 
 // describeMove tells the user of a link that the page shows another due date than the notification did. Otherwise it returns nil.
 func describeMove(item *v1alpha1.WorkItem, link *signedlink.Grant, now time.Time) *ui.Sentence {
 	former := findDueTimeAt(item, link.Since, now)
-	due := item.CurrentDueTime()
+	due := deadline.CurrentDueTime(item)
 	if former == nil || due == nil {
 		return nil
 	}

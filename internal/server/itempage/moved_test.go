@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
 
@@ -44,7 +45,7 @@ func TestLinkOfAMoveActsOnTheNewDueTime(t *testing.T) {
 			s.expectPage(status, page, http.StatusOK, successBanner)
 		}
 		s.submitForm(s.openPage(), "done")
-		if got := s.getItem().Wanted(); got != v1alpha1.StateCompleted {
+		if got := deadline.Wanted(s.getItem()); got != v1alpha1.StateCompleted {
 			s.Errorf("the item is %s, want Completed", got)
 		}
 	}, withoutStatus)

@@ -68,7 +68,7 @@ func TestRenewalIsWrittenOnceAndCanBeUndone(t *testing.T) {
 			s.expectPage(status, page, http.StatusOK, "Undone.")
 			s.reconcileAfter(time.Second)
 		}
-		if item := s.getItem(); s.writes != 2 || !item.CurrentDueTime().Equal(due) || !deadline.Of(item).IsActive() {
+		if item := s.getItem(); s.writes != 2 || !deadline.CurrentDueTime(item).Equal(due) || !deadline.Of(item).IsActive() {
 			s.Errorf("%d writes, %+v", s.writes, item.Spec)
 		}
 		s.expectButtons("done finish have snooze hour tomorrow week")

@@ -59,7 +59,7 @@ func findLinkScope(item *v1alpha1.WorkItem, link *signedlink.Grant, now time.Tim
 	if item == nil || !isLinkedDueTime(item, link, now) {
 		return findOutdatedLinkScope(item, link, now)
 	}
-	if link.IsExpired(item.CurrentDueTime().Time, now) { // isLinkedDueTime has ruled out a missing due time.
+	if link.IsExpired(deadline.CurrentDueTime(item).Time, now) { // isLinkedDueTime has ruled out a missing due time.
 		return scopeExpired
 	}
 	if !deadline.Of(item).IsActive() {
@@ -69,7 +69,7 @@ func findLinkScope(item *v1alpha1.WorkItem, link *signedlink.Grant, now time.Tim
 	if state.occurrence == findLinkedOccurrence(item, link, now) {
 		return scopeAll
 	}
-	if state.phase == v1alpha1.PhaseOverdue && isLinkOfResumedOccurrence(item, link, item.CurrentDueTime(), now) {
+	if state.phase == v1alpha1.PhaseOverdue && isLinkOfResumedOccurrence(item, link, deadline.CurrentDueTime(item), now) {
 		return scopeAll
 	}
 	// The link's occurrence has ended. Snoozing an overdue item has that effect too, but during the snooze the recipient
@@ -100,7 +100,7 @@ func findOutdatedLinkScope(item *v1alpha1.WorkItem, link *signedlink.Grant, now 
 // link could complete this year's deadline. The token does not contain the due time, so the function infers it from the
 // item's status.
 func isLinkedDueTime(item *v1alpha1.WorkItem, link *signedlink.Grant, now time.Time) bool {
-	due := item.CurrentDueTime()
+	due := deadline.CurrentDueTime(item)
 	if due == nil {
 		return false
 	}
@@ -135,7 +135,7 @@ func isLinkedDueTime(item *v1alpha1.WorkItem, link *signedlink.Grant, now time.T
 // isDueTimeOfReminderLink reports whether the item still has the due time that a reminder's link was sent for. The item
 // must have a due time.
 func isDueTimeOfReminderLink(item *v1alpha1.WorkItem, link *signedlink.Grant, now time.Time) bool {
-	due := item.CurrentDueTime()
+	due := deadline.CurrentDueTime(item)
 	if remindedDue, hasReminder := findRemindedDueTime(item, link); hasReminder {
 		return remindedDue.Equal(due.Time)
 	}

@@ -47,7 +47,7 @@ var snoozeOptions = []snoozeOption{
 // snoozeUntilDue, the end is rounded down to the minute: one hour from 10:00:45 ends at 11:00:00.
 func (s snoozeOption) endTime(item *v1alpha1.WorkItem, now time.Time, zone *time.Location) time.Time {
 	if s.value == snoozeUntilDue {
-		return apiutil.TimeOf(item.CurrentDueTime())
+		return apiutil.TimeOf(deadline.CurrentDueTime(item))
 	}
 	return s.until(now.In(zone)).UTC().Truncate(time.Minute)
 }

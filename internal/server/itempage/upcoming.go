@@ -38,7 +38,7 @@ func listUpcoming(item *v1alpha1.WorkItem, now time.Time) []ui.Event {
 
 // isDueToday reports whether an all-day item is due on the day of the given time.
 func isDueToday(item *v1alpha1.WorkItem, at time.Time) bool {
-	return deadline.CalendarOf(item).IsDueToday(apiutil.TimeOf(item.CurrentDueTime()), at)
+	return deadline.CalendarOf(item).IsDueToday(apiutil.TimeOf(deadline.CurrentDueTime(item)), at)
 }
 
 // listSteps lists the overdue notification and the escalations that follow if no user acts.

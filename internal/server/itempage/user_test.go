@@ -33,7 +33,7 @@ func TestSecondRenewalInARowNeedsConfirmation(t *testing.T) {
 	if got := a.decide(item).result; got != resultUnconfirmed {
 		t.Fatalf("got the result %v, want a confirmation", got)
 	}
-	if c := a.buildConfirmation(item, a.decide(item).applied); c.Fields["next"] != "2029-01-10" || !c.Problems[0].At.Equal(item.CurrentDueTime().Time) {
+	if c := a.buildConfirmation(item, a.decide(item).applied); c.Fields["next"] != "2029-01-10" || !c.Problems[0].At.Equal(deadline.CurrentDueTime(item).Time) {
 		t.Errorf("got the confirmation %+v", c)
 	}
 	a.receivedAt = renewedAt.AddDate(0, 11, 0)

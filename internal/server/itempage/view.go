@@ -136,7 +136,7 @@ var transitionLabels = map[v1alpha1.Transition]string{
 // describeTransition names a transition that fires at the given time. It returns "" for one that the page omits.
 func describeTransition(item *v1alpha1.WorkItem, transition v1alpha1.Transition, at time.Time) string {
 	if transition == v1alpha1.TransitionOverdue {
-		return report.NameOverdueNotification(deadline.CalendarOf(item), apiutil.TimeOf(item.CurrentDueTime()), at)
+		return report.NameOverdueNotification(deadline.CalendarOf(item), apiutil.TimeOf(deadline.CurrentDueTime(item)), at)
 	}
 	return transitionLabels[transition]
 }
@@ -160,7 +160,7 @@ func listAcknowledgements(item *v1alpha1.WorkItem, who actor, now time.Time) []u
 			continue
 		}
 		isRelease := record.Undone == v1alpha1.UndoneAcknowledgement
-		if (record.Type != v1alpha1.ActionAcknowledged && !isRelease) || !record.DueTime.Equal(item.CurrentDueTime()) {
+		if (record.Type != v1alpha1.ActionAcknowledged && !isRelease) || !record.DueTime.Equal(deadline.CurrentDueTime(item)) {
 			continue
 		}
 		label := "Acknowledgement"

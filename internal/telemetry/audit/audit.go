@@ -21,6 +21,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/rules/message"
@@ -111,7 +112,7 @@ func (l *Log) RecordStatus(
 	if apiutil.IsDigest(item) {
 		return err // A digest becomes overdue only to be sent.
 	}
-	missed := &overdue{DueTime: item.CurrentDueTime(), Occurrence: next.Occurrence}
+	missed := &overdue{DueTime: deadline.CurrentDueTime(item), Occurrence: next.Occurrence}
 	entry := line{Overdue: missed, Tickets: listTickets(next, next.Deadline)}
 	return errors.Join(err, l.write(item, entry, now, missed))
 }
@@ -185,7 +186,7 @@ func (l *Log) RecordDecision(item *v1alpha1.WorkItem, ob *v1alpha1.NotificationO
 
 // RecordDeletion writes the deletion of an item, after the actions that no status write has recorded.
 func (l *Log) RecordDeletion(item *v1alpha1.WorkItem, now time.Time) error {
-	last := &deletion{State: item.Wanted(), DueTime: item.CurrentDueTime(), Assignee: item.Spec.Assignee}
+	last := &deletion{State: deadline.Wanted(item), DueTime: deadline.CurrentDueTime(item), Assignee: item.Spec.Assignee}
 	historyErr := l.recordHistory(item, lifecycle.HistoryOf(item, now), nil, now)
 	deletionErr := l.write(item, line{Deletion: last, Tickets: listTickets(&item.Status, item.Status.Deadline)}, now)
 	return errors.Join(historyErr, deletionErr)

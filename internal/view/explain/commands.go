@@ -8,6 +8,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/conditions"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 )
 
 // Resource names for suggested commands. They are fully qualified because a short name may belong to another CRD.
@@ -34,7 +35,7 @@ func (e explainer) kubectlCommand(args string) string {
 // to the next one.
 func (e explainer) actionCommand(verb string) string {
 	args := verb + " " + e.Item.Name
-	if due := e.Item.CurrentDueTime(); due != nil {
+	if due := deadline.CurrentDueTime(e.Item); due != nil {
 		args += " --due " + due.UTC().Format(time.RFC3339)
 	}
 	return e.pluginCommand(args)

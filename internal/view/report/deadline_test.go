@@ -105,7 +105,7 @@ func TestHistoryNamesWhatWasUndone(t *testing.T) {
 	due := func() story { return newStory("x", "2026-03-01") }
 	acknowledged := due().renew("2026-03-02", "2027-09-01").edit("2026-03-03", func(item *v1alpha1.WorkItem) {
 		item.Spec.Acknowledgement = &v1alpha1.Acknowledgement{
-			By: "bob", Time: metaAt("2026-03-03"), DueTime: item.CurrentDueTime(), Occurrence: item.Status.Occurrence + 1,
+			By: "bob", Time: metaAt("2026-03-03"), DueTime: deadline.CurrentDueTime(item), Occurrence: item.Status.Occurrence + 1,
 		}
 	})
 	release := func(item *v1alpha1.WorkItem) { item.Spec.Acknowledgement = nil }

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 )
 
 // importCalendar updates the start times of events by their UID, as a calendar program does.
@@ -33,7 +34,7 @@ func TestRenewalsKeepTheirEventsAlsoAfterTheHistoryDropsThem(t *testing.T) {
 	importCalendar(t, events, s)
 	first := maps.Clone(events)
 	for week := range 30 {
-		due := s.item.CurrentDueTime().Time
+		due := deadline.CurrentDueTime(s.item).Time
 		weeksLate := map[int]int{3: 2, 20: 1}[week]
 		s.renew(due.AddDate(0, 0, 7*weeksLate+1).Format(time.DateOnly), due.AddDate(0, 0, 7*weeksLate+7).Format(time.DateOnly))
 		importCalendar(t, events, s)

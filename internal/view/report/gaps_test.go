@@ -15,7 +15,7 @@ import (
 // renewWeekly renews the item several times on 2 March, each time by a week.
 func (s story) renewWeekly(count int) story {
 	for range count {
-		s.renew("2026-03-02", s.item.CurrentDueTime().AddDate(0, 0, 7).Format(time.DateOnly))
+		s.renew("2026-03-02", deadline.CurrentDueTime(s.item).AddDate(0, 0, 7).Format(time.DateOnly))
 	}
 	return s
 }

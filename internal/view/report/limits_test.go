@@ -39,7 +39,7 @@ func TestLongNotesAreCutBeforeRecordsAreDropped(t *testing.T) {
 	note := strings.Repeat("ä", 2000)
 	for range v1alpha1.MaxEndedDeadlines {
 		s.edit("2026-02-01", func(item *v1alpha1.WorkItem) {
-			next := apiutil.Timestamp(item.CurrentDueTime().AddDate(0, 0, 7))
+			next := apiutil.Timestamp(deadline.CurrentDueTime(item).AddDate(0, 0, 7))
 			deadline.Renew(item, next, deadline.Author{By: "ada", Note: note, Time: at("2026-02-01")})
 		})
 	}

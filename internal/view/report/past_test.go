@@ -15,13 +15,14 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/action"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 	"github.com/workitem-operator/workitem-operator/internal/view/report"
 )
 
 // take applies an action as the plugin and the pages do, without a reconcile.
 func (s story) take(now time.Time, user string, a action.Action) {
-	request := action.Request{Action: a, Actor: action.User{Name: user}, SeenDue: s.item.CurrentDueTime(), Note: "by " + user, Time: now}
+	request := action.Request{Action: a, Actor: action.User{Name: user}, SeenDue: deadline.CurrentDueTime(s.item), Note: "by " + user, Time: now}
 	result := action.Apply(s.item, request)
 	if result.IsChanged() {
 		s.item.Spec = *result.Spec
@@ -232,7 +233,7 @@ func TestSeriesKeepsItsDayAfterItsActionsAreDropped(t *testing.T) {
 	s := newItemStory("2026-01-01", v1alpha1.WorkItemSpec{DueDate: "2026-03-31", Renewal: every("3mo")})
 	s.act("2026-03-30", "ada", action.Complete{}).setDay("2026-04-01", "2026-06-30").act("2026-04-30", "ada", action.Complete{})
 	s.reassignOften(history.MaxActions+1).act("2026-09-29", "ada", action.Complete{})
-	if due := s.item.CurrentDueTime(); !due.Equal(metaAt("2026-12-31")) {
+	if due := deadline.CurrentDueTime(s.item); !due.Equal(metaAt("2026-12-31")) {
 		t.Errorf("got %s, want 31 December", due)
 	}
 }
@@ -265,11 +266,11 @@ func TestRepeatedCompletionsEqualTheProjection(t *testing.T) {
 		s := newItemStory("2027-01-01", spec)
 		projection := report.NewTimeline(s.item, exportTime.In(berlin)).Renewals
 		for n := 1; n <= 3; n++ {
-			now := s.item.CurrentDueTime().Add(-time.Minute).In(berlin)
+			now := deadline.CurrentDueTime(s.item).Add(-time.Minute).In(berlin)
 			next := action.FindDefaultNext(s.item, now) // The page shows this day in its form.
 			s.take(now, "ada", action.Complete{Next: &action.Date{Time: next.In(berlin), IsDay: true}})
 			s.reconcile(now)
-			got, want := s.item.CurrentDueTime().In(berlin), projection.At(n).In(berlin)
+			got, want := deadline.CurrentDueTime(s.item).In(berlin), projection.At(n).In(berlin)
 			hasZone := spec.TimeZone != "" || spec.DueDate != ""
 			if got.YearDay() != want.YearDay() || (hasZone && !got.Equal(want)) {
 				t.Errorf("%s: renewal %d has set %s, want the projected %s", name, n, got, want)

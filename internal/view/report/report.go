@@ -188,10 +188,10 @@ func (r *Report) zone() *time.Location { return r.options.Query.Now.Location() }
 func newItem(source *v1alpha1.WorkItem) Item {
 	spec := &source.Spec
 	calendar := deadline.CalendarOf(source)
-	due := toUTC(source.CurrentDueTime())
+	due := toUTC(deadline.CurrentDueTime(source))
 	return Item{
 		Namespace: source.Namespace, Name: source.Name, Title: spec.Title, Description: spec.Description, Assignee: spec.Assignee,
-		Priority: cmp.Or(spec.Priority, v1alpha1.PriorityNormal), Labels: source.Labels, Links: spec.Links, State: source.Wanted(),
+		Priority: cmp.Or(spec.Priority, v1alpha1.PriorityNormal), Labels: source.Labels, Links: spec.Links, State: deadline.Wanted(source),
 		DueTime: due, DueDay: formatDay(calendar, due), TimeZone: spec.TimeZone, calendar: calendar, Deadlines: []Deadline{},
 	}
 }

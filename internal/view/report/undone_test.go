@@ -40,7 +40,7 @@ func TestRenewalThatIsUndoneAfterAZoneChangeDoesNotCount(t *testing.T) {
 	t.Parallel()
 	take := func(s story, when string, a action.Action) {
 		s.edit(when, func(item *v1alpha1.WorkItem) {
-			request := action.Request{Action: a, Actor: action.User{Name: "ada"}, SeenDue: item.CurrentDueTime(), Time: at(when)}
+			request := action.Request{Action: a, Actor: action.User{Name: "ada"}, SeenDue: deadline.CurrentDueTime(item), Time: at(when)}
 			item.Spec = *action.Apply(item, request).Spec
 		})
 	}

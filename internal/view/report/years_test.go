@@ -66,8 +66,8 @@ func (y *years) run(reconcile func(kinds []string)) {
 }
 
 func (y *years) step() string {
-	y.dueTimes = append(y.dueTimes, y.item.CurrentDueTime())
-	due := y.item.CurrentDueTime().Time
+	y.dueTimes = append(y.dueTimes, deadline.CurrentDueTime(y.item))
+	due := deadline.CurrentDueTime(y.item).Time
 	inDays := func(from time.Time) time.Time {
 		return from.AddDate(0, 0, rapid.SampledFrom([]int{30, 365, 3, -3, -40}).Draw(y.t, "days"))
 	}
@@ -112,14 +112,14 @@ func (y *years) step() string {
 		y.twin.ObjectMeta = *y.item.ObjectMeta.DeepCopy()
 		y.twin.Spec = *y.item.Spec.DeepCopy()
 	}
-	y.t.Logf("%s %s: due %s, %s", y.now.Format(time.DateTime), kind, deadline.FormatDue(y.item), y.item.Wanted())
+	y.t.Logf("%s %s: due %s, %s", y.now.Format(time.DateTime), kind, deadline.FormatDue(y.item), deadline.Wanted(y.item))
 	return kind
 }
 
 // request takes an action that names the current due time, a former one or none.
 func (y *years) request(user string, a action.Action) {
 	latest := y.dueTimes[max(0, len(y.dueTimes)-4):]
-	seen := rapid.SampledFrom(slices.Concat([]*metav1.Time{y.item.CurrentDueTime(), nil}, latest)).Draw(y.t, "seen")
+	seen := rapid.SampledFrom(slices.Concat([]*metav1.Time{deadline.CurrentDueTime(y.item), nil}, latest)).Draw(y.t, "seen")
 	request := action.Request{Action: a, Actor: action.User{Name: user}, SeenDue: seen, Note: "by " + user, Time: y.now}
 	result := action.Apply(y.item, request)
 	if y.twin != nil {

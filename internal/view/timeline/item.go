@@ -136,7 +136,7 @@ func (t *builder) addPhase() {
 	st := &t.Item.Status
 	if !t.isStateApplied() {
 		t.addFact(Fact{
-			Time: toFactTime(snapshot.LastSpecWriteTime(t.Item)), What: FactType(t.Item.Wanted()), Source: t.itemSource("spec.state"),
+			Time: toFactTime(snapshot.LastSpecWriteTime(t.Item)), What: FactType(deadline.Wanted(t.Item)), Source: t.itemSource("spec.state"),
 			Detail: "requested, not yet applied by the operator",
 		})
 	}

@@ -17,6 +17,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
 	"github.com/workitem-operator/workitem-operator/internal/rules/action"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/internal/view/snapshot"
@@ -507,7 +508,7 @@ func TestActionsWithinOneSecondKeepTheirOrder(t *testing.T) {
 	for _, a := range []action.Action{
 		acknowledge, action.Reopen{}, acknowledge, action.Cancel{}, action.Reopen{}, action.Complete{}, action.Reopen{}, action.Complete{},
 	} {
-		request := action.Request{Action: a, Actor: action.User{Name: "ada"}, SeenDue: s.Item.CurrentDueTime(), Time: noon}
+		request := action.Request{Action: a, Actor: action.User{Name: "ada"}, SeenDue: deadline.CurrentDueTime(s.Item), Time: noon}
 		s.Item.Spec = *action.Apply(s.Item, request).Spec
 		s.Item.Generation++
 	}

@@ -11,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
@@ -39,7 +40,7 @@ func TestLinkCompletesASnoozedItemOnlyForItsDueTime(t *testing.T) {
 	form := fillForm(v.request(nil, http.StatusOK, `value="done"`), "done")
 	env.ChangeItem("renew", wrappers.DueIn(day))
 	v.request(form, http.StatusConflict, "Your action was not saved")
-	env.EventuallyItem("renew", "ignores the snooze", framework.Soon, func(it *v1alpha1.WorkItem) bool { return it.SnoozeEnd() == nil })
+	env.EventuallyItem("renew", "ignores the snooze", framework.Soon, func(it *v1alpha1.WorkItem) bool { return deadline.SnoozeEnd(it) == nil })
 	v.request(nil, http.StatusGone, "Notifications continue for that due date")
 }
 

@@ -84,7 +84,7 @@ func TestEditsNotifyOnlyForANewDate(t *testing.T) {
 	form := editor.openForm(s.editURL(name)).want(http.StatusOK, "ends the snooze")
 	form.submit("date", date, "owner", "bob").want(http.StatusOK, "Check the spelling").submit().want(http.StatusOK, changesSaved)
 	item := awaitObserved()
-	if got := item.DueAt().Local().Format(time.DateOnly); got != date || item.Status.Phase != v1alpha1.PhaseOpen {
+	if got := deadline.DueAt(item).Local().Format(time.DateOnly); got != date || item.Status.Phase != v1alpha1.PhaseOpen {
 		t.Errorf("the item is %s and due on %s, want Open and %s", item.Status.Phase, got, date)
 	}
 	for _, condition := range []string{v1alpha1.ConditionDueTimeDropped, v1alpha1.ConditionMisleading} {

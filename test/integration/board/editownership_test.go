@@ -85,7 +85,7 @@ func TestGitTakesOverAnAddedItem(t *testing.T) {
 			name, s.Namespace, before.Spec.DueTime.UTC().Format(time.RFC3339)))
 
 		item := s.GetItem(name)
-		if !item.CurrentDueTime().Equal(before.CurrentDueTime()) || item.Spec.Assignee != s.email("editor") {
+		if !deadline.CurrentDueTime(item).Equal(deadline.CurrentDueTime(before)) || item.Spec.Assignee != s.email("editor") {
 			t.Errorf("%s: got %+v, want the edited date and owner", tool, item.Spec)
 		}
 		hasLeftovers := item.Labels[boarditem.Label] != "" || item.Spec.Description != "" || len(item.Spec.Notify) > 0

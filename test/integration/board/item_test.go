@@ -14,6 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 	"github.com/workitem-operator/workitem-operator/test/util/idp"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
@@ -39,7 +40,7 @@ func TestResponderCorrectsADateWithoutCompletingIt(t *testing.T) {
 	v.expect(page, form, http.StatusSeeOther, "")
 
 	item := s.GetItem("contract")
-	if item.CurrentDueTime().Format(time.DateOnly) != earlier || item.Spec.Completion != nil || item.Generation != 2 {
+	if deadline.CurrentDueTime(item).Format(time.DateOnly) != earlier || item.Spec.Completion != nil || item.Generation != 2 {
 		t.Errorf("want one move to %s without a completion, got generation %d with %+v", earlier, item.Generation, item.Spec)
 	}
 }

@@ -19,6 +19,7 @@ import (
 	"github.com/chromedp/chromedp/kb"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/test/util/browser"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
@@ -137,7 +138,7 @@ func (v visit) expectOneRestore() {
 func (v visit) readDueDay() string {
 	item := v.site.GetItem(v.item)
 	zone, _ := v1alpha1.LoadZone(item.Spec.TimeZone)
-	return item.CurrentDueTime().In(zone).Format(time.DateOnly)
+	return deadline.CurrentDueTime(item).In(zone).Format(time.DateOnly)
 }
 
 // letColleagueRenew returns the next due day.

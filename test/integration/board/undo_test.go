@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/test/util/idp"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
@@ -29,7 +30,7 @@ func TestUndoLeadsBackThroughTheRenewalsOfOtherUsers(t *testing.T) {
 	}
 	bob.act(address, "undo")
 	item := s.GetItem("lease")
-	if !item.CurrentDueTime().Equal(snoozed.CurrentDueTime()) || !item.SnoozeEnd().Equal(snoozed.SnoozeEnd()) || item.Spec.Completion != nil {
+	if !deadline.CurrentDueTime(item).Equal(deadline.CurrentDueTime(snoozed)) || !deadline.SnoozeEnd(item).Equal(deadline.SnoozeEnd(snoozed)) || item.Spec.Completion != nil {
 		t.Errorf("got %+v, want the first due time with its snooze", item.Spec)
 	}
 }

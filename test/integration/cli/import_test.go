@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 )
 
 func TestImportAgainKeepsUserActions(t *testing.T) {
@@ -35,7 +36,7 @@ func TestImportAgainKeepsUserActions(t *testing.T) {
 	if spec := term.GetItem("vpn-certificate").Spec; spec.Assignee != "eve" || spec.DueTime.Year() != 2091 || len(spec.Reminders) != 2 {
 		t.Errorf("want the new date with the user's assignee and the reminders, got %+v", spec)
 	}
-	if item := term.GetItem("support-contract"); item.Wanted() != v1alpha1.StateCompleted {
+	if item := term.GetItem("support-contract"); deadline.Wanted(item) != v1alpha1.StateCompleted {
 		t.Errorf("the completion was lost: %+v", item.Spec)
 	}
 	term.expect("TZ=America/New_York kubectl workitem import expiries.csv", 0, "0 to update, 3 unchanged")

@@ -25,6 +25,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/kube"
 	"github.com/workitem-operator/workitem-operator/internal/notify/sharing"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/recurrence"
 	"github.com/workitem-operator/workitem-operator/test/util/deliverytest"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
@@ -134,7 +135,7 @@ func expectStates(env *framework.Env, want ...string) {
 	env.T.Helper()
 	var states []string
 	for _, item := range env.Items() {
-		states = append(states, string(item.Wanted()))
+		states = append(states, string(deadline.Wanted(&item)))
 	}
 	if !slices.Equal(states, want) {
 		env.T.Fatalf("the items %v are %q, want %q", itemNames(env), states, want)

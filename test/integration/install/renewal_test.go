@@ -105,7 +105,7 @@ func TestPoliciesAllowRenewalsAndNoMore(t *testing.T) {
 	operator := env.As(operatorUser)
 	renewWithRecord := func(a deadline.Author, it *v1alpha1.WorkItem) {
 		request := action.Request{Action: action.Complete{}, Actor: action.User{Name: a.By}, Note: "Signed", Time: a.Time}
-		request.SeenDue = it.CurrentDueTime()
+		request.SeenDue = deadline.CurrentDueTime(it)
 		it.Spec = *action.Apply(it, request).Spec
 	}
 	undoAnd := func(change func(*v1alpha1.WorkItemSpec)) func(deadline.Author, *v1alpha1.WorkItem) {

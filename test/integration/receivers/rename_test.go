@@ -19,6 +19,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/options"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
@@ -179,7 +180,7 @@ func acknowledgeInAnyPhase(it *v1alpha1.WorkItem) {
 	acknowledge(it)
 	if it.Status.Phase == v1alpha1.PhaseOpen {
 		it.Spec.Acknowledgement.Occurrence++
-		it.Spec.Acknowledgement.DueTime = it.CurrentDueTime()
+		it.Spec.Acknowledgement.DueTime = deadline.CurrentDueTime(it)
 	}
 }
 

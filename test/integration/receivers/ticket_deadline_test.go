@@ -84,7 +84,7 @@ func testUndoneCompletion(t *testing.T, g *gitea) {
 		s.awaitMail(s.mail...)
 	}
 	finish := func(it *v1alpha1.WorkItem) {
-		deadline.Complete(it, it.CurrentDueTime(), deadline.Author{By: "Ada", Time: s.clock.Now()})
+		deadline.Complete(it, deadline.CurrentDueTime(it), deadline.Author{By: "Ada", Time: s.clock.Now()})
 	}
 	reopen := func(it *v1alpha1.WorkItem) { deadline.Reopen(it, s.clock.Now()) }
 

@@ -95,7 +95,7 @@ func (s *story) renew() {
 // skipToDueTime restarts the manager at the item's due time plus an offset.
 func (s *story) skipToDueTime(offset time.Duration) {
 	s.manager.Stop()
-	s.clock.Offset = time.Until(s.GetItem(itemName).CurrentDueTime().Add(offset))
+	s.clock.Offset = time.Until(deadline.CurrentDueTime(s.GetItem(itemName)).Add(offset))
 	s.startManager()
 }
 
@@ -153,7 +153,7 @@ func (s *story) play(steps ...storyStep) {
 
 func (r *repository) wantDueDateInTitle(got issue) {
 	r.T.Helper()
-	want := "(due " + r.GetItem(itemName).CurrentDueTime().UTC().Format("2 January 2006, 15:04")
+	want := "(due " + deadline.CurrentDueTime(r.GetItem(itemName)).UTC().Format("2 January 2006, 15:04")
 	if !strings.Contains(got.Title, want) {
 		r.T.Errorf("the title is %q, want it to contain %q", got.Title, want)
 	}

@@ -205,7 +205,7 @@ func testDeletedIssueOfOpenWork(t *testing.T, g *gitea) {
 
 	// The documented remedy is a brief snooze.
 	s.ChangeItem(itemName, func(it *v1alpha1.WorkItem) {
-		deadline.SetSnooze(it, wrappers.DueTime(it.CurrentDueTime().Add(20*time.Minute)))
+		deadline.SetSnooze(it, wrappers.DueTime(deadline.CurrentDueTime(it).Add(20*time.Minute)))
 	})
 	s.AwaitIntent(itemName, tracker, v1alpha1.TransitionCleared, v1alpha1.NotificationDeadLettered)
 	s.skipToDueTime(30 * time.Minute)

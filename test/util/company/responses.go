@@ -24,7 +24,7 @@ func acknowledged(days int, note string) response {
 	return func(item *v1alpha1.WorkItem, author deadline.Author) {
 		item.Spec.Acknowledgement = &v1alpha1.Acknowledgement{
 			By: author.By, Note: note, Time: apiutil.Timestamp(author.Time), Until: endOfWorkday(author.Time, days),
-			UID: item.UID, DueTime: item.CurrentDueTime(), Occurrence: item.Status.Occurrence, Phase: item.Status.Phase,
+			UID: item.UID, DueTime: deadline.CurrentDueTime(item), Occurrence: item.Status.Occurrence, Phase: item.Status.Phase,
 		}
 	}
 }
@@ -32,14 +32,14 @@ func acknowledged(days int, note string) response {
 func completed(note string) response {
 	return func(item *v1alpha1.WorkItem, author deadline.Author) {
 		author.Note = note
-		deadline.Complete(item, item.CurrentDueTime(), author)
+		deadline.Complete(item, deadline.CurrentDueTime(item), author)
 	}
 }
 
 func renewedForAYear(note string) response {
 	return func(item *v1alpha1.WorkItem, author deadline.Author) {
 		author.Note = note
-		next := item.CurrentDueTime().AddDate(1, 0, 0)
+		next := deadline.CurrentDueTime(item).AddDate(1, 0, 0)
 		deadline.Renew(item, apiutil.Timestamp(next), author)
 	}
 }

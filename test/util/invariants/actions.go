@@ -9,6 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 )
 
 func isAcknowledged(item *v1alpha1.WorkItem) bool {
@@ -24,11 +25,11 @@ func isFollowUp(in *v1alpha1.Intent) bool {
 func (c *checker) checkActionsApplyToTheirDeadline(item *objectHistory[*v1alpha1.WorkItem]) {
 	for _, v := range item.versions {
 		spec, st := &v.obj.Spec, &v.obj.Status
-		if st.ObservedGeneration != v.obj.Generation || st.UID != v.obj.UID || v.obj.CurrentDueTime() == nil {
+		if st.ObservedGeneration != v.obj.Generation || st.UID != v.obj.UID || deadline.CurrentDueTime(v.obj) == nil {
 			continue // The status is about another spec, or an older version wrote it.
 		}
-		if done := spec.Completion; st.Phase == v1alpha1.PhaseCompleted && done != nil && done.DueTime.Before(v.obj.CurrentDueTime()) {
-			c.addViolation("I13", "%s is Completed for the due time %s, and is due at %s", v.obj.Name, done.DueTime, v.obj.CurrentDueTime())
+		if done := spec.Completion; st.Phase == v1alpha1.PhaseCompleted && done != nil && done.DueTime.Before(deadline.CurrentDueTime(v.obj)) {
+			c.addViolation("I13", "%s is Completed for the due time %s, and is due at %s", v.obj.Name, done.DueTime, deadline.CurrentDueTime(v.obj))
 		}
 		if isAcknowledged(v.obj) && !isAcknowledgementCurrent(v.obj) {
 			c.addViolation("I13", "%s is acknowledged in occurrence %d by %+v", v.obj.Name, st.Occurrence, spec.Acknowledgement)
@@ -45,7 +46,7 @@ func isAcknowledgementCurrent(item *v1alpha1.WorkItem) bool {
 	case item.Annotations[v1alpha1.AnnotationResumedOccurrences] != "":
 		return true // The item's source has carried the acknowledgement over.
 	case st.Phase == v1alpha1.PhaseOpen:
-		return ack.Occurrence == st.Occurrence+1 && (ack.DueTime == nil || ack.DueTime.Equal(item.CurrentDueTime()))
+		return ack.Occurrence == st.Occurrence+1 && (ack.DueTime == nil || ack.DueTime.Equal(deadline.CurrentDueTime(item)))
 	}
 	return ack.Occurrence == st.Occurrence
 }

@@ -124,5 +124,5 @@ func SignedWith(secret, key string) ProviderChange {
 
 // Complete completes an item for its current due time.
 func Complete(author deadline.Author) ItemChange {
-	return func(item *v1alpha1.WorkItem) { deadline.Complete(item, item.CurrentDueTime(), author) }
+	return func(item *v1alpha1.WorkItem) { deadline.Complete(item, deadline.CurrentDueTime(item), author) }
 }

@@ -73,7 +73,7 @@ func (d *deadlineFlag) resolveDay(item *v1alpha1.WorkItem, now time.Time) error 
 
 func (d *deadlineFlag) unknownError(item *v1alpha1.WorkItem) error {
 	current := "it has no due time"
-	if due := item.CurrentDueTime(); due != nil {
+	if due := deadline.CurrentDueTime(item); due != nil {
 		current = "it is due " + printers.Timestamp(due)
 	}
 	return fmt.Errorf("has no record of the due time %s; %s. Check --due for a typo", printers.Timestamp(d.seen), current)
@@ -81,7 +81,7 @@ func (d *deadlineFlag) unknownError(item *v1alpha1.WorkItem) error {
 
 // ambiguityError asks which deadline the user means. Only "complete" can act on the former one, which has already ended.
 func (d *deadlineFlag) ambiguityError(item *v1alpha1.WorkItem, former *metav1.Time) error {
-	from, to := printers.Timestamp(former), printers.Timestamp(item.CurrentDueTime())
+	from, to := printers.Timestamp(former), printers.Timestamp(deadline.CurrentDueTime(item))
 	choice := "The former due time sends no more notifications"
 	if d.verb == "complete" {
 		choice = "To complete the former and stay notified of the new one, use --due " + from
@@ -93,23 +93,23 @@ func (d *deadlineFlag) ambiguityError(item *v1alpha1.WorkItem, former *metav1.Ti
 // skipOtherDeadline explains why an action that is not about the item's deadline changes nothing.
 func (d *deadlineFlag) skipOtherDeadline(item *v1alpha1.WorkItem, refusal action.Refusal) resource.ChangeResult {
 	if refusal == action.UnnotifiedSourceDate {
-		reason := "was moved to " + printers.Timestamp(item.CurrentDueTime()) + " by its source, and " +
+		reason := "was moved to " + printers.Timestamp(deadline.CurrentDueTime(item)) + " by its source, and " +
 			"no notification has named that due time yet" + d.suggestCurrent(item)
 		return resource.ChangeResult{SkipReason: reason}
 	}
 	reason := "is not due " + printers.Timestamp(d.seen)
 	switch {
-	case item.CurrentDueTime() == nil:
+	case deadline.CurrentDueTime(item) == nil:
 		reason += "; it has no due time"
 	case deadline.Of(item).IsActive():
-		reason += " but " + printers.Timestamp(item.CurrentDueTime()) + d.suggestCurrent(item)
+		reason += " but " + printers.Timestamp(deadline.CurrentDueTime(item)) + d.suggestCurrent(item)
 	default:
-		reason += " but " + printers.Timestamp(item.CurrentDueTime()) + ", and is " + string(item.Spec.State) + " for that due time"
+		reason += " but " + printers.Timestamp(deadline.CurrentDueTime(item)) + ", and is " + string(item.Spec.State) + " for that due time"
 	}
 	return resource.ChangeResult{SkipReason: reason}
 }
 
 // suggestCurrent returns the end of a message about an action that left the item's current due time active.
 func (d *deadlineFlag) suggestCurrent(item *v1alpha1.WorkItem) string {
-	return "; it stays active for that due time. To " + d.verb + " it, use --due " + printers.Timestamp(item.CurrentDueTime())
+	return "; it stays active for that due time. To " + d.verb + " it, use --due " + printers.Timestamp(deadline.CurrentDueTime(item))
 }

@@ -186,12 +186,12 @@ func TestComplete_LeavesNothingThatSilencesTheNextDeadline(t *testing.T) {
 		s := clitest.NewShell(t, clitest.FakeOperator(nil), item)
 		s.Run("complete x" + notifiedDue)
 		got := s.GetItem("x")
-		if got.Wanted() != v1alpha1.StateCompleted {
+		if deadline.Wanted(got) != v1alpha1.StateCompleted {
 			t.Errorf("%s: the item is not completed", name)
 		}
 		got.Spec.DueTime = next
-		if got.Wanted() != v1alpha1.StateActive || !got.DueAt().Equal(next) {
-			t.Errorf("%s: with the next due time, the item is %s and due %s", name, got.Wanted(), got.DueAt())
+		if deadline.Wanted(got) != v1alpha1.StateActive || !deadline.DueAt(got).Equal(next) {
+			t.Errorf("%s: with the next due time, the item is %s and due %s", name, deadline.Wanted(got), deadline.DueAt(got))
 		}
 	}
 }

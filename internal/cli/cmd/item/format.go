@@ -33,7 +33,7 @@ func formatDueTime(item *v1alpha1.WorkItem, due *metav1.Time, now time.Time) str
 
 // formatDueDay returns the DUE DAY column.
 func formatDueDay(item *v1alpha1.WorkItem) string {
-	due := item.CurrentDueTime()
+	due := deadline.CurrentDueTime(item)
 	if due == nil {
 		return display.None
 	}

@@ -11,6 +11,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/test/util/clitest"
 )
 
@@ -128,8 +129,8 @@ func TestImport_CompletesThePreviousDeadlineOfAYearlyRow(t *testing.T) {
 				runImport(t, s, importInZone+" --column completed-at=CompletedOn", "Title,Due,Completed on\nA,"+cells+"\n", cmdutil.ExitOK)
 			}
 			item := s.GetItem("a")
-			if item.Wanted() != v1alpha1.StateActive {
-				t.Errorf("got the state %s, want Active", item.Wanted())
+			if deadline.Wanted(item) != v1alpha1.StateActive {
+				t.Errorf("got the state %s, want Active", deadline.Wanted(item))
 			}
 			if c := item.Spec.Completion; c == nil || c.DueTime.Year() != 2026 || c.Time.UTC().Day() != 18 {
 				t.Errorf("got the completion %+v, want that of 18 November for the first deadline", c)
@@ -169,7 +170,7 @@ func TestImport_ReopensAndListsOnlyWhatAnImportCompleted(t *testing.T) {
 	runImport(t, s, importInZone+" --column completed-at= --column status=Status", file.String(), cmdutil.ExitOK, listed...)
 	for name := range listItemVersions(t, s) {
 		item := s.GetItem(name)
-		if isActive := item.Wanted() == v1alpha1.StateActive; isActive != strings.HasPrefix(name, "training") {
+		if isActive := deadline.Wanted(item) == v1alpha1.StateActive; isActive != strings.HasPrefix(name, "training") {
 			spec, _ := json.Marshal(item.Spec)
 			t.Errorf("want only the trainings to be active, but %s has %s", name, spec)
 		}

@@ -15,6 +15,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/test/util/clitest"
 )
 
@@ -41,10 +42,10 @@ func describeItems(t *testing.T, s *clitest.Shell) string {
 		if spec.DueTime != nil {
 			name += " " + strings.TrimSuffix(spec.DueTime.UTC().Format("2006-01-02 15:04"), " 09:00")
 		}
-		if item.Wanted() != v1alpha1.StateActive {
-			name += " " + string(item.Wanted())
+		if deadline.Wanted(item) != v1alpha1.StateActive {
+			name += " " + string(deadline.Wanted(item))
 		}
-		if item.Wanted() == v1alpha1.StateCompleted && spec.Completion.Time != nil {
+		if deadline.Wanted(item) == v1alpha1.StateCompleted && spec.Completion.Time != nil {
 			name += spec.Completion.Time.UTC().Format(" 01-02")
 		}
 		texts = append(texts, name)

@@ -9,6 +9,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/test/util/clitest"
 )
 
@@ -109,7 +110,7 @@ func TestImport_ANewDateBesideTheNextDeadlineCompletesThePreviousOne(t *testing.
 		runImport(t, s, command, start+"2026-11-20,2026-08-20\n", cmdutil.ExitOK)
 		runImport(t, s, command, start+"2027-02-20,"+date+"\n", cmdutil.ExitOK)
 		item := s.GetItem("a")
-		if hasCompletion := item.Spec.Completion != nil; hasCompletion != want || item.Wanted() != v1alpha1.StateActive {
+		if hasCompletion := item.Spec.Completion != nil; hasCompletion != want || deadline.Wanted(item) != v1alpha1.StateActive {
 			t.Errorf("%s: want an active item with a completion: %t, got %+v", date, want, item.Spec)
 		}
 	}

@@ -99,7 +99,7 @@ func describeDifferences(change *importer.Change) string {
 		texts = append(texts, fmt.Sprintf("%s %s -> %s", d.Field, quoteValue(d.Before), quoteValue(d.After)))
 	}
 	if change.IsDueTimeKept() {
-		texts = append(texts, "dueTime stays "+quoteValue(apiutil.FormatTimestamp(change.After.CurrentDueTime())))
+		texts = append(texts, "dueTime stays "+quoteValue(apiutil.FormatTimestamp(deadline.CurrentDueTime(change.After))))
 	}
 	if len(texts) == 0 {
 		return "no field changes, only how the row is identified or read"
@@ -114,7 +114,7 @@ func printCancellations(out io.Writer, plan *importer.Plan) {
 	}
 	for _, change := range plan.Cancellations {
 		item := change.After
-		fmt.Fprintf(out, "  %s: %s, due %s\n", item.Name, quoteValue(item.Spec.Title), printers.Timestamp(item.CurrentDueTime()))
+		fmt.Fprintf(out, "  %s: %s, due %s\n", item.Name, quoteValue(item.Spec.Title), printers.Timestamp(deadline.CurrentDueTime(item)))
 	}
 }
 

@@ -16,6 +16,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/test/util/clitest"
 )
 
@@ -224,7 +225,7 @@ func (s *sheet) checkRow(i int, all []v1alpha1.WorkItem, output, where string) {
 		row.seenDone = row.done
 		row.seenAt = s.shell.Clock.Now()
 	}
-	isActive := item.Wanted() == v1alpha1.StateActive
+	isActive := deadline.Wanted(&item) == v1alpha1.StateActive
 	isReopened := strings.Contains(output, fmt.Sprintf("%s (row %d): ", item.Name, i+2)) && strings.Contains(output, `"Completed" -> "Active"`)
 	switch {
 	case !isActive && !row.isCompletedByUser && !s.isDone(row):

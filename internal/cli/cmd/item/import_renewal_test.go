@@ -12,6 +12,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/test/util/clitest"
 )
 
@@ -46,7 +47,7 @@ func (tc auditSteps) run(t *testing.T) {
 		}
 	}
 	item := s.GetItem("audit")
-	if got := string(item.Wanted()) + item.CurrentDueTime().UTC().Format(" 2006-01-02 15:04"); got != tc.want {
+	if got := string(deadline.Wanted(item)) + deadline.CurrentDueTime(item).UTC().Format(" 2006-01-02 15:04"); got != tc.want {
 		t.Errorf("got %s, want %s", got, tc.want)
 	}
 	runImport(t, s, importInZone+" --notify chat", s.Input, cmdutil.ExitOK, "1 unchanged")

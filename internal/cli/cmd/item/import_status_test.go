@@ -12,6 +12,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/test/util/clitest"
 )
 
@@ -63,7 +64,7 @@ func TestImport_DoneRefersToThePreviousDeadlineOfARenewal(t *testing.T) {
 			t.Parallel()
 			item := runSteps(t, "Completed", tt.steps, tt.output).GetItem("a")
 			spec := item.Spec
-			got := string(item.Wanted()) + " " + spec.Completion.DueTime.UTC().Format(time.DateOnly)
+			got := string(deadline.Wanted(item)) + " " + spec.Completion.DueTime.UTC().Format(time.DateOnly)
 			if at := spec.Completion.Time; at != nil {
 				got += " " + at.UTC().Format(time.DateOnly)
 			}
@@ -86,8 +87,8 @@ func TestImport_DateInAChosenColumnCompletesThePreviousDeadline(t *testing.T) {
 		}
 		item := s.GetItem("a")
 		completion := item.Spec.Completion
-		if item.Wanted() != v1alpha1.StateActive || completion.DueTime.Year() != 2026 || completion.Time.UTC().Format(time.DateOnly) != want {
-			t.Errorf("%q: got %s with %+v, want it active, and 2026 completed on %s", steps, item.Wanted(), completion, want)
+		if deadline.Wanted(item) != v1alpha1.StateActive || completion.DueTime.Year() != 2026 || completion.Time.UTC().Format(time.DateOnly) != want {
+			t.Errorf("%q: got %s with %+v, want it active, and 2026 completed on %s", steps, deadline.Wanted(item), completion, want)
 		}
 	}
 }

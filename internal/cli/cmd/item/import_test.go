@@ -21,6 +21,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/test/util/clitest"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
@@ -98,7 +99,7 @@ func TestImport_BuildsItemsFromCellsAndFlags(t *testing.T) {
 	if diff := cmp.Diff(map[string]string{"team": "a", v1alpha1.LabelImport: "stdin"}, item.Labels); diff != "" {
 		t.Errorf("unexpected labels (-want +got):\n%s", diff)
 	}
-	if got := s.GetItem("domain"); got.Spec.Assignee != "sre" || got.Wanted() != v1alpha1.StateActive {
+	if got := s.GetItem("domain"); got.Spec.Assignee != "sre" || deadline.Wanted(got) != v1alpha1.StateActive {
 		t.Errorf("want an active item with the default assignee, got %+v", got)
 	}
 }
@@ -204,7 +205,7 @@ func TestImport_RerunAppliesChangedCells(t *testing.T) {
 	for name, want := range map[string]v1alpha1.WorkItemState{
 		"a": "Active", "b": "Cancelled", "c": "Active", "d": "Active", "e": "Active", "f": "Completed", "g": "Active",
 	} {
-		if item := s.GetItem(name); item.Wanted() != want || item.Spec.DueTime == nil {
+		if item := s.GetItem(name); deadline.Wanted(item) != want || item.Spec.DueTime == nil {
 			t.Errorf("%s: want the state %s and a due time, got %+v", name, want, item.Spec)
 		}
 	}
@@ -221,7 +222,7 @@ func TestImport_RemembersTheTimeZone(t *testing.T) {
 	}
 	runImport(t, s, "complete b", "", cmdutil.ExitOK)
 	runImport(t, s, importInZone, file, cmdutil.ExitOK, `a (row 2): dueTime "2027-01-01T00:00:00Z" -> "2027-01-01T09:00:00Z"`)
-	if got := s.GetItem("b"); got.Wanted() != v1alpha1.StateCompleted {
+	if got := s.GetItem("b"); deadline.Wanted(got) != v1alpha1.StateCompleted {
 		t.Errorf("the new time zone reopened an item: %+v", got)
 	}
 }

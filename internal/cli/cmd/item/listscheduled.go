@@ -11,6 +11,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/itemquery"
 	"github.com/workitem-operator/workitem-operator/internal/rules/recurrence"
 )
@@ -48,7 +49,7 @@ func (q *listQuery) addScheduledItems(f *cmdutil.Factory, l *resource.Listing) {
 			f.Warn("the list lacks scheduled work", err)
 		}
 		for j := range items {
-			entry := itemquery.NewPlannedEntry(&items[j], items[j].CurrentDueTime().Time)
+			entry := itemquery.NewPlannedEntry(&items[j], deadline.CurrentDueTime(&items[j]).Time)
 			q.isAssigneeKnown = q.isAssigneeKnown || q.query.HasAssignee(entry)
 			if q.query.IsMatch(entry) {
 				q.entries = append(q.entries, entry)

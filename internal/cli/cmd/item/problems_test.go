@@ -70,7 +70,7 @@ func TestList_AgreesWithTheDegradedCondition(t *testing.T) {
 	complete := setState(v1alpha1.StateCompleted)
 	patchCompletion := edit(func(item *v1alpha1.WorkItem) {
 		item.Spec.State = v1alpha1.StateCompleted
-		item.Spec.Completion = &v1alpha1.Completion{DueTime: item.CurrentDueTime()}
+		item.Spec.Completion = &v1alpha1.Completion{DueTime: deadline.CurrentDueTime(item)}
 	})
 	patchReopening := edit(func(item *v1alpha1.WorkItem) {
 		item.Spec.State = v1alpha1.StateActive
@@ -165,7 +165,7 @@ func TestList_AgreesWithTheDegradedCondition(t *testing.T) {
 			}
 			dueDay := "<none>"
 			if s.Item.Spec.AllDay {
-				dueDay = s.Item.CurrentDueTime().UTC().Format(time.DateOnly)
+				dueDay = deadline.CurrentDueTime(s.Item).UTC().Format(time.DateOnly)
 			}
 			expectView(t, s, "list -o wide", "| "+cmp.Or(c.want, "<none>")+" | "+dueDay+"\n")
 		})

@@ -124,7 +124,7 @@ func describeUndone(item *v1alpha1.WorkItem, result action.Result, now time.Time
 	var note string
 	switch result.Undone {
 	case v1alpha1.UndoneRenewal:
-		flags := " --due " + printers.Timestamp(item.CurrentDueTime()) + " --next " + printers.Timestamp(result.OldDue)
+		flags := " --due " + printers.Timestamp(deadline.CurrentDueTime(item)) + " --next " + printers.Timestamp(result.OldDue)
 		renew := apiutil.PluginCommand(item.Namespace, "complete "+item.Name+flags)
 		return []string{"is no longer renewed to " + formatDueTime(item, result.OldDue, now) + ". To renew it again, run: " + renew}
 	case v1alpha1.UndoneAcknowledgement:
@@ -176,7 +176,7 @@ func describeEscalation(item *v1alpha1.WorkItem, now time.Time) string {
 	}
 	if int(d.Level) < len(item.Spec.Escalations) {
 		next := item.Spec.Escalations[d.Level]
-		at := metav1.NewTime(item.EscalationStart().Add(next.After.Duration))
+		at := metav1.NewTime(deadline.EscalationStart(item).Add(next.After.Duration))
 		text += ". The next step, " + display.RelativeTime(&at, now) + ", notifies " + strings.Join(providerNames(next.Notify), ", ")
 	}
 	return text

@@ -104,7 +104,7 @@ func (o *rescheduleOptions) reschedule(item *v1alpha1.WorkItem) (resource.Change
 // describeTimeOfDay returns a note if the user has entered a time of day for an all-day item.
 func describeTimeOfDay(item *v1alpha1.WorkItem, entered string) []string {
 	_, isPeriod := parseCalendarPeriod(strings.TrimSpace(entered))
-	if !item.Spec.IsAllDay() || entered == "" || datetime.IsDay(entered) || isPeriod {
+	if !deadline.IsAllDay(item) || entered == "" || datetime.IsDay(entered) || isPeriod {
 		return nil
 	}
 	return []string{"notifies at that time, but is on time for the whole day while it has spec.dueDate or spec.allDay"}

@@ -42,7 +42,7 @@ func runStories(t *testing.T, stories map[string]story) {
 				output, code = runStep(t, s, step)
 			}
 			item := s.GetItem("x")
-			if got := string(item.Wanted()) + item.CurrentDueTime().UTC().Format(" 2006-01-02"); got != tc.state {
+			if got := string(deadline.Wanted(item)) + deadline.CurrentDueTime(item).UTC().Format(" 2006-01-02"); got != tc.state {
 				t.Errorf("the item is %s, want %s", got, tc.state)
 			}
 			text, isUnwanted := strings.CutPrefix(tc.output, "!")
@@ -170,7 +170,7 @@ func TestComplete_DistinguishesAMoveFromARenewalWithinOneSecond(t *testing.T) {
 		for step := range strings.SplitSeq("every none; "+steps+"; complete x", "; ") {
 			runStep(t, s, step)
 		}
-		if got := s.GetItem("x").Wanted(); got != want {
+		if got := deadline.Wanted(s.GetItem("x")); got != want {
 			t.Errorf("%s: another completion leaves the item %s, want %s", steps, got, want)
 		}
 	}

@@ -40,7 +40,7 @@ func renewTo(s *stage.Stage, next *metav1.Time) {
 }
 
 func completeItem(s *stage.Stage) {
-	s.UpdateSpec(func(item *v1alpha1.WorkItem) { deadline.Complete(item, item.CurrentDueTime(), byAda(s)) })
+	s.UpdateSpec(func(item *v1alpha1.WorkItem) { deadline.Complete(item, deadline.CurrentDueTime(item), byAda(s)) })
 }
 
 // runView returns the output of a command, with each gap between columns replaced by " | ".

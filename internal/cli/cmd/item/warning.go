@@ -15,6 +15,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/action"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 )
 
 // describeWarning returns the text of a warning about an item that has just been changed, or "" if there is nothing to print.
@@ -51,14 +52,14 @@ func describeWarning(item *v1alpha1.WorkItem, due *metav1.Time, warning action.W
 		return describeFarAhead(times[0])
 	case action.ShiftsSeries:
 		// Without --due, the command would be taken for a retry if the item has just been renewed.
-		flags := " --next " + times[0] + " --due " + printers.Timestamp(item.CurrentDueTime())
+		flags := " --next " + times[0] + " --due " + printers.Timestamp(deadline.CurrentDueTime(item))
 		keep := apiutil.PluginCommand(item.Namespace, "complete "+item.Name+flags)
 		return "counts its later due times from this one, so the next is " + times[1] + ". To keep the series, complete it with: " + keep
 	case action.UnknownZone:
 		return fmt.Sprintf("has the unknown time zone %q, so its next due times may be on the wrong day; use %s",
 			warning.Zone, datetime.SuggestZone(warning.Zone))
 	case action.PostponesDueTime:
-		return "is due " + formatDueTime(item, item.CurrentDueTime(), now) + ", but its overdue notification and escalations now " +
+		return "is due " + formatDueTime(item, deadline.CurrentDueTime(item), now) + ", but its overdue notification and escalations now " +
 			`wait until the snooze ends; use "reopen" to undo it`
 	case action.ManifestSetsState:
 		return `appears to get "state: Active" from a manifest, so the next sync reopens it; remove spec.state from the manifest`

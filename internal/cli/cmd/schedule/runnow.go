@@ -17,6 +17,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
 	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/recurrence"
 )
 
@@ -84,7 +85,7 @@ func createNextItems(
 			errs = append(errs, err)
 			continue
 		}
-		if state := item.Wanted(); state != v1alpha1.StateActive {
+		if state := deadline.Wanted(item); state != v1alpha1.StateActive {
 			f.Notef("%[1]s already exists and is %[2]s; to use it again, run: kubectl workitem -n %[3]s reopen %[1]s",
 				item.Name, state, item.Namespace)
 		}

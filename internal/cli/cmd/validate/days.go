@@ -23,7 +23,7 @@ func (v *validator) checkMidnight(o object, item *v1alpha1.WorkItem) {
 		return // A schedule or a source writes any time in UTC.
 	}
 	calendar := deadline.CalendarOf(item)
-	if day := calendar.Day(item.Spec.ManifestDueTime().Time); calendar.IsAllDay && day != writtenDay {
+	if day := calendar.Day(deadline.ManifestDueTime(item).Time); calendar.IsAllDay && day != writtenDay {
 		v.addNote(checkSettings, o.locate("spec.dueTime"), fmt.Sprintf(
 			"this is %s in %s; for %s, replace it with dueDate: %[3]s", day, calendar.Zone, writtenDay))
 	}

@@ -17,6 +17,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/digest"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
@@ -120,7 +121,7 @@ func (v *validator) forecastItem(item *v1alpha1.WorkItem, created time.Time) (ou
 			Time:            at.In(v.now.Location()),
 			Namespace:       item.Namespace,
 			Item:            cmp.Or(item.Name, item.GenerateName),
-			DueTime:         item.CurrentDueTime().In(v.now.Location()),
+			DueTime:         deadline.CurrentDueTime(item).In(v.now.Location()),
 			Transition:      in.Transition,
 			EscalationLevel: in.EscalationLevel,
 			Provider:        in.ProviderName,

@@ -70,7 +70,7 @@ func (v *validator) checkItem(o object, item *v1alpha1.WorkItem) {
 	}
 	v.checkReminderUnits(o, "spec", lifecycle.CheckItemReminders(item, v.now))
 	v.collectReferences(o, "spec", &item.Spec)
-	if item.CurrentDueTime() != nil {
+	if deadline.CurrentDueTime(item) != nil {
 		v.checkTargets(o, "spec", item)
 		return
 	}

@@ -127,7 +127,9 @@ func TestGettingStartedAndEverydayTasksWorkAsPasted(t *testing.T) {
 	if item := reader.expect("Set the next due time", v1alpha1.PhaseOpen); item.Spec.SnoozedUntil != nil {
 		t.Error("the snooze of the completed deadline silences the next one")
 	}
-	reader.expect("Cancel", v1alpha1.PhaseCancelled)
+	if item := reader.expect("Cancel", v1alpha1.PhaseCancelled); item.Status.History.Deadlines.Current.By == "" {
+		t.Error("the record of the cancellation names no user")
+	}
 	reader.expect("Wait for an item", v1alpha1.PhaseCancelled)
 	reader.expect("Reopen", v1alpha1.PhaseOpen)
 	if item := reader.expect("Reassign", v1alpha1.PhaseOpen); item.Spec.Assignee != "bob" {

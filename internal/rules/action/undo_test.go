@@ -250,6 +250,20 @@ func TestNextDeadlineEscalatesAfterAnUndo(t *testing.T) {
 	s.expectUntil(31, "30 Overdue team", "31 Escalated boss")
 }
 
+func TestRepeatThatIsMissedAfterAnUndoReachesTheLastStep(t *testing.T) {
+	t.Parallel()
+	s := newStory(t)
+	s.item.Spec.Escalations = s.item.Spec.Escalations[:1]
+	s.item.Spec.RepeatEvery = "3d"
+	s.runUntil(12)
+	s.take(ada, action.Complete{IsFinal: true})
+	s.isPaused = true
+	s.take(ada, action.Reopen{})
+	s.now = inDays(14).Time
+	s.isPaused = false
+	s.expectUntil(15, "15 Overdue team", "15 Repeated boss")
+}
+
 func TestUndoRestoresNoSnoozeThatHadEnded(t *testing.T) {
 	t.Parallel()
 	s := newStory(t)

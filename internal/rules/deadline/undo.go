@@ -35,6 +35,16 @@ func HasUnobservedUndo(item *v1alpha1.WorkItem) bool {
 	return hasUnobserved(item, func(record v1alpha1.RecentAction) bool { return record.Type == v1alpha1.ActionReopened })
 }
 
+// LastUndoTime returns when a user last undid an action, or nil if spec.recentActions does not show that.
+func LastUndoTime(item *v1alpha1.WorkItem) *metav1.Time {
+	for _, record := range slices.Backward(item.Spec.RecentActions) {
+		if record.Type == v1alpha1.ActionReopened {
+			return record.Time
+		}
+	}
+	return nil
+}
+
 // hasUndoneObservedRenewal reports whether a user has undone a renewal that the status shows.
 func hasUndoneObservedRenewal(item *v1alpha1.WorkItem) bool {
 	if hasUnobserved(item, func(record v1alpha1.RecentAction) bool { return record.Type == v1alpha1.ActionCompleted }) {
@@ -43,7 +53,7 @@ func hasUndoneObservedRenewal(item *v1alpha1.WorkItem) bool {
 	return hasUnobserved(item, IsUndoOfRenewal)
 }
 
-// IsUndoOfRenewal reports whether an action has returned an item to a completed due time. No other undo moves the item.
+// IsUndoOfRenewal reports whether an action has returned an item to a completed due time. No other undo moves the item back.
 func IsUndoOfRenewal(record v1alpha1.RecentAction) bool {
 	return record.Type == v1alpha1.ActionReopened && record.NewDueTime.Before(record.DueTime)
 }

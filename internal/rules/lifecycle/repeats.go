@@ -146,6 +146,12 @@ func parseRepeatEvery(item *v1alpha1.WorkItem) (every time.Duration, isSet bool)
 // time: at 10:00, 11:00 and so on for a due time of 09:00 and a period of 1h. A repeat is due if one of those times has
 // passed since the last notification. Several missed times therefore cause only one repeat.
 func isRepeatDue(d *Decision, item *v1alpha1.WorkItem, every time.Duration, now time.Time) bool {
+	due := deadline.DueAt(item).Time
+	if undoTime := deadline.LastUndoTime(item); undoTime != nil && len(d.KeptEscalations) > 0 {
+		// The occurrence resumes now, which notifies only spec.notify. The last step still needs a repeat that was due since the undo.
+		beforeUndo := undoTime.Add(-time.Nanosecond)
+		return !now.Before(nextMultiple(due, every, beforeUndo))
+	}
 	if len(d.Fired) > 0 {
 		return false // The transition that fires now takes the place of the repeat.
 	}
@@ -155,7 +161,6 @@ func isRepeatDue(d *Decision, item *v1alpha1.WorkItem, every time.Duration, now 
 			lastNotified = datetime.Later(lastNotified, apiutil.TimeOf(in.TransitionTime))
 		}
 	}
-	due := deadline.DueAt(item).Time
 	return !now.Before(nextMultiple(due, every, lastNotified))
 }
 

@@ -13,6 +13,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
+	"github.com/workitem-operator/workitem-operator/internal/rules/past"
 )
 
 // A user who renews something may enter next year's date first, and "done" after an hourly import has run. This file gives those
@@ -46,7 +47,7 @@ func (r *record) applyDoneToUnfinishedDeadline(item *v1alpha1.WorkItem, entry *E
 	if !d.IsActive() || d.Origin != deadline.FromManifest {
 		return // A user has decided about the item.
 	}
-	unfinished := cmp.Or(r.UnfinishedDue, lifecycle.HistoryOf(item, now).Deadlines.UnfinishedDueTime) // Not every stored record has it.
+	unfinished := cmp.Or(r.UnfinishedDue, unfinishedInStatus(item, now)) // Not every stored record has it.
 	if !isLater(due, unfinished) {
 		return
 	}
@@ -55,6 +56,15 @@ func (r *record) applyDoneToUnfinishedDeadline(item *v1alpha1.WorkItem, entry *E
 	}
 	deadline.Complete(item, unfinished, newAuthor(deadline.LastCompletion(entry.Item).Time))
 	r.rememberCell(stateName, hashText(formatState(entry.Item)))
+}
+
+// unfinishedInStatus returns the due time from which an item last moved, or nil if that one was finished.
+func unfinishedInStatus(item *v1alpha1.WorkItem, now time.Time) *metav1.Time {
+	records := lifecycle.HistoryOf(item, now).Deadlines
+	if records.UnfinishedDueTime == nil {
+		return nil
+	}
+	return past.LastDueTime(records)
 }
 
 func isFarAhead(due *metav1.Time, now time.Time) bool {

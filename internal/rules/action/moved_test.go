@@ -5,6 +5,7 @@ package action_test
 
 import (
 	"testing"
+	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/action"
@@ -145,5 +146,76 @@ func TestActionsWithinOneSecondKeepTheirMeaningAndTheirTime(t *testing.T) {
 		if !deadline.Of(item).Due.Equal(inDays(400)) || !item.Spec.Rescheduled.Time.Equal(inDays(0)) {
 			t.Errorf("got %+v, want day 400 and the time of the action", item.Spec.Rescheduled)
 		}
+	}
+}
+
+func TestPatchedRenewalStaysOneIfAnActionFollowsAtOnce(t *testing.T) {
+	t.Parallel()
+	item := makeObservedItem()
+	deadline.Renew(item, inDays(375), deadline.Author{By: "bob", Time: inDays(-1).Time})
+	item.Spec = *apply(item, ada, action.Assign{Assignee: "bob"}).Spec
+	applyObserved(t, item, rescheduleTo(380))
+	if got := action.FindUndoable(item, now); got != v1alpha1.UndoneRenewal {
+		t.Errorf("a user can undo %q, want the renewal", got)
+	}
+}
+
+func TestUsersDateReplacesARemovedOne(t *testing.T) {
+	t.Parallel()
+	item := makeObservedItem()
+	item.Spec.DueTime = nil
+	applyObserved(t, item, rescheduleTo(200))
+	applyObserved(t, item, action.Request{Action: action.Complete{}})
+}
+
+func TestOriginOutlastsItsAction(t *testing.T) {
+	t.Parallel()
+	renew := action.Request{Action: action.Complete{Next: &action.Date{Time: inDays(375).Time}}}
+	cancel := action.Request{Action: action.Cancel{}}
+	for name, tt := range map[string]struct {
+		requests []action.Request
+		want     deadline.Origin
+	}{
+		"renewed":             {[]action.Request{renew, cancel}, deadline.Renewed},
+		"moved away and back": {[]action.Request{renew, rescheduleTo(400), rescheduleTo(375)}, deadline.Moved},
+		"added later":         {[]action.Request{{Action: action.Complete{IsFinal: true}}, renew, cancel}, deadline.Renewed},
+	} {
+		item := makeObservedItem()
+		for _, request := range tt.requests {
+			applyObserved(t, item, request)
+		}
+		for i := range v1alpha1.MaxRecentActions + 1 {
+			if got := deadline.Of(item).Origin; got != tt.want {
+				t.Fatalf("%s: got the origin %s after %d other actions, want %s", name, got, i, tt.want)
+			}
+			action.RecordEdit(item, action.Request{Actor: ada, Time: now})
+			observe(item, now)
+		}
+	}
+}
+
+func TestFormerDueTimeIsNoRenewalAfterAnUndo(t *testing.T) {
+	t.Parallel()
+	item := makeObservedItem()
+	for _, request := range []action.Request{rescheduleTo(15), {Action: action.Complete{}}, {Action: action.Reopen{}}, completeDayTen} {
+		applyObserved(t, item, request)
+	}
+	if got := action.FindUndoable(item, now); got != v1alpha1.UndoneCompletion {
+		t.Errorf("a user can undo %q, want the completion", got)
+	}
+}
+
+func TestFirstActionsAreRecordedIfTheirClockIsBehind(t *testing.T) {
+	t.Parallel()
+	item := makeObservedItem()
+	item.Spec.DueTime = inDays(11)
+	item.Generation++
+	observe(item, now.Add(time.Minute))
+	for _, a := range []action.Action{action.Snooze{Until: inDays(20)}, action.Cancel{}} {
+		item.Spec = *apply(item, ada, a).Spec
+	}
+	observe(item, now.Add(time.Minute))
+	if got := item.Status.History.Actions; len(got) != 3 || got[1].Type != v1alpha1.ActionSnoozed {
+		t.Errorf("got the actions %+v, want the move, and ada's snooze and cancellation", got)
 	}
 }

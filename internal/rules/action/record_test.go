@@ -27,6 +27,12 @@ func observe(item *v1alpha1.WorkItem, at time.Time) {
 	}
 }
 
+// dropRecords removes what no format up to bccaab6f has.
+func dropRecords(item *v1alpha1.WorkItem) {
+	item.Status.History.Deadlines = nil
+	item.Status.History.Observed.Priority = ""
+}
+
 func makeObservedItem() *v1alpha1.WorkItem {
 	item := &v1alpha1.WorkItem{UID: "uid", Generation: 1, CreationTimestamp: *inDays(0)}
 	item.Spec = v1alpha1.WorkItemSpec{State: v1alpha1.StateActive, DueTime: inDays(10), Renewal: &v1alpha1.Renewal{Every: "1y"}}
@@ -135,8 +141,11 @@ func TestManifestThatRevertsAnUnobservedActionIsRecorded(t *testing.T) {
 func TestEachActionIsRecordedOnce(t *testing.T) {
 	t.Parallel()
 	for name, disturb := range map[string]func(*v1alpha1.WorkItem){
-		"a163f13e has written the status": func(item *v1alpha1.WorkItem) { item.Status.History.Observed.ActionNumber = 0 },
-		"the list was removed":            func(item *v1alpha1.WorkItem) { item.Spec.RecentActions = nil },
+		"a163f13e has written the status": func(item *v1alpha1.WorkItem) {
+			item.Status.History.Observed.ActionNumber = 0
+			dropRecords(item)
+		},
+		"the list was removed": func(item *v1alpha1.WorkItem) { item.Spec.RecentActions = nil },
 		"the list was removed, and that was observed": func(item *v1alpha1.WorkItem) {
 			item.Spec.RecentActions = nil
 			item.Generation++
@@ -167,6 +176,7 @@ func TestEditThatA163f13eCouldNotSeeIsRecordedLater(t *testing.T) {
 	records := item.Spec.RecentActions
 	item.Spec.RecentActions = nil
 	observe(item, now.Add(time.Minute))
+	dropRecords(item)
 	item.Spec.RecentActions = records
 	for range 2 {
 		item.Generation++

@@ -5,6 +5,7 @@ package action_test
 
 import (
 	"testing"
+	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/action"
@@ -30,5 +31,21 @@ func TestUndoingTheCompletionOfAFormerDueTimeKeepsTheMove(t *testing.T) {
 	applyObserved(t, item, action.Request{Action: action.Undo{What: v1alpha1.UndoneCompletion}})
 	if item.Spec.Completion != nil || !deadline.CurrentDueTime(item).Equal(moved) {
 		t.Errorf("got %+v, want no completion and the due time %v", item.Spec, moved)
+	}
+}
+
+func TestUndoKeepsARenewalToALaterHourOfAWholeDay(t *testing.T) {
+	t.Parallel()
+	for _, mistake := range []action.Action{action.Complete{IsFinal: true}, action.Complete{}} {
+		item := makeObservedItem()
+		item.Spec.AllDay = true
+		evening := inDays(10).Add(8 * time.Hour)
+		applyObserved(t, item, action.Request{Action: action.Complete{Next: &action.Date{Time: evening}}})
+		applyObserved(t, item, action.Request{Action: mistake, SeenDue: deadline.CurrentDueTime(item)})
+		applyObserved(t, item, action.Request{Action: action.Reopen{}})
+		records := item.Status.History.Deadlines.Ended
+		if deadline.Of(item).Previous == nil || len(records) != 1 || !records[0].DueTime.Equal(inDays(10)) {
+			t.Errorf("%#v: got %+v and the records %+v, want the completion of the morning", mistake, item.Spec, records)
+		}
 	}
 }

@@ -4,8 +4,6 @@
 package deadline
 
 import (
-	"slices"
-
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -35,14 +33,12 @@ func wasOverridden(item *v1alpha1.WorkItem) bool {
 		return false
 	}
 	h := item.Status.History
-	if h == nil || h.Observed.ActionNumber == 0 {
+	if h == nil || LacksRecords(h) {
 		return true
 	}
 	// A script can repeat the move within its second, which gives the same value.
 	due := resolvedRescheduled(item).DueTime
-	return !slices.ContainsFunc(item.Spec.RecentActions, func(action v1alpha1.RecentAction) bool {
-		return action.Number > h.Observed.ActionNumber && due.Equal(action.NewDueTime)
-	})
+	return !hasUnobserved(item, func(action v1alpha1.RecentAction) bool { return due.Equal(action.NewDueTime) })
 }
 
 // CurrentDueTime returns the item's deadline: that of spec.rescheduled if it applies, and otherwise ManifestDueTime.

@@ -20,7 +20,12 @@ func LacksRecords(h *v1alpha1.History) bool { return h.Observed.Priority == "" }
 func listLeftDueTimes(h *v1alpha1.History) []*metav1.Time {
 	var left []*metav1.Time
 	for _, action := range h.Actions {
-		if action.Type == v1alpha1.ActionRescheduled && action.Time == nil {
+		if action.Type != v1alpha1.ActionRescheduled {
+			continue
+		}
+		if i := slices.IndexFunc(left, action.NewDueTime.Equal); i >= 0 {
+			left = left[:i] // A revert or an undo has returned to it.
+		} else if action.Time == nil {
 			left = append(left, action.DueTime)
 		}
 	}
@@ -49,12 +54,9 @@ func listStoredCompletions(h *v1alpha1.History) []v1alpha1.DeadlineRecord {
 	return records
 }
 
-// isUnrecordedRenewal stands in for the record of a due time, also after a patch that the controller has not seen. A renewal writes
-// spec.completion and spec.rescheduled with one time.
-func isUnrecordedRenewal(item *v1alpha1.WorkItem, due *metav1.Time) bool {
-	if h := item.Status.History; h != nil && !LacksRecords(h) && due.Equal(h.Observed.DueTime) {
-		return false
-	}
+// isStoredAsRenewal stands in for the record of a renewal, which writes spec.completion and spec.rescheduled with one time. A patch
+// that the controller has not seen needs it too.
+func isStoredAsRenewal(item *v1alpha1.WorkItem) bool {
 	completion := item.Spec.Completion
 	return completion != nil && completion.Time.Equal(item.Spec.Rescheduled.Time)
 }

@@ -8,7 +8,7 @@ import (
 )
 
 // An entry of spec.recentActions says whether it renews an item, moves it or undoes a renewal. A patch, a manifest and the actions that
-// bccaab6f stored do not. This file decides that for them, once, and the result is stored with the action.
+// bccaab6f stored do not. The controller decides that for them once, and the result is stored with the action.
 
 // classify sets the missing Origin and Undone of actions that one status write records. canRenew is false if the spec shows that a
 // manifest has set the next due time.

@@ -41,9 +41,9 @@ func hasNewResult(in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox) bool {
 	return result != in.Phase && slices.Contains(recordedResults, result)
 }
 
-// FindOutbox returns the outbox for which Next has just added a record, or nil. outboxes must be those that Next was given.
+// FindOutbox returns the outbox for which AddDeliveries has just added a record, or nil. It needs the same next history and outboxes.
 func FindOutbox(
-	item *v1alpha1.WorkItem, outboxes map[string]*v1alpha1.NotificationOutbox, record *v1alpha1.DeliveryRecord,
+	next *v1alpha1.History, item *v1alpha1.WorkItem, outboxes map[string]*v1alpha1.NotificationOutbox, record *v1alpha1.DeliveryRecord,
 ) *v1alpha1.NotificationOutbox {
 	for i := range item.Status.Notifications {
 		in := &item.Status.Notifications[i]
@@ -54,7 +54,7 @@ func FindOutbox(
 		if in.Transition != record.Transition || in.EscalationLevel != record.EscalationLevel {
 			continue
 		}
-		if ob.Status.FinishedTime.Equal(record.Time) && findDueTime(item, in).Equal(record.DueTime) {
+		if ob.Status.FinishedTime.Equal(record.Time) && findDueTime(item, next.Deadlines, in).Equal(record.DueTime) {
 			return ob
 		}
 	}
@@ -67,7 +67,7 @@ func LastDelivery(item *v1alpha1.WorkItem, in *v1alpha1.Intent) *v1alpha1.Delive
 	if item.Status.History == nil {
 		return nil
 	}
-	notifiedDue := findDueTime(item, in)
+	notifiedDue := findDueTime(item, item.Status.History.Deadlines, in)
 	for _, record := range slices.Backward(item.Status.History.Deliveries) {
 		isEarlierDeadline := record.DueTime.Before(notifiedDue) && record.DueTime.Before(deadline.CurrentDueTime(item))
 		if record.ProviderName == in.ProviderName && !isEarlierDeadline {
@@ -163,7 +163,7 @@ func isSameRepeat(a, b v1alpha1.DeliveryRecord) bool {
 
 // findDueTime returns the due time that an item had when an intent was committed. The item may have been rescheduled
 // while the notification was pending.
-func findDueTime(item *v1alpha1.WorkItem, in *v1alpha1.Intent) *metav1.Time {
+func findDueTime(item *v1alpha1.WorkItem, deadlines *v1alpha1.Deadlines, in *v1alpha1.Intent) *metav1.Time {
 	if _, due, isReminder := intent.ParseReminder(in); isReminder {
 		return apiutil.Timestamp(due)
 	}
@@ -171,13 +171,12 @@ func findDueTime(item *v1alpha1.WorkItem, in *v1alpha1.Intent) *metav1.Time {
 	if stored == nil {
 		return deadline.CurrentDueTime(item)
 	}
-	// If the item was rescheduled after the intent was committed, the first such action has the old due time in DueTime.
-	for _, action := range stored.Actions {
-		if action.Type == v1alpha1.ActionRescheduled && in.TransitionTime.Before(action.RecordedTime) {
-			return action.DueTime
+	if deadlines != nil {
+		for _, former := range deadlines.FormerDueTimes {
+			if in.TransitionTime.Before(former.Until) {
+				return former.DueTime // The item has moved since the intent was committed.
+			}
 		}
 	}
-	// No rescheduling is recorded since. The spec is not used, because it may have a new due time that is not recorded
-	// yet.
-	return stored.Observed.DueTime
+	return stored.Observed.DueTime // The spec may have got another due time within the intent's second.
 }

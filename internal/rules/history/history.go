@@ -60,12 +60,12 @@ func Stored(item *v1alpha1.WorkItem) *v1alpha1.History {
 	stored.Deadlines = nil
 	h := stored.DeepCopy()
 	h.Deadlines = item.Status.History.Deadlines
-	classifyStored(h.Actions)
+	classifyStored(h)
 	return h
 }
 
-// AddDeliveries adds the new results of an item's notifications to its next history. The maps hold the outboxes and providers of the
-// item's intents by name.
+// AddDeliveries adds the new results of an item's notifications to its next history, which must have its next Deadlines. The maps hold
+// the outboxes and providers of the item's intents by name.
 func AddDeliveries(
 	h *v1alpha1.History, item *v1alpha1.WorkItem, outboxes map[string]*v1alpha1.NotificationOutbox, providers map[string]intent.Capabilities,
 	now time.Time,
@@ -77,7 +77,7 @@ func AddDeliveries(
 			continue
 		}
 		record := newDeliveryRecord(in, ob, now)
-		record.DueTime = findDueTime(item, in)
+		record.DueTime = findDueTime(item, h.Deadlines, in)
 		for _, r := range addRecipients(record, ob, providers[in.ProviderName].Routing) {
 			h.Deliveries = appendDelivery(h.Deliveries, r)
 		}

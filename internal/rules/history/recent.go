@@ -75,7 +75,11 @@ func copyRecent(h *v1alpha1.History, item *v1alpha1.WorkItem, known *knownState)
 		h.DroppedActions = previous // They are older than the history, as after a restore without the status.
 	}
 	for _, recent := range listUnrecorded(item) {
-		records := slices.Concat(listMoveBefore(&recent, item, known), expand(&recent, known))
+		moves := listMoveBefore(&recent, item, known)
+		if len(moves) > 0 && len(added) > 0 {
+			moves[0].Origin = originOf(&moves[0]) // It does not belong to the action before it, whose record would say so.
+		}
+		records := slices.Concat(moves, expand(&recent, known))
 		records[0].MissedBefore = max(0, recent.Number-previous-1)
 		previous = max(previous, recent.Number)
 		if recent.Type == v1alpha1.ActionRescheduled {
@@ -99,7 +103,6 @@ func listMoveBefore(recent *v1alpha1.RecentAction, item *v1alpha1.WorkItem, know
 	if last != nil && last.Type == v1alpha1.ActionRescheduled && last.DueTime.Equal(recent.DueTime) && !isAccountedFor(last, item) {
 		move.By, move.Note, move.Time = last.By, last.Note, last.Time
 	}
-	move.Origin = originOf(&move)
 	return []v1alpha1.ActionRecord{move}
 }
 

@@ -17,11 +17,12 @@ import (
 // The formats up to bccaab6f store neither the origin of a move nor what an action undid, and bccaab6f drops both if it leads again.
 
 // classifyStored adds them to all actions of a history.
-func classifyStored(actions []v1alpha1.ActionRecord) {
-	isClassified := func(action v1alpha1.ActionRecord) bool {
-		return action.Origin != "" || action.Undone != v1alpha1.UndoneNothing
+func classifyStored(h *v1alpha1.History) {
+	actions := h.Actions
+	lacksOrigin := func(action v1alpha1.ActionRecord) bool {
+		return action.Type == v1alpha1.ActionRescheduled && action.Origin == ""
 	}
-	if slices.ContainsFunc(actions, isClassified) {
+	if !deadline.LacksRecords(h) && !slices.ContainsFunc(actions, lacksOrigin) {
 		return
 	}
 	state := &undoable{}
@@ -171,7 +172,11 @@ func movesSinceSnooze(item *v1alpha1.WorkItem, now time.Time) (seen *metav1.Time
 }
 
 // The formats up to f88c4f5c have no spec.recentActions. If a163f13e led during a rollout, it recorded the actions of new pages
-// from the other fields, and dropped observed.actionNumber. A history also lacks that number until it gets its first record.
+// from the other fields, and dropped observed.actionNumber.
+
+func mayLackNumber(h *v1alpha1.History) bool {
+	return deadline.LacksRecords(h) && h.Observed.ActionNumber == 0
+}
 
 // findObservedNumber returns the number of the last record in spec.recentActions that the stored history accounts for, or 0.
 func findObservedNumber(item *v1alpha1.WorkItem) int32 {
@@ -179,7 +184,7 @@ func findObservedNumber(item *v1alpha1.WorkItem) int32 {
 	if h == nil {
 		return 0
 	}
-	if h.Observed.ActionNumber > 0 || len(h.Actions) == 0 {
+	if !mayLackNumber(h) || len(h.Actions) == 0 {
 		return h.Observed.ActionNumber
 	}
 	lastRecorded := h.Actions[len(h.Actions)-1].RecordedTime
@@ -195,7 +200,7 @@ func findObservedNumber(item *v1alpha1.WorkItem) int32 {
 // isSkippedEdit reports whether findObservedNumber has passed over an edit, which no other field shows. Its place in the history
 // does not matter.
 func isSkippedEdit(h *v1alpha1.History, recent *v1alpha1.RecentAction) bool {
-	if recent.Type != v1alpha1.ActionEdited || h == nil || h.Observed.ActionNumber > 0 {
+	if recent.Type != v1alpha1.ActionEdited || h == nil || !mayLackNumber(h) {
 		return false
 	}
 	mayBeDropped := h.DroppedActions > 0 && len(h.Actions) > 0 && recent.Time.Before(h.Actions[0].RecordedTime)

@@ -31,8 +31,8 @@ func (l *ledger) finish(action *v1alpha1.ActionRecord) {
 		l.resume(len(l.Ended) - 1)
 		l.clearOutcome()
 	}
-	if i := l.findFinished(l.due); i >= 0 && !l.isFinished() {
-		l.resume(i) // For example, Git has returned to last year's date.
+	if i := l.findOwnFinish(); i >= 0 && !l.isFinished() {
+		l.resume(i)
 	}
 	if l.isFinished() {
 		formerTime := l.Current.OutcomeTime
@@ -62,7 +62,7 @@ func isRedated(record *v1alpha1.DeadlineRecord, action *v1alpha1.ActionRecord) b
 func (l *ledger) finishFormer(action *v1alpha1.ActionRecord) {
 	due := action.DueTime
 	if i := l.findFinished(due); i >= 0 {
-		correct(&l.Ended[i], action)
+		l.finishAgain(&l.Ended[i], action)
 		return
 	}
 	var record v1alpha1.DeadlineRecord
@@ -73,7 +73,7 @@ func (l *ledger) finishFormer(action *v1alpha1.ActionRecord) {
 		l.describe(&record, action)
 	}
 	record.NewDueTime = nil
-	if l.LastMove != nil { // Otherwise the action is older than the history, as after a restore.
+	if l.hasLeft(due) { // Otherwise the action is older than the history, or its date is mistyped.
 		record.NewDueTime = l.due
 	}
 	setFinish(&record, action)
@@ -81,6 +81,17 @@ func (l *ledger) finishFormer(action *v1alpha1.ActionRecord) {
 	l.Ended = append(l.Ended, record)
 	l.CompletedFormerDueTime = due
 	l.hasLeftFinished = !l.isFinished()
+}
+
+// finishAgain applies another completion or cancellation to an earlier deadline.
+func (l *ledger) finishAgain(record *v1alpha1.DeadlineRecord, action *v1alpha1.ActionRecord) {
+	renewed := RenewalBefore(l.Deadlines, l.due)
+	isRenewed := renewed != nil && renewed.DueTime.Equal(record.DueTime)
+	isNewAction := action.Time != nil && !action.Time.Equal(record.OutcomeTime)
+	if isNewAction && !isRenewed {
+		record.NewDueTime = l.due // The item has left that date without renewing it.
+	}
+	correct(record, action)
 }
 
 // splitOff makes a former due time of the current deadline a deadline of its own.
@@ -144,9 +155,8 @@ func correct(record *v1alpha1.DeadlineRecord, action *v1alpha1.ActionRecord) {
 
 // reopen applies an undo.
 func (l *ledger) reopen(action *v1alpha1.ActionRecord) {
-	d := deadline.Of(l.edit.Item)
-	if d.Origin == deadline.Renewed && d.Previous.DueTime.Equal(action.DueTime) && d.Previous.Time.Equal(action.Time) {
-		return // The completion stands. For example, a script has undone a snooze and renewed the item within one second.
+	if l.precedesStoredRenewal(action) {
+		return
 	}
 	if l.isFinished() {
 		l.clearOutcome()
@@ -166,7 +176,8 @@ func (l *ledger) reopen(action *v1alpha1.ActionRecord) {
 		return
 	}
 	former := l.CompletedFormerDueTime
-	if former == nil || (d.Previous != nil && d.Previous.DueTime.Equal(former)) {
+	previous := deadline.Of(l.edit.Item).Previous
+	if former == nil || (previous != nil && previous.DueTime.Equal(former)) {
 		return
 	}
 	finished := l.findFinished(former)

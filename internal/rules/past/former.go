@@ -17,13 +17,12 @@ import (
 
 // leave remembers the item's due time before an action replaces it.
 func (l *ledger) leave(action *v1alpha1.ActionRecord, to *metav1.Time) {
-	if l.due == nil || l.due.Equal(to) {
+	if l.due.Equal(to) {
 		return
 	}
 	until := cmp.Or(action.RecordedTime, apiutil.Timestamp(l.edit.Now))
-	l.FormerDueTimes = append(l.FormerDueTimes, v1alpha1.FormerDueTime{DueTime: l.due, Until: until})
-	if len(l.FormerDueTimes) > v1alpha1.MaxFormerDueTimes {
-		l.FormerDueTimes = l.FormerDueTimes[1:]
+	if l.due != nil {
+		l.FormerDueTimes = append(l.FormerDueTimes, v1alpha1.FormerDueTime{DueTime: l.due, Until: until})
 	}
 
 	if action.Origin != v1alpha1.MovedByManifest || l.isFinished() || l.findFinished(l.due) >= 0 {
@@ -34,6 +33,10 @@ func (l *ledger) leave(action *v1alpha1.ActionRecord, to *metav1.Time) {
 	if l.UnfinishedDueTime == nil || l.due.Before(until) {
 		l.UnfinishedDueTime = l.due
 	}
+}
+
+func (l *ledger) hasLeft(due *metav1.Time) bool {
+	return slices.ContainsFunc(l.FormerDueTimes, func(former v1alpha1.FormerDueTime) bool { return former.DueTime.Equal(due) })
 }
 
 // ListDueTimes returns the due times that an item is known to have had. Some are nil.

@@ -24,8 +24,11 @@ const (
 	cutNoteLength = 100
 )
 
-// trim enforces the limits of Ended. It cuts the oldest notes before it drops a record for its size.
+// trim enforces the limits of the lists. It cuts the oldest notes before it drops a record for its size.
 func (l *ledger) trim() {
+	if excess := len(l.FormerDueTimes) - v1alpha1.MaxFormerDueTimes; excess > 0 {
+		l.FormerDueTimes = l.FormerDueTimes[excess:]
+	}
 	for len(l.Ended) > v1alpha1.MaxEndedDeadlines {
 		l.dropOldest()
 	}

@@ -197,6 +197,9 @@ func (l *ledger) setDueTime(to *metav1.Time) {
 }
 
 func (l *ledger) endByMove(move *v1alpha1.ActionRecord, outcome v1alpha1.DeadlineOutcome, at time.Time) {
+	if i := l.findOwnFinish(); i >= 0 && move.Origin == v1alpha1.MovedByUser {
+		l.remove(i) // Git has returned to a completed date, and a user who postpones it shows that the work is not done.
+	}
 	record := &l.Current
 	setFirstDueTime(record, record.FirstDueTime)
 	l.describe(record, move)
@@ -204,9 +207,9 @@ func (l *ledger) endByMove(move *v1alpha1.ActionRecord, outcome v1alpha1.Deadlin
 	if outcome != v1alpha1.DeadlineUnknown {
 		setAuthor(record, move)
 		record.NewDueTime = move.NewDueTime
-	}
-	if outcome != v1alpha1.DeadlineUnknown && history.TimeOf(move) != nil {
-		record.OutcomeTime = apiutil.Timestamp(at)
+		if history.TimeOf(move) != nil {
+			record.OutcomeTime = apiutil.Timestamp(at)
+		}
 	}
 	record.Skipped = deadline.Skipped(l.edit.Item, record, l.edit.Now)
 	renewedDue := record.RenewedDueTime

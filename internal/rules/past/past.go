@@ -195,9 +195,22 @@ func (l *ledger) isFor(record *v1alpha1.DeadlineRecord, due *metav1.Time) bool {
 	return isOn(record, own, due, l.calendarOf(due))
 }
 
-// findFinished returns the index in Ended of the completion or cancellation of a due time, or -1.
+// findFinished returns the index in Ended of the latest completion or cancellation of a due time, or -1.
 func (l *ledger) findFinished(due *metav1.Time) int {
-	return slices.IndexFunc(l.Ended, func(record v1alpha1.DeadlineRecord) bool { return record.Outcome.IsFinish() && l.isFor(&record, due) })
+	for i, record := range slices.Backward(l.Ended) {
+		if record.Outcome.IsFinish() && l.isFor(&record, due) {
+			return i
+		}
+	}
+	return -1
+}
+
+// findOwnFinish is findFinished for the open deadline, as after a Git revert to last year's date.
+func (l *ledger) findOwnFinish() int {
+	if l.due != nil && l.due.Equal(l.Current.RenewedDueTime) {
+		return -1 // If its day has a record, a user has renewed the item to a later hour of it.
+	}
+	return l.findFinished(l.due)
 }
 
 // findPostponed returns the index in Ended of any other record of a due time, or -1.

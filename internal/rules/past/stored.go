@@ -171,6 +171,16 @@ func (l *ledger) addRenewalFromSpec() {
 	}
 }
 
+// precedesStoredRenewal reports whether an undo is listed after a renewal that has followed it. Actions without an entry in
+// spec.recentActions have no order within a second, as when a script undoes a snooze and renews the item.
+func (l *ledger) precedesStoredRenewal(undo *v1alpha1.ActionRecord) bool {
+	d := deadline.Of(l.edit.Item)
+	if d.Origin != deadline.Renewed {
+		return false
+	}
+	return d.Previous.DueTime.Equal(undo.DueTime) && d.Previous.Time.Equal(undo.Time)
+}
+
 // addFinishFromStatus adds the completion or cancellation that only the phase still shows. It holds for the last stored due time.
 func (l *ledger) addFinishFromStatus() {
 	item := l.edit.Item

@@ -13,6 +13,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 	"sync"
 	"time"
 
@@ -129,16 +130,19 @@ func (l *Log) recordHistory(
 		// history, so that an equal action at a later time gets another ID.
 		content := *entry.Action
 		content.RecordedTime = nil
+		// The previous release lacks these, and must give the line the same ID during a rollout.
+		content.Origin = ""
+		content.Undone = v1alpha1.UndoneNothing
 		err = errors.Join(err, l.write(item, entry, now, stored.StartTime, history.CountActions(stored), content))
 	}
 	for _, record := range past.Diff(stored.Deadlines, cmp.Or(next, stored).Deadlines) {
 		// As for an action, the ID omits what changes if the status write is retried: the time, and whether that was late.
-		identity := []any{stored.StartTime, history.CountActions(stored), record.DueTime, record.Outcome.IsFinish(), record.By, record.Note}
+		identity := []any{stored.StartTime, numberOfEnd(next, record), record.DueTime, record.Outcome.IsFinish(), record.By, record.Note}
 		err = errors.Join(err, l.write(item, line{Deadline: record}, now, identity...))
 	}
 	for _, d := range deliveries {
 		entry := line{Delivery: &d}
-		if ob := history.FindOutbox(item, outboxes, &d); ob != nil {
+		if ob := history.FindOutbox(next, item, outboxes, &d); ob != nil {
 			entry.Outbox = ob.Name
 			entry.Tickets = listOutboxTickets(item, ob)
 			if ob.Status.Decision != nil {
@@ -148,6 +152,21 @@ func (l *Log) recordHistory(
 		err = errors.Join(err, l.write(item, entry, now, d))
 	}
 	return err
+}
+
+// numberOfEnd returns the number of the latest action that can have ended a deadline, or -1. It stays the same if the record is built
+// again after a rollback.
+func numberOfEnd(h *v1alpha1.History, record *v1alpha1.DeadlineRecord) int {
+	for i, action := range slices.Backward(h.Actions) {
+		canEnd := action.Type == v1alpha1.ActionRescheduled
+		if record.Outcome.IsFinish() {
+			canEnd = action.Type == v1alpha1.ActionCompleted || action.Type == v1alpha1.ActionCancelled
+		}
+		if canEnd && action.DueTime.Equal(record.DueTime) {
+			return int(h.DroppedActions) + i
+		}
+	}
+	return -1
 }
 
 // listActionLines gives each action a line. A renewal, or the undo of one, shares it with its move.
@@ -161,9 +180,6 @@ func listActionLines(item *v1alpha1.WorkItem, actions []v1alpha1.ActionRecord) [
 		if move := history.FindImpliedMove(actions, i); move != nil {
 			entry.NewDueTime = move.NewDueTime
 		}
-		// Without these, replicas of two versions give the line the same ID.
-		action.Origin = ""
-		action.Undone = v1alpha1.UndoneNothing
 		entries = append(entries, entry)
 	}
 	return entries

@@ -4,6 +4,7 @@
 package audit_test
 
 import (
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -118,5 +119,33 @@ func TestEndedDeadlineIsLoggedOnce(t *testing.T) {
 	const want = `"deadline":{"dueTime":"2026-12-01T09:00:00Z","outcome":"CompletedOnTime"`
 	if got := strings.Count(out.String(), want); got != 1 {
 		t.Errorf("got %d lines with %s, want 1 in %s", got, want, &out)
+	}
+}
+
+func TestRecordKeepsItsIDAfterARollback(t *testing.T) {
+	item := wrappers.MakeWorkItem("renew", "ops").Due(now).Obj()
+	var out strings.Builder
+	log := audit.NewLog(&out, "", strings.Clone)
+	for _, edit := range []func(){
+		func() {},
+		func() {
+			deadline.Renew(item, wrappers.DueTime(now.AddDate(1, 0, 0)), deadline.Author{By: "ada", Time: now})
+		},
+		func() {
+			item.Status.History.Deadlines = nil
+			item.Status.History.Observed.Priority = ""
+		},
+	} {
+		edit()
+		item.Generation++
+		next := lifecycle.NextStatus(lifecycle.Facts{Item: item, Now: now}, lifecycle.Evaluate(item, nil, now)).Status
+		if err := log.RecordStatus(item, &next, nil, now); err != nil {
+			t.Fatal(err)
+		}
+		item.Status = next
+	}
+	ids := regexp.MustCompile(`"id":"(\w+)".*"deadline":`).FindAllStringSubmatch(out.String(), -1)
+	if len(ids) != 2 || ids[0][1] != ids[1][1] {
+		t.Errorf("want two deadline lines with one ID in %s", &out)
 	}
 }

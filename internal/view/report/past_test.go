@@ -292,3 +292,17 @@ func TestEachUnobservedRenewalGetsItsRecord(t *testing.T) {
 		s.reconcile(at("2026-12-01"))
 	}
 }
+
+func TestPostponingAReopenedDateReplacesItsCompletion(t *testing.T) {
+	t.Parallel()
+	next := func() story {
+		s := newItemStory("2026-01-01", v1alpha1.WorkItemSpec{DueDate: "2026-03-01"})
+		return s.act("2026-03-02", "ada", action.Complete{}).setDay("2026-03-03", "2027-03-01")
+	}
+	// A script that reuses an item may reopen it each time.
+	expectOutcomes(t, next().act("2026-03-04", "ada", action.Reopen{}), "2026", "2026-03-01 CompletedLate")
+	expectOutcomes(t, next().setDay("2026-03-05", "2026-03-01").setDay("2026-03-06", "2027-03-01"), "2026", "2026-03-01 CompletedLate")
+
+	returned := next().act("2026-03-04", "ada", action.Reopen{}).setDay("2026-03-05", "2026-03-01")
+	expectOutcomes(t, returned.act("2026-03-06", "ada", postponeTo("2027-04-01")), "2026", "2026-03-01 Missed")
+}

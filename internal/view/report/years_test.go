@@ -199,6 +199,9 @@ func mayChange(a *v1alpha1.ActionRecord, record *v1alpha1.DeadlineRecord, isLate
 		isForFormerDueTime := record.Outcome.IsCompletion() && record.NewDueTime != nil
 		return isAboutEnd && (isItsDay(a.DueTime) || (isLatest && (isFinished || isForFormerDueTime)))
 	}
+	if a.Origin == v1alpha1.MovedByUser && record.Outcome.IsFinish() && isItsDay(a.DueTime) {
+		return true // A revert has opened that date again, and its user says that the work is not done.
+	}
 	isQuickCorrection := record.Outcome == v1alpha1.DeadlineExtended && a.RecordedTime.Sub(record.OutcomeTime.Time) < time.Hour
 	revertsExtension := isQuickCorrection && a.NewDueTime.Sub(record.DueTime.Time) < 28*24*time.Hour
 	return revertsExtension || (!record.Outcome.IsCompletion() && isItsDay(a.NewDueTime))

@@ -108,7 +108,8 @@ func (j *journalJudge) listOutcomes(look Entry, earlier []Entry) map[time.Time]s
 		if staysFinished && e.Before.State != e.After.State {
 			outcomes[e.Before.Due] = e.After.State // For example, the user has cancelled a completed item.
 		}
-		if _, isKnown := outcomes[e.Named]; isKnown && e.Kind == Complete && e.keepsDeadline() {
+		canComplete := e.Before.State == Active || e.Named.Equal(e.Before.Due) // A finished item ignores any other due time.
+		if _, isKnown := outcomes[e.Named]; isKnown && e.Kind == Complete && e.keepsDeadline() && canComplete {
 			lastCompleted = e.Named // A user has completed an earlier due time again.
 			isCompletedAgain = e.Named.Before(e.Before.Due) && j.wasLeftFinished(e.Named)
 		}
@@ -138,7 +139,8 @@ func (j *journalJudge) listOutcomes(look Entry, earlier []Entry) map[time.Time]s
 			delete(outcomes, lastCompleted)
 		}
 		if e.After.State == Active {
-			delete(outcomes, e.After.Due) // It is open again.
+			// It is open again, even at another hour of a whole day.
+			maps.DeleteFunc(outcomes, func(due time.Time, _ string) bool { return due.Equal(e.After.Due) || j.isSameDay(due, e.After.Due) })
 		}
 	}
 	item := look.Before

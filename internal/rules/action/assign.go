@@ -24,12 +24,20 @@ func (a Assign) apply(c *change) Refusal {
 	if !deadline.Of(c.before).IsActive() {
 		return Finished
 	}
+	if a.Assignee != c.before.Spec.Assignee && FindAssigneeSyncTool(c.before) != "" {
+		return AssigneeFromGit
+	}
 	if !apiutil.IsSameAssignee(c.before.Spec.Assignee, a.Assignee) { // Otherwise at most the spelling changes.
 		a.endSilence(c)
 	}
 	c.item.Spec.Assignee = a.Assignee
 	c.attribute(v1alpha1.ActionAssigned)
 	return NotRefused
+}
+
+// FindAssigneeSyncTool returns the name of the tool whose next sync would revert a reassignment, or "".
+func FindAssigneeSyncTool(item *v1alpha1.WorkItem) string {
+	return apiutil.FindSyncTool(item, "spec", "assignee")
 }
 
 func (a Assign) endSilence(c *change) {

@@ -93,6 +93,8 @@ const (
 	NotAfterDueTime Refusal = "NotAfterDueTime"
 	// NoEffect means that a snooze would neither delay the overdue notification nor a reminder.
 	NoEffect Refusal = "NoEffect"
+	// AssigneeFromGit means that Flux or Argo CD sets the item's assignee, and would revert the change.
+	AssigneeFromGit Refusal = "AssigneeFromGit"
 	// NothingToUndo means that the item does not have what Undo is to undo.
 	NothingToUndo Refusal = "NothingToUndo"
 )

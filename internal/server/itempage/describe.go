@@ -187,6 +187,9 @@ func (a submission) describeConflict(item *v1alpha1.WorkItem, refusal action.Ref
 			}
 		}
 	}
+	if refusal == action.AssigneeFromGit {
+		return ui.Sentence{Before: notSaved + ownerFromGit}
+	}
 	if a.kind == actionRelease && !canRelease(item, a.actor, a.receivedAt) {
 		return ui.Sentence{Before: notSaved + "the deadline has no acknowledgement that you can release."}
 	}

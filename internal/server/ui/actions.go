@@ -20,7 +20,7 @@ type Actions struct {
 type Form struct {
 	// Title names the action, and Effect describes it. Button defaults to Title.
 	Title, Effect, Button string
-	// Answer is the value of the button.
+	// Answer is the value of the button. If it is empty, the action is unavailable, and Hints say why.
 	Answer string
 	// Input is nil if the action needs no value.
 	Input *Input

@@ -36,5 +36,11 @@ func TestAssign(t *testing.T) {
 	const manifest = `{"apiVersion":"workitem.dev/v1alpha1","kind":"WorkItem","metadata":{"name":"git"},` +
 		`"spec":{"title":"Git","assignee":"ada"}}`
 	flux.Kustomization{Client: term.Client, TargetNamespace: term.Namespace}.Sync(t, manifest)
-	term.expect("kubectl workitem assign git --to bob", 0, "Warning: ", "kustomize-controller")
+	term.Item("manual", func(item *v1alpha1.WorkItem) { item.Spec.Assignee = "ada" })
+	term.expect("kubectl workitem assign git --to bob", 1, "gets its assignee from Flux", "in Git")
+	term.expect("kubectl workitem assign git --to ada", 0, "unchanged")
+	term.expect("kubectl workitem assign --from ada --to bob", 0, "manual assigned to bob", "git in namespace "+term.Namespace+" was skipped")
+	if got := term.GetItem("git").Spec.Assignee; got != "ada" {
+		t.Errorf("got the assignee %q, want the one from Git", got)
+	}
 }

@@ -80,3 +80,6 @@ func toStringMap[V ~string](values map[string]V) map[string]string {
 	}
 	return out
 }
+
+// LabelHeartbeat marks an item that is overdue on purpose, to show a monitoring service that the operator runs. Its value is "true".
+const LabelHeartbeat = GroupName + "/heartbeat"

@@ -14,3 +14,8 @@ import (
 func IsDigest(item metav1.Object) bool {
 	return item.GetLabels()[v1alpha1.LabelDigest] == "true" && item.GetAnnotations()[v1alpha1.AnnotationDigestTime] != ""
 }
+
+// IsTask reports whether an item stands for work. The board, reports and digests list only those.
+func IsTask(item metav1.Object) bool {
+	return !IsDigest(item) && item.GetLabels()[v1alpha1.LabelHeartbeat] != "true"
+}

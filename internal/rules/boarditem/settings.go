@@ -52,7 +52,7 @@ type Providers struct {
 func ListOffers(items []*v1alpha1.WorkItem, providers Providers) []Offer {
 	isTeamSetting := map[string]bool{} // By ID.
 	for _, item := range items {
-		if item.Annotations[AnnotationAddedBy] == "" && !apiutil.IsDigest(item) {
+		if item.Annotations[AnnotationAddedBy] == "" && apiutil.IsTask(item) {
 			isTeamSetting[ReadSettings(item).id()] = true
 		}
 	}
@@ -120,7 +120,7 @@ func collectOffers(items []*v1alpha1.WorkItem, isOriginal map[string]bool) []Off
 	byID := map[string]Offer{}
 	hasMissingProvider := map[string]bool{}
 	for _, item := range items {
-		if apiutil.IsDigest(item) {
+		if !apiutil.IsTask(item) {
 			continue
 		}
 		settings := ReadSettings(item).withoutAddedReminder(isOriginal)

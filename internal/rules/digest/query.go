@@ -86,7 +86,7 @@ func (q *Query) Matches(item *v1alpha1.WorkItem, now time.Time) bool {
 	if d.Due == nil || d.Due.After(horizon) {
 		return false
 	}
-	isOpenTask := d.IsActive() && item.DeletionTimestamp == nil && !apiutil.IsDigest(item)
+	isOpenTask := d.IsActive() && item.DeletionTimestamp == nil && apiutil.IsTask(item)
 	return isOpenTask && q.Selector.Matches(labels.Set(item.Labels))
 }
 

@@ -16,6 +16,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
@@ -78,6 +79,9 @@ func TestDocumentedHeartbeatRepeatsIndefinitely(t *testing.T) {
 	w := loadExamples(t, "operations/monitoring.md")["heartbeat"]
 	if w == nil {
 		t.Fatal("the page has no WorkItem named heartbeat")
+	}
+	if apiutil.IsTask(w.item) {
+		t.Error("the heartbeat counts as late work")
 	}
 	const interval, perDay = 5 * time.Minute, 288
 	midnight := time.Date(2027, 1, 1, 0, 0, 0, 0, time.UTC)

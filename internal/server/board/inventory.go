@@ -47,8 +47,8 @@ func (b *server) loadInventory() *inventory {
 		if !ok {
 			continue
 		}
-		if apiutil.IsDigest(item.WorkItem) {
-			continue // A digest summarizes other items and is not a task.
+		if !apiutil.IsTask(item.WorkItem) {
+			continue
 		}
 		inv.timelines = append(inv.timelines, new(item.timeline.At(now)))
 	}

@@ -21,7 +21,7 @@ const ownerIndex = "owner"
 
 func indexOwner(obj any) ([]string, error) {
 	item, ok := obj.(*mirroredItem)
-	if !ok || item.Spec.Assignee == "" || apiutil.IsDigest(item.WorkItem) {
+	if !ok || item.Spec.Assignee == "" || !apiutil.IsTask(item.WorkItem) {
 		return nil, nil
 	}
 	return []string{item.Namespace + "/" + item.Spec.Assignee}, nil

@@ -74,7 +74,7 @@ func New(o Options) *Report {
 // AddItem adds an item with those of its deadlines that belong to the period, if it has or may have had any.
 func (r *Report) AddItem(source *v1alpha1.WorkItem) {
 	r.existing.Add(source)
-	if apiutil.IsDigest(source) {
+	if !apiutil.IsTask(source) {
 		return
 	}
 	query := &r.options.Query

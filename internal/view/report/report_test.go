@@ -265,3 +265,11 @@ func TestALongNoteIsCompleteWhileTheSpecHasIt(t *testing.T) {
 		t.Errorf("got a note of %d bytes, want %d", len(got), len(note))
 	}
 }
+
+func TestOnlyItsLabelKeepsAHeartbeatOut(t *testing.T) {
+	t.Parallel()
+	s := newStory("heartbeat", "2020-01-01")
+	expectOutcomes(t, s, "", "2020-01-01 Overdue")
+	s.item.Labels = map[string]string{v1alpha1.LabelHeartbeat: "true"}
+	expectOutcomes(t, s, "")
+}

@@ -95,9 +95,9 @@ func TestAddedEntry_CatchesUpAfterARepair(t *testing.T) {
 			spec.TimeZone = ""
 			spec.Template.Spec.Reminders = nil
 		})
-		l.accepts = quota(0)
+		l.setQuota(0)
 		l.reconcileAt(march(11))
-		l.accepts = quota(100)
+		l.setQuota(100)
 		l.expectMissed("2027-03-05T09:00:00Z")
 		l.reconcile()
 		l.expectItems("after the repair to "+cron, billing5, shop10)
@@ -132,7 +132,7 @@ func TestAddedEntry_RetriesOnlyItsRejectedItem(t *testing.T) {
 	l.deleteItem(billing5)
 	l.deleteItem(shop10)
 	l.apply(setEntries("billing", "shop", "web"))
-	l.accepts = quota(100)
+	l.setQuota(100)
 	l.reconcile()
 	l.expectItems("it is accepted", billing10, shop5, "review-web-20270305t0900", "review-web-20270310t0900")
 	if st := l.status(); len(st.StartedDueTimes) > 0 || st.LastDueTime.UTC().Day() != 10 {
@@ -149,7 +149,7 @@ func TestAddedEntry_GetsAStartedDueTimeThatIsNoLongerNear(t *testing.T) {
 		spec.Template.Spec.Reminders = []v1alpha1.Reminder{{Before: "10d"}}
 	})
 	l.deleteItem(billing10)
-	l.accepts = quota(100)
+	l.setQuota(100)
 	l.apply(func(spec *v1alpha1.WorkItemScheduleSpec) { spec.Template.Spec.Reminders = nil }, setEntries("billing", "shop"))
 	l.reconcileAt(march(10))
 	l.expectItems("at its due time", shop10)

@@ -48,7 +48,7 @@ func (p *reconciliation) listItemsOf(ctx context.Context, s *v1alpha1.WorkItemSc
 	return items, nil
 }
 
-// createDueItems creates the missing items of each due time. A rejected item does not block the others.
+// createDueItems creates the missing items of each due time. A rejected item blocks the others only if a quota is full.
 func (p *reconciliation) createDueItems(ctx context.Context) error {
 	p.reached = len(p.plan.Due)
 	for i, due := range p.plan.Due {
@@ -197,6 +197,7 @@ func (p *reconciliation) createItem(ctx context.Context, item *v1alpha1.WorkItem
 		return false, p.resolveNameConflict(ctx, item, recurrence.NewSlot(entry.Name, item.Spec.DueTime.Time))
 	case kube.IsRejection(err), kube.IsUnserved(err): // Only the schedule can show that its item is missing.
 		p.recordRejection(item, "be created", err)
+		p.isQuotaFull = kube.IsQuotaExceeded(err)
 		return false, nil
 	}
 	return false, fmt.Errorf("creating WorkItem %s: %w", item.Name, err)
@@ -204,7 +205,7 @@ func (p *reconciliation) createItem(ctx context.Context, item *v1alpha1.WorkItem
 
 // prepareCreation reports whether an item can be created now. For a digest, it loads the snapshot.
 func (p *reconciliation) prepareCreation(ctx context.Context, item *v1alpha1.WorkItem) bool {
-	if p.isDigestDenied() || p.isBackingOff(item) {
+	if p.isQuotaFull || p.isDigestDenied() || p.isBackingOff(item) {
 		return false
 	}
 	if p.schedule.Spec.Digest == nil {

@@ -124,6 +124,8 @@ type reconciliation struct {
 	started []v1alpha1.StartedDueTime
 	// rejection describes an item that could not be written, and why.
 	rejection string
+	// isQuotaFull means that every further creation would be rejected too.
+	isQuotaFull bool
 	// snapshot is nil until a digest has to be created.
 	snapshot *snapshot
 	// failedDigests names the open digests that were not sent and are not retried.

@@ -6,11 +6,14 @@ package schedule_test
 import (
 	"context"
 	"errors"
+	"math"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/tools/events"
@@ -36,6 +39,8 @@ type fixture struct {
 	clock  *testclock.FakeClock
 	// accepts reports whether the API server admits a new item, given the existing ones.
 	accepts func(name string, others []string) bool
+	// quota is the largest number of items, and overQuota counts the creations that it has rejected.
+	quota, overQuota int
 }
 
 // newFixture creates a daily schedule whose last recorded due time was yesterday.
@@ -52,20 +57,27 @@ func newFixture(t *testing.T, change func(*v1alpha1.WorkItemSchedule)) *fixture 
 		StartTime: &metav1.Time{Time: noon.AddDate(-1, 0, 0)}, LastDueTime: &metav1.Time{Time: noon.AddDate(0, 0, -1).Add(-3 * time.Hour)},
 	}
 	change(s)
-	l := &fixture{T: t, clock: testclock.NewFakeClock(noon)}
+	l := &fixture{T: t, clock: testclock.NewFakeClock(noon), quota: math.MaxInt}
 	l.client = fake.NewClientBuilder().WithScheme(scheme).WithStatusSubresource(s, &v1alpha1.WorkItem{}).WithObjects(s).
 		WithInterceptorFuncs(interceptor.Funcs{Create: func(ctx context.Context, c client.WithWatch, obj client.Object, opts ...client.CreateOption) error {
-			if !l.accepts(obj.GetName(), l.listItemNames(ctx)) {
-				return apierrors.NewForbidden(v1alpha1.GroupVersion.WithResource("workitems").GroupResource(), obj.GetName(), errors.New("exceeded quota"))
+			resource := v1alpha1.GroupVersion.WithResource("workitems").GroupResource()
+			others := l.listItemNames(ctx)
+			if !l.accepts(obj.GetName(), others) {
+				return apierrors.NewForbidden(resource, obj.GetName(), errors.New("denied by a webhook"))
+			}
+			if len(others) >= l.quota {
+				l.overQuota++
+				return apierrors.NewForbidden(resource, obj.GetName(), errors.New("exceeded quota"))
 			}
 			return c.Create(ctx, obj, opts...)
 		}}).Build()
 	return l
 }
 
-// quota admits at most n items at a time.
-func quota(n int) func(string, []string) bool {
-	return func(_ string, others []string) bool { return len(others) < n }
+// setQuota admits any item, but at most n at a time.
+func (l *fixture) setQuota(n int) {
+	l.quota = n
+	l.accepts = func(string, []string) bool { return true }
 }
 
 // reconcile advances the clock by two minutes and runs a new Reconciler once, as after a restart.
@@ -129,7 +141,7 @@ func (l *fixture) expectItems(what string, names ...string) {
 func TestExpiredItemsAreDeletedWhenQuotaIsFull(t *testing.T) {
 	t.Parallel()
 	l := newFixture(t, func(s *v1alpha1.WorkItemSchedule) { s.Spec.KeepFinished = "1w" })
-	l.accepts = quota(1)
+	l.setQuota(1)
 	s := &v1alpha1.WorkItemSchedule{Name: "review", Namespace: "ops"}
 	old := recurrence.NewItem(s, v1alpha1.ScheduledFor{}, noon.AddDate(0, 0, -30).Add(-3*time.Hour))
 	old.Spec.State = v1alpha1.StateCompleted
@@ -144,13 +156,32 @@ func TestExpiredItemsAreDeletedWhenQuotaIsFull(t *testing.T) {
 	l.expectItems("quota freed", "review-20270301t0900")
 }
 
+func TestFullQuotaEndsTheCreations(t *testing.T) {
+	t.Parallel()
+	l := newFixture(t, func(s *v1alpha1.WorkItemSchedule) {
+		s.Spec.Each = []v1alpha1.ScheduledFor{{Name: "billing"}, {Name: "shop"}, {Name: "web"}}
+		s.Spec.Template.Spec.Reminders = []v1alpha1.Reminder{{Before: "3d"}}
+	})
+	l.setQuota(1)
+	l.reconcile()
+	ready := meta.FindStatusCondition(l.status().Conditions, v1alpha1.ConditionReady)
+	if l.overQuota != 1 || !strings.Contains(ready.Message, "exceeded quota") {
+		t.Errorf("got %d rejections and %+v, want one that is reported", l.overQuota, ready)
+	}
+	l.setQuota(100)
+	l.reconcile()
+	if got := l.listItemNames(t.Context()); len(got) != 12 {
+		t.Errorf("got %v, want three items for each of four days", got)
+	}
+}
+
 // One entry is rejected until a user deletes another entry's item to free quota. That item must not be recreated.
 func TestItemDeletedToFreeQuotaIsNotRecreated(t *testing.T) {
 	t.Parallel()
 	l := newFixture(t, func(s *v1alpha1.WorkItemSchedule) {
 		s.Spec.Each = []v1alpha1.ScheduledFor{{Name: "billing"}, {Name: "shop"}}
 	})
-	l.accepts = quota(1)
+	l.setQuota(1)
 	l.reconcile()
 	l.expectItems("quota allows one item", "review-billing-20270301t0900")
 	if started := l.status().StartedDueTimes; len(started) != 1 || !slices.Equal(started[0].Missing, []v1alpha1.EntryName{"shop"}) {
@@ -198,7 +229,7 @@ func TestUpcomingDueTimeIncludesExistingItems(t *testing.T) {
 	l := newFixture(t, func(s *v1alpha1.WorkItemSchedule) {
 		s.Spec.Schedule, s.Spec.Template.Spec.Reminders = "0 9 1 1,4,7,10 *", []v1alpha1.Reminder{{Before: "2w"}}
 	})
-	l.accepts = quota(10)
+	l.setQuota(10)
 	for _, step := range []struct{ now, want time.Time }{{january.AddDate(0, 0, -7), january}, {january, april}} {
 		l.clock.SetTime(step.now)
 		l.reconcile()
@@ -211,7 +242,7 @@ func TestUpcomingDueTimeIncludesExistingItems(t *testing.T) {
 func TestSchedulesWithTheSameItemNameBothGetItems(t *testing.T) {
 	t.Parallel()
 	l := newFixture(t, func(s *v1alpha1.WorkItemSchedule) { s.Spec.Each = []v1alpha1.ScheduledFor{{Name: "billing"}} })
-	l.accepts = quota(10)
+	l.setQuota(10)
 	other := &v1alpha1.WorkItemSchedule{Name: "review-billing", Namespace: "ops"}
 	if err := l.client.Create(t.Context(), recurrence.NewItem(other, v1alpha1.ScheduledFor{}, noon.Add(-3*time.Hour))); err != nil {
 		t.Fatal(err)

@@ -61,7 +61,7 @@ func newIdleFixture(t *testing.T) *fixture {
 	l := newFixture(t, func(s *v1alpha1.WorkItemSchedule) {
 		s.Spec.Schedule, s.Status.ObservedSchedule = "0 9 5,10,15 * *", "0 9 5,10,15 * * UTC"
 	})
-	l.accepts = quota(100)
+	l.setQuota(100)
 	l.reconcile()
 	return l
 }
@@ -170,7 +170,7 @@ func TestRepair_OfANewScheduleCountsFromItsCreation(t *testing.T) {
 		s.CreationTimestamp.Time = noon
 		s.Status = v1alpha1.WorkItemScheduleStatus{ObservedGeneration: -1}
 	})
-	l.accepts = quota(100)
+	l.setQuota(100)
 	l.reconcile()
 	l.editSpec(removeZone)
 	l.reconcileAt(march(3))
@@ -185,9 +185,9 @@ func TestRepair_RetriesARejectedItemOfThePreviousRule(t *testing.T) {
 	l.reconcile()
 	l.rewriteInOlderFormat()
 	l.editSpec(func(spec *v1alpha1.WorkItemScheduleSpec) { spec.Schedule, spec.TimeZone = "0 9 20 * *", "" })
-	l.accepts = quota(0)
+	l.setQuota(0)
 	l.reconcileAt(march(6))
-	l.accepts = quota(100)
+	l.setQuota(100)
 	l.reconcile()
 	l.expectItems("once it is accepted", "review-20270305t0900")
 }
@@ -198,13 +198,13 @@ func TestRepair_DoesNotRecreateAnItemOfAStartedDueTime(t *testing.T) {
 	l.editSpec(func(spec *v1alpha1.WorkItemScheduleSpec) {
 		spec.Each = []v1alpha1.ScheduledFor{{Name: "billing"}, {Name: "shop"}}
 	})
-	l.accepts = quota(1)
+	l.setQuota(1)
 	l.reconcileAt(march(5))
 	l.deleteItem("review-billing-20270305t0900")
 	l.editSpec(mistypeZone)
 	l.reconcile()
 	l.editSpec(removeZone)
-	l.accepts = quota(100)
+	l.setQuota(100)
 	l.reconcile()
 	l.expectItems("after the repair", "review-shop-20270305t0900")
 }

@@ -22,7 +22,7 @@ import (
 func TestItemLostInAnEtcdRestoreIsCreatedWhileTheCacheStillShowsIt(t *testing.T) {
 	t.Parallel()
 	l := newFixture(t, func(*v1alpha1.WorkItemSchedule) {})
-	l.accepts = quota(10)
+	l.setQuota(10)
 	lost := recurrence.NewItem(l.schedule(), v1alpha1.ScheduledFor{}, noon.Add(-3*time.Hour))
 	staleCache := interceptor.NewClient(l.client.(client.WithWatch), interceptor.Funcs{
 		List: func(ctx context.Context, c client.WithWatch, list client.ObjectList, options ...client.ListOption) error {

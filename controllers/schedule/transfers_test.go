@@ -39,7 +39,7 @@ func newMonthly(t *testing.T, change func(*spec)) *fixture {
 			change(&s.Spec)
 		}
 	})
-	l.accepts = quota(100)
+	l.setQuota(100)
 	return l
 }
 

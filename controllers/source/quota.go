@@ -14,13 +14,14 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/kube"
 )
 
 // quotaHint returns the suffix for the error of a rejected item. If a ResourceQuota is full, it names the source with the most
 // withdrawn items in the namespace, which is often not the source that has failed. Otherwise it is empty.
 func (s *objectSync) quotaHint(ctx context.Context, rejection error) string {
-	if !strings.Contains(rejection.Error(), "exceeded quota") {
-		return "" // Quotas, RBAC and admission share their status code.
+	if !kube.IsQuotaExceeded(rejection) {
+		return ""
 	}
 	var items v1alpha1.WorkItemList
 	fromSources := client.HasLabels{v1alpha1.LabelSource}

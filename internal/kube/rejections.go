@@ -106,6 +106,9 @@ func IsRejection(err error) bool {
 	return conditions.IsWebhookFailure(err.Error()) || conditions.IsPolicyDenial(err.Error())
 }
 
+// IsQuotaExceeded reports whether a ResourceQuota has rejected a creation. Quotas, RBAC and admission share their status code.
+func IsQuotaExceeded(err error) bool { return strings.Contains(err.Error(), "exceeded quota") }
+
 // webhookRetry is short because a webhook often fails only while its pods restart.
 const webhookRetry = 5 * time.Second
 

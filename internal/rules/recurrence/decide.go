@@ -16,6 +16,8 @@ const (
 	// maxAhead limits the number of due times between now and the longest reminder. More is a misconfiguration that
 	// would flood the API server with items.
 	maxAhead = 400
+	// maxItemsAhead limits their items, of which each due time has one for each entry.
+	maxItemsAhead = 10_000
 	// maxMissed limits the number of missed due times that are reported.
 	maxMissed = 10
 )
@@ -59,11 +61,12 @@ func Decide(s *v1alpha1.WorkItemSchedule, now time.Time) (Plan, error) {
 	if err != nil {
 		return interruptedPlan(s, now), err
 	}
-	if hasTooManyDueTimes(rule, now, now.Add(lead)) {
+	limit := min(maxAhead, maxItemsAhead/len(Entries(s)))
+	if hasMoreDueTimes(rule, limit, now, now.Add(lead)) {
 		plan := interruptedPlan(s, now)
 		plan.RequeueAt = now.Add(time.Hour) // There may be fewer due times later in the year.
-		return plan, fmt.Errorf("more than %d due times fall within the longest reminder period: "+
-			"shorten the reminders or make the schedule less frequent", maxAhead)
+		return plan, fmt.Errorf("more than %d due times, or %d items, fall within the longest reminder period: "+
+			"shorten the reminders, make the schedule less frequent or remove entries", maxAhead, maxItemsAhead)
 	}
 	return buildPlan(s, rule, lead, now), nil
 }
@@ -122,10 +125,10 @@ func LeadTime(template *v1alpha1.WorkItemTemplateSpec) (time.Duration, error) {
 	return lead, nil
 }
 
-// hasTooManyDueTimes reports whether a rule has more than maxAhead due times in (from, until].
-func hasTooManyDueTimes(rule Rule, from, until time.Time) bool {
+// hasMoreDueTimes reports whether a rule has more than limit due times in (from, until].
+func hasMoreDueTimes(rule Rule, limit int, from, until time.Time) bool {
 	at := from
-	for range maxAhead + 1 {
+	for range limit + 1 {
 		at = rule.Next(at)
 		if at.IsZero() || at.After(until) {
 			return false

@@ -5,6 +5,7 @@ package recurrence_test
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -210,6 +211,19 @@ func TestDecide_RejectsTooManyFutureDueTimes(t *testing.T) {
 	d, err := recurrence.Decide(f.WorkItemSchedule, mustParseTime(t, "2026-12-02T00:00:00Z"))
 	if err == nil || !strings.Contains(err.Error(), "shorten the reminders") || len(d.Due) != 0 {
 		t.Errorf("got %d due times and %v", len(d.Due), err)
+	}
+}
+
+func TestDecide_CountsTheItemsOfAllEntries(t *testing.T) {
+	t.Parallel()
+	for cron, isValid := range map[string]bool{"* * * * *": false, "0 * * * *": true} {
+		f := newSimulation(t, "2026-12-01T00:00:00Z", cron, "6h")
+		for i := range 200 {
+			f.Spec.Each = append(f.Spec.Each, v1alpha1.ScheduledFor{Name: "team-" + strconv.Itoa(i)})
+		}
+		if _, err := recurrence.Decide(f.WorkItemSchedule, mustParseTime(t, "2026-12-01T00:00:00Z")); (err == nil) != isValid {
+			t.Errorf("%s: got the error %v, want valid: %t", cron, err, isValid)
+		}
 	}
 }
 

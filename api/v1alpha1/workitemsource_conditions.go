@@ -41,6 +41,8 @@ const (
 	// ReasonDateFieldMissing means that an edited dueTimeExpression reads a field that no dated object has. As a reason
 	// of Degraded, it also applies to a source that has never found a date.
 	ReasonDateFieldMissing = "DateFieldMissing"
+	// ReasonNothingSelected means that the selectors match no object since an edit, although the source has open items.
+	ReasonNothingSelected = "NothingSelected"
 	// ReasonObjectsFailed means that some objects fail and no object has an item.
 	ReasonObjectsFailed = "ObjectsFailed"
 )

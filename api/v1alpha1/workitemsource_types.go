@@ -199,6 +199,13 @@ type WorkItemSourceStatus struct {
 	// +kubebuilder:validation:Minimum=-1
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
 
+	// observedSelectors identifies the selector and namespaceSelector that the operator last applied to
+	// the items. Its format can change.
+	// +optional
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=71
+	ObservedSelectors string `json:"observedSelectors,omitempty"`
+
 	// objects is the number of selected objects.
 	// +optional
 	// +kubebuilder:validation:Minimum=0

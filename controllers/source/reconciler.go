@@ -134,7 +134,7 @@ func (r *Reconciler) reconcileSource(ctx context.Context, req ctrl.Request) (ctr
 		r.replaceState(src.Name, state)
 	}
 	if state.hasSynced() && !state.hasStarted() {
-		if err := r.startSource(ctx, state); err != nil {
+		if err := r.startSource(ctx, src, state); err != nil {
 			_, statusErr := r.updateStatus(ctx, src, state) // The cause may be a failure of the watch, which the status must show.
 			return ctrl.Result{}, errors.Join(err, statusErr)
 		}
@@ -210,10 +210,14 @@ func (r *Reconciler) replaceState(source string, state *sourceState) {
 
 // startSource enqueues all objects of a source and all its items, whose objects may be gone. It does nothing
 // while the spec seems to have a typo.
-func (r *Reconciler) startSource(ctx context.Context, state *sourceState) error {
+func (r *Reconciler) startSource(ctx context.Context, src *v1alpha1.WorkItemSource, state *sourceState) error {
 	items, err := r.listItems(ctx, state.source.Name)
 	if err != nil {
 		return err
+	}
+	state.hasSelectorTypo = state.isSelectionMistyped(src.Status.ObservedSelectors, items)
+	if state.hasSelectorTypo {
+		return nil
 	}
 	if err := r.checkEdit(ctx, state, items); err != nil {
 		return err
@@ -233,6 +237,19 @@ func (r *Reconciler) startSource(ctx context.Context, state *sourceState) error 
 	state.setPending(maps.Clone(all))
 	r.enqueueAll(all)
 	return nil
+}
+
+func (st *sourceState) isSelectionMistyped(observed string, items []*v1alpha1.WorkItem) bool {
+	for _, fd := range st.objects {
+		for _, object := range fd.listObjects(metav1.NamespaceAll) {
+			if st.rules.Selects(st.toRuleObject(object)) {
+				return false
+			}
+		}
+	}
+	return st.rules.HasSelectorTypo(observed, items, func(item *v1alpha1.WorkItem) bool {
+		return st.findObject(item.Namespace, item.Annotations[v1alpha1.AnnotationObject]) != nil
+	})
 }
 
 // checkEdit sets state.editError. It returns an error if it cannot read an object.

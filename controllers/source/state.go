@@ -30,10 +30,12 @@ type sourceState struct {
 	objects    []*feed
 	namespaces *feed
 
-	// Only reconciles of the source itself use the next three fields, and those never overlap.
+	// Only reconciles of the source itself use the next four fields, and those never overlap.
 
 	// editError is the result of datesource.Source.CheckEdit. While it is set, no object is reconciled.
 	editError error
+	// hasSelectorTypo has the same effect; see datesource.Source.HasSelectorTypo.
+	hasSelectorTypo bool
 	// isInitialized is set once the Ready condition was something other than ReadingObjects.
 	isInitialized bool
 	// lastStatusWrite is used to rate-limit status writes.

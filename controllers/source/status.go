@@ -70,6 +70,9 @@ func (r *Reconciler) updateStatus(ctx context.Context, src *v1alpha1.WorkItemSou
 	}
 	updated := src.DeepCopy()
 	setReadiness(updated, ready, now)
+	if state.hasStarted() {
+		updated.Status.ObservedSelectors = state.rules.SelectorHash()
+	}
 	if state.hasStarted() && sum.pending == 0 {
 		setSummary(updated, &sum, now)
 	}
@@ -149,6 +152,10 @@ func (st *sourceState) computeReadiness(sum *summary, failure watchFailure) read
 		return readiness{stalled, failure.reason, failure.message}
 	case failure.reason != "":
 		return readiness{reconciling, failure.reason, failure.message}
+	case st.hasSelectorTypo:
+		return readiness{stalled, v1alpha1.ReasonNothingSelected, "spec.selector or spec.namespaceSelector may have a typo: " +
+			"no object matches since the edit. The items keep notifying, and none is created or updated until you fix it; " +
+			`to withdraw the items, restore the selectors and set dueTimeExpression to "null"`}
 	case st.editError != nil:
 		return readiness{stalled, v1alpha1.ReasonDateFieldMissing, fmt.Sprintf(
 			"spec.dueTimeExpression may have a typo: it returns %v. No items are created or updated until you fix it; "+

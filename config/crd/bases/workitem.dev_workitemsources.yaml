@@ -817,6 +817,13 @@ spec:
                 format: int64
                 minimum: -1
                 type: integer
+              observedSelectors:
+                description: |-
+                  observedSelectors identifies the selector and namespaceSelector that the operator last applied to
+                  the items. Its format can change.
+                maxLength: 71
+                minLength: 1
+                type: string
               openItems:
                 description: openItems is the number of the source's items that are
                   neither completed nor cancelled.

@@ -5,8 +5,10 @@ package datesource
 
 import (
 	"errors"
+	"slices"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/certificate"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 )
@@ -16,7 +18,7 @@ import (
 //
 // CheckEdit tries the expression on each object that has an open item, because such an object had a date before the edit. It
 // returns ErrMissingField if no object yields a date, and at least one object lacks a field that the expression reads. It does
-// not detect a typo in optional syntax or in a selector.
+// not detect a typo in optional syntax.
 //
 // Each item records a hash of the expression that produced its date, so the check also works after the planner restarts.
 func (s *Source) CheckEdit(items []*v1alpha1.WorkItem, objectOf func(*v1alpha1.WorkItem) *Object) error {
@@ -47,4 +49,20 @@ func (s *Source) CheckEdit(items []*v1alpha1.WorkItem, objectOf func(*v1alpha1.W
 		}
 	}
 	return missingFieldErr
+}
+
+// SelectorHash returns the value of status.observedSelectors once the source has applied its selectors.
+func (s *Source) SelectorHash() string {
+	return apiutil.Hash(s.objects.String() + "\n" + s.namespaces.String())
+}
+
+// HasSelectorTypo reports whether selectors that match no object are probably mistyped. That is so if they differ from the observed
+// ones, and the source would cancel an item whose object exists. A status of the format bccaab6f has observed none.
+func (s *Source) HasSelectorTypo(observed string, items []*v1alpha1.WorkItem, hasObject func(*v1alpha1.WorkItem) bool) bool {
+	if observed == "" || observed == s.SelectorHash() {
+		return false
+	}
+	return slices.ContainsFunc(items, func(item *v1alpha1.WorkItem) bool {
+		return deadline.Of(item).IsActive() && !wasWithdrawn(item) && hasObject(item)
+	})
 }

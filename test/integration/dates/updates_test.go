@@ -105,6 +105,45 @@ func TestTypoInExpressionChangesNoItem(t *testing.T) {
 	awaitItems(env, "an explicit null withdraws the item", 1, func(item *v1alpha1.WorkItem) bool { return item.Spec.State == v1alpha1.StateCancelled })
 }
 
+func TestTypoInASelectorChangesNoItem(t *testing.T) {
+	env := framework.New(t)
+	createConfigMap(env, "license", formatDay(10))
+	m := startSources(env)
+	src := createSource(env, "cm", configMapSpec)
+	awaitSource(env, src.Name, "has its item", func(s *v1alpha1.WorkItemSource) bool { return s.Status.OpenItems == 1 })
+	before := env.Items()[0]
+	restore := func(s *v1alpha1.WorkItemSourceSpec) {
+		s.Selector = src.Spec.Selector
+		s.NamespaceSelector = src.Spec.NamespaceSelector
+	}
+	typo := &v1alpha1.Selector{MatchLabels: map[string]v1alpha1.LabelValue{"trakc": "true"}}
+
+	editSource(env, src.Name, func(s *v1alpha1.WorkItemSourceSpec) { s.Selector = typo })
+	awaitReason(env, src.Name, v1alpha1.ReasonNothingSelected)
+	editSource(env, src.Name, restore)
+	awaitReason(env, src.Name, v1alpha1.ReasonReconciled)
+
+	m.Stop()
+	editSource(env, src.Name, func(s *v1alpha1.WorkItemSourceSpec) { s.NamespaceSelector = typo })
+	startSources(env)
+	awaitReason(env, src.Name, v1alpha1.ReasonNothingSelected)
+	if after := env.GetItem(before.Name); after.ResourceVersion != before.ResourceVersion {
+		t.Errorf("the item changed to %+v", after)
+	}
+
+	// The selector was ahead of the labels.
+	editSource(env, src.Name, func(s *v1alpha1.WorkItemSourceSpec) {
+		restore(s)
+		s.Selector = typo
+	})
+	awaitReason(env, src.Name, v1alpha1.ReasonNothingSelected)
+	license := &corev1.ConfigMap{Name: "license", Namespace: env.Namespace}
+	if err := env.Client.Patch(t.Context(), license, client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"labels":{"trakc":"true"}}}`))); err != nil {
+		t.Fatal(err)
+	}
+	awaitReason(env, src.Name, v1alpha1.ReasonReconciled)
+}
+
 func TestAcknowledgementIsRestoredWithTheDate(t *testing.T) {
 	env := framework.New(t)
 	pager := env.Provider("pager", nil)

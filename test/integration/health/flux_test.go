@@ -29,7 +29,7 @@ import (
 // manifestErrors are the reasons that a commit causes and fixes. No other reason may block a rollout.
 var manifestErrors = []string{
 	v1alpha1.ReasonSpecInvalid, v1alpha1.ReasonExpressionInvalid, v1alpha1.ReasonScheduleInvalid, v1alpha1.ReasonNobodyToNotify,
-	v1alpha1.ReasonDigestNotAllowed, v1alpha1.ReasonSecretDataNotAllowed, v1alpha1.ReasonDateFieldMissing,
+	v1alpha1.ReasonDigestNotAllowed, v1alpha1.ReasonSecretDataNotAllowed, v1alpha1.ReasonDateFieldMissing, v1alpha1.ReasonNothingSelected,
 }
 
 // readDocumentedChecks returns the healthCheckExprs of the GitOps guide.

@@ -6150,7 +6150,7 @@ spec:
                   onExcluded:
                     description: |-
                       onExcluded is Skip, NextWorkingDay or PreviousWorkingDay. It applies to a due time on an excluded
-                      day, which is skipped by default. A working day is any day that is not excluded, so moving
+                      day. A new exclude requires it, and a stored one without it skips that day. A working day is any day that is not excluded, so moving
                       requires an entry for the weekend, such as SAT-SUN. Due times that move to the same time get one item.
                       A due time that would move by more than 92 days is skipped.
                     enum:
@@ -6762,7 +6762,7 @@ spec:
                   onExcluded:
                     description: |-
                       onExcluded is Skip, NextWorkingDay or PreviousWorkingDay. It applies to a due time on an excluded
-                      day, which is skipped by default. A working day is any day that is not excluded, so moving
+                      day. A new exclude requires it, and a stored one without it skips that day. A working day is any day that is not excluded, so moving
                       requires an entry for the weekend, such as SAT-SUN. Due times that move to the same time get one item.
                       A due time that would move by more than 92 days is skipped.
                     enum:
@@ -7695,6 +7695,13 @@ spec:
                 format: int64
                 minimum: -1
                 type: integer
+              observedSelectors:
+                description: |-
+                  observedSelectors identifies the selector and namespaceSelector that the operator last applied to
+                  the items. Its format can change.
+                maxLength: 71
+                minLength: 1
+                type: string
               openItems:
                 description: openItems is the number of the source's items that are
                   neither completed nor cancelled.

@@ -9,6 +9,7 @@ resources:
 - decisions.yaml
 - answers.yaml
 - pauses.yaml
+- ambiguities.yaml
 - warnings.yaml
 configurations:
 - kustomizeconfig.yaml

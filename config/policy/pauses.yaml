@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # Denies a snooze or an acknowledgement that ends over ten years from now and from the due time, such as 2072 for 2027. The
-# plugin and the pages refuse it themselves. A creation is not checked, so that every backup can be restored.
+# plugin and the pages refuse it themselves. A restore is not checked, so that every backup can be restored.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -18,21 +18,29 @@ spec:
       apiVersions:
       - v1alpha1
       operations:
+      - CREATE
       - UPDATE
       resources:
       - workitems
+  matchConditions:
+  - name: is-not-restore
+    expression: >-
+      request.operation != 'CREATE' || !('velero.io/restore-name' in dyn(object.metadata).?labels.orValue({}))
   variables:
   # CEL has no functions, so a list holds the ends after the request, and then those before it.
   - name: ends
     expression: >-
-      [dyn(object), dyn(oldObject)].map(o, [o.spec.?snoozedUntil, o.spec.?acknowledgement.?until]
+      [dyn(object).spec, request.operation == 'CREATE' ? dyn({}) : dyn(oldObject).spec]
+      .map(s, [s.?snoozedUntil, s.?acknowledgement.?until]
       .filter(t, t.hasValue()).map(t, timestamp(t.value())))
   # CEL has no clock, but the API server has already recorded the time of this request in the managed fields.
   - name: starts
     expression: >-
       (dyn(object.metadata).?managedFields.orValue([]).map(f, f.?time) +
       [dyn(object.metadata).?creationTimestamp, dyn(object).spec.?dueTime, dyn(object).spec.?rescheduled.?dueTime])
-      .filter(t, t.hasValue()).map(t, timestamp(t.value()))
+      .filter(t, t.hasValue()).map(t, timestamp(t.value())) +
+      [dyn(object).spec.?dueDate, dyn(object).spec.?rescheduled.?dueDate]
+      .filter(d, d.hasValue()).map(d, timestamp(d.value().substring(0, 10) + 'T09:00:00Z'))
   validations:
   # The limit is ten years with their leap days, and a day for a client whose clock is ahead.
   - expression: >-

@@ -62,7 +62,7 @@ spec:
   # Stands for a missing time. Validation rejects times before 1970.
   - name: unset
     expression: "'1900-01-01T00:00:00Z'"
-  # As in WorkItemSpec.DayZone. An unknown one fails the validation, which is then ignored.
+  # As in deadline.SpecZone. An unknown one fails the validation, which is then ignored.
   - name: zone
     expression: string(variables.spec.?timeZone.orValue(variables.spec.?renewal.?timeZone.orValue('UTC')))
   # Times are parsed before they are compared, because a manifest can write the same instant with another offset. A day becomes
@@ -130,6 +130,7 @@ spec:
   - name: recordedDueTimes
     expression: >-
       ([dyn(oldObject).?status.?history.?observed.?dueTime] +
+      dyn(oldObject).?status.?history.?deadlines.?formerDueTimes.orValue([]).map(f, f.?dueTime) +
       dyn(oldObject).?status.?history.?actions.orValue([]).filter(a, a.type == 'Rescheduled').map(a, a.?dueTime))
       .filter(t, t.hasValue()).map(t, timestamp(t.value()))
   - name: completesDay

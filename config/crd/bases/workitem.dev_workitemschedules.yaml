@@ -336,7 +336,7 @@ spec:
                   onExcluded:
                     description: |-
                       onExcluded is Skip, NextWorkingDay or PreviousWorkingDay. It applies to a due time on an excluded
-                      day, which is skipped by default. A working day is any day that is not excluded, so moving
+                      day. A new exclude requires it, and a stored one without it skips that day. A working day is any day that is not excluded, so moving
                       requires an entry for the weekend, such as SAT-SUN. Due times that move to the same time get one item.
                       A due time that would move by more than 92 days is skipped.
                     enum:
@@ -948,7 +948,7 @@ spec:
                   onExcluded:
                     description: |-
                       onExcluded is Skip, NextWorkingDay or PreviousWorkingDay. It applies to a due time on an excluded
-                      day, which is skipped by default. A working day is any day that is not excluded, so moving
+                      day. A new exclude requires it, and a stored one without it skips that day. A working day is any day that is not excluded, so moving
                       requires an entry for the weekend, such as SAT-SUN. Due times that move to the same time get one item.
                       A due time that would move by more than 92 days is skipped.
                     enum:

@@ -15,6 +15,7 @@ spec:
     exclude:
     - "2027-03-29"  # One day.
     - "12-24/01-01" # From 24 December to 1 January, every year.
+    onExcluded: Skip
   timeZone: Europe/Berlin
   template:
     spec:

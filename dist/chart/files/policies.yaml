@@ -3,6 +3,56 @@ kind: ValidatingAdmissionPolicy
 metadata:
   labels:
     app.kubernetes.io/name: workitem-operator
+  name: workitem-operator-ambiguities
+spec:
+  failurePolicy: Fail
+  matchConditions:
+  - expression: '!request.userInfo.username.matches(''^system:serviceaccount:[^:]+:[^:]*workitem-operator[^:]*$'')'
+    name: is-not-operator
+  - expression: request.operation != 'CREATE' || !('velero.io/restore-name' in dyn(object.metadata).?labels.orValue({}))
+    name: is-not-restore
+  matchConstraints:
+    resourceRules:
+    - apiGroups:
+      - workitem.dev
+      apiVersions:
+      - v1alpha1
+      operations:
+      - CREATE
+      - UPDATE
+      resources:
+      - workitems
+      - workitemschedules
+      - workitemsources
+  validations:
+  - expression: variables.newMinutes.size() == 0
+    message: a reminder of an all-day item is in minutes, not months; write 3mo for
+      months, or 0h3m to confirm minutes
+    messageExpression: '''the reminder '' + variables.newMinutes[0] + '' of an all-day
+      item is in minutes, not months; write '' + variables.newMinutes[0] + ''o for
+      months, or 0h'' + variables.newMinutes[0] + '' to confirm minutes'''
+  - expression: variables.skipped[0].all(day, day in variables.skipped[1])
+    message: spec.recurrence.exclude needs spec.recurrence.onExcluded; set it to Skip
+      to drop a deadline on an excluded day, or to NextWorkingDay or PreviousWorkingDay
+      to move it
+  variables:
+  - expression: '[dyn(object).spec, request.operation == ''CREATE'' ? dyn({}) : dyn(oldObject).spec]'
+    name: specs
+  - expression: 'variables.specs.map(s, request.resource.resource == ''workitems''
+      ? s : s.?template.?spec.orValue({})) .map(s, !has(s.dueDate) && !s.?allDay.orValue(false)
+      ? [] : s.?reminders.orValue([]).map(r, string(r.before)) .filter(b, b.matches(''^([1-46-9]|11|12|13|18|24|36)m$'')))'
+    name: minutes
+  - expression: variables.minutes[0].filter(b, !(b in variables.minutes[1]))
+    name: newMinutes
+  - expression: 'variables.specs.map(s, s.?recurrence.?onExcluded.hasValue() ? []
+      : s.?recurrence.?exclude.orValue([]))'
+    name: skipped
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  labels:
+    app.kubernetes.io/name: workitem-operator
   name: workitem-operator-answers
 spec:
   failurePolicy: Fail
@@ -426,6 +476,9 @@ metadata:
   name: workitem-operator-pauses
 spec:
   failurePolicy: Fail
+  matchConditions:
+  - expression: request.operation != 'CREATE' || !('velero.io/restore-name' in dyn(object.metadata).?labels.orValue({}))
+    name: is-not-restore
   matchConstraints:
     resourceRules:
     - apiGroups:
@@ -433,6 +486,7 @@ spec:
       apiVersions:
       - v1alpha1
       operations:
+      - CREATE
       - UPDATE
       resources:
       - workitems
@@ -442,12 +496,15 @@ spec:
     message: a snooze or an acknowledgement cannot last for more than 10 years; check
       the year, or cancel the item
   variables:
-  - expression: '[dyn(object), dyn(oldObject)].map(o, [o.spec.?snoozedUntil, o.spec.?acknowledgement.?until]
-      .filter(t, t.hasValue()).map(t, timestamp(t.value())))'
+  - expression: '[dyn(object).spec, request.operation == ''CREATE'' ? dyn({}) : dyn(oldObject).spec]
+      .map(s, [s.?snoozedUntil, s.?acknowledgement.?until] .filter(t, t.hasValue()).map(t,
+      timestamp(t.value())))'
     name: ends
   - expression: (dyn(object.metadata).?managedFields.orValue([]).map(f, f.?time) +
       [dyn(object.metadata).?creationTimestamp, dyn(object).spec.?dueTime, dyn(object).spec.?rescheduled.?dueTime])
-      .filter(t, t.hasValue()).map(t, timestamp(t.value()))
+      .filter(t, t.hasValue()).map(t, timestamp(t.value())) + [dyn(object).spec.?dueDate,
+      dyn(object).spec.?rescheduled.?dueDate] .filter(d, d.hasValue()).map(d, timestamp(d.value().substring(0,
+      10) + 'T09:00:00Z'))
     name: starts
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -625,7 +682,8 @@ spec:
       ''day''] : has(r.dueTime) ? [''dueTime'', ''at '' + string(r.dueTime), ''time'']
       : [])[0]'
     name: toComplete
-  - expression: ([dyn(oldObject).?status.?history.?observed.?dueTime] + dyn(oldObject).?status.?history.?actions.orValue([]).filter(a,
+  - expression: ([dyn(oldObject).?status.?history.?observed.?dueTime] + dyn(oldObject).?status.?history.?deadlines.?formerDueTimes.orValue([]).map(f,
+      f.?dueTime) + dyn(oldObject).?status.?history.?actions.orValue([]).filter(a,
       a.type == 'Rescheduled').map(a, a.?dueTime)) .filter(t, t.hasValue()).map(t,
       timestamp(t.value()))
     name: recordedDueTimes
@@ -642,6 +700,17 @@ spec:
       != variables.oldSpec.?completion.?time && (variables.after.completed < variables.after.manifest
       || variables.after.completed < variables.after.rescheduled)
     name: recordsEarlierWork
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  labels:
+    app.kubernetes.io/name: workitem-operator
+  name: workitem-operator-ambiguities
+spec:
+  policyName: workitem-operator-ambiguities
+  validationActions:
+  - Deny
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

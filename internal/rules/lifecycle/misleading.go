@@ -15,7 +15,7 @@ import (
 )
 
 // monthLike lists the lead times that a user probably meant as months, although "m" means minutes. Multiples of five, such
-// as "15m", are left out because they are common as minutes.
+// as "15m", are left out because they are common as minutes. config/policy/ambiguities.yaml has the same list.
 var monthLike = []string{"1m", "2m", "3m", "4m", "6m", "7m", "8m", "9m", "11m", "12m", "13m", "18m", "24m", "36m"}
 
 // CheckReminderUnits warns about the first reminder whose lead time is in minutes but was probably meant as months, such as

@@ -43,7 +43,7 @@ func TestPreview_ListsNotificationsInOrder(t *testing.T) {
 2027-02-18T07:00:00Z a-db-20270401t0700 Reminder mail
 2027-04-01T07:00:00Z a-db-20270401t0700 Overdue mail`,
 		},
-		"interval": {formatSchedule("recurrence: {every: 2w, start: '2027-01-04T09:00', exclude: ['2027-01-18']}, " + template), "", `
+		"interval": {formatSchedule("recurrence: {every: 2w, start: '2027-01-04T09:00', exclude: ['2027-01-18'], onExcluded: Skip}, " + template), "", `
 2027-01-04T09:00:00Z a-20270104t0900 Overdue mail
 2027-02-01T09:00:00Z a-20270201t0900 Overdue mail
 2027-02-15T09:00:00Z a-20270215t0900 Overdue mail`},

@@ -68,14 +68,16 @@ func TestValidate_ChecksTheTimeZoneOfARenewal(t *testing.T) {
 	})
 }
 
-func TestValidate_AdvisoriesDoNotFailStrict(t *testing.T) {
+func TestValidate_StrictFailsExceptForAdvisories(t *testing.T) {
 	t.Parallel()
 	const flags, months = "--strict --known-provider mail", "reminders: [{before: 6m}], "
 	runCases(t, map[string]testCase{
 		"item":     {formatItem(due + months + notify), flags, 0, "warning: WorkItem a: spec.reminders: the reminder 6m is in minutes"},
 		"months":   {formatItem(due + "reminders: [{before: 3mo}, {before: 3m}, {before: 1y}], " + notify), flags, 0, "0 errors"},
 		"Quartz":   {formatSchedule("schedule: '0 9 ? * 6L', " + template), flags, 0, "spec.schedule: has 6L"},
-		"holiday":  {formatSchedule("recurrence: {cron: '0 9 1 */3 *', exclude: [01-01]}, " + template), flags, 0, "1 warning (1 advisory)"},
+		"holiday":  {formatSchedule("recurrence: {cron: '0 9 1 */3 *', exclude: [01-01]}, " + template), flags, 1, "needs onExcluded"},
+		"skipped":  {formatSchedule("recurrence: {cron: '0 9 1 */3 *', exclude: [01-01], onExcluded: Skip}, " + template), flags, 0, "0 errors"},
+		"all day":  {formatItem("title: A, dueDate: 2090-01-01, reminders: [{before: 3m}], " + notify), flags, 1, "write 3mo for months"},
 		"and more": {formatSchedule("schedule: '0 9 ? * 6L', keepFinished: 12m, " + template), flags, 1, "2 warnings (1 advisory)"},
 		"source": {
 			formatObject("WorkItemSource", "a", "resource: {resource: namespaces}, dueTimeExpression: 'null', template: {spec: {"+months+notify+"}}"),

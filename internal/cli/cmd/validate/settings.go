@@ -68,7 +68,11 @@ func (v *validator) checkItem(o object, item *v1alpha1.WorkItem) {
 	if v.shouldKeepObjects {
 		v.items = append(v.items, item)
 	}
-	v.checkReminderUnits(o, "spec", lifecycle.CheckItemReminders(item, v.now))
+	if deadline.IsAllDay(item) {
+		v.checkAllDayReminders(o, "spec", item.Spec.Reminders)
+	} else {
+		v.checkReminderUnits(o, "spec", lifecycle.CheckItemReminders(item, v.now))
+	}
 	v.collectReferences(o, "spec", &item.Spec)
 	if deadline.CurrentDueTime(item) != nil {
 		v.checkTargets(o, "spec", item)
@@ -105,6 +109,9 @@ func (v *validator) checkTemplate(o object, from *v1alpha1.WorkItemTemplateSpec)
 	item := &v1alpha1.WorkItem{
 		Spec: v1alpha1.WorkItemSpec{Notify: from.Notify, Reminders: from.Reminders, Escalations: from.Escalations},
 	}
+	if from.AllDay {
+		v.checkAllDayReminders(o, path, from.Reminders)
+	}
 	v.collectReferences(o, path, &item.Spec)
 	v.checkTargets(o, path, item)
 }
@@ -113,6 +120,7 @@ func (v *validator) checkSchedule(o object, s *v1alpha1.WorkItemSchedule) {
 	errorsBefore := v.Errors
 	clearUnknownZone(&s.Spec.TimeZone)
 	v.checkTemplate(o, &s.Spec.Template.Spec)
+	v.checkExclusions(o, s.Spec.Recurrence)
 	for _, warning := range recurrence.ListWarnings(&s.Spec) {
 		at, message := locateMessage(o, warning)
 		v.addWarning(checkSettings, at, message)
@@ -141,8 +149,10 @@ func (v *validator) checkSource(o object, src *v1alpha1.WorkItemSource) {
 	clearUnknownZone(&src.Spec.TimeZone)
 	v.checkTemplate(o, &src.Spec.Template.Spec)
 	v.checkTemplateZone(o, src.Spec.Template.Spec.TimeZone, nil)
-	// The dates of a source can be any time ahead.
-	v.checkReminderUnits(o, "spec.template.spec", lifecycle.CheckReminderUnits(src.Spec.Template.Spec.Reminders, math.MaxInt64))
+	if template := &src.Spec.Template.Spec; !template.AllDay {
+		// The dates of a source can be any time ahead.
+		v.checkReminderUnits(o, "spec.template.spec", lifecycle.CheckReminderUnits(template.Reminders, math.MaxInt64))
+	}
 	compiled, err := datesource.Compile(src)
 	if err != nil {
 		v.addRuleError(o, err)

@@ -1,0 +1,70 @@
+# SPDX-FileCopyrightText: The WorkItem Operator Authors
+# SPDX-License-Identifier: Apache-2.0
+
+# Denies settings that would silently skip a deadline or its reminder. It checks only what a request changes, so stored objects
+# keep their meaning. As rules of the CRDs, they would also reject backups, and the items of stored templates.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: workitem-operator-ambiguities
+  labels:
+    app.kubernetes.io/name: workitem-operator
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    resourceRules:
+    - apiGroups:
+      - workitem.dev
+      apiVersions:
+      - v1alpha1
+      operations:
+      - CREATE
+      - UPDATE
+      resources:
+      - workitems
+      - workitemschedules
+      - workitemsources
+  matchConditions:
+  # The planner and the board copy the settings of stored objects.
+  - name: is-not-operator
+    expression: >-
+      !request.userInfo.username.matches('^system:serviceaccount:[^:]+:[^:]*workitem-operator[^:]*$')
+  - name: is-not-restore
+    expression: >-
+      request.operation != 'CREATE' || !('velero.io/restore-name' in dyn(object.metadata).?labels.orValue({}))
+  variables:
+  # CEL has no functions, so a list holds a value after the request, and then the value before it.
+  - name: specs
+    expression: "[dyn(object).spec, request.operation == 'CREATE' ? dyn({}) : dyn(oldObject).spec]"
+  # The reminders of whole days that are probably meant as months. lifecycle.CheckReminderUnits has the same list.
+  - name: minutes
+    expression: >-
+      variables.specs.map(s, request.resource.resource == 'workitems' ? s : s.?template.?spec.orValue({}))
+      .map(s, !has(s.dueDate) && !s.?allDay.orValue(false) ? [] : s.?reminders.orValue([]).map(r, string(r.before))
+      .filter(b, b.matches('^([1-46-9]|11|12|13|18|24|36)m$')))
+  - name: newMinutes
+    expression: variables.minutes[0].filter(b, !(b in variables.minutes[1]))
+  - name: skipped
+    expression: >-
+      variables.specs.map(s, s.?recurrence.?onExcluded.hasValue() ? [] : s.?recurrence.?exclude.orValue([]))
+  validations:
+  - expression: variables.newMinutes.size() == 0
+    message: a reminder of an all-day item is in minutes, not months; write 3mo for months, or 0h3m to confirm minutes
+    messageExpression: >-
+      'the reminder ' + variables.newMinutes[0] + ' of an all-day item is in minutes, not months; write ' +
+      variables.newMinutes[0] + 'o for months, or 0h' + variables.newMinutes[0] + ' to confirm minutes'
+  - expression: variables.skipped[0].all(day, day in variables.skipped[1])
+    message: >-
+      spec.recurrence.exclude needs spec.recurrence.onExcluded; set it to Skip to drop a deadline on an excluded day, or to
+      NextWorkingDay or PreviousWorkingDay to move it
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: workitem-operator-ambiguities
+  labels:
+    app.kubernetes.io/name: workitem-operator
+spec:
+  policyName: workitem-operator-ambiguities
+  validationActions:
+  - Deny

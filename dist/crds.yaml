@@ -7697,7 +7697,7 @@ spec:
                 type: integer
               observedSelectors:
                 description: |-
-                  observedSelectors identifies the selector and namespaceSelector that the operator last applied to
+                  observedSelectors identifies the settings that selected the objects when the operator last updated
                   the items. Its format can change.
                 maxLength: 71
                 minLength: 1

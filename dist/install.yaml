@@ -7710,7 +7710,7 @@ spec:
                 type: integer
               observedSelectors:
                 description: |-
-                  observedSelectors identifies the selector and namespaceSelector that the operator last applied to
+                  observedSelectors identifies the settings that selected the objects when the operator last updated
                   the items. Its format can change.
                 maxLength: 71
                 minLength: 1
@@ -8621,8 +8621,9 @@ spec:
   matchConditions:
   - expression: '!request.userInfo.username.matches(''^system:serviceaccount:[^:]+:[^:]*workitem-operator[^:]*$'')'
     name: is-not-operator
-  - expression: request.operation != 'CREATE' || !('velero.io/restore-name' in dyn(object.metadata).?labels.orValue({}))
-    name: is-not-restore
+  - expression: request.operation != 'CREATE' || !dyn(object.metadata).?labels.orValue({})
+      .exists(key, key in ['velero.io/restore-name', 'workitem.dev/board', 'workitem.dev/schedule'])
+    name: is-not-copy
   matchConstraints:
     resourceRules:
     - apiGroups:

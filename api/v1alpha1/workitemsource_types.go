@@ -199,7 +199,7 @@ type WorkItemSourceStatus struct {
 	// +kubebuilder:validation:Minimum=-1
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
 
-	// observedSelectors identifies the selector and namespaceSelector that the operator last applied to
+	// observedSelectors identifies the settings that selected the objects when the operator last updated
 	// the items. Its format can change.
 	// +optional
 	// +kubebuilder:validation:MinLength=1

@@ -25,13 +25,14 @@ spec:
       - workitemschedules
       - workitemsources
   matchConditions:
-  # The planner and the board copy the settings of stored objects.
   - name: is-not-operator
     expression: >-
       !request.userInfo.username.matches('^system:serviceaccount:[^:]+:[^:]*workitem-operator[^:]*$')
-  - name: is-not-restore
+  # A restore, the board and "schedule run-now" copy the settings of stored objects.
+  - name: is-not-copy
     expression: >-
-      request.operation != 'CREATE' || !('velero.io/restore-name' in dyn(object.metadata).?labels.orValue({}))
+      request.operation != 'CREATE' || !dyn(object.metadata).?labels.orValue({})
+      .exists(key, key in ['velero.io/restore-name', 'workitem.dev/board', 'workitem.dev/schedule'])
   variables:
   # CEL has no functions, so a list holds a value after the request, and then the value before it.
   - name: specs

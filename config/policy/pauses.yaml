@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # Denies a snooze or an acknowledgement that ends over ten years from now and from the due time, such as 2072 for 2027. The
-# plugin and the pages refuse it themselves. A restore is not checked, so that every backup can be restored.
+# plugin and the pages refuse it themselves. An item that a restore has labelled is not checked.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:

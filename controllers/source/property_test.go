@@ -263,6 +263,11 @@ func (s *simulation) settleAndCheck() {
 	switch {
 	case s.fault.Load() != noFault || s.spec.DueTimeExpression == invalidExpression:
 		s.require(ready.Status == metav1.ConditionFalse, "a broken source is Ready")
+	case ready.Reason == v1alpha1.ReasonNothingSelected:
+		s.require(s.spec.DueTimeExpression != "null", "an explicit null is an error")
+		for name, m := range s.models {
+			s.require(s.expectedDate(m) == "", "the source is blocked although it selects %s", name)
+		}
 	case ready.Reason == v1alpha1.ReasonDateFieldMissing:
 		s.require(s.spec.DueTimeExpression == typoExpression || s.spec.DueTimeExpression == correctExpression, "an explicit null is an error")
 		for name, m := range s.models {
@@ -314,6 +319,7 @@ func (s *simulation) checkObjects(status *v1alpha1.WorkItemSourceStatus) {
 // checkRecovery removes all faults. Withdrawn items must then expire without any further event.
 func (s *simulation) checkRecovery() {
 	s.spec.DueTimeExpression = optionalExpression
+	s.spec.Selector = nil
 	s.updateSource()
 	synctest.Wait()
 	s.rejectsWrites.Store(false)

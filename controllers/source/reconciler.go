@@ -239,17 +239,16 @@ func (r *Reconciler) startSource(ctx context.Context, src *v1alpha1.WorkItemSour
 	return nil
 }
 
+// isSelectionMistyped reports whether new selectors match no object, and so would cancel all open items.
 func (st *sourceState) isSelectionMistyped(observed string, items []*v1alpha1.WorkItem) bool {
-	for _, fd := range st.objects {
-		for _, object := range fd.listObjects(metav1.NamespaceAll) {
-			if st.rules.Selects(st.toRuleObject(object)) {
-				return false
-			}
-		}
-	}
-	return st.rules.HasSelectorTypo(observed, items, func(item *v1alpha1.WorkItem) bool {
+	hasObject := func(item *v1alpha1.WorkItem) bool {
 		return st.findObject(item.Namespace, item.Annotations[v1alpha1.AnnotationObject]) != nil
-	})
+	}
+	if !st.rules.WouldWithdrawByEdit(observed, items, hasObject) {
+		return false
+	}
+	isSelected := func(object *cachedObject) bool { return st.rules.Selects(st.toRuleObject(object)) }
+	return !slices.ContainsFunc(st.objects, func(fd *feed) bool { return slices.ContainsFunc(fd.listObjects(metav1.NamespaceAll), isSelected) })
 }
 
 // checkEdit sets state.editError. It returns an error if it cannot read an object.

@@ -34,7 +34,7 @@ type sourceState struct {
 
 	// editError is the result of datesource.Source.CheckEdit. While it is set, no object is reconciled.
 	editError error
-	// hasSelectorTypo has the same effect; see datesource.Source.HasSelectorTypo.
+	// hasSelectorTypo is the result of isSelectionMistyped, and has the same effect.
 	hasSelectorTypo bool
 	// isInitialized is set once the Ready condition was something other than ReadingObjects.
 	isInitialized bool

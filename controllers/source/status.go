@@ -153,9 +153,9 @@ func (st *sourceState) computeReadiness(sum *summary, failure watchFailure) read
 	case failure.reason != "":
 		return readiness{reconciling, failure.reason, failure.message}
 	case st.hasSelectorTypo:
-		return readiness{stalled, v1alpha1.ReasonNothingSelected, "spec.selector or spec.namespaceSelector may have a typo: " +
-			"no object matches since the edit. The items keep notifying, and none is created or updated until you fix it; " +
-			`to withdraw the items, restore the selectors and set dueTimeExpression to "null"`}
+		return readiness{stalled, v1alpha1.ReasonNothingSelected, "no object matches since the edit, so spec.selector, " +
+			"spec.namespaceSelector or spec.certificates may have a typo. The items keep notifying, and none is created or updated " +
+			`until you fix it; to withdraw the items, set spec.dueTimeExpression to "null"`}
 	case st.editError != nil:
 		return readiness{stalled, v1alpha1.ReasonDateFieldMissing, fmt.Sprintf(
 			"spec.dueTimeExpression may have a typo: it returns %v. No items are created or updated until you fix it; "+

@@ -9,8 +9,9 @@ spec:
   matchConditions:
   - expression: '!request.userInfo.username.matches(''^system:serviceaccount:[^:]+:[^:]*workitem-operator[^:]*$'')'
     name: is-not-operator
-  - expression: request.operation != 'CREATE' || !('velero.io/restore-name' in dyn(object.metadata).?labels.orValue({}))
-    name: is-not-restore
+  - expression: request.operation != 'CREATE' || !dyn(object.metadata).?labels.orValue({})
+      .exists(key, key in ['velero.io/restore-name', 'workitem.dev/board', 'workitem.dev/schedule'])
+    name: is-not-copy
   matchConstraints:
     resourceRules:
     - apiGroups:

@@ -181,8 +181,9 @@ func restoreRenewal(c *change) {
 	}
 }
 
+// restoreSnooze omits a stored snooze that the admission policy would deny.
 func restoreSnooze(c *change) {
-	if until := findSnoozeOf(c.before, deadline.CurrentDueTime(c.item)); until != nil {
+	if until := findSnoozeOf(c.before, deadline.CurrentDueTime(c.item)); until != nil && !IsFarAhead(until, c.Time) {
 		deadline.SetSnooze(c.item, until)
 	}
 }

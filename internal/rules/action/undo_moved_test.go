@@ -49,3 +49,14 @@ func TestUndoKeepsARenewalToALaterHourOfAWholeDay(t *testing.T) {
 		}
 	}
 }
+
+func TestUndoRestoresNoSnoozeWithAMistypedYear(t *testing.T) {
+	t.Parallel()
+	item := makeObservedItem()
+	item.Spec.SnoozedUntil = inDays(45 * 365)
+	applyObserved(t, item, action.Request{Action: action.Complete{}})
+	applyObserved(t, item, action.Request{Action: action.Reopen{}})
+	if item.Spec.SnoozedUntil != nil {
+		t.Errorf("got a snooze until %s, want none", item.Spec.SnoozedUntil)
+	}
+}

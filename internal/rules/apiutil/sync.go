@@ -30,11 +30,14 @@ func FindSyncTool(obj metav1.Object, path ...string) string {
 	return ""
 }
 
-// isLeftAloneByFlux reports whether Flux at most creates an object.
+// isLeftAloneByFlux reports whether an object is exempt from Flux's periodic syncs.
 func isLeftAloneByFlux(obj metav1.Object) bool {
 	has := func(key, value string) bool {
-		key = "kustomize.toolkit.fluxcd.io/" + key
 		return strings.EqualFold(obj.GetAnnotations()[key], value) || strings.EqualFold(obj.GetLabels()[key], value)
 	}
-	return has("ssa", "IfNotPresent") || has("ssa", "Ignore") || has("reconcile", "disabled")
+	const kustomize = "kustomize.toolkit.fluxcd.io/"
+	if has(kustomize+"ssa", "IfNotPresent") || has(kustomize+"ssa", "Ignore") || has(kustomize+"reconcile", "disabled") {
+		return true
+	}
+	return has("helm.toolkit.fluxcd.io/driftDetection", "disabled")
 }

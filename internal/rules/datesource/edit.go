@@ -5,7 +5,9 @@ package datesource
 
 import (
 	"errors"
+	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
@@ -51,18 +53,23 @@ func (s *Source) CheckEdit(items []*v1alpha1.WorkItem, objectOf func(*v1alpha1.W
 	return missingFieldErr
 }
 
-// SelectorHash returns the value of status.observedSelectors once the source has applied its selectors.
+// SelectorHash returns the value of status.observedSelectors once the source has applied the settings that select its objects.
 func (s *Source) SelectorHash() string {
-	return apiutil.Hash(s.objects.String() + "\n" + s.namespaces.String())
+	settings := fmt.Sprintln(s.objects, s.namespaces)
+	if certificates := s.spec.Certificates; certificates != nil {
+		settings += fmt.Sprintln(certificates.SecretType, certificates.Namespaces)
+	}
+	return apiutil.Hash(settings)
 }
 
-// HasSelectorTypo reports whether selectors that match no object are probably mistyped. That is so if they differ from the observed
-// ones, and the source would cancel an item whose object exists. A status of the format bccaab6f has observed none.
-func (s *Source) HasSelectorTypo(observed string, items []*v1alpha1.WorkItem, hasObject func(*v1alpha1.WorkItem) bool) bool {
-	if observed == "" || observed == s.SelectorHash() {
+// WouldWithdrawByEdit reports whether the source, if it selects no object, would cancel an item because of new selectors. observed
+// is status.observedSelectors. It is empty in a source that was created again, and in the format bccaab6f.
+func (s *Source) WouldWithdrawByEdit(observed string, items []*v1alpha1.WorkItem, hasObject func(*v1alpha1.WorkItem) bool) bool {
+	if observed == s.SelectorHash() || strings.TrimSpace(s.spec.DueTimeExpression) == "null" {
 		return false
 	}
 	return slices.ContainsFunc(items, func(item *v1alpha1.WorkItem) bool {
-		return deadline.Of(item).IsActive() && !wasWithdrawn(item) && hasObject(item)
+		isOpen := deadline.Of(item).IsActive() && !wasWithdrawn(item)
+		return isOpen && (observed != "" || hasObject(item)) // An edited secretType also hides the objects.
 	})
 }

@@ -42,13 +42,14 @@ func (s *Source) NewItem(o *Object, task *Task, namespace string, isTaken func(n
 	return apiutil.ProtectFromPruning(item)
 }
 
-// reservedKeys are the labels and annotations in which a source keeps its state, and the label that would turn a task
-// into a digest. A template cannot set them.
+// reservedKeys are the labels and annotations in which a source keeps its state, and the labels that would hide a task
+// from reports. A template cannot set them.
 var reservedKeys = []string{
 	v1alpha1.LabelSource, v1alpha1.LabelObjectUID, v1alpha1.AnnotationObject, v1alpha1.AnnotationObjectDate,
 	v1alpha1.AnnotationPreviousDate, v1alpha1.AnnotationWithdrawnDate, v1alpha1.AnnotationLastApplied,
 	v1alpha1.AnnotationReapplyTemplate, v1alpha1.AnnotationResumedOccurrences, v1alpha1.AnnotationCertificate, v1alpha1.LabelDigest,
 	v1alpha1.AnnotationObjectDeletionTime, v1alpha1.AnnotationTrackedExpiries, v1alpha1.AnnotationDateReplaced, v1alpha1.AnnotationValidity,
+	v1alpha1.LabelHeartbeat,
 }
 
 // renderTemplate returns an item with the fields that the template and the expressions set.

@@ -117,7 +117,9 @@ func renderItem(s *v1alpha1.WorkItemSchedule, entry v1alpha1.ScheduledFor, due t
 	meta := template.Metadata.ObjectMeta()
 	meta.Name = ItemName(s.Name, entry.Name, due)
 	meta.Namespace = s.Namespace
-	delete(meta.Labels, v1alpha1.LabelDigest) // A template must not turn an ordinary item into a digest.
+	// A template must not hide its items from the board and from reports.
+	delete(meta.Labels, v1alpha1.LabelDigest)
+	delete(meta.Labels, v1alpha1.LabelHeartbeat)
 	delete(meta.Labels, v1alpha1.LabelScheduledTime)
 	delete(meta.Annotations, v1alpha1.AnnotationLastApplied)
 	delete(meta.Annotations, v1alpha1.AnnotationReapplyTemplate)

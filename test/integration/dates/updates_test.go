@@ -131,17 +131,28 @@ func TestTypoInASelectorChangesNoItem(t *testing.T) {
 		t.Errorf("the item changed to %+v", after)
 	}
 
-	// The selector was ahead of the labels.
-	editSource(env, src.Name, func(s *v1alpha1.WorkItemSourceSpec) {
-		restore(s)
-		s.Selector = typo
-	})
+	if err := env.Client.Delete(t.Context(), src); err != nil {
+		t.Fatal(err)
+	}
+	again := &v1alpha1.WorkItemSource{Name: src.Name, Spec: src.Spec}
+	again.Spec.Selector = typo
+	if err := env.Client.Create(t.Context(), again); err != nil {
+		t.Fatal(err)
+	}
 	awaitReason(env, src.Name, v1alpha1.ReasonNothingSelected)
+
+	// The selector was ahead of the labels.
 	license := &corev1.ConfigMap{Name: "license", Namespace: env.Namespace}
 	if err := env.Client.Patch(t.Context(), license, client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"labels":{"trakc":"true"}}}`))); err != nil {
 		t.Fatal(err)
 	}
 	awaitReason(env, src.Name, v1alpha1.ReasonReconciled)
+
+	editSource(env, src.Name, func(s *v1alpha1.WorkItemSourceSpec) {
+		s.NamespaceSelector = typo
+		s.DueTimeExpression = "null"
+	})
+	awaitItems(env, "an explicit null withdraws the item", 1, func(item *v1alpha1.WorkItem) bool { return item.Spec.State == v1alpha1.StateCancelled })
 }
 
 func TestAcknowledgementIsRestoredWithTheDate(t *testing.T) {

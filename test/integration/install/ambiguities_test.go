@@ -9,11 +9,11 @@ import (
 	"testing"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/boarditem"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 )
 
 func TestAmbiguousSettingsAreDenied(t *testing.T) {
-	t.Parallel()
 	env := newEnvWithPolicies(t)
 	user, operator := env.Client, env.As(operatorUser, masters)
 	item := func(fields string) string {
@@ -22,6 +22,9 @@ func TestAmbiguousSettingsAreDenied(t *testing.T) {
 	schedule := func(recurrence, template string) string {
 		return `{"kind":"WorkItemSchedule","metadata":{"name":"new"},"spec":{"recurrence":{"cron":"0 9 1 */3 *"` + recurrence +
 			`},"template":{"spec":{"title":"New"` + template + `}}}}`
+	}
+	withLabel := func(manifest, key string) string {
+		return strings.Replace(manifest, `"name":"new"`, fmt.Sprintf(`"name":"new","labels":{%q:"true"}`, key), 1)
 	}
 	remind := func(before string) string { return fmt.Sprintf(`"reminders":[{"before":%q}]`, before) }
 	const day, instant = `"dueDate":"2090-03-01",`, `"dueTime":"2090-03-01T09:00:00Z",`
@@ -54,6 +57,8 @@ func TestAmbiguousSettingsAreDenied(t *testing.T) {
 		{"half an hour", user, tryCreation(env, item(day+remind("30m"))), ""},
 		{"months", user, tryCreation(env, item(day+remind("3mo"))), ""},
 		{"the item of a stored template", operator, tryCreation(env, item(day+remind("3m"))), ""},
+		{"running a stored template", user, tryCreation(env, withLabel(item(day+remind("3m")), v1alpha1.LabelSchedule)), ""},
+		{"a team's stored settings", user, tryCreation(env, withLabel(item(day+remind("3m")), boarditem.Label)), ""},
 		{"another date for stored minutes", user, patch(storedItem, `{"spec":{"dueDate":"2091-03-01"}}`), ""},
 		{"other minutes", user, patch(storedItem, `{"spec":{`+remind("6m")+`}}`), "write 6mo for months"},
 		{"an exclusion", user, tryCreation(env, schedule(weekend, "")), onExcluded},

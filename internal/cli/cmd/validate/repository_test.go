@@ -78,6 +78,8 @@ func TestValidate_StrictFailsExceptForAdvisories(t *testing.T) {
 		"holiday":  {formatSchedule("recurrence: {cron: '0 9 1 */3 *', exclude: [01-01]}, " + template), flags, 1, "needs onExcluded"},
 		"skipped":  {formatSchedule("recurrence: {cron: '0 9 1 */3 *', exclude: [01-01], onExcluded: Skip}, " + template), flags, 0, "0 errors"},
 		"all day":  {formatItem("title: A, dueDate: 2090-01-01, reminders: [{before: 3m}], " + notify), flags, 1, "write 3mo for months"},
+		"template": {formatSchedule("schedule: '@monthly', template: {spec: {title: A, allDay: true, " + months + notify + "}}"), flags, 1, "0 errors, 1 warning"},
+		"snoozed":  {formatItem(due + "snoozedUntil: '2999-01-01T00:00:00Z', " + notify), flags, 1, "check the year"},
 		"and more": {formatSchedule("schedule: '0 9 ? * 6L', keepFinished: 12m, " + template), flags, 1, "2 warnings (1 advisory)"},
 		"source": {
 			formatObject("WorkItemSource", "a", "resource: {resource: namespaces}, dueTimeExpression: 'null', template: {spec: {"+months+notify+"}}"),

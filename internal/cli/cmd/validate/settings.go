@@ -57,6 +57,7 @@ func decodeAndCheck[T any](o object, stored *unstructured.Unstructured, check fu
 func (v *validator) checkItem(o object, item *v1alpha1.WorkItem) {
 	v.checkMidnight(o, item)
 	v.checkRenewalDay(o, item)
+	v.checkPauses(o, item)
 	clearUnknownZone(&item.Spec.TimeZone)
 	if renewal := item.Spec.Renewal; renewal != nil {
 		clearUnknownZone(&renewal.TimeZone)
@@ -126,7 +127,10 @@ func (v *validator) checkSchedule(o object, s *v1alpha1.WorkItemSchedule) {
 		v.addWarning(checkSettings, at, message)
 	}
 	for _, warning := range recurrence.ListAdvisories(&s.Spec, v.now) {
-		v.addAdvisory(locateMessage(o, warning))
+		isReported := s.Spec.Template.Spec.AllDay && strings.HasPrefix(warning, "spec.template.spec.reminders")
+		if !isReported {
+			v.addAdvisory(locateMessage(o, warning))
+		}
 	}
 	next, err := recurrence.UpcomingDueTime(s, v.now)
 	if err != nil {

@@ -85,6 +85,9 @@ func compactItem(item *v1alpha1.WorkItem) {
 	if item.Status.UID == item.UID {
 		item.Status.UID = item.UID // The two strings then share their bytes.
 	}
+	if item.Status.TransitionTime.Equal(&item.CreationTimestamp) {
+		item.Status.TransitionTime = &item.CreationTimestamp
+	}
 	item.Spec.Assignee = intern(item.Spec.Assignee)
 	item.Spec.Priority = intern(item.Spec.Priority)
 	item.Spec.State = intern(item.Spec.State)

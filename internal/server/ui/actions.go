@@ -20,7 +20,7 @@ type Actions struct {
 type Form struct {
 	// Title names the action, and Effect describes it. Button defaults to Title.
 	Title, Effect, Button string
-	// Answer is the value of the button. If it is empty, the action is unavailable, and Hints say why.
+	// Answer is the value of the button.
 	Answer string
 	// Input is nil if the action needs no value.
 	Input *Input
@@ -29,6 +29,8 @@ type Form struct {
 	// LateSnoozes are the snooze options that end after an upcoming due time. Snoozes are the other options.
 	Snoozes, LateSnoozes []Snooze
 	IsOpen               bool
+	// IsUnavailable shows only the hints, which say why.
+	IsUnavailable bool
 }
 
 // Input is the date or the owner that an action needs. Browsers must not restore it after Back, when the page has a newer Seal.

@@ -19,6 +19,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/options"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
+	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/test/util/deliverytest"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
@@ -338,7 +339,8 @@ func checkRecordsKept(t *testing.T, was, is *v1alpha1.WorkItem) {
 	t.Helper()
 	records := func(item *v1alpha1.WorkItem) map[string]any {
 		status := v1alpha1.WorkItemStatus{PreviousUIDs: item.Status.PreviousUIDs}
-		if h := item.Status.History; h != nil {
+		// The previous release drops what each action was, so that must follow from the rest.
+		if h := history.Stored(item); h != nil {
 			status.History = &v1alpha1.History{StartTime: h.StartTime, Actions: h.Actions, Deliveries: h.Deliveries}
 		}
 		fields, err := runtime.DefaultUnstructuredConverter.ToUnstructured(&status)

@@ -58,12 +58,6 @@ func TestMemoryFollowsTheSelectedObjects(t *testing.T) {
 			t.Errorf("%s: want a growth of at most 10 MiB for %d unselected bundles", when, *unselectedBundles)
 		}
 	}
-	awaitListed := func(source string) {
-		t.Helper()
-		if _, err := env.Kubectl("", "wait", "workitemsource", source, "--for=condition=Ready", "--timeout=10m"); err != nil {
-			t.Fatal(err)
-		}
-	}
 
 	for i := range *unselectedBundles {
 		createBundle(env, fmt.Sprint("unselected-", i), bundle, nil)
@@ -78,7 +72,10 @@ func TestMemoryFollowsTheSelectedObjects(t *testing.T) {
 		s.NamespaceSelector = trackedSelector
 	})
 	startSources(env)
-	awaitListed(preset)
+	// The namespace is not tracked, which the source reports once it has listed all objects.
+	if _, err := env.Kubectl("", "wait", "workitemsource", preset, "--for=condition=Stalled", "--timeout=10m"); err != nil {
+		t.Fatal(err)
+	}
 	checkHeap("after a list with a namespaceSelector")
 }
 

@@ -19,7 +19,6 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/options"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
-	"github.com/workitem-operator/workitem-operator/internal/rules/history"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/test/util/deliverytest"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
@@ -339,8 +338,12 @@ func checkRecordsKept(t *testing.T, was, is *v1alpha1.WorkItem) {
 	t.Helper()
 	records := func(item *v1alpha1.WorkItem) map[string]any {
 		status := v1alpha1.WorkItemStatus{PreviousUIDs: item.Status.PreviousUIDs}
-		// The previous release drops what each action was, so that must follow from the rest.
-		if h := history.Stored(item); h != nil {
+		if h := item.Status.History.DeepCopy(); h != nil {
+			for i := range h.Actions {
+				// The previous release drops these. It cannot tell a renewal from a manifest's move in the second of a completion.
+				h.Actions[i].Origin = ""
+				h.Actions[i].Undone = v1alpha1.UndoneNothing
+			}
 			status.History = &v1alpha1.History{StartTime: h.StartTime, Actions: h.Actions, Deliveries: h.Deliveries}
 		}
 		fields, err := runtime.DefaultUnstructuredConverter.ToUnstructured(&status)

@@ -40,6 +40,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/controllers/workitem"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
 	"github.com/workitem-operator/workitem-operator/internal/kube/undecodable"
+	"github.com/workitem-operator/workitem-operator/internal/notify/classes"
 	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
 	"github.com/workitem-operator/workitem-operator/internal/notify/endpoint"
 	"github.com/workitem-operator/workitem-operator/internal/notify/providerstate"
@@ -86,6 +87,13 @@ func Setup(ctx context.Context, mgr ctrl.Manager, s Settings) error {
 	if err != nil {
 		return err
 	}
+	classCache, err := classes.New(mgr.GetConfig(), mgr.GetHTTPClient(), providers.Namespaces, s.Options.WatchNamespaces)
+	if err != nil {
+		return err
+	}
+	if err := mgr.Add(classCache); err != nil {
+		return fmt.Errorf("adding the cache of classes: %w", err)
+	}
 	api := undecodable.Reader{Reader: mgr.GetAPIReader()}
 	var auditLog *audit.Log
 	if s.AuditLog != nil {
@@ -98,6 +106,7 @@ func Setup(ctx context.Context, mgr ctrl.Manager, s Settings) error {
 			Clock:           s.Clock,
 			Events:          kube.NewRecorder(mgr.GetEventRecorder("workitem-controller")),
 			Providers:       providers,
+			Classes:         classCache,
 			AnswerURL:       s.Options.AnswerURL,
 			BoardURL:        s.Options.BoardURL,
 			ClusterName:     s.Options.ClusterName,

@@ -91,9 +91,12 @@ func compactItem(item *v1alpha1.WorkItem) {
 	item.Spec.Assignee = intern(item.Spec.Assignee)
 	item.Spec.Priority = intern(item.Spec.Priority)
 	item.Spec.State = intern(item.Spec.State)
-	for i := range item.Spec.Notify {
-		target := &item.Spec.Notify[i]
-		target.ProviderName = intern(target.ProviderName)
+	compactTargets(item.Spec.Notify)
+	if inherited := item.Status.Inherited; inherited != nil {
+		inherited.Escalations = shrink(inherited.Escalations)
+		inherited.ClassName = intern(inherited.ClassName)
+		inherited.TimeZone = intern(inherited.TimeZone)
+		compactTargets(inherited.Notify)
 	}
 	item.Status.Assignee = intern(item.Status.Assignee)
 	item.Status.Phase = intern(item.Status.Phase)
@@ -129,6 +132,12 @@ func compactItem(item *v1alpha1.WorkItem) {
 			d.ProviderName = intern(d.ProviderName)
 			d.Result = intern(d.Result)
 		}
+	}
+}
+
+func compactTargets(targets []v1alpha1.NotifyTarget) {
+	for i := range targets {
+		targets[i].ProviderName = intern(targets[i].ProviderName)
 	}
 }
 

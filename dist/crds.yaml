@@ -1371,6 +1371,24 @@ spec:
                 required:
                 - urlFrom
                 type: object
+              namespaceRecipients:
+                additionalProperties:
+                  description: |-
+                    Recipient is a Slack channel, a Slack or Microsoft Teams mention, or an email address that applies
+                    to the items of one assignee.
+                  maxLength: 320
+                  minLength: 1
+                  type: string
+                description: |-
+                  namespaceRecipients maps the namespace of an item to its recipient: a channel for a Slack bot, or
+                  an address for Email. It replaces slack.channel or email.to for that namespace, and recipients
+                  applies on top of it. If the channel or the address is rejected, the notification goes to the
+                  provider's default recipient.
+                maxProperties: 200
+                type: object
+                x-kubernetes-validations:
+                - message: namespaceRecipients keys must be names of namespaces
+                  rule: self.all(n, n.size() >= 1 && n.size() <= 63)
               onAcknowledge:
                 description: |-
                   onAcknowledge specifies whether the provider is notified when a user acknowledges an item. Notify
@@ -3086,6 +3104,278 @@ metadata:
     kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
     workitem.dev/protected: "true"
+  name: workitemclasses.workitem.dev
+spec:
+  group: workitem.dev
+  names:
+    kind: WorkItemClass
+    listKind: WorkItemClassList
+    plural: workitemclasses
+    shortNames:
+    - wic
+    singular: workitemclass
+  scope: Cluster
+  versions:
+  - additionalPrinterColumns:
+    - description: The first provider to notify
+      jsonPath: .spec.notify[0].providerName
+      name: Notify
+      type: string
+    - jsonPath: .spec.timeZone
+      name: Time zone
+      type: string
+    - jsonPath: .spec.repeatEvery
+      name: Repeat
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: |-
+          WorkItemClass has the providers, reminders, escalations and time zone of the items that omit
+          them. It grants no access to a provider.
+        properties:
+          apiVersion:
+            description: |-
+              APIVersion defines the versioned schema of this representation of an object.
+              Servers should convert recognized schemas to the latest internal value, and
+              may reject unrecognized values.
+              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources
+            type: string
+          kind:
+            description: |-
+              Kind is a string value representing the REST resource this object represents.
+              Servers may infer this from the endpoint the client submits requests to.
+              Cannot be updated.
+              In CamelCase.
+              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: |-
+              spec has the values that items inherit. Editing it has the effect of the same edit to each
+              active item that inherits the field.
+            properties:
+              escalations:
+                description: |-
+                  escalations lists up to 8 steps that notify additional providers while an item remains overdue.
+                  The steps must be in increasing order of `after`.
+                items:
+                  description: EscalationStep notifies additional providers when an
+                    item remains overdue.
+                  properties:
+                    after:
+                      description: |-
+                        after is the delay between the due time and this step, for example 2h or 3d. A step with 0s
+                        fires at the due time. For a snoozed item, the delay is measured from snoozedUntil. The maximum
+                        is 3650d.
+                      maxLength: 32
+                      type: string
+                      x-kubernetes-validations:
+                      - message: after must be a duration such as 2h, 3d or 1d12h,
+                          without fractions of days, and either 0s or between 1ms
+                          and 3650d
+                        rule: ((self != '' && self.matches('^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'))
+                          && [(timestamp(int('0' + self.find('[0-9]+w').replace('w',
+                          '')) * 604800 + int('0' + self.find('[0-9]+d').replace('d',
+                          '')) * 86400) + duration('0s' + self.find('([0-9.]+(h|m|s|ms|us|µs|ns))+$')))
+                          - timestamp(0)].all(d, d >= duration('1ms') && d <= duration('87600h0m0s')))
+                          || ((self != '' && self.matches('^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'))
+                          && [(timestamp(int('0' + self.find('[0-9]+w').replace('w',
+                          '')) * 604800 + int('0' + self.find('[0-9]+d').replace('d',
+                          '')) * 86400) + duration('0s' + self.find('([0-9.]+(h|m|s|ms|us|µs|ns))+$')))
+                          - timestamp(0)].all(d, d >= duration('0s') && d <= duration('0s')))
+                    notify:
+                      description: notify lists the providers to notify at this step.
+                        It must have 1 to 16 entries.
+                      items:
+                        description: NotifyTarget references a NotificationProvider
+                          to notify.
+                        properties:
+                          providerName:
+                            description: |-
+                              providerName is the name of a NotificationProvider in the same namespace, for example
+                              ops-webhook. To use a provider that another namespace shares, specify namespace/name, for
+                              example platform/pager. The provider does not need to exist yet.
+                            maxLength: 127
+                            minLength: 1
+                            type: string
+                            x-kubernetes-validations:
+                            - message: providerName must be a DNS label such as ops-webhook
+                                (up to 63 lowercase letters, digits and '-', starting
+                                and ending with a letter or digit), or namespace/name
+                                for a shared provider, such as platform/pager
+                              rule: self.matches('^([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?/)?[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$')
+                        required:
+                        - providerName
+                        type: object
+                      maxItems: 16
+                      minItems: 1
+                      type: array
+                      x-kubernetes-list-map-keys:
+                      - providerName
+                      x-kubernetes-list-type: map
+                  required:
+                  - after
+                  - notify
+                  type: object
+                maxItems: 8
+                type: array
+                x-kubernetes-list-type: atomic
+                x-kubernetes-validations:
+                - message: escalations must be in increasing order of after, without
+                    duplicates; reorder the steps or change their after values
+                  rule: self.exists(e, !(e.after != '' && e.after.matches('^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$')))
+                    || [self.map(e, (timestamp(int('0' + e.after.find('[0-9]+w').replace('w',
+                    '')) * 604800 + int('0' + e.after.find('[0-9]+d').replace('d',
+                    '')) * 86400) + duration('0s' + e.after.find('([0-9.]+(h|m|s|ms|us|µs|ns))+$'))))].all(l,
+                    l.isSorted() && l.all(t, l.exists_one(o, o == t)))
+              notify:
+                description: |-
+                  notify lists up to 16 providers to notify when an item becomes overdue. A name without a
+                  namespace refers to the provider in the item's namespace.
+                items:
+                  description: NotifyTarget references a NotificationProvider to notify.
+                  properties:
+                    providerName:
+                      description: |-
+                        providerName is the name of a NotificationProvider in the same namespace, for example
+                        ops-webhook. To use a provider that another namespace shares, specify namespace/name, for
+                        example platform/pager. The provider does not need to exist yet.
+                      maxLength: 127
+                      minLength: 1
+                      type: string
+                      x-kubernetes-validations:
+                      - message: providerName must be a DNS label such as ops-webhook
+                          (up to 63 lowercase letters, digits and '-', starting and
+                          ending with a letter or digit), or namespace/name for a
+                          shared provider, such as platform/pager
+                        rule: self.matches('^([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?/)?[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$')
+                  required:
+                  - providerName
+                  type: object
+                maxItems: 16
+                type: array
+                x-kubernetes-list-map-keys:
+                - providerName
+                x-kubernetes-list-type: map
+              reminders:
+                description: reminders lists up to 8 notifications to send before
+                  an item is due.
+                items:
+                  description: Reminder sends a notification before an item is due.
+                  properties:
+                    before:
+                      description: |-
+                        before is how long before the due time the reminder is sent, for example 30d, 2w, 36h or 1d12h. A day
+                        is 24 hours. It must be between 1m and 520w. It can also be calendar months (1mo to 99mo) or years
+                        (1y to 9y), which are counted in the item's time zone.
+                      maxLength: 32
+                      minLength: 2
+                      type: string
+                      x-kubernetes-validations:
+                      - message: before must be a period such as 30d, 2w, 36h or 1d12h,
+                          between 1m and 520w, or months or years such as 3mo or 1y
+                        rule: self.matches('^(?:([1-9][0-9]?)mo|([1-9])y)$') || ((self
+                          != '' && self.matches('^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'))
+                          && [(timestamp(int('0' + self.find('[0-9]+w').replace('w',
+                          '')) * 604800 + int('0' + self.find('[0-9]+d').replace('d',
+                          '')) * 86400) + duration('0s' + self.find('([0-9.]+(h|m|s|ms|us|µs|ns))+$')))
+                          - timestamp(0)].all(d, d >= duration('1m0s') && d <= duration('87360h0m0s')))
+                    notify:
+                      description: |-
+                        notify lists up to 16 providers that receive the reminder. Defaults to the providers in
+                        spec.notify.
+                      items:
+                        description: NotifyTarget references a NotificationProvider
+                          to notify.
+                        properties:
+                          providerName:
+                            description: |-
+                              providerName is the name of a NotificationProvider in the same namespace, for example
+                              ops-webhook. To use a provider that another namespace shares, specify namespace/name, for
+                              example platform/pager. The provider does not need to exist yet.
+                            maxLength: 127
+                            minLength: 1
+                            type: string
+                            x-kubernetes-validations:
+                            - message: providerName must be a DNS label such as ops-webhook
+                                (up to 63 lowercase letters, digits and '-', starting
+                                and ending with a letter or digit), or namespace/name
+                                for a shared provider, such as platform/pager
+                              rule: self.matches('^([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?/)?[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$')
+                        required:
+                        - providerName
+                        type: object
+                      maxItems: 16
+                      type: array
+                      x-kubernetes-list-map-keys:
+                      - providerName
+                      x-kubernetes-list-type: map
+                  required:
+                  - before
+                  type: object
+                maxItems: 8
+                type: array
+                x-kubernetes-list-type: atomic
+                x-kubernetes-validations:
+                - message: each reminder must have a different before value; 1d and
+                    24h count as the same value, as do 1y and 12mo
+                  rule: 'self.exists(r, !r.before.matches(''^(?:([1-9][0-9]?)mo|([1-9])y)$'')
+                    && !(r.before != '''' && r.before.matches(''^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'')))
+                    || [self.map(r, r.before.endsWith(''mo'') ? timestamp(-int(r.before.find(''[0-9]+'')))
+                    : r.before.endsWith(''y'') ? timestamp(-12 * int(r.before.find(''[0-9]+'')))
+                    : (timestamp(int(''0'' + r.before.find(''[0-9]+w'').replace(''w'',
+                    '''')) * 604800 + int(''0'' + r.before.find(''[0-9]+d'').replace(''d'',
+                    '''')) * 86400) + duration(''0s'' + r.before.find(''([0-9.]+(h|m|s|ms|us|µs|ns))+$''))))].all(l,
+                    l.all(t, l.exists_one(o, o == t)))'
+              repeatEvery:
+                description: |-
+                  repeatEvery is the interval for re-notifying the most recently notified providers while an item
+                  is overdue, for example 1d or 4h. It must be between 5m and 520w.
+                maxLength: 32
+                minLength: 2
+                type: string
+                x-kubernetes-validations:
+                - message: repeatEvery must be a period such as 1d, 4h or 30m, between
+                    5m and 520w
+                  rule: ((self != '' && self.matches('^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'))
+                    && [(timestamp(int('0' + self.find('[0-9]+w').replace('w', ''))
+                    * 604800 + int('0' + self.find('[0-9]+d').replace('d', '')) *
+                    86400) + duration('0s' + self.find('([0-9.]+(h|m|s|ms|us|µs|ns))+$')))
+                    - timestamp(0)].all(d, d >= duration('5m0s') && d <= duration('87360h0m0s')))
+              timeZone:
+                description: |-
+                  timeZone is the IANA time zone of an item that has dueDate and no time zone of its own, for
+                  example Europe/Berlin.
+                maxLength: 64
+                minLength: 1
+                type: string
+                x-kubernetes-validations:
+                - message: timeZone must be an IANA time zone name, for example Europe/Berlin
+                    or UTC
+                  optionalOldSelf: true
+                  rule: (oldSelf.hasValue() && oldSelf.value() == self) || !(self
+                    in ['Local', 'localtime']) && self.matches('^[A-Za-z0-9_+-]+(/[A-Za-z0-9_+-]+)*$')
+                    && timestamp(0).getHours(self) >= 0
+            type: object
+        type: object
+    served: true
+    storage: true
+    subresources: {}
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    controller-gen.kubebuilder.io/version: v0.23.0
+    kustomize.toolkit.fluxcd.io/prune: disabled
+  labels:
+    workitem.dev/protected: "true"
   name: workitems.workitem.dev
 spec:
   group: workitem.dev
@@ -3148,6 +3438,11 @@ spec:
     - description: The acknowledgement that currently applies
       jsonPath: .status.conditions[?(@.type=="Acknowledged")].message
       name: Acknowledged
+      priority: 1
+      type: string
+    - description: The WorkItemClass from which the item inherits
+      jsonPath: .status.inherited.className
+      name: Class
       priority: 1
       type: string
     - jsonPath: .spec.title
@@ -3322,6 +3617,18 @@ spec:
                   optionalOldSelf: true
                   rule: '!self.contains(''\ufffd'') || (oldSelf.hasValue() && oldSelf.value()
                     == self)'
+              className:
+                description: |-
+                  className is the WorkItemClass that supplies notify, reminders, repeatEvery and escalations if the
+                  item omits them, and the time zone of a dueDate. An item without className and without notify gets
+                  the class in its namespace's annotation workitem.dev/class, or else the class named default.
+                maxLength: 253
+                minLength: 1
+                type: string
+                x-kubernetes-validations:
+                - message: className must be the name of a WorkItemClass, in lowercase
+                    letters, digits, '-' and '.'
+                  rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
               completion:
                 description: |-
                   completion records who completed the item and when. Set it together with state: Completed. Omit
@@ -3476,7 +3783,8 @@ spec:
               escalations:
                 description: |-
                   escalations lists up to 8 steps that notify additional providers while the item remains overdue.
-                  The steps must be in increasing order of `after`.
+                  The steps must be in increasing order of `after`. Defaults to those of the item's class. An empty
+                  list means none.
                 items:
                   description: EscalationStep notifies additional providers when an
                     item remains overdue.
@@ -3696,8 +4004,8 @@ spec:
                 x-kubernetes-list-type: atomic
               notify:
                 description: |-
-                  notify lists up to 16 providers to notify when the item becomes overdue. If omitted, no Overdue
-                  notification is sent.
+                  notify lists up to 16 providers to notify when the item becomes overdue. Defaults to those of the
+                  item's class. An empty list means none.
                 items:
                   description: NotifyTarget references a NotificationProvider to notify.
                   properties:
@@ -3886,7 +4194,7 @@ spec:
               reminders:
                 description: |-
                   reminders lists up to 8 notifications to send before dueTime. If several reminders are due at
-                  once, only the latest is sent.
+                  once, only the latest is sent. Defaults to those of the item's class. An empty list means none.
                 items:
                   description: Reminder sends a notification before an item is due.
                   properties:
@@ -4145,7 +4453,8 @@ spec:
               timeZone:
                 description: |-
                   timeZone is the IANA time zone in which the item's days are shown, entered and counted, for
-                  example Australia/Sydney. It does not change the instant of dueTime.
+                  example Australia/Sydney. It does not change the instant of dueTime. With dueDate, it defaults to
+                  renewal.timeZone, the namespace's annotation workitem.dev/time-zone, the class's time zone or UTC.
                 maxLength: 64
                 minLength: 1
                 type: string
@@ -5202,6 +5511,193 @@ spec:
                       rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
                 required:
                 - startTime
+                type: object
+              inherited:
+                description: |-
+                  inherited has the values that the item gets from its class and its namespace. The item keeps them
+                  while it is finished, or while its class is missing.
+                properties:
+                  className:
+                    description: |-
+                      className is the WorkItemClass that the values come from. It is omitted if the item only
+                      inherits the time zone of its namespace.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                  escalations:
+                    description: escalations lists the steps that notify additional
+                      providers while the item remains overdue.
+                    items:
+                      description: EscalationStep notifies additional providers when
+                        an item remains overdue.
+                      properties:
+                        after:
+                          description: |-
+                            after is the delay between the due time and this step, for example 2h or 3d. A step with 0s
+                            fires at the due time. For a snoozed item, the delay is measured from snoozedUntil. The maximum
+                            is 3650d.
+                          maxLength: 32
+                          type: string
+                          x-kubernetes-validations:
+                          - message: after must be a duration such as 2h, 3d or 1d12h,
+                              without fractions of days, and either 0s or between
+                              1ms and 3650d
+                            rule: ((self != '' && self.matches('^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'))
+                              && [(timestamp(int('0' + self.find('[0-9]+w').replace('w',
+                              '')) * 604800 + int('0' + self.find('[0-9]+d').replace('d',
+                              '')) * 86400) + duration('0s' + self.find('([0-9.]+(h|m|s|ms|us|µs|ns))+$')))
+                              - timestamp(0)].all(d, d >= duration('1ms') && d <=
+                              duration('87600h0m0s'))) || ((self != '' && self.matches('^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'))
+                              && [(timestamp(int('0' + self.find('[0-9]+w').replace('w',
+                              '')) * 604800 + int('0' + self.find('[0-9]+d').replace('d',
+                              '')) * 86400) + duration('0s' + self.find('([0-9.]+(h|m|s|ms|us|µs|ns))+$')))
+                              - timestamp(0)].all(d, d >= duration('0s') && d <= duration('0s')))
+                        notify:
+                          description: notify lists the providers to notify at this
+                            step. It must have 1 to 16 entries.
+                          items:
+                            description: NotifyTarget references a NotificationProvider
+                              to notify.
+                            properties:
+                              providerName:
+                                description: |-
+                                  providerName is the name of a NotificationProvider in the same namespace, for example
+                                  ops-webhook. To use a provider that another namespace shares, specify namespace/name, for
+                                  example platform/pager. The provider does not need to exist yet.
+                                maxLength: 127
+                                minLength: 1
+                                type: string
+                                x-kubernetes-validations:
+                                - message: providerName must be a DNS label such as
+                                    ops-webhook (up to 63 lowercase letters, digits
+                                    and '-', starting and ending with a letter or
+                                    digit), or namespace/name for a shared provider,
+                                    such as platform/pager
+                                  rule: self.matches('^([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?/)?[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$')
+                            required:
+                            - providerName
+                            type: object
+                          maxItems: 16
+                          minItems: 1
+                          type: array
+                          x-kubernetes-list-map-keys:
+                          - providerName
+                          x-kubernetes-list-type: map
+                      required:
+                      - after
+                      - notify
+                      type: object
+                    maxItems: 8
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  notify:
+                    description: notify lists the providers to notify when the item
+                      becomes overdue.
+                    items:
+                      description: NotifyTarget references a NotificationProvider
+                        to notify.
+                      properties:
+                        providerName:
+                          description: |-
+                            providerName is the name of a NotificationProvider in the same namespace, for example
+                            ops-webhook. To use a provider that another namespace shares, specify namespace/name, for
+                            example platform/pager. The provider does not need to exist yet.
+                          maxLength: 127
+                          minLength: 1
+                          type: string
+                          x-kubernetes-validations:
+                          - message: providerName must be a DNS label such as ops-webhook
+                              (up to 63 lowercase letters, digits and '-', starting
+                              and ending with a letter or digit), or namespace/name
+                              for a shared provider, such as platform/pager
+                            rule: self.matches('^([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?/)?[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$')
+                      required:
+                      - providerName
+                      type: object
+                    maxItems: 16
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  reminders:
+                    description: reminders lists the notifications to send before
+                      the item is due.
+                    items:
+                      description: Reminder sends a notification before an item is
+                        due.
+                      properties:
+                        before:
+                          description: |-
+                            before is how long before the due time the reminder is sent, for example 30d, 2w, 36h or 1d12h. A day
+                            is 24 hours. It must be between 1m and 520w. It can also be calendar months (1mo to 99mo) or years
+                            (1y to 9y), which are counted in the item's time zone.
+                          maxLength: 32
+                          minLength: 2
+                          type: string
+                          x-kubernetes-validations:
+                          - message: before must be a period such as 30d, 2w, 36h
+                              or 1d12h, between 1m and 520w, or months or years such
+                              as 3mo or 1y
+                            rule: self.matches('^(?:([1-9][0-9]?)mo|([1-9])y)$') ||
+                              ((self != '' && self.matches('^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'))
+                              && [(timestamp(int('0' + self.find('[0-9]+w').replace('w',
+                              '')) * 604800 + int('0' + self.find('[0-9]+d').replace('d',
+                              '')) * 86400) + duration('0s' + self.find('([0-9.]+(h|m|s|ms|us|µs|ns))+$')))
+                              - timestamp(0)].all(d, d >= duration('1m0s') && d <=
+                              duration('87360h0m0s')))
+                        notify:
+                          description: |-
+                            notify lists up to 16 providers that receive the reminder. Defaults to the providers in
+                            spec.notify.
+                          items:
+                            description: NotifyTarget references a NotificationProvider
+                              to notify.
+                            properties:
+                              providerName:
+                                description: |-
+                                  providerName is the name of a NotificationProvider in the same namespace, for example
+                                  ops-webhook. To use a provider that another namespace shares, specify namespace/name, for
+                                  example platform/pager. The provider does not need to exist yet.
+                                maxLength: 127
+                                minLength: 1
+                                type: string
+                                x-kubernetes-validations:
+                                - message: providerName must be a DNS label such as
+                                    ops-webhook (up to 63 lowercase letters, digits
+                                    and '-', starting and ending with a letter or
+                                    digit), or namespace/name for a shared provider,
+                                    such as platform/pager
+                                  rule: self.matches('^([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?/)?[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$')
+                            required:
+                            - providerName
+                            type: object
+                          maxItems: 16
+                          type: array
+                          x-kubernetes-list-map-keys:
+                          - providerName
+                          x-kubernetes-list-type: map
+                      required:
+                      - before
+                      type: object
+                    maxItems: 8
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  repeatEvery:
+                    description: repeatEvery is the interval for re-notifying providers
+                      while the item is overdue.
+                    maxLength: 32
+                    minLength: 2
+                    type: string
+                  timeZone:
+                    description: timeZone is the time zone of the item's days.
+                    maxLength: 64
+                    minLength: 1
+                    type: string
+                  timeZoneFrom:
+                    description: timeZoneFrom is Class or Namespace. It is omitted
+                      if the item inherits no time zone.
+                    enum:
+                    - Class
+                    - Namespace
+                    type: string
                 type: object
               missingProviders:
                 description: missingProviders lists the providers that the conditions
@@ -6265,6 +6761,15 @@ spec:
                         - message: assignee must not contain the Unicode replacement
                             character (U+FFFD); save the file as UTF-8
                           rule: '!self.contains(''\ufffd'')'
+                      className:
+                        description: className is the WorkItemClass of each item.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                        x-kubernetes-validations:
+                        - message: className must be the name of a WorkItemClass,
+                            in lowercase letters, digits, '-' and '.'
+                          rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
                       description:
                         description: description contains the details of the task.
                           The maximum length is 4096 characters.
@@ -6395,8 +6900,9 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                       notify:
-                        description: notify lists up to 16 providers to notify when
-                          an item becomes overdue.
+                        description: |-
+                          notify lists up to 16 providers to notify when an item becomes overdue. Defaults to those of the
+                          item's class. An empty list means none, as it does for reminders and escalations.
                         items:
                           description: NotifyTarget references a NotificationProvider
                             to notify.
@@ -7279,6 +7785,15 @@ spec:
                         - message: assignee must not contain the Unicode replacement
                             character (U+FFFD); save the file as UTF-8
                           rule: '!self.contains(''\ufffd'')'
+                      className:
+                        description: className is the WorkItemClass of each item.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                        x-kubernetes-validations:
+                        - message: className must be the name of a WorkItemClass,
+                            in lowercase letters, digits, '-' and '.'
+                          rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
                       description:
                         description: description contains the details of the task.
                           The maximum length is 4096 characters.
@@ -7409,8 +7924,9 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                       notify:
-                        description: notify lists up to 16 providers to notify when
-                          an item becomes overdue.
+                        description: |-
+                          notify lists up to 16 providers to notify when an item becomes overdue. Defaults to those of the
+                          item's class. An empty list means none, as it does for reminders and escalations.
                         items:
                           description: NotifyTarget references a NotificationProvider
                             to notify.

@@ -382,6 +382,15 @@ type NotificationProviderSpec struct {
 	// +kubebuilder:validation:XValidation:rule="self.all(a, a.size() >= 1 && a.size() <= 253)",message="recipients keys must be assignees of 1 to 253 characters; items without an assignee use the default recipient"
 	Recipients map[string]Recipient `json:"recipients,omitempty"`
 
+	// namespaceRecipients maps the namespace of an item to its recipient: a channel for a Slack bot, or
+	// an address for Email. It replaces slack.channel or email.to for that namespace, and recipients
+	// applies on top of it. If the channel or the address is rejected, the notification goes to the
+	// provider's default recipient.
+	// +optional
+	// +kubebuilder:validation:MaxProperties=200
+	// +kubebuilder:validation:XValidation:rule="self.all(n, n.size() >= 1 && n.size() <= 63)",message="namespaceRecipients keys must be names of namespaces"
+	NamespaceRecipients map[string]Recipient `json:"namespaceRecipients,omitempty"`
+
 	// idempotency describes how a webhook receiver handles idempotency keys. By default, the operator
 	// assumes that a retry can cause a duplicate. Other provider types ignore this field.
 	// +optional

@@ -28,6 +28,7 @@ func addKnownTypes(scheme *runtime.Scheme) error {
 		&NotificationProvider{}, &NotificationProviderList{},
 		&WorkItemSchedule{}, &WorkItemScheduleList{},
 		&WorkItemSource{}, &WorkItemSourceList{},
+		&WorkItemClass{}, &WorkItemClassList{},
 	)
 	metav1.AddToGroupVersion(scheme, GroupVersion)
 	return nil

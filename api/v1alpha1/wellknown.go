@@ -15,6 +15,8 @@ const (
 	KindWorkItemSchedule = "WorkItemSchedule"
 	// KindWorkItemSource is the kind of a WorkItemSource.
 	KindWorkItemSource = "WorkItemSource"
+	// KindWorkItemClass is the kind of a WorkItemClass.
+	KindWorkItemClass = "WorkItemClass"
 )
 
 // LabelClaim marks the Leases that are claims on outboxes. Every Lease cache selects on it. Otherwise the manager would also watch all node

@@ -51,6 +51,9 @@ const (
 	// ReasonAssigneeNotReached means that a notification went to the provider's default recipient, because the receiver did not
 	// accept it for the assignee.
 	ReasonAssigneeNotReached = "AssigneeNotReached"
+	// ReasonClassNotFound means that the item's class is missing or unreadable, or that an annotation of its namespace is invalid.
+	// The item keeps the values that it has inherited.
+	ReasonClassNotFound = "ClassNotFound"
 	// ReasonNotDelivered means that a notification has been due for a minute and is in no ordinary wait, such as quiet hours.
 	// Its provider may be failing, paused or suspended.
 	ReasonNotDelivered = "NotDelivered"

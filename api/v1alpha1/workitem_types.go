@@ -406,7 +406,8 @@ type WorkItemSpec struct {
 	DueTime *metav1.Time `json:"dueTime,omitempty"`
 
 	// timeZone is the IANA time zone in which the item's days are shown, entered and counted, for
-	// example Australia/Sydney. It does not change the instant of dueTime.
+	// example Australia/Sydney. It does not change the instant of dueTime. With dueDate, it defaults to
+	// renewal.timeZone, the namespace's annotation workitem.dev/time-zone, the class's time zone or UTC.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=64
@@ -473,13 +474,22 @@ type WorkItemSpec struct {
 	// +kubebuilder:validation:XValidation:rule=`{{isTime}} && self.matches('T([01][0-9]|2[0-3]):[0-5][0-9]:[0-5][0-9]') && self.matches('^[0-9]{4}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|[12][0-9]))T') && (!self.matches('^[0-9]{4}-02-29') || int(self.substring(0, 4)) % 4 == 0 && (int(self.substring(0, 4)) % 100 != 0 || int(self.substring(0, 4)) % 400 == 0))`,message="snoozedUntil must be an RFC 3339 time such as 2026-12-01T09:00:00Z or 2026-12-01T10:00:00+01:00, with a T separator, whole seconds, a time zone and a year from 1970 to 9999",messageExpression=`self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}$') ? 'snoozedUntil is missing the time of day; use ' + self + 'T09:00:00Z' : self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2} ') ? 'snoozedUntil has a space between the date and the time; use T as the separator, as in 2026-12-01T09:00:00Z' : self.matches('T[0-9:.]+[+-][0-9]{4}$') ? 'snoozedUntil is missing the colon in its UTC offset; use ' + self.substring(0, self.size() - 2) + ':' + self.substring(self.size() - 2) : self.matches('T[0-9:.]+$') ? 'snoozedUntil is missing the time zone; add Z for UTC, or an offset such as +01:00' : self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T') && !(self.matches('^[0-9]{4}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|[12][0-9]))T') && (!self.matches('^[0-9]{4}-02-29') || int(self.substring(0, 4)) % 4 == 0 && (int(self.substring(0, 4)) % 100 != 0 || int(self.substring(0, 4)) % 400 == 0))) ? 'snoozedUntil is not a valid calendar date: ' + self.substring(0, 10) : 'snoozedUntil must be an RFC 3339 time such as 2026-12-01T09:00:00Z or 2026-12-01T10:00:00+01:00, with a T separator, whole seconds, a time zone and a year from 1970 to 9999'`
 	SnoozedUntil *metav1.Time `json:"snoozedUntil,omitempty"`
 
-	// notify lists up to 16 providers to notify when the item becomes overdue. If omitted, no Overdue
-	// notification is sent.
+	// className is the WorkItemClass that supplies notify, reminders, repeatEvery and escalations if the
+	// item omits them, and the time zone of a dueDate. An item without className and without notify gets
+	// the class in its namespace's annotation workitem.dev/class, or else the class named default.
+	// +optional
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=253
+	// +kubebuilder:validation:XValidation:rule=`self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')`,message="className must be the name of a WorkItemClass, in lowercase letters, digits, '-' and '.'"
+	ClassName string `json:"className,omitempty"`
+
+	// notify lists up to 16 providers to notify when the item becomes overdue. Defaults to those of the
+	// item's class. An empty list means none.
 	// +optional
 	// +listType=map
 	// +listMapKey=providerName
 	// +kubebuilder:validation:MaxItems=16
-	Notify []NotifyTarget `json:"notify,omitempty"`
+	Notify []NotifyTarget `json:"notify,omitzero"`
 
 	// acknowledgement records that a user is working on the item. While it applies, reminders, repeats
 	// and further escalation steps are suppressed. Omit it from manifests in Git so that reapplying
@@ -503,12 +513,12 @@ type WorkItemSpec struct {
 	RecentActions []RecentAction `json:"recentActions,omitempty"`
 
 	// reminders lists up to 8 notifications to send before dueTime. If several reminders are due at
-	// once, only the latest is sent.
+	// once, only the latest is sent. Defaults to those of the item's class. An empty list means none.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=8
 	// +kubebuilder:validation:XValidation:rule=`self.exists(r, !{{isMonths "r.before"}} && !{{isDuration "r.before"}}) || [self.map(r, r.before.endsWith('mo') ? timestamp(-int(r.before.find('[0-9]+'))) : r.before.endsWith('y') ? timestamp(-12 * int(r.before.find('[0-9]+'))) : {{length "r.before"}})].all(l, l.all(t, l.exists_one(o, o == t)))`,message="each reminder must have a different before value; 1d and 24h count as the same value, as do 1y and 12mo"
-	Reminders []Reminder `json:"reminders,omitempty"`
+	Reminders []Reminder `json:"reminders,omitzero"`
 
 	// repeatEvery is the interval for re-notifying the most recently notified providers while the item
 	// is overdue, for example 1d or 4h. Intervals are measured from
@@ -521,12 +531,13 @@ type WorkItemSpec struct {
 	RepeatEvery string `json:"repeatEvery,omitempty"`
 
 	// escalations lists up to 8 steps that notify additional providers while the item remains overdue.
-	// The steps must be in increasing order of `after`.
+	// The steps must be in increasing order of `after`. Defaults to those of the item's class. An empty
+	// list means none.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=8
 	// +kubebuilder:validation:XValidation:rule=`self.exists(e, !{{isDuration "e.after"}}) || [self.map(e, {{length "e.after"}})].all(l, l.isSorted() && l.all(t, l.exists_one(o, o == t)))`,message="escalations must be in increasing order of after, without duplicates; reorder the steps or change their after values"
-	Escalations []EscalationStep `json:"escalations,omitempty"`
+	Escalations []EscalationStep `json:"escalations,omitzero"`
 }
 
 // Intent records that one provider must be notified of one transition. The operator stores it in
@@ -739,6 +750,11 @@ type WorkItemStatus struct {
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	Assignee string `json:"assignee,omitempty"`
+
+	// inherited has the values that the item gets from its class and its namespace. The item keeps them
+	// while it is finished, or while its class is missing.
+	// +optional
+	Inherited *Inherited `json:"inherited,omitempty"`
 
 	// phase is the observed phase: Open, Overdue, Completed or Cancelled.
 	// +optional
@@ -958,6 +974,7 @@ type WorkItemStatus struct {
 // +kubebuilder:printcolumn:name="Rescheduled",type=string,priority=1,JSONPath=`.status.rescheduledDueTime`,description="The due time that applies instead of spec.dueTime after a renewal or rescheduling"
 // +kubebuilder:printcolumn:name="Snoozed until",type=string,priority=1,JSONPath=`.spec.snoozedUntil`,description="The end of the latest snooze"
 // +kubebuilder:printcolumn:name="Acknowledged",type=string,priority=1,JSONPath=`.status.conditions[?(@.type=="Acknowledged")].message`,description="The acknowledgement that currently applies"
+// +kubebuilder:printcolumn:name="Class",type=string,priority=1,JSONPath=`.status.inherited.className`,description="The WorkItemClass from which the item inherits"
 // +kubebuilder:printcolumn:name="Title",type=string,priority=1,JSONPath=`.spec.title`
 type WorkItem struct {
 	metav1.TypeMeta `json:",inline"`

@@ -70,19 +70,27 @@ type WorkItemTemplateSpec struct {
 	// +optional
 	Priority WorkItemPriority `json:"priority,omitempty"`
 
-	// notify lists up to 16 providers to notify when an item becomes overdue.
+	// className is the WorkItemClass of each item.
+	// +optional
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=253
+	// +kubebuilder:validation:XValidation:rule=`self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')`,message="className must be the name of a WorkItemClass, in lowercase letters, digits, '-' and '.'"
+	ClassName string `json:"className,omitempty"`
+
+	// notify lists up to 16 providers to notify when an item becomes overdue. Defaults to those of the
+	// item's class. An empty list means none, as it does for reminders and escalations.
 	// +optional
 	// +listType=map
 	// +listMapKey=providerName
 	// +kubebuilder:validation:MaxItems=16
-	Notify []NotifyTarget `json:"notify,omitempty"`
+	Notify []NotifyTarget `json:"notify,omitzero"`
 
 	// reminders lists up to 8 notifications to send before an item is due.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=8
 	// +kubebuilder:validation:XValidation:rule=`self.exists(r, !{{isMonths "r.before"}} && !{{isDuration "r.before"}}) || [self.map(r, r.before.endsWith('mo') ? timestamp(-int(r.before.find('[0-9]+'))) : r.before.endsWith('y') ? timestamp(-12 * int(r.before.find('[0-9]+'))) : {{length "r.before"}})].all(l, l.all(t, l.exists_one(o, o == t)))`,message="each reminder must have a different before value; 1d and 24h count as the same value, as do 1y and 12mo"
-	Reminders []Reminder `json:"reminders,omitempty"`
+	Reminders []Reminder `json:"reminders,omitzero"`
 
 	// repeatEvery is the interval for re-notifying the most recently notified providers while an item
 	// is overdue, for example 1d or 4h. It must be between 5m and 520w.
@@ -98,7 +106,7 @@ type WorkItemTemplateSpec struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=8
 	// +kubebuilder:validation:XValidation:rule=`self.exists(e, !{{isDuration "e.after"}}) || [self.map(e, {{length "e.after"}})].all(l, l.isSorted() && l.all(t, l.exists_one(o, o == t)))`,message="escalations must be in increasing order of after, without duplicates; reorder the steps or change their after values"
-	Escalations []EscalationStep `json:"escalations,omitempty"`
+	Escalations []EscalationStep `json:"escalations,omitzero"`
 }
 
 // WorkItemTemplate describes the WorkItems that a schedule or source creates.

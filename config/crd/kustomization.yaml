@@ -6,6 +6,7 @@ kind: Kustomization
 resources:
 - bases/workitem.dev_notificationoutboxes.yaml
 - bases/workitem.dev_notificationproviders.yaml
+- bases/workitem.dev_workitemclasses.yaml
 - bases/workitem.dev_workitems.yaml
 - bases/workitem.dev_workitemschedules.yaml
 - bases/workitem.dev_workitemsources.yaml

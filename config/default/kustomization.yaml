@@ -10,6 +10,7 @@ resources:
 - ../rbac/workitem
 - ../rbac/dispatcher
 - ../rbac/callers
+- ../rbac/classes
 - ../rbac/election
 - ../rbac/planner
 - ../rbac/sharing

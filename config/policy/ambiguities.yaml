@@ -21,6 +21,7 @@ spec:
       - CREATE
       - UPDATE
       resources:
+      - workitemclasses
       - workitems
       - workitemschedules
       - workitemsources
@@ -36,12 +37,16 @@ spec:
   variables:
   # CEL has no functions, so a list holds a value after the request, and then the value before it.
   - name: specs
-    expression: "[dyn(object).spec, request.operation == 'CREATE' ? dyn({}) : dyn(oldObject).spec]"
+    expression: >-
+      [dyn(object).?spec.orValue({}), request.operation == 'CREATE' ? dyn({}) : dyn(oldObject).?spec.orValue({})]
+  - name: isClass
+    expression: request.resource.resource == 'workitemclasses'
   # The reminders of whole days that are probably meant as months. lifecycle.CheckReminderUnits has the same list.
   - name: minutes
     expression: >-
-      variables.specs.map(s, request.resource.resource == 'workitems' ? s : s.?template.?spec.orValue({}))
-      .map(s, !has(s.dueDate) && !s.?allDay.orValue(false) ? [] : s.?reminders.orValue([]).map(r, string(r.before))
+      variables.specs.map(s, variables.isClass || request.resource.resource == 'workitems' ? s : s.?template.?spec.orValue({}))
+      .map(s, !variables.isClass && !has(s.dueDate) && !s.?allDay.orValue(false) ? [] :
+      s.?reminders.orValue([]).map(r, string(r.before))
       .filter(b, b.matches('^([1-46-9]|11|12|13|18|24|36)m$')))
   - name: newMinutes
     expression: variables.minutes[0].filter(b, !(b in variables.minutes[1]))
@@ -52,7 +57,8 @@ spec:
   - expression: variables.newMinutes.size() == 0
     message: a reminder of an all-day item is in minutes, not months; write 3mo for months, or 0h3m to confirm minutes
     messageExpression: >-
-      'the reminder ' + variables.newMinutes[0] + ' of an all-day item is in minutes, not months; write ' +
+      'the reminder ' + variables.newMinutes[0] + (variables.isClass ? ' of a class' : ' of an all-day item') +
+      ' is in minutes, not months; write ' +
       variables.newMinutes[0] + 'o for months, or 0h' + variables.newMinutes[0] + ' to confirm minutes'
   - expression: variables.skipped[0].all(day, day in variables.skipped[1])
     message: >-

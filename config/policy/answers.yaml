@@ -239,7 +239,9 @@ spec:
   - name: action
     expression: "variables.attributed ? object.spec.?lastAction.?type.orValue('') : ''"
   - name: zone
-    expression: object.spec.?timeZone.orValue(object.spec.?renewal.?timeZone.orValue('UTC'))
+    expression: >-
+      object.spec.?timeZone.or(object.spec.?renewal.?timeZone).orValue(!has(object.spec.dueDate) ? 'UTC' :
+      dyn(oldObject).?status.?inherited.?timeZone.orValue('UTC'))
   # The instants that each record names in dueTime and dueDate. A day is 09:00 in the item's zone. The first step moves 09:00 UTC
   # there, which can be on the day before, and the second corrects a change of daylight saving time in between.
   - name: times

@@ -50,13 +50,14 @@ spec:
     expression: variables.specs[1]
   - name: path
     expression: "variables.isItem ? 'spec' : 'spec.template.spec'"
-  # The settings that have no provider to notify. An item without a date is not expected to notify yet.
+  # The settings that have no provider to notify. An item without a date is not expected to notify yet. Without notify, a class
+  # may supply the providers, and the operator reports if none does.
   - name: unusable
     expression: >-
       variables.specs.map(s, (variables.isItem && !has(s.dueTime) && !has(s.dueDate)) ||
-      s.?notify.orValue([]).size() > 0 ? [] :
+      !has(s.notify) || s.notify.size() > 0 ? [] :
       s.?reminders.orValue([]).filter(r, r.?notify.orValue([]).size() == 0).map(r, 'the reminder ' + string(r.before)) +
-      (has(s.repeatEvery) && s.?escalations.orValue([]).size() == 0 ? ['repeatEvery'] : []))
+      (has(s.repeatEvery) && !has(s.className) && s.?escalations.orValue([]).size() == 0 ? ['repeatEvery'] : []))
   - name: newlyUnusable
     expression: variables.unusable[0].filter(setting, variables.creates || !(setting in variables.unusable[1]))
   # Stands for a missing time. Validation rejects times before 1970.
@@ -64,7 +65,9 @@ spec:
     expression: "'1900-01-01T00:00:00Z'"
   # As in deadline.SpecZone. An unknown one fails the validation, which is then ignored.
   - name: zone
-    expression: string(variables.spec.?timeZone.orValue(variables.spec.?renewal.?timeZone.orValue('UTC')))
+    expression: >-
+      string(variables.spec.?timeZone.or(variables.spec.?renewal.?timeZone).orValue(!has(variables.spec.dueDate) ? 'UTC' :
+      dyn(object).?status.?inherited.?timeZone.orValue('UTC')))
   # Times are parsed before they are compared, because a manifest can write the same instant with another offset. A day becomes
   # 09:00 in the item's zone, as in answers.yaml.
   - name: times

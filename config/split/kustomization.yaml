@@ -11,6 +11,7 @@ resources:
 - ../rbac/workitem
 - ../rbac/dispatcher
 - ../rbac/callers
+- ../rbac/classes
 - ../rbac/election
 - ../rbac/planner
 - ../rbac/sharing

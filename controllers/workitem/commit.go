@@ -56,6 +56,7 @@ func (p *reconciliation) commitStatus(ctx context.Context, plan lifecycle.Plan) 
 	tracing.RecordCommit(ctx, before, p.fired[firedBefore:], p.now, requestedAt)
 	p.reportCommit(ctx, before, p.decision)
 	p.facts.Item = item
+	p.facts.HasOnlyInherited = false
 	p.evaluate()
 	return nil
 }
@@ -230,7 +231,9 @@ func (p *reconciliation) reportCommit(ctx context.Context, before *v1alpha1.Work
 	p.recordUnnamedFinishEvent(before, after)
 	p.recordStepRescheduledEvent(before, after)
 	p.recordRestoredEvent(before, after)
-	p.Events.WarnIfNotRestored(after, before.Status.ObservedGeneration)
+	if before.Status.Phase == "" {
+		p.Events.WarnIfNotRestored(after, before.Status.ObservedGeneration)
+	}
 }
 
 // reportTransitions emits the metrics and Events for the committed transitions.

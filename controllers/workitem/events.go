@@ -218,7 +218,7 @@ func listRepeatedSteps(item *v1alpha1.WorkItem) (repeats []string) {
 		return intent.IsPending(in.Phase)
 	})
 	surplus := lifecycle.CountSurplusEscalations(finished, item.Status.Occurrence, fired)
-	for _, step := range item.Spec.Escalations[len(fired):] {
+	for _, step := range item.Settings().Escalations[len(fired):] {
 		for _, target := range step.Notify {
 			if name := target.ProviderName; surplus[name] > 0 {
 				delete(surplus, name)

@@ -26,6 +26,8 @@ func (p *reconciliation) gatherFacts(ctx context.Context) error {
 	p.facts = lifecycle.Facts{
 		Item:               p.item,
 		Now:                p.now,
+		ClassProblem:       p.classProblem,
+		HasOnlyInherited:   p.hasOnlyInherited,
 		Outboxes:           map[string]*v1alpha1.NotificationOutbox{},
 		AbsentOutboxes:     map[string]bool{},
 		MissingProviders:   map[string]bool{},

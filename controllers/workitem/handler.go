@@ -98,7 +98,7 @@ func (r *Reconciler) enqueueAtStartup(ctx context.Context, q requestQueue, item 
 // findReminderProviders returns the providers of an item that may still send a reminder, because their quiet hours can
 // bring it forward.
 func (r *Reconciler) findReminderProviders(ctx context.Context, item *v1alpha1.WorkItem) lifecycle.Providers {
-	if item.Status.Phase != v1alpha1.PhaseOpen || len(item.Spec.Reminders) == 0 {
+	if item.Status.Phase != v1alpha1.PhaseOpen || len(item.Settings().Reminders) == 0 {
 		return nil
 	}
 	return lifecycle.NewProviders(lifecycle.ProviderNames(item), func(name string) *v1alpha1.NotificationProvider {

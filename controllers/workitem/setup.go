@@ -50,6 +50,9 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, ele
 	if err := fields.IndexField(ctx, &v1alpha1.WorkItem{}, indexIncidentUID, incidentUIDPrefixes); err != nil {
 		return fmt.Errorf("indexing WorkItems by incident: %w", err)
 	}
+	if err := fields.IndexField(ctx, &v1alpha1.WorkItem{}, indexHeir, heirValues); err != nil {
+		return fmt.Errorf("indexing WorkItems by class: %w", err)
+	}
 	controller := ctrl.NewControllerManagedBy(mgr).
 		Named("workitem").
 		Watches(&v1alpha1.WorkItem{}, r.newItemHandler()).
@@ -65,6 +68,9 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, ele
 		WatchesRawSource(source.Func(r.reports.setQueue)).
 		WithOptions(kube.ControllerOptions(workers)).
 		WithLogConstructor(kube.NewLogConstructor(mgr.GetLogger(), "workitem", v1alpha1.KindWorkItem))
+	for _, changes := range r.Classes.Watch(r.listHeirs) {
+		controller = controller.WatchesRawSource(changes)
+	}
 	if election == nil {
 		return controller.Complete(r)
 	}

@@ -9,6 +9,7 @@ import (
 	"net/http"
 	"reflect"
 	"slices"
+	"strings"
 	"sync"
 	"testing/synctest"
 	"time"
@@ -194,7 +195,7 @@ func (*process) GetControllerOptions() config.Controller {
 // GetConfig implements manager.Manager.
 func (*process) GetConfig() *rest.Config { return &rest.Config{Host: "http://api.invalid", QPS: -1} }
 
-// GetHTTPClient implements manager.Manager. The controllers use it only to watch namespaces.
+// GetHTTPClient implements manager.Manager. The controllers use it only to watch namespaces and classes.
 func (*process) GetHTTPClient() *http.Client { return &http.Client{Transport: namespaceServer{}} }
 
 // namespaceServer lists the items' namespace, which never changes.
@@ -205,6 +206,9 @@ func (namespaceServer) RoundTrip(req *http.Request) (*http.Response, error) {
 	if req.URL.Query().Has("watch") {
 		<-req.Context().Done()
 		return nil, req.Context().Err()
+	}
+	if strings.HasSuffix(req.URL.Path, "/workitemclasses") {
+		return newResponse(http.StatusOK, `{"kind":"WorkItemClassList","apiVersion":"workitem.dev/v1alpha1","metadata":{"resourceVersion":"1"}}`), nil
 	}
 	return newResponse(http.StatusOK, `{"kind":"PartialObjectMetadataList","apiVersion":"meta.k8s.io/v1","metadata":{"resourceVersion":"1"},`+
 		`"items":[{"metadata":{"name":"`+itemNamespace+`","labels":{"paged":"true"}}}]}`), nil

@@ -582,6 +582,24 @@ spec:
                 required:
                 - urlFrom
                 type: object
+              namespaceRecipients:
+                additionalProperties:
+                  description: |-
+                    Recipient is a Slack channel, a Slack or Microsoft Teams mention, or an email address that applies
+                    to the items of one assignee.
+                  maxLength: 320
+                  minLength: 1
+                  type: string
+                description: |-
+                  namespaceRecipients maps the namespace of an item to its recipient: a channel for a Slack bot, or
+                  an address for Email. It replaces slack.channel or email.to for that namespace, and recipients
+                  applies on top of it. If the channel or the address is rejected, the notification goes to the
+                  provider's default recipient.
+                maxProperties: 200
+                type: object
+                x-kubernetes-validations:
+                - message: namespaceRecipients keys must be names of namespaces
+                  rule: self.all(n, n.size() >= 1 && n.size() <= 63)
               onAcknowledge:
                 description: |-
                   onAcknowledge specifies whether the provider is notified when a user acknowledges an item. Notify

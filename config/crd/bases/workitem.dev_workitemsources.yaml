@@ -401,6 +401,15 @@ spec:
                         - message: assignee must not contain the Unicode replacement
                             character (U+FFFD); save the file as UTF-8
                           rule: '!self.contains(''\ufffd'')'
+                      className:
+                        description: className is the WorkItemClass of each item.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                        x-kubernetes-validations:
+                        - message: className must be the name of a WorkItemClass,
+                            in lowercase letters, digits, '-' and '.'
+                          rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
                       description:
                         description: description contains the details of the task.
                           The maximum length is 4096 characters.
@@ -531,8 +540,9 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                       notify:
-                        description: notify lists up to 16 providers to notify when
-                          an item becomes overdue.
+                        description: |-
+                          notify lists up to 16 providers to notify when an item becomes overdue. Defaults to those of the
+                          item's class. An empty list means none, as it does for reminders and escalations.
                         items:
                           description: NotifyTarget references a NotificationProvider
                             to notify.

@@ -11,3 +11,10 @@ rules:
   verbs:
   - list
   - watch
+- apiGroups:
+  - workitem.dev
+  resources:
+  - workitemclasses
+  verbs:
+  - list
+  - watch

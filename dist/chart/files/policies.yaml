@@ -22,6 +22,7 @@ spec:
       - CREATE
       - UPDATE
       resources:
+      - workitemclasses
       - workitems
       - workitemschedules
       - workitemsources
@@ -29,19 +30,24 @@ spec:
   - expression: variables.newMinutes.size() == 0
     message: a reminder of an all-day item is in minutes, not months; write 3mo for
       months, or 0h3m to confirm minutes
-    messageExpression: '''the reminder '' + variables.newMinutes[0] + '' of an all-day
-      item is in minutes, not months; write '' + variables.newMinutes[0] + ''o for
-      months, or 0h'' + variables.newMinutes[0] + '' to confirm minutes'''
+    messageExpression: '''the reminder '' + variables.newMinutes[0] + (variables.isClass
+      ? '' of a class'' : '' of an all-day item'') + '' is in minutes, not months;
+      write '' + variables.newMinutes[0] + ''o for months, or 0h'' + variables.newMinutes[0]
+      + '' to confirm minutes'''
   - expression: variables.skipped[0].all(day, day in variables.skipped[1])
     message: spec.recurrence.exclude needs spec.recurrence.onExcluded; set it to Skip
       to drop a deadline on an excluded day, or to NextWorkingDay or PreviousWorkingDay
       to move it
   variables:
-  - expression: '[dyn(object).spec, request.operation == ''CREATE'' ? dyn({}) : dyn(oldObject).spec]'
+  - expression: '[dyn(object).?spec.orValue({}), request.operation == ''CREATE'' ?
+      dyn({}) : dyn(oldObject).?spec.orValue({})]'
     name: specs
-  - expression: 'variables.specs.map(s, request.resource.resource == ''workitems''
-      ? s : s.?template.?spec.orValue({})) .map(s, !has(s.dueDate) && !s.?allDay.orValue(false)
-      ? [] : s.?reminders.orValue([]).map(r, string(r.before)) .filter(b, b.matches(''^([1-46-9]|11|12|13|18|24|36)m$'')))'
+  - expression: request.resource.resource == 'workitemclasses'
+    name: isClass
+  - expression: 'variables.specs.map(s, variables.isClass || request.resource.resource
+      == ''workitems'' ? s : s.?template.?spec.orValue({})) .map(s, !variables.isClass
+      && !has(s.dueDate) && !s.?allDay.orValue(false) ? [] : s.?reminders.orValue([]).map(r,
+      string(r.before)) .filter(b, b.matches(''^([1-46-9]|11|12|13|18|24|36)m$'')))'
     name: minutes
   - expression: variables.minutes[0].filter(b, !(b in variables.minutes[1]))
     name: newMinutes
@@ -282,7 +288,8 @@ spec:
   - expression: 'variables.attributed ? object.spec.?lastAction.?type.orValue('''')
       : '''''
     name: action
-  - expression: object.spec.?timeZone.orValue(object.spec.?renewal.?timeZone.orValue('UTC'))
+  - expression: 'object.spec.?timeZone.or(object.spec.?renewal.?timeZone).orValue(!has(object.spec.dueDate)
+      ? ''UTC'' : dyn(oldObject).?status.?inherited.?timeZone.orValue(''UTC''))'
     name: zone
   - expression: '[dyn(oldObject.spec), dyn(oldObject.spec).?rescheduled.orValue({}),
       dyn(oldObject.spec).?completion.orValue({}), dyn(object.spec).?rescheduled.orValue(object.spec),
@@ -622,17 +629,18 @@ spec:
   - expression: 'variables.isItem ? ''spec'' : ''spec.template.spec'''
     name: path
   - expression: 'variables.specs.map(s, (variables.isItem && !has(s.dueTime) && !has(s.dueDate))
-      || s.?notify.orValue([]).size() > 0 ? [] : s.?reminders.orValue([]).filter(r,
+      || !has(s.notify) || s.notify.size() > 0 ? [] : s.?reminders.orValue([]).filter(r,
       r.?notify.orValue([]).size() == 0).map(r, ''the reminder '' + string(r.before))
-      + (has(s.repeatEvery) && s.?escalations.orValue([]).size() == 0 ? [''repeatEvery'']
-      : []))'
+      + (has(s.repeatEvery) && !has(s.className) && s.?escalations.orValue([]).size()
+      == 0 ? [''repeatEvery''] : []))'
     name: unusable
   - expression: variables.unusable[0].filter(setting, variables.creates || !(setting
       in variables.unusable[1]))
     name: newlyUnusable
   - expression: '''1900-01-01T00:00:00Z'''
     name: unset
-  - expression: string(variables.spec.?timeZone.orValue(variables.spec.?renewal.?timeZone.orValue('UTC')))
+  - expression: 'string(variables.spec.?timeZone.or(variables.spec.?renewal.?timeZone).orValue(!has(variables.spec.dueDate)
+      ? ''UTC'' : dyn(object).?status.?inherited.?timeZone.orValue(''UTC'')))'
     name: zone
   - expression: 'variables.specs.map(s, [dyn(s), dyn(s.?completion.orValue({})), dyn(s.?rescheduled.orValue({})),
       dyn({?''dueTime'': s.?rescheduled.?replaces, ?''dueDate'': s.?rescheduled.?replacesDate})]

@@ -22,6 +22,8 @@
 {{- end }}
 ---
 {{ include "workitem.generated" (list . "files/roles/sharing.yaml") }}
+---
+{{ include "workitem.generated" (list . "files/roles/classes.yaml") }}
 {{- end }}
 {{- if include "workitem.plans" . }}
 ---

@@ -86,8 +86,8 @@ func listReminderTargets(item *v1alpha1.WorkItem, now time.Time) (targets []v1al
 	if !deadline.Of(item).IsActive() {
 		return nil
 	}
-	for i := range item.Spec.Reminders {
-		targets = append(targets, intent.ReminderTargets(item, &item.Spec.Reminders[i])...)
+	for i := range item.Settings().Reminders {
+		targets = append(targets, intent.ReminderTargets(item, &item.Settings().Reminders[i])...)
 	}
 	return targets
 }

@@ -25,8 +25,8 @@ func TestNamespacesReplaceAStalledRequest(t *testing.T) {
 				server := &stall.Server{ListKind: "PartialObjectMetadataList", APIVersion: "meta.k8s.io/v1", Fault: fault}
 				n := NewNamespaces(metadata.NewForConfigOrDie(server.Config()))
 				// The default handler limits its rate with a time from outside the bubble.
-				_ = n.informer.SetWatchErrorHandlerWithContext(func(context.Context, *cache.Reflector, error) {})
-				go n.informer.RunWithContext(server.WithLogger(t.Context()))
+				_ = n.SetWatchErrorHandlerWithContext(func(context.Context, *cache.Reflector, error) {})
+				go n.RunWithContext(server.WithLogger(t.Context()))
 				time.Sleep(stall.RecoveryTime)
 				if _, watches := server.Requests(); watches == 0 {
 					t.Errorf("got no working watch within %s:\n%s", stall.RecoveryTime, server.Log())

@@ -22,7 +22,7 @@ type Calendar struct {
 // CalendarOf returns the calendar of an item.
 func CalendarOf(item *v1alpha1.WorkItem) Calendar {
 	if !IsAllDay(item) {
-		zone, _ := v1alpha1.LoadZone(item.Spec.TimeZone)
+		zone, _ := v1alpha1.LoadZone(item.Settings().TimeZone)
 		return Calendar{Zone: zone}
 	}
 	zone, isKnown := SpecZone(item)

@@ -58,5 +58,5 @@ func halfwayTime(now, due time.Time) time.Time {
 // HasOnlyPassedReminders reports whether an item has reminders, and all their times have passed. It must have a due time.
 func HasOnlyPassedReminders(item *v1alpha1.WorkItem, now time.Time) bool {
 	passed := countPassedReminders(item, now)
-	return passed > 0 && passed == len(item.Spec.Reminders)
+	return passed > 0 && passed == len(item.Settings().Reminders)
 }

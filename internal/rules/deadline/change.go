@@ -145,7 +145,7 @@ func HasSource(item *v1alpha1.WorkItem) bool { return item.Labels[v1alpha1.Label
 func countPassedReminders(item *v1alpha1.WorkItem, now time.Time) int {
 	due := CurrentDueTime(item).Time
 	count := 0
-	for _, reminder := range item.Spec.Reminders {
+	for _, reminder := range item.Settings().Reminders {
 		lead, err := datetime.ParseLeadTime(reminder.Before)
 		if err == nil && due.Sub(now) <= LeadTime(item, lead, due) {
 			count++

@@ -16,10 +16,10 @@ import (
 // IsAllDay reports whether the work is on time until its day ends.
 func IsAllDay(item *v1alpha1.WorkItem) bool { return item.Spec.AllDay || item.Spec.DueDate != "" }
 
-// SpecZone returns the time zone of the days that the spec names: timeZone, or else renewal.timeZone or UTC. If a stored name is
-// unknown, it returns UTC and false.
+// SpecZone returns the time zone of the days that the spec names: timeZone, or else renewal.timeZone, the inherited zone or UTC.
+// If a stored name is unknown, it returns UTC and false.
 func SpecZone(item *v1alpha1.WorkItem) (zone *time.Location, isKnown bool) {
-	name := item.Spec.TimeZone
+	name := item.Settings().TimeZone
 	if name == "" && item.Spec.Renewal != nil {
 		name = item.Spec.Renewal.TimeZone
 	}

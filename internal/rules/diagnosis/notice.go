@@ -95,7 +95,7 @@ func Notified(item *v1alpha1.WorkItem, lookup Lookup, now time.Time) Notice {
 	// No notification counts, so the notice depends on whether one can still become due.
 	isActive := item.Status.Phase == v1alpha1.PhaseOpen || item.Status.Phase == v1alpha1.PhaseOverdue
 	// As in the Notified condition, providers that only a reminder names do not count.
-	hasTargets := len(item.Spec.Notify) > 0 || len(item.Spec.Escalations) > 0
+	hasTargets := len(item.Settings().Notify) > 0 || len(item.Settings().Escalations) > 0
 	if isActive && hasTargets {
 		return NoticeNotDue
 	}

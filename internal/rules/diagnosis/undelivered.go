@@ -90,7 +90,7 @@ func Diagnose(item *v1alpha1.WorkItem, lookup Lookup, now time.Time) Report {
 		return Report{}
 	}
 	// Without spec.notify, no provider is notified at the due time, so none waits for the controller.
-	if since, isUnrecorded := lifecycle.UnrecordedSince(item, now); isUnrecorded && len(item.Spec.Notify) > 0 {
+	if since, isUnrecorded := lifecycle.UnrecordedSince(item, now); isUnrecorded && len(item.Settings().Notify) > 0 {
 		return reportUnrecorded(item, since)
 	}
 	var report Report
@@ -122,7 +122,7 @@ func Diagnose(item *v1alpha1.WorkItem, lookup Lookup, now time.Time) Report {
 // overdue yet. The item has no intents for the due time, so every provider in spec.notify counts as waiting.
 func reportUnrecorded(item *v1alpha1.WorkItem, since time.Time) Report {
 	report := Report{Undelivered: ObstacleNotRecorded}
-	for _, target := range item.Spec.Notify {
+	for _, target := range item.Settings().Notify {
 		report.Waits = append(report.Waits, Wait{Provider: target.ProviderName, Obstacle: ObstacleNotRecorded, Since: since})
 	}
 	return report

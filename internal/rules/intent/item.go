@@ -30,7 +30,7 @@ func ReminderTargets(item *v1alpha1.WorkItem, reminder *v1alpha1.Reminder) []v1a
 	if len(reminder.Notify) > 0 {
 		return reminder.Notify
 	}
-	return item.Spec.Notify
+	return item.Settings().Notify
 }
 
 // LatestReminders returns the due time of the newest reminder, and the consecutive reminders up to the newest that have
@@ -98,7 +98,7 @@ func isReminderOfDueTime(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
 // listLeadTimes returns the lead times of the spec's reminders that notify a provider, as keys have them: months count in UTC.
 func listLeadTimes(item *v1alpha1.WorkItem, provider string, due time.Time) []time.Duration {
 	var leadTimes []time.Duration
-	for _, reminder := range item.Spec.Reminders {
+	for _, reminder := range item.Settings().Reminders {
 		leadTime, err := datetime.ParseLeadTime(reminder.Before)
 		if err == nil && hasTarget(ReminderTargets(item, &reminder), provider) {
 			leadTimes = append(leadTimes, leadTime.Before(due.UTC()))
@@ -156,14 +156,14 @@ func IsTargeted(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
 		// a step renumbers the others, and that must not drop or repeat a notification.
 		return isFiredStepTarget(item, in.ProviderName)
 	case v1alpha1.TransitionRepeated:
-		return hasTarget(item.Spec.Notify, in.ProviderName) || isFiredStepTarget(item, in.ProviderName)
+		return hasTarget(item.Settings().Notify, in.ProviderName) || isFiredStepTarget(item, in.ProviderName)
 	case v1alpha1.TransitionReminder:
 		return isReminderTarget(item, in)
 	case v1alpha1.TransitionCleared, v1alpha1.TransitionAcknowledged:
 		return true // A follow-up goes to the provider of its trigger, even if that was removed from the spec.
 	case v1alpha1.TransitionOverdue:
 	}
-	return hasTarget(item.Spec.Notify, in.ProviderName)
+	return hasTarget(item.Settings().Notify, in.ProviderName)
 }
 
 // isFiredStepTarget reports whether an escalation step that has fired names a provider.
@@ -188,7 +188,7 @@ func IsAboutOverdue(in *v1alpha1.Intent, occurrence int32) bool {
 // FiredSteps returns the escalation steps that have fired in the latest occurrence. The level can exceed the number of
 // steps if a user has removed some.
 func FiredSteps(item *v1alpha1.WorkItem) []v1alpha1.EscalationStep {
-	steps := item.Spec.Escalations
+	steps := item.Settings().Escalations
 	return steps[:min(int(item.Status.EscalationLevel), len(steps))]
 }
 
@@ -198,7 +198,7 @@ func FiredSteps(item *v1alpha1.WorkItem) []v1alpha1.EscalationStep {
 // An escalation covers every step that names its provider and was due when the intent was committed. Matching the level to
 // the index would not be enough, because adding or removing a step renumbers the others.
 func CoversStep(item *v1alpha1.WorkItem, in *v1alpha1.Intent, index int) bool {
-	step := item.Spec.Escalations[index]
+	step := item.Settings().Escalations[index]
 	if in.Transition != v1alpha1.TransitionEscalated || !hasTarget(step.Notify, in.ProviderName) {
 		return false
 	}
@@ -232,11 +232,11 @@ func NamedProviders(item *v1alpha1.WorkItem) []string {
 			}
 		}
 	}
-	add(item.Spec.Notify)
-	for _, reminder := range item.Spec.Reminders {
+	add(item.Settings().Notify)
+	for _, reminder := range item.Settings().Reminders {
 		add(reminder.Notify)
 	}
-	for _, step := range item.Spec.Escalations {
+	for _, step := range item.Settings().Escalations {
 		add(step.Notify)
 	}
 	return names

@@ -53,7 +53,7 @@ func isFormerStep(item *v1alpha1.WorkItem, in *v1alpha1.Intent) bool {
 	if in.Transition != v1alpha1.TransitionEscalated {
 		return false
 	}
-	for i := range item.Spec.Escalations {
+	for i := range item.Settings().Escalations {
 		if CoversStep(item, in, i) {
 			return false // The spec still has a step that this escalation serves.
 		}

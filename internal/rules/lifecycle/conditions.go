@@ -248,7 +248,7 @@ func notifiedCondition(st *v1alpha1.WorkItemStatus, item *v1alpha1.WorkItem) con
 		if !deadline.Of(item).IsActive() {
 			return condition{metav1.ConditionUnknown, v1alpha1.ReasonNobodyToNotify, conditions.FinishedBeforeDue}
 		}
-		if len(item.Spec.Notify) == 0 && len(item.Spec.Escalations) == 0 {
+		if len(item.Settings().Notify) == 0 && len(item.Settings().Escalations) == 0 {
 			return condition{metav1.ConditionUnknown, v1alpha1.ReasonNobodyToNotify, conditions.NoTargets}
 		}
 		isCurrentReminder := func(in v1alpha1.Intent) bool {

@@ -33,7 +33,7 @@ func applyEscalations(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
 	hasAddedStep := false
 
 	d.Level = 0
-	for index, step := range item.Spec.Escalations {
+	for index, step := range item.Settings().Escalations {
 		at := deadline.EscalationStart(item).Add(step.After.Duration)
 		delay := v1alpha1.StepDelay(step.After.String())
 		unnotified := omitNotified(d, item, step.Notify, func(in *v1alpha1.Intent) bool {
@@ -93,7 +93,7 @@ func listObservedDelays(item *v1alpha1.WorkItem) []v1alpha1.StepDelay {
 
 // listStepDelays returns the value for status.observedEscalations.
 func listStepDelays(item *v1alpha1.WorkItem) (delays []v1alpha1.StepDelay) {
-	for _, step := range item.Spec.Escalations {
+	for _, step := range item.Settings().Escalations {
 		delays = append(delays, v1alpha1.StepDelay(step.After.String()))
 	}
 	return delays
@@ -103,7 +103,7 @@ func listStepDelays(item *v1alpha1.WorkItem) (delays []v1alpha1.StepDelay) {
 // and including index. For example, a user changes the delay of a fired step from 1h to 2h. The step looks new, but its
 // provider has one escalation for one step, and is not notified again.
 func omitRetimed(d *Decision, item *v1alpha1.WorkItem, index int, targets []v1alpha1.NotifyTarget) []v1alpha1.NotifyTarget {
-	surplus := CountSurplusEscalations(item.Status.Notifications, d.Occurrence, item.Spec.Escalations[:index+1])
+	surplus := CountSurplusEscalations(item.Status.Notifications, d.Occurrence, item.Settings().Escalations[:index+1])
 	hasEnough := func(target v1alpha1.NotifyTarget) bool { return surplus[target.ProviderName] >= 0 }
 	return slices.DeleteFunc(slices.Clone(targets), hasEnough)
 }
@@ -170,7 +170,7 @@ func findTargetsWithFreeNumber(
 
 // applyAddedTargets notifies the providers that were added to spec.notify during the latest occurrence.
 func applyAddedTargets(d *Decision, item *v1alpha1.WorkItem) {
-	added := omitNotified(d, item, item.Spec.Notify, func(in *v1alpha1.Intent) bool {
+	added := omitNotified(d, item, item.Settings().Notify, func(in *v1alpha1.Intent) bool {
 		return in.Transition == v1alpha1.TransitionOverdue
 	})
 	if len(added) > 0 {

@@ -194,7 +194,7 @@ func startOccurrence(d *Decision, item *v1alpha1.WorkItem) {
 	d.OverdueTime = nil
 	d.RepeatTime = nil
 	d.NotifyOccurrence = d.Occurrence
-	d.Fired = append(d.Fired, Firing{Transition: v1alpha1.TransitionOverdue, Notify: item.Spec.Notify})
+	d.Fired = append(d.Fired, Firing{Transition: v1alpha1.TransitionOverdue, Notify: item.Settings().Notify})
 }
 
 // isOverdueCommitted reports whether the status already records the current due time as passed. This keeps a replica

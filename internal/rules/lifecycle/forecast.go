@@ -39,11 +39,18 @@ func Forecast(item *v1alpha1.WorkItem, providers Providers, now time.Time) iter.
 					return
 				}
 				if firing.Transition == v1alpha1.TransitionRepeated {
-					item.Spec.RepeatEvery = "" // Otherwise the repeats would never end.
+					stopRepeats(item) // Otherwise they would never end.
 				}
 			}
 			at = next
 		}
+	}
+}
+
+func stopRepeats(item *v1alpha1.WorkItem) {
+	item.Spec.RepeatEvery = ""
+	if inherited := item.Status.Inherited; inherited != nil {
+		inherited.RepeatEvery = ""
 	}
 }
 

@@ -36,8 +36,8 @@ type reminder struct {
 // listReminders returns the reminders of an item, the one closest to the due time first.
 func listReminders(item *v1alpha1.WorkItem, due time.Time) []reminder {
 	var reminders []reminder
-	for i := range item.Spec.Reminders {
-		spec := &item.Spec.Reminders[i]
+	for i := range item.Settings().Reminders {
+		spec := &item.Settings().Reminders[i]
 		lead, err := datetime.ParseLeadTime(spec.Before)
 		if err != nil { // Validation rejects such a period.
 			continue

@@ -40,7 +40,7 @@ func CheckItemReminders(item *v1alpha1.WorkItem, created time.Time) string {
 	}
 	// Without a due time, notice is negative, so there is no warning.
 	notice := apiutil.TimeOf(deadline.CurrentDueTime(item)).Sub(created)
-	return CheckReminderUnits(item.Spec.Reminders, notice)
+	return CheckReminderUnits(item.Settings().Reminders, notice)
 }
 
 // misleadingCondition reports the first way in which the spec probably does not do what its author expects.

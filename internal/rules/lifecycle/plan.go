@@ -22,7 +22,8 @@ type Plan struct {
 	Status v1alpha1.WorkItemStatus
 	// ShouldWrite is true if the status must be written now. Notification results alone may wait until ReportAt.
 	ShouldWrite bool
-	// IsResultsOnly is true if the write only records notification results, so it may yield to more urgent work.
+	// IsResultsOnly is true if the write only records notification results or inherited values, so it may yield to more
+	// urgent work.
 	IsResultsOnly bool
 	// ReportAt is the deadline for writing batched results, or zero if there are none.
 	ReportAt time.Time
@@ -31,6 +32,11 @@ type Plan struct {
 // NextStatus returns the status that follows from a decision, and when to write it. After that write, a second call with
 // the same facts asks for no further write (guarantee I10).
 func NextStatus(f Facts, d Decision) Plan {
+	if f.HasOnlyInherited {
+		// The edit of a class can affect thousands of items, whose writes must yield to transitions.
+		return Plan{Status: buildStatus(f, d, withOutboxes), ShouldWrite: true, IsResultsOnly: !d.IsUrgent(f.Item)}
+	}
+
 	// First ignore the delivery results, and that a provider is stalled. If the status differs even so, it is written at once,
 	// and that write includes both.
 	withoutStalls := f

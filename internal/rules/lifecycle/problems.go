@@ -38,6 +38,7 @@ var blockReasons = []string{
 var observedReasons = slices.Concat(
 	blockReasons,
 	[]string{v1alpha1.ReasonOutboxRefused, v1alpha1.ConditionIncidentUnresolved, v1alpha1.ReasonNotDelivered},
+	[]string{v1alpha1.ReasonClassNotFound, v1alpha1.ReasonNobodyToNotify},
 )
 
 // problemReasons ranks all problems, worst first. A block precedes a failure, because it would also stop a replay.
@@ -49,7 +50,7 @@ var problemReasons = slices.Concat(
 		v1alpha1.ReasonDeadLettered, outcome.ReasonTicketNotFound, v1alpha1.ReasonHeld,
 		v1alpha1.ReasonMovedWhileFinished, v1alpha1.ReasonMovedWhileSnoozed, v1alpha1.ReasonAssigneeNotReached,
 		v1alpha1.ConditionIncidentUnresolved, v1alpha1.ConditionDeletionResolveMissing, v1alpha1.ConditionDueTimeDropped,
-		v1alpha1.ReasonNotDelivered,
+		v1alpha1.ReasonClassNotFound, v1alpha1.ReasonNobodyToNotify, v1alpha1.ReasonNotDelivered,
 		v1alpha1.ReasonNotRenewed, v1alpha1.ReasonCompletionOutdated, v1alpha1.ReasonDueTimeCompleted, v1alpha1.ConditionMisleading,
 		v1alpha1.ReasonTimeZoneUnknown, v1alpha1.ReasonTimeZoneMismatch,
 	},
@@ -126,7 +127,7 @@ func setDegraded(st *v1alpha1.WorkItemStatus, f Facts) {
 func findWorstProblem(st *v1alpha1.WorkItemStatus, f Facts) (worst Problem, isFound bool) {
 	item := *f.Item
 	item.Status = *st
-	observed := slices.Concat(listBlocks(&item, f), listUnclosedTickets(&item, f), listUndelivered(&item, f))
+	observed := slices.Concat(listBlocks(&item, f), listUnclosedTickets(&item, f), listUndelivered(&item, f), listClassProblems(&item, f))
 	if f.StuckProvider != "" {
 		observed = append(observed, Problem{Reason: v1alpha1.ReasonOutboxRefused, Message: conditions.OutboxCreateFails.With(f.StuckProvider)})
 	}

@@ -42,7 +42,7 @@ const maxResends = 8
 
 // applyReminders records which due time the item's reminders refer to, and fires those that are due.
 func applyReminders(d *Decision, item *v1alpha1.WorkItem, current deadline.Deadline, providers Providers, now time.Time) {
-	if len(item.Spec.Reminders) == 0 {
+	if len(item.Settings().Reminders) == 0 {
 		return
 	}
 	st := &item.Status

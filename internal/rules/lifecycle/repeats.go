@@ -68,15 +68,15 @@ func applyRepeats(d *Decision, item *v1alpha1.WorkItem, providers Providers, now
 // findLatestTargets returns the providers of the last escalation step that has fired, or spec.notify if none has.
 func findLatestTargets(d *Decision, item *v1alpha1.WorkItem) []v1alpha1.NotifyTarget {
 	if d.Level == 0 {
-		return item.Spec.Notify
+		return item.Settings().Notify
 	}
-	return item.Spec.Escalations[d.Level-1].Notify
+	return item.Settings().Escalations[d.Level-1].Notify
 }
 
 // listAnswerable returns the providers of the latest step, and those of spec.notify, whose recipients do the work.
 func listAnswerable(d *Decision, item *v1alpha1.WorkItem) []v1alpha1.NotifyTarget {
 	latest := findLatestTargets(d, item)
-	return slices.Concat(latest, omitTargets(item.Spec.Notify, latest))
+	return slices.Concat(latest, omitTargets(item.Settings().Notify, latest))
 }
 
 // addSilencedTargets returns the targets plus the providers whose incidents the operator has acknowledged. An acknowledged
@@ -85,8 +85,8 @@ func listAnswerable(d *Decision, item *v1alpha1.WorkItem) []v1alpha1.NotifyTarge
 func addSilencedTargets(
 	d *Decision, item *v1alpha1.WorkItem, providers Providers, targets []v1alpha1.NotifyTarget,
 ) []v1alpha1.NotifyTarget {
-	firedTargets := item.Spec.Notify
-	for _, step := range item.Spec.Escalations[:d.Level] {
+	firedTargets := item.Settings().Notify
+	for _, step := range item.Settings().Escalations[:d.Level] {
 		firedTargets = slices.Concat(firedTargets, step.Notify)
 	}
 	view := newIncidents(Facts{Item: item, Providers: providers}, *d, item.Status.Notifications)
@@ -135,10 +135,10 @@ func findGivenUpTargets(d *Decision, item *v1alpha1.WorkItem, targets []v1alpha1
 
 // parseRepeatEvery returns spec.repeatEvery, and reports whether the item has one.
 func parseRepeatEvery(item *v1alpha1.WorkItem) (every time.Duration, isSet bool) {
-	if item.Spec.RepeatEvery == "" {
+	if item.Settings().RepeatEvery == "" {
 		return 0, false
 	}
-	every, err := datetime.ParsePeriod(item.Spec.RepeatEvery)
+	every, err := datetime.ParsePeriod(item.Settings().RepeatEvery)
 	return every, err == nil // Validation rejects a period that does not parse.
 }
 

@@ -41,8 +41,8 @@ func endsSeries(item *v1alpha1.WorkItem) bool {
 // appendSeriesEnd tells the providers of spec.notify and of the reminders that the renewals have ended. It omits those that would
 // have to open an incident or a ticket for that, which nothing would close.
 func appendSeriesEnd(f Facts, d Decision, intents []v1alpha1.Intent) []v1alpha1.Intent {
-	targets := f.Item.Spec.Notify
-	for _, reminder := range f.Item.Spec.Reminders {
+	targets := f.Item.Settings().Notify
+	for _, reminder := range f.Item.Settings().Reminders {
 		targets = slices.Concat(targets, omitTargets(reminder.Notify, targets))
 	}
 	for _, target := range targets {

@@ -53,6 +53,10 @@ type Facts struct {
 	StalledProviders []string
 	// DeletionResolveError is why a deletion resolve could not be created, or "".
 	DeletionResolveError string
+	// ClassProblem is the message for ReasonClassNotFound, or "".
+	ClassProblem string
+	// HasOnlyInherited is true if Item has inherited values that are not committed yet, and its spec has not changed.
+	HasOnlyInherited bool
 	// IsCopy is true if the item has a restored status whose incidents belong to another item; see Lineage.
 	IsCopy bool
 }

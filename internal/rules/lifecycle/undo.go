@@ -47,8 +47,8 @@ func needsEscalationAgain(item *v1alpha1.WorkItem, in *v1alpha1.Intent, provider
 	if in.Phase != v1alpha1.NotificationSent && in.Reason != v1alpha1.ReasonAlreadyEscalated {
 		return true // It may never have arrived.
 	}
-	coversFirstStep := len(item.Spec.Escalations) > 0 && intent.CoversStep(item, in, 0)
-	if len(item.Spec.Notify) == 0 && coversFirstStep {
+	coversFirstStep := len(item.Settings().Escalations) > 0 && intent.CoversStep(item, in, 0)
+	if len(item.Settings().Notify) == 0 && coversFirstStep {
 		return true // No one else would learn that the item is overdue again.
 	}
 	if !provider.SendsResolved {

@@ -213,7 +213,7 @@ func checkSuppression(f Facts) (Decision, bool) {
 		// NoLongerNotified can be wrong just after an edit. If a user inserts an escalation step, step 1 becomes step 2,
 		// but status.escalationLevel is still 1. The step then seems not to have fired, until the WorkItem controller
 		// updates the status.
-		isLevelStale := len(f.Item.Spec.Escalations) > 0 && f.Item.Status.ObservedGeneration != f.Item.Generation
+		isLevelStale := len(f.Item.Settings().Escalations) > 0 && f.Item.Status.ObservedGeneration != f.Item.Generation
 		if isLevelStale && result.Reason == v1alpha1.ReasonNoLongerNotified {
 			return WaitFor(CauseItemStatus, time.Time{}), true
 		}

@@ -229,7 +229,7 @@ func (b *server) buildFacts(item *v1alpha1.WorkItem) []ui.Fact {
 	}
 	add("Owner", item.Spec.Assignee)
 	add("Team", item.Namespace)
-	add("Time zone", item.Spec.TimeZone)
+	add("Time zone", item.Settings().TimeZone)
 	if item.Spec.Priority != v1alpha1.PriorityNormal {
 		add("Priority", string(item.Spec.Priority))
 	}

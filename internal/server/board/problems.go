@@ -88,7 +88,7 @@ func listProblems(item *v1alpha1.WorkItem, now time.Time) []ui.Problem {
 			problems = append(problems, ui.Problem{Text: wording.text, Cause: problem.Message})
 		}
 	}
-	hasTargets := len(item.Spec.Notify) > 0 || len(item.Spec.Escalations) > 0
+	hasTargets := len(item.Settings().Notify) > 0 || len(item.Settings().Escalations) > 0
 	if d := deadline.Of(item); d.IsActive() && d.Due != nil && !hasTargets {
 		problems = append(problems, ui.Problem{Text: "No one is notified if this deadline is missed.", Cause: "spec.notify is empty"})
 	}

@@ -29,7 +29,7 @@ func listUpcoming(item *v1alpha1.WorkItem, now time.Time) []ui.Event {
 	if len(events) == 0 {
 		return nil
 	}
-	if repeatEvery, err := datetime.ParsePeriod(item.Spec.RepeatEvery); err == nil {
+	if repeatEvery, err := datetime.ParsePeriod(item.Settings().RepeatEvery); err == nil {
 		interval := strings.TrimPrefix(datetime.DescribePeriod(repeatEvery), "1 ") // "every day", not "every 1 day".
 		return append(events, ui.Event{Description: "The latest notification repeats every " + interval + "."})
 	}

@@ -101,7 +101,7 @@ func listFacts(item *v1alpha1.WorkItem, who actor) []ui.Fact {
 		{Name: "For", Value: item.Labels[v1alpha1.LabelEntry]}, // The entry of a schedule's spec.each.
 		{Name: "Owner", Value: who.omitSignInPrefix(item.Spec.Assignee)},
 		{Name: "Team", Value: item.Namespace},
-		{Name: "Time zone", Value: item.Spec.TimeZone},
+		{Name: "Time zone", Value: item.Settings().TimeZone},
 	}
 	if deadline.HasRenewalInterval(item) {
 		facts = append(facts, ui.Fact{Name: "Renews", Value: boarditem.DescribeRenewal(item.Spec.Renewal.Every)})

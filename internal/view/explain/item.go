@@ -79,7 +79,7 @@ func (e explainer) explainUnreconciled() Finding {
 	if !deadline.Of(e.Item).IsActive() {
 		return finding
 	}
-	hinted := e.addMissingProviderHints(finding, e.Item.Spec.Notify, e.Item.Spec.Escalations)
+	hinted := e.addMissingProviderHints(finding, e.Item.Settings().Notify, e.Item.Settings().Escalations)
 	if finding.Do != "" {
 		// What stops the operator is the more urgent problem.
 		hinted.Do = finding.Do
@@ -106,7 +106,7 @@ func (e explainer) explainOpen(isAcknowledged bool) Finding {
 	d := deadline.Of(e.Item)
 	if d.Due == nil {
 		finding := Finding{State: NoDueTime, Why: e.describeDeadline(), Next: "Nothing."}
-		finding = e.addMissingProviderHints(finding, e.Item.Spec.Notify, e.Item.Spec.Escalations)
+		finding = e.addMissingProviderHints(finding, e.Item.Settings().Notify, e.Item.Settings().Escalations)
 		finding.Do = "Set a due time. Snoozing the item sets one."
 		finding.Command = e.snoozeCommand()
 		return finding
@@ -131,17 +131,17 @@ func (e explainer) explainOpen(isAcknowledged bool) Finding {
 	if d.IsSnoozedPastDue() {
 		when = "when the snooze ends"
 	}
-	finding.Next += "The item becomes overdue " + when + "; " + e.describeTargets(e.Item.Spec.Notify, d.AlertTime.Time) + "." +
-		describeEscalations(e.Item.Spec.Escalations)
+	finding.Next += "The item becomes overdue " + when + "; " + e.describeTargets(e.Item.Settings().Notify, d.AlertTime.Time) + "." +
+		describeEscalations(e.Item.Settings().Escalations)
 	if isAcknowledged {
 		finding.State = State(v1alpha1.ConditionAcknowledged)
 		finding.Why += " " + e.describeAcknowledgement() + ", so reminders are paused."
 	}
-	targets := slices.Clone(e.Item.Spec.Notify)
-	for _, reminder := range e.Item.Spec.Reminders {
+	targets := slices.Clone(e.Item.Settings().Notify)
+	for _, reminder := range e.Item.Settings().Reminders {
 		targets = append(targets, reminder.Notify...)
 	}
-	return e.addMissingProviderHints(finding, targets, e.Item.Spec.Escalations).withTime(at)
+	return e.addMissingProviderHints(finding, targets, e.Item.Settings().Escalations).withTime(at)
 }
 
 // describeAcknowledgement describes who acknowledged the item, until when and with which note.
@@ -231,7 +231,7 @@ func (e explainer) explainOverdue(isAcknowledged bool) Finding {
 	if len(st.Notifications) == 0 {
 		finding.Why += " It has no providers to notify."
 	}
-	if len(e.Item.Spec.Escalations) == 0 {
+	if len(e.Item.Settings().Escalations) == 0 {
 		finding.Next = "No more notifications are scheduled."
 	}
 	if isAcknowledged {
@@ -246,7 +246,7 @@ func (e explainer) explainOverdue(isAcknowledged bool) Finding {
 	if text := e.describeUpcoming(upcoming); text != "" {
 		finding.Next = text
 	}
-	remainingSteps := e.Item.Spec.Escalations[len(intent.FiredSteps(e.Item)):]
+	remainingSteps := e.Item.Settings().Escalations[len(intent.FiredSteps(e.Item)):]
 	return e.addMissingProviderHints(finding, nil, remainingSteps).withTime(upcoming[0].At)
 }
 
@@ -269,7 +269,7 @@ func (e explainer) describeUpcoming(upcoming []lifecycle.Upcoming) string {
 
 func (e explainer) describeRepeat(next lifecycle.Upcoming) string {
 	when := "The next repeat is at " + e.formatTime(next.At)
-	if every := e.Item.Spec.RepeatEvery; every != "" {
+	if every := e.Item.Settings().RepeatEvery; every != "" {
 		when += ", then every " + every
 	}
 	if next.Cause == v1alpha1.RepeatAcknowledgementEnded {

@@ -192,7 +192,7 @@ func newItem(source *v1alpha1.WorkItem) Item {
 	return Item{
 		Namespace: source.Namespace, Name: source.Name, Title: spec.Title, Description: spec.Description, Assignee: spec.Assignee,
 		Priority: cmp.Or(spec.Priority, v1alpha1.PriorityNormal), Labels: source.Labels, Links: spec.Links, State: deadline.Wanted(source),
-		DueTime: due, DueDay: formatDay(calendar, due), TimeZone: spec.TimeZone, calendar: calendar, Deadlines: []Deadline{},
+		DueTime: due, DueDay: formatDay(calendar, due), TimeZone: source.Settings().TimeZone, calendar: calendar, Deadlines: []Deadline{},
 	}
 }
 

@@ -75,9 +75,9 @@ func (c *checker) checkSilencesEnd(item *objectHistory[*v1alpha1.WorkItem]) {
 func shouldAnnounceEnd(before, after *v1alpha1.WorkItem) bool {
 	was, is := &before.Status, &after.Status
 	isOngoing := was.Phase == v1alpha1.PhaseOverdue && is.Phase == v1alpha1.PhaseOverdue && was.Occurrence == is.Occurrence
-	targets := after.Spec.Notify
-	if level := min(int(is.EscalationLevel), len(after.Spec.Escalations)); level > 0 {
-		targets = after.Spec.Escalations[level-1].Notify
+	targets := after.Settings().Notify
+	if level := min(int(is.EscalationLevel), len(after.Settings().Escalations)); level > 0 {
+		targets = after.Settings().Escalations[level-1].Notify
 	}
 	return isOngoing && was.UID != "" && is.UID != "" && len(targets) > 0
 }

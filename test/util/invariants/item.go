@@ -16,7 +16,7 @@ func (c *checker) checkTransitions(item *objectHistory[*v1alpha1.WorkItem]) {
 	isEdited := false
 	for _, v := range item.versions {
 		st := &v.obj.Status
-		isEdited = isEdited || !equality.Semantic.DeepEqual(v.obj.Spec.Escalations, item.versions[0].obj.Spec.Escalations)
+		isEdited = isEdited || !equality.Semantic.DeepEqual(v.obj.Settings().Escalations, item.versions[0].obj.Settings().Escalations)
 		if hasRestoredStatus(v.obj) {
 			before = *st // These transitions were committed before the backup.
 		}
@@ -30,12 +30,12 @@ func (c *checker) checkTransitions(item *objectHistory[*v1alpha1.WorkItem]) {
 			if st.Phase != v1alpha1.PhaseOverdue {
 				c.addViolation("I1", "occurrence %d of %s begins in phase %s", st.Occurrence, v.obj.Name, st.Phase)
 			}
-			c.checkIntentsCommitted(v.obj, v1alpha1.TransitionOverdue, 0, v.obj.Spec.Notify)
+			c.checkIntentsCommitted(v.obj, v1alpha1.TransitionOverdue, 0, v.obj.Settings().Notify)
 			before.EscalationLevel = 0
 		}
 		for level := before.EscalationLevel + 1; level <= st.EscalationLevel; level++ {
-			if int(level) <= len(v.obj.Spec.Escalations) && !isEdited {
-				c.checkIntentsCommitted(v.obj, v1alpha1.TransitionEscalated, level, v.obj.Spec.Escalations[level-1].Notify)
+			if int(level) <= len(v.obj.Settings().Escalations) && !isEdited {
+				c.checkIntentsCommitted(v.obj, v1alpha1.TransitionEscalated, level, v.obj.Settings().Escalations[level-1].Notify)
 			}
 		}
 		c.checkIntentsDistinct(v.obj)

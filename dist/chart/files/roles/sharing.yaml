@@ -12,3 +12,10 @@ rules:
   verbs:
   - list
   - watch
+- apiGroups:
+  - workitem.dev
+  resources:
+  - workitemclasses
+  verbs:
+  - list
+  - watch

@@ -227,7 +227,7 @@ func itemTable(f *cmdutil.Factory, pending *inspect.PendingOutboxes, forecaster 
 				printers.Age(item.CreationTimestamp, now),
 				printers.Timestamp(d.Due),
 				printers.Timestamp(d.SnoozeEnd),
-				fmt.Sprintf("%d/%d", item.Status.EscalationLevel, len(item.Spec.Escalations)),
+				fmt.Sprintf("%d/%d", item.Status.EscalationLevel, len(item.Settings().Escalations)),
 				title,
 				formatAcknowledgementExpiry(item, now),
 				formatSnoozeEnd(d, now),

@@ -174,8 +174,8 @@ func describeEscalation(item *v1alpha1.WorkItem, now time.Time) string {
 	if len(steps) > 0 {
 		text += ". " + apiutil.Pluralize(len(steps), "escalation step fires", "escalation steps fire") + " immediately"
 	}
-	if int(d.Level) < len(item.Spec.Escalations) {
-		next := item.Spec.Escalations[d.Level]
+	if int(d.Level) < len(item.Settings().Escalations) {
+		next := item.Settings().Escalations[d.Level]
 		at := metav1.NewTime(deadline.EscalationStart(item).Add(next.After.Duration))
 		text += ". The next step, " + display.RelativeTime(&at, now) + ", notifies " + strings.Join(providerNames(next.Notify), ", ")
 	}

@@ -219,3 +219,26 @@ func TestFirstActionsAreRecordedIfTheirClockIsBehind(t *testing.T) {
 		t.Errorf("got the actions %+v, want the move, and ada's snooze and cancellation", got)
 	}
 }
+
+func TestUnfinishedDateOfTheFirstRecordsIsKnown(t *testing.T) {
+	t.Parallel()
+	item := makeObservedItem()
+	item.Spec.DueTime = inDays(375)
+	observe(item, now)
+	// The format 35298385 lacks these fields.
+	h := item.Status.History
+	h.Deadlines.UnfinishedDueTime = nil
+	h.Deadlines.FormerDueTimes = nil
+	for i := range h.Actions {
+		h.Actions[i].Origin = ""
+	}
+	if result := apply(item, ada, action.Complete{}); result.Refusal != action.AmbiguousDeadline {
+		t.Errorf("got %+v, want the question which date is meant", result)
+	}
+
+	item.Spec.DueTime = inDays(376)
+	observe(item, now)
+	if got := item.Status.History.Deadlines; !got.UnfinishedDueTime.Equal(inDays(10)) || len(got.FormerDueTimes) != 2 {
+		t.Errorf("the next write stores %+v, want the first date as unfinished, and two former dates", got)
+	}
+}

@@ -102,6 +102,7 @@ func newLedger(e Edit) *ledger {
 	if l.Deadlines == nil {
 		l.Deadlines = firstDeadline(e.Item, l.due, e.Now)
 	}
+	l.addFormerDueTimes()
 	return l
 }
 

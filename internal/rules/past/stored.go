@@ -69,6 +69,23 @@ func newLedgerFromTraces(e Edit) *ledger {
 	return l
 }
 
+// addFormerDueTimes adds what the format 35298385 lacks in its records: the due times that the item has left. Its actions show them.
+func (l *ledger) addFormerDueTimes() {
+	hasLeftDueTime := func(action v1alpha1.ActionRecord) bool {
+		return action.Type == v1alpha1.ActionRescheduled && action.DueTime != nil
+	}
+	if len(l.FormerDueTimes) > 0 || !slices.ContainsFunc(l.edit.Item.Status.History.Actions, hasLeftDueTime) {
+		return
+	}
+	traces := newLedgerFromTraces(Edit{Item: l.edit.Item, State: l.edit.State, Now: l.edit.Now})
+	for i := range traces.actions {
+		traces.apply(i)
+	}
+	l.Deadlines = l.DeepCopy()
+	l.FormerDueTimes = traces.FormerDueTimes
+	l.UnfinishedDueTime = traces.UnfinishedDueTime
+}
+
 func findFirst(actions []v1alpha1.ActionRecord, types ...v1alpha1.ActionType) *v1alpha1.ActionRecord {
 	i := slices.IndexFunc(actions, func(action v1alpha1.ActionRecord) bool { return slices.Contains(types, action.Type) })
 	if i < 0 {

@@ -313,7 +313,7 @@ type Acknowledgement struct {
 	Time *metav1.Time `json:"time,omitempty"`
 
 	// until is when the acknowledgement expires, in RFC 3339 format with whole seconds. If omitted,
-	// the acknowledgement lasts until the occurrence ends.
+	// the acknowledgement of an overdue item lasts for 24 hours, and that of an open item until it is due.
 	// +optional
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:Schemaless
@@ -927,6 +927,10 @@ type WorkItemStatus struct {
 	// +kubebuilder:validation:MinLength=71
 	// +kubebuilder:validation:MaxLength=71
 	AcknowledgementDigest string `json:"acknowledgementDigest,omitempty"`
+
+	// acknowledgementEnd is when an overdue item's acknowledgement expires, if that has no until.
+	// +optional
+	AcknowledgementEnd *AcknowledgementEnd `json:"acknowledgementEnd,omitempty"`
 
 	// endedAcknowledgementDigest identifies an acknowledgement that no longer applies because the item
 	// was reassigned. It has the same format as acknowledgementDigest.

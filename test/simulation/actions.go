@@ -70,7 +70,7 @@ func (w *world) applyToItem(ctx context.Context, s step, name string) error {
 		item = withWholeDay(w.withTracker(newItem(a)))
 		a.IsAllDay = item.Spec.AllDay
 		w.record(a)
-		return w.store.create(item)
+		return w.store.create(w.moveToClass(item))
 	case s.kind == oracle.Delete:
 		w.record(a)
 		w.store.remove(item)
@@ -96,7 +96,10 @@ func (w *world) applyEdit(ctx context.Context, stored *v1alpha1.WorkItem, s step
 	if isUrgent {
 		w.urgentEdits = append(w.urgentEdits, item.Name)
 	}
-	return w.store.update(w.withTracker(item), false)
+	if s.seed%3 == 0 {
+		w.deleteObservedClass(item)
+	}
+	return w.store.update(w.moveToClass(w.withTracker(item)), false)
 }
 
 // awaitUrgentEdits runs the managers until they have seen the edits that depend on the delay. It follows all edits of a step,
@@ -163,6 +166,7 @@ func (w *world) editItem(ctx context.Context, item *v1alpha1.WorkItem, s step, a
 			spec.Priority = v1alpha1.PriorityCritical
 		}
 	case oracle.EditSteps, oracle.EditReminders:
+		w.copyFromClass(spec)
 		a.Policy = editPolicy(readPolicy(spec), s)
 		writePolicy(spec, a.Policy)
 	}

@@ -28,6 +28,8 @@
 // A third kind of sequence has temporary faults and no user, and checks that delivery resumes by itself. outageplan.go
 // generates it, and outagerun.go runs it.
 //
+// classes_test.go runs the short sequences again with each item's settings in a class, which classes.go edits and deletes.
+//
 // Further tests check what users see:
 //
 //   - degraded_test.go compares an item's Degraded condition with its outboxes.

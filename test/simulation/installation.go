@@ -88,6 +88,7 @@ func (w *world) takeBackup() {
 	if !isWriting && !slices.ContainsFunc(items, isBeingRestored) {
 		w.record(oracle.Action{Kind: oracle.Backup})
 		w.backup = items
+		w.backUpClasses()
 	}
 }
 
@@ -107,6 +108,7 @@ func (w *world) restore(ctx context.Context, s step) error {
 		w.takeBackup()
 	}
 	w.record(oracle.Action{Kind: oracle.Restore})
+	w.restoreClasses()
 	replaced := w.store.objects.list(v1alpha1.KindWorkItem)
 	if !s.isVariant {
 		replaced = append(replaced, w.store.objects.list(v1alpha1.KindNotificationOutbox)...)

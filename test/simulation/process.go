@@ -9,7 +9,6 @@ import (
 	"net/http"
 	"reflect"
 	"slices"
-	"strings"
 	"sync"
 	"testing/synctest"
 	"time"
@@ -55,6 +54,8 @@ type process struct {
 	writesLeft int
 	// events is held while a watch event is handled; see processClock.
 	events sync.Mutex
+	// classEvents has the watch events of classes that the process has not read yet.
+	classEvents chan []byte
 	// jitter is the random number that the rate limiter gets during the current watch event.
 	jitter float64
 }
@@ -63,6 +64,7 @@ type process struct {
 func (w *world) startProcess(ctx context.Context) error {
 	w.starts++
 	p := &process{world: w, cache: newCache(w), identity: fmt.Sprintf("manager-%d", w.starts), startTime: time.Now()}
+	p.classEvents = make(chan []byte, maxClassEvents)
 	ctx, p.cancel = context.WithCancel(ctx)
 	w.processes = append(w.processes, p)
 	p.recordChange(oracle.Start, oracle.StartPeer)
@@ -196,20 +198,4 @@ func (*process) GetControllerOptions() config.Controller {
 func (*process) GetConfig() *rest.Config { return &rest.Config{Host: "http://api.invalid", QPS: -1} }
 
 // GetHTTPClient implements manager.Manager. The controllers use it only to watch namespaces and classes.
-func (*process) GetHTTPClient() *http.Client { return &http.Client{Transport: namespaceServer{}} }
-
-// namespaceServer lists the items' namespace, which never changes.
-type namespaceServer struct{}
-
-// RoundTrip implements http.RoundTripper.
-func (namespaceServer) RoundTrip(req *http.Request) (*http.Response, error) {
-	if req.URL.Query().Has("watch") {
-		<-req.Context().Done()
-		return nil, req.Context().Err()
-	}
-	if strings.HasSuffix(req.URL.Path, "/workitemclasses") {
-		return newResponse(http.StatusOK, `{"kind":"WorkItemClassList","apiVersion":"workitem.dev/v1alpha1","metadata":{"resourceVersion":"1"}}`), nil
-	}
-	return newResponse(http.StatusOK, `{"kind":"PartialObjectMetadataList","apiVersion":"meta.k8s.io/v1","metadata":{"resourceVersion":"1"},`+
-		`"items":[{"metadata":{"name":"`+itemNamespace+`","labels":{"paged":"true"}}}]}`), nil
-}
+func (p *process) GetHTTPClient() *http.Client { return &http.Client{Transport: clusterServer{p}} }

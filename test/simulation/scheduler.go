@@ -56,6 +56,8 @@ type world struct {
 	inFlight   []*exchange
 	// urgentEdits names the items whose edit in the current step depends on how soon a manager sees it.
 	urgentEdits []string
+	// classes is nil unless the items inherit their settings.
+	classes *classes
 	// backup is nil until a backup is taken.
 	backup []client.Object
 	// freezes is the number of consecutive seconds for which the manager has not caught up.

@@ -3580,7 +3580,7 @@ spec:
                   until:
                     description: |-
                       until is when the acknowledgement expires, in RFC 3339 format with whole seconds. If omitted,
-                      the acknowledgement lasts until the occurrence ends.
+                      the acknowledgement of an overdue item lasts for 24 hours, and that of an open item until it is due.
                     maxLength: 64
                     type: string
                     x-kubernetes-validations:
@@ -4514,6 +4514,27 @@ spec:
                 maxLength: 71
                 minLength: 71
                 type: string
+              acknowledgementEnd:
+                description: acknowledgementEnd is when an overdue item's acknowledgement
+                  expires, if that has no until.
+                properties:
+                  record:
+                    description: record identifies the acknowledgement.
+                    maxLength: 71
+                    minLength: 1
+                    type: string
+                  time:
+                    description: time is 24 hours after the acknowledgement began
+                      to apply.
+                    format: date-time
+                    type: string
+                    x-kubernetes-validations:
+                    - message: time must be an RFC 3339 time such as 2026-12-01T09:00:00Z
+                      rule: self.getFullYear() >= 1970 && self.getFullYear() <= 9999
+                required:
+                - record
+                - time
+                type: object
               assignee:
                 description: assignee is the last value of spec.assignee that the
                   operator observed.

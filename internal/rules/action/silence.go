@@ -4,6 +4,7 @@
 package action
 
 import (
+	"cmp"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -15,7 +16,7 @@ import (
 )
 
 // DefaultAcknowledgeFor is how long the acknowledgement of an overdue item lasts, unless the user gives an end.
-const DefaultAcknowledgeFor = 24 * time.Hour
+const DefaultAcknowledgeFor = lifecycle.DefaultAcknowledgeFor
 
 // Acknowledge shows that the actor is working on an item, and pauses its reminders, repeats and escalations.
 type Acknowledge struct {
@@ -48,7 +49,7 @@ func (a Acknowledge) apply(c *change) Refusal {
 			return DoneByAnotherUser
 		}
 		if isOwn && a.Until == nil {
-			until = old.Until // Adding a note does not change the pause.
+			until = cmp.Or(c.before.AcknowledgedUntil(), until) // Adding a note does not change the pause.
 		}
 	}
 	author := c.author()

@@ -8,11 +8,16 @@ import (
 	"encoding/json"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 )
+
+// DefaultAcknowledgeFor is how long the acknowledgement of an overdue item lasts, unless the user gives an end.
+const DefaultAcknowledgeFor = 24 * time.Hour
 
 // applyAcknowledgement decides whether the item's acknowledgement is in effect, and sets d.IsAcknowledged if so. The
 // acknowledgement must be for the decision's occurrence and phase, and must not have ended. It ends when it expires or when
@@ -37,13 +42,14 @@ func applyAcknowledgement(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
 		return // For example, the user acknowledged the item before the due time, and the item is now overdue.
 	}
 
-	hasExpired := ack.Until != nil && !now.Before(ack.Until.Time)
+	until := applyAcknowledgementEnd(d, item, now)
+	hasExpired := until != nil && !now.Before(until.Time)
 	if hasExpired {
 		// When applyRepeats handles an expiry, it sets RepeatTime to the expiry time or later. An expiry after RepeatTime
 		// is therefore new.
-		isUnhandled := ack.Until.After(apiutil.TimeOf(d.RepeatTime))
+		isUnhandled := until.After(apiutil.TimeOf(d.RepeatTime))
 		if isUnhandled {
-			d.UnhandledExpiry = ack.Until
+			d.UnhandledExpiry = until
 		}
 		return
 	}
@@ -52,7 +58,29 @@ func applyAcknowledgement(d *Decision, item *v1alpha1.WorkItem, now time.Time) {
 		return
 	}
 	d.IsAcknowledged = true
-	d.checkAgainAt(apiutil.TimeOf(ack.Until))
+	d.checkAgainAt(apiutil.TimeOf(until))
+}
+
+// applyAcknowledgementEnd returns when an acknowledgement that applies now expires, or nil. It gives one to that of an overdue item,
+// which would otherwise stay silent forever. The user's own time may be wrong or missing, so it counts from now.
+func applyAcknowledgementEnd(d *Decision, item *v1alpha1.WorkItem, now time.Time) *metav1.Time {
+	until := item.AcknowledgedUntil()
+	if until != nil || d.Phase != v1alpha1.PhaseOverdue || isStoredWithoutEnd(item) {
+		return until
+	}
+	d.AcknowledgementEnd = &v1alpha1.AcknowledgementEnd{
+		Record: v1alpha1.DigestOf(item.Spec.Acknowledgement), Time: apiutil.Timestamp(now.Add(DefaultAcknowledgeFor)),
+	}
+	return d.AcknowledgementEnd.Time
+}
+
+// keepAcknowledgementEnd returns status.acknowledgementEnd, unless the user has replaced or removed the acknowledgement.
+func keepAcknowledgementEnd(item *v1alpha1.WorkItem) *v1alpha1.AcknowledgementEnd {
+	end := item.Status.AcknowledgementEnd
+	if end == nil || end.Record != v1alpha1.DigestOf(item.Spec.Acknowledgement) {
+		return nil
+	}
+	return end
 }
 
 // isForOccurrence reports whether an acknowledgement was given for this item and the decision's occurrence. While the item

@@ -59,7 +59,7 @@ func TestAcknowledgement_WithoutPhaseBindsToCurrentPhase(t *testing.T) {
 	checkSent(t, w.runDay(t, 40, retitled), "team: Overdue:1")
 	checkSent(t, w.runDay(t, 41, retitled), "team: Repeated-1:1")
 	checkSent(t, w.runDay(t, 42, ack("bob", 1)))
-	checkSent(t, w.runDay(t, 43, retitled))
+	checkSent(t, w.runDay(t, 43, ack("cy", 1)))
 	checkSent(t, w.runDay(t, 44, func(s *v1alpha1.WorkItemSpec) {
 		due(90)(s)
 		ack("eve", 2)(s)
@@ -170,4 +170,46 @@ func TestAcknowledgement_EndsWhenDueTimeMoves(t *testing.T) {
 	checkSent(t, w.runDay(t, 39, retitled))
 	checkSent(t, w.runDay(t, 39, due(200)))
 	checkSent(t, w.runDay(t, 170, retitled), "team: Reminder-43200:1")
+}
+
+func acknowledgeWithoutEnd(s *v1alpha1.WorkItemSpec) {
+	s.Acknowledgement = &v1alpha1.Acknowledgement{Occurrence: 1, Phase: v1alpha1.PhaseOverdue}
+}
+
+func TestAcknowledgement_WithoutUntilEndsADayAfterItWasSeen(t *testing.T) {
+	t.Parallel()
+	for name, change := range map[string]func(*v1alpha1.Acknowledgement){
+		"with a phase":     func(*v1alpha1.Acknowledgement) {},
+		"without a phase":  func(ack *v1alpha1.Acknowledgement) { ack.Phase = "" },
+		"with a late time": func(ack *v1alpha1.Acknowledgement) { ack.Time = metaTime(minute(400 * day)) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			w := notifiedWorld(t, func(*v1alpha1.WorkItemSpec) {}, team)
+			checkSent(t, w.runDay(t, 45, func(s *v1alpha1.WorkItemSpec) {
+				acknowledgeWithoutEnd(s)
+				change(s.Acknowledgement)
+			}))
+			if got := w.decide(); !got.IsAcknowledged || !got.NextCheck.Equal(minute(46*day)) {
+				t.Errorf("got %+v, want an acknowledgement until day 46", got)
+			}
+			checkSent(t, w.runDay(t, 46, retitled), "team: Repeated-1:1")
+			checkSent(t, w.runDay(t, 50, retitled))
+			if w.decide().IsAcknowledged {
+				t.Error("the acknowledgement has begun again, want it to stay ended")
+			}
+		})
+	}
+}
+
+func TestAcknowledgement_StoredWithoutUntilStays(t *testing.T) {
+	t.Parallel()
+	w := notifiedWorld(t, repeatDaily, team)
+	w.runDay(t, 40, acknowledgeWithoutEnd)
+	w.item.Status.AcknowledgementEnd = nil // The formats up to bccaab6f lack it.
+	checkSent(t, w.runDay(t, 41, retitled))
+	checkSent(t, w.runDay(t, 100, retitled))
+
+	checkSent(t, w.runDay(t, 101, func(s *v1alpha1.WorkItemSpec) { s.Acknowledgement.By = "bob" }))
+	checkSent(t, w.runDay(t, 102, retitled), "team: Repeated-1:1")
 }

@@ -54,7 +54,7 @@ func setConditions(st *v1alpha1.WorkItemStatus, f Facts, isAcknowledged bool) {
 	}
 	acknowledgement := absentCondition()
 	if isAcknowledged {
-		acknowledgement = acknowledgedCondition(f.Item.Spec.Acknowledgement)
+		acknowledgement = acknowledgedCondition(st, f.Item.Spec.Acknowledgement)
 	}
 	setCondition(st, f, v1alpha1.ConditionReady, ready)
 	setCondition(st, f, v1alpha1.ConditionReconciling, reconciling)
@@ -188,13 +188,17 @@ func finishedCondition(st *v1alpha1.WorkItemStatus) condition {
 	return absentCondition()
 }
 
-func acknowledgedCondition(ack *v1alpha1.Acknowledgement) condition {
+func acknowledgedCondition(st *v1alpha1.WorkItemStatus, ack *v1alpha1.Acknowledgement) condition {
 	message := conditions.Acknowledged
 	if ack.By != "" {
 		message = conditions.AcknowledgedBy.With(ack.By)
 	}
-	if ack.Until != nil {
-		message += conditions.AcknowledgedUntil.With(apiutil.FormatTimestamp(ack.Until))
+	until := ack.Until
+	if st.AcknowledgementEnd != nil {
+		until = st.AcknowledgementEnd.Time
+	}
+	if until != nil {
+		message += conditions.AcknowledgedUntil.With(apiutil.FormatTimestamp(until))
 	}
 	return trueCondition(v1alpha1.ReasonTaken, message)
 }

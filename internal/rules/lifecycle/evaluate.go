@@ -52,6 +52,8 @@ type Decision struct {
 	OverdueTime *metav1.Time
 	// IsAcknowledged is true if the item has a valid acknowledgement.
 	IsAcknowledged bool
+	// AcknowledgementEnd is the desired status.acknowledgementEnd.
+	AcknowledgementEnd *v1alpha1.AcknowledgementEnd
 	// The next fields are copied to the status fields of the same names.
 	AcknowledgedPhase                                 v1alpha1.WorkItemPhase
 	AcknowledgementDigest, EndedAcknowledgementDigest string
@@ -126,6 +128,7 @@ func Evaluate(item *v1alpha1.WorkItem, providers Providers, now time.Time) Decis
 		OverdueTime:                st.OverdueTime,
 		NotifyOccurrence:           st.NotifyOccurrence,
 		RepeatTime:                 st.RepeatTime,
+		AcknowledgementEnd:         keepAcknowledgementEnd(item),
 		EndedAcknowledgementDigest: findEndedAcknowledgement(item, now),
 		Edit:                       deadline.Classify(item, now),
 	}

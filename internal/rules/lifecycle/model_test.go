@@ -37,6 +37,8 @@ type step struct {
 
 // ack is an acknowledgement; its occurrence is 0 if there is none.
 type ack struct {
+	// limit is when the operator ends one without until.
+	limit      int
 	occurrence int
 	overdue    bool // The phase that the user saw.
 	until      int  // 0 if it has no end.
@@ -250,6 +252,8 @@ func (p *model) sendDelayed(now, dueAt int) {
 	p.sent = append(p.sent, delivery{now, team, fmt.Sprintf("%s:%d", w.what, w.occurrence)})
 }
 
+func (a ack) end() int { return max(a.until, a.limit) }
+
 // matchesAck reports whether the acknowledgement matches the current period.
 func (p *model) matchesAck(overdue bool) bool {
 	occurrence := p.occurrence
@@ -271,12 +275,15 @@ func (p *model) isLastIncidentAcked() bool {
 }
 
 func (p *model) isAcked(now int) bool {
-	return p.matchesAck(p.overdue) && (p.ack.until == 0 || now < p.ack.until)
+	return p.matchesAck(p.overdue) && (p.ack.end() == 0 || now < p.ack.end())
 }
 
 func (p *model) escalateAndRepeat(now, dueAt int, hasFired bool) {
 	hasAckEnded := p.wasAcked
-	if until := p.ack.until; p.matchesAck(true) && until > p.expired && until <= now {
+	if p.matchesAck(true) && p.ack.until == 0 && p.ack.limit == 0 {
+		p.ack.limit = now + 1440
+	}
+	if until := p.ack.end(); p.matchesAck(true) && until > p.expired && until <= now {
 		hasAckEnded, p.expired = true, until // Perhaps all of it fell into an outage.
 	}
 	p.wasAcked = p.isAcked(now)

@@ -52,7 +52,8 @@ func mayReturnWithUndo(item *v1alpha1.WorkItem, ack *v1alpha1.Acknowledgement, n
 	if st.Phase == v1alpha1.PhaseOverdue || st.History == nil {
 		return false
 	}
-	hasExpired := ack.Until != nil && !now.Before(ack.Until.Time)
+	until := item.AcknowledgedUntil()
+	hasExpired := until != nil && !now.Before(until.Time)
 	return !hasExpired && slices.Contains(st.History.Observed.Recorded, v1alpha1.DigestOf(ack))
 }
 

@@ -44,7 +44,7 @@ func applyRepeats(d *Decision, item *v1alpha1.WorkItem, providers Providers, now
 		fireRepeat(d, item, v1alpha1.RepeatAcknowledgementEnded, addSilencedTargets(d, item, providers, listAnswerable(d, item)))
 	case isDue:
 		d.RepeatTime = apiutil.Timestamp(now)
-		fireRepeat(d, item, ordinaryRepeat, omitSkippedRepeats(d, item, providers, targets))
+		fireRepeat(d, item, ordinaryRepeat, omitSkippedRepeats(d, item, providers, addStandIns(d, item, targets)))
 	case d.UnhandledExpiry != nil:
 		// The acknowledgement expired before an operator upgrade or before this occurrence, so no repeat is sent. Setting
 		// RepeatTime marks the expiry as handled, so that a later reconcile sends no repeat either.
@@ -71,6 +71,26 @@ func findLatestTargets(d *Decision, item *v1alpha1.WorkItem) []v1alpha1.NotifyTa
 		return item.Settings().Notify
 	}
 	return item.Settings().Escalations[d.Level-1].Notify
+}
+
+// addStandIns returns the providers of the latest step. While all of them are missing, it adds those of spec.notify, or else of the
+// last step that has a provider, so that the repeats reach someone.
+func addStandIns(d *Decision, item *v1alpha1.WorkItem, latest []v1alpha1.NotifyTarget) []v1alpha1.NotifyTarget {
+	exists := func(target v1alpha1.NotifyTarget) bool { return FindMissingProvider(item, target.ProviderName) == nil }
+	if slices.ContainsFunc(latest, exists) {
+		return latest
+	}
+	settings := item.Settings()
+	candidates := [][]v1alpha1.NotifyTarget{settings.Notify}
+	for _, step := range slices.Backward(settings.Escalations[:d.Level]) {
+		candidates = append(candidates, step.Notify)
+	}
+	for _, targets := range candidates {
+		if slices.ContainsFunc(targets, exists) {
+			return slices.Concat(latest, omitTargets(targets, latest))
+		}
+	}
+	return latest
 }
 
 // listAnswerable returns the providers of the latest step, and those of spec.notify, whose recipients do the work.
@@ -115,7 +135,7 @@ func addSilencedTargets(
 //   - The acknowledgement ends. The provider gets no repeat, because the escalation is expected to be sent instead.
 //   - The escalation gets the reason GivenUp and is never sent, because sending it could cause a duplicate.
 func findGivenUpTargets(d *Decision, item *v1alpha1.WorkItem, targets []v1alpha1.NotifyTarget) []v1alpha1.NotifyTarget {
-	if ack := item.Spec.Acknowledgement; ack != nil && d.RepeatTime.Equal(ack.Until) {
+	if d.RepeatTime.Equal(item.AcknowledgedUntil()) {
 		// applyRepeats sets RepeatTime to the expiry time if it sends no repeat for the expiry. The expiry may then have
 		// preceded an operator upgrade, which must not send notifications.
 		return nil

@@ -387,3 +387,34 @@ func TestReassignment_OutlivesAStepThatFiresWithIt(t *testing.T) {
 		checkSent(t, w.runDay(t, 44, dropStep), "team: Repeated-1:1")
 	}
 }
+
+func TestRepeat_GoesToEarlierProvidersWhileTheLastStepIsMissing(t *testing.T) {
+	t.Parallel()
+	after := func(days int, providers ...string) v1alpha1.EscalationStep {
+		return v1alpha1.EscalationStep{After: v1alpha1.Duration{Duration: time.Duration(days) * 24 * time.Hour}, Notify: targets(providers...)}
+	}
+	for name, tc := range map[string]struct {
+		notify []string
+		steps  []v1alpha1.EscalationStep
+		want   string
+	}{
+		"one step":                 {[]string{team}, []v1alpha1.EscalationStep{after(2, "boss")}, team},
+		"two steps":                {[]string{team}, []v1alpha1.EscalationStep{after(1, "lead"), after(2, "boss")}, team},
+		"no notify":                {nil, []v1alpha1.EscalationStep{after(1, "lead"), after(2, "boss")}, "lead"},
+		"notify is missing too":    {[]string{"typo"}, []v1alpha1.EscalationStep{after(1, "lead"), after(2, "boss")}, "lead"},
+		"the step has another one": {[]string{team}, []v1alpha1.EscalationStep{after(2, "boss", "lead")}, "lead"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			w := upcomingWorld(team)
+			w.providers["lead"] = true
+			w.item.Spec.Notify = targets(tc.notify...)
+			w.item.Spec.Reminders = nil
+			w.item.Spec.RepeatEvery = "1w"
+			w.item.Spec.Escalations = tc.steps
+			w.runDay(t, 40, due(40))
+			w.runDay(t, 42, retitled)
+			checkSent(t, w.runDay(t, 47, retitled), tc.want+": Repeated-1:1")
+		})
+	}
+}

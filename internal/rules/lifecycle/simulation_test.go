@@ -178,12 +178,16 @@ func applyRandomAction(rnd *rand.Rand, p *model, now, usual int) {
 	case 6:
 		p.isMarked = !p.isMarked
 	default:
+		former := p.ack
 		p.ack = ack{occurrence: p.occurrence, overdue: p.overdue, due: p.due}
 		if !p.overdue {
 			p.ack.occurrence++
 		}
 		if rnd.IntN(2) == 0 {
 			p.ack.until = now + 1 + rnd.IntN(5*1440)
+		}
+		if p.ack == (ack{occurrence: former.occurrence, overdue: former.overdue, due: former.due, until: former.until}) {
+			p.ack = former // The spec does not change.
 		}
 	}
 }

@@ -97,6 +97,7 @@ func buildStatus(f Facts, d Decision, syncOutboxes bool) v1alpha1.WorkItemStatus
 	st.ReminderResumeTime = d.ReminderResumeTime
 	st.AcknowledgedPhase = d.AcknowledgedPhase
 	st.AcknowledgementDigest = d.AcknowledgementDigest
+	st.AcknowledgementEnd = d.AcknowledgementEnd
 	st.EndedAcknowledgementDigest = d.EndedAcknowledgementDigest
 
 	// Each of these fields is set in one phase only.

@@ -77,6 +77,18 @@ func matchesHash(st *v1alpha1.WorkItemStatus, hash string) bool {
 	return st.AcknowledgementDigest == "" || st.AcknowledgementDigest == hash
 }
 
+// isStoredWithoutEnd reports whether an acknowledgement without an end already applies to an overdue item. The formats up to bccaab6f
+// let it last, and upgrading the operator must not send notifications.
+func isStoredWithoutEnd(item *v1alpha1.WorkItem) bool {
+	if item.Status.Phase != v1alpha1.PhaseOverdue || !intent.IsAcknowledged(item) {
+		return false
+	}
+	if h := item.Status.History; h != nil {
+		return slices.Contains(h.Observed.Recorded, v1alpha1.DigestOf(item.Spec.Acknowledgement))
+	}
+	return !isEdited(item)
+}
+
 // lacksUID reports whether a status has the format fcd4b56 or 0e26efe. Upgrading the operator must
 // not send notifications, but three gaps in such a status look like reasons to notify:
 //   - The status has no assignee, so an assigned item seems to have been reassigned.

@@ -229,7 +229,7 @@ func applyTransition(e *Event, item *v1alpha1.WorkItem, notification *v1alpha1.I
 		if ack := item.Spec.Acknowledgement; ack != nil {
 			e.Data.AcknowledgedBy = toValidUTF8(ack.By)
 			e.Data.AcknowledgementNote = toValidUTF8(ack.Note)
-			e.Data.AcknowledgedUntil = apiutil.FormatTimestamp(ack.Until)
+			e.Data.AcknowledgedUntil = apiutil.FormatTimestamp(item.AcknowledgedUntil())
 		}
 	case v1alpha1.TransitionCleared:
 		if notification.Cleared == nil {

@@ -69,7 +69,7 @@ func buildItemPage(item *v1alpha1.WorkItem, who actor, cluster string, now time.
 		page.Acknowledgement = &ui.Acknowledgement{
 			By:    who.describeAuthor(ack.By, ack.LinkUser),
 			Since: apiutil.TimeOf(ack.Time).Local(),
-			Until: apiutil.TimeOf(ack.Until).Local(),
+			Until: apiutil.TimeOf(item.AcknowledgedUntil()).Local(),
 			Note:  apiutil.OmitLinkName(ack.Note, ack.LinkUser),
 		}
 	}

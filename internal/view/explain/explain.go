@@ -118,7 +118,8 @@ type explainer struct{ *snapshot.Snapshot }
 func Build(d *snapshot.Snapshot) Explanation {
 	e := explainer{d}
 	findings := []Finding{e.explainItem()}
-	findings[0].Why += e.describePreviousDeadline() + e.describeWarnings() + e.describeUnroutedAssignee()
+	findings[0].Why += e.describePreviousDeadline() + e.describeInherited() + e.describeClassProblem() + e.describeWarnings() +
+		e.describeUnroutedAssignee()
 	unresolved := lifecycle.ListUnresolved(&d.Item.Status, d.Outbox, e.isProviderMissing)
 	hasIntent := map[string]bool{}
 	for i := range d.Item.Status.Notifications {

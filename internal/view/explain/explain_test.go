@@ -505,7 +505,10 @@ func TestUpcomingNotificationsAreExplained(t *testing.T) {
 			overdue().AdvanceTime(100 * time.Minute).Reconcile().UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.Escalations = nil }).Reconcile(), "Overdue", 2 * time.Hour,
 			v1alpha1.TransitionRepeated, "The next repeat is at 2026-12-01T14:00:00Z",
 		},
-		"acknowledged": {overdue().UpdateSpec(acknowledge(0)).Reconcile(), "Acknowledged", -1, "", "acknowledged by ada (waiting), so repeats and escalations are paused. No escalation steps remain."},
+		"acknowledged without an end": {
+			overdue().UpdateSpec(acknowledge(0)).Reconcile(), "Acknowledged", 24 * time.Hour, v1alpha1.TransitionEscalated,
+			"acknowledged by ada until 2026-12-02T12:00:00Z, in 24h (waiting), so repeats and escalations are paused. The next escalation is at 2026-12-02T12:00:00Z",
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

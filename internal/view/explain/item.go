@@ -148,8 +148,8 @@ func (e explainer) explainOpen(isAcknowledged bool) Finding {
 func (e explainer) describeAcknowledgement() string {
 	ack := e.Item.Spec.Acknowledgement
 	text := "It was acknowledged by " + cmp.Or(ack.By, "an unknown user")
-	if ack.Until != nil {
-		text += " until " + e.formatTime(ack.Until.Time)
+	if until := e.Item.AcknowledgedUntil(); until != nil {
+		text += " until " + e.formatTime(until.Time)
 	}
 	if ack.Note != "" {
 		text += " (" + ack.Note + ")"
@@ -169,15 +169,11 @@ func (e explainer) addEndedAcknowledgement(finding Finding) Finding {
 func describeEscalations(escalations []v1alpha1.EscalationStep) string {
 	var text strings.Builder
 	for _, step := range escalations {
-		var names []string
-		for _, target := range step.Notify {
-			names = append(names, target.ProviderName)
-		}
 		after := "Escalates immediately"
 		if step.After.Duration > 0 {
 			after = "Escalates after " + datetime.FormatPeriod(step.After.Duration)
 		}
-		text.WriteString(" " + after + " to " + strings.Join(names, ", ") + ".")
+		text.WriteString(" " + after + " to " + joinTargets(step.Notify) + ".")
 	}
 	return text.String()
 }

@@ -51,9 +51,9 @@ func (t *builder) isShownBySpec(i int) bool {
 // findAcknowledgedEnd returns the end that the user gave the item's acknowledgement. A link's release backdates the one in the spec.
 func (t *builder) findAcknowledgedEnd() *metav1.Time {
 	if number := t.numberInSpec(v1alpha1.ActionAcknowledged); number != notInHistory {
-		return t.actions[number-1].Until
+		return cmp.Or(t.actions[number-1].Until, t.Item.AcknowledgedUntil())
 	}
-	return t.Item.Spec.Acknowledgement.Until
+	return t.Item.AcknowledgedUntil()
 }
 
 // restoreActionOrder gives the sorted facts of user actions within one second the order of the history. Other facts keep their places.

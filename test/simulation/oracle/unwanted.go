@@ -281,6 +281,12 @@ func (j *judge) isRepeatDue(t *term, m *message, before []*message) bool {
 	targets, _ := t.targetsAt(m.committed)
 	// If a repeat has been due, the dispatcher cannot tell whether a handover stands in for it, and sends the handover.
 	getsRepeats := slices.Contains(targets, m.Provider) || j.isHandoverToMissingChat(m, previous)
+	mayBeReached := func(p string) bool {
+		return len(j.missing[p].within(span{m.committed.Add(-Lag), m.committed.Add(1)})) == 0
+	}
+	if isPeriodic && !slices.ContainsFunc(targets, mayBeReached) && t.isNotifiedBy(m.Provider, m.committed) {
+		return true // It stands in for the missing providers of the last step.
+	}
 	if isUndeleted || !getsRepeats {
 		learnsOfEnd := slices.Contains(t.policy.Notify, m.Provider) || (m.Provider == Pager && t.isNotifiedBy(Pager, m.committed))
 		return isUndeleted || isNewRecipient || (learnsOfEnd && hasSilenceEnded)

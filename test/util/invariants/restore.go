@@ -35,7 +35,7 @@ func (c *checker) checkRestore(item *objectHistory[*v1alpha1.WorkItem]) {
 		}
 		was, is, ack := &backup.Status, &adopted.Status, adopted.Spec.Acknowledgement
 		isSamePeriod := was.Phase == is.Phase && was.Occurrence == is.Occurrence && was.Assignee == is.Assignee
-		isIndefinite := ack != nil && ack.Until == nil
+		isIndefinite := ack != nil && adopted.AcknowledgedUntil() == nil
 		if isSamePeriod && isIndefinite && isAcknowledged(backup) && !isAcknowledged(adopted) {
 			c.addViolation("I15", "%s loses its acknowledgement in the restore", adopted.Name)
 		}

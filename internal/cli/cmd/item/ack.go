@@ -116,7 +116,7 @@ func (a *ackOptions) acknowledge(item *v1alpha1.WorkItem, until *metav1.Time) (r
 
 // findEnd returns when the item's new acknowledgement ends, and a note if the user may not expect that.
 func (a *ackOptions) findEnd(item *v1alpha1.WorkItem, phase v1alpha1.WorkItemPhase) (end *metav1.Time, note string) {
-	until := item.Spec.Acknowledgement.Until
+	until := item.AcknowledgedUntil()
 	now := a.Clock.Now()
 	alertTime := deadline.Of(item).AlertTime
 	if phase == v1alpha1.PhaseOverdue || alertTime == nil {

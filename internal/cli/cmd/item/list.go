@@ -294,7 +294,7 @@ func formatAcknowledgementExpiry(item *v1alpha1.WorkItem, now time.Time) string 
 	if !d.IsAcknowledged {
 		return display.None
 	}
-	end := item.Spec.Acknowledgement.Until
+	end := item.AcknowledgedUntil()
 	if d.Phase == v1alpha1.PhaseOpen {
 		// The acknowledgement of an open item ends, at the latest, when the item becomes overdue.
 		if alert := deadline.Of(item).AlertTime; end == nil || alert.Before(end) {

@@ -9854,10 +9854,11 @@ spec:
   - expression: 'variables.isItem ? ''spec'' : ''spec.template.spec'''
     name: path
   - expression: 'variables.specs.map(s, (variables.isItem && !has(s.dueTime) && !has(s.dueDate))
-      || !has(s.notify) || s.notify.size() > 0 ? [] : s.?reminders.orValue([]).filter(r,
-      r.?notify.orValue([]).size() == 0).map(r, ''the reminder '' + string(r.before))
-      + (has(s.repeatEvery) && !has(s.className) && s.?escalations.orValue([]).size()
-      == 0 ? [''repeatEvery''] : []))'
+      || (has(s.notify) ? s.notify.size() > 0 : has(s.className) || (s.?escalations.orValue([]).size()
+      == 0 && s.?reminders.orValue([]).all(r, r.?notify.orValue([]).size() == 0)))
+      ? [] : s.?reminders.orValue([]).filter(r, r.?notify.orValue([]).size() == 0).map(r,
+      ''the reminder '' + string(r.before)) + (has(s.repeatEvery) && !has(s.className)
+      && s.?escalations.orValue([]).size() == 0 ? [''repeatEvery''] : []))'
     name: unusable
   - expression: variables.unusable[0].filter(setting, variables.creates || !(setting
       in variables.unusable[1]))

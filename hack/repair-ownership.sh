@@ -13,7 +13,7 @@ fi
 manager=$1
 selector=$2
 
-kubectl get notificationproviders,workitemsources,workitemschedules,workitems -A -l "$selector" -o json --show-managed-fields |
+kubectl get workitemclasses,notificationproviders,workitemsources,workitemschedules,workitems -A -l "$selector" -o json --show-managed-fields |
 jq -c --arg manager "$manager" '
   def restored: .manager == "workitem-restore" and .subresource == null;
   def applied: .manager == $manager and .operation == "Apply";

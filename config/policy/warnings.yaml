@@ -50,12 +50,13 @@ spec:
     expression: variables.specs[1]
   - name: path
     expression: "variables.isItem ? 'spec' : 'spec.template.spec'"
-  # The settings that have no provider to notify. An item without a date is not expected to notify yet. Without notify, a class
-  # may supply the providers, and the operator reports if none does.
+  # The settings that have no provider to notify. An item without a date is not expected to notify yet. One that names a class or
+  # no provider at all may inherit its providers, and the operator reports if it does not.
   - name: unusable
     expression: >-
       variables.specs.map(s, (variables.isItem && !has(s.dueTime) && !has(s.dueDate)) ||
-      !has(s.notify) || s.notify.size() > 0 ? [] :
+      (has(s.notify) ? s.notify.size() > 0 : has(s.className) ||
+      (s.?escalations.orValue([]).size() == 0 && s.?reminders.orValue([]).all(r, r.?notify.orValue([]).size() == 0))) ? [] :
       s.?reminders.orValue([]).filter(r, r.?notify.orValue([]).size() == 0).map(r, 'the reminder ' + string(r.before)) +
       (has(s.repeatEvery) && !has(s.className) && s.?escalations.orValue([]).size() == 0 ? ['repeatEvery'] : []))
   - name: newlyUnusable

@@ -22,6 +22,7 @@ type sizes struct {
 	neighbours       int
 	limited          int
 	sources          int
+	heirs            int
 	grouping         int
 	storms           []int
 	commands         []int
@@ -31,12 +32,12 @@ var (
 	// core takes about 15 minutes on two cores.
 	core = sizes{
 		burst: 1000, pairs: 2, idle: []int{10000}, steady: 15 * time.Second, late: 1000, perReplica: 100, neighbours: 200,
-		limited: 300, sources: 10000, grouping: 1000, used: []int{1000}, commands: []int{1000},
+		limited: 300, sources: 10000, heirs: 10000, grouping: 1000, used: []int{1000}, commands: []int{1000},
 	}
 	// full is the workload for -full.
 	full = sizes{
 		burst: 4000, pairs: 5, idle: []int{10000, 50000, 100000}, steady: time.Minute, late: 2000, perReplica: 300, neighbours: 600,
-		limited: 300, sources: 10000, grouping: 1000, storms: []int{2000, 10000}, used: []int{1000, 10000},
+		limited: 300, sources: 10000, heirs: 10000, grouping: 1000, storms: []int{2000, 10000}, used: []int{1000, 10000},
 		commands: []int{1000, 10000},
 	}
 	// gate is a small workload that is enough to detect regressions. The ratio of a single pair can be half of the median.
@@ -55,6 +56,7 @@ var cases = []benchCase{
 	{"idle", benchIdle},
 	{caseUsed, benchUsed},
 	{"sources", benchSources},
+	{caseClass, benchClass},
 	{"late", benchLate},
 	{"mixed", benchMixed},
 	{"refusing", benchRefusing},

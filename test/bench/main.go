@@ -122,6 +122,7 @@ func addSizeFlags(set *flag.FlagSet) func(*sizes) {
 	var given sizes
 	set.IntVar(&given.burst, "burst", 0, "number of `items` in a burst")
 	set.IntVar(&given.sources, "sources", 0, "number of `objects` that the WorkItemSource selects")
+	set.IntVar(&given.heirs, "class", 0, "number of `items` whose class is edited")
 	set.IntVar(&given.pairs, "pairs", 0, "number of `runs` that compare the operator with the floor (the API writes alone), or a task with kubectl")
 	set.IntVar(&given.grouping, "grouping", 0, "number of `items` in the grouping case")
 	set.Func("idle", "comma-separated `numbers` of idle items", parseCounts(&given.idle))
@@ -131,6 +132,7 @@ func addSizeFlags(set *flag.FlagSet) func(*sizes) {
 	return func(s *sizes) {
 		s.burst, s.sources = cmp.Or(max(given.burst, 0), s.burst), cmp.Or(max(given.sources, 0), s.sources)
 		s.pairs, s.grouping = cmp.Or(max(given.pairs, 0), s.pairs), cmp.Or(max(given.grouping, 0), s.grouping)
+		s.heirs = cmp.Or(max(given.heirs, 0), s.heirs)
 		if given.idle != nil {
 			s.idle = given.idle
 		}

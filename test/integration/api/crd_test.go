@@ -97,6 +97,12 @@ func TestCRDsHaveTheExpectedStructure(t *testing.T) {
 			age,
 			{"Recurrence", ".spec.recurrence['cron','every']"},
 		}},
+		"workitemclasses": {"WorkItemClass", "wic", apiextensionsv1.ClusterScoped, []column{
+			{"Notify", ".spec.notify[0].providerName"},
+			{"Time zone", ".spec.timeZone"},
+			{"Repeat", ".spec.repeatEvery"},
+			age,
+		}},
 		"workitemsources": {"WorkItemSource", "wisrc", apiextensionsv1.ClusterScoped, []column{
 			{"Resource", ".spec.resource.resource"},
 			{"Objects", ".status.objects"},
@@ -141,8 +147,9 @@ func TestCRDsHaveTheExpectedStructure(t *testing.T) {
 			if !version.Served || !version.Storage {
 				t.Errorf("got served %t, storage %t, want both", version.Served, version.Storage)
 			}
-			if version.Subresources == nil || version.Subresources.Status == nil {
-				t.Error("got no status subresource, want one")
+			_, hasStatus := version.Schema.OpenAPIV3Schema.Properties["status"]
+			if hasSubresource := version.Subresources != nil && version.Subresources.Status != nil; hasSubresource != hasStatus {
+				t.Errorf("got a status subresource %t, want %t", hasSubresource, hasStatus)
 			}
 			if crd.Spec.Conversion != nil && crd.Spec.Conversion.Strategy != apiextensionsv1.NoneConverter {
 				t.Errorf("got conversion %s, want None", crd.Spec.Conversion.Strategy)

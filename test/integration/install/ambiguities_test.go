@@ -52,6 +52,8 @@ func TestAmbiguousSettingsAreDenied(t *testing.T) {
 	runAttempts(t, []attempt{
 		{"minutes with allDay", user, tryCreation(env, item(instant+`"allDay":true,`+remind("3m"))), months},
 		{"minutes in a template", user, tryCreation(env, schedule("", `,"allDay":true,`+remind("3m"))), months},
+		{"minutes in a class", user, tryCreation(env, `{"kind":"WorkItemClass","metadata":{"name":"new"},"spec":{`+remind("3m")+`}}`), months},
+		{"a class without a spec", user, tryCreation(env, `{"kind":"WorkItemClass","metadata":{"name":"new"}}`), ""},
 		{"minutes before a time", user, tryCreation(env, item(instant+remind("3m"))), ""},
 		{"confirmed minutes", user, tryCreation(env, item(day+remind("0h3m"))), ""},
 		{"half an hour", user, tryCreation(env, item(day+remind("30m"))), ""},

@@ -51,8 +51,8 @@ func TestEveryInstallationProtectsItsDataFromGitOpsTools(t *testing.T) {
 			t.Fatal(err)
 		}
 		kept := slices.DeleteFunc(objects, func(obj *unstructured.Unstructured) bool { return !isKept(obj.GetKind(), obj.GetName()) })
-		if len(kept) != 8 {
-			t.Errorf("%s has %d objects to keep, want five CRDs, the namespace, the policy and its binding", name, len(kept))
+		if len(kept) != 9 {
+			t.Errorf("%s has %d objects to keep, want six CRDs, the namespace, the policy and its binding", name, len(kept))
 		}
 		for _, obj := range kept {
 			for key, want := range map[string]string{

@@ -61,7 +61,7 @@ func (a application) send(env *framework.Env, name string, options ...client.App
 	return warnings
 }
 
-const reminderWithoutProvider = "dueTime: @2090, reminders: [{before: 7d}]"
+const reminderWithoutProvider = "dueTime: @2090, notify: [], reminders: [{before: 7d}]"
 
 func newEnvWithWarnings(t *testing.T) *framework.Env {
 	t.Helper()
@@ -93,8 +93,9 @@ func TestCreationWarnsAboutSettingsWithoutAProvider(t *testing.T) {
 	const (
 		notify   = "notify: [{providerName: ops}]"
 		escalate = "escalations: [{after: 1h, " + notify + "}]"
+		remind   = "dueTime: @2090, reminders: [{before: 7d}]"
 		source   = "resource: {resource: configmaps}, dueTimeExpression: 'null'"
-		template = "template: {spec: {title: Renew, reminders: [{before: 7d}]}}"
+		template = "template: {spec: {title: Renew, notify: [], reminders: [{before: 7d}]}}"
 		reminder = "new has no provider for the reminder 7d; add one to spec.notify"
 	)
 	for name, tt := range map[string]struct {
@@ -104,18 +105,20 @@ func TestCreationWarnsAboutSettingsWithoutAProvider(t *testing.T) {
 		"a reminder":           {application{spec: reminderWithoutProvider}, reminder},
 		"empty lists":          {application{spec: "dueTime: @2090, notify: [], reminders: [{before: 7d, notify: []}]"}, reminder},
 		"one of two reminders": {application{spec: "dueTime: @2090, reminders: [{before: 9d, " + notify + "}, {before: 7d}]"}, reminder},
-		"only an escalation":   {application{spec: reminderWithoutProvider + ", repeatEvery: 1d, " + escalate}, reminder},
-		"a repeat":             {application{spec: "dueTime: @2090, repeatEvery: 1d"}, "no provider for repeatEvery"},
+		"only an escalation":   {application{spec: remind + ", repeatEvery: 1d, " + escalate}, reminder},
+		"a repeat":             {application{spec: "dueTime: @2090, notify: [], repeatEvery: 1d"}, "no provider for repeatEvery"},
 		"both":                 {application{spec: reminderWithoutProvider + ", repeatEvery: 1d"}, "7d and repeatEvery"},
 		"a source":             {application{kind: "WorkItemSource", spec: source + ", " + template}, "spec.template.spec.notify"},
 		"a schedule": {
 			application{kind: "WorkItemSchedule", spec: "schedule: '0 9 1 * *', timeZone: UTC, " + template}, "spec.template.spec.notify",
 		},
 
-		"a provider":       {application{spec: reminderWithoutProvider + ", repeatEvery: 1d, " + notify}, ""},
+		"a provider":       {application{spec: remind + ", repeatEvery: 1d, " + notify}, ""},
+		"a class":          {application{spec: remind + ", className: team, " + escalate}, ""},
+		"a default class":  {application{spec: remind + ", repeatEvery: 1d"}, ""},
 		"no notifications": {application{spec: "dueTime: @2090"}, ""},
 		"no template":      {application{kind: "WorkItemSource", spec: source}, ""},
-		"undated":          {application{spec: "reminders: [{before: 7d}], repeatEvery: 1d"}, ""},
+		"undated":          {application{spec: "notify: [], reminders: [{before: 7d}], repeatEvery: 1d"}, ""},
 		"finished":         {application{spec: reminderWithoutProvider + ", state: Completed"}, ""},
 		"the planner":      {application{spec: reminderWithoutProvider, user: operatorUser + "-planner"}, ""},
 		"an import":        {application{spec: reminderWithoutProvider, manager: "workitem-import"}, ""},
@@ -137,8 +140,8 @@ func TestUpdateWarnsOnlyAboutWhatItSilences(t *testing.T) {
 		{"next year after a cancellation", "state: Cancelled", "dueTime: @2020", "dueTime: @2090", ""},
 		{"into a snooze", snooze, "dueTime: @2092", "dueTime: @2090", ""},
 
-		{"the provider is removed", reminderWithoutProvider, "notify: [{providerName: ops}]", "", noProvider},
-		{"the first date", "repeatEvery: 1d", "", "dueTime: @2090", noProvider},
+		{"the provider is removed", "dueTime: @2090, reminders: [{before: 7d}]", "notify: [{providerName: ops}]", "notify: []", noProvider},
+		{"the first date", "notify: [], repeatEvery: 1d", "", "dueTime: @2090", noProvider},
 		{"an unrelated edit", reminderWithoutProvider, "", "assignee: ada", ""},
 		{"a user snoozes", reminderWithoutProvider, "", snooze, ""},
 		{"a user completes", reminderWithoutProvider, "", "state: Completed", ""},

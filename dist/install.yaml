@@ -8645,13 +8645,6 @@ rules:
   verbs:
   - list
   - watch
-- apiGroups:
-  - workitem.dev
-  resources:
-  - workitemclasses
-  verbs:
-  - list
-  - watch
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole

@@ -1,8 +1,8 @@
 # SPDX-FileCopyrightText: The WorkItem Operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# Allows every user to read WorkItemClasses, to see what their items inherit. A class is cluster-scoped, so the roles that a
-# namespace grants cannot allow this.
+# Allows the operator and every other user to read WorkItemClasses. A class is cluster-scoped, so the roles that a namespace grants
+# cannot allow this.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

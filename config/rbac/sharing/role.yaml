@@ -11,10 +11,3 @@ rules:
   verbs:
   - list
   - watch
-- apiGroups:
-  - workitem.dev
-  resources:
-  - workitemclasses
-  verbs:
-  - list
-  - watch

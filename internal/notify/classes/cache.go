@@ -31,8 +31,6 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/inheritance"
 )
 
-// +kubebuilder:rbac:groups=workitem.dev,resources=workitemclasses,verbs=list;watch
-
 // Cache looks up classes and namespaces. What the process may not read counts as missing. A nil Cache has no classes.
 type Cache struct {
 	*kube.LazyInformer

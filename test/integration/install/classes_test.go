@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package install_test
+package install
 
 import (
 	"fmt"
@@ -235,8 +235,7 @@ func TestMissingClassSilencesAndRepeatsNothing(t *testing.T) {
 
 	t.Log("A manager starts before it can read classes.")
 	c.manager.Kill()
-	c.admin.run(`kubectl delete clusterrolebinding workitem-operator-class-reader
-		kubectl patch clusterrole workitem-operator-sharing --type=json -p '[{op: remove, path: /rules/1}]'`)
+	c.admin.run("kubectl delete clusterrolebinding workitem-operator-class-reader")
 	c.Eventually("the permission is gone", framework.Soon, func() error {
 		if out, _ := c.Kubectl("", "auth", "can-i", "list", "workitemclasses", "--as", operatorUser); !strings.Contains(out, "no\n") {
 			return fmt.Errorf("got %q", out)

@@ -123,7 +123,9 @@ func TestGettingStartedAndEverydayTasksWorkAsPasted(t *testing.T) {
 	reader.expect("Find items and problems", v1alpha1.PhaseOverdue)
 	reader.acknowledge(v1alpha1.PhaseOverdue)
 	reader.expect("Snooze", v1alpha1.PhaseOpen)
-	reader.expect("Complete", v1alpha1.PhaseCompleted)
+	if item := reader.expect("Complete", v1alpha1.PhaseCompleted); item.Status.History.Deadlines.Current.By == "" {
+		t.Error("the record of the completion names no user")
+	}
 	if item := reader.expect("Set the next due time", v1alpha1.PhaseOpen); item.Spec.SnoozedUntil != nil {
 		t.Error("the snooze of the completed deadline silences the next one")
 	}

@@ -140,7 +140,10 @@ func TestUpdateWarnsOnlyAboutWhatItSilences(t *testing.T) {
 		{"next year after a cancellation", "state: Cancelled", "dueTime: @2020", "dueTime: @2090", ""},
 		{"into a snooze", snooze, "dueTime: @2092", "dueTime: @2090", ""},
 
-		{"the provider is removed", "dueTime: @2090, reminders: [{before: 7d}]", "notify: [{providerName: ops}]", "notify: []", noProvider},
+		{
+			"the provider is removed", "dueTime: @2090, reminders: [{before: 7d}], escalations: [{after: 1h, notify: [{providerName: boss}]}]",
+			"notify: [{providerName: ops}]", "", noProvider,
+		},
 		{"the first date", "notify: [], repeatEvery: 1d", "", "dueTime: @2090", noProvider},
 		{"an unrelated edit", reminderWithoutProvider, "", "assignee: ada", ""},
 		{"a user snoozes", reminderWithoutProvider, "", snooze, ""},

@@ -12,10 +12,3 @@ rules:
   verbs:
   - list
   - watch
-- apiGroups:
-  - workitem.dev
-  resources:
-  - workitemclasses
-  verbs:
-  - list
-  - watch

@@ -206,13 +206,18 @@ type Attempt struct {
 	Holder string `json:"holder,omitempty"`
 
 	// recipient is the recipient selected by the provider's spec.recipients or
-	// spec.email.assigneeDomains. It is omitted for the provider's default recipient.
+	// spec.email.assigneeDomains. It is omitted for the provider's or the namespace's default recipient.
 	// +optional
 	Recipient Recipient `json:"recipient,omitempty"`
 
+	// namespaceRecipient is the entry of the provider's spec.namespaceRecipients to which the attempt
+	// went. If recipient is set too, that was mentioned in this channel.
+	// +optional
+	NamespaceRecipient Recipient `json:"namespaceRecipient,omitempty"`
+
 	// deferredSince is when the mail server first deferred the recipient. It is set only if this attempt
 	// was deferred too. After an hour or half of the retry deadline, whichever is sooner, the
-	// notification goes to the provider's default recipient.
+	// notification goes to the namespace's or the provider's default recipient.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="self.getFullYear() >= 1970 && self.getFullYear() <= 9999",message="deferredSince must be an RFC 3339 time such as 2026-12-01T09:00:00Z"
 	DeferredSince *metav1.Time `json:"deferredSince,omitempty"`

@@ -161,7 +161,7 @@ type QuietHours struct {
 }
 
 // Recipient is a Slack channel, a Slack or Microsoft Teams mention, or an email address that applies
-// to the items of one assignee.
+// to the items of one assignee or namespace.
 // +kubebuilder:validation:MinLength=1
 // +kubebuilder:validation:MaxLength=320
 type Recipient string
@@ -307,6 +307,9 @@ type RateLimit struct {
 // +kubebuilder:validation:XValidation:rule="!has(self.headline) || !has(self.text)",message="headline must not be set together with text, whose first line is the headline",fieldPath=".headline"
 // +kubebuilder:validation:XValidation:rule="!has(self.headline) || self.type != 'Webhook'",message="headline must not be set when type is Webhook; use webhook.body",fieldPath=".headline"
 // +kubebuilder:validation:XValidation:rule=`!has(self.recipients) || self.type != 'Email' || self.recipients.all(a, self.recipients[a].matches('^[-!#$%&\\x27*+/=?^_{|}~.0-9A-Za-z]+@[^\\s\\x00-\\x1f\\x7f<>,;@\"]+$'))`,message="recipients must be email addresses without a display name, such as ada@example.com, when type is Email",fieldPath=".recipients"
+// +kubebuilder:validation:XValidation:rule="!has(self.namespaceRecipients) || self.type == 'Email' || self.type == 'Slack' && has(self.slack) && has(self.slack.tokenFrom)",message="namespaceRecipients must only be set when type is Email, or Slack with slack.tokenFrom; for the other types and for an incoming webhook, create one provider per team",fieldPath=".namespaceRecipients"
+// +kubebuilder:validation:XValidation:rule=`!has(self.namespaceRecipients) || self.type != 'Slack' || self.namespaceRecipients.all(n, self.namespaceRecipients[n].matches('^(#[^#@\\s\\x00-\\x1f]{1,80}|[CDG][A-Z0-9]{1,31})$'))`,message="namespaceRecipients must be channels, such as #payments or C0123456789, when type is Slack; put mentions in recipients",fieldPath=".namespaceRecipients"
+// +kubebuilder:validation:XValidation:rule=`!has(self.namespaceRecipients) || self.type != 'Email' || self.namespaceRecipients.all(n, self.namespaceRecipients[n].matches('^[-!#$%&\\x27*+/=?^_{|}~.0-9A-Za-z]+@[^\\s\\x00-\\x1f\\x7f<>,;@\"]+$'))`,message="namespaceRecipients must be email addresses without a display name, such as payments@example.com, when type is Email",fieldPath=".namespaceRecipients"
 // +kubebuilder:validation:XValidation:rule="!has(self.grouping) || self.type in ['Slack', 'MicrosoftTeams', 'Email']",message="grouping must only be set when type is Slack, MicrosoftTeams or Email; webhooks and PagerDuty need one request per notification",fieldPath=".grouping"
 // +kubebuilder:validation:XValidation:rule="!has(self.grouping) || self.onAmbiguous != 'Hold'",message="grouping must not be set when onAmbiguous is Hold, because one ambiguous request would hold all notifications of the group; remove one of the two",fieldPath=".grouping"
 // +kubebuilder:validation:XValidation:rule=`!has(self.grouping) || ![self.grouping.wait, self.retry.deadline].all(d, {{isDuration "d"}}) || {{length "self.grouping.wait"}} < {{length "self.retry.deadline"}}`,message="grouping.wait must be shorter than retry.deadline, because retries also wait for their group; set a shorter wait or a longer deadline",fieldPath=".grouping.wait"
@@ -384,11 +387,11 @@ type NotificationProviderSpec struct {
 
 	// namespaceRecipients maps the namespace of an item to its recipient: a channel for a Slack bot, or
 	// an address for Email. It replaces slack.channel or email.to for that namespace, and recipients
-	// applies on top of it. If the channel or the address is rejected, the notification goes to the
-	// provider's default recipient.
+	// applies on top of it. It takes the place of an assignee's channel or address that is rejected. If
+	// it is rejected itself, the notification goes to the provider's default recipient.
 	// +optional
 	// +kubebuilder:validation:MaxProperties=200
-	// +kubebuilder:validation:XValidation:rule="self.all(n, n.size() >= 1 && n.size() <= 63)",message="namespaceRecipients keys must be names of namespaces"
+	// +kubebuilder:validation:XValidation:rule="self.all(n, n.matches('^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$'))",message="namespaceRecipients keys must be names of namespaces, such as payments, without wildcards"
 	NamespaceRecipients map[string]Recipient `json:"namespaceRecipients,omitempty"`
 
 	// idempotency describes how a webhook receiver handles idempotency keys. By default, the operator

@@ -48,9 +48,12 @@ const (
 	ReasonMovedWhileSnoozed = "MovedWhileSnoozed"
 	// ReasonTimeZoneMismatch means that a renewal or a reminder counts in another time zone than the item's, and gets the wrong day.
 	ReasonTimeZoneMismatch = "TimeZoneMismatch"
-	// ReasonAssigneeNotReached means that a notification went to the provider's default recipient, because the receiver did not
-	// accept it for the assignee.
+	// ReasonAssigneeNotReached means that a notification went to the namespace's or the provider's default recipient, because the
+	// receiver did not accept it for the assignee.
 	ReasonAssigneeNotReached = "AssigneeNotReached"
+	// ReasonNamespaceNotReached means that a notification went to the provider's default recipient, because the receiver did not
+	// accept it for the entry in spec.namespaceRecipients. It is also the reason of that delivery in the item's history.
+	ReasonNamespaceNotReached = "NamespaceNotReached"
 	// ReasonClassNotFound means that the item's class is missing or unreadable, or that an annotation of its namespace is invalid.
 	// The item keeps the values that it has inherited.
 	ReasonClassNotFound = "ClassNotFound"

@@ -223,8 +223,8 @@ type DeliveryRecord struct {
 	// +kubebuilder:validation:MaxLength=127
 	ProviderName string `json:"providerName,omitempty"`
 
-	// recipient is the recipient that the provider selected for the assignee, or else the provider's
-	// email addresses or Slack channel, unless the provider is in another namespace.
+	// recipient is the recipient that the provider selected for the assignee or the namespace, or else the
+	// provider's email addresses or Slack channel, unless the provider is in another namespace.
 	// +optional
 	Recipient Recipient `json:"recipient,omitempty"`
 

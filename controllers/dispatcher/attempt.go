@@ -114,7 +114,7 @@ func (r *Reconciler) acquireClaim(ctx context.Context, f outbox.Facts, reserved 
 		return nil, err
 	}
 	if held.lost != nil {
-		held.lost.Recipient = outbox.CurrentRecipient(f)
+		held.lost.Route = outbox.CurrentRoute(f)
 	}
 	if held.from != "" {
 		logf.FromContext(ctx).Info("Took over claim", "lease", klog.KObj(held.lease), "from", held.from,
@@ -157,7 +157,7 @@ func (r *Reconciler) startJob(ctx context.Context, f outbox.Facts, held *heldCla
 	j.claimed = r.Clock.Now()
 	j.previous = f.Outbox
 	j.isOutOfOrder = isOutOfOrder
-	j.message.Thread = r.findThread(ctx, f, j.start.Recipient)
+	j.message.Thread = r.findThread(ctx, f, j.start.Target())
 	j.message.Root = outbox.FindRootToEdit(f, j.message.Thread)
 	addTicket(&j.message, f)
 	j.closing = outbox.FindClosing(f, j.message.Thread)
@@ -294,6 +294,7 @@ func (r *Reconciler) beginAttempt(ctx context.Context, f outbox.Facts, held *hel
 	st, start := outbox.BeginAttempt(f.Outbox, f.Provider, held.lost, r.Identity, f.Now)
 	start = start.For(f)
 	st.LastAttempt.Recipient = start.Recipient
+	st.LastAttempt.NamespaceRecipient = start.NamespaceRecipient
 	updated, err := r.updateStatus(ctx, f.Outbox, st)
 	if err != nil {
 		return nil, err
@@ -313,7 +314,8 @@ func (r *Reconciler) newJob(f outbox.Facts, held *heldClaim, start outbox.Runnin
 			Comment:          []byte(ticket.Comment),
 			IsFollowUp:       intent.IsFollowUp(f.Outbox.Spec.Transition),
 			ContentType:      f.Outbox.Spec.Payload.ContentType,
-			Recipient:        string(start.Recipient),
+			Recipient:        string(start.Target()),
+			Mention:          string(start.Mention()),
 			Time:             f.Now,
 			FirstAttemptTime: apiutil.TimeOf(f.Outbox.Status.FirstAttemptTime),
 			Progress:         outbox.ReadProgress(&f.Outbox.Status),

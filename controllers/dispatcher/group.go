@@ -72,7 +72,7 @@ func (r *Reconciler) findGroup(f outbox.Facts) groupKey {
 	if !isSupported || health.IsBreakerOpen() || isProbe {
 		return noGroup
 	}
-	destination := grouper.Destination(string(outbox.CurrentRecipient(f)))
+	destination := grouper.Destination(string(outbox.CurrentRoute(f).Target()))
 	return groupKey{provider: f.Provider.UID, destination: destination, transition: f.Outbox.Spec.Transition, wait: wait}
 }
 
@@ -306,7 +306,7 @@ func (r *Reconciler) countListable(members []outbox.Facts) int {
 	grouper, _ := providertypes.GrouperOf(provider) // findGroup has checked the type.
 	entries := make([]message.Entry, min(len(members), outbox.MaxGroupSize))
 	for i := range entries {
-		entries[i] = newEntry(members[i].Outbox, members[i].Item, outbox.CurrentRecipient(members[i]))
+		entries[i] = newEntry(members[i].Outbox, members[i].Item, outbox.CurrentRoute(members[i]).Recipient)
 	}
 	for n := len(entries); n >= outbox.MinGroupSize; n-- {
 		group := message.Group{Transition: members[0].Outbox.Spec.Transition, Entries: entries[:n], BoardURL: r.BoardURL}

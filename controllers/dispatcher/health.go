@@ -26,7 +26,7 @@ import (
 // the provider.
 func (r *Reconciler) observeResult(req *providerRequest, first *job, res outcome.Result, now time.Time) (follow outcome.Follow) {
 	observation := providerhealth.Observation{
-		Provider: req.provider, Secrets: req.secrets, Outbox: first.outbox, Attempt: first.start.Number, Result: res,
+		Provider: req.provider, Secrets: req.secrets, Outbox: first.outbox, Attempt: first.start.Number, Route: first.start.Route, Result: res,
 		Prior: req.health.PriorRejection(first.previous, req.provider), Admitted: req.admitted, Started: first.start.At, Now: now,
 	}
 	r.Health.Update(req.provider, func(health providerhealth.State) providerhealth.State {

@@ -166,7 +166,7 @@ func (r *Reconciler) recordOutcomes(ctx context.Context, req *providerRequest, s
 			defer r.endJob(j)
 			recorded := outbox.MemberResult(res, j.outbox)
 			recorded = outbox.ExpireDeferral(recorded, j.outbox, j.provider, j.start, now)
-			recorded = outbox.RerouteRejection(recorded, j.start.Recipient, j.item, j.provider)
+			recorded = outbox.RerouteRejection(recorded, j.start.Route, outbox.Facts{Outbox: j.outbox, Item: j.item, Provider: j.provider})
 			recorded.Follow = follow
 			r.recordOutcome(context.WithoutCancel(ctx), j, recorded, now)
 			r.concludeCreation(ctx, j, res)

@@ -479,7 +479,7 @@ spec:
                       description: |-
                         deferredSince is when the mail server first deferred the recipient. It is set only if this attempt
                         was deferred too. After an hour or half of the retry deadline, whichever is sooner, the
-                        notification goes to the provider's default recipient.
+                        notification goes to the namespace's or the provider's default recipient.
                       format: date-time
                       type: string
                       x-kubernetes-validations:
@@ -522,6 +522,13 @@ spec:
                       maxLength: 2048
                       minLength: 0
                       type: string
+                    namespaceRecipient:
+                      description: |-
+                        namespaceRecipient is the entry of the provider's spec.namespaceRecipients to which the attempt
+                        went. If recipient is set too, that was mentioned in this channel.
+                      maxLength: 320
+                      minLength: 1
+                      type: string
                     number:
                       description: number is the sequence number of the attempt, starting
                         at 1.
@@ -545,7 +552,7 @@ spec:
                     recipient:
                       description: |-
                         recipient is the recipient selected by the provider's spec.recipients or
-                        spec.email.assigneeDomains. It is omitted for the provider's default recipient.
+                        spec.email.assigneeDomains. It is omitted for the provider's or the namespace's default recipient.
                       maxLength: 320
                       minLength: 1
                       type: string
@@ -570,7 +577,7 @@ spec:
                     description: |-
                       deferredSince is when the mail server first deferred the recipient. It is set only if this attempt
                       was deferred too. After an hour or half of the retry deadline, whichever is sooner, the
-                      notification goes to the provider's default recipient.
+                      notification goes to the namespace's or the provider's default recipient.
                     format: date-time
                     type: string
                     x-kubernetes-validations:
@@ -611,6 +618,13 @@ spec:
                     maxLength: 2048
                     minLength: 0
                     type: string
+                  namespaceRecipient:
+                    description: |-
+                      namespaceRecipient is the entry of the provider's spec.namespaceRecipients to which the attempt
+                      went. If recipient is set too, that was mentioned in this channel.
+                    maxLength: 320
+                    minLength: 1
+                    type: string
                   number:
                     description: number is the sequence number of the attempt, starting
                       at 1.
@@ -634,7 +648,7 @@ spec:
                   recipient:
                     description: |-
                       recipient is the recipient selected by the provider's spec.recipients or
-                      spec.email.assigneeDomains. It is omitted for the provider's default recipient.
+                      spec.email.assigneeDomains. It is omitted for the provider's or the namespace's default recipient.
                     maxLength: 320
                     minLength: 1
                     type: string

@@ -2010,8 +2010,8 @@ spec:
                           type: string
                         recipient:
                           description: |-
-                            recipient is the recipient that the provider selected for the assignee, or else the provider's
-                            email addresses or Slack channel, unless the provider is in another namespace.
+                            recipient is the recipient that the provider selected for the assignee or the namespace, or else the
+                            provider's email addresses or Slack channel, unless the provider is in another namespace.
                           maxLength: 320
                           minLength: 1
                           type: string

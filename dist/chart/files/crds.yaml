@@ -482,7 +482,7 @@ spec:
                       description: |-
                         deferredSince is when the mail server first deferred the recipient. It is set only if this attempt
                         was deferred too. After an hour or half of the retry deadline, whichever is sooner, the
-                        notification goes to the provider's default recipient.
+                        notification goes to the namespace's or the provider's default recipient.
                       format: date-time
                       type: string
                       x-kubernetes-validations:
@@ -525,6 +525,13 @@ spec:
                       maxLength: 2048
                       minLength: 0
                       type: string
+                    namespaceRecipient:
+                      description: |-
+                        namespaceRecipient is the entry of the provider's spec.namespaceRecipients to which the attempt
+                        went. If recipient is set too, that was mentioned in this channel.
+                      maxLength: 320
+                      minLength: 1
+                      type: string
                     number:
                       description: number is the sequence number of the attempt, starting
                         at 1.
@@ -548,7 +555,7 @@ spec:
                     recipient:
                       description: |-
                         recipient is the recipient selected by the provider's spec.recipients or
-                        spec.email.assigneeDomains. It is omitted for the provider's default recipient.
+                        spec.email.assigneeDomains. It is omitted for the provider's or the namespace's default recipient.
                       maxLength: 320
                       minLength: 1
                       type: string
@@ -573,7 +580,7 @@ spec:
                     description: |-
                       deferredSince is when the mail server first deferred the recipient. It is set only if this attempt
                       was deferred too. After an hour or half of the retry deadline, whichever is sooner, the
-                      notification goes to the provider's default recipient.
+                      notification goes to the namespace's or the provider's default recipient.
                     format: date-time
                     type: string
                     x-kubernetes-validations:
@@ -614,6 +621,13 @@ spec:
                     maxLength: 2048
                     minLength: 0
                     type: string
+                  namespaceRecipient:
+                    description: |-
+                      namespaceRecipient is the entry of the provider's spec.namespaceRecipients to which the attempt
+                      went. If recipient is set too, that was mentioned in this channel.
+                    maxLength: 320
+                    minLength: 1
+                    type: string
                   number:
                     description: number is the sequence number of the attempt, starting
                       at 1.
@@ -637,7 +651,7 @@ spec:
                   recipient:
                     description: |-
                       recipient is the recipient selected by the provider's spec.recipients or
-                      spec.email.assigneeDomains. It is omitted for the provider's default recipient.
+                      spec.email.assigneeDomains. It is omitted for the provider's or the namespace's default recipient.
                     maxLength: 320
                     minLength: 1
                     type: string
@@ -1375,20 +1389,21 @@ spec:
                 additionalProperties:
                   description: |-
                     Recipient is a Slack channel, a Slack or Microsoft Teams mention, or an email address that applies
-                    to the items of one assignee.
+                    to the items of one assignee or namespace.
                   maxLength: 320
                   minLength: 1
                   type: string
                 description: |-
                   namespaceRecipients maps the namespace of an item to its recipient: a channel for a Slack bot, or
                   an address for Email. It replaces slack.channel or email.to for that namespace, and recipients
-                  applies on top of it. If the channel or the address is rejected, the notification goes to the
-                  provider's default recipient.
+                  applies on top of it. It takes the place of an assignee's channel or address that is rejected. If
+                  it is rejected itself, the notification goes to the provider's default recipient.
                 maxProperties: 200
                 type: object
                 x-kubernetes-validations:
-                - message: namespaceRecipients keys must be names of namespaces
-                  rule: self.all(n, n.size() >= 1 && n.size() <= 63)
+                - message: namespaceRecipients keys must be names of namespaces, such
+                    as payments, without wildcards
+                  rule: self.all(n, n.matches('^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$'))
               onAcknowledge:
                 description: |-
                   onAcknowledge specifies whether the provider is notified when a user acknowledges an item. Notify
@@ -1631,7 +1646,7 @@ spec:
                 additionalProperties:
                   description: |-
                     Recipient is a Slack channel, a Slack or Microsoft Teams mention, or an email address that applies
-                    to the items of one assignee.
+                    to the items of one assignee or namespace.
                   maxLength: 320
                   minLength: 1
                   type: string
@@ -2837,6 +2852,22 @@ spec:
                 such as ada@example.com, when type is Email
               rule: '!has(self.recipients) || self.type != ''Email'' || self.recipients.all(a,
                 self.recipients[a].matches(''^[-!#$%&\\x27*+/=?^_{|}~.0-9A-Za-z]+@[^\\s\\x00-\\x1f\\x7f<>,;@\"]+$''))'
+            - fieldPath: .namespaceRecipients
+              message: namespaceRecipients must only be set when type is Email, or
+                Slack with slack.tokenFrom; for the other types and for an incoming
+                webhook, create one provider per team
+              rule: '!has(self.namespaceRecipients) || self.type == ''Email'' || self.type
+                == ''Slack'' && has(self.slack) && has(self.slack.tokenFrom)'
+            - fieldPath: .namespaceRecipients
+              message: 'namespaceRecipients must be channels, such as #payments or
+                C0123456789, when type is Slack; put mentions in recipients'
+              rule: '!has(self.namespaceRecipients) || self.type != ''Slack'' || self.namespaceRecipients.all(n,
+                self.namespaceRecipients[n].matches(''^(#[^#@\\s\\x00-\\x1f]{1,80}|[CDG][A-Z0-9]{1,31})$''))'
+            - fieldPath: .namespaceRecipients
+              message: namespaceRecipients must be email addresses without a display
+                name, such as payments@example.com, when type is Email
+              rule: '!has(self.namespaceRecipients) || self.type != ''Email'' || self.namespaceRecipients.all(n,
+                self.namespaceRecipients[n].matches(''^[-!#$%&\\x27*+/=?^_{|}~.0-9A-Za-z]+@[^\\s\\x00-\\x1f\\x7f<>,;@\"]+$''))'
             - fieldPath: .grouping
               message: grouping must only be set when type is Slack, MicrosoftTeams
                 or Email; webhooks and PagerDuty need one request per notification
@@ -5382,8 +5413,8 @@ spec:
                           type: string
                         recipient:
                           description: |-
-                            recipient is the recipient that the provider selected for the assignee, or else the provider's
-                            email addresses or Slack channel, unless the provider is in another namespace.
+                            recipient is the recipient that the provider selected for the assignee or the namespace, or else the
+                            provider's email addresses or Slack channel, unless the provider is in another namespace.
                           maxLength: 320
                           minLength: 1
                           type: string

@@ -112,7 +112,7 @@ spec:
         runbook_url: https://github.com/workitem-operator/workitem-operator/blob/main/docs/runbook.md#workitemdegraded
         summary: WorkItems need attention
       expr: |-
-        max by (namespace, reason) (workitem_items_degraded{reason=~"DeadLettered|TicketNotFound|AssigneeNotReached|ProviderNotFound|ClassNotFound|NobodyToNotify|QuietHoursInvalid|MovedWhileFinished|MovedWhileSnoozed|DueTimeDropped|DeletionResolveMissing|IncidentUnresolved"}) > 0
+        max by (namespace, reason) (workitem_items_degraded{reason=~"DeadLettered|TicketNotFound|AssigneeNotReached|NamespaceNotReached|ProviderNotFound|ClassNotFound|NobodyToNotify|QuietHoursInvalid|MovedWhileFinished|MovedWhileSnoozed|DueTimeDropped|DeletionResolveMissing|IncidentUnresolved"}) > 0
           unless on (namespace, reason) label_replace(max by (namespace) (workitem_incidents_unresolved), "reason", "IncidentUnresolved", "", "")
           unless on (namespace, reason) workitem_items_untold
           unless on (namespace, reason) workitem_notification_oldest_wait_seconds

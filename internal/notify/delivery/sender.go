@@ -40,6 +40,8 @@ type Message struct {
 	IsGrouped bool
 	// Recipient, if set, overrides the provider's default recipient. Its format depends on the provider type.
 	Recipient string
+	// Mention, if set, is mentioned in the Slack channel that Recipient names.
+	Mention string
 	// Time is the time of this attempt. It is sent in whole seconds.
 	Time time.Time
 	// FirstAttemptTime is for timestamps that must not differ between attempts; zero in the first one.

@@ -17,11 +17,13 @@ func IsSameAssignee(a, b string) bool {
 	return strings.EqualFold(strings.TrimSpace(a), strings.TrimSpace(b))
 }
 
-// Routing holds the settings with which a provider maps assignees to recipients.
+// Routing holds the settings with which a provider maps assignees and namespaces to recipients.
 type Routing struct {
 	// Recipients is spec.recipients, and Domains is spec.email.assigneeDomains.
 	Recipients map[string]v1alpha1.Recipient
 	Domains    []v1alpha1.EmailDomain
+	// Namespaces is spec.namespaceRecipients.
+	Namespaces map[string]v1alpha1.Recipient
 	// Defaults is spec.email.to or spec.slack.channel. Other destinations are part of a Secret or a URL.
 	Defaults []string
 }
@@ -29,7 +31,7 @@ type Routing struct {
 // RoutingOf returns the routing settings of a provider.
 func RoutingOf(p *v1alpha1.NotificationProvider) Routing {
 	account := AccountOf(p)
-	return Routing{Recipients: p.Spec.Recipients, Domains: account.Domains, Defaults: account.Defaults}
+	return Routing{Recipients: p.Spec.Recipients, Domains: account.Domains, Namespaces: p.Spec.NamespaceRecipients, Defaults: account.Defaults}
 }
 
 // IsEnabled reports whether any assignee has a recipient other than the default one.
@@ -38,7 +40,7 @@ func (r Routing) IsEnabled() bool { return len(r.Recipients) > 0 || len(r.Domain
 // FindRecipient returns the recipient for an assignee, which is the first of these that applies:
 //   - the assignee's entry in Recipients;
 //   - the assignee itself, if it is an email address in one of the Domains;
-//   - "", which stands for the provider's default recipient.
+//   - "", which stands for the namespace's or the provider's default recipient.
 func (r Routing) FindRecipient(assignee string) v1alpha1.Recipient {
 	if to := r.FindEntry(assignee); to != "" {
 		return to

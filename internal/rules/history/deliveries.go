@@ -85,10 +85,22 @@ func newDeliveryRecord(in *v1alpha1.Intent, ob *v1alpha1.NotificationOutbox, now
 	}
 	if reason := apiutil.DeliveredCondition(&ob.Status).Reason; reason != v1alpha1.ReasonSent {
 		record.Reason = reason // The reason Sent would only repeat the result.
-	} else if outbox.WasRerouted(ob) {
-		record.Reason = outcome.ReasonRecipientRefused
+	} else {
+		record.Reason = rerouteReason(ob)
 	}
 	return record
+}
+
+// rerouteReason returns why a notification was sent to a fallback, or "" if it was not.
+func rerouteReason(ob *v1alpha1.NotificationOutbox) string {
+	missed, wasRerouted := outbox.MissedRoute(ob)
+	switch {
+	case !wasRerouted:
+		return ""
+	case missed.NamespaceRecipient != "":
+		return v1alpha1.ReasonNamespaceNotReached
+	}
+	return outcome.ReasonRecipientRefused
 }
 
 // addRecipients returns the record of an outbox with its recipient filled in. A partial delivery gives two records: one for
@@ -117,8 +129,8 @@ func addRecipients(record v1alpha1.DeliveryRecord, ob *v1alpha1.NotificationOutb
 
 // findRecipient returns the recipient of an outbox's last attempt, or "" if it is unknown.
 func findRecipient(ob *v1alpha1.NotificationOutbox, routing apiutil.Routing) v1alpha1.Recipient {
-	if attempt := ob.Status.LastAttempt; attempt != nil && attempt.Recipient != "" {
-		return attempt.Recipient
+	if attempt := ob.Status.LastAttempt; attempt != nil && apiutil.RouteOf(attempt).Target() != "" {
+		return cmp.Or(attempt.Recipient, attempt.NamespaceRecipient) // A mention says more than its channel.
 	}
 	// The attempt names no recipient if it went to the provider's default recipients. Those are read from the provider's
 	// current spec.

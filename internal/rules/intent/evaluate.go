@@ -27,7 +27,7 @@ type Capabilities struct {
 	SendsResolved bool
 	// SendsAcknowledged is true if the provider gets an Acknowledged notification when a user acknowledges the item.
 	SendsAcknowledged bool
-	// Routing maps assignees to recipients.
+	// Routing maps assignees and namespaces to recipients.
 	Routing apiutil.Routing
 	// Quiet is the provider's spec.quiet.
 	Quiet *v1alpha1.QuietHours

@@ -101,7 +101,7 @@ func listNotifiedTargets(d *Decision, item *v1alpha1.WorkItem) []v1alpha1.Notify
 // hasNewRecipient reports whether a provider has different recipients for the new assignee (in the spec) and the previous
 // assignee (in the status).
 func hasNewRecipient(item *v1alpha1.WorkItem, routing apiutil.Routing) bool {
-	return routing.FindRecipient(item.Spec.Assignee) != routing.FindRecipient(item.Status.Assignee)
+	return routing.FindRoute(item.Namespace, item.Spec.Assignee) != routing.FindRoute(item.Namespace, item.Status.Assignee)
 }
 
 func hasPendingOverdueOrHandover(item *v1alpha1.WorkItem, occurrence int32, provider string) bool {

@@ -95,3 +95,22 @@ func TestAdviceToSnoozeAfterAFailureNamesTheEscalation(t *testing.T) {
 		})
 	}
 }
+
+func TestMissedNamespaceIsReportedUntilALaterDelivery(t *testing.T) {
+	t.Parallel()
+	s := stageWithProviders(makeItemDueIn(-time.Hour).Notify("mail").Escalate(48*time.Hour, "mail"))
+	s.RunAttempt("a", "mail", outcome.Result{Class: outcome.Rejected, Follow: outcome.FollowRetry, Reason: outcome.ReasonRecipientRefused}, time.Second)
+	s.LastOutboxFor("mail").Status.History[0].NamespaceRecipient = "team@example.com"
+	accepted := outcome.Result{Class: outcome.Accepted, Reason: outcome.ReasonAccepted}
+	s.RunAttempt("a", "mail", accepted, time.Second).AdvanceTime(time.Minute).Reconcile()
+	s.UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.Assignee = "" }).Reconcile()
+	if got := getDegraded(t, s, v1alpha1.ReasonNamespaceNotReached).Message; strings.Contains(got, "snooze") || strings.Contains(got, "assignee") {
+		t.Errorf("got %q, want no advice to snooze or reassign", got)
+	}
+
+	s.AdvanceTime(48 * time.Hour).Reconcile()
+	s.RunAttempt("a", "mail", accepted, time.Second).AdvanceTime(time.Minute).Reconcile()
+	if c := meta.FindStatusCondition(s.Item.Status.Conditions, v1alpha1.ConditionDegraded); c != nil {
+		t.Errorf("Degraded is %+v, want none", c)
+	}
+}

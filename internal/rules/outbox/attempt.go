@@ -26,8 +26,8 @@ type RunningAttempt struct {
 	Number int32
 	// Holder is the identity of the process that makes the attempt.
 	Holder string
-	// Recipient is the result of CurrentRecipient.
-	Recipient v1alpha1.Recipient
+	// Route is the result of CurrentRoute.
+	apiutil.Route
 	// DeferredSince is the result of the function DeferredSince.
 	DeferredSince time.Time
 	// Group is the GroupID of the message, or "" if the notification is sent individually.
@@ -36,9 +36,9 @@ type RunningAttempt struct {
 	At time.Time
 }
 
-// For returns the attempt with its recipient. The facts must be those from before the attempt was counted.
+// For returns the attempt with its route. The facts must be those from before the attempt was counted.
 func (a RunningAttempt) For(f Facts) RunningAttempt {
-	a.Recipient = CurrentRecipient(f)
+	a.Route = CurrentRoute(f)
 	a.DeferredSince = DeferredSince(f)
 	return a
 }
@@ -47,14 +47,14 @@ func (a RunningAttempt) For(f Facts) RunningAttempt {
 type LostAttempt struct {
 	// Holder is the former holder of the claim.
 	Holder string
-	// Recipient is the presumed recipient of the attempt.
-	Recipient v1alpha1.Recipient
+	// Route is the presumed route of the attempt.
+	apiutil.Route
 	// Since is when the Lease was created, which precedes any request. It is nil if unknown.
 	Since *metav1.Time
 }
 
 // BeginAttempt returns a new attempt and the status that counts it. The caller must write that status before it sends the
-// request (I8). The caller also fills in the attempt's recipient and Group. The dispatcher skips BeginAttempt if the outbox
+// request (I8). The caller also fills in the attempt's Route and Group. The dispatcher skips BeginAttempt if the outbox
 // is in StateNew and it has just created the Lease, because that Lease already records the first attempt.
 //
 // If an earlier attempt was lost, it is recorded first; see RecordLostAttempt.
@@ -88,7 +88,10 @@ func RecordLostAttempt(ob *v1alpha1.NotificationOutbox, lost *LostAttempt) v1alp
 		attempt = *st.LastAttempt
 	case state == StateNew && lost != nil:
 		// The holder comes from the Lease, and the outbox's CRD allows only 253 characters.
-		attempt = v1alpha1.Attempt{Number: 1, Holder: apiutil.Truncate(lost.Holder, 253), Recipient: lost.Recipient, StartTime: lost.Since}
+		attempt = v1alpha1.Attempt{
+			Number: 1, Holder: apiutil.Truncate(lost.Holder, 253), StartTime: lost.Since,
+			Recipient: lost.Recipient, NamespaceRecipient: lost.NamespaceRecipient,
+		}
 		countLostFirstAttempt(&st, lost.Since)
 	default:
 		return st
@@ -250,13 +253,15 @@ func RecordAbort(
 // attemptOf returns the history entry for a completed attempt. The reason and the message are cut to the CRD's limits.
 func attemptOf(start RunningAttempt, res outcome.Result, now time.Time) v1alpha1.Attempt {
 	attempt := v1alpha1.Attempt{
-		Number: start.Number, Holder: start.Holder, Recipient: start.Recipient, Group: start.Group,
+		Number: start.Number, Holder: start.Holder, Recipient: start.Recipient, NamespaceRecipient: start.NamespaceRecipient, Group: start.Group,
 		StartTime: apiutil.Timestamp(start.At), FinishTime: apiutil.Timestamp(now),
 		Outcome: v1alpha1.AttemptOutcome(res.Class),
 		Reason:  apiutil.Truncate(res.Reason, 128),
 		Message: apiutil.Truncate(res.Message, 2048),
 	}
-	if isDeferral(res) {
+	// An expired deferral keeps its start too. While the namespace's address is deferred as well, the assignee's would otherwise
+	// begin a new hour whenever the history drops its last deferral, and the default recipient would not get its turn.
+	if isDeferral(res) || res.IsExpiredDeferral {
 		attempt.DeferredSince = deferralStart(start)
 	}
 	// The CRD rejects a status outside this range.

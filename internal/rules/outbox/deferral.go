@@ -15,7 +15,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
 
-// maxDeferral is how long a mail server may defer an assignee's address before the default recipient is notified instead.
+// maxDeferral is how long a mail server may defer the address of an assignee or a namespace before its fallback is notified.
 // Greylisting ends well before that, whereas a full mailbox can last for weeks.
 const maxDeferral = time.Hour
 
@@ -30,7 +30,7 @@ func isDeferral(res outcome.Result) bool {
 // A new notification continues the count of its siblings. Otherwise, with "repeatEvery: 30m", each repeat would take the
 // place of the previous one before that is rerouted.
 func DeferredSince(f Facts) time.Time {
-	recipient := CurrentRecipient(f)
+	recipient := CurrentRoute(f).Target()
 	if recipient == "" {
 		return time.Time{}
 	}
@@ -76,7 +76,7 @@ func listRelatedOutboxes(f Facts) []*v1alpha1.NotificationOutbox {
 // lastDeferral returns the latest attempt in which a recipient was deferred, or nil.
 func lastDeferral(ob *v1alpha1.NotificationOutbox, recipient v1alpha1.Recipient) *v1alpha1.Attempt {
 	for _, attempt := range slices.Backward(ob.Status.History) {
-		if attempt.Recipient == recipient && attempt.DeferredSince != nil {
+		if apiutil.RouteOf(&attempt).Target() == recipient && attempt.DeferredSince != nil {
 			return &attempt
 		}
 	}
@@ -112,27 +112,29 @@ func ExpireDeferral(
 	if now.Before(rerouteTime(&ob.Status, provider.Spec.Retry, since, now)) {
 		return res
 	}
+	res.IsExpiredDeferral = true
 	res.Follow = outcome.FollowDeadLetter
 	res.Message = "deferred since " + since.UTC().Format(time.RFC3339) + ": " + res.Message
 	return res
 }
 
-// scheduleReroute brings a scheduled retry forward, so that a long backoff does not delay the default recipient.
+// scheduleReroute brings a scheduled retry forward, so that a long backoff does not delay the fallback.
 func scheduleReroute(st *v1alpha1.NotificationOutboxStatus, policy v1alpha1.RetryPolicy, now time.Time) {
 	last := st.LastAttempt
-	if last.DeferredSince != nil {
+	isRejected := last.Reason == outcome.ReasonRecipientRefused
+	if last.DeferredSince != nil && !isRejected {
 		lastChance := apiutil.TimestampRoundedUp(rerouteTime(st, policy, last.DeferredSince.Time, now))
 		if lastChance.Before(st.NextAttemptTime) {
 			st.NextAttemptTime = lastChance
 		}
 		return
 	}
-	if last.Reason != outcome.ReasonRecipientRefused {
+	if !isRejected {
 		return
 	}
 	st.NextAttemptTime = apiutil.TimestampRoundedUp(now)
 	deadline, _ := RetryDeadline(st, policy, now)
-	wasDefaultTried := slices.ContainsFunc(st.History, func(attempt v1alpha1.Attempt) bool { return attempt.Recipient == "" })
+	wasDefaultTried := slices.ContainsFunc(st.History, func(attempt v1alpha1.Attempt) bool { return apiutil.RouteOf(&attempt).IsDefault() })
 	if !wasDefaultTried && !st.NextAttemptTime.Time.Before(deadline) {
 		st.RetryStartTime = nil // The default recipient has had no attempt yet, so the retry deadline restarts.
 	}

@@ -32,7 +32,7 @@ func hasRetryLeft(ob *v1alpha1.NotificationOutbox, deadline time.Time) bool {
 		return true // A crash or a shutdown during an attempt is no failure of the receiver.
 	}
 	if apiutil.DeliveredCondition(st).Reason == outcome.ReasonRecipientRefused {
-		return true // The attempt for the default recipient belongs to the same round.
+		return true // The attempt for the fallback belongs to the same round.
 	}
 	due := st.NextAttemptTime
 	if due == nil && st.LastAttempt != nil {

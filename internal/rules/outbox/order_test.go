@@ -75,7 +75,7 @@ func (s *siblings) facts(ob *v1alpha1.NotificationOutbox) outbox.Facts {
 func (s *siblings) attempt(ob *v1alpha1.NotificationOutbox, status int) {
 	var start outbox.RunningAttempt
 	ob.Status, start = outbox.BeginAttempt(ob, s.provider, nil, "a", s.now)
-	start.Recipient = outbox.CurrentRecipient(s.facts(ob))
+	start.Route = outbox.CurrentRoute(s.facts(ob))
 	ob.Status = outbox.RecordOutcome(ob, s.provider, start, httpcall.FromStatus(status), s.now, s.now)
 }
 

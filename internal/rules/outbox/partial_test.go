@@ -52,7 +52,7 @@ func TestReassignmentDoesNotDropDeferredRecipients(t *testing.T) {
 	t.Parallel()
 	s := stagePartial(outcome.RecipientDeferred)
 	s.Item.Spec.Assignee, s.Provider("hook").Spec.Recipients = "eve", map[string]v1alpha1.Recipient{"eve": "eve@x.test"}
-	if got := outbox.CurrentRecipient(outbox.Facts{Outbox: s.LastOutboxFor("hook"), Item: s.Item, Provider: s.Provider("hook")}); got != "" {
+	if got := outbox.CurrentRoute(outbox.Facts{Outbox: s.LastOutboxFor("hook"), Item: s.Item, Provider: s.Provider("hook")}).Target(); got != "" {
 		t.Errorf("the retry goes to %s", got)
 	}
 }

@@ -36,7 +36,7 @@ func wasRejected(attempt *v1alpha1.Attempt) bool {
 	if outcome.AsksForRetry(attempt.Reason) || attempt.Reason == outcome.ReasonQuotaExceeded {
 		return false
 	}
-	// After the rejection of a recipient, the retry goes to the default one.
+	// After the rejection of a recipient, the retry goes to its fallback.
 	return attempt.Reason != outcome.ReasonRecipientRefused
 }
 

@@ -57,7 +57,7 @@ func wasNewAssigneeNotified(f Facts, repeat sibling, earlier []sibling) bool {
 	if hasSecondPurpose && !isRecentEnough(previous, previousOutbox.Status.SentTime, repeat) {
 		return false
 	}
-	return DeliveredTo(previousOutbox) == routing.FindRecipient(f.Item.Spec.Assignee)
+	return DeliveredRoute(previousOutbox) == routing.FindRoute(f.Item.Namespace, f.Item.Spec.Assignee)
 }
 
 // isRecentEnough reports whether the previous notification was sent after a repeat was committed, so that it can take the

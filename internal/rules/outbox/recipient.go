@@ -14,37 +14,74 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
 )
 
-// CurrentRecipient returns the recipient of an attempt that is made now. "" means the provider's default recipient.
-func CurrentRecipient(f Facts) v1alpha1.Recipient {
+// CurrentRoute returns the route of an attempt that is made now.
+func CurrentRoute(f Facts) apiutil.Route {
 	// Only a delivery to the default recipients can be partial, because any other recipient is a single address.
 	if HasPartialDelivery(&f.Outbox.Status) {
-		return "" // Finish the delivery to the default recipients, even if the assignee has changed.
+		return apiutil.Route{} // Finish the delivery to the default recipients, even if the assignee has changed.
 	}
 	if isRerouting(f) {
-		return ""
+		return routingOf(f).Fallback(f.Outbox.Namespace, apiutil.RouteOf(f.Outbox.Status.LastAttempt))
 	}
-	return preferredRecipient(f)
+	return preferredRoute(f)
 }
 
-// isRerouting reports whether the next attempt follows at once on a rejection of the preferred recipient; see
-// RerouteRejection. After any other result or a block, that recipient is tried first again, because the receiver may have
+// isRerouting reports whether the next attempt follows at once on a rejection of one of the outbox's routes; see
+// RerouteRejection. After any other result or a block, the preferred route is tried first again, because the receiver may have
 // rejected everyone for a while.
 func isRerouting(f Facts) bool {
 	st := &f.Outbox.Status
 	showsRejection := apiutil.DeliveredCondition(st).Reason == outcome.ReasonRecipientRefused
-	return showsRejection && st.LastAttempt != nil && st.LastAttempt.Recipient == preferredRecipient(f)
+	if !showsRejection || st.LastAttempt == nil {
+		return false
+	}
+	for _, route := range listOwnRoutes(f) {
+		if route == apiutil.RouteOf(st.LastAttempt) {
+			return true
+		}
+		if !providerhealth.WasRouteRejected(f.Outbox, route) {
+			return false // For example, the item got an assignee with a channel just after its namespace's was rejected.
+		}
+	}
+	return false
 }
 
-// preferredRecipient returns who should get a notification, regardless of earlier attempts. That is usually the recipient
-// for the item's current assignee.
-func preferredRecipient(f Facts) v1alpha1.Recipient {
-	if intent.IsFollowUp(f.Outbox.Spec.Transition) {
-		return f.Outbox.Spec.Payload.Recipient // A follow-up goes to the recipient of the notification that it updates.
+// listOwnRoutes returns the routes that are tried before the provider's default recipient, in that order.
+func listOwnRoutes(f Facts) []apiutil.Route {
+	var routes []apiutil.Route
+	routing := routingOf(f)
+	for route := preferredRoute(f); !route.IsDefault(); route = routing.Fallback(f.Outbox.Namespace, route) {
+		routes = append(routes, route)
 	}
+	return routes
+}
+
+func routingOf(f Facts) apiutil.Routing {
+	if f.Provider == nil {
+		return apiutil.Routing{}
+	}
+	return apiutil.RoutingOf(f.Provider)
+}
+
+// preferredRoute returns where a notification should go, regardless of earlier attempts. That is usually the route for the
+// item's current assignee. The namespace is that of the outbox, which no user can change.
+func preferredRoute(f Facts) apiutil.Route {
+	stored := routingOf(f).RouteTo(f.Outbox.Namespace, f.Outbox.Spec.Payload.Recipient)
 	if f.Item == nil || f.Provider == nil {
-		return f.Outbox.Spec.Payload.Recipient // The current recipient cannot be looked up.
+		return stored // The current recipient cannot be looked up.
 	}
-	return apiutil.RoutingOf(f.Provider).FindRecipient(f.Item.Spec.Assignee)
+	if !intent.IsFollowUp(f.Outbox.Spec.Transition) {
+		return routingOf(f).FindRoute(f.Outbox.Namespace, f.Item.Spec.Assignee)
+	}
+	// A follow-up takes the route of the notification that it updates, even if the provider has changed. Its payload has only
+	// the target of that route, and not even that if the outbox had expired.
+	for _, notification := range slices.Backward(intent.ReferencedBy(f.Item.Status.Notifications, FindIntent(f))) {
+		earlier := findOutboxOf(f, notification)
+		if earlier != nil && apiutil.MayHaveArrived(earlier) && DeliveredTo(earlier) == f.Outbox.Spec.Payload.Recipient {
+			return DeliveredRoute(earlier)
+		}
+	}
+	return stored
 }
 
 // SkipsProbe reports whether an outbox need not wait for a probe once a pause has expired, because the pause concerns only the
@@ -53,18 +90,17 @@ func SkipsProbe(f Facts, pause *v1alpha1.ProviderPause) bool {
 	if f.Provider == nil || !providerhealth.IsForDefaultRecipient(pause) {
 		return false
 	}
-	return !HasPartialDelivery(&f.Outbox.Status) && apiutil.HasOwnDestination(f.Provider, preferredRecipient(f))
+	return !HasPartialDelivery(&f.Outbox.Status) && apiutil.HasOwnDestination(f.Provider, preferredRoute(f).Target())
 }
 
-// IsExemptFrom reports whether an outbox is sent despite a pause, which may be nil. An outbox whose own recipient was rejected
-// may need the default one, so it waits.
+// IsExemptFrom reports whether an outbox is sent despite a pause, which may be nil. An outbox whose own routes were all rejected
+// may need the default recipient, so it waits.
 func IsExemptFrom(f Facts, pause *v1alpha1.ProviderPause) bool {
 	if !SkipsProbe(f, pause) {
 		return false
 	}
-	recipient := preferredRecipient(f)
-	return !slices.ContainsFunc(f.Outbox.Status.History, func(attempt v1alpha1.Attempt) bool {
-		return attempt.Recipient == recipient && attempt.Reason == outcome.ReasonRecipientRefused
+	return slices.ContainsFunc(listOwnRoutes(f), func(route apiutil.Route) bool {
+		return apiutil.HasOwnDestination(f.Provider, route.Target()) && !providerhealth.WasRouteRejected(f.Outbox, route)
 	})
 }
 
@@ -76,22 +112,25 @@ func ApplicablePause(f Facts) *v1alpha1.ProviderPause {
 	return f.Pause
 }
 
-// DeliveredTo returns the recipient of the latest attempt that may have arrived. It returns "" for the provider's default
-// recipient, and also if every attempt was rejected.
-func DeliveredTo(ob *v1alpha1.NotificationOutbox) v1alpha1.Recipient {
+// DeliveredRoute returns the route of the latest attempt that may have arrived. It returns the zero value for the provider's
+// default recipient, and also if every attempt was rejected.
+func DeliveredRoute(ob *v1alpha1.NotificationOutbox) apiutil.Route {
 	for _, attempt := range slices.Backward(ob.Status.History) {
 		if attempt.Outcome != v1alpha1.OutcomeRejected {
-			return attempt.Recipient
+			return apiutil.RouteOf(&attempt)
 		}
 	}
-	return ""
+	return apiutil.Route{}
 }
 
-// RerouteRejection turns the permanent rejection of one recipient, such as an archived channel, into a retry to the default
-// recipient. Neither the notification nor the provider is at fault in that case. Any other result is returned unchanged.
-func RerouteRejection(
-	res outcome.Result, recipient v1alpha1.Recipient, item *v1alpha1.WorkItem, provider *v1alpha1.NotificationProvider,
-) outcome.Result {
+// DeliveredTo returns the target of DeliveredRoute.
+func DeliveredTo(ob *v1alpha1.NotificationOutbox) v1alpha1.Recipient {
+	return DeliveredRoute(ob).Target()
+}
+
+// RerouteRejection turns the permanent rejection of one route, such as an archived channel, into a retry to its fallback.
+// Neither the notification nor the provider is at fault in that case. Any other result is returned unchanged.
+func RerouteRejection(res outcome.Result, route apiutil.Route, f Facts) outcome.Result {
 	if !res.IsRecipientSpecific {
 		return res
 	}
@@ -102,21 +141,34 @@ func RerouteRejection(
 		return res // The rejection is temporary, so the same recipient is tried again.
 	}
 
-	// The message names the setting that the recipient came from, so that the user can fix it. That is either an entry in
-	// the provider's spec.recipients, or an assignee that is an email address.
-	subject := string(recipient)
-	setting := "spec.recipients of the provider " + provider.Name
-	if item != nil {
-		routing := apiutil.RoutingOf(provider)
-		if routing.FindEntry(item.Spec.Assignee) == recipient {
-			subject += ", the recipient for assignee " + strconv.Quote(item.Spec.Assignee) + ","
-		} else if routing.FindRecipient(item.Spec.Assignee) == recipient {
-			setting = "the assignee of the item " + item.Name
-		}
-	}
+	subject, setting := describeRoute(route, f)
+	fallback, _ := describeRoute(routingOf(f).Fallback(f.Outbox.Namespace, route), f)
 	res.Follow = outcome.FollowRetry
 	res.Reason = outcome.ReasonRecipientRefused
-	res.Message = subject + " was rejected, so the default recipient is notified instead. Check " + setting +
+	res.Message = subject + " was rejected, so " + fallback + " is notified instead. Check " + setting +
 		" and the receiver's settings: " + res.Message
 	return res
+}
+
+// describeRoute returns a route as the subject of a sentence, and the setting that it came from, so that the user can fix it.
+func describeRoute(route apiutil.Route, f Facts) (subject, setting string) {
+	if route.IsDefault() {
+		return "the default recipient", "the provider " + f.Provider.Name
+	}
+	subject = string(route.Target())
+	if route.NamespaceRecipient != "" {
+		subject += ", the recipient for namespace " + f.Outbox.Namespace + ","
+		return subject, "spec.namespaceRecipients of the provider " + f.Provider.Name
+	}
+	setting = "spec.recipients of the provider " + f.Provider.Name
+	if f.Item == nil {
+		return subject, setting
+	}
+	switch assignee := f.Item.Spec.Assignee; route.Recipient {
+	case routingOf(f).FindEntry(assignee):
+		subject += ", the recipient for assignee " + strconv.Quote(assignee) + ","
+	case routingOf(f).FindRecipient(assignee):
+		setting = "the assignee of the item " + f.Item.Name // The assignee is an email address.
+	}
+	return subject, setting
 }

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
@@ -36,7 +37,7 @@ func recordAttempt(f *outbox.Facts, res outcome.Result) outcome.Result {
 	start = start.For(*f)
 	f.Outbox.Status = st
 	res = outbox.ExpireDeferral(res, f.Outbox, f.Provider, start, f.Now)
-	res = outbox.RerouteRejection(res, start.Recipient, f.Item, f.Provider)
+	res = outbox.RerouteRejection(res, start.Route, *f)
 	f.Outbox.Status = outbox.RecordOutcome(f.Outbox, f.Provider, start, res, f.Now, f.Now.Add(time.Minute))
 	return res
 }
@@ -46,7 +47,7 @@ func TestRecipientIsResolvedForEachAttempt(t *testing.T) {
 	f := assignedFacts()
 	expect := func(when string, want v1alpha1.Recipient) {
 		t.Helper()
-		if got := outbox.CurrentRecipient(f); got != want {
+		if got := outbox.CurrentRoute(f).Target(); got != want {
 			t.Errorf("%s: %q, want %q", when, got, want)
 		}
 	}
@@ -80,7 +81,7 @@ func TestFollowUpKeepsTheRecipientOfItsTrigger(t *testing.T) {
 	for _, transition := range []v1alpha1.Transition{v1alpha1.TransitionCleared, v1alpha1.TransitionAcknowledged} {
 		f := assignedFacts()
 		f.Outbox.Spec.Transition, f.Outbox.Spec.Payload.Recipient = transition, "#former"
-		if got := outbox.CurrentRecipient(f); got != "#former" {
+		if got := outbox.CurrentRoute(f).Target(); got != "#former" {
 			t.Errorf("%s: got %q", transition, got)
 		}
 	}
@@ -94,7 +95,7 @@ func TestOnlyPermanentRecipientRejectionIsRerouted(t *testing.T) {
 		"ambiguous outcome":   {Class: outcome.Ambiguous, Follow: outcome.FollowRetry, Reason: outcome.ReasonTimeout, IsRecipientSpecific: true},
 	} {
 		f := assignedFacts()
-		if got := outbox.RerouteRejection(res, "#payments", f.Item, f.Provider); !reflect.DeepEqual(got, res) {
+		if got := outbox.RerouteRejection(res, apiutil.Route{Recipient: "#payments"}, f); !reflect.DeepEqual(got, res) {
 			t.Errorf("%s: got %+v", name, got)
 		}
 	}
@@ -123,7 +124,7 @@ func TestDeliveredTo(t *testing.T) {
 	}
 
 	f.Outbox.Spec.Transition, f.Outbox.Spec.Payload.Recipient = v1alpha1.TransitionCleared, "#former"
-	if got := outbox.CurrentRecipient(f); got != "#former" {
+	if got := outbox.CurrentRoute(f).Target(); got != "#former" {
 		t.Errorf("a Cleared goes to %q", got)
 	}
 }
@@ -150,7 +151,7 @@ func TestLastingDeferralIsReroutedOnTime(t *testing.T) {
 		recordAttempt(&f, outcome.NotSent(outcome.ReasonUnavailable, "shutting down"))
 		start := noon.Add(tc.outage)
 		f.Now = start
-		for outbox.CurrentRecipient(f) != "" && f.Outbox.Status.Attempts < 2000 {
+		for outbox.CurrentRoute(f).Target() != "" && f.Outbox.Status.Attempts < 2000 {
 			recordAttempt(&f, outbox.GroupResult(deferred))
 			f.Now = f.Outbox.Status.NextAttemptTime.Time
 		}
@@ -209,7 +210,7 @@ func TestRejectionCountsOnlyForTheAttemptThatFollowsAtOnce(t *testing.T) {
 		f := assignedFacts()
 		recordAttempt(&f, channelNotFound(true))
 		tc.next(&f)
-		if got := outbox.CurrentRecipient(f); got != tc.want {
+		if got := outbox.CurrentRoute(f).Target(); got != tc.want {
 			t.Errorf("%s: got %q, want %q", name, got, tc.want)
 		}
 	}
@@ -231,7 +232,7 @@ func TestRejectedRecipientWaitsForThePauseOfTheDefaultOne(t *testing.T) {
 	start = start.For(f)
 	f.Outbox.Status = st
 	f.Outbox.Status = outbox.RecordBlocked(f.Outbox, f.Provider, outbox.WaitFor(outbox.CauseProviderNotReady, noon), noon)
-	res := outbox.RerouteRejection(channelNotFound(true), start.Recipient, f.Item, f.Provider)
+	res := outbox.RerouteRejection(channelNotFound(true), start.Route, f)
 	f.Outbox.Status = outbox.RecordOutcome(f.Outbox, f.Provider, start, res, noon, noon)
 	for range 2 {
 		d := outbox.Decide(f)
@@ -240,7 +241,7 @@ func TestRejectedRecipientWaitsForThePauseOfTheDefaultOne(t *testing.T) {
 			t.Errorf("got %+v, want a wait for the end of the pause that does not use up the retry deadline", d)
 		}
 	}
-	if got := outbox.CurrentRecipient(f); got != "#payments" {
+	if got := outbox.CurrentRoute(f).Target(); got != "#payments" {
 		t.Errorf("the next attempt is for %q, want #payments", got)
 	}
 }
@@ -251,7 +252,7 @@ func TestRoundsOfADeferralOfAllKeepTheirBackoffAndEnd(t *testing.T) {
 	f.Provider.Spec.Retry = wrappers.MakeProvider("ops", "default").Retry(time.Minute, time.Second, time.Second).Obj().Spec.Retry
 	for f.Outbox.Status.Attempts < 200 && outbox.Decide(f).Action != outbox.Finish {
 		res := deferred
-		res.IsRecipientSpecific = outbox.CurrentRecipient(f) != ""
+		res.IsRecipientSpecific = outbox.CurrentRoute(f).Target() != ""
 		recordAttempt(&f, res)
 		next := outbox.NextAttempt(f)
 		if !res.IsRecipientSpecific && !next.After(f.Now) {
@@ -271,7 +272,7 @@ func TestRoundThatBeginsAfterTheDeadlineReachesTheDefaultRecipient(t *testing.T)
 	recordAttempt(&f, outcome.NotSent(outcome.ReasonUnavailable, ""))
 	f.Now = noon.Add(48 * time.Hour) // The operator was down.
 	recordAttempt(&f, channelNotFound(true))
-	if d, to := outbox.Decide(f), outbox.CurrentRecipient(f); d.Action != outbox.Attempt || to != "" {
+	if d, to := outbox.Decide(f), outbox.CurrentRoute(f).Target(); d.Action != outbox.Attempt || to != "" {
 		t.Errorf("got %+v for %q, want an attempt for the default recipient", d, to)
 	}
 }

@@ -50,8 +50,7 @@ func dropPayload(ob *v1alpha1.NotificationOutbox) {
 }
 
 // summarizeSent returns the status of a Sent outbox, reduced to what the item's status and later notifications need. The
-// number of attempts remains, but History and LastAttempt keep only a recipient each. Both are omitted for the provider's
-// default recipient, which is "".
+// number of attempts remains, but History and LastAttempt keep only routes. That of the provider's default recipient is omitted.
 func summarizeSent(ob *v1alpha1.NotificationOutbox) v1alpha1.NotificationOutboxStatus {
 	st := &ob.Status
 	delivered := apiutil.DeliveredCondition(&ob.Status)
@@ -60,17 +59,24 @@ func summarizeSent(ob *v1alpha1.NotificationOutbox) v1alpha1.NotificationOutboxS
 		Conditions: []metav1.Condition{delivered}, Phase: st.Phase, Attempts: st.Attempts, Recipients: st.Recipients,
 		SentTime: st.SentTime, Receipt: st.Receipt, TicketIdentity: st.TicketIdentity, FinishedTime: st.FinishedTime, Decision: st.Decision,
 	}
-	// DeliveredTo reads History, and must give the same result for the summary: follow-ups go to that recipient.
-	if to := DeliveredTo(ob); to != "" {
-		summary.History = []v1alpha1.Attempt{{Recipient: to}}
+	if missed, wasRerouted := MissedRoute(ob); wasRerouted {
+		// The item reports that its assignee or its namespace was not reached.
+		rejection := attemptWith(missed)
+		rejection.Outcome = v1alpha1.OutcomeRejected
+		rejection.Reason = outcome.ReasonRecipientRefused
+		summary.History = append(summary.History, rejection)
 	}
-	if WasRerouted(ob) {
-		// The item reports that its assignee was not reached.
-		summary.History = []v1alpha1.Attempt{{Outcome: v1alpha1.OutcomeRejected, Reason: outcome.ReasonRecipientRefused}}
+	// DeliveredRoute reads History, and must give the same result for the summary: follow-ups take that route.
+	if route := DeliveredRoute(ob); route.Target() != "" {
+		summary.History = append(summary.History, attemptWith(route))
 	}
 	// The delivery record in the item's status.history takes its recipient from LastAttempt.
-	if last := st.LastAttempt; last != nil && last.Recipient != "" {
-		summary.LastAttempt = &v1alpha1.Attempt{Recipient: last.Recipient}
+	if last := st.LastAttempt; last != nil && apiutil.RouteOf(last).Target() != "" {
+		summary.LastAttempt = new(attemptWith(apiutil.RouteOf(last)))
 	}
 	return summary
+}
+
+func attemptWith(route apiutil.Route) v1alpha1.Attempt {
+	return v1alpha1.Attempt{Recipient: route.Recipient, NamespaceRecipient: route.NamespaceRecipient}
 }

@@ -73,6 +73,8 @@ type Result struct {
 	// IsRecipientFailure is true if the receiver rejected or deferred the address or channel itself, and may accept others.
 	// Without IsRecipientSpecific, that is the provider's default recipient.
 	IsRecipientFailure bool
+	// IsExpiredDeferral is true if the receiver only deferred the recipient, but has done so for too long. Senders never set it.
+	IsExpiredDeferral bool
 	// IsIdempotent is true if repeating the request cannot cause a duplicate, even without an idempotency key.
 	IsIdempotent bool
 	// IsComment is true if a ticket was updated, and this is the result of the comment that followed. Receipt is then set even

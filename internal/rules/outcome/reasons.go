@@ -50,7 +50,7 @@ const (
 	// uses a new one.
 	ReasonTokenExpired = "TokenExpired"
 	// ReasonRecipientRefused means that the provider permanently rejected the recipient that was chosen for the item's
-	// assignee, or deferred it for too long.
+	// assignee or namespace, or deferred it for too long.
 	ReasonRecipientRefused = "RecipientRefused"
 	// ReasonGroupRefused means that the provider permanently rejected a grouped message. Any member may be the cause, so
 	// each is retried individually.

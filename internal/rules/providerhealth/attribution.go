@@ -30,10 +30,10 @@ func isPendingAfterRejection(status *v1alpha1.NotificationOutboxStatus) bool {
 	return last != nil && last.Outcome == v1alpha1.OutcomeRejected && last.FinishTime != nil
 }
 
-// HadRecipientRejected reports whether the receiver rejected an outbox's own recipient in one of the recorded attempts.
-func HadRecipientRejected(ob *v1alpha1.NotificationOutbox) bool {
+// WasRouteRejected reports whether the receiver rejected a route's channel or address in one of an outbox's recorded attempts.
+func WasRouteRejected(ob *v1alpha1.NotificationOutbox, route apiutil.Route) bool {
 	return slices.ContainsFunc(ob.Status.History, func(attempt v1alpha1.Attempt) bool {
-		return attempt.Reason == outcome.ReasonRecipientRefused
+		return attempt.Reason == outcome.ReasonRecipientRefused && apiutil.RouteOf(&attempt).Target() == route.Target()
 	})
 }
 

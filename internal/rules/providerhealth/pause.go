@@ -43,7 +43,7 @@ func scopeOf(res outcome.Result, provider *v1alpha1.NotificationProvider) v1alph
 	if !res.IsRecipientFailure || res.IsRecipientSpecific {
 		return ""
 	}
-	if !apiutil.RoutingOf(provider).IsEnabled() {
+	if routing := apiutil.RoutingOf(provider); !routing.IsEnabled() && len(routing.Namespaces) == 0 {
 		return "" // Every notification goes to the default recipient.
 	}
 	return v1alpha1.PauseScopeDefaultRecipient

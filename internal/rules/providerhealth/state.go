@@ -70,6 +70,8 @@ type Observation struct {
 	Outbox   *v1alpha1.NotificationOutbox
 	// Attempt is the number of the attempt.
 	Attempt int32
+	// Route is where the request went.
+	Route apiutil.Route
 	// Prior is what State.PriorRejection returned before the request.
 	Prior  PriorRejection
 	Result outcome.Result
@@ -136,7 +138,7 @@ func (s *State) observeResponse(o Observation) outcome.Follow {
 	}
 	if res.IsRecipientSpecific && res.Class == outcome.Rejected && res.Follow != outcome.FollowRetry {
 		// The receiver rejected only this message's recipient, such as an archived channel, so the provider is not at
-		// fault. outbox.RerouteRejection sends the retry to the default recipient.
+		// fault. outbox.RerouteRejection sends the retry to its fallback.
 		return outcome.FollowRetry
 	}
 	if FailureSignature(res, o.Attempt) != "" {
@@ -171,7 +173,7 @@ func (s *State) observeAccepted(o Observation) {
 	s.streak = streak{}
 	// A message that was accepted for another recipient does not show that the default one works again, unless the receiver
 	// had rejected both.
-	if o.Result.IsRecipientSpecific && IsForDefaultRecipient(s.Pause) && !HadRecipientRejected(o.Outbox) {
+	if o.Result.IsRecipientSpecific && IsForDefaultRecipient(s.Pause) && !WasRouteRejected(o.Outbox, o.Route) {
 		return
 	}
 	s.lastAccepted = datetime.Later(s.lastAccepted, o.Started) // Responses can arrive out of order.

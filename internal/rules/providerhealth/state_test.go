@@ -232,9 +232,20 @@ func TestPauseForTheDefaultRecipient(t *testing.T) {
 		o.Result.IsRecipientFailure = true
 	}
 	lost := responses(1, 403, atDefault)
+	acceptedAfterRejectionOf := func(rejected v1alpha1.Attempt) step {
+		rejected.Reason = outcome.ReasonRecipientRefused
+		return responses(1, 200, ownRecipient, func(o *providerhealth.Observation) {
+			o.Route.NamespaceRecipient = "#team"
+			o.Outbox.Status.History = []v1alpha1.Attempt{rejected}
+		})
+	}
+	fallbackWorks := acceptedAfterRejectionOf(v1alpha1.Attempt{Recipient: "#payments"})
+	teamWorksAgain := acceptedAfterRejectionOf(v1alpha1.Attempt{NamespaceRecipient: "#team"})
 	run(t, map[string]testCase{
 		"other recipients keep all slots": {[]step{lost, wait(time.Hour)}, want{pause, healthy, "Forbidden", 0}},
 		"other recipient accepted":        {[]step{lost, wait(time.Minute), responses(1, 200, ownRecipient)}, want{none, paused, "Forbidden", 9 * time.Minute}},
+		"the team replaces an assignee":   {[]step{lost, wait(time.Minute), fallbackWorks}, want{none, paused, "Forbidden", 9 * time.Minute}},
+		"the team was rejected too":       {[]step{lost, wait(time.Minute), teamWorksAgain}, want{none, healthy, "", 0}},
 		"default recipient accepted":      {[]step{lost, wait(time.Hour), responses(1, 200)}, want{none, healthy, "", 0}},
 		"a shorter pause for all wins":    {[]step{lost, results(3, timeout), lost}, want{pause, paused, "TimesOut", time.Minute}},
 		"after another pause has ended":   {[]step{responses(1, 403, atDefault, isolated)}, want{pause, paused, "Forbidden", 10 * time.Minute}},

@@ -239,6 +239,9 @@ func (n Notification) summarize(overdueLabel string) string {
 	if n.Result == v1alpha1.NotificationSent && n.Reason == outcome.ReasonRecipientRefused {
 		return strings.Join(words, " ") + ", because the owner was not reached"
 	}
+	if n.Reason == v1alpha1.ReasonNamespaceNotReached {
+		return strings.Join(words, " ") + ", because the team's channel or address was not reached"
+	}
 	return strings.Join(words, " ") + prefixIfSet(": ", n.Reason)
 }
 

@@ -161,18 +161,20 @@ func (d *Snapshot) DescribeRecipient(provider string, a *v1alpha1.Attempt) strin
 	if a.Number == 1 && a.Reason == v1alpha1.ReasonHolderLost && d.wasAssignedSince(a.StartTime) {
 		return "" // Only the Lease recorded the attempt, so its recipient was inferred from the later assignee.
 	}
+	route := apiutil.RouteOf(a).Describe()
 	p := d.Provider(provider)
 	if p == nil {
-		return string(a.Recipient)
+		return route
 	}
 	routing := apiutil.RoutingOf(p)
 	if a.Recipient != "" && routing.FindEntry(d.Item.Spec.Assignee) == a.Recipient {
-		return d.Item.Spec.Assignee + " (" + string(a.Recipient) + ")"
+		return d.Item.Spec.Assignee + " (" + route + ")"
 	}
-	if a.Recipient == "" && routing.IsEnabled() {
+	hasOthers := routing.IsEnabled() || routing.Namespaces[d.Item.Namespace] != ""
+	if route == "" && hasOthers {
 		return "the default recipient"
 	}
-	return string(a.Recipient)
+	return route
 }
 
 func (d *Snapshot) wasAssignedSince(at *metav1.Time) bool {

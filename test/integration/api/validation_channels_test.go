@@ -28,7 +28,16 @@ func badTicket(fields, field, wantMessage string) invalidCase {
 }
 
 func badRecipients(fields, wantMessage string) invalidCase {
-	return invalidCase{nonWebhookSpec(`type: Slack, slack: {tokenFrom: ` + secretRef + `, channel: C1}, recipients: {` + fields + `}`), "spec.recipients", wantMessage}
+	return invalidCase{nonWebhookSpec(slackBot + `, recipients: {` + fields + `}`), "spec.recipients", wantMessage}
+}
+
+const (
+	slackBot   = `type: Slack, slack: {tokenFrom: ` + secretRef + `, channel: C1}`
+	mailServer = `type: Email, email: {host: smtp.example.com, from: a@example.com, to: [b@example.com]}`
+)
+
+func badNamespaceRecipients(provider, entries, wantMessage string) invalidCase {
+	return invalidCase{nonWebhookSpec(provider + `, namespaceRecipients: {` + entries + `}`), "spec.namespaceRecipients", wantMessage}
 }
 
 func badMailRecipient(address string) invalidCase {
@@ -132,6 +141,21 @@ Bcc: b@example.com"`),
 	"two recipients in one":     badMailRecipient(`"a@example.com, b@example.com"`),
 	"a member ID for an e-mail": badMailRecipient(`U0614TZR7`),
 
+	"namespaces for a webhook": {`{spec: {namespaceRecipients: {shop: "#shop"}}}`, "spec.namespaceRecipients", "one provider per team"},
+	"namespaces for an incoming webhook": badNamespaceRecipients(`type: Slack, slack: {webhookURLFrom: `+secretRef+`}`,
+		`shop: "#shop"`, "Slack with slack.tokenFrom"),
+	"namespaces in Teams": badNamespaceRecipients(`type: MicrosoftTeams, microsoftTeams: {urlFrom: `+secretRef+`}`,
+		`shop: ada@example.com`, "one provider per team"),
+	"a member ID for a namespace":      badNamespaceRecipients(slackBot, `shop: U0614TZR7`, "put mentions in recipients"),
+	"@here for a namespace":            badNamespaceRecipients(slackBot, `shop: "@here"`, "put mentions in recipients"),
+	"a namespace's channel without #":  badNamespaceRecipients(slackBot, `shop: shop`, "must be channels"),
+	"a channel for a namespace's mail": badNamespaceRecipients(mailServer, `shop: "#shop"`, "must be email addresses"),
+	"two addresses for a namespace":    badNamespaceRecipients(mailServer, `shop: "a@example.com, b@example.com"`, "must be email addresses"),
+	"a wildcard for namespaces":        badNamespaceRecipients(slackBot, `"shop-*": "#shop"`, "must be names of namespaces"),
+	"a namespace in upper case":        badNamespaceRecipients(slackBot, `Shop: "#shop"`, "must be names of namespaces"),
+	"a namespace that is too long":     badNamespaceRecipients(slackBot, strings.Repeat("x", 64)+`: "#shop"`, "must be names of namespaces"),
+	"201 namespaces":                   badNamespaceRecipients(slackBot, strings.Trim(flowList(201, `a%d: "#ops"`), "[]"), "at most 200 items"),
+
 	"a replyTimeout of 24h": badEmail(`replyTimeout: 24h`, "email.replyTimeout", "replyTimeout must be a duration such as 10m, between 1s and 1h"),
 	"a junk replyTimeout":   badEmail(`replyTimeout: long`, "email.replyTimeout", "replyTimeout must be a duration such as 10m, between 1s and 1h"),
 }
@@ -156,6 +180,8 @@ var validChannels = map[string]string{
 	"a bot by a channel's ID":        nonWebhookSpec(`type: Slack, slack: {tokenFrom: ` + secretRef + `, channel: C0123456789}`),
 	"a bot by a channel's name":      nonWebhookSpec(`type: Slack, slack: {tokenFrom: ` + secretRef + `, channel: "#größe-1_x", apiURL: "https://slack-gov.com/api/"}`),
 	"a bot with recipients":          nonWebhookSpec(`type: Slack, slack: {tokenFrom: ` + secretRef + `, channel: C1}, recipients: {payments: "#zahlungen-größe", ops: C0123456789, old: G0123456789, dm: D0123456789, ada: U0614TZR7, "Grace H.": W0614TZR7}`),
+	"a bot for namespaces":           nonWebhookSpec(slackBot + `, namespaceRecipients: {shop: "#größe", team-2: C0123456789, a: G1}`),
+	"mail for 200 namespaces":        nonWebhookSpec(mailServer + `, namespaceRecipients: {` + strings.Trim(flowList(200, `a%d: `+strings.Repeat("x", 308)+`@example.com`), "[]") + `}`),
 	"a webhook with user IDs":        nonWebhookSpec(`type: Slack, slack: {webhookURLFrom: ` + secretRef + `}, recipients: {ada: U0614TZR7}`),
 	"group mentions":                 nonWebhookSpec(`type: Slack, slack: {webhookURLFrom: ` + secretRef + `, followUps: Quiet}, recipients: {sre: S0614TZR7, ops: "@here", all: "@channel"}`),
 	"users in Teams":                 nonWebhookSpec(`type: MicrosoftTeams, microsoftTeams: {urlFrom: ` + secretRef + `}, recipients: {ada: "o'neil@example.com", bob: 49c4641c-ab91-4248-aebb-6a7de286397b}`),

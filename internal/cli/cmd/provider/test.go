@@ -41,6 +41,8 @@ type testOptions struct {
 	dryRun  bool
 	// recipient is the assignee whose recipient gets the event; empty means the default recipient.
 	recipient string
+	// forNamespace is the key in spec.namespaceRecipients whose entry replaces the default recipient.
+	forNamespace string
 }
 
 func newTestCommand(f *cmdutil.Factory) *cobra.Command {
@@ -63,7 +65,10 @@ user who can.`,
   kubectl workitem provider test ops-webhook --dry-run
 
   # Test the recipient that is configured for an assignee
-  kubectl workitem provider test team-chat --recipient ada@example.com`,
+  kubectl workitem provider test team-chat --recipient ada@example.com
+
+  # Test the channel that a shared provider has for the namespace payments
+  kubectl workitem provider test team-chat -n platform --for-namespace payments`,
 		Args:              cmdutil.RequireOneName(v1alpha1.KindNotificationProvider),
 		ValidArgsFunction: cmdutil.CompleteNames(f, v1alpha1.KindNotificationProvider, 1),
 	}
@@ -71,6 +76,8 @@ user who can.`,
 	cmd.Flags().BoolVar(&t.dryRun, "dry-run", false, "print the request with secrets redacted instead of sending it")
 	cmd.Flags().StringVar(&t.recipient, "recipient", "",
 		"send to the recipient configured for this `assignee` instead of the default recipient")
+	cmd.Flags().StringVar(&t.forNamespace, "for-namespace", "",
+		"send as for an item in this `namespace`, which must have an entry in spec.namespaceRecipients")
 	cmd.Flags().StringArrayVar(&t.allowed, "allow-provider-cidr", nil,
 		"unblock this `CIDR` range, like the operator flag of the same name (can be repeated)")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
@@ -89,7 +96,7 @@ func (t *testOptions) run(ctx context.Context, args []string, output *printers.V
 	if err != nil {
 		return err
 	}
-	to, err := findRecipient(provider, t.recipient)
+	route, err := t.findRoute(provider)
 	if err != nil {
 		return err
 	}
@@ -99,7 +106,8 @@ func (t *testOptions) run(ctx context.Context, args []string, output *printers.V
 	if err != nil {
 		return err
 	}
-	msg.Recipient = string(to)
+	msg.Recipient = string(route.Target())
+	msg.Mention = string(route.Mention())
 	if expressionError != "" {
 		f.Notef("%s. The test event uses the provider type's default format instead, as the operator would.", expressionError)
 	}
@@ -116,7 +124,7 @@ func (t *testOptions) run(ctx context.Context, args []string, output *printers.V
 	result := ep.Sender.Send(sendCtx, msg)
 	stopProgress()
 	report := newTestResult(provider, key, result, f.Clock.Since(now))
-	report.Recipient = msg.Recipient
+	report.Recipient = route.Describe()
 	writeText := func(io.Writer) error { return report.write(f.ResultWriter()) }
 	if err := output.Print(f.Out, report, writeText); err != nil {
 		return err
@@ -131,6 +139,21 @@ func (t *testOptions) run(ctx context.Context, args []string, output *printers.V
 		return fmt.Errorf("notification provider %s did not accept the test event", provider.Name)
 	}
 	return requestRetry(ctx, f, provider)
+}
+
+// findRoute returns the route that the flags select.
+func (t *testOptions) findRoute(p *v1alpha1.NotificationProvider) (apiutil.Route, error) {
+	routing := apiutil.RoutingOf(p)
+	if t.forNamespace != "" && routing.Namespaces[t.forNamespace] == "" {
+		entries := "no spec.namespaceRecipients"
+		if known := slices.Sorted(maps.Keys(routing.Namespaces)); len(known) > 0 {
+			entries = "spec.namespaceRecipients only for " + strings.Join(known, ", ")
+		}
+		return apiutil.Route{}, cmdutil.UsageErrorf("invalid --for-namespace value %q: notification provider %s has %s; "+
+			"omit the flag to test its default recipient", t.forNamespace, p.Name, entries)
+	}
+	to, err := findRecipient(p, t.recipient)
+	return routing.RouteTo(t.forNamespace, to), err
 }
 
 // findRecipient returns the provider's recipient for an assignee. It also accepts a configured recipient itself. Test
@@ -151,6 +174,10 @@ func findRecipient(p *v1alpha1.NotificationProvider, name string) (v1alpha1.Reci
 	}
 	for _, domain := range routing.Domains {
 		known = append(known, "plain addresses in "+string(domain))
+	}
+	if len(known) == 0 && len(routing.Namespaces) > 0 {
+		return "", cmdutil.UsageErrorf("invalid --recipient value %q: notification provider %s has no spec.recipients; "+
+			"use --for-namespace to test an entry of spec.namespaceRecipients", name, p.Name)
 	}
 	if len(known) == 0 {
 		return "", cmdutil.UsageErrorf("invalid --recipient value %q: notification provider %s has no spec.recipients and sends "+

@@ -8,6 +8,7 @@ import (
 	"encoding/json"
 	"errors"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -136,24 +137,57 @@ Webhook-Timestamp: 1796115600
 	}
 }
 
-func TestProviderTest_SendsToAssigneeRecipient(t *testing.T) {
-	t.Parallel()
+// newBotShell returns a shell with the Slack bot "chat", whose default channel is #ops.
+func newBotShell(t *testing.T, change wrappers.ProviderChange) (s *clitest.Shell, ops, payments *channels.Channel) {
+	t.Helper()
 	server, err := deliverytest.NewServer(deliverytest.ServerOptions{})
 	if err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(server.Close)
-	ops, payments := &channels.Channel{ID: "C0OPS", Name: "ops"}, &channels.Channel{ID: "C0PAY", Name: "payments"}
+	ops, payments = &channels.Channel{ID: "C0OPS", Name: "ops"}, &channels.Channel{ID: "C0PAY", Name: "payments"}
 	slack, _ := channels.NewWorkspace(server, time.Now, ops, payments)
 	p := wrappers.MakeProvider("chat", "ops").Type(v1alpha1.ProviderSlack).Obj()
 	p.Spec.Webhook = nil
 	p.Spec.Slack = &v1alpha1.SlackProvider{
 		Channel: "#ops", APIURL: slack.URL + "/api", TokenFrom: &v1alpha1.SecretSource{SecretKeyRef: v1alpha1.SecretKeyReference{Name: "chat", Key: "token"}},
 	}
-	p.Spec.Recipients = map[string]v1alpha1.Recipient{"payments": "#payments"}
+	change(p)
 	secret := &corev1.Secret{Namespace: "ops", Name: "chat", Data: map[string][]byte{"token": []byte(channels.Token)}}
-	s := clitest.NewShell(t, interceptor.Funcs{}, p, secret)
+	return clitest.NewShell(t, interceptor.Funcs{}, p, secret), ops, payments
+}
 
+func TestProviderTest_SendsToNamespaceRecipient(t *testing.T) {
+	t.Parallel()
+	s, ops, payments := newBotShell(t, func(p *v1alpha1.NotificationProvider) {
+		p.Spec.Recipients = map[string]v1alpha1.Recipient{"ada": "U0ADA", "billing": "#billing"}
+		p.Spec.NamespaceRecipients = map[string]v1alpha1.Recipient{"shop": "#payments", "ops": "#platform"}
+	})
+	command := "provider test chat" + clitest.LoopbackFlags(t)
+	out, errOut, code := s.Run(command + " --for-namespace shop --recipient ada")
+	if code != cmdutil.ExitOK || !strings.HasPrefix(out, "Accepted for U0ADA in #payments after ") {
+		t.Fatalf("got %d %q %q, want a mention in the team's channel", code, out, errOut)
+	}
+	if len(ops.Posts) != 0 || len(payments.Posts) != 1 || !slices.Equal(payments.Posts[0].Notified, []string{"U0ADA"}) {
+		t.Errorf("got %+v and %+v, want only a mention in #payments", ops, payments)
+	}
+	for flags, channel := range map[string]string{
+		"": "#ops", " --for-namespace shop": "#payments", " --for-namespace shop --recipient billing": "#billing",
+	} {
+		if out, errOut, _ := s.Run(command + " --dry-run" + flags); !strings.Contains(out, `"channel":"`+channel+`"`) {
+			t.Errorf("%q: got %q %q, want a post to %s", flags, out, errOut, channel)
+		}
+	}
+	if _, errOut, code := s.Run(command + " --for-namespace shpo"); code != cmdutil.ExitUsage || !strings.Contains(errOut, "only for ops, shop") {
+		t.Errorf("got %d %q, want a usage error that lists the entries", code, errOut)
+	}
+}
+
+func TestProviderTest_SendsToAssigneeRecipient(t *testing.T) {
+	t.Parallel()
+	s, ops, payments := newBotShell(t, func(p *v1alpha1.NotificationProvider) {
+		p.Spec.Recipients = map[string]v1alpha1.Recipient{"payments": "#payments"}
+	})
 	if out, errOut, code := s.Run("provider test chat --dry-run --recipient Payments" + clitest.LoopbackFlags(t)); code != cmdutil.ExitOK || !strings.Contains(out, `"channel":"#payments"`) {
 		t.Errorf("dry run: %d %q %q", code, out, errOut)
 	}

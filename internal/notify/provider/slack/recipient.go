@@ -15,16 +15,23 @@ import (
 // resolveRecipient returns the channel to post to and the mention in Slack's markup. The channel is empty for an
 // incoming webhook's own channel, and the mention is empty if there is none.
 func (s *Sender) resolveRecipient(msg delivery.Message) (channel, mention string) {
-	to := msg.Recipient
+	if apiutil.IsSlackMention(msg.Recipient) {
+		return s.channel, formatMention(msg.Recipient)
+	}
+	return cmp.Or(msg.Recipient, s.channel), formatMention(msg.Mention)
+}
+
+// formatMention returns a mention in Slack's markup, or "" for any other recipient.
+func formatMention(to string) string {
 	switch {
 	case !apiutil.IsSlackMention(to):
-		return cmp.Or(to, s.channel), ""
+		return ""
 	case to[0] == '@':
-		return s.channel, "<!" + to[1:] + ">"
+		return "<!" + to[1:] + ">"
 	case to[0] == 'S':
-		return s.channel, "<!subteam^" + to + ">"
+		return "<!subteam^" + to + ">"
 	}
-	return s.channel, "<@" + to + ">"
+	return "<@" + to + ">"
 }
 
 // addMention prepends a block with a mention, so that Slack notifies the recipient. The byte search cannot match user

@@ -48,7 +48,7 @@ var problemReasons = slices.Concat(
 	blockReasons,
 	[]string{
 		v1alpha1.ReasonDeadLettered, outcome.ReasonTicketNotFound, v1alpha1.ReasonHeld,
-		v1alpha1.ReasonMovedWhileFinished, v1alpha1.ReasonMovedWhileSnoozed, v1alpha1.ReasonAssigneeNotReached,
+		v1alpha1.ReasonMovedWhileFinished, v1alpha1.ReasonMovedWhileSnoozed, v1alpha1.ReasonAssigneeNotReached, v1alpha1.ReasonNamespaceNotReached,
 		v1alpha1.ConditionIncidentUnresolved, v1alpha1.ConditionDeletionResolveMissing, v1alpha1.ConditionDueTimeDropped,
 		v1alpha1.ReasonClassNotFound, v1alpha1.ReasonNobodyToNotify, v1alpha1.ReasonNotDelivered,
 		v1alpha1.ReasonNotRenewed, v1alpha1.ReasonCompletionOutdated, v1alpha1.ReasonDueTimeCompleted, v1alpha1.ConditionMisleading,

@@ -52,6 +52,9 @@ func describeProblem(item *v1alpha1.WorkItem, problem lifecycle.Problem) (proble
 	case v1alpha1.ReasonAssigneeNotReached:
 		w.label = "Owner not reached"
 		w.text = subject + " did not reach the owner, " + item.Spec.Assignee + ". Check the spelling, or assign another owner."
+	case v1alpha1.ReasonNamespaceNotReached:
+		w.label = "Team not reached"
+		w.text = subject + " did not reach the team's channel or mailbox, and went to the default one. Ask your administrator to correct it."
 	case v1alpha1.ReasonNotDelivered:
 		w.label = "Notification not delivered"
 		w.text = "A notification is due but has not been delivered. Ask your administrator to check its channel."

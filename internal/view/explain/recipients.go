@@ -4,6 +4,7 @@
 package explain
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 
@@ -30,12 +31,13 @@ func (e explainer) describeUnroutedAssignee() string {
 		if routing.FindRecipient(assignee) != "" {
 			continue
 		}
-		const format = " %s sends to its default recipients, because the assignee %q has no entry in spec.recipients and %s."
+		to := cmp.Or(string(routing.Namespaces[e.Item.Namespace]), "its default recipients")
+		const format = " %s sends to %s, because the assignee %q has no entry in spec.recipients and %s."
 		switch {
 		case domain != "":
-			fmt.Fprintf(&out, format, name, assignee, "spec.email.assigneeDomains does not list "+domain)
+			fmt.Fprintf(&out, format, name, to, assignee, "spec.email.assigneeDomains does not list "+domain)
 		case len(routing.Domains) > 0:
-			fmt.Fprintf(&out, format, name, assignee, "is not a single plain address, such as name@"+routing.Domains[0])
+			fmt.Fprintf(&out, format, name, to, assignee, "is not a single plain address, such as name@"+routing.Domains[0])
 		}
 	}
 	return out.String()

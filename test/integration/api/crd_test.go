@@ -216,6 +216,11 @@ func TestListsOfObjectsAreKeyedOrAtomic(t *testing.T) {
 			keys[plural+".spec.template.spec."+list] = keys["workitems.spec."+list]
 		}
 	}
+	for _, list := range []string{"notify", "escalations", "escalations[].notify", "reminders", "reminders[].notify"} {
+		keys["workitemclasses.spec."+list] = keys["workitems.spec."+list]
+		keys["workitems.status.inherited."+list] = keys["workitems.spec."+list]
+	}
+	keys["workitems.status.inherited.notify"] = "atomic"
 	for _, selector := range []string{"selector", "namespaceSelector"} {
 		keys["workitemsources.spec."+selector+".matchExpressions"] = "atomic"
 		keys["workitemsources.spec."+selector+".matchExpressions[].values"] = "atomic"

@@ -67,7 +67,7 @@ func runWithAPIServer(m *testing.M) (code int, err error) {
 	if err != nil {
 		return 0, fmt.Errorf("listing the CRDs: %w", err)
 	}
-	if got, want := len(crds.Items), 5; got != want {
+	if got, want := len(crds.Items), 6; got != want {
 		return 0, fmt.Errorf("got %d CRDs from %s, want %d", got, crdDir, want)
 	}
 	return m.Run(), nil

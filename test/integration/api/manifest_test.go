@@ -72,6 +72,17 @@ spec:
   template: {spec: {title: Restore a backup}}
 `,
 	}
+	workClass = kind{
+		plural:        "workitemclasses",
+		clusterScoped: true,
+		valid: `
+apiVersion: workitem.dev/v1alpha1
+kind: WorkItemClass
+metadata: {generateName: class-}
+spec:
+  notify: [{providerName: platform/chat}]
+`,
+	}
 	workSource = kind{
 		plural:        "workitemsources",
 		clusterScoped: true,

@@ -45,6 +45,7 @@ var badManifests = []struct {
 	{workSchedule, badTemplates},
 	{workSource, badSources},
 	{workSource, badTemplates},
+	{workClass, badClasses},
 }
 
 func TestInvalidManifestsAreRejected(t *testing.T) {

@@ -148,6 +148,7 @@ func badDueTimeWithMessage(value, wantMessage string) invalidCase {
 }
 
 var badTargets = map[string]invalidCase{
+	"a class with a space":                {`spec: {className: On call}`, "spec.className", className},
 	"at most 16 are notified":             {`spec: {notify: ` + flowList(17, `{providerName: p%d}`) + `}`, "spec.notify", "must have at most 16 items"},
 	"providers are unique":                {`spec: {notify: [{providerName: a}, {providerName: b}, {providerName: a}]}`, "spec.notify", "Duplicate value"},
 	"notify lists objects":                {`spec: {notify: [a]}`, "spec.notify[0]", "must be of type object"},

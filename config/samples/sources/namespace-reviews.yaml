@@ -20,7 +20,7 @@ spec:
   itemNamespace: platform
   template:
     spec:
-      # The review is on time until its day ends in spec.timeZone, which defaults to UTC.
+      # The review is on time until its day ends in spec.timeZone, or else in the item's inherited zone or UTC.
       allDay: true
       notify:
       - providerName: platform/team-chat

@@ -37,7 +37,11 @@ func (s *Source) NewItem(o *Object, task *Task, namespace string, isTaken func(n
 	setCertificate(item, task)
 	writeValidity(item, task.validity)
 	writeTrackedExpiries(item, task)
-	item.Spec.DueTime = &metav1.Time{Time: task.Due}
+	if day := s.dueDate(task); day != "" && item.Spec.AllDay {
+		item.Spec.DueDate = day
+	} else {
+		item.Spec.DueTime = &metav1.Time{Time: task.Due}
+	}
 	s.mergeFields(item, task, true) // The fields are already set, so this call only writes AnnotationLastApplied.
 	return apiutil.ProtectFromPruning(item)
 }
@@ -62,6 +66,7 @@ func (s *Source) renderTemplate(task *Task) *v1alpha1.WorkItem {
 		TimeZone:    itemfields.TimeZone(template, s.spec.TimeZone),
 		AllDay:      template.AllDay && !s.date.readsCertificates(), // A certificate expires at an instant.
 		Links:       template.Links,
+		ClassName:   template.ClassName,
 		Notify:      template.Notify,
 		Reminders:   template.Reminders,
 		RepeatEvery: template.RepeatEvery,
@@ -78,6 +83,26 @@ func (s *Source) renderTemplate(task *Task) *v1alpha1.WorkItem {
 		delete(item.Annotations, key)
 	}
 	return item
+}
+
+// dueDate returns the spec.dueDate that stands for a task's due time, or "" if only spec.dueTime can.
+func (s *Source) dueDate(task *Task) v1alpha1.Date {
+	zoneName := cmp.Or(s.renderTemplate(task).Spec.TimeZone, s.spec.TimeZone)
+	if zoneName == "" && !task.Date.isDay {
+		return "" // In an inherited zone, 09:00 could be after the object's instant.
+	}
+	zone, isKnown := v1alpha1.LoadZone(cmp.Or(zoneName, "UTC"))
+	if !isKnown {
+		return ""
+	}
+	due := task.Due.In(zone)
+	if due.Year() < 1971 || due.Year() > 9998 {
+		return "" // The API server would reject the item.
+	}
+	if day := v1alpha1.DateOf(due); day.In(zone).Equal(due) {
+		return day
+	}
+	return ""
 }
 
 // maxNamePrefix limits the part of an item name taken from the object name, so that the result is a DNS label.

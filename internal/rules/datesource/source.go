@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"time"
 
+	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 
@@ -80,6 +81,11 @@ func Compile(src *v1alpha1.WorkItemSource) (*Source, error) {
 		return nil, err
 	}
 	return s, nil
+}
+
+// IsSameSpec reports whether two sources have the same spec.
+func IsSameSpec(a, b *v1alpha1.WorkItemSource) bool {
+	return equality.Semantic.DeepEqual(a.Spec, b.Spec) && itemfields.OmitSameLists(&a.Spec.Template.Spec, &b.Spec.Template.Spec)
 }
 
 // hashDateSettings returns a hash of the settings that determine where a source reads its dates.

@@ -16,7 +16,7 @@ import (
 )
 
 // updateItem returns a copy of a task's current item with the task's date and values. A user's actions and edits are kept. The
-// exceptions are spec.dueTime, which is always overwritten on an open item, a snooze that would hide the new date, and the actions
+// exceptions are the due time, which is always overwritten on an open item, a snooze that would hide the new date, and the actions
 // on a finished date that returns after another.
 //
 // isOutdated is true if the item still has values from an earlier version of the template.
@@ -30,16 +30,22 @@ func (s *Source) updateItem(item *v1alpha1.WorkItem, o *Object, task *Task, now 
 		return updated, false // The spec of a finished item is the record of the work, and does not change.
 	}
 
-	// Follow the date, and reopen the item if it was withdrawn.
 	previousDate := getItemDate(item)
 	hasMoved := previousDate != getItemDate(updated)
+
+	// Changes of the template reach the item only when its date moves, or when a user requests them with an annotation.
+	_, isReapplyRequested := item.Annotations[v1alpha1.AnnotationReapplyTemplate]
+	delete(updated.Annotations, v1alpha1.AnnotationReapplyTemplate)
+	isOutdated = s.mergeFields(updated, task, hasMoved || isReapplyRequested)
+
+	// Follow the date, and reopen the item if it was withdrawn.
 	// Record the previous date, because a user who now finishes the item may mean that date (see isFinishedForPreviousDate).
 	// It is empty if the item was stored as withdrawn without its date.
 	if hasMoved && previousDate != "" {
 		updated.Annotations[v1alpha1.AnnotationPreviousDate] = previousDate
 	}
 	writeTrackedExpiries(updated, task)
-	deadline.SetManifestDueTime(updated, &metav1.Time{Time: task.Due})
+	s.followDueTime(item, updated, task)
 	if isWithdrawn(item) {
 		updated.Spec.State = v1alpha1.StateActive
 	}
@@ -56,12 +62,29 @@ func (s *Source) updateItem(item *v1alpha1.WorkItem, o *Object, task *Task, now 
 	} else if hasSameDateReturned {
 		carryAcknowledgement(updated)
 	}
-
-	// Changes of the template reach the item only when its date moves, or when a user requests them with an annotation.
-	_, isReapplyRequested := item.Annotations[v1alpha1.AnnotationReapplyTemplate]
-	delete(updated.Annotations, v1alpha1.AnnotationReapplyTemplate)
-	isOutdated = s.mergeFields(updated, task, hasMoved || isReapplyRequested)
 	return updated, isOutdated
+}
+
+// followDueTime gives the updated copy of an item a task's due time. The copy must have its final time zone and allDay.
+//
+// An item with spec.dueDate is compared by its day, because its zone may be inherited. One with spec.dueTime keeps that field until
+// its date moves, so that an upgrade rewrites no item.
+func (s *Source) followDueTime(item, updated *v1alpha1.WorkItem, task *Task) {
+	spec := &updated.Spec
+	if hasLostAllDay := item.Spec.AllDay && !spec.AllDay; hasLostAllDay {
+		spec.DueDate = ""
+	}
+	hasMoved := getItemDate(item) != getItemDate(updated)
+	takesDay := spec.DueDate != "" || (hasMoved && spec.AllDay)
+	if day := s.dueDate(task); takesDay && day != "" {
+		spec.DueDate = day
+		spec.DueTime = nil
+		return
+	}
+	if spec.InheritsZone() {
+		spec.DueDate = "" // The time is meant in the source's zone. In the inherited one, it could be on another day.
+	}
+	deadline.SetManifestDueTime(updated, &metav1.Time{Time: task.Due})
 }
 
 // isFinishedForPreviousDate reports whether a user's completion or cancellation was meant for an item's previous date.

@@ -38,11 +38,16 @@ func ManifestDueTime(item *v1alpha1.WorkItem) *metav1.Time {
 }
 
 // SetManifestDueTime changes ManifestDueTime. An item keeps its dueDate if that can express the time, and otherwise stays all-day.
+// An item with dueTime inherits no time zone, so it gets the one that it has inherited in its spec.
 func SetManifestDueTime(item *v1alpha1.WorkItem, due *metav1.Time) {
 	wasAllDay := IsAllDay(item)
+	zone := item.Settings().TimeZone
 	item.Spec.DueTime, item.Spec.DueDate = spell(item, due)
 	if item.Spec.DueDate == "" {
 		item.Spec.AllDay = wasAllDay
+	}
+	if item.Spec.DueTime != nil {
+		item.Spec.TimeZone = zone
 	}
 }
 

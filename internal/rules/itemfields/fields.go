@@ -28,8 +28,9 @@ const (
 // Zone is the path of spec.timeZone.
 const Zone = "spec/timeZone"
 
-// The fields that can name providers.
+// The fields that can supply providers.
 const (
+	className   = "spec/className"
 	notify      = "spec/notify"
 	reminders   = "spec/reminders"
 	escalations = "spec/escalations"
@@ -52,10 +53,11 @@ var specFields = map[string]Accessor{
 	"spec/priority":    accessSpec(func(s *itemSpec) *v1alpha1.WorkItemPriority { return &s.Priority }),
 	Zone:               accessSpec(func(s *itemSpec) *string { return &s.TimeZone }),
 	"spec/allDay":      accessSpec(func(s *itemSpec) *bool { return &s.AllDay }),
-	notify:             accessSpec(func(s *itemSpec) *[]v1alpha1.NotifyTarget { return &s.Notify }),
-	reminders:          accessSpec(func(s *itemSpec) *[]v1alpha1.Reminder { return &s.Reminders }),
+	className:          accessSpec(func(s *itemSpec) *string { return &s.ClassName }),
+	notify:             accessInheritable(func(s *itemSpec) *[]v1alpha1.NotifyTarget { return &s.Notify }),
+	reminders:          accessInheritable(func(s *itemSpec) *[]v1alpha1.Reminder { return &s.Reminders }),
 	"spec/repeatEvery": accessSpec(func(s *itemSpec) *string { return &s.RepeatEvery }),
-	escalations:        accessSpec(func(s *itemSpec) *[]v1alpha1.EscalationStep { return &s.Escalations }),
+	escalations:        accessInheritable(func(s *itemSpec) *[]v1alpha1.EscalationStep { return &s.Escalations }),
 }
 
 // accessSpec returns the accessor for the spec field whose address the argument returns.
@@ -64,6 +66,22 @@ func accessSpec[T any](addressIn func(*itemSpec) *T) Accessor {
 		Hash: func(item *v1alpha1.WorkItem) string { return HashValue(*addressIn(&item.Spec)) },
 		Copy: func(to, from *v1alpha1.WorkItem) { *addressIn(&to.Spec) = *addressIn(&from.Spec) },
 	}
+}
+
+// emptyListHash is the hash of a list that means none.
+const emptyListHash = "[]"
+
+// accessInheritable is accessSpec for a list that means none if it is empty, but comes from the item's class if it is absent.
+func accessInheritable[T any](addressIn func(*itemSpec) *[]T) Accessor {
+	field := accessSpec(addressIn)
+	field.Hash = func(item *v1alpha1.WorkItem) string {
+		list := *addressIn(&item.Spec)
+		if list != nil && len(list) == 0 {
+			return emptyListHash
+		}
+		return HashValue(list)
+	}
+	return field
 }
 
 // accessMetadata returns the accessor for one label or annotation. entriesOf returns the labels or the annotations of an item.

@@ -21,6 +21,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 )
 
@@ -141,7 +142,7 @@ func TestPresetsCreateTheDocumentedItems(t *testing.T) {
 	slices.Sort(want)
 	var got []string
 	for _, item := range awaitItems(env, "the presets create their items", len(want), nil) {
-		got = append(got, fmt.Sprintf("%s: %s, due %s", item.Spec.Title, item.Spec.Description+item.Spec.Assignee, item.Spec.DueTime.UTC().Format(time.RFC3339)))
+		got = append(got, fmt.Sprintf("%s: %s, due %s", item.Spec.Title, item.Spec.Description+item.Spec.Assignee, deadline.ManifestDueTime(&item).UTC().Format(time.RFC3339)))
 	}
 	slices.Sort(got)
 	if !slices.Equal(got, want) {

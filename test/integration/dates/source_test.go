@@ -25,6 +25,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/controllers/source"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
 	"github.com/workitem-operator/workitem-operator/internal/kube/undecodable"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/test/util/deliverytest"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 	"github.com/workitem-operator/workitem-operator/test/util/wire"
@@ -145,7 +146,7 @@ func awaitItems(env *framework.Env, what string, n int, isDone func(*v1alpha1.Wo
 
 func isDueAt(at time.Time) func(*v1alpha1.WorkItem) bool {
 	return func(item *v1alpha1.WorkItem) bool {
-		return item.Spec.DueTime != nil && item.Spec.DueTime.Time.Equal(at)
+		return deadline.ManifestDueTime(item).Equal(&metav1.Time{Time: at})
 	}
 }
 

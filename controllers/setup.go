@@ -125,7 +125,7 @@ func Setup(ctx context.Context, mgr ctrl.Manager, s Settings) error {
 			return err
 		}
 	}
-	if err := addPlanner(ctx, mgr, providers, s); err != nil {
+	if err := addPlanner(ctx, mgr, providers, classCache, s); err != nil {
 		return err
 	}
 	if err := addAnswers(mgr, s); err != nil {
@@ -179,7 +179,7 @@ func addProviders(mgr ctrl.Manager, o options.Options) (*sharing.Providers, erro
 
 // addPlanner adds the schedule and source controllers. They need no leader election, because item names are derived
 // from their dates.
-func addPlanner(ctx context.Context, mgr ctrl.Manager, providers *sharing.Providers, s Settings) error {
+func addPlanner(ctx context.Context, mgr ctrl.Manager, providers *sharing.Providers, classCache *classes.Cache, s Settings) error {
 	api := undecodable.Reader{Reader: mgr.GetAPIReader()}
 	if s.Options.Runs(options.Schedule) {
 		r := schedule.New(schedule.Options{
@@ -188,6 +188,7 @@ func addPlanner(ctx context.Context, mgr ctrl.Manager, providers *sharing.Provid
 			Clock:            s.Clock,
 			Events:           kube.NewRecorder(mgr.GetEventRecorder("workitem-schedules")),
 			Providers:        providers,
+			Classes:          classCache,
 			DigestNamespaces: s.Options.DigestNamespaces,
 		})
 		if err := r.SetupWithManager(ctx, mgr); err != nil {
@@ -200,6 +201,7 @@ func addPlanner(ctx context.Context, mgr ctrl.Manager, providers *sharing.Provid
 			API:               api,
 			Clock:             s.Clock,
 			Events:            kube.NewRecorder(mgr.GetEventRecorder("workitem-sources")),
+			Classes:           classCache,
 			CanReadTLSSecrets: s.Options.ReadTLSSecrets,
 		})
 		if err := r.SetupWithManager(ctx, mgr); err != nil {

@@ -6374,6 +6374,10 @@ spec:
       name: Exclude
       priority: 1
       type: string
+    - description: Why the next items may notify no one
+      jsonPath: .status.conditions[?(@.type=="Degraded")].reason
+      name: Problem
+      type: string
     name: v1alpha1
     schema:
       openAPIV3Schema:
@@ -7044,7 +7048,8 @@ spec:
                       timeZone:
                         description: |-
                           timeZone is the IANA time zone in which each item's days are shown and counted. With allDay, it
-                          defaults to the time zone of the schedule or source.
+                          defaults to the time zone of the schedule or source. If a source has none, its days at 09:00
+                          inherit one from their namespace or class.
                         maxLength: 64
                         minLength: 1
                         type: string
@@ -7109,7 +7114,7 @@ spec:
             properties:
               conditions:
                 description: |-
-                  conditions contains the Ready condition. Stalled, MissedTimes, ProviderMissing, Misleading,
+                  conditions contains the Ready condition. Stalled, Degraded, MissedTimes, ProviderMissing, Misleading,
                   Duplicate and ItemsOutdated are present only while they are True. MissedTimes means that due times passed without
                   items being created, for example because the operator was down. It is removed when the next items
                   are created on time.
@@ -7176,6 +7181,193 @@ spec:
                 - message: lastTransitionTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
                   rule: self.all(c, c.lastTransitionTime.getFullYear() >= 1970 &&
                     c.lastTransitionTime.getFullYear() <= 9999)
+              inherited:
+                description: |-
+                  inherited has the values that the next items will get from their class. It is omitted if they
+                  have no class, or if it is missing.
+                properties:
+                  className:
+                    description: |-
+                      className is the WorkItemClass that the values come from. It is omitted if the item only
+                      inherits the time zone of its namespace.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                  escalations:
+                    description: escalations lists the steps that notify additional
+                      providers while the item remains overdue.
+                    items:
+                      description: EscalationStep notifies additional providers when
+                        an item remains overdue.
+                      properties:
+                        after:
+                          description: |-
+                            after is the delay between the due time and this step, for example 2h or 3d. A step with 0s
+                            fires at the due time. For a snoozed item, the delay is measured from snoozedUntil. The maximum
+                            is 3650d.
+                          maxLength: 32
+                          type: string
+                          x-kubernetes-validations:
+                          - message: after must be a duration such as 2h, 3d or 1d12h,
+                              without fractions of days, and either 0s or between
+                              1ms and 3650d
+                            rule: ((self != '' && self.matches('^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'))
+                              && [(timestamp(int('0' + self.find('[0-9]+w').replace('w',
+                              '')) * 604800 + int('0' + self.find('[0-9]+d').replace('d',
+                              '')) * 86400) + duration('0s' + self.find('([0-9.]+(h|m|s|ms|us|µs|ns))+$')))
+                              - timestamp(0)].all(d, d >= duration('1ms') && d <=
+                              duration('87600h0m0s'))) || ((self != '' && self.matches('^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'))
+                              && [(timestamp(int('0' + self.find('[0-9]+w').replace('w',
+                              '')) * 604800 + int('0' + self.find('[0-9]+d').replace('d',
+                              '')) * 86400) + duration('0s' + self.find('([0-9.]+(h|m|s|ms|us|µs|ns))+$')))
+                              - timestamp(0)].all(d, d >= duration('0s') && d <= duration('0s')))
+                        notify:
+                          description: notify lists the providers to notify at this
+                            step. It must have 1 to 16 entries.
+                          items:
+                            description: NotifyTarget references a NotificationProvider
+                              to notify.
+                            properties:
+                              providerName:
+                                description: |-
+                                  providerName is the name of a NotificationProvider in the same namespace, for example
+                                  ops-webhook. To use a provider that another namespace shares, specify namespace/name, for
+                                  example platform/pager. The provider does not need to exist yet.
+                                maxLength: 127
+                                minLength: 1
+                                type: string
+                                x-kubernetes-validations:
+                                - message: providerName must be a DNS label such as
+                                    ops-webhook (up to 63 lowercase letters, digits
+                                    and '-', starting and ending with a letter or
+                                    digit), or namespace/name for a shared provider,
+                                    such as platform/pager
+                                  rule: self.matches('^([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?/)?[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$')
+                            required:
+                            - providerName
+                            type: object
+                          maxItems: 16
+                          minItems: 1
+                          type: array
+                          x-kubernetes-list-map-keys:
+                          - providerName
+                          x-kubernetes-list-type: map
+                      required:
+                      - after
+                      - notify
+                      type: object
+                    maxItems: 8
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  notify:
+                    description: notify lists the providers to notify when the item
+                      becomes overdue.
+                    items:
+                      description: NotifyTarget references a NotificationProvider
+                        to notify.
+                      properties:
+                        providerName:
+                          description: |-
+                            providerName is the name of a NotificationProvider in the same namespace, for example
+                            ops-webhook. To use a provider that another namespace shares, specify namespace/name, for
+                            example platform/pager. The provider does not need to exist yet.
+                          maxLength: 127
+                          minLength: 1
+                          type: string
+                          x-kubernetes-validations:
+                          - message: providerName must be a DNS label such as ops-webhook
+                              (up to 63 lowercase letters, digits and '-', starting
+                              and ending with a letter or digit), or namespace/name
+                              for a shared provider, such as platform/pager
+                            rule: self.matches('^([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?/)?[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$')
+                      required:
+                      - providerName
+                      type: object
+                    maxItems: 16
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  reminders:
+                    description: reminders lists the notifications to send before
+                      the item is due.
+                    items:
+                      description: Reminder sends a notification before an item is
+                        due.
+                      properties:
+                        before:
+                          description: |-
+                            before is how long before the due time the reminder is sent, for example 30d, 2w, 36h or 1d12h. A day
+                            is 24 hours. It must be between 1m and 520w. It can also be calendar months (1mo to 99mo) or years
+                            (1y to 9y), which are counted in the item's time zone.
+                          maxLength: 32
+                          minLength: 2
+                          type: string
+                          x-kubernetes-validations:
+                          - message: before must be a period such as 30d, 2w, 36h
+                              or 1d12h, between 1m and 520w, or months or years such
+                              as 3mo or 1y
+                            rule: self.matches('^(?:([1-9][0-9]?)mo|([1-9])y)$') ||
+                              ((self != '' && self.matches('^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'))
+                              && [(timestamp(int('0' + self.find('[0-9]+w').replace('w',
+                              '')) * 604800 + int('0' + self.find('[0-9]+d').replace('d',
+                              '')) * 86400) + duration('0s' + self.find('([0-9.]+(h|m|s|ms|us|µs|ns))+$')))
+                              - timestamp(0)].all(d, d >= duration('1m0s') && d <=
+                              duration('87360h0m0s')))
+                        notify:
+                          description: |-
+                            notify lists up to 16 providers that receive the reminder. Defaults to the providers in
+                            spec.notify.
+                          items:
+                            description: NotifyTarget references a NotificationProvider
+                              to notify.
+                            properties:
+                              providerName:
+                                description: |-
+                                  providerName is the name of a NotificationProvider in the same namespace, for example
+                                  ops-webhook. To use a provider that another namespace shares, specify namespace/name, for
+                                  example platform/pager. The provider does not need to exist yet.
+                                maxLength: 127
+                                minLength: 1
+                                type: string
+                                x-kubernetes-validations:
+                                - message: providerName must be a DNS label such as
+                                    ops-webhook (up to 63 lowercase letters, digits
+                                    and '-', starting and ending with a letter or
+                                    digit), or namespace/name for a shared provider,
+                                    such as platform/pager
+                                  rule: self.matches('^([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?/)?[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$')
+                            required:
+                            - providerName
+                            type: object
+                          maxItems: 16
+                          type: array
+                          x-kubernetes-list-map-keys:
+                          - providerName
+                          x-kubernetes-list-type: map
+                      required:
+                      - before
+                      type: object
+                    maxItems: 8
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  repeatEvery:
+                    description: repeatEvery is the interval for re-notifying providers
+                      while the item is overdue.
+                    maxLength: 32
+                    minLength: 2
+                    type: string
+                  timeZone:
+                    description: timeZone is the time zone of the item's days.
+                    maxLength: 64
+                    minLength: 1
+                    type: string
+                  timeZoneFrom:
+                    description: timeZoneFrom is Class or Namespace. It is omitted
+                      if the item inherits no time zone.
+                    enum:
+                    - Class
+                    - Namespace
+                    type: string
+                type: object
               interruptionTime:
                 description: |-
                   interruptionTime is since when an invalid spec has kept the schedule from creating items. Once
@@ -7438,7 +7630,7 @@ spec:
       jsonPath: .status.failed
       name: Failed
       type: integer
-    - description: Why some dates may have no item
+    - description: Why some dates may have no item or notify no one
       jsonPath: .status.conditions[?(@.type=="Degraded")].reason
       name: Problem
       type: string
@@ -8068,7 +8260,8 @@ spec:
                       timeZone:
                         description: |-
                           timeZone is the IANA time zone in which each item's days are shown and counted. With allDay, it
-                          defaults to the time zone of the schedule or source.
+                          defaults to the time zone of the schedule or source. If a source has none, its days at 09:00
+                          inherit one from their namespace or class.
                         maxLength: 64
                         minLength: 1
                         type: string
@@ -8141,7 +8334,7 @@ spec:
                   from an earlier template, NamespacesNotFound while certificates.namespaces lists a missing one,
                   ExpiryHidden while an expired certificate hides a later one, Duplicate while another source with the same spec has the items,
                   and CertificatesReplaced while a certificate has no open item because a later one replaces it.
-                  Degraded is present while dates may lack an item, and gives the most severe cause.
+                  Degraded is present while dates may lack an item or notify no one, and gives the most severe cause.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -8566,6 +8759,7 @@ rules:
   - workitem.dev
   resources:
   - notificationproviders
+  - workitemclasses
   verbs:
   - list
   - watch

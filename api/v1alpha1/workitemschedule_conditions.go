@@ -15,8 +15,8 @@ const ConditionMisleading = "Misleading"
 // otherwise, and does not affect Ready.
 const ConditionDuplicate = "Duplicate"
 
-// The reasons of a WorkItemSchedule's conditions, besides ReasonReconciled, ReasonSuspended, ReasonNobodyToNotify and
-// ReasonProviderNotFound.
+// The reasons of a WorkItemSchedule's conditions, besides ReasonReconciled, ReasonSuspended, ReasonNobodyToNotify,
+// ReasonClassNotFound and ReasonProviderNotFound.
 const (
 	// ReasonScheduleInvalid means that the schedule is invalid. The message suggests a fix.
 	ReasonScheduleInvalid = "ScheduleInvalid"

@@ -46,7 +46,8 @@ type WorkItemTemplateSpec struct {
 	Links []Link `json:"links,omitempty"`
 
 	// timeZone is the IANA time zone in which each item's days are shown and counted. With allDay, it
-	// defaults to the time zone of the schedule or source.
+	// defaults to the time zone of the schedule or source. If a source has none, its days at 09:00
+	// inherit one from their namespace or class.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=64
@@ -237,7 +238,7 @@ type StartedDueTime struct {
 
 // WorkItemScheduleStatus is the observed state of a WorkItemSchedule.
 type WorkItemScheduleStatus struct {
-	// conditions contains the Ready condition. Stalled, MissedTimes, ProviderMissing, Misleading,
+	// conditions contains the Ready condition. Stalled, Degraded, MissedTimes, ProviderMissing, Misleading,
 	// Duplicate and ItemsOutdated are present only while they are True. MissedTimes means that due times passed without
 	// items being created, for example because the operator was down. It is removed when the next items
 	// are created on time.
@@ -314,6 +315,11 @@ type WorkItemScheduleStatus struct {
 	// +kubebuilder:validation:Minimum=0
 	// +kubebuilder:validation:Maximum=2147483647
 	OpenItems int32 `json:"openItems,omitempty"`
+
+	// inherited has the values that the next items will get from their class. It is omitted if they
+	// have no class, or if it is missing.
+	// +optional
+	Inherited *Inherited `json:"inherited,omitempty"`
 }
 
 // WorkItemSchedule creates WorkItems for a recurring task on a cron schedule or at a fixed interval.
@@ -330,6 +336,7 @@ type WorkItemScheduleStatus struct {
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
 // +kubebuilder:printcolumn:name="Recurrence",type=string,JSONPath=`.spec.recurrence['cron','every']`,description="Cron expression or interval in spec.recurrence"
 // +kubebuilder:printcolumn:name="Exclude",type=string,JSONPath=`.spec.recurrence.exclude`,priority=1,description="Excluded dates"
+// +kubebuilder:printcolumn:name="Problem",type=string,JSONPath=`.status.conditions[?(@.type=="Degraded")].reason`,description="Why the next items may notify no one"
 type WorkItemSchedule struct {
 	metav1.TypeMeta `json:",inline"`
 

@@ -186,7 +186,7 @@ type WorkItemSourceStatus struct {
 	// from an earlier template, NamespacesNotFound while certificates.namespaces lists a missing one,
 	// ExpiryHidden while an expired certificate hides a later one, Duplicate while another source with the same spec has the items,
 	// and CertificatesReplaced while a certificate has no open item because a later one replaces it.
-	// Degraded is present while dates may lack an item, and gives the most severe cause.
+	// Degraded is present while dates may lack an item or notify no one, and gives the most severe cause.
 	// +optional
 	// +listType=map
 	// +listMapKey=type
@@ -251,7 +251,7 @@ type WorkItemSourceStatus struct {
 // +kubebuilder:printcolumn:name="Ready",type=string,JSONPath=`.status.conditions[?(@.type=="Ready")].status`
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
 // +kubebuilder:printcolumn:name="Failed",type=integer,JSONPath=`.status.failed`,description="Objects whose item could not be created or updated"
-// +kubebuilder:printcolumn:name="Problem",type=string,JSONPath=`.status.conditions[?(@.type=="Degraded")].reason`,description="Why some dates may have no item"
+// +kubebuilder:printcolumn:name="Problem",type=string,JSONPath=`.status.conditions[?(@.type=="Degraded")].reason`,description="Why some dates may have no item or notify no one"
 type WorkItemSource struct {
 	metav1.TypeMeta `json:",inline"`
 

@@ -8,7 +8,7 @@
 package v1alpha1
 
 import (
-	"k8s.io/apimachinery/pkg/apis/meta/v1"
+	v1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/types"
 )
@@ -2242,6 +2242,11 @@ func (in *WorkItemScheduleStatus) DeepCopyInto(out *WorkItemScheduleStatus) {
 	if in.UpcomingDueTime != nil {
 		in, out := &in.UpcomingDueTime, &out.UpcomingDueTime
 		*out = (*in).DeepCopy()
+	}
+	if in.Inherited != nil {
+		in, out := &in.Inherited, &out.Inherited
+		*out = new(Inherited)
+		(*in).DeepCopyInto(*out)
 	}
 }
 

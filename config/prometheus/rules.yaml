@@ -251,8 +251,8 @@ spec:
       labels:
         severity: warning
       annotations:
-        summary: A schedule or source is not ready
-        description: "{{ $value }} {{ $labels.kind }} objects{{ with $labels.namespace }} in namespace {{ . }}{{ end }} are not ready: {{ $labels.reason }}."
+        summary: A schedule or source needs attention
+        description: "{{ $value }} {{ $labels.kind }} objects{{ with $labels.namespace }} in namespace {{ . }}{{ end }} have the problem {{ $labels.reason }}, so a deadline may go unnoticed."
         runbook_url: https://github.com/workitem-operator/workitem-operator/blob/main/docs/runbook.md#workitemplannerstuck
     - alert: WorkItemSourceObjectsFailed
       expr: |-

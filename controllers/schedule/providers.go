@@ -22,7 +22,7 @@ import (
 // +kubebuilder:rbac:groups="",resources=namespaces,verbs=list;watch
 
 const (
-	// indexProviderName indexes schedules by the providers that their template references.
+	// indexProviderName indexes schedules by the providers that their template references or inherits.
 	indexProviderName = "spec.template.spec.notify.providerName"
 	// providerCheckDelay is the wait after a schedule's creation or a failed lookup. A schedule and its provider are often
 	// applied together, in either order.
@@ -40,9 +40,8 @@ func newScheduleList() client.ObjectList { return &v1alpha1.WorkItemScheduleList
 // checkProviders computes the message of ProviderMissing. If that is not possible yet, the stored message stays, and the
 // reconcile continues, because the status must record the items that were created.
 func (p *reconciliation) checkProviders(ctx context.Context) error {
-	hasEnded := p.invalid == nil && p.plan.Next.IsZero()
-	if p.schedule.Spec.Suspend || hasEnded {
-		return nil // The existing items report their own providers.
+	if !p.hasNextItems() {
+		return nil
 	}
 	if stored := meta.FindStatusCondition(p.schedule.Status.Conditions, v1alpha1.ConditionProviderMissing); stored != nil {
 		p.missingProviders = stored.Message
@@ -62,11 +61,11 @@ func (p *reconciliation) checkProviders(ctx context.Context) error {
 	return nil
 }
 
-// describeMissingProviders names the template's providers that do not exist or are not shared, or returns "" if there are none.
+// describeMissingProviders names the next items' providers that do not exist or are not shared, or returns "" if there are none.
 func (p *reconciliation) describeMissingProviders(ctx context.Context) (string, error) {
 	namespace := p.schedule.Namespace
 	var missing []string
-	for _, name := range recurrence.ProviderNames(p.schedule) {
+	for _, name := range recurrence.ProviderNames(p.withInherited(p.schedule)) {
 		provider, err := p.Providers.Find(ctx, namespace, name)
 		if err != nil {
 			return "", err
@@ -81,5 +80,8 @@ func (p *reconciliation) describeMissingProviders(ctx context.Context) (string, 
 	missing = missing[:min(len(missing), maxReportedProviders)]
 	message := "NotificationProvider " + strings.Join(missing, ", ") + " not found; " +
 		"create it before the next item is due, or fix the provider name in spec.template"
+	if p.inherited != nil {
+		message += " or in the WorkItemClass " + p.inherited.ClassName
+	}
 	return message + conditions.SharingHint(namespace, false, missing...), nil
 }

@@ -17,8 +17,10 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
+	"github.com/workitem-operator/workitem-operator/internal/notify/classes"
 	"github.com/workitem-operator/workitem-operator/internal/notify/sharing"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/itemfields"
 	"github.com/workitem-operator/workitem-operator/internal/rules/recurrence"
 	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
 )
@@ -48,6 +50,8 @@ type Options struct {
 	Events kube.Recorder
 	// Providers looks up the providers that a template references.
 	Providers *sharing.Providers
+	// Classes looks up the class of a template. If it is nil, there are no classes.
+	Classes *classes.Cache
 	// DigestNamespaces lists the namespaces whose schedules may use spec.digest.namespaceSelector.
 	DigestNamespaces []string
 }
@@ -103,6 +107,9 @@ type reconciliation struct {
 	schedule *v1alpha1.WorkItemSchedule
 	now      time.Time
 	plan     recurrence.Plan
+	// inherited is the next value of status.inherited, and classProblem is why the next items would be Degraded.
+	inherited    *v1alpha1.Inherited
+	classProblem itemfields.Problem
 	// invalid is the schedule's validation error, if any.
 	invalid error
 	// items are the schedule's items by name, both cached and newly created.
@@ -157,7 +164,8 @@ func (p *reconciliation) run(ctx context.Context) error {
 }
 
 func (p *reconciliation) decideDueTimes(ctx context.Context) error {
-	p.plan, p.invalid = recurrence.Decide(p.schedule, p.now)
+	p.inherit(ctx)
+	p.plan, p.invalid = recurrence.Decide(p.withInherited(p.schedule), p.now)
 	if len(p.plan.Due) == 0 {
 		return nil
 	}
@@ -168,8 +176,15 @@ func (p *reconciliation) decideDueTimes(ctx context.Context) error {
 	}
 	p.versions.Observe(live, p.now)
 	p.schedule = live
-	p.plan, p.invalid = recurrence.Decide(live, p.now)
+	p.inherit(ctx)
+	p.plan, p.invalid = recurrence.Decide(p.withInherited(live), p.now)
 	return nil
+}
+
+// hasNextItems is false for a schedule that is suspended or has ended. Its existing items report their own problems.
+func (p *reconciliation) hasNextItems() bool {
+	hasEnded := p.invalid == nil && p.plan.Next.IsZero()
+	return !p.schedule.Spec.Suspend && !hasEnded
 }
 
 // requeueResult returns the result that schedules the next reconcile, if one is needed.

@@ -52,6 +52,7 @@ func newFixture(t *testing.T, change func(*v1alpha1.WorkItemSchedule)) *fixture 
 	}
 	s := &v1alpha1.WorkItemSchedule{Name: "review", Namespace: "ops", Generation: 1}
 	s.Spec.Schedule, s.Spec.Template.Spec.Title = "0 9 * * *", "Review who has access"
+	s.Spec.Template.Spec.Notify = []v1alpha1.NotifyTarget{}
 	s.Status = v1alpha1.WorkItemScheduleStatus{
 		ObservedGeneration: 1, ObservedSchedule: "0 9 * * * UTC",
 		StartTime: &metav1.Time{Time: noon.AddDate(-1, 0, 0)}, LastDueTime: &metav1.Time{Time: noon.AddDate(0, 0, -1).Add(-3 * time.Hour)},

@@ -32,15 +32,18 @@ const (
 	debounceDelay = 2 * time.Second
 )
 
-// SetupWithManager registers the reconciler, its index and its watches with a manager.
+// SetupWithManager registers the reconciler, its indexes and its watches with a manager.
 func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager) error {
 	err := mgr.GetFieldIndexer().IndexField(ctx, &v1alpha1.WorkItemSchedule{}, indexProviderName, providerIndexValues)
 	if err != nil {
 		return fmt.Errorf("indexing WorkItemSchedules by provider: %w", err)
 	}
-	return ctrl.NewControllerManagedBy(mgr).
+	if err := mgr.GetFieldIndexer().IndexField(ctx, &v1alpha1.WorkItemSchedule{}, indexHeir, heirValues); err != nil {
+		return fmt.Errorf("indexing WorkItemSchedules by class: %w", err)
+	}
+	controller := ctrl.NewControllerManagedBy(mgr).
 		Named("workitemschedule").
-		For(&v1alpha1.WorkItemSchedule{}, builder.WithPredicates(predicate.Or(planChanged, awaitedRestore))).
+		For(&v1alpha1.WorkItemSchedule{}, builder.WithPredicates(predicate.Or(planChanged, awaitedRestore, inheritedChanged))).
 		Watches(&v1alpha1.WorkItemSchedule{}, handler.Funcs{
 			UpdateFunc: func(ctx context.Context, e event.UpdateEvent, q requestQueue) {
 				if e.ObjectNew.GetDeletionTimestamp() != nil || e.ObjectNew.GetUID() != e.ObjectOld.GetUID() {
@@ -64,8 +67,11 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager) err
 			handler.EnqueueRequestsFromMapFunc(r.Providers.MapToReferrers(newScheduleList, indexProviderName)),
 			builder.WithPredicates(kube.SkipInitialList, sharingChanged)).
 		WatchesRawSource(r.Providers.WatchNamespaceLabels(newScheduleList, indexProviderName)).
-		WithOptions(kube.ControllerOptions(workers)).
-		Complete(r)
+		WithOptions(kube.ControllerOptions(workers))
+	for _, changes := range r.Classes.Watch(r.listHeirs) {
+		controller = controller.WatchesRawSource(changes)
+	}
+	return controller.Complete(r)
 }
 
 // planChanged accepts a change of the spec, and a schedule that an etcd restore has set back. The restore has lost the schedule's latest
@@ -83,7 +89,7 @@ var planChanged = predicate.Funcs{
 		// A write after the restore, such as a GitOps sync, can hide that the resourceVersion went back.
 		hasLostItems := apiutil.TimeOf(after.Status.LastDueTime).Before(apiutil.TimeOf(before.Status.LastDueTime))
 		hasLostStatus := after.Status.ObservedGeneration < before.Status.ObservedGeneration
-		return hasLostItems || hasLostStatus || !equality.Semantic.DeepEqual(before.Spec, after.Spec)
+		return hasLostItems || hasLostStatus || !recurrence.IsSameSpec(before, after)
 	},
 }
 
@@ -92,6 +98,16 @@ var awaitedRestore = predicate.Funcs{
 	UpdateFunc: func(e event.UpdateEvent) bool {
 		old, ok := e.ObjectOld.(*v1alpha1.WorkItemSchedule)
 		return ok && !apiutil.RestoreDeadline(old, old.Status.ObservedGeneration).IsZero()
+	},
+}
+
+// inheritedChanged accepts a change of status.inherited. Only then does the index have the inherited providers, one of which may have
+// been created since the reconcile looked for it.
+var inheritedChanged = predicate.Funcs{
+	UpdateFunc: func(e event.UpdateEvent) bool {
+		before := e.ObjectOld.(*v1alpha1.WorkItemSchedule)
+		after := e.ObjectNew.(*v1alpha1.WorkItemSchedule)
+		return !equality.Semantic.DeepEqual(before.Status.Inherited, after.Status.Inherited)
 	},
 }
 

@@ -63,7 +63,7 @@ func (p *reconciliation) commitStatus(ctx context.Context) error {
 	logf.FromContext(ctx).V(1).Info("Updated status of WorkItemSchedule", "openItems", after.Status.OpenItems, "next", p.plan.Next)
 	problems := []string{
 		v1alpha1.ConditionStalled, v1alpha1.ConditionMissedTimes, v1alpha1.ConditionProviderMissing, v1alpha1.ConditionMisleading,
-		v1alpha1.ConditionDuplicate,
+		v1alpha1.ConditionDuplicate, v1alpha1.ConditionDegraded,
 	}
 	for _, kind := range problems {
 		current := meta.FindStatusCondition(after.Status.Conditions, kind)
@@ -93,6 +93,7 @@ func (p *reconciliation) warnAboutChangedDueTimes(s *v1alpha1.WorkItemSchedule) 
 func (p *reconciliation) computeStatus() v1alpha1.WorkItemScheduleStatus {
 	st := *p.schedule.Status.DeepCopy()
 	st.ObservedGeneration = p.schedule.Generation
+	st.Inherited = p.inherited.DeepCopy()
 	st.InterruptionTime = toAPITime(p.plan.Interrupted)
 	if last, ok := p.plan.LastDueTimeAfter(p.reached); ok {
 		st.StartTime = toAPITime(p.plan.Start)
@@ -164,6 +165,11 @@ func (p *reconciliation) setConditions(st *v1alpha1.WorkItemScheduleStatus) {
 		set(v1alpha1.ConditionMissedTimes, metav1.ConditionTrue, v1alpha1.ConditionMissedTimes, missed)
 	} else if len(p.plan.Due) > 0 {
 		meta.RemoveStatusCondition(&st.Conditions, v1alpha1.ConditionMissedTimes)
+	}
+	if p.classProblem.Reason != "" && p.hasNextItems() {
+		set(v1alpha1.ConditionDegraded, metav1.ConditionTrue, p.classProblem.Reason, p.classProblem.Message)
+	} else {
+		meta.RemoveStatusCondition(&st.Conditions, v1alpha1.ConditionDegraded)
 	}
 	if p.missingProviders != "" {
 		set(v1alpha1.ConditionProviderMissing, metav1.ConditionTrue, v1alpha1.ReasonProviderNotFound, p.missingProviders)

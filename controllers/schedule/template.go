@@ -7,10 +7,10 @@ import (
 	"context"
 	"fmt"
 	"maps"
+	"reflect"
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -40,7 +40,7 @@ func (p *reconciliation) mergeTemplate(ctx context.Context, cached *v1alpha1.Wor
 	if maps.Equal(merged.Annotations, cached.Annotations) {
 		return isOutdated, nil
 	}
-	isOutdatedUntilWritten := isOutdated || !equality.Semantic.DeepEqual(merged.Spec, cached.Spec)
+	isOutdatedUntilWritten := isOutdated || !reflect.DeepEqual(merged.Spec, cached.Spec) // An empty list differs from an absent one.
 	if p.isBackingOff(cached) {
 		return isOutdatedUntilWritten, nil
 	}

@@ -9,7 +9,6 @@ import (
 	"slices"
 	"time"
 
-	"k8s.io/apimachinery/pkg/api/equality"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -27,7 +26,7 @@ type twin struct {
 }
 
 func areTwins(a, b *v1alpha1.WorkItemSchedule) bool {
-	return haveSameTitle(a, b) && equality.Semantic.DeepEqual(a.Spec, b.Spec) // The titles are much faster to compare.
+	return haveSameTitle(a, b) && recurrence.IsSameSpec(a, b) // The titles are much faster to compare.
 }
 
 // listTwins loads the schedule's twins and their items from the cache.
@@ -46,7 +45,7 @@ func (p *reconciliation) listTwins(ctx context.Context) error {
 		}
 		t := twin{schedule: other, slots: recurrence.IndexBySlot(items)}
 		if apiutil.CompareAge(other, p.schedule) < 0 {
-			t.plan, _ = recurrence.Decide(other, p.now) // The schedule reports the same error itself.
+			t.plan, _ = recurrence.Decide(p.withInherited(other), p.now) // The schedule reports the same error itself.
 			p.reportTwin(other)
 		}
 		p.twins = append(p.twins, t)

@@ -25,7 +25,7 @@ func setDegraded(src *v1alpha1.WorkItemSource, ready readiness, sum *summary, no
 	setCondition(src, metav1.Condition{Type: v1alpha1.ConditionDegraded, Status: metav1.ConditionTrue, Reason: reason, Message: message}, now)
 }
 
-// worstProblem returns why dates may lack an item, or empty strings.
+// worstProblem returns why dates may lack an item or notify no one, or empty strings.
 func worstProblem(src *v1alpha1.WorkItemSource, ready readiness, sum *summary) (reason, message string) {
 	if ready.companion != noCompanion {
 		return ready.reason, ready.message
@@ -39,13 +39,16 @@ func worstProblem(src *v1alpha1.WorkItemSource, ready readiness, sum *summary) (
 	if len(sum.overLimit) > 0 {
 		return v1alpha1.ConditionLimitReached, sum.describeLimit(src.Spec.LimitPerNamespace)
 	}
-	if len(sum.hidden) > 0 {
-		return v1alpha1.ConditionExpiryHidden, sum.describeHidden()
-	}
 	// One object with a date proves that the field is spelled correctly.
 	if sum.missingField != "" && sum.undated == sum.objects {
 		return v1alpha1.ReasonDateFieldMissing, "the selected objects have " + sum.missingField +
 			"; fix spec.dueTimeExpression, or use optional syntax (.?) if the field is set later"
+	}
+	if sum.classProblem.Reason != "" {
+		return sum.classProblem.Reason, sum.classProblem.Message
+	}
+	if len(sum.hidden) > 0 {
+		return v1alpha1.ConditionExpiryHidden, sum.describeHidden()
 	}
 	return "", ""
 }

@@ -10,7 +10,6 @@ import (
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/api/equality"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -45,7 +44,7 @@ func (s *objectSync) findOwningTwin(ctx context.Context) (string, error) {
 	own := s.state.source
 	oldest := own
 	for _, other := range s.sources {
-		if other.Name == own.Name || !equality.Semantic.DeepEqual(other.Spec, own.Spec) {
+		if other.Name == own.Name || !datesource.IsSameSpec(other, own) {
 			continue
 		}
 		items, err := s.listItems(ctx, other.Name+"/"+s.object.Name, client.InNamespace(s.namespace))

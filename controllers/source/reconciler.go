@@ -15,7 +15,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/api/equality"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -27,6 +26,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
+	"github.com/workitem-operator/workitem-operator/internal/notify/classes"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datesource"
 )
 
@@ -56,6 +56,8 @@ type Options struct {
 	Clock clock.WithTicker
 	// Events records the Events on sources and their objects.
 	Events kube.Recorder
+	// Classes looks up the class of a template. If it is nil, there are no classes.
+	Classes *classes.Cache
 	// CanReadTLSSecrets allows sources to read the certificates in Secrets.
 	CanReadTLSSecrets bool
 }
@@ -144,7 +146,7 @@ func (r *Reconciler) reconcileSource(ctx context.Context, req ctrl.Request) (ctr
 
 // isSameSpec does not rely on the generation alone, because an edit after an etcd restore reuses the number of a lost edit.
 func isSameSpec(a, b *v1alpha1.WorkItemSource) bool {
-	return a.UID == b.UID && a.Generation == b.Generation && equality.Semantic.DeepEqual(a.Spec, b.Spec)
+	return a.UID == b.UID && a.Generation == b.Generation && datesource.IsSameSpec(a, b)
 }
 
 // newState compiles a source and, unless it is invalid, suspended or not allowed, subscribes it to its feeds.

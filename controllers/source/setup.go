@@ -26,6 +26,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
+	"github.com/workitem-operator/workitem-operator/internal/rules/datesource"
 	"github.com/workitem-operator/workitem-operator/internal/rules/itemfields"
 )
 
@@ -62,15 +63,18 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager) err
 		toStart:   make(chan *feed),
 		byKey:     map[feedKey]*feed{},
 	}
-	return ctrl.NewControllerManagedBy(mgr).
+	controller := ctrl.NewControllerManagedBy(mgr).
 		Named("workitemsource").
 		// Status changes count too: a reconcile that compared with a stale status must be repeated.
 		For(&v1alpha1.WorkItemSource{}).
 		Watches(&v1alpha1.WorkItemSource{}, handler.Funcs{UpdateFunc: r.onSourceUpdate, DeleteFunc: r.onSourceDelete}).
 		Watches(&v1alpha1.WorkItem{}, handler.EnqueueRequestsFromMapFunc(mapItemToObject), builder.WithPredicates(relevantItemChanges)).
 		WatchesRawSource(crsource.Func(r.startFeeds)).
-		WithOptions(kube.ControllerOptions(workers)).
-		Complete(r)
+		WithOptions(kube.ControllerOptions(workers))
+	for _, changes := range r.Classes.Watch(r.listHeirs) {
+		controller = controller.WatchesRawSource(changes)
+	}
+	return controller.Complete(r)
 }
 
 type requestQueue = workqueue.TypedRateLimitingInterface[reconcile.Request]
@@ -84,7 +88,7 @@ func (r *Reconciler) onSourceUpdate(ctx context.Context, e event.UpdateEvent, qu
 		return
 	}
 	if !isSameSpec(before, after) {
-		wasTwin := func(peer *v1alpha1.WorkItemSource) bool { return equality.Semantic.DeepEqual(peer.Spec, before.Spec) }
+		wasTwin := func(peer *v1alpha1.WorkItemSource) bool { return datesource.IsSameSpec(peer, before) }
 		r.enqueueObjectsOfPeers(before.Name, wasTwin, queue)
 	}
 }

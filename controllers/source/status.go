@@ -76,6 +76,9 @@ func (r *Reconciler) updateStatus(ctx context.Context, src *v1alpha1.WorkItemSou
 	if state.hasStarted() && sum.pending == 0 {
 		setSummary(updated, &sum, now)
 	}
+	if ready.reason == v1alpha1.ReasonReconciled {
+		sum.classProblem = r.findClassProblem(ctx, src, sum.namespaces)
+	}
 	setDegraded(updated, ready, &sum, now)
 	r.messages.KeepRewordings(src.UID, src.Status.Conditions, updated.Status.Conditions)
 	if equality.Semantic.DeepEqual(updated.Status, src.Status) {

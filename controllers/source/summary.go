@@ -17,6 +17,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datesource"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
+	"github.com/workitem-operator/workitem-operator/internal/rules/itemfields"
 )
 
 // maxNamed is how many objects or namespaces a condition names.
@@ -42,12 +43,15 @@ type summary struct {
 	missingNamespaces []string
 	// replaced has the objects that contain each replaced certificate, because a bundle is often copied to every namespace.
 	replaced map[string]sets.Set[string]
+	// namespaces are those in which an object has an item, and classProblem is the result of findClassProblem for them.
+	namespaces   sets.Set[string]
+	classProblem itemfields.Problem
 }
 
 func (st *sourceState) summarizeResults(items []v1alpha1.WorkItem) summary {
 	st.mu.Lock()
 	defer st.mu.Unlock()
-	s := summary{pending: len(st.pending), replaced: map[string]sets.Set[string]{}}
+	s := summary{pending: len(st.pending), replaced: map[string]sets.Set[string]{}, namespaces: sets.New[string]()}
 	for request, result := range st.results {
 		s.addResult(request, result)
 	}
@@ -81,6 +85,7 @@ func (s *summary) addResult(request types.NamespacedName, result objectResult) {
 	s.objects++
 	if result.hasItem {
 		s.withItem++
+		s.namespaces.Insert(request.Namespace)
 	}
 	if result.noDate != nil {
 		s.undated++

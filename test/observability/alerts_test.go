@@ -322,6 +322,14 @@ func TestAlerts(t *testing.T) {
 			change: map[string]string{`workitem_deletion_resolves_lost_total{pod="a"}`: "0x10 1x110"},
 			firing: []string{`WorkItemIncidentsLost", severity="warning"`},
 		},
+		"an item notifies no one": {
+			change: map[string]string{degradedSeries("NobodyToNotify"): "1x120"},
+			firing: []string{`WorkItemDegraded", ` + ops + `reason="NobodyToNotify", severity="warning"`},
+		},
+		"the class of an item is missing": {
+			change: map[string]string{degradedSeries("ClassNotFound"): "1x120"},
+			firing: []string{`WorkItemDegraded", ` + ops + `reason="ClassNotFound", severity="warning"`},
+		},
 		"a ticket stays open": {
 			change: map[string]string{degradedSeries("IncidentUnresolved"): "1x120"},
 			firing: []string{`WorkItemDegraded", ` + ops + `reason="IncidentUnresolved", severity="warning"`},
@@ -498,6 +506,10 @@ func TestAlerts(t *testing.T) {
 		"a schedule is invalid": {
 			change: map[string]string{`workitem_planner_not_ready{kind="WorkItemSchedule",namespace="ops",reason="ScheduleInvalid",pod="p"}`: "1x120"},
 			firing: []string{`WorkItemPlannerStuck", kind="WorkItemSchedule", ` + ops + `reason="ScheduleInvalid", severity="warning"`},
+		},
+		"the items of a source would notify no one": {
+			change: map[string]string{`workitem_planner_not_ready{kind="WorkItemSource",reason="NobodyToNotify",pod="p"}`: "1x120"},
+			firing: []string{`WorkItemPlannerStuck", kind="WorkItemSource", reason="NobodyToNotify", severity="warning"`},
 		},
 		"a source reads many objects after each restart": {
 			change: map[string]string{`workitem_planner_not_ready{kind="WorkItemSource",reason="ReadingObjects",pod="p"}`: "1x20 stale 1x20 stale 1x20"},

@@ -29,6 +29,9 @@ func TestPlannerExportsAlertMetrics(t *testing.T) {
 		Schedule: "@weekly", Digest: &v1alpha1.Digest{NamespaceSelector: &v1alpha1.Selector{}},
 		Template: v1alpha1.WorkItemTemplate{Spec: v1alpha1.WorkItemTemplateSpec{Title: "Deadlines"}},
 	}})
+	env.Create(&v1alpha1.WorkItemSchedule{Name: "silent", Namespace: env.Namespace, Spec: v1alpha1.WorkItemScheduleSpec{
+		Schedule: "@yearly", Template: v1alpha1.WorkItemTemplate{Spec: v1alpha1.WorkItemTemplateSpec{Title: "Review"}},
+	}})
 	address := env.FreeAddress()
 	env.StartProcessWith(launch.Options{Controllers: 2, Flags: []string{"--metrics-bind-address=" + address, "--controllers=schedule,source", "--watch-namespaces="}})
 	env.Eventually("the series exist", framework.Soon, func() error {
@@ -39,6 +42,7 @@ func TestPlannerExportsAlertMetrics(t *testing.T) {
 		for _, want := range []string{
 			fmt.Sprintf("workitem_source_failed_objects{source=%q} 1", env.Namespace),
 			fmt.Sprintf(`workitem_planner_not_ready{kind="WorkItemSchedule",namespace=%q,reason="DigestNotAllowed"} 1`, env.Namespace),
+			fmt.Sprintf(`workitem_planner_not_ready{kind="WorkItemSchedule",namespace=%q,reason="NobodyToNotify"} 1`, env.Namespace),
 			fmt.Sprintf(`workitem_source_degraded{reason="ObjectsFailed",source=%q} 1`, env.Namespace),
 			`workitem_source_orphaned_items{source="deleted"} 1`,
 			`workqueue_longest_running_processor_seconds{controller="workitemschedule"`,

@@ -41,7 +41,7 @@ spec:
       jsonPath: .status.failed
       name: Failed
       type: integer
-    - description: Why some dates may have no item
+    - description: Why some dates may have no item or notify no one
       jsonPath: .status.conditions[?(@.type=="Degraded")].reason
       name: Problem
       type: string
@@ -671,7 +671,8 @@ spec:
                       timeZone:
                         description: |-
                           timeZone is the IANA time zone in which each item's days are shown and counted. With allDay, it
-                          defaults to the time zone of the schedule or source.
+                          defaults to the time zone of the schedule or source. If a source has none, its days at 09:00
+                          inherit one from their namespace or class.
                         maxLength: 64
                         minLength: 1
                         type: string
@@ -744,7 +745,7 @@ spec:
                   from an earlier template, NamespacesNotFound while certificates.namespaces lists a missing one,
                   ExpiryHidden while an expired certificate hides a later one, Duplicate while another source with the same spec has the items,
                   and CertificatesReplaced while a certificate has no open item because a later one replaces it.
-                  Degraded is present while dates may lack an item, and gives the most severe cause.
+                  Degraded is present while dates may lack an item or notify no one, and gives the most severe cause.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.

@@ -247,9 +247,10 @@ spec:
     - alert: WorkItemPlannerStuck
       annotations:
         description: '{{ $value }} {{ $labels.kind }} objects{{ with $labels.namespace
-          }} in namespace {{ . }}{{ end }} are not ready: {{ $labels.reason }}.'
+          }} in namespace {{ . }}{{ end }} have the problem {{ $labels.reason }},
+          so a deadline may go unnoticed.'
         runbook_url: https://github.com/workitem-operator/workitem-operator/blob/main/docs/runbook.md#workitemplannerstuck
-        summary: A schedule or source is not ready
+        summary: A schedule or source needs attention
       expr: max by (kind, namespace, reason) (workitem_planner_not_ready) > 0
       for: 15m
       labels:

@@ -61,12 +61,13 @@ func (r Permission) String() string {
 }
 
 // isEssential reports whether delivery depends on the permission. Without permission to create Events, only the Events
-// are lost, and access to Secrets may be restricted to those that providers use. A status that cannot be patched is updated.
+// are lost, and access to Secrets may be restricted to those that providers use. A status that cannot be patched is updated,
+// and a class that cannot be read counts as missing.
 func (r Permission) isEssential() bool {
 	switch r.Group {
 	case v1alpha1.GroupName:
 		isStatusPatch := r.Verb == "patch" && strings.HasSuffix(r.Resource, "/status")
-		return !isStatusPatch
+		return !isStatusPatch && r.Resource != "workitemclasses"
 	case "coordination.k8s.io":
 		return true
 	}

@@ -26,9 +26,8 @@ type planBuilder struct {
 	added []v1alpha1.EntryName
 }
 
-// buildPlan returns the plan of a schedule that is valid and not suspended. lead is how long before its due time an item is
-// created.
-func buildPlan(s *v1alpha1.WorkItemSchedule, rule Rule, lead time.Duration, now time.Time) Plan {
+// buildPlan returns the plan of a schedule that is valid and not suspended.
+func buildPlan(s *v1alpha1.WorkItemSchedule, rule Rule, now time.Time) Plan {
 	last := apiutil.TimeOf(s.Status.LastDueTime)
 	p := &planBuilder{
 		rule: rule, now: now, previous: rule, lastCreated: last,
@@ -70,7 +69,7 @@ func buildPlan(s *v1alpha1.WorkItemSchedule, rule Rule, lead time.Duration, now 
 		}
 		p.catchUp(rule, datetime.Later(p.Start, p.Last))
 	}
-	p.addUpcoming(lead)
+	p.addUpcoming(s)
 	return p.Plan
 }
 
@@ -198,15 +197,16 @@ func (p *planBuilder) rewind(last time.Time) {
 	p.lastIfNoneCreated = last
 }
 
-// addUpcoming adds the future due times that are at most lead away to p.Due, and those whose items were created without the added
+// addUpcoming adds the future due times whose creation time has come to p.Due, and those whose items were created without the added
 // entries. It stores the first other due time in p.Next.
-func (p *planBuilder) addUpcoming(lead time.Duration) {
+func (p *planBuilder) addUpcoming(s *v1alpha1.WorkItemSchedule) {
 	if p.isRestarted && p.lastCreated.After(p.now) {
 		p.rewind(time.Time{})
 	}
 	handledUntil := datetime.Later(p.Start, p.Last)
-	for due := p.rule.Next(datetime.Later(handledUntil, p.now)); !due.IsZero(); due = p.rule.Next(due) {
-		if creationTime := due.Add(-lead); creationTime.After(p.now) && !p.isCreated(due) {
+	previous := datetime.Later(handledUntil, p.now)
+	for due := p.rule.Next(previous); !due.IsZero(); due = p.rule.Next(due) {
+		if creationTime := CreationTime(s, previous, due); creationTime.After(p.now) && !p.isCreated(due) {
 			p.Next = due
 			p.RequeueAt = creationTime
 			return
@@ -215,5 +215,6 @@ func (p *planBuilder) addUpcoming(lead time.Duration) {
 			p.Due = append(p.Due, due)
 		}
 		p.Last = due
+		previous = due
 	}
 }

@@ -51,8 +51,8 @@ type Plan struct {
 	Next, RequeueAt time.Time
 }
 
-// Decide computes which items a schedule needs at now. The error is meant for the schedule's author. The plan is
-// valid even with an error: an invalid schedule creates no items, and catches up once it is fixed.
+// Decide computes which items a schedule needs at now, given its class in status.inherited. The error is meant for the schedule's author.
+// The plan is valid even with an error: an invalid schedule creates no items, and catches up once it is fixed.
 func Decide(s *v1alpha1.WorkItemSchedule, now time.Time) (Plan, error) {
 	rule, lead, err := parseSchedule(s)
 	if s.Spec.Suspend {
@@ -68,7 +68,7 @@ func Decide(s *v1alpha1.WorkItemSchedule, now time.Time) (Plan, error) {
 		return plan, fmt.Errorf("more than %d due times, or %d items, fall within the longest reminder period: "+
 			"shorten the reminders, make the schedule less frequent or remove entries", maxAhead, maxItemsAhead)
 	}
-	return buildPlan(s, rule, lead, now), nil
+	return buildPlan(s, rule, now), nil
 }
 
 // parseSchedule validates a schedule, and returns its rule and its LeadTime.
@@ -123,6 +123,26 @@ func LeadTime(template *v1alpha1.WorkItemTemplateSpec) (time.Duration, error) {
 		lead = max(lead, longest)
 	}
 	return lead, nil
+}
+
+// CreationTime returns when a valid schedule creates the items for a due time. previous is the due time before that one, or any later
+// time that has passed.
+//
+// A class is written for many kinds of work, so its reminders reach back only to the previous due time. With a reminder of 30d, a daily
+// schedule would otherwise have 30 open items.
+func CreationTime(s *v1alpha1.WorkItemSchedule, previous, due time.Time) time.Time {
+	template := s.Spec.Template.Spec
+	if !inheritsReminders(s) {
+		lead, _ := LeadTime(&template)
+		return due.Add(-lead)
+	}
+	template.Reminders = s.Status.Inherited.Reminders
+	lead, _ := LeadTime(&template) // The API server has validated the class.
+	return datetime.Later(due.Add(-lead), previous)
+}
+
+func inheritsReminders(s *v1alpha1.WorkItemSchedule) bool {
+	return UsesClass(s) && s.Spec.Template.Spec.Reminders == nil && s.Status.Inherited != nil
 }
 
 // hasMoreDueTimes reports whether a rule has more than limit due times in (from, until].

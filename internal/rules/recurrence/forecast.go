@@ -15,6 +15,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
+	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/itemquery"
 )
@@ -133,12 +134,16 @@ func listTemplates(s *v1alpha1.WorkItemSchedule, selector labels.Selector) map[s
 	if s.Spec.Digest != nil {
 		return templates // A digest is a summary of other items, and does not count as work.
 	}
-	providerMissing := meta.FindStatusCondition(s.Status.Conditions, v1alpha1.ConditionProviderMissing)
+	var problems []metav1.Condition // The views show them as they will for the real item.
+	for _, kind := range []string{v1alpha1.ConditionProviderMissing, v1alpha1.ConditionDegraded} {
+		if c := meta.FindStatusCondition(s.Status.Conditions, kind); c != nil {
+			problems = append(problems, *c)
+		}
+	}
 	for _, entry := range Entries(s) {
 		item := renderItem(s, entry, time.Time{}) // The labels do not depend on the due time.
-		if providerMissing != nil {
-			item.Status.Conditions = []metav1.Condition{*providerMissing} // The views show it as they will for the real item.
-		}
+		item.Status.Conditions = problems
+		item.Status.Inherited = s.Status.Inherited
 		if selector.Matches(labels.Set(item.Labels)) {
 			templates[entry.Name] = item
 		}
@@ -192,6 +197,7 @@ func (index ItemIndex) ListScheduledItems(s *v1alpha1.WorkItemSchedule, window W
 		return nil, fmt.Errorf("schedule %s/%s: %w", s.Namespace, s.Name, err)
 	}
 	labelOf := func(name string) string { return index[types.NamespacedName{Namespace: s.Namespace, Name: name}] }
+	rule, _ := ParseSpec(&s.Spec) // An invalid schedule has no work.
 	var items []v1alpha1.WorkItem
 	for _, work := range forecast.Work {
 		name := work.Names.Choose(labelOf)
@@ -203,6 +209,7 @@ func (index ItemIndex) ListScheduledItems(s *v1alpha1.WorkItemSchedule, window W
 		item.Spec.DueTime = &metav1.Time{Time: work.Due}
 		item.Spec.Priority = cmp.Or(item.Spec.Priority, v1alpha1.PriorityNormal) // The API server will apply this default.
 		item.Status.Phase = itemquery.PhaseScheduled
+		item.Status.Inherited = forecastInherited(s, rule, work.Due, now)
 		items = append(items, item)
 		index.Add(&item)
 	}
@@ -211,4 +218,25 @@ func (index ItemIndex) ListScheduledItems(s *v1alpha1.WorkItemSchedule, window W
 			s.Namespace, s.Name, len(forecast.Work), forecast.OmittedFrom.UTC().Format(time.RFC3339))
 	}
 	return items, nil
+}
+
+// forecastInherited returns status.inherited for an item that does not exist yet. A reminder whose time is before the item's creation is
+// sent at the creation, so the result gives it that time.
+func forecastInherited(s *v1alpha1.WorkItemSchedule, rule Rule, due, now time.Time) *v1alpha1.Inherited {
+	if !inheritsReminders(s) {
+		return s.Status.Inherited
+	}
+	firstReminder := CreationTime(s, now, due)
+	previous := rule.Latest(firstReminder, due.Add(-time.Second))
+	if previous.IsZero() {
+		return s.Status.Inherited
+	}
+	lifetime := due.Sub(previous)
+	inherited := s.Status.Inherited.DeepCopy()
+	for i, reminder := range inherited.Reminders {
+		if lead, _ := datetime.ParseLeadTime(reminder.Before); lead.Before(due) > lifetime {
+			inherited.Reminders[i].Before = fmt.Sprintf("%dh%dm", lifetime/time.Hour, lifetime%time.Hour/time.Minute)
+		}
+	}
+	return inherited
 }

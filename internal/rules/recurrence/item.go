@@ -11,6 +11,7 @@ import (
 	"strings"
 	"time"
 
+	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -127,6 +128,9 @@ func renderItem(s *v1alpha1.WorkItemSchedule, entry v1alpha1.ScheduledFor, due t
 	if entry.Name != "" {
 		meta.Labels[v1alpha1.LabelEntry] = entry.Name
 	}
+	if s.Spec.Digest != nil {
+		template.Spec.ClassName = ""
+	}
 	return apiutil.ProtectFromPruning(&v1alpha1.WorkItem{
 		ObjectMeta: meta,
 		Spec: v1alpha1.WorkItemSpec{
@@ -138,6 +142,7 @@ func renderItem(s *v1alpha1.WorkItemSchedule, entry v1alpha1.ScheduledFor, due t
 			AllDay:      template.Spec.AllDay,
 			Assignee:    cmp.Or(entry.Assignee, template.Spec.Assignee),
 			Priority:    template.Spec.Priority,
+			ClassName:   template.Spec.ClassName,
 			Notify:      template.Spec.Notify,
 			Reminders:   template.Spec.Reminders,
 			RepeatEvery: template.Spec.RepeatEvery,
@@ -146,9 +151,21 @@ func renderItem(s *v1alpha1.WorkItemSchedule, entry v1alpha1.ScheduledFor, due t
 	})
 }
 
-// ProviderNames returns the providers that a schedule's items will notify.
+// ProviderNames returns the providers that a schedule's items will notify, including those in its status.inherited.
 func ProviderNames(s *v1alpha1.WorkItemSchedule) []string {
-	return lifecycle.ProviderNames(renderItem(s, v1alpha1.ScheduledFor{}, time.Time{}))
+	item := renderItem(s, v1alpha1.ScheduledFor{}, time.Time{})
+	item.Status.Inherited = s.Status.Inherited
+	return lifecycle.ProviderNames(item)
+}
+
+// UsesClass reports whether a schedule's items have a class, if one exists.
+func UsesClass(s *v1alpha1.WorkItemSchedule) bool {
+	return s.Spec.Digest == nil && itemfields.UsesClass(&s.Spec.Template.Spec)
+}
+
+// IsSameSpec reports whether two schedules have the same spec.
+func IsSameSpec(a, b *v1alpha1.WorkItemSchedule) bool {
+	return equality.Semantic.DeepEqual(a.Spec, b.Spec) && itemfields.OmitSameLists(&a.Spec.Template.Spec, &b.Spec.Template.Spec)
 }
 
 // BelongsToSchedule reports whether an item has a schedule's label, and either was transferred or has a name that ItemName could

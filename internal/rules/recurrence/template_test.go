@@ -4,6 +4,7 @@
 package recurrence_test
 
 import (
+	"reflect"
 	"testing"
 
 	"k8s.io/apimachinery/pkg/api/equality"
@@ -21,6 +22,7 @@ func TestOnlyUneditedFieldsOfOpenItemsFollowTheTemplate(t *testing.T) {
 	keepSpec := func(*spec) {}
 	keepItem := func(*item) {}
 	renameProvider := func(s *spec) { s.Template.Spec.Notify[0].ProviderName = "new" }
+	addReminder := func(s *spec) { s.Template.Spec.Reminders = []v1alpha1.Reminder{{Before: "1d"}} }
 	reassignEntry := func(s *spec) { s.Each[0].Assignee = "bob" }
 	dropRecords := func(it *item) {
 		delete(it.Annotations, v1alpha1.AnnotationLastApplied)
@@ -39,6 +41,10 @@ func TestOnlyUneditedFieldsOfOpenItemsFollowTheTemplate(t *testing.T) {
 		"no change":                      {keepSpec, keepItem, false},
 		"renamed provider":               {renameProvider, keepItem, true},
 		"new priority":                   {func(s *spec) { s.Template.Spec.Priority = v1alpha1.PriorityHigh }, keepItem, true},
+		"new class":                      {func(s *spec) { s.Template.Spec.ClassName = "urgent" }, keepItem, true},
+		"emptied reminders":              {func(s *spec) { s.Template.Spec.Reminders = []v1alpha1.Reminder{} }, keepItem, true},
+		"emptied escalations":            {func(s *spec) { s.Template.Spec.Escalations = []v1alpha1.EscalationStep{} }, keepItem, true},
+		"emptied by a user":              {addReminder, func(it *item) { it.Spec.Reminders = []v1alpha1.Reminder{} }, false},
 		"removed label":                  {func(s *spec) { s.Template.Metadata.Labels = nil }, keepItem, true},
 		"reassigned entry":               {reassignEntry, keepItem, true},
 		"removed entry":                  {func(s *spec) { s.Each = nil }, keepItem, false},
@@ -60,7 +66,7 @@ func TestOnlyUneditedFieldsOfOpenItemsFollowTheTemplate(t *testing.T) {
 			tc.editSpec(&s.Spec)
 			tc.editItem(before)
 			isChanged := func(after *item) bool {
-				return !equality.Semantic.DeepEqual(before.Spec, after.Spec) || !equality.Semantic.DeepEqual(before.Labels, after.Labels)
+				return !reflect.DeepEqual(before.Spec, after.Spec) || !equality.Semantic.DeepEqual(before.Labels, after.Labels)
 			}
 
 			merged, isOutdated := recurrence.MergeTemplate(s, before)

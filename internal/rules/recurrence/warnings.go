@@ -25,6 +25,9 @@ func ListWarnings(spec *v1alpha1.WorkItemScheduleSpec) []string {
 			warnings = append(warnings, path+" "+warning)
 		}
 	}
+	if spec.Digest != nil && spec.Template.Spec.ClassName != "" {
+		warnings = append(warnings, "spec.template.spec.className is ignored, because digests have no class; name the providers in notify")
+	}
 	return slices.Concat(warnings, listRetentionWarnings(spec.KeepFinished), itemfields.CheckTimeZone(&spec.Template.Spec))
 }
 

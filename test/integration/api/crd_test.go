@@ -96,6 +96,7 @@ func TestCRDsHaveTheExpectedStructure(t *testing.T) {
 			{"Ready", `.status.conditions[?(@.type=="Ready")].status`},
 			age,
 			{"Recurrence", ".spec.recurrence['cron','every']"},
+			{"Problem", `.status.conditions[?(@.type=="Degraded")].reason`},
 		}},
 		"workitemsources": {"WorkItemSource", "wisrc", apiextensionsv1.ClusterScoped, []column{
 			{"Resource", ".spec.resource.resource"},
@@ -309,7 +310,7 @@ func TestAPIServerPrintsTheColumns(t *testing.T) {
 		{workItem, "NAME PHASE DUE ASSIGNEE PROBLEM AGE"},
 		{outbox, "NAME PHASE TRANSITION PROVIDER ATTEMPTS GUARANTEE AGE DORMANT"},
 		{provider, "NAME TYPE READY REASON GUARANTEE SUSPEND AGE"},
-		{workSchedule, "NAME SCHEDULE TIME ZONE SUSPEND NEXT DUE OPEN READY AGE RECURRENCE"},
+		{workSchedule, "NAME SCHEDULE TIME ZONE SUSPEND NEXT DUE OPEN READY AGE RECURRENCE PROBLEM"},
 		{workSource, "NAME RESOURCE OBJECTS UNDATED OPEN READY AGE FAILED PROBLEM"},
 	} {
 		t.Run(tt.kind.plural, func(t *testing.T) {

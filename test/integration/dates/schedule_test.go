@@ -71,11 +71,12 @@ func startPlanner(env *framework.Env, clk clock.WithTicker, opts ...framework.Ma
 	}, opts...)
 }
 
-// newSchedule returns a minimal valid schedule.
+// newSchedule returns a minimal valid schedule that is silent on purpose.
 func newSchedule(env *framework.Env, name, when string, change ...func(*v1alpha1.WorkItemScheduleSpec)) *v1alpha1.WorkItemSchedule {
 	s := &v1alpha1.WorkItemSchedule{Name: name, Namespace: env.Namespace}
 	s.Spec.Schedule = when
 	s.Spec.Template.Spec.Title = "Review who has access"
+	s.Spec.Template.Spec.Notify = []v1alpha1.NotifyTarget{}
 	for _, c := range change {
 		c(&s.Spec)
 	}

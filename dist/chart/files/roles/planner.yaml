@@ -29,6 +29,7 @@ rules:
   - workitem.dev
   resources:
   - notificationproviders
+  - workitemclasses
   verbs:
   - list
   - watch

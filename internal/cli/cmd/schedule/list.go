@@ -32,7 +32,8 @@ func newListCommand(f *cmdutil.Factory) *cobra.Command {
 SCHEDULE shows the cron expression or the interval. -o wide adds the start of an interval and the excluded dates.
 
 STATE shows Active, Suspended or the reason why the schedule creates no items. ProviderNotFound means that
-its items cannot notify a provider. Use -o wide to see the full message.
+its items cannot notify a provider, NobodyToNotify that they have none, and ClassNotFound that their class is missing.
+Use -o wide to see the full message.
 
 DIGEST shows how far ahead a schedule with spec.digest looks, such as 30d.`,
 		Example: `  # List the schedules in all namespaces with their status messages
@@ -101,7 +102,7 @@ func describeRule(spec *v1alpha1.WorkItemScheduleSpec) (rule, start, exclude str
 }
 
 // describeState returns the STATE and MESSAGE cells of a schedule. The message gives the reason why no items are
-// created, or reports a missing provider, missed due times, outdated items or a misleading setting.
+// created, or reports a missing provider or class, missed due times, outdated items or a misleading setting.
 func describeState(s *v1alpha1.WorkItemSchedule) (state, message string) {
 	ready := meta.FindStatusCondition(s.Status.Conditions, v1alpha1.ConditionReady)
 	notice := cmp.Or(
@@ -113,6 +114,7 @@ func describeState(s *v1alpha1.WorkItemSchedule) (state, message string) {
 		message = notice.Message
 	}
 	providerMissing := meta.FindStatusCondition(s.Status.Conditions, v1alpha1.ConditionProviderMissing)
+	degraded := meta.FindStatusCondition(s.Status.Conditions, v1alpha1.ConditionDegraded)
 	switch {
 	case s.Spec.Suspend:
 		return v1alpha1.ReasonSuspended, message
@@ -120,6 +122,8 @@ func describeState(s *v1alpha1.WorkItemSchedule) (state, message string) {
 		return display.None, "the operator has not reconciled the schedule yet"
 	case ready.Status != metav1.ConditionTrue:
 		return ready.Reason, ready.Message
+	case degraded != nil:
+		return degraded.Reason, degraded.Message
 	case providerMissing != nil:
 		return providerMissing.Reason, providerMissing.Message
 	}

@@ -28,6 +28,7 @@ rules:
   - workitem.dev
   resources:
   - notificationproviders
+  - workitemclasses
   verbs:
   - list
   - watch

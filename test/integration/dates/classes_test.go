@@ -6,6 +6,7 @@ package dates
 import (
 	"cmp"
 	"errors"
+	"fmt"
 	"net/http"
 	"strings"
 	"testing"
@@ -16,12 +17,15 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/cli-runtime/pkg/genericiooptions"
+	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/controllers/workitem"
 	"github.com/workitem-operator/workitem-operator/internal/cli"
 	"github.com/workitem-operator/workitem-operator/internal/options"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
+	"github.com/workitem-operator/workitem-operator/internal/telemetry/metrics"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 	"github.com/workitem-operator/workitem-operator/test/util/wire"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
@@ -156,7 +160,7 @@ func TestSourceFollowsTheClassAndTheZoneOfANamespace(t *testing.T) {
 	t.Cleanup(func() { deleteSourceItems(env) })
 	env.Provider("chat", nil)
 	annotateNamespace(env, v1alpha1.AnnotationTimeZone, "Asia/Tokyo")
-	env.StartManager()
+	manager := env.StartManager()
 	env.StartManager(framework.Run(options.Source), framework.WatchAllNamespaces)
 	src := createSource(env, "days", func(s *v1alpha1.WorkItemSourceSpec) {
 		configMapSpec(s)
@@ -167,6 +171,16 @@ func TestSourceFollowsTheClassAndTheZoneOfANamespace(t *testing.T) {
 		t.Helper()
 		awaitSource(env, src.Name, "has the problem "+reason, func(s *v1alpha1.WorkItemSource) bool {
 			return isReadyWith(s.Status.Conditions, reason) && strings.Contains(findCondition(s, v1alpha1.ConditionDegraded).Message, text)
+		})
+	}
+	awaitItemMetric := func(reason string) {
+		t.Helper()
+		env.Eventually("the metric counts the item as "+reason, framework.Soon, func() error {
+			counts := workitem.NewUndeliveredCollector(manager.Client(), clock.RealClock{}).ReadStats().Degraded
+			if counts[metrics.DegradedLabels{Namespace: env.Namespace, Reason: reason}] != 1 {
+				return fmt.Errorf("got %v", counts)
+			}
+			return nil
 		})
 	}
 	awaitProblem(v1alpha1.ReasonNobodyToNotify, "spec.template.spec")
@@ -180,8 +194,10 @@ func TestSourceFollowsTheClassAndTheZoneOfANamespace(t *testing.T) {
 	})
 	createConfigMap(env, "license", "2090-03-01")
 	awaitProblem(v1alpha1.ReasonNobodyToNotify, env.Namespace)
+	awaitItemMetric(v1alpha1.ReasonNobodyToNotify)
 	annotateNamespace(env, v1alpha1.AnnotationClass, env.Namespace)
 	awaitProblem(v1alpha1.ReasonClassNotFound, v1alpha1.AnnotationClass)
+	awaitItemMetric(v1alpha1.ReasonClassNotFound)
 	createClass(env)
 	awaitProblem("", "")
 

@@ -96,6 +96,7 @@ func TestCRDsHaveTheExpectedStructure(t *testing.T) {
 			{"Ready", `.status.conditions[?(@.type=="Ready")].status`},
 			age,
 			{"Recurrence", ".spec.recurrence['cron','every']"},
+			{"Problem", `.status.conditions[?(@.type=="Degraded")].reason`},
 		}},
 		"workitemclasses": {"WorkItemClass", "wic", apiextensionsv1.ClusterScoped, []column{
 			{"Notify", ".spec.notify[0].providerName"},
@@ -201,6 +202,11 @@ func TestListsOfObjectsAreKeyedOrAtomic(t *testing.T) {
 		"workitemschedules.spec.digest.namespaceSelector.matchExpressions[].values": "atomic",
 		"workitemschedules.spec.each":                                               "name",
 		"workitemschedules.spec.recurrence.exclude":                                 "atomic",
+		"workitemschedules.status.inherited.escalations":                            "atomic",
+		"workitemschedules.status.inherited.escalations[].notify":                   "providerName",
+		"workitemschedules.status.inherited.notify":                                 "atomic",
+		"workitemschedules.status.inherited.reminders":                              "atomic",
+		"workitemschedules.status.inherited.reminders[].notify":                     "providerName",
 		"workitemschedules.status.observedEntries":                                  "atomic",
 		"workitemschedules.status.observedRecurrence.exclude":                       "atomic",
 		"workitemschedules.status.startedDueTimes":                                  "atomic",
@@ -321,7 +327,7 @@ func TestAPIServerPrintsTheColumns(t *testing.T) {
 		{workItem, "NAME PHASE DUE ASSIGNEE PROBLEM AGE"},
 		{outbox, "NAME PHASE TRANSITION PROVIDER ATTEMPTS GUARANTEE AGE DORMANT"},
 		{provider, "NAME TYPE READY REASON GUARANTEE SUSPEND AGE"},
-		{workSchedule, "NAME SCHEDULE TIME ZONE SUSPEND NEXT DUE OPEN READY AGE RECURRENCE"},
+		{workSchedule, "NAME SCHEDULE TIME ZONE SUSPEND NEXT DUE OPEN READY AGE RECURRENCE PROBLEM"},
 		{workSource, "NAME RESOURCE OBJECTS UNDATED OPEN READY AGE FAILED PROBLEM"},
 	} {
 		t.Run(tt.kind.plural, func(t *testing.T) {

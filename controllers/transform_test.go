@@ -153,8 +153,9 @@ func TestEachAnnotationOfTheAPIIsCached(t *testing.T) {
 		}
 	}
 	onlyForThePlugin := []string{v1alpha1.AnnotationLastImported}
+	onNamespaces := []string{v1alpha1.AnnotationClass, v1alpha1.AnnotationTimeZone} // Their cache keeps all annotations.
 	var known []string
-	for _, key := range slices.Concat(cachedAnnotations, onlyForThePlugin) {
+	for _, key := range slices.Concat(cachedAnnotations, onlyForThePlugin, onNamespaces) {
 		known = append(known, strings.TrimPrefix(key, v1alpha1.GroupName))
 	}
 	if diff := cmp.Diff(suffixes, known, cmpopts.SortSlices(strings.Compare)); diff != "" {

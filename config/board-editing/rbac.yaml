@@ -17,6 +17,7 @@ rules:
   verbs:
   - create
 # The form offers a new team the providers that it may use. A shared provider selects namespaces by their labels.
+# Their annotations name a class and a time zone. Every account may read the classes; see config/rbac/classes.
 - apiGroups:
   - workitem.dev
   resources:

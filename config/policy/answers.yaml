@@ -78,10 +78,12 @@ spec:
     expression: >-
       ['acknowledgement', 'completion', 'lastAction', 'recentActions', 'rescheduled', 'snoozedUntil', 'state'] +
       (variables.board ? ['assignee'] : [])
+  # The previous release's board writes a day as dueTime with allDay.
   - name: allowedFields
     expression: >-
       variables.creates ?
-      variables.formFields + ['allDay', 'dueTime', 'escalations', 'notify', 'reminders', 'repeatEvery', 'timeZone'] :
+      variables.formFields +
+      ['allDay', 'className', 'dueDate', 'dueTime', 'escalations', 'notify', 'reminders', 'repeatEvery', 'timeZone'] :
       variables.answers + (variables.edits ? variables.formFields : [])
   - name: allowedLabels
     expression: "variables.ignoredKeys + (variables.creates ? ['workitem.dev/board'] : [])"
@@ -293,7 +295,7 @@ spec:
   - name: history
     expression: dyn(oldObject).?status.?history.orValue({})
   # An undo brings back the completion of the renewal before, which may be another user's. It must be on record, and must not
-  # complete the current due time.
+  # complete the current due time. If the item's zone has changed since, the record has the same day in its own zone.
   - name: restoresCompletion
     expression: >-
       variables.completed && object.spec.state == 'Active' && has(object.spec.rescheduled) && has(variables.completion.time) &&
@@ -303,7 +305,11 @@ spec:
       (has(r.type) ? r.type : r.?outcome.orValue('')).startsWith('Completed') &&
       (has(r.type) ? r.?time : r.?outcomeTime) == variables.completion.?time &&
       r.?by.orValue('') == variables.completion.?by.orValue('') && r.?note.orValue('') == variables.completion.?note.orValue('') &&
-      r.?linkUser == variables.completion.?linkUser && has(r.dueTime) && variables.newCompleted == [timestamp(r.dueTime)]))
+      r.?linkUser == variables.completion.?linkUser && has(r.dueTime) &&
+      (variables.newCompleted == [timestamp(r.dueTime)] ||
+      (has(r.timeZone) && has(variables.completion.dueDate) && !has(variables.completion.dueTime) &&
+      variables.newCompleted.all(t, t.getFullYear(variables.zone) == timestamp(r.dueTime).getFullYear(r.timeZone) &&
+      t.getDayOfYear(variables.zone) == timestamp(r.dueTime).getDayOfYear(r.timeZone))))))
   - name: undoesCompletion
     expression: >-
       variables.action == 'Reopened' && oldObject.spec.?completion.?by.orValue('').startsWith('link:') &&

@@ -154,9 +154,10 @@ spec:
       ''rescheduled'', ''snoozedUntil'', ''state''] + (variables.board ? [''assignee'']
       : [])'
     name: answers
-  - expression: 'variables.creates ? variables.formFields + [''allDay'', ''dueTime'',
-      ''escalations'', ''notify'', ''reminders'', ''repeatEvery'', ''timeZone''] :
-      variables.answers + (variables.edits ? variables.formFields : [])'
+  - expression: 'variables.creates ? variables.formFields + [''allDay'', ''className'',
+      ''dueDate'', ''dueTime'', ''escalations'', ''notify'', ''reminders'', ''repeatEvery'',
+      ''timeZone''] : variables.answers + (variables.edits ? variables.formFields
+      : [])'
     name: allowedFields
   - expression: 'variables.ignoredKeys + (variables.creates ? [''workitem.dev/board'']
       : [])'
@@ -341,7 +342,10 @@ spec:
       && (has(r.type) ? r.?time : r.?outcomeTime) == variables.completion.?time &&
       r.?by.orValue('''') == variables.completion.?by.orValue('''') && r.?note.orValue('''')
       == variables.completion.?note.orValue('''') && r.?linkUser == variables.completion.?linkUser
-      && has(r.dueTime) && variables.newCompleted == [timestamp(r.dueTime)]))'
+      && has(r.dueTime) && (variables.newCompleted == [timestamp(r.dueTime)] || (has(r.timeZone)
+      && has(variables.completion.dueDate) && !has(variables.completion.dueTime) &&
+      variables.newCompleted.all(t, t.getFullYear(variables.zone) == timestamp(r.dueTime).getFullYear(r.timeZone)
+      && t.getDayOfYear(variables.zone) == timestamp(r.dueTime).getDayOfYear(r.timeZone))))))'
     name: restoresCompletion
   - expression: variables.action == 'Reopened' && oldObject.spec.?completion.?by.orValue('').startsWith('link:')
       && oldObject.spec.state == 'Completed' && object.spec.state == 'Active' && (!has(object.spec.completion)

@@ -14,7 +14,28 @@ import (
 )
 
 // Describe returns a line for each step that notifies a provider, such as "7 days before: remind via mail".
-func (s Settings) Describe() []string {
+func (s Settings) Describe() []string { return s.describeExcept(Settings{}) }
+
+// describeExcept omits the lines of the fields that own sets.
+func (s Settings) describeExcept(own Settings) []string {
+	var steps []string
+	if own.Reminders == nil {
+		steps = s.describeReminders()
+	}
+	if own.Notify == nil && len(s.Notify) > 0 {
+		steps = append(steps, "When due: notify via "+DescribeTargets(s.Notify))
+	}
+	if own.Escalations == nil {
+		steps = append(steps, s.describeEscalations()...)
+	}
+	canRepeat := len(s.Notify) > 0 || len(s.Escalations) > 0
+	if own.RepeatEvery == "" && s.RepeatEvery != "" && canRepeat {
+		steps = append(steps, "While overdue: repeat every "+strings.TrimPrefix(DescribeLength(s.RepeatEvery), "1 "))
+	}
+	return steps
+}
+
+func (s Settings) describeReminders() []string {
 	var steps []string
 	for _, reminder := range s.sortedReminders() {
 		targets := reminder.Notify
@@ -25,9 +46,11 @@ func (s Settings) Describe() []string {
 			steps = append(steps, DescribeLength(reminder.Before)+" before: remind via "+DescribeTargets(targets))
 		}
 	}
-	if len(s.Notify) > 0 {
-		steps = append(steps, "When due: notify via "+DescribeTargets(s.Notify))
-	}
+	return steps
+}
+
+func (s Settings) describeEscalations() []string {
+	var steps []string
 	for _, step := range s.Escalations {
 		when := "When due"
 		if step.After.Duration > 0 {
@@ -35,11 +58,24 @@ func (s Settings) Describe() []string {
 		}
 		steps = append(steps, when+": escalate via "+DescribeTargets(step.Notify))
 	}
-	canRepeat := len(s.Notify) > 0 || len(s.Escalations) > 0
-	if s.RepeatEvery != "" && canRepeat {
-		steps = append(steps, "While overdue: repeat every "+strings.TrimPrefix(DescribeLength(s.RepeatEvery), "1 "))
-	}
 	return steps
+}
+
+// DescribeInherited returns a line for each value that an item gets from its class, and for each from its namespace.
+func DescribeInherited(item *v1alpha1.WorkItem) (fromClass, fromNamespace []string) {
+	inherited := item.Status.Inherited
+	if inherited == nil {
+		return nil, nil
+	}
+	fromClass = ReadSettings(item).describeExcept(readOwnSettings(item))
+	if !item.Spec.InheritsZone() || inherited.TimeZone == "" {
+		return fromClass, nil
+	}
+	zone := "Time zone: " + inherited.TimeZone
+	if inherited.TimeZoneFrom == v1alpha1.ZoneFromNamespace {
+		return fromClass, []string{zone}
+	}
+	return append(fromClass, zone), nil
 }
 
 func measureLeadTime(reminder v1alpha1.Reminder) time.Duration {

@@ -17,24 +17,25 @@ const MaxReminders = 8
 // LeadTimes lists the values of FieldReminder.
 var LeadTimes = []string{"1d", "3d", "7d", "14d", "30d", "6w", "60d", "90d", "1mo", "2mo", "3mo", "4mo", "6mo", "9mo", "1y"}
 
-// WithReminder returns the settings with one more reminder, unless before is empty or they have that reminder already. ok is
-// false if there is no room for it.
-func (s Settings) WithReminder(before string) (extended Settings, ok bool) {
+// WithReminder returns the offer with one more reminder, unless before is empty or it has that reminder already. ok is false if
+// there is no room for it. Lists are not merged, so inherited reminders are copied: the new one would otherwise replace them.
+func (o Offer) WithReminder(before string) (extended Offer, ok bool) {
 	lead, err := datetime.ParseLeadTime(before)
 	if err != nil {
-		return s, true
+		return o, true
 	}
-	for _, reminder := range s.Reminders {
+	applied := o.Applied()
+	for _, reminder := range applied.Reminders {
 		if other, _ := datetime.ParseLeadTime(reminder.Before); other == lead {
-			return s, true
+			return o, true
 		}
 	}
-	if len(s.Reminders) >= MaxReminders {
-		return s, false
+	if len(applied.Reminders) >= MaxReminders {
+		return o, false
 	}
-	added := v1alpha1.Reminder{Before: before, Notify: s.findFirstTargets()}
-	s.Reminders = slices.Concat([]v1alpha1.Reminder{added}, s.Reminders)
-	return s, true
+	added := v1alpha1.Reminder{Before: before, Notify: applied.findFirstTargets()}
+	o.Settings.Reminders = slices.Concat([]v1alpha1.Reminder{added}, applied.Reminders)
+	return o, true
 }
 
 // findFirstTargets returns the providers that are notified first, or nil for those of Notify. A team that reminds by email and

@@ -7,8 +7,8 @@ import "testing"
 
 func TestNinthReminderIsNotAdded(t *testing.T) {
 	full := remindVia("mail", "1d", "2d", "3d", "4d", "5d", "6d", "7d", "8d")
-	settings, ok := full.WithReminder("3mo")
-	if ok || len(settings.Reminders) != MaxReminders {
-		t.Errorf("got %d reminders and ok = %t, want %d and false", len(settings.Reminders), ok, MaxReminders)
+	offer, ok := Offer{Settings: full}.WithReminder("3mo")
+	if ok || len(offer.Settings.Reminders) != MaxReminders {
+		t.Errorf("got %d reminders and ok = %t, want %d and false", len(offer.Settings.Reminders), ok, MaxReminders)
 	}
 }

@@ -33,7 +33,7 @@ func TestOffersAreDistinctUsableAndSortedByUse(t *testing.T) {
 	wrappers.Escalate(48*time.Hour, "pager", "chat")(escalating)
 
 	var got [][]string
-	for _, offer := range ListOffers([]*v1alpha1.WorkItem{
+	for _, offer := range listOffers([]*v1alpha1.WorkItem{
 		digest, missing, newContract(remindVia("typo")), cancelled, newContract(Settings{RepeatEvery: "1d"}), escalating,
 		newContract(remindVia("mail", "3mo", "14d")), newContract(remindVia("mail", "2w", "3mo")),
 	}, knownProviders()) {
@@ -58,18 +58,22 @@ func TestFirstNotification(t *testing.T) {
 	}
 }
 
+func listOffers(items []*v1alpha1.WorkItem, providers Providers) []Offer {
+	return Team{Items: items, Providers: providers}.ListOffers()
+}
+
 func knownProviders(names ...string) Providers { return Providers{Names: names, AreKnown: true} }
 
 func TestTeamWithoutOpenItemsIsOfferedItsFormerSettings(t *testing.T) {
 	item := newContract(remindVia("mail"))
 	item.Spec.State = v1alpha1.StateCompleted
-	if offers := ListOffers([]*v1alpha1.WorkItem{item}, knownProviders("mail")); len(offers) != 1 || offers[0].Count != 1 {
+	if offers := listOffers([]*v1alpha1.WorkItem{item}, knownProviders("mail")); len(offers) != 1 || offers[0].Count != 1 {
 		t.Errorf("got %v, want the item's settings", offers)
 	}
-	if offers := ListOffers([]*v1alpha1.WorkItem{item}, knownProviders()); len(offers) != 0 {
+	if offers := listOffers([]*v1alpha1.WorkItem{item}, knownProviders()); len(offers) != 0 {
 		t.Errorf("got %v, want no offer of a provider that is gone", offers)
 	}
-	if offers := ListOffers([]*v1alpha1.WorkItem{item}, Providers{}); len(offers) != 1 {
+	if offers := listOffers([]*v1alpha1.WorkItem{item}, Providers{}); len(offers) != 1 {
 		t.Errorf("got %v, want the item's settings for a user who cannot list providers", offers)
 	}
 }
@@ -88,7 +92,7 @@ func TestProvidersAreOfferedUntilAnAdministratorChoosesSettings(t *testing.T) {
 		"an administrator's item": {[]*v1alpha1.WorkItem{created}, [][]string{{"7 days before: remind via mail", mail}}},
 	} {
 		var got [][]string
-		for _, offer := range ListOffers(tc.items, knownProviders("mail", "chat")) {
+		for _, offer := range listOffers(tc.items, knownProviders("mail", "chat")) {
 			got = append(got, offer.Settings.Describe())
 		}
 		if !slices.EqualFunc(got, tc.want, slices.Equal) {
@@ -102,8 +106,8 @@ func TestAddedReminderGoesToTheProvidersThatAreNotifiedFirst(t *testing.T) {
 	paging := remindVia("pager", "1d", "7d")
 	paging.Reminders[1].Notify = mail
 	for _, settings := range []Settings{remindVia("mail"), paging, {Escalations: []v1alpha1.EscalationStep{{Notify: mail}}}} {
-		extended, _ := settings.WithReminder("3mo")
-		if got, want := extended.Describe()[0], "3 months before: remind via mail"; got != want {
+		extended, _ := Offer{Settings: settings}.WithReminder("3mo")
+		if got, want := extended.Applied().Describe()[0], "3 months before: remind via mail"; got != want {
 			t.Errorf("%+v: got %q, want %q", settings, got, want)
 		}
 	}
@@ -128,13 +132,13 @@ func TestFirstReminderDoesNotBecomeAnOffer(t *testing.T) {
 		delete(item.Annotations, AnnotationAddedBy)
 	}
 	for _, first := range []string{"3mo", "6w", "30d"} {
-		settings, _ := remindVia("mail", "7d").WithReminder(first)
-		items = append(items, newContract(settings))
+		offer, _ := Offer{Settings: remindVia("mail", "7d")}.WithReminder(first)
+		items = append(items, newContract(offer.Settings))
 	}
 	for state, want := range map[v1alpha1.WorkItemState][]int{v1alpha1.StateActive: {3, 2}, v1alpha1.StateCancelled: {2, 2}} {
 		items[0].Spec.State = state
 		var counts []int
-		for _, offer := range ListOffers(items, knownProviders()) {
+		for _, offer := range listOffers(items, knownProviders()) {
 			counts = append(counts, offer.Count)
 		}
 		if !slices.Equal(counts, want) {

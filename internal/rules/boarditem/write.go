@@ -26,19 +26,28 @@ type Submission struct {
 	Time time.Time
 }
 
-// NewItem returns the item to create, without a name or a namespace.
-func (s Submission) NewItem(settings Settings) *v1alpha1.WorkItem {
-	item := &v1alpha1.WorkItem{}
+// NewItem returns the item to create, without a name or a namespace. Its status has what it will inherit, for a preview.
+func (s Submission) NewItem(offer Offer) *v1alpha1.WorkItem {
+	item := offer.draft().DeepCopy() // The lists belong to another item or to a class.
 	item.Labels = map[string]string{Label: "true"}
 	item.Annotations = map[string]string{AnnotationAddedBy: s.User}
-	item.Spec = v1alpha1.WorkItemSpec{
-		DueTime: apiutil.Timestamp(s.parseDay(s.Time.Location())), Assignee: s.Values[FieldOwner],
-		Notify: settings.Notify, Reminders: settings.Reminders, RepeatEvery: settings.RepeatEvery, Escalations: settings.Escalations,
+	item.Spec.Assignee = s.Values[FieldOwner]
+	s.setFirstDay(item)
+	s.setDefinition(item)
+	return item
+}
+
+func (s Submission) setFirstDay(item *v1alpha1.WorkItem) {
+	item.Spec.DueDate = v1alpha1.Date(s.Values[FieldDate])
+	if item.Settings().TimeZone != "" {
+		return // The item inherits its zone.
 	}
 	item.Spec.TimeZone = storableName(s.Time.Location())
-	item.Spec.AllDay = item.Spec.TimeZone != ""
-	s.setDefinition(item)
-	return item.DeepCopy() // The settings belong to another item.
+	if item.Spec.TimeZone == "" {
+		// Without a zone, the day would be read in UTC.
+		item.Spec.DueDate = ""
+		item.Spec.DueTime = apiutil.Timestamp(s.parseDay(s.Time.Location()))
+	}
 }
 
 // EditDefinition returns a copy of an item with the fields for which there is no user action, and records the user.
@@ -104,6 +113,9 @@ func (s Submission) setRenewal(item *v1alpha1.WorkItem) {
 		return
 	}
 	spec.Renewal = &v1alpha1.Renewal{Every: every}
+	if spec.InheritsZone() {
+		return // A zone here would end that.
+	}
 	// Without a zone, 1 March in Auckland would be 28 February for a user in UTC, and be renewed to 29 February in a leap year.
 	spec.Renewal.TimeZone = storableName(deadline.DayZone(item, s.Time.Location()))
 }

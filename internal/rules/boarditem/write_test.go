@@ -24,8 +24,12 @@ var (
 )
 
 func newContract(settings Settings) *v1alpha1.WorkItem {
+	return newContractFrom(Offer{Settings: settings})
+}
+
+func newContractFrom(offer Offer) *v1alpha1.WorkItem {
 	values := Values{FieldTitle: "Lease", FieldDate: "2027-03-01", FieldOwner: "ada", FieldRenewal: "1y", FieldPriority: "Normal"}
-	return Submission{Values: values, User: "oidc:eve", Time: now}.NewItem(settings)
+	return Submission{Values: values, User: "oidc:eve", Time: now}.NewItem(offer)
 }
 
 func renew(item *v1alpha1.WorkItem) {

@@ -14,12 +14,12 @@ import (
 )
 
 // FindTeamZone returns the time zone that most of a team's items have, or fallback if none has one. The zones of renewals and
-// imports count only if no item has spec.timeZone, because a stored one may be the board's zone instead of the team's.
+// imports count only if no item has or inherits timeZone, because a stored one may be the board's zone instead of the team's.
 func FindTeamZone(items []*v1alpha1.WorkItem, fallback *time.Location) *time.Location {
 	explicit := map[string]int{}
 	implied := map[string]int{}
 	for _, item := range items {
-		explicit[item.Spec.TimeZone]++
+		explicit[item.Settings().TimeZone]++
 		if zone := deadline.Zone(item, time.Local); zone != time.Local {
 			implied[zone.String()]++
 		}

@@ -18,6 +18,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/kube"
 	"github.com/workitem-operator/workitem-operator/internal/rules/boarditem"
+	"github.com/workitem-operator/workitem-operator/internal/rules/inheritance"
 	"github.com/workitem-operator/workitem-operator/internal/server/signin"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 )
@@ -47,13 +48,17 @@ type addition struct {
 	// providers are those of the teams in which the user may list providers. providersErr is why they are unknown.
 	providers    map[string]boarditem.Providers
 	providersErr error
+	// defaults are those of teams.
+	defaults map[string]inheritance.Defaults
+	// offers caches the result of listOffers.
+	offers map[string][]boarditem.Offer
 }
 
 // serveNewItem returns a page of the form for a new item. After saving, it redirects and returns no page.
 func (t *teamBoard) serveNewItem(w http.ResponseWriter, req *http.Request, user *signin.User) (int, ui.Page) {
 	ctx, cancel := context.WithTimeout(req.Context(), formTimeout)
 	defer cancel()
-	a := &addition{itemForm: t.readItemForm(req, user)}
+	a := &addition{itemForm: t.readItemForm(req, user), offers: map[string][]boarditem.Offer{}}
 	a.team = req.FormValue(fieldTeam)
 	a.offerID = req.PostFormValue(fieldNotifications)
 	if !a.isSubmitted() {
@@ -146,7 +151,11 @@ func (a *addition) loadTeams(ctx context.Context) error {
 	for team := range listable {
 		a.providers[team] = boarditem.Providers{Names: providers[team], AreKnown: a.providersErr == nil}
 	}
-	return nil
+	if len(a.teams) == 0 {
+		return nil // A user without a role must not cause more lists.
+	}
+	a.defaults, err = a.board.readDefaults(ctx, a.teams)
+	return err
 }
 
 // check verifies the user's permission and the fields.
@@ -155,6 +164,9 @@ func (a *addition) check(ctx context.Context) error {
 		return err
 	}
 	a.problems = boarditem.Validate(a.Values)
+	if a.Values[boarditem.FieldOwner] == "" && a.isOwnerOptional() {
+		delete(a.problems, boarditem.FieldOwner)
+	}
 	if a.team == "" {
 		a.problems[fieldTeam] = "Choose a team."
 		return errInvalidFields
@@ -182,21 +194,51 @@ func (a *addition) check(ctx context.Context) error {
 
 func (a *addition) hasOffers(team string) bool { return len(a.listOffers(team)) > 0 }
 
+// isOwnerOptional reports whether the chosen team has a class, or before that choice, whether any of the user's teams has one.
+func (a *addition) isOwnerOptional() bool {
+	if a.team != "" {
+		return a.hasDefaultClass(a.team)
+	}
+	return slices.ContainsFunc(a.teams, a.hasDefaultClass)
+}
+
+func (a *addition) hasDefaultClass(team string) bool {
+	return slices.ContainsFunc(a.listOffers(team), boarditem.Offer.IsDefaultClass)
+}
+
 func (a *addition) listOffers(team string) []boarditem.Offer {
-	var items []*v1alpha1.WorkItem
+	if _, isCached := a.offers[team]; !isCached {
+		a.offers[team] = a.loadTeam(team).ListOffers()
+	}
+	return a.offers[team]
+}
+
+func (a *addition) loadTeam(name string) boarditem.Team {
+	team := boarditem.Team{Providers: a.providers[name], Defaults: a.defaults[name]}
 	for _, entry := range a.board.loadInventory().entries {
-		if entry.Item.Namespace == team && !entry.IsScheduled() {
-			items = append(items, entry.Item)
+		if entry.Item.Namespace == name && !entry.IsScheduled() {
+			team.Items = append(team.Items, entry.Item)
 		}
 	}
-	return boarditem.ListOffers(items, a.providers[team])
+	return team
 }
 
 func (a *addition) hasRoomForReminder(offer boarditem.Offer) bool {
-	_, ok := offer.Settings.WithReminder(a.Values[boarditem.FieldReminder])
+	_, ok := offer.WithReminder(a.Values[boarditem.FieldReminder])
 	return ok
 }
 
+// findDayZone returns the time zone that the item gets with the offer that comes first.
+func (a *addition) findDayZone() *time.Location {
+	if offers := a.listOffers(a.team); len(offers) > 0 && offers[0].Inherited != nil {
+		if zone, isKnown := v1alpha1.LoadZone(offers[0].Inherited.TimeZone); isKnown {
+			return zone
+		}
+	}
+	return a.findTeamZone()
+}
+
+// findTeamZone returns the time zone of an item that inherits none.
 func (a *addition) findTeamZone() *time.Location {
 	var items []*v1alpha1.WorkItem
 	for _, entry := range a.board.loadInventory().entries {
@@ -213,8 +255,8 @@ func (a *addition) inTeamZone() boarditem.Submission {
 	return submission
 }
 
-func (a *addition) buildItem(settings boarditem.Settings) *v1alpha1.WorkItem {
-	return a.inTeamZone().NewItem(settings)
+func (a *addition) buildItem(offer boarditem.Offer) *v1alpha1.WorkItem {
+	return a.inTeamZone().NewItem(offer)
 }
 
 func (a *addition) isChosen(offer boarditem.Offer) bool { return offer.ID == a.offerID }
@@ -226,11 +268,12 @@ func (a *addition) create(ctx context.Context) (*v1alpha1.WorkItem, error) {
 	if chosen < 0 {
 		return nil, &formError{http.StatusConflict, "Not saved yet. Those notifications are no longer available, so choose again."}
 	}
-	settings, ok := offers[chosen].Settings.WithReminder(a.Values[boarditem.FieldReminder])
+	offer, ok := offers[chosen].WithReminder(a.Values[boarditem.FieldReminder])
 	if !ok {
 		return nil, &formError{http.StatusBadRequest, "Not saved yet. " + tooManyRemindersMessage}
 	}
-	item := a.buildItem(settings)
+	item := a.buildItem(offer)
+	item.Status = v1alpha1.WorkItemStatus{} // The controller decides what the item inherits.
 	item.Namespace = a.team
 	item.Name = a.deriveName()
 	if a.isUnconfirmedSecond(item) {

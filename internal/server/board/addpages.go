@@ -37,8 +37,9 @@ func (a *addition) showFields(err error) (int, ui.Page) {
 	page.Reminders = listReminderChoices(a.Values[boarditem.FieldReminder])
 	page.DateHint = "On time until that day ends in the team's time zone, which the next step shows."
 	if slices.Equal(a.teams, []string{a.team}) { // The user cannot choose a team in another zone.
-		page.DateHint = boarditem.DescribeWholeDay(a.findTeamZone())
+		page.DateHint = boarditem.DescribeWholeDay(a.findDayZone())
 	}
+	page.IsOwnerOptional = slices.ContainsFunc(a.teams, a.hasDefaultClass) // The user can still choose another team.
 
 	// The chosen team stays selected even if the user's teams could not be loaded.
 	if !slices.Contains(a.teams, a.team) {
@@ -65,18 +66,27 @@ func listReminderChoices(chosen string) []ui.Choice {
 // showPreview returns the second page. err may be nil.
 func (a *addition) showPreview(err error) (int, ui.Page) {
 	status, message := a.explain(err)
-	item := a.buildItem(boarditem.Settings{})
+	offers := a.listOffers(a.team) // check has found at least one.
+	selected := slices.IndexFunc(offers, a.isChosen)
+	if selected < 0 && hasDefault(offers) {
+		selected = 0
+	}
+	item := a.buildItem(offers[max(selected, 0)])
+	zone := item.Settings().TimeZone
+	if slices.ContainsFunc(offers, func(offer boarditem.Offer) bool { return a.buildItem(offer).Settings().TimeZone != zone }) {
+		zone = "" // Each option names its own.
+	}
 	page := ui.DeadlinePreview{
 		Frame:    a.board.buildUserFrame(a.req, a.user),
 		Failure:  message,
 		Warnings: a.listWarnings(item),
 		Title:    item.Spec.Title,
-		Due:      item.Spec.DueTime.In(a.Time.Location()),
+		Due:      deadline.CurrentDueTime(item).In(a.Time.Location()),
 		Calendar: deadline.CalendarOf(item),
 		Facts: []ui.Fact{
 			{Name: "Owner", Value: item.Spec.Assignee},
 			{Name: "Team", Value: a.team},
-			{Name: "Time zone", Value: item.Spec.TimeZone},
+			{Name: "Time zone", Value: zone},
 			{Name: "Renews", Value: boarditem.DescribeRenewal(a.Values[boarditem.FieldRenewal])},
 			{Name: "Priority", Value: string(item.Spec.Priority)},
 			{Name: "Link", Value: a.Values[boarditem.FieldLink]},
@@ -92,34 +102,35 @@ func (a *addition) showPreview(err error) (int, ui.Page) {
 		page.Warnings = append(page.Warnings, "This form has already added “"+earlier.Spec.Title+"”. To correct that one, open it from the list.")
 	}
 
-	offers := a.listOffers(a.team)
-	selected := slices.IndexFunc(offers, a.isChosen)
-	if selected < 0 && hasDefault(offers) {
-		selected = 0
-	}
+	team := a.loadTeam(a.team)
+	defaultClass := team.DefaultClass()
 	for i, offer := range offers {
-		settings, ok := offer.Settings.WithReminder(a.Values[boarditem.FieldReminder])
-		first := describeFirstNotification(a.buildItem(settings), a.Time)
-		if !ok {
-			first = ui.Sentence{Before: tooManyRemindersMessage}
-		}
-		page.Options = append(page.Options, ui.NotificationOption{
+		extended, ok := offer.WithReminder(a.Values[boarditem.FieldReminder])
+		offered := a.buildItem(extended)
+		option := ui.NotificationOption{
 			ID:         offer.ID,
 			Usage:      describeUsage(offer),
-			Steps:      settings.Describe(),
-			First:      first,
+			Steps:      extended.Applied().Describe(),
+			First:      describeFirstNotification(offered, a.Time),
+			ClassUse:   describeClassUse(offer, extended, defaultClass),
+			Warning:    describeUnusable(offer, team.Providers),
 			IsSelected: i == selected,
-		})
+		}
+		if !ok {
+			option.First = ui.Sentence{Before: tooManyRemindersMessage}
+		}
+		if own := offered.Settings().TimeZone; own != zone && own != "" {
+			option.Steps = append(option.Steps, "Time zone: "+own)
+		}
+		page.Options = append(page.Options, option)
 	}
 	return status, page
 }
 
-// hasDefault reports whether the first offer is the only or the most common one. Among unused providers, it might be a pager.
+// hasDefault reports whether the first offer is the only one, the team's class or the most common one. Among unused providers, it
+// might be a pager.
 func hasDefault(offers []boarditem.Offer) bool {
-	if len(offers) == 0 {
-		return false
-	}
-	return len(offers) == 1 || offers[0].Count > 0
+	return len(offers) == 1 || offers[0].IsDefaultClass() || offers[0].Count > 0
 }
 
 func describeUsage(offer boarditem.Offer) string {

@@ -180,6 +180,7 @@ func (b *server) buildItemPage(ctx context.Context, key client.ObjectKey, loader
 		Title:       item.Spec.Title,
 		Name:        key.String(),
 		Facts:       b.buildFacts(item),
+		Inherited:   buildInherited(item),
 		Advice:      *diagram.NewAdvice(&explanation.Findings[0]), // Findings always starts with the item as a whole.
 		Calendar:    deadline.CalendarOf(item),
 		Description: item.Spec.Description,

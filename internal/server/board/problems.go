@@ -40,6 +40,15 @@ func describeProblem(item *v1alpha1.WorkItem, problem lifecycle.Problem) (proble
 	case v1alpha1.ReasonProviderNotFound:
 		w.label = "Notification channel missing"
 		w.text = "A notification channel of this deadline does not exist, so its messages are not sent. Ask your administrator to correct it."
+	case v1alpha1.ReasonClassNotFound:
+		w.label = "Standard settings missing"
+		w.text = "Standard settings for this deadline are missing or invalid, so it keeps those that it had. Tell your administrator."
+		if len(intent.NamedProviders(item)) == 0 {
+			w.text = "Standard settings for this deadline are missing or invalid, and no one is notified of it. Tell your administrator."
+		}
+	case v1alpha1.ReasonNobodyToNotify:
+		w.label = "No one is notified"
+		w.text = "No one is notified of this deadline, even if it is missed. Ask your administrator to set up its notifications."
 	case v1alpha1.ReasonDeadLettered:
 		w.label = "Notification failed"
 		w.text = subject + " could not be delivered. Ask your administrator to send it again."
@@ -88,11 +97,22 @@ func listProblems(item *v1alpha1.WorkItem, now time.Time) []ui.Problem {
 			problems = append(problems, ui.Problem{Text: wording.text, Cause: problem.Message})
 		}
 	}
-	hasTargets := len(item.Settings().Notify) > 0 || len(item.Settings().Escalations) > 0
-	if d := deadline.Of(item); d.IsActive() && d.Due != nil && !hasTargets {
-		problems = append(problems, ui.Problem{Text: "No one is notified if this deadline is missed.", Cause: "spec.notify is empty"})
+	if onlyReminds(item) {
+		problems = append(problems, ui.Problem{Text: "No one is notified if this deadline is missed.", Cause: "spec.notify is not set"})
 	}
 	return problems
+}
+
+// onlyReminds reports whether an open deadline has providers only in its reminders, without an empty spec.notify that confirms this.
+func onlyReminds(item *v1alpha1.WorkItem) bool {
+	if d := deadline.Of(item); !d.IsActive() || d.Due == nil {
+		return false
+	}
+	settings := item.Settings()
+	if item.Spec.Notify != nil || len(settings.Notify) > 0 || len(settings.Escalations) > 0 {
+		return false
+	}
+	return len(intent.NamedProviders(item)) > 0
 }
 
 // listDelayedProviders returns the providers whose notifications have been pending for longer than usual. Without the outboxes,

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -38,6 +39,21 @@ func TestItemPageNamesDeliveryProblems(t *testing.T) {
 			item.Status.Notifications = []v1alpha1.Intent{{ProviderName: "mail", Deadline: 1, Phase: phase, TransitionTime: clitest.MetaTime(day(2))}}
 		}
 	}
+	notifying := func(notify []v1alpha1.NotifyTarget, reminders ...v1alpha1.Reminder) wrappers.ItemChange {
+		return func(item *v1alpha1.WorkItem) {
+			item.Spec.Notify = notify
+			item.Spec.Reminders = reminders
+			edit(item, day(2), func(deadline.Author) {})
+		}
+	}
+	mail := wrappers.Targets([]string{"mail"})
+	withoutClass := func(kept []v1alpha1.NotifyTarget) wrappers.ItemChange {
+		return func(item *v1alpha1.WorkItem) {
+			item.Spec.Notify = nil
+			item.Status.Inherited = &v1alpha1.Inherited{ClassName: "contracts", Notify: kept}
+			item.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionDegraded, Reason: v1alpha1.ReasonClassNotFound}}
+		}
+	}
 	for name, tc := range map[string]struct {
 		change wrappers.ItemChange
 		want   string
@@ -53,7 +69,11 @@ func TestItemPageNamesDeliveryProblems(t *testing.T) {
 		"a failed delivery":            {stuck(v1alpha1.NotificationDeadLettered), "to mail could not be delivered"},
 		"an ambiguous attempt":         {stuck(v1alpha1.NotificationHeld), "to mail may not have arrived"},
 		"a late delivery":              {stuck(v1alpha1.NotificationPending), "to mail has not been delivered yet"},
-		"no provider":                  {func(item *v1alpha1.WorkItem) { item.Spec.Notify = nil }, "No one is notified"},
+		"no provider":                  {notifying(nil), "No one is notified of this deadline"},
+		"only a reminder":              {notifying(nil, v1alpha1.Reminder{Before: "1d", Notify: mail}), "No one is notified if this deadline is missed"},
+		"silence on purpose":           {notifying([]v1alpha1.NotifyTarget{}), ""},
+		"a deleted class":              {withoutClass(mail), "keeps those that it had"},
+		"a class that never existed":   {withoutClass(nil), "and no one is notified"},
 	} {
 		item := makeContract("x", day(90))
 		item.Spec.Notify = []v1alpha1.NotifyTarget{{ProviderName: "mail"}}
@@ -77,12 +97,15 @@ func TestRowAndItemPageShowTheSameProblem(t *testing.T) {
 	edit(moved, day(29), func(deadline.Author) {})
 	unseen := makeContract("x", day(90))
 	unseen.Status = v1alpha1.WorkItemStatus{ObservedGeneration: -1}
+	silent := makeContract("x", day(90))
+	edit(silent, day(2), func(deadline.Author) { silent.Spec.Notify = nil })
 	for _, tc := range []struct {
 		item      *v1alpha1.WorkItem
 		row, page string
 	}{
 		{moved, "New date will not notify", "changed after this deadline was finished"},
 		{makeContract("x", day(2)), "Operator has not acted", "The operator has not acted"},
+		{silent, "No one is notified", "No one is notified of this deadline"},
 		{unseen, "Operator has not acted", "The operator has not acted"},
 	} {
 		get := openTeam(t, clitest.NewShell(t, interceptor.Funcs{}, tc.item))

@@ -140,10 +140,7 @@ func (b *server) describeDeliveryProblem(entry itemquery.Entry, notice diagnosis
 	if notice == diagnosis.NoticePending && len(listDelayedProviders(entry.Item, now)) > 0 {
 		return "Notification waiting"
 	}
-	if entry.IsFinished() || entry.Due.IsZero() {
-		return ""
-	}
-	if notice == diagnosis.NoticeNobody {
+	if onlyReminds(entry.Item) {
 		return "No overdue notification set up"
 	}
 	return ""

@@ -84,6 +84,7 @@ func edit(item *v1alpha1.WorkItem, at time.Time, change func(deadline.Author)) {
 func makeContract(name string, due time.Time) *v1alpha1.WorkItem {
 	item := wrappers.MakeWorkItem(name, "ops").Title(name).Assignee("ada").Due(due).Obj()
 	item.CreationTimestamp = metav1.Time{Time: day(-90)}
+	item.Spec.Notify = []v1alpha1.NotifyTarget{}
 	edit(item, day(-90), func(deadline.Author) {})
 	return item
 }

@@ -125,6 +125,7 @@ func (t *teamBoard) decorateItem(item *v1alpha1.WorkItem, page *ui.Item) {
 	page.Records = new(t.buildHistory(item))
 	page.Details = append(page.Details, ui.Fact{Name: "History", Value: report.Notice})
 	page.Origin = t.describeOrigin(item)
+	page.Inherited = buildInherited(item)
 	page.Problems = append(page.Problems, listProblems(item, now)...)
 	page.Warnings = append(page.Warnings, listWarnings(item, now)...)
 	page.SnoozeInZone = ui.DescribeInZone(page.SnoozedUntil, page.Calendar.Zone)

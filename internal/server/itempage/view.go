@@ -14,6 +14,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/boarditem"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/history"
+	"github.com/workitem-operator/workitem-operator/internal/rules/inheritance"
 	"github.com/workitem-operator/workitem-operator/internal/server/ui"
 	"github.com/workitem-operator/workitem-operator/internal/view/report"
 	"github.com/workitem-operator/workitem-operator/internal/view/snapshot"
@@ -40,6 +41,10 @@ func buildItemPage(item *v1alpha1.WorkItem, who actor, cluster string, now time.
 		Details:     listDetails(item, cluster),
 		Upcoming:    listUpcoming(item, now),
 		History:     listHistory(item, who, now),
+	}
+	if item.Status.Phase == "" && inheritance.UsesClass(item) {
+		page.AwaitsClass = true
+		page.Upcoming = nil
 	}
 	if snapshot.IsOperatorLate(item, now) {
 		page.IsOperatorLate = true

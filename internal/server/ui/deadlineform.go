@@ -35,6 +35,8 @@ type DeadlineForm struct {
 	Teams, Reminders, Renewals, Priorities []Choice
 	Owners                                 []string
 	DateHint                               string
+	// IsOwnerOptional applies to a new deadline.
+	IsOwnerOptional bool
 	// Notifications describes the settings of an existing deadline.
 	Notifications []string
 }
@@ -70,6 +72,8 @@ type NotificationOption struct {
 	Steps      []string
 	First      Sentence
 	IsSelected bool
+	// ClassUse says which class the choice uses or replaces. It and Warning may be empty.
+	ClassUse, Warning string
 }
 
 // Write renders the page to w.

@@ -32,6 +32,8 @@ type Delivery struct {
 	SnoozeEnd time.Time
 	// Facts are additional details of the item.
 	Facts []Fact
+	// Inherited is nil if the item inherits nothing.
+	Inherited *Inherited
 	// Description and Links are user input.
 	Description string
 	Links       []Link

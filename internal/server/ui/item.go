@@ -48,6 +48,10 @@ type Item struct {
 	Upcoming []Event
 	// IsOperatorLate is true if notifications that Upcoming omits may be due and not recorded yet.
 	IsOperatorLate bool
+	// AwaitsClass is true if Upcoming is unknown, because the controller has not looked up a new item's class yet.
+	AwaitsClass bool
+	// Inherited is nil if the item inherits nothing, and on the answer page.
+	Inherited *Inherited
 	// History lists the past acknowledgements and notifications, newest first.
 	History []Event
 	// BoardURL leads from the answer page to the item on the board. ListURL leads from there back to the list.
@@ -56,6 +60,12 @@ type Item struct {
 	EditURL, Origin string
 	// Records replaces History for a signed-in user.
 	Records *History
+}
+
+// Inherited describes the values that an item gets from its class and from its namespace.
+type Inherited struct {
+	ClassName           string
+	FromClass, FromTeam []string
 }
 
 // ActionResult is the result of a submitted action.

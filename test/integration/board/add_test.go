@@ -11,6 +11,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/boarditem"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 	"github.com/workitem-operator/workitem-operator/test/util/wire"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
@@ -40,7 +41,8 @@ func TestAddingKeepsTypedTextAndCreatesOneItem(t *testing.T) {
 	for _, field := range []struct{ got, want string }{
 		{item.Spec.Description, "One\n</textarea>"},
 		{string(item.Spec.Priority), "High"},
-		{item.Spec.DueTime.UTC().Format(time.RFC3339), "2099-02-28T20:00:00Z"},
+		{string(item.Spec.DueDate), "2099-03-01"},
+		{deadline.CurrentDueTime(item).UTC().Format(time.RFC3339), "2099-02-28T20:00:00Z"},
 		{item.Spec.Renewal.TimeZone, "Pacific/Auckland"},
 		{item.Spec.Notify[0].ProviderName, "mail"},
 		{item.Annotations[boarditem.AnnotationAddedBy], "oidc:" + s.email("editor")},

@@ -11,7 +11,6 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/workitem-operator/workitem-operator/internal/rules/boarditem"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
@@ -81,8 +80,8 @@ func TestGitTakesOverAnAddedItem(t *testing.T) {
 		form := editor.openForm(s.editURL(name))
 		form.submit("description", "Edited", "date", formatDayIn(200), "owner", s.email("editor")).want(http.StatusOK, changesSaved)
 		before := s.GetItem(name)
-		test.sync(fmt.Sprintf("apiVersion: workitem.dev/v1alpha1\nkind: WorkItem\nmetadata: {name: %s, namespace: %s}\nspec: {title: Lease, dueTime: %q}",
-			name, s.Namespace, before.Spec.DueTime.UTC().Format(time.RFC3339)))
+		test.sync(fmt.Sprintf("apiVersion: workitem.dev/v1alpha1\nkind: WorkItem\nmetadata: {name: %s, namespace: %s}\n"+
+			"spec: {title: Lease, dueDate: %q, timeZone: %q}", name, s.Namespace, before.Spec.DueDate, before.Spec.TimeZone))
 
 		item := s.GetItem(name)
 		if !deadline.CurrentDueTime(item).Equal(deadline.CurrentDueTime(before)) || item.Spec.Assignee != s.email("editor") {

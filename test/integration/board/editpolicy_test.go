@@ -89,6 +89,21 @@ func TestBoardAccountCreatesOnlyWhatTheFormDoes(t *testing.T) {
 	s.setEditing(true)
 	board := s.asBoard()
 	for name, change := range map[string]wrappers.ItemChange{
+		"a class": func(item *v1alpha1.WorkItem) { item.Spec.ClassName = "contracts" },
+		"a day": func(item *v1alpha1.WorkItem) {
+			item.Spec.DueTime = nil
+			item.Spec.DueDate = "2099-03-01"
+		},
+		"a day of the previous release": func(item *v1alpha1.WorkItem) {
+			item.Spec.AllDay = true
+			item.Spec.TimeZone = "Asia/Tokyo"
+		},
+	} {
+		if err := board.Create(t.Context(), s.NewItem("new", markAsAdded, change), client.DryRunAll); err != nil {
+			t.Errorf("%s: got %v, want it to be allowed", name, err)
+		}
+	}
+	for name, change := range map[string]wrappers.ItemChange{
 		"completion":         func(item *v1alpha1.WorkItem) { item.Spec.Completion = &v1alpha1.Completion{By: "oidc:eve"} },
 		"state":              func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted },
 		"snooze":             func(item *v1alpha1.WorkItem) { item.Spec.SnoozedUntil = wrappers.DueTime(time.Now()) },
@@ -125,6 +140,8 @@ func TestBoardAccountEditsOnlyItsOwnItems(t *testing.T) {
 			`{"spec":{"notify":[{"providerName":"other"}]}}`,
 			`{"spec":{"reminders":[{"before":"3mo","notify":[{"providerName":"other"}]}]}}`,
 			`{"spec":{"allDay":true,"timeZone":"Pacific/Pago_Pago"}}`,
+			`{"spec":{"className":"other"}}`,
+			`{"spec":{"dueTime":null,"dueDate":"2099-03-01"}}`,
 			`{"metadata":{"labels":null}}`,
 			`{"metadata":{"annotations":{"workitem.dev/added-by":"oidc:bob"}}}`,
 			`{"metadata":{"annotations":{"workitem.dev/edited-by":"admin"}}}`,

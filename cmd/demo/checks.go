@@ -8,6 +8,8 @@ import (
 	"fmt"
 	"slices"
 
+	"k8s.io/apimachinery/pkg/api/meta"
+
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/test/util/deliverytest"
 )
@@ -54,6 +56,16 @@ func checkResult(status *v1alpha1.NotificationOutboxStatus, effects int) error {
 	isAmbiguous := func(attempt v1alpha1.Attempt) bool { return attempt.Outcome == v1alpha1.OutcomeAmbiguous }
 	if !slices.ContainsFunc(status.History, isAmbiguous) {
 		return errors.New("the outbox does not record the lost response, so the second request was not its retry")
+	}
+	return nil
+}
+
+// checkHealthy checks that no item reports a problem, because users copy the samples.
+func checkHealthy(items []v1alpha1.WorkItem) error {
+	for i := range items {
+		if c := meta.FindStatusCondition(items[i].Status.Conditions, v1alpha1.ConditionDegraded); c != nil {
+			return fmt.Errorf("expected no problem, but %s has %s: %s", items[i].Name, c.Reason, c.Message)
+		}
 	}
 	return nil
 }

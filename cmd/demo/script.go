@@ -117,7 +117,7 @@ func (s *environment) waitForDelivery(ctx context.Context, mon *monitor) (items,
 		}
 		notifications, done := checkProgress(list.Items)
 		if done {
-			return len(list.Items), notifications, mon.waitForIdle(ctx, idlePeriod)
+			return len(list.Items), notifications, errors.Join(checkHealthy(list.Items), mon.waitForIdle(ctx, idlePeriod))
 		}
 		select {
 		case <-ctx.Done():
@@ -133,8 +133,8 @@ func checkProgress(items []v1alpha1.WorkItem) (notifications int, done bool) {
 	done = true
 	for i := range items {
 		item := &items[i]
-		wanted := len(item.Spec.Notify)
-		for _, step := range item.Spec.Escalations {
+		wanted := len(item.Settings().Notify)
+		for _, step := range item.Settings().Escalations {
 			wanted += len(step.Notify)
 		}
 		if !deadline.Of(item).IsActive() {

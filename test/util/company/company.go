@@ -28,6 +28,11 @@ func Create(ctx context.Context, c client.Client, mailPort int32) error {
 	ctx, cancel := context.WithTimeout(ctx, 2*time.Minute)
 	defer cancel()
 	now := time.Now()
+	for _, class := range listClasses(now) {
+		if err := c.Create(ctx, class); err != nil {
+			return fmt.Errorf("creating the class %s: %w", class.Name, err)
+		}
+	}
 	for _, t := range teams {
 		for _, obj := range t.listObjects(mailPort, now) {
 			if err := c.Create(ctx, obj); err != nil {

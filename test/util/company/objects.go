@@ -13,6 +13,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/boarditem"
+	"github.com/workitem-operator/workitem-operator/internal/view/report"
 )
 
 // team is a namespace.
@@ -38,16 +39,45 @@ type duty struct {
 // routine is a WorkItemSchedule.
 type routine struct{ name, title, owner, cron string }
 
-// ownerProvider sends to an item's owner.
-const ownerProvider = "owner-email"
+// Each team has these providers, so one class serves all teams.
+const (
+	// ownerProvider sends to an item's owner.
+	ownerProvider = "owner-email"
+	headProvider  = "head-of-team"
+)
 
-func (t team) headProvider() string { return "head-of-" + t.name }
+// The company's classes. None is named default, which would also apply to the namespace of the tutorial.
+const (
+	standardClass  = "standard"
+	importantClass = "important"
+	noticeClass    = "notice-period"
+)
+
+func listClasses(now time.Time) []*v1alpha1.WorkItemClass {
+	classes := []*v1alpha1.WorkItemClass{
+		{Name: standardClass, Spec: v1alpha1.WorkItemClassSpec{Reminders: []v1alpha1.Reminder{{Before: "7d"}}}},
+		{Name: noticeClass, Spec: v1alpha1.WorkItemClassSpec{Reminders: []v1alpha1.Reminder{{Before: "90d"}, {Before: "30d"}}, RepeatEvery: "7d"}},
+		{Name: importantClass, Spec: v1alpha1.WorkItemClassSpec{
+			Reminders:   []v1alpha1.Reminder{{Before: "30d"}, {Before: "7d"}, {Before: "1d"}},
+			RepeatEvery: "1d",
+			Escalations: []v1alpha1.EscalationStep{{After: v1alpha1.Duration{Duration: 72 * time.Hour}, Notify: notify(headProvider)}},
+		}},
+	}
+	for _, class := range classes {
+		class.Spec.Notify = notify(ownerProvider)
+		if zone, isKnown := v1alpha1.LoadZone(report.FindZoneName(now)); isKnown {
+			class.Spec.TimeZone = zone.String()
+		}
+	}
+	return classes
+}
 
 func (t team) listObjects(mailPort int32, now time.Time) []client.Object {
 	toOwner := t.newProvider(ownerProvider, t.name, mailPort)
 	toOwner.Spec.Email.AssigneeDomains = append(toOwner.Spec.Email.AssigneeDomains, domain)
-	toHead := t.newProvider(t.headProvider(), t.headProvider(), mailPort)
-	objects := []client.Object{&corev1.Namespace{Name: t.name}, toOwner, toHead}
+	toHead := t.newProvider(headProvider, "head-of-"+t.name, mailPort)
+	namespace := &corev1.Namespace{Name: t.name, Annotations: map[string]string{v1alpha1.AnnotationClass: standardClass}}
+	objects := []client.Object{namespace, toOwner, toHead}
 	objects = append(objects, listBindings(t.name)...)
 	for _, r := range t.routines {
 		objects = append(objects, t.newSchedule(r))
@@ -88,20 +118,15 @@ func (t team) newItem(d duty, now time.Time) *v1alpha1.WorkItem {
 			Assignee:    formatAddress(d.owner),
 			DueTime:     endOfWorkday(now, d.inDays),
 			Priority:    d.priority,
-			Notify:      notify(ownerProvider),
-			Reminders:   []v1alpha1.Reminder{{Before: "7d"}},
 		},
 	}
 	if d.every != "" {
 		item.Spec.Renewal = &v1alpha1.Renewal{Every: d.every}
 	}
 	if d.priority == critical || d.priority == high {
-		item.Spec.Reminders = []v1alpha1.Reminder{{Before: "30d"}, {Before: "7d"}, {Before: "1d"}}
-		item.Spec.RepeatEvery = "1d"
-		item.Spec.Escalations = []v1alpha1.EscalationStep{{After: v1alpha1.Duration{Duration: 72 * time.Hour}, Notify: notify(t.headProvider())}}
+		item.Spec.ClassName = importantClass
 	} else if d.needsNotice {
-		item.Spec.Reminders = []v1alpha1.Reminder{{Before: "90d"}, {Before: "30d"}}
-		item.Spec.RepeatEvery = "7d"
+		item.Spec.ClassName = noticeClass
 	}
 	return item
 }
@@ -111,8 +136,6 @@ func (t team) newSchedule(r routine) *v1alpha1.WorkItemSchedule {
 	s.Spec.Schedule = r.cron
 	s.Spec.Template.Spec.Title = r.title
 	s.Spec.Template.Spec.Assignee = formatAddress(r.owner)
-	s.Spec.Template.Spec.Notify = notify(ownerProvider)
-	s.Spec.Template.Spec.Reminders = []v1alpha1.Reminder{{Before: "7d"}}
 	return s
 }
 

@@ -58,7 +58,7 @@ func wasRenewedBeforeMove(item *v1alpha1.WorkItem, records *v1alpha1.Deadlines) 
 		return false
 	}
 	d := deadline.Of(item)
-	completed := past.RenewalBefore(records, d.Due)
+	completed := past.RenewalBefore(inCurrentZone(item, records), d.Due)
 	return completed != nil && completed.DueTime.Equal(d.Previous.DueTime)
 }
 
@@ -176,9 +176,31 @@ func restoreRenewal(c *change) {
 	if undone == nil {
 		return
 	}
-	if completed := past.RenewalBefore(c.records, undone.DueTime); completed != nil {
+	if completed := past.RenewalBefore(inCurrentZone(c.before, c.records), undone.DueTime); completed != nil {
 		deadline.RestoreRenewal(c.item, completed)
 	}
+}
+
+// inCurrentZone returns a copy of an item's records in which each ended day is that day in the zone that the item has now. A day that
+// was completed in Tokyo would otherwise come back as the day before in Honolulu.
+func inCurrentZone(item *v1alpha1.WorkItem, records *v1alpha1.Deadlines) *v1alpha1.Deadlines {
+	if item.Spec.DueDate == "" {
+		return records // Its due times are instants.
+	}
+	zone, _ := deadline.SpecZone(item)
+	moved := records.DeepCopy()
+	for i := range moved.Ended {
+		record := &moved.Ended[i]
+		former := past.CalendarOf(record)
+		if !former.IsAllDay || record.DueTime == nil {
+			continue
+		}
+		day := v1alpha1.Date(former.Day(record.DueTime.Time))
+		if day.In(former.Zone).Equal(record.DueTime.Time) { // Any other hour was stored as an instant.
+			record.DueTime = apiutil.Timestamp(day.In(zone))
+		}
+	}
+	return moved
 }
 
 // restoreSnooze omits a stored snooze that the admission policy would deny.

@@ -75,7 +75,8 @@ func HasRestoredCompletion(item *v1alpha1.WorkItem) bool {
 		return record.Type == v1alpha1.ActionCompleted && record.DueTime.Equal(previous.DueTime)
 	})
 	return !isNew && slices.ContainsFunc(listEnded(item), func(record v1alpha1.DeadlineRecord) bool {
-		return record.Outcome.IsCompletion() && record.DueTime.Equal(previous.DueTime) && record.OutcomeTime.Equal(previous.Time)
+		isSameDate := record.DueTime.Equal(previous.DueTime) || MayBeSameDay(item, record.DueTime, previous.DueTime)
+		return record.Outcome.IsCompletion() && isSameDate && record.OutcomeTime.Equal(previous.Time)
 	})
 }
 

@@ -7,11 +7,14 @@ import (
 	"encoding/json"
 	"net/http"
 	"testing"
+	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/options"
+	"github.com/workitem-operator/workitem-operator/internal/rules/action"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/message"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
@@ -67,6 +70,16 @@ func (v visitor) undoWithLink(link string) {
 	v.openForm(link).want(http.StatusGone, "Undo").submit("answer", "undo").want(http.StatusOK, "news good")
 }
 
+// tryUndo submits the board's undo of a renewal as a dry run, after a change to the completion that it restores.
+func (s *zoneStory) tryUndo(change func(*v1alpha1.Completion)) error {
+	item := s.GetItem(zoneItem)
+	undone := item.DeepCopy()
+	request := action.Request{Action: action.Undo{What: v1alpha1.UndoneRenewal}, Actor: action.User{Name: "oidc:bob"}, Time: time.Now()}
+	undone.Spec = *action.Apply(item, request).Spec
+	change(undone.Spec.Completion)
+	return s.asBoard().Patch(s.T.Context(), undone, client.MergeFromWithOptions(item, client.MergeFromWithOptimisticLock{}), client.DryRunAll)
+}
+
 // forEachZoneChange runs a test for a move to the west and for one to the east. Each puts 09:00 on another day.
 func forEachZoneChange(t *testing.T, test func(s *zoneStory, from, to string)) {
 	t.Helper()
@@ -101,6 +114,36 @@ func TestLinkUndoesARenewalAfterTheInheritedZoneChanges(t *testing.T) {
 		s.expect(to, 365, false)
 		guest.undoWithLink(s.link)
 		s.expect(to, -3, false)
+	})
+}
+
+func TestUndoLeadsBackThroughTwoRenewalsAfterTheInheritedZoneChanges(t *testing.T) {
+	forEachZoneChange(t, func(s *zoneStory, from, to string) {
+		ada, bob := s.signIn("editor"), s.signIn("responder")
+		address := s.itemURL(zoneItem)
+		s.newVisitor("").act(s.link, "done", "next", formatDayIn(365), "note", "Signed")
+		s.expect(from, 365, false)
+		ada.act(address, "done", "next", formatDayIn(730))
+		s.expect(from, 730, false)
+		s.annotateNamespace(v1alpha1.AnnotationTimeZone, to)
+		s.expect(to, 730, false)
+
+		// The policy must recognize the link's completion, which the board restores under another name than its user's.
+		s.expectDenial("restoring another day", s.tryUndo(func(c *v1alpha1.Completion) { c.DueDate = v1alpha1.Date(formatDayIn(-2)) }))
+		bob.act(address, "undo")
+		s.expect(to, 365, false)
+		if got := s.GetItem(zoneItem).Spec.Completion; got == nil || got.Note != "Signed" {
+			s.T.Errorf("got the completion %+v, want that of the first renewal", got)
+		}
+		if ended := s.GetItem(zoneItem).Status.History.Deadlines.Ended; len(ended) != 1 {
+			s.T.Errorf("got the ended deadlines %+v, want only the first", ended)
+		}
+
+		bob.act(address, "undo")
+		s.expect(to, -3, false)
+		if ended := s.GetItem(zoneItem).Status.History.Deadlines.Ended; len(ended) != 0 {
+			s.T.Errorf("got the ended deadlines %+v, want none", ended)
+		}
 	})
 }
 

@@ -279,9 +279,10 @@ func (s *dayStory) edit(change func(*v1alpha1.WorkItem)) {
 	}
 }
 
-// expectItem compares a text such as "2027-01-14T22:00:00Z true Australia/Sydney" with the due time, allDay and timeZone.
+// expectItem compares a text such as "2027-01-14T22:00:00Z true Australia/Sydney" with the due time, IsAllDay and timeZone.
 func (s *dayStory) expectItem(want string) {
 	s.t.Helper()
 	item := s.GetItem("tax")
-	s.expect("the item", fmt.Sprintln(deadline.CurrentDueTime(item).UTC().Format(time.RFC3339), item.Spec.AllDay, item.Spec.TimeZone), want)
+	due := deadline.CurrentDueTime(item).UTC().Format(time.RFC3339)
+	s.expect("the item", fmt.Sprintln(due, deadline.IsAllDay(item), item.Spec.TimeZone), want)
 }

@@ -70,6 +70,7 @@ func TestWeekdayIsReadInTheZoneOfTheRenewal(t *testing.T) {
 	t.Parallel()
 	s := newTaxIn(t, "Australia/Sydney", "2027-01-15")
 	s.edit(func(item *v1alpha1.WorkItem) {
+		spellAsTime(item)
 		item.Spec.AllDay = false
 		item.Spec.TimeZone = ""
 		item.Spec.Renewal = &v1alpha1.Renewal{Every: "1y", TimeZone: "Australia/Sydney"}

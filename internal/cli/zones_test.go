@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/view/report"
 )
 
@@ -31,7 +32,15 @@ func TestOnlyADateWithoutATimeIsAllDay(t *testing.T) {
 	}
 }
 
+// spellAsTime gives an all-day item the spelling of bccaab6f's plugin.
+func spellAsTime(item *v1alpha1.WorkItem) {
+	item.Spec.DueTime = deadline.ManifestDueTime(item)
+	item.Spec.AllDay = deadline.IsAllDay(item)
+	item.Spec.DueDate = ""
+}
+
 func asImportedByOlderRelease(item *v1alpha1.WorkItem) {
+	spellAsTime(item)
 	item.Spec.AllDay = false
 	item.Spec.TimeZone = ""
 	record := item.Annotations[v1alpha1.AnnotationLastImported]
@@ -109,6 +118,7 @@ func TestUnknownZoneIsAProblemButStillNotifies(t *testing.T) {
 	t.Parallel()
 	s := newDayStory(t)
 	s.importDue("2026-12-01", inSydney+" --notify mail")
+	s.edit(spellAsTime)
 	s.edit(func(item *v1alpha1.WorkItem) { item.Spec.TimeZone = "Sydney" })
 	s.expect("list", s.run("list"), v1alpha1.ReasonTimeZoneUnknown)
 	s.expect("explain", s.run("explain tax"), "Australia/Sydney")
@@ -157,7 +167,7 @@ func TestRowIsAllDayAgainWithoutItsTime(t *testing.T) {
 	t.Parallel()
 	s := newDayStory(t)
 	s.importDue("2027-01-15", "")
-	wasAllDay := s.GetItem("tax").Spec.AllDay // The local zone may have no name.
+	wasAllDay := deadline.IsAllDay(s.GetItem("tax")) // The local zone may have no name.
 	s.importDue("2027-01-15 14:00", "")
 	s.importDue("2027-01-16", "")
 	s.expectItem(strconv.FormatBool(wasAllDay))
@@ -188,7 +198,7 @@ func TestCorrectingOnlyOneZoneIsAProblem(t *testing.T) {
 	t.Parallel()
 	s := newDayStory(t)
 	s.importDue("2027-03-01", inSydney+" --notify mail --renew 1mo")
-	s.edit(func(item *v1alpha1.WorkItem) { item.Spec.TimeZone = "Europe/Berlin" })
+	s.edit(func(item *v1alpha1.WorkItem) { item.Spec.TimeZone = "America/Chicago" })
 	s.expect("list", s.run("list"), "TimeZoneMismatch")
 	s.expect("explain", s.run("explain tax"), "spec.renewal.timeZone")
 }
@@ -218,10 +228,6 @@ func TestAdoptionKeepsADueDateAndItsZone(t *testing.T) {
 	t.Parallel()
 	s := newDayStory(t)
 	s.run("create tax --due 2027-03-01 " + inSydney)
-	s.edit(func(item *v1alpha1.WorkItem) {
-		item.Spec.DueTime = nil
-		item.Spec.DueDate = "2027-03-01"
-	})
 	s.importDue("2027-03-02", "--adopt")
 	if spec := s.GetItem("tax").Spec; spec.DueDate != "2027-03-02" || spec.TimeZone != "Australia/Sydney" {
 		t.Errorf("got %q in %s, want 2027-03-02 in Sydney", spec.DueDate, spec.TimeZone)
@@ -244,11 +250,6 @@ func TestDueDateWorksInCommandsAndViews(t *testing.T) {
 	t.Parallel()
 	s := newDayStory(t)
 	s.importDue("2027-02-01", inSydney+" --notify mail --renew 1mo")
-	s.edit(func(item *v1alpha1.WorkItem) {
-		item.Spec.DueTime = nil
-		item.Spec.AllDay = false
-		item.Spec.DueDate = "2027-02-01"
-	})
 	for _, flags := range []string{"--time-zone Pacific/Honolulu", inSydney} {
 		s.importDue("2027-03-01", flags)
 		if spec := s.GetItem("tax").Spec; spec.DueDate != "2027-03-01" || spec.DueTime != nil || !strings.HasSuffix(flags, spec.TimeZone) {

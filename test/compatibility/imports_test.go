@@ -116,6 +116,9 @@ func checkFirstImport(t *testing.T, c importCase, released importResult, now tim
 	shell.Clock.SetTime(now)
 	out, errOut, code := shell.Run(importCommand(c.Args, printManifests))
 	items := decodeItems(t, out)
+	for i := range items {
+		spellAsRelease(&items[i])
+	}
 	diff := diffSpecs(released.Items, items)
 	isSame := diff == "" && code == released.ExitCode
 	if c.Changed == nil {
@@ -133,6 +136,22 @@ func checkFirstImport(t *testing.T, c importCase, released importResult, now tim
 	if got := summarize(items); code != c.Changed.ExitCode || !slices.Equal(got, c.Changed.Items) {
 		t.Errorf("got exit code %d and %q, want %d and %q\n%s", code, got, c.Changed.ExitCode, c.Changed.Items, errOut)
 	}
+}
+
+// spellAsRelease replaces the days of a new item with the instants that bccaab6f wrote for them.
+func spellAsRelease(item *v1alpha1.WorkItem) {
+	spec := &item.Spec
+	if spec.DueDate == "" {
+		return
+	}
+	due := deadline.ManifestDueTime(item)
+	if spec.Completion != nil && spec.Completion.DueDate == spec.DueDate {
+		spec.Completion.DueTime = due
+		spec.Completion.DueDate = ""
+	}
+	spec.DueTime = due
+	spec.DueDate = ""
+	spec.AllDay = true
 }
 
 // checkNextImport imports the file over the items of the release.
@@ -192,8 +211,8 @@ func summarize(items []v1alpha1.WorkItem) []string {
 	for i := range items {
 		item := &items[i]
 		due := "undated"
-		if item.Spec.DueTime != nil {
-			due = item.Spec.DueTime.UTC().Format(time.RFC3339)
+		if at := deadline.ManifestDueTime(item); at != nil {
+			due = at.UTC().Format(time.RFC3339)
 		}
 		lines = append(lines, fmt.Sprint(item.Name, " ", due, " ", deadline.Wanted(item)))
 	}

@@ -17,6 +17,7 @@ import (
 	"k8s.io/client-go/rest"
 	"k8s.io/utils/clock"
 
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/server/signin"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 )
@@ -81,7 +82,7 @@ func checkCronJobSamples(env *framework.Env) {
 		run("create", "job", job, "--from=cronjob/workitem-"+job)
 		run("wait", "--for=condition=Complete", "job/"+job, "--timeout=120s")
 	}
-	if due := env.GetItem("contract").Spec.DueTime; due.UTC().Hour() != 8 {
+	if due := deadline.ManifestDueTime(env.GetItem("contract")); due.UTC().Hour() != 8 {
 		env.T.Errorf("the item is due at %s, want 09:00 in Berlin", due)
 	}
 }

@@ -30,8 +30,9 @@ func hasPeriodInDays(item *v1alpha1.WorkItem) bool {
 	if item.Spec.Renewal != nil {
 		return true // A day is the shortest renewal interval.
 	}
-	periods := []string{item.Spec.RepeatEvery}
-	for _, reminder := range item.Spec.Reminders {
+	settings := item.Settings()
+	periods := []string{settings.RepeatEvery}
+	for _, reminder := range settings.Reminders {
 		periods = append(periods, reminder.Before)
 	}
 	for _, text := range periods {

@@ -9,6 +9,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/view/report"
 )
 
@@ -40,4 +41,44 @@ func ParseZoneFlag(name string, fallback *time.Location) (*time.Location, error)
 		return nil, UsageErrorf("invalid --time-zone value %q: use %s", name, datetime.SuggestZone(name))
 	}
 	return zone, nil
+}
+
+// FitsDueDate reports whether a time is the default hour of a day that the schema allows as a dueDate. That excludes 9999-12-31,
+// which spreadsheets use for "never".
+func FitsDueDate(due time.Time) bool {
+	const firstYear, lastYear = 1971, 9998
+	isDefaultHour := v1alpha1.DateOf(due).In(due.Location()).Equal(due)
+	return isDefaultHour && due.Year() >= firstYear && due.Year() <= lastYear
+}
+
+// SpellAsDay replaces the dueTime of an all-day item with a dueDate that means the same. It reports false if there is none.
+func SpellAsDay(item *v1alpha1.WorkItem) bool {
+	spec := &item.Spec
+	zone, isKnown := deadline.SpecZone(item)
+	if !spec.AllDay || spec.DueTime == nil || !isKnown {
+		return false
+	}
+	due := spec.DueTime.In(zone)
+	if !FitsDueDate(due) {
+		return false
+	}
+	spec.DueDate = v1alpha1.DateOf(due)
+	spec.DueTime = nil
+	spec.AllDay = false
+	return true
+}
+
+// OmitZones lets an item with a dueDate inherit its time zone.
+func OmitZones(spec *v1alpha1.WorkItemSpec) {
+	spec.TimeZone = ""
+	if spec.Renewal != nil {
+		spec.Renewal.TimeZone = ""
+	}
+}
+
+// IsDayWithoutZone reports whether a text is a date that names neither a time of day nor a time zone.
+func IsDayWithoutZone(text string) bool {
+	unnamed := time.FixedZone("", 1)
+	day, err := datetime.ParseFrom(text, time.Unix(0, 0).In(unnamed), DefaultTimeOfDay)
+	return err == nil && datetime.IsDay(text) && day.Location() == unnamed
 }

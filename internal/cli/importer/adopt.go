@@ -31,7 +31,8 @@ func (p *parser) findHandedOver() (items []*v1alpha1.WorkItem) {
 func (o *Options) resumeFrom(items []*v1alpha1.WorkItem) {
 	o.resumed = items
 	for _, item := range items {
-		if calendar := deadline.CalendarOf(item); calendar.IsAllDay && o.Zone == time.Local {
+		calendar := deadline.CalendarOf(item)
+		if calendar.IsAllDay && !item.Spec.InheritsZone() && o.Zone == time.Local {
 			o.Zone = calendar.Zone
 		}
 	}

@@ -4,6 +4,7 @@
 package importer
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"time"
@@ -113,14 +114,15 @@ func (p *parser) parseDoneDates(entry *Entry, column *dateColumn, cell dateCell)
 	if cell.text == "" {
 		return nil
 	}
-	date, err := p.parseDate(column, cell, unknownOrder)
+	zone := cmp.Or(entry.dayZone, p.Zone)
+	date, err := p.parseDate(column, cell, unknownOrder, zone)
 	if err == nil {
 		return []parsedDate{date}
 	}
 	// The column gave no usable order for this cell. Try each order that the other dates have not ruled out.
 	var dates []parsedDate
 	for _, order := range column.listPossibleOrders(cell.style) {
-		date, err := p.parseDate(column, cell, order)
+		date, err := p.parseDate(column, cell, order, zone)
 		if err != nil {
 			continue
 		}

@@ -51,9 +51,16 @@ func (p *parser) setDue(entry *Entry, cell spreadsheet.Cell) error {
 		return errors.New("the value is a range of days; enter one date with its year, such as 2027-10-28")
 	}
 	rowOrder := entry.lastImport.findOrder(entry.dueCell)
-	due, err := p.parseDate(p.dueColumn, entry.dueCell, rowOrder)
+	due, err := p.parseDate(p.dueColumn, entry.dueCell, rowOrder, p.Zone)
 	if err != nil {
 		return err
+	}
+	p.chooseDayZone(entry, due)
+	if entry.dayZone != nil {
+		due, err = p.parseDate(p.dueColumn, entry.dueCell, rowOrder, entry.dayZone)
+		if err != nil {
+			return err
+		}
 	}
 	p.checkDue(entry, cell, due)
 	entry.due = due
@@ -70,7 +77,7 @@ func (p *parser) setZoneName(entry *Entry) {
 	if entry.zoneName == "" {
 		entry.zoneName = cmdutil.NameZone(p.Now.In(cmp.Or(p.dueColumn.zone, p.Zone)))
 	}
-	if renewal := entry.Item.Spec.Renewal; renewal != nil {
+	if renewal := entry.Item.Spec.Renewal; renewal != nil && !p.mayInheritZoneLater(entry) {
 		renewal.TimeZone = entry.zoneName
 	}
 }
@@ -100,7 +107,9 @@ func (e *Entry) namesDayOf(item *v1alpha1.WorkItem) bool {
 // set for that day.
 func (e *Entry) resolveDueDay(item *v1alpha1.WorkItem) *Entry {
 	if e.fitsDueDate(item) {
-		return e.withDueTime(apiutil.Timestamp(v1alpha1.DateOf(e.due.day).In(deadline.CalendarOf(item).Zone)))
+		zone := deadline.CalendarOf(item).Zone // A dueDate is the same day in every zone.
+		e = e.withDueTime(apiutil.Timestamp(v1alpha1.DateOf(e.due.day).In(zone)))
+		e.due.day = datetime.StartOfDay(e.due.day, zone)
 	}
 	d := deadline.Of(item)
 	// With a time of day, the cell rather means a later hour of the completed day that is still open.
@@ -148,8 +157,9 @@ func (p *parser) checkDue(entry *Entry, cell spreadsheet.Cell, due parsedDate) {
 }
 
 // parseDate converts a cell to a time, with the date order and the time zone of its column. rowOrder is the order of day and
-// month to use if neither the header nor --date-format states one. rowOrder may be unknownOrder.
-func (p *parser) parseDate(column *dateColumn, cell dateCell, rowOrder DateOrder) (parsedDate, error) {
+// month to use if neither the header nor --date-format states one. rowOrder may be unknownOrder. zone applies if the header
+// names none.
+func (p *parser) parseDate(column *dateColumn, cell dateCell, rowOrder DateOrder, zone *time.Location) (parsedDate, error) {
 	text, order, err := column.resolve(cell, rowOrder)
 	if err != nil {
 		return parsedDate{}, err
@@ -161,7 +171,7 @@ func (p *parser) parseDate(column *dateColumn, cell dateCell, rowOrder DateOrder
 	if isRealMidnight {
 		timeOfDay = 0
 	}
-	reading, err := p.readDate(dateText{text, cmp.Or(column.zone, p.Zone), timeOfDay})
+	reading, err := p.readDate(dateText{text, cmp.Or(column.zone, zone), timeOfDay})
 	if err != nil {
 		return parsedDate{}, err
 	}

@@ -43,10 +43,11 @@ var specFields = []itemField{
 	newTextField("priority", FieldPriority, func(s *v1alpha1.WorkItemSpec) *v1alpha1.WorkItemPriority { return &s.Priority }),
 	newTextField("description", FieldDescription, func(s *v1alpha1.WorkItemSpec) *string { return &s.Description }),
 	newSpecField("links", FieldLink, func(s *v1alpha1.WorkItemSpec) *[]v1alpha1.Link { return &s.Links }, formatLinks),
-	newSpecField("notify", "", func(s *v1alpha1.WorkItemSpec) *[]v1alpha1.NotifyTarget { return &s.Notify }, formatTargets),
-	newSpecField("reminders", FieldRemind, func(s *v1alpha1.WorkItemSpec) *[]v1alpha1.Reminder { return &s.Reminders }, formatReminders),
+	newTextField("className", "", func(s *v1alpha1.WorkItemSpec) *string { return &s.ClassName }),
+	newListField("notify", "", func(s *v1alpha1.WorkItemSpec) *[]v1alpha1.NotifyTarget { return &s.Notify }, formatTargets),
+	newListField("reminders", FieldRemind, func(s *v1alpha1.WorkItemSpec) *[]v1alpha1.Reminder { return &s.Reminders }, formatReminders),
 	newSpecField("repeatEvery", "", func(s *v1alpha1.WorkItemSpec) *string { return &s.RepeatEvery }, formatPeriod),
-	newSpecField("escalations", "", func(s *v1alpha1.WorkItemSpec) *[]v1alpha1.EscalationStep { return &s.Escalations }, formatEscalations),
+	newListField("escalations", "", func(s *v1alpha1.WorkItemSpec) *[]v1alpha1.EscalationStep { return &s.Escalations }, formatEscalations),
 	{name: "renewal", format: formatRenewal, set: setRenewal},
 	{name: stateName, column: FieldStatus, format: formatState, set: setState},
 }
@@ -83,6 +84,16 @@ func newTextField[T ~string](name string, column Field, locate func(*v1alpha1.Wo
 	return newSpecField(name, column, locate, func(value T) string { return string(value) })
 }
 
+// newListField describes a list that is inherited if it is nil, and not if it is empty.
+func newListField[T any](name string, column Field, locate func(*v1alpha1.WorkItemSpec) *[]T, format func([]T) string) itemField {
+	return newSpecField(name, column, locate, func(values []T) string {
+		if values != nil && len(values) == 0 {
+			return "[]"
+		}
+		return format(values)
+	})
+}
+
 // formatEach joins values with commas. It drops the "=" of a pair that lacks one side, such as a link without a title.
 func formatEach[T any](values []T, format func(T) string) string {
 	texts := make([]string, len(values))
@@ -97,7 +108,11 @@ func formatDueTime(item *v1alpha1.WorkItem) string {
 }
 
 func setDueTime(to, from *v1alpha1.WorkItem) {
+	zone := to.Settings().TimeZone
 	deadline.SetManifestDueTime(to, deadline.ManifestDueTime(from))
+	if to.Spec.DueDate == "" {
+		to.Spec.TimeZone = zone // A dueTime inherits no zone, and the days that were completed or renewed still need theirs.
+	}
 }
 
 func formatLinks(links []v1alpha1.Link) string {
@@ -127,10 +142,14 @@ func formatRenewal(item *v1alpha1.WorkItem) string {
 	return formatInterval(r.Every) + " from " + string(cmp.Or(r.From, v1alpha1.RenewFromDueTime))
 }
 
-// setRenewal copies a renewal interval, but keeps the time zone that an item already has.
+// setRenewal copies a renewal interval, but keeps the time zone that an item already has or inherits.
 func setRenewal(to, from *v1alpha1.WorkItem) {
 	previous := to.Spec.Renewal
+	inheritsZone := to.Spec.InheritsZone()
 	to.Spec.Renewal = from.Spec.Renewal
+	if inheritsZone {
+		to.Spec.Renewal.TimeZone = ""
+	}
 	if previous != nil && previous.TimeZone != "" {
 		to.Spec.Renewal.TimeZone = previous.TimeZone
 	}

@@ -40,9 +40,13 @@ func (p *parser) checkZoneColumn(column int) {
 		if statedZone == "" || entry.due.local == "" || p.isDueSameIn(entry, statedZone) {
 			continue
 		}
+		rowZone := appliedZone
+		if entry.dayZone != nil {
+			rowZone = entry.dayZone.String()
+		}
 		p.refusals.add(entry.Row, "%s is ignored, so the dates would be read in %s instead of %s; use --time-zone, write the zone "+
 			"into each date, or rename the column",
-			p.columns.describe(column), appliedZone, spreadsheet.Quote(statedZone))
+			p.columns.describe(column), rowZone, spreadsheet.Quote(statedZone))
 	}
 }
 

@@ -13,12 +13,13 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 )
 
-// merge updates an item from its row with a three-way merge, as kubectl apply does. The base is the item's record of the last
+// merge returns an item updated from its row with a three-way merge, as kubectl apply does. The base is the item's record of the last
 // import. Only the values that have changed in the file since then are written, so other edits in the cluster survive. Each step
 // also updates base, which is finally stored in the item as the record for the next import.
 //
 // kept names the fields that still differ from the row because a user edited them in the cluster.
-func (im *Import) merge(item *v1alpha1.WorkItem, entry *Entry) (kept []string) {
+func (im *Import) merge(before *v1alpha1.WorkItem, entry *Entry) (item *v1alpha1.WorkItem, kept []string) {
+	item = before.DeepCopy()
 	base := readRecord(item)
 	if item.Labels[v1alpha1.LabelImport] == "" {
 		// The item is new or is being adopted, so start with an empty record. The item can still have an old record if a user
@@ -42,6 +43,8 @@ func (im *Import) merge(item *v1alpha1.WorkItem, entry *Entry) (kept []string) {
 	deadline.EndHidingSnooze(item, formerDue, im.Now)
 	im.mergeWholeDay(item, entry, &base)
 	im.updateRenewalZone(item, entry, &base)
+	spellNewDay(item, before, entry, &base)
+	im.keepInheritedZone(before, item)
 
 	base.rememberKey(entry)
 	base.rememberDue(entry)
@@ -57,7 +60,7 @@ func (im *Import) merge(item *v1alpha1.WorkItem, entry *Entry) (kept []string) {
 		base.TimeZone = im.Zone.String()
 	}
 	base.writeTo(item)
-	return kept
+	return item, kept
 }
 
 // mergeFields compares each value of a row with the hash that base has from the last import. It copies a changed value to the
@@ -138,7 +141,14 @@ func (im *Import) shouldApplyZone(item *v1alpha1.WorkItem, base *record) bool {
 // the last import used.
 func (im *Import) updateRenewalZone(item *v1alpha1.WorkItem, entry *Entry, base *record) {
 	renewal := item.Spec.Renewal
-	if renewal == nil || renewal.TimeZone == "" {
+	if renewal == nil {
+		return
+	}
+	getsFirstDate := base.LocalDue == "" && entry.due.local != ""
+	if getsFirstDate && item.Spec.DueDate == "" && !hasOwnZone(item) {
+		renewal.TimeZone = entry.zoneName // The row had left its zone to a class, which supplies none for a time of day.
+	}
+	if renewal.TimeZone == "" {
 		return // Without a zone of its own, an interval uses the one in the record.
 	}
 	isNewZone := im.IsZoneChosen && im.Zone.String() != cmp.Or(base.HeaderZone, base.TimeZone)

@@ -6,14 +6,17 @@ package importer
 import (
 	"time"
 
+	"k8s.io/apimachinery/pkg/api/equality"
+
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 )
 
 // wholeDayName names spec.allDay and spec.timeZone in the preview, and in the record, which has the hash of the zone.
 const wholeDayName = "allDay"
 
-// mergeWholeDay makes an item all-day if its due cell has no time of day. It never changes spec.dueTime, and keeps a user's edit of
+// mergeWholeDay makes an item all-day if its due cell has no time of day. It never moves the due time, and keeps a user's edit of
 // the two fields until the cell or its zone changes. Call it after mergeFields, and before base remembers the cell.
 func (im *Import) mergeWholeDay(item *v1alpha1.WorkItem, entry *Entry, base *record) {
 	if entry.due.local == "" {
@@ -22,7 +25,7 @@ func (im *Import) mergeWholeDay(item *v1alpha1.WorkItem, entry *Entry, base *rec
 	isCellChanged := entry.due.local != base.LocalDue
 	if !entry.Item.Spec.AllDay {
 		if wasDay := base.Cells[wholeDayName] != ""; wasDay || isCellChanged {
-			item.Spec.AllDay = false
+			spellAsTime(item)
 			delete(base.Cells, wholeDayName)
 		}
 		return
@@ -36,30 +39,54 @@ func (im *Import) mergeWholeDay(item *v1alpha1.WorkItem, entry *Entry, base *rec
 	}
 	if im.canUseDayZone(item, entry, base) {
 		item.Spec.TimeZone = zone
-		item.Spec.AllDay = zone != "" // A UTC offset has no name.
+		if item.Spec.DueDate == "" {
+			item.Spec.AllDay = zone != "" // A UTC offset has no name.
+		}
 		base.rememberCell(wholeDayName, hashText(zone))
 	}
 }
 
-// canUseDayZone reports whether an item takes the zone in which its due cell was read. The zone of the machine usually counts only
-// for a first date, because an existing one may have been imported elsewhere.
+// spellAsTime makes an item due at an instant, instead of for a whole day.
+func spellAsTime(item *v1alpha1.WorkItem) {
+	item.Spec.TimeZone = item.Settings().TimeZone // A dueTime inherits no zone.
+	item.Spec.DueTime = deadline.ManifestDueTime(item)
+	item.Spec.DueDate = ""
+	item.Spec.AllDay = false
+}
+
+// spellNewDay writes a new due time as a dueDate if it can. An unchanged one keeps its spelling.
+func spellNewDay(item, before *v1alpha1.WorkItem, entry *Entry, base *record) {
+	due := deadline.ManifestDueTime(item)
+	if due.Equal(deadline.ManifestDueTime(before)) || !cmdutil.SpellAsDay(item) {
+		return
+	}
+	// Unlike an instant, a completed day follows the item to another zone.
+	completion := item.Spec.Completion
+	isNewlyCompleted := completion != nil && !equality.Semantic.DeepEqual(completion, before.Spec.Completion)
+	if isNewlyCompleted && due.Equal(completion.DueTime) {
+		completion.DueTime = nil
+		completion.DueDate = item.Spec.DueDate
+	}
+	if entry.inheritsZone && !hasOwnZone(before) {
+		cmdutil.OmitZones(&item.Spec)
+		base.rememberCell(wholeDayName, hashText("")) // Any zone that a later run states is then new.
+	}
+}
+
+// canUseDayZone reports whether an item takes the zone in which its due cell was read. The zone of the machine counts only for a
+// new date, because an existing one may have been imported elsewhere.
 func (im *Import) canUseDayZone(item *v1alpha1.WorkItem, entry *Entry, base *record) bool {
-	isStated := im.HeaderZone != "" || im.Zone != time.Local
+	hasNamedZone := entry.Item.Spec.TimeZone != ""
 	if item.Spec.DueDate != "" {
-		return isStated && entry.Item.Spec.TimeZone != "" // Its day is the same in every zone.
+		return im.isZoneStated() && hasNamedZone // Its day is the same in every zone.
 	}
-	shownDay := deadline.CalendarOf(item).Day(deadline.ManifestDueTime(item).Time)
-	showsOtherDay := shownDay != "" && shownDay != entry.due.day.Format(time.DateOnly)
-	if showsOtherDay && entry.due.local != base.LocalDue {
-		return true // For example, a new date was read as 09:00 in Los Angeles, which is the next day in the item's Sydney.
+	isCellChanged := entry.due.local != base.LocalDue
+	if !hasNamedZone {
+		// For example, a new date was read as 09:00 at -08:00, which is the next day in the item's Sydney.
+		shownDay := deadline.CalendarOf(item).Day(deadline.ManifestDueTime(item).Time)
+		return isCellChanged && shownDay != "" && shownDay != entry.due.day.Format(time.DateOnly)
 	}
-	if entry.Item.Spec.TimeZone == "" {
-		return false
-	}
-	if entry.Item.Spec.TimeZone == item.Spec.TimeZone {
-		return true // For example, the cell had a time of day for a while.
-	}
-	return isStated || base.LocalDue == ""
+	return im.isZoneStated() || isCellChanged || entry.Item.Spec.TimeZone == item.Spec.TimeZone
 }
 
 func formatWholeDay(item *v1alpha1.WorkItem) string {

@@ -32,12 +32,14 @@ type Change struct {
 	// Entry is nil if the item is cancelled because it has no row.
 	Entry     *Entry
 	Operation Operation
-	// Before is nil if the item does not exist.
+	// Before is nil if the item does not exist. Both have their inherited values.
 	Before, After *v1alpha1.WorkItem
 	// Kept lists the fields that were edited in the cluster and keep their value.
 	Kept []string
 
 	now metav1.Time
+	// isClassUnknown is set if the item may inherit values that After lacks.
+	isClassUnknown bool
 }
 
 // Plan is the effect of an import on a namespace.
@@ -93,25 +95,27 @@ func (im *Import) NewPlan() (*Plan, []error) {
 func (im *Import) PlanChange(entry *Entry, existing *v1alpha1.WorkItem) (*Change, error) {
 	if existing == nil {
 		// Merge the row into an empty item, so that the item gets the record that the next import needs.
-		after := &v1alpha1.WorkItem{Name: entry.Item.Name, Namespace: entry.Item.Namespace}
-		kept := im.merge(after, entry)
-		return &Change{Entry: entry, Operation: Created, After: after, Kept: kept, now: metav1.NewTime(im.Now)}, nil
+		after, kept := im.merge(&v1alpha1.WorkItem{Name: entry.Item.Name, Namespace: entry.Item.Namespace}, entry)
+		change := &Change{Entry: entry, Operation: Created, After: im.Classes.Preview(after), Kept: kept, now: metav1.NewTime(im.Now)}
+		change.isClassUnknown = im.Classes.MayLackValues(after)
+		return change, nil
 	}
-	existing = lifecycle.WithMovedActions(existing, im.Now)
+	existing = lifecycle.WithMovedActions(im.withInherited(existing), im.Now)
 	if entry == nil {
 		return im.planCancellation(existing), nil
 	}
 	if err := im.checkOwner(existing); err != nil {
 		return nil, fmt.Errorf("row %d: work item %s %w", entry.Row, existing.Name, err)
 	}
-	after := existing.DeepCopy()
-	kept := im.merge(after, entry)
-	im.recordCancellation(existing, after)
-	change := &Change{Entry: entry, Operation: Updated, Before: existing, Kept: kept, now: metav1.NewTime(im.Now)}
-	change.After = lifecycle.WithMovedActions(after, im.Now)
-	if equality.Semantic.DeepEqual(existing, after) {
-		change.Operation = Unchanged
+	after, kept := im.merge(existing, entry)
+	change := &Change{Entry: entry, Operation: Unchanged, Before: existing, Kept: kept, now: metav1.NewTime(im.Now)}
+	if !equality.Semantic.DeepEqual(existing, after) {
+		change.Operation = Updated
+		after = im.Classes.Preview(after)
 	}
+	im.recordCancellation(existing, after)
+	change.After = lifecycle.WithMovedActions(after, im.Now)
+	change.isClassUnknown = im.Classes.MayLackValues(after) && inheritedClass(after) == ""
 	return change, nil
 }
 

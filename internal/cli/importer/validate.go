@@ -17,6 +17,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/schema"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 )
 
 // validateItem returns the errors that the API server would report for a new item.
@@ -57,8 +58,8 @@ func (e *Entry) wasValidated() bool {
 		return false
 	}
 	row := e.Item.Spec
-	stored := e.match.item.Spec
-	if row.AllDay != stored.AllDay || row.TimeZone != stored.TimeZone {
+	stored := e.match.item
+	if row.AllDay != deadline.IsAllDay(stored) || row.TimeZone != stored.Settings().TimeZone {
 		return false // The record has no hashes of these.
 	}
 	for _, field := range listFields(e.Item) {

@@ -30,6 +30,7 @@ type definition struct {
 // definitions compiles each CRD on first use, so that a command pays only for the kinds that it validates.
 var definitions = map[string]func() (*definition, error){
 	v1alpha1.KindWorkItem:             compileOnce("workitems"),
+	v1alpha1.KindWorkItemClass:        compileOnce("workitemclasses"),
 	v1alpha1.KindNotificationProvider: compileOnce("notificationproviders"),
 	v1alpha1.KindNotificationOutbox:   compileOnce("notificationoutboxes"),
 	v1alpha1.KindWorkItemSchedule:     compileOnce("workitemschedules"),

@@ -49,12 +49,12 @@ func New(cfg *rest.Config, httpClient *http.Client, namespaces *sharing.Namespac
 		return nil, err
 	}
 	kind := v1alpha1.GroupVersion.WithKind(v1alpha1.KindWorkItemClass)
-	c, err := clientutil.RESTClientForGVK(kind, false, true, cfg, serializer.NewCodecFactory(scheme), httpClient)
+	c, err := clientutil.RESTClientForGVK(kind, true, false, cfg, serializer.NewCodecFactory(scheme), httpClient)
 	if err != nil {
 		return nil, fmt.Errorf("creating the client for classes: %w", err)
 	}
 	request := func(o metav1.ListOptions) *rest.Request {
-		return c.Get().Resource("workitemclasses").VersionedParams(&o, metav1.ParameterCodec)
+		return c.Get().Resource("workitemclasses").VersionedParams(&o, runtime.NewParameterCodec(scheme))
 	}
 	informer := kube.NewTolerantInformer(&cache.ListWatch{
 		ListWithContextFunc: func(ctx context.Context, o metav1.ListOptions) (runtime.Object, error) {

@@ -22,7 +22,7 @@ func TestInterruptedImportKeepsItsCompletionAndIsRepaired(t *testing.T) {
 		manifest = `apiVersion: workitem.dev/v1alpha1
 kind: WorkItem
 metadata: {name: audit}
-spec: {title: Audit, dueTime: "2020-01-01T09:00:00Z"}`
+spec: {title: Audit, dueDate: "2020-01-01"}`
 	)
 	term := openTerminal(t)
 	pager := term.Provider("pager", nil)

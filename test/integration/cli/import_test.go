@@ -33,7 +33,7 @@ func TestImportAgainKeepsUserActions(t *testing.T) {
 	save("Support contract,2020-01-31,bob,900\nVPN certificate,2091-03-01,ada,\nDomain example.com,2090-06-15,ada,12\n")
 	term.record("kubectl workitem import expiries.csv --yes")
 	term.checkGolden("import")
-	if spec := term.GetItem("vpn-certificate").Spec; spec.Assignee != "eve" || spec.DueTime.Year() != 2091 || len(spec.Reminders) != 2 {
+	if spec := term.GetItem("vpn-certificate").Spec; spec.Assignee != "eve" || spec.DueDate != "2091-03-01" || len(spec.Reminders) != 2 {
 		t.Errorf("want the new date with the user's assignee and the reminders, got %+v", spec)
 	}
 	if item := term.GetItem("support-contract"); deadline.Wanted(item) != v1alpha1.StateCompleted {

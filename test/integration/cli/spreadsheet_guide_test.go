@@ -21,6 +21,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/options"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/test/util/channels"
 	"github.com/workitem-operator/workitem-operator/test/util/framework"
 )
@@ -196,7 +197,7 @@ func TestSpreadsheetGuideNotifiesAnOwnerWhoMissesADay(t *testing.T) {
 	g.follow("Create an email provider")
 	g.follow("Validate the spreadsheet")
 	g.follow("Import the spreadsheet")
-	due := g.AwaitReported(name, v1alpha1.NotificationSent, 1).Spec.DueTime.Time
+	due := deadline.ManifestDueTime(g.AwaitReported(name, v1alpha1.NotificationSent, 1)).Time
 	resumeAt := func(at time.Time) {
 		manager.Stop()
 		g.Clock.Step(at.Sub(g.Clock.Now()))

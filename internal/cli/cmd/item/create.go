@@ -45,9 +45,12 @@ func NewCreateCommand(f *cmdutil.Factory) *cobra.Command {
 		Short:      "Create a work item",
 		Long: `Create a work item. Without --title, the title is derived from NAME.
 
-A date without a time, such as --due monday, is a whole day in your time zone or --time-zone: the item notifies at
-09:00, and is on time until the day ends. The command prints the resulting due time.
-With --due now or a time in the past, the item is overdue immediately.
+An item inherits the providers, reminders and escalations that you omit from its class. That is --class or, without
+--notify, the default class of the namespace.
+
+A date without a time, such as --due monday, is a whole day: the item notifies at 09:00, and is on time until the
+day ends. Its time zone is --time-zone, or else that of the namespace or the class, or else yours. The command
+prints the resulting due time. With --due now or a time in the past, the item is overdue immediately.
 
 Reminders go to the --notify providers unless you name a provider, as in --remind 1d=pager. Each --escalate step
 must name a provider.`,
@@ -63,7 +66,7 @@ must name a provider.`,
 	}
 	flags := cmd.Flags()
 	flags.StringVar(&o.due, "due", "", "due `time`, such as now, "+cmdutil.TimeExamples)
-	flags.StringVar(&o.timeZone, "time-zone", "", "time `zone` of --due and of the item, such as Europe/Berlin; local by default")
+	flags.StringVar(&o.timeZone, "time-zone", "", "time `zone` of --due and of the item, such as Europe/Berlin")
 	flags.StringVar(&o.title, "title", "", "one-line summary of the work")
 	flags.StringVar(&o.description, "description", "", "detailed description of the work")
 	o.addFlags(f, cmd)
@@ -88,24 +91,90 @@ must name a provider.`,
 		if err := o.fillItem(item, now); err != nil {
 			return err
 		}
-		f.WarnAboutTimeRange(o.due)
-		f.WarnAboutMinutes(o.due, item)
-		if due := item.Spec.DueTime; due != nil && due.Before(apiutil.Timestamp(now)) {
-			notePassedDueTime(f, item, now)
+		c, classes, err := connectForCreate(cmd.Context(), f, item, dry)
+		if err != nil {
+			return err
 		}
-		if due := item.Spec.DueTime; action.IsFarAhead(due, now) {
-			fmt.Fprintln(f.MessageWriter(), "Warning: "+name+" "+describeFarAhead(formatDueTime(item, due, now)))
+		o.inheritZone(item, classes, now)
+		preview := classes.Preview(item)
+		o.checkDueTime(f, preview, now)
+		for _, note := range classes.ListNotes(preview) {
+			f.Notef("%s", note)
 		}
-		if warning := lifecycle.CheckItemReminders(item, now); warning != "" {
-			fmt.Fprintln(f.MessageWriter(), "Warning: "+warning)
+		operation := dry.FormatOperation("created") + describeDue(preview, now)
+		if dry.IsClient() {
+			return output.Print(f, operation, item)
 		}
-		return createItem(cmd.Context(), f, item, dry, output)
+		if err := createItem(cmd.Context(), dry.WrapClient(c), item); err != nil {
+			return err
+		}
+		if err := output.Print(f, operation, item); err != nil {
+			return err
+		}
+		noteUnsentNotifications(f, preview, classes)
+		_, _, messages := checkProviders(cmd.Context(), f, c, item.Namespace, lifecycle.ProviderNames(preview))
+		for _, message := range messages {
+			f.Notef("%s", message)
+		}
+		return nil
 	}
 	return cmd
 }
 
+// connectForCreate sets the item's namespace, and reads what the item can inherit. A client dry run has no client.
+func connectForCreate(
+	ctx context.Context, f *cmdutil.Factory, item *v1alpha1.WorkItem, dry *cmdutil.DryRun,
+) (c client.Client, classes cmdutil.Classes, err error) {
+	if dry.IsClient() {
+		item.Namespace = ptr.Deref(f.ConfigFlags.Namespace, "") // The manifest has a namespace only if -n was given.
+		return nil, classes, nil
+	}
+	c, item.Namespace, err = f.ClientAndNamespace()
+	if err != nil {
+		return nil, classes, err
+	}
+	classes, err = cmdutil.ReadClasses(ctx, c, item.Namespace)
+	return c, classes, err
+}
+
+// inheritZone leaves the time zone of a day to the class or the namespace, if the user names none and one of them does.
+func (o *createOptions) inheritZone(item *v1alpha1.WorkItem, classes cmdutil.Classes, now time.Time) {
+	if o.timeZone != "" || !cmdutil.IsDayWithoutZone(o.due) {
+		return
+	}
+	zone, isInherited := classes.DayZone(item)
+	if !isInherited {
+		return
+	}
+	// The zone decides which day "tomorrow" is.
+	due, _ := datetime.ParseFrom(o.due, now.In(cmp.Or(zone, now.Location())), cmdutil.DefaultTimeOfDay) // fillItem has accepted it.
+	if !cmdutil.FitsDueDate(due) {
+		return
+	}
+	item.Spec.DueDate = v1alpha1.DateOf(due)
+	item.Spec.DueTime = nil
+	item.Spec.AllDay = false
+	cmdutil.OmitZones(&item.Spec)
+}
+
+// checkDueTime reports a due time that the user may not have meant.
+func (o *createOptions) checkDueTime(f *cmdutil.Factory, item *v1alpha1.WorkItem, now time.Time) {
+	f.WarnAboutTimeRange(o.due)
+	f.WarnAboutMinutes(o.due, item)
+	due := deadline.CurrentDueTime(item)
+	if due != nil && due.Before(apiutil.Timestamp(now)) {
+		notePassedDueTime(f, item, now)
+	}
+	if action.IsFarAhead(due, now) {
+		fmt.Fprintln(f.MessageWriter(), "Warning: "+item.Name+" "+describeFarAhead(formatDueTime(item, due, now)))
+	}
+	if warning := lifecycle.CheckItemReminders(item, now); warning != "" {
+		fmt.Fprintln(f.MessageWriter(), "Warning: "+warning)
+	}
+}
+
 func notePassedDueTime(f *cmdutil.Factory, item *v1alpha1.WorkItem, now time.Time) {
-	due := item.Spec.DueTime
+	due := deadline.CurrentDueTime(item)
 	if deadline.CalendarOf(item).IsDueToday(due.Time, now) {
 		f.Notef("%s is due today, so it notifies immediately", item.Name)
 		return
@@ -113,44 +182,25 @@ func notePassedDueTime(f *cmdutil.Factory, item *v1alpha1.WorkItem, now time.Tim
 	f.Notef("%s is in the past, so %s is overdue immediately", formatDueTime(item, due, now), item.Name)
 }
 
-// createItem creates an item, or prints it in a dry run.
-func createItem(
-	ctx context.Context, f *cmdutil.Factory, item *v1alpha1.WorkItem, dry *cmdutil.DryRun, output *printers.ObjectOutput,
-) error {
-	operation := dry.FormatOperation("created")
-	if item.Spec.DueTime != nil {
-		operation += ", due " + formatDueTime(item, item.Spec.DueTime, f.Clock.Now())
+// describeDue returns the end of the line that reports a new item.
+func describeDue(item *v1alpha1.WorkItem, now time.Time) string {
+	due := deadline.CurrentDueTime(item)
+	if due == nil {
+		return ""
 	}
-	if dry.IsClient() {
-		// The manifest has a namespace only if -n was given.
-		item.Namespace = ptr.Deref(f.ConfigFlags.Namespace, "")
-		return output.Print(f, operation, item)
+	if isZoneUnknown := item.Spec.InheritsZone() && item.Settings().TimeZone == ""; isZoneUnknown {
+		return ", due " + string(item.Spec.DueDate)
 	}
-	c, namespace, err := f.ClientAndNamespace()
-	if err != nil {
-		return err
-	}
-	item.Namespace = namespace
-	writer := client.WithFieldOwner(dry.WrapClient(c), cmdutil.DefinitionManager)
-	err = writer.Create(ctx, item)
+	return ", due " + formatDueTime(item, due, now)
+}
+
+func createItem(ctx context.Context, c client.Client, item *v1alpha1.WorkItem) error {
+	err := c.Create(ctx, item, client.FieldOwner(cmdutil.DefinitionManager))
 	if apierrors.IsAlreadyExists(err) {
 		return fmt.Errorf("work item %s already exists; choose another name, or inspect it with: %s", item.Name,
 			apiutil.PluginCommand(item.Namespace, "explain "+item.Name))
 	}
-	if err != nil {
-		return err
-	}
-	if err := output.Print(f, operation, item); err != nil {
-		return err
-	}
-	if item.Spec.DueTime != nil {
-		noteUnsentNotifications(f, item)
-	}
-	_, _, messages := checkProviders(ctx, f, c, namespace, lifecycle.ProviderNames(item))
-	for _, message := range messages {
-		f.Notef("%s", message)
-	}
-	return nil
+	return err
 }
 
 // fillItem validates the flags and copies them into item.
@@ -179,6 +229,7 @@ func (o *createOptions) fillItem(item *v1alpha1.WorkItem, now time.Time) (err er
 		day, _ := datetime.ParseFrom(o.due, now, cmdutil.DefaultTimeOfDay) // ParseDueFlag has accepted it.
 		spec.TimeZone = cmdutil.NameZone(day)
 		spec.AllDay = spec.TimeZone != "" // The day in UTC may be another one.
+		cmdutil.SpellAsDay(item)
 	}
 	if spec.Renewal != nil {
 		spec.Renewal.TimeZone = cmp.Or(o.timeZone, o.nameDueZone(now))
@@ -202,20 +253,27 @@ func titleFromName(name string) string {
 }
 
 // noteUnsentNotifications takes the place of config/policy/warnings.yaml, which skips this command.
-func noteUnsentNotifications(f *cmdutil.Factory, item *v1alpha1.WorkItem) {
-	if len(item.Spec.Notify) > 0 {
+func noteUnsentNotifications(f *cmdutil.Factory, item *v1alpha1.WorkItem, classes cmdutil.Classes) {
+	settings := item.Settings()
+	if deadline.CurrentDueTime(item) == nil || len(settings.Notify) > 0 {
 		return
 	}
-	if len(lifecycle.ProviderNames(item)) == 0 {
+	if item.Spec.Notify == nil && classes.MayLackValues(item) {
+		if item.Spec.ClassName == "" {
+			f.Notef(`%s has no providers to notify when it is due, unless a class supplies them; check it with "explain"`, item.Name)
+		}
+		return
+	}
+	if lifecycle.NotifiesNoOne(item) {
 		f.Notef("%s has no providers, so no notification is sent when it is due; use --notify to set them", item.Name)
 		return
 	}
-	for _, reminder := range item.Spec.Reminders {
+	for _, reminder := range settings.Reminders {
 		if len(reminder.Notify) == 0 {
 			f.Notef("%s has no provider for the reminder %s; use --notify to set one", item.Name, reminder.Before)
 		}
 	}
-	if item.Spec.RepeatEvery != "" && len(item.Spec.Escalations) == 0 {
+	if settings.RepeatEvery != "" && len(settings.Escalations) == 0 {
 		f.Notef("%s has no provider for its repeats; use --notify to set one", item.Name)
 	}
 }

@@ -98,8 +98,7 @@ metadata:
   name: tea
   namespace: ops
 spec:
-  allDay: true
-  dueTime: "2026-12-02T09:00:00Z"
+  dueDate: "2026-12-02"
   reminders:
   - before: 1h
   timeZone: UTC

@@ -52,15 +52,16 @@ func NewImportCommand(f *cmdutil.Factory) *cobra.Command {
 
 The file needs a header row with a title or name, and a due or expiry date. Columns for the owner, priority,
 notes, link and status are optional. Use --column for headers that are not recognized. Flags such as --notify
-apply to every row, and --assignee, --priority and --link to rows that have no value of their own.
+apply to every row, and --assignee, --priority and --link to rows that have no value of their own. Items inherit
+what you omit from --class or, without --notify, from the default class of the namespace.
 
 The command validates all rows, shows a preview and asks for confirmation. Run it again after the file changes:
 it applies the cells and flags that changed, keeps what users did in the cluster, and deletes nothing. An item
 is identified by the id or name column. Without one, or if it has row numbers, the title, date and owner identify
 it. If that leaves an item unclear, the command writes nothing and prints the --rename flags that settle it.
 
-A date without a time means 09:00. --dry-run=client does not contact the cluster and shows every row as new;
-use --dry-run=server to preview an update.`,
+A date without a time means 09:00. --dry-run=client does not contact the cluster and shows every row as new,
+without its class; use --dry-run=server to preview an update.`,
 		Example: `  # Import a spreadsheet, with reminders before each date
   kubectl workitem import expiries.xlsx --notify team-chat --remind 30d,7d
 
@@ -93,7 +94,7 @@ use --dry-run=server to preview an update.`,
 	flags.StringVar(&o.dateFormat, "date-format", "", "`order` of day, month and year in dates such as 01/02/27: DMY, MDY or YMD; "+
 		"defaults to the one in the header or of an earlier run")
 	flags.StringVar(&o.timeZone, "time-zone", "", "time `zone` of the dates, such as Europe/Berlin, unless the header names one; "+
-		"defaults to the one given in an earlier run, or the local one")
+		"defaults to the one given in an earlier run, the inherited one for whole days, or the local one")
 	flags.StringVar(&o.name, "import-name", "", "`name` that identifies the items of this list; defaults to the name of the file")
 	flags.BoolVar(&o.shouldAdopt, "adopt", false, "update existing items of the same name that this import did not create")
 	flags.StringArrayVar(&o.renames, "rename", nil, "keep an item for a row whose title or ID has changed, as `ITEM=NEW`; "+
@@ -120,6 +121,12 @@ func (o *importOptions) run(ctx context.Context, path string) error {
 	existing, err := o.listItems(ctx)
 	if err != nil {
 		return err
+	}
+	if !o.dry.IsClient() {
+		options.Classes, err = cmdutil.ReadClasses(ctx, o.client, o.namespace)
+		if err != nil {
+			return err
+		}
 	}
 	options.Defaults.Namespace = o.namespace
 	options.Existing = existing

@@ -132,7 +132,7 @@ func TestImport_CompletesThePreviousDeadlineOfAYearlyRow(t *testing.T) {
 			if deadline.Wanted(item) != v1alpha1.StateActive {
 				t.Errorf("got the state %s, want Active", deadline.Wanted(item))
 			}
-			if c := item.Spec.Completion; c == nil || c.DueTime.Year() != 2026 || c.Time.UTC().Day() != 18 {
+			if c := deadline.LastCompletion(item); c == nil || c.DueTime.Year() != 2026 || c.Time.UTC().Day() != 18 {
 				t.Errorf("got the completion %+v, want that of 18 November for the first deadline", c)
 			}
 		})

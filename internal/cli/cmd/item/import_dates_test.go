@@ -39,8 +39,8 @@ func describeItems(t *testing.T, s *clitest.Shell) string {
 	for name := range listItemVersions(t, s) {
 		item := s.GetItem(name)
 		spec := item.Spec
-		if spec.DueTime != nil {
-			name += " " + strings.TrimSuffix(spec.DueTime.UTC().Format("2006-01-02 15:04"), " 09:00")
+		if due := deadline.ManifestDueTime(&v1alpha1.WorkItem{Spec: spec}); due != nil {
+			name += " " + strings.TrimSuffix(due.UTC().Format("2006-01-02 15:04"), " 09:00")
 		}
 		if deadline.Wanted(item) != v1alpha1.StateActive {
 			name += " " + string(deadline.Wanted(item))

@@ -181,7 +181,7 @@ func TestImport_FindsTheUnfinishedDeadlineInTheHistory(t *testing.T) {
 	s := runSteps(t, "Status", []string{"2027-11-15,"}, "")
 	item := s.GetItem("a")
 	item.Status.History = &v1alpha1.History{Actions: []v1alpha1.ActionRecord{
-		{Type: v1alpha1.ActionRescheduled, DueTime: clitest.MetaTime(clitest.Now), NewDueTime: item.Spec.DueTime},
+		{Type: v1alpha1.ActionRescheduled, DueTime: clitest.MetaTime(clitest.Now), NewDueTime: deadline.ManifestDueTime(item)},
 	}}
 	if err := s.Client.Status().Update(t.Context(), item); err != nil {
 		t.Fatal(err)

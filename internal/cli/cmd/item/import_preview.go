@@ -44,8 +44,12 @@ func (o *importOptions) printPreview(ctx context.Context, table *spreadsheet.Tab
 		providers, missing, warnings = checkProviders(ctx, o.Factory, o.client, o.namespace, listProviderNames(plan))
 	}
 	notifications := plan.CountNotifications(providers, missing, im.Now)
-	fmt.Fprintf(out, "Notifications sent immediately: %s\n", formatCounts(notifications))
-	for _, note := range slices.Concat(im.Notes, listPlanNotes(plan)) {
+	counts := formatCounts(notifications)
+	if len(plan.FindRows((*importer.Change).MayLackValues)) > 0 {
+		counts += ", without those of a class"
+	}
+	fmt.Fprintf(out, "Notifications sent immediately: %s\n", counts)
+	for _, note := range slices.Concat(im.Notes, im.ListClassNotes(plan), listPlanNotes(plan)) {
 		o.Notef("%s", note)
 	}
 	owners := im.ListOwnerWarnings(plan, providers)
@@ -65,7 +69,11 @@ func describeZone(im *importer.Import) string {
 	case im.Zone != time.Local:
 		return im.Zone.String() + ", as in an earlier run"
 	}
-	return "local, now " + im.Now.In(im.Zone).Format("UTC-07:00") + "; use --time-zone to set one for this import"
+	local := "local, now " + im.Now.In(im.Zone).Format("UTC-07:00") + "; use --time-zone to set one for this import"
+	if zones := im.ListDayZones(); len(zones) > 0 {
+		return strings.Join(zones, " or ") + " for whole days, from the items, their class or the namespace; otherwise " + local
+	}
+	return local
 }
 
 // printUpdates prints the fields that change in the first items, and counts them for the others. It names every item that becomes

@@ -214,7 +214,7 @@ func (s *sheet) settle(refusal string) (flags string) {
 func (s *sheet) checkRow(i int, all []v1alpha1.WorkItem, output, where string) {
 	row := s.rows[i]
 	items := slices.DeleteFunc(slices.Clone(all), func(item v1alpha1.WorkItem) bool { return item.Spec.Title != row.title })
-	if len(items) != 1 || !items[0].Spec.DueTime.Time.Equal(row.due) {
+	if len(items) != 1 || !deadline.ManifestDueTime(&items[0]).Time.Equal(row.due) {
 		s.t.Fatalf("%s has the items %+v at %s", row.title, items, where)
 	}
 	item := items[0]

@@ -64,7 +64,7 @@ func TestImport_DoneRefersToThePreviousDeadlineOfARenewal(t *testing.T) {
 			t.Parallel()
 			item := runSteps(t, "Completed", tt.steps, tt.output).GetItem("a")
 			spec := item.Spec
-			got := string(deadline.Wanted(item)) + " " + spec.Completion.DueTime.UTC().Format(time.DateOnly)
+			got := string(deadline.Wanted(item)) + " " + deadline.LastCompletion(item).DueTime.UTC().Format(time.DateOnly)
 			if at := spec.Completion.Time; at != nil {
 				got += " " + at.UTC().Format(time.DateOnly)
 			}
@@ -86,7 +86,7 @@ func TestImport_DateInAChosenColumnCompletesThePreviousDeadline(t *testing.T) {
 			runImport(t, s, importInZone+" --column status=Completed", "Title,Due,Completed\nA,"+cells+"\n", cmdutil.ExitOK)
 		}
 		item := s.GetItem("a")
-		completion := item.Spec.Completion
+		completion := deadline.LastCompletion(item)
 		if deadline.Wanted(item) != v1alpha1.StateActive || completion.DueTime.Year() != 2026 || completion.Time.UTC().Format(time.DateOnly) != want {
 			t.Errorf("%q: got %s with %+v, want it active, and 2026 completed on %s", steps, deadline.Wanted(item), completion, want)
 		}

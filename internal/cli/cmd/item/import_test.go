@@ -11,7 +11,6 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
-	"time"
 
 	"github.com/google/go-cmp/cmp"
 	corev1 "k8s.io/api/core/v1"
@@ -89,8 +88,8 @@ func TestImport_BuildsItemsFromCellsAndFlags(t *testing.T) {
 	item := s.GetItem("vpn-certificate")
 	item.Spec.Escalations = nil
 	want := v1alpha1.WorkItemSpec{
-		Title: "VPN certificate", Description: "Serial 4711", Assignee: "ada", Priority: v1alpha1.PriorityHigh, AllDay: true, TimeZone: "UTC",
-		DueTime: clitest.MetaTime(time.Date(2026, 12, 5, 9, 0, 0, 0, time.UTC)), Links: []v1alpha1.Link{{URL: "https://a.example/vpn"}},
+		Title: "VPN certificate", Description: "Serial 4711", Assignee: "ada", Priority: v1alpha1.PriorityHigh, TimeZone: "UTC",
+		DueDate: "2026-12-05", Links: []v1alpha1.Link{{URL: "https://a.example/vpn"}},
 		Notify: makeNotifyTargets("chat"), Reminders: []v1alpha1.Reminder{{Before: "30d"}, {Before: "7d"}},
 	}
 	if diff := cmp.Diff(want, item.Spec); diff != "" {
@@ -163,7 +162,7 @@ func TestImport_RerunKeepsUserActionsAndOmittedFlags(t *testing.T) {
 	for _, action := range []string{"complete a", "cancel b --yes", "snooze c --until 2027-02-01", "ack d", "assign e --to bob"} {
 		runImport(t, s, action, "", cmdutil.ExitOK)
 	}
-	editItem(t, s, "d", func(spec *v1alpha1.WorkItemSpec) { spec.DueTime = clitest.MetaTime(clitest.Now.AddDate(1, 0, 0)) })
+	editItem(t, s, "d", func(spec *v1alpha1.WorkItemSpec) { spec.DueDate = v1alpha1.DateOf(clitest.Now.AddDate(1, 0, 0)) })
 	before := listItemVersions(t, s)
 	// Without --yes, because nothing is left to confirm.
 	runImport(t, s, "import - --import-name stdin", "Owner;Due;Title\nada;5 Jan 2027;E\nada;4 Jan 2027;D\nada;3 Jan 2027;C\nada;2 Jan 2027;B\nada;1 Jan 2027;A\n",
@@ -205,7 +204,7 @@ func TestImport_RerunAppliesChangedCells(t *testing.T) {
 	for name, want := range map[string]v1alpha1.WorkItemState{
 		"a": "Active", "b": "Cancelled", "c": "Active", "d": "Active", "e": "Active", "f": "Completed", "g": "Active",
 	} {
-		if item := s.GetItem(name); deadline.Wanted(item) != want || item.Spec.DueTime == nil {
+		if item := s.GetItem(name); deadline.Wanted(item) != want || deadline.ManifestDueTime(item) == nil {
 			t.Errorf("%s: want the state %s and a due time, got %+v", name, want, item.Spec)
 		}
 	}
@@ -217,7 +216,7 @@ func TestImport_RemembersTheTimeZone(t *testing.T) {
 	const file = "title,due\nA,2027-01-01\nB,2027-01-01\n"
 	runImport(t, s, "import - --import-name stdin -y --time-zone Asia/Tokyo", file, cmdutil.ExitOK)
 	runImport(t, s, "import - --import-name stdin -y", file+"C,2027-01-01\n", cmdutil.ExitOK, "Asia/Tokyo, as in an earlier run", "1 to create, 0 to update")
-	if got := s.GetItem("c").Spec.DueTime.UTC().Hour(); got != 0 {
+	if got := deadline.ManifestDueTime(s.GetItem("c")).UTC().Hour(); got != 0 {
 		t.Errorf("the new item is due at hour %d UTC, want 0", got)
 	}
 	runImport(t, s, "complete b", "", cmdutil.ExitOK)

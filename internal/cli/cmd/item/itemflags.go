@@ -25,8 +25,9 @@ var priorities = []string{
 
 // itemFlags holds the flags that "create" and "import" share.
 type itemFlags struct {
-	assignee, priority, repeat, renew, renewFrom string
-	notify, remind, escalate, links, labels      []string
+	assignee, priority, class, repeat, renew, renewFrom string
+	notify, remind, escalate, links, labels             []string
+	isSilent                                            bool
 }
 
 func (o *itemFlags) addFlags(f *cmdutil.Factory, cmd *cobra.Command) {
@@ -34,7 +35,11 @@ func (o *itemFlags) addFlags(f *cmdutil.Factory, cmd *cobra.Command) {
 	flags.StringVar(&o.assignee, "assignee", "", "user or team responsible for the item")
 	flags.StringVar(&o.priority, "priority", "", "priority of the item: "+strings.Join(priorities, ", "))
 	flags.StringArrayVar(&o.links, "link", nil, "related link, as `URL` or TITLE=URL (can be repeated)")
-	flags.StringSliceVar(&o.notify, "notify", nil, "comma-separated `providers` to notify when the item becomes overdue")
+	flags.StringVar(&o.class, "class", "", "`name` of the WorkItemClass that supplies the providers, reminders and time zone that you omit")
+	flags.StringSliceVar(&o.notify, "notify", nil,
+		"comma-separated `providers` to notify when the item becomes overdue; without --class, no default class applies then")
+	flags.BoolVar(&o.isSilent, "no-notify", false, "write notify: [], for an item that is only a record")
+	cmd.MarkFlagsMutuallyExclusive("notify", "no-notify")
 	flags.StringSliceVar(&o.remind, "remind", nil,
 		"send reminders at these `periods` before the due time, such as 3mo,30d,1d; m means minutes")
 	flags.StringSliceVar(&o.escalate, "escalate", nil,
@@ -74,6 +79,13 @@ func (o *itemFlags) applyTo(item *v1alpha1.WorkItem) (err error) {
 			url = link
 		}
 		spec.Links = append(spec.Links, v1alpha1.Link{Title: strings.TrimSpace(title), URL: strings.TrimSpace(url)})
+	}
+	if o.class != "" && len(content.IsDNS1123Subdomain(o.class)) > 0 {
+		return cmdutil.UsageErrorf("invalid --class value %q: use lowercase letters, digits, '-' and '.'", o.class)
+	}
+	spec.ClassName = o.class
+	if o.isSilent {
+		spec.Notify = []v1alpha1.NotifyTarget{}
 	}
 	for _, name := range o.notify {
 		if strings.TrimSpace(name) == "" {

@@ -102,7 +102,7 @@ func TestList_AgreesWithTheDegradedCondition(t *testing.T) {
 		"rejected, acknowledged":       {[]step{remind, reject, acknowledge}, ""},
 		"rejected, completed":          {[]step{remind, reject, complete}, ""},
 		"rejected, renewed":            {[]step{remind, reject, renew}, ""},
-		"rejected, provider removed":   {[]step{remind, reject, edit(func(item *v1alpha1.WorkItem) { item.Spec.Notify = nil })}, ""},
+		"rejected, provider removed":   {[]step{remind, reject, edit(func(item *v1alpha1.WorkItem) { item.Spec.Notify = []v1alpha1.NotifyTarget{} })}, ""},
 		"Secret missing":               {[]step{remind, report(v1alpha1.ReasonSecretNotFound)}, "SecretNotFound"},
 		"Secret missing, nothing due":  {[]step{report(v1alpha1.ReasonSecretNotFound)}, ""},
 		"expression invalid":           {[]step{report(v1alpha1.ReasonExpressionInvalid), remind}, "ExpressionInvalid"},

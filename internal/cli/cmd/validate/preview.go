@@ -11,6 +11,7 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/cli-runtime/pkg/printers"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -19,13 +20,14 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/digest"
+	"github.com/workitem-operator/workitem-operator/internal/rules/inheritance"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/rules/recurrence"
 )
 
-// preview lists the earliest notifications that the objects send if they are created now and no user responds.
+// preview lists the earliest notifications that the objects send if they are applied now and no user responds.
 type preview struct {
 	Notifications []notification `json:"notifications"`
 	// Omitted counts the notifications beyond the limit.
@@ -49,6 +51,12 @@ type notification struct {
 func (v *validator) buildPreview(limit, dueTimes int) *preview {
 	p := &preview{Notifications: []notification{}}
 	add := func(item *v1alpha1.WorkItem, created time.Time) {
+		if !lifecycle.KeepsInherited(item) {
+			item = inheritance.Preview(item, v.defaultsOf(item))
+		}
+		if !deadline.Of(item).IsActive() {
+			return
+		}
 		p.Notifications = append(p.Notifications, v.forecastItem(item, created)...)
 		// Trimming at twice the limit bounds the memory, without sorting after every item.
 		if len(p.Notifications)/2 > limit {
@@ -59,27 +67,46 @@ func (v *validator) buildPreview(limit, dueTimes int) *preview {
 		add(item, v.now)
 	}
 	for _, s := range v.schedules {
-		// checkSchedule has reported the errors.
-		rule, _ := recurrence.ParseSpec(&s.Spec)
-		lead, _ := recurrence.LeadTime(&s.Spec.Template.Spec)
-		due := v.now
+		rule, _ := recurrence.ParseSpec(&s.Spec) // checkSchedule has reported the errors.
+		previous := v.now
 		for range dueTimes {
-			due = rule.Next(due)
+			due := rule.Next(previous)
 			if due.IsZero() {
 				break // The schedule has no more due times.
 			}
-			created := datetime.Later(v.now, due.Add(-lead))
+			created := datetime.Later(v.now, v.creationTime(s, previous, due))
 			for _, entry := range recurrence.Entries(s) {
-				item := recurrence.NewItem(s, entry, due)
-				if s.Spec.Digest != nil {
-					recurrence.FillDigest(item, digest.Summary{}, due)
+				item := newScheduledItem(s, entry, due)
+				if _, isInInput := v.definitions[objectID{v1alpha1.KindWorkItem, item.Namespace, item.Name}]; !isInInput {
+					add(asCreated(item, created), created)
 				}
-				add(item, created)
 			}
+			previous = due
 		}
 	}
 	p.keepEarliest(limit)
 	return p
+}
+
+func newScheduledItem(s *v1alpha1.WorkItemSchedule, entry v1alpha1.ScheduledFor, due time.Time) *v1alpha1.WorkItem {
+	item := recurrence.NewItem(s, entry, due)
+	item.Spec.ClassName = s.Spec.Template.Spec.ClassName
+	if s.Spec.Digest != nil {
+		recurrence.FillDigest(item, digest.Summary{}, due)
+	}
+	return item
+}
+
+// creationTime returns when a schedule creates the items for a due time. Inherited reminders reach back only to the previous one.
+func (v *validator) creationTime(s *v1alpha1.WorkItemSchedule, previous, due time.Time) time.Time {
+	item := newScheduledItem(s, v1alpha1.ScheduledFor{}, due)
+	template := s.Spec.Template.Spec
+	template.Reminders = inheritance.Preview(item, v.defaultsOf(item)).Settings().Reminders
+	lead, _ := recurrence.LeadTime(&template)
+	if item.Spec.Reminders == nil {
+		return datetime.Later(due.Add(-lead), previous)
+	}
+	return due.Add(-lead)
 }
 
 func (p *preview) keepEarliest(limit int) {
@@ -90,8 +117,31 @@ func (p *preview) keepEarliest(limit int) {
 	}
 }
 
-// forecastItem returns the notifications of an item that is created at the given time. It modifies the item.
-func (v *validator) forecastItem(item *v1alpha1.WorkItem, created time.Time) (out []notification) {
+// withClusterState returns a copy of an item for the preview. If the document was read from a cluster, the copy has its status, so
+// that what was already sent is not listed again.
+func withClusterState(o object, item *v1alpha1.WorkItem) *v1alpha1.WorkItem {
+	kept := *item
+	status, _ := o.Object.Object["status"].(map[string]any)
+	err := runtime.DefaultUnstructuredConverter.FromUnstructured(status, &kept.Status)
+	if err != nil || kept.Status.Phase == "" {
+		kept.Status = v1alpha1.WorkItemStatus{}
+		return asCreated(&kept, item.CreationTimestamp.Time)
+	}
+	kept.UID = o.Object.GetUID()
+	kept.Generation = o.Object.GetGeneration()
+	kept.CreationTimestamp = o.Object.GetCreationTimestamp()
+	return &kept
+}
+
+func asCreated(item *v1alpha1.WorkItem, created time.Time) *v1alpha1.WorkItem {
+	item.CreationTimestamp = metav1.NewTime(created)
+	item.Generation = 1
+	item.UID = ""
+	return item
+}
+
+// forecastItem returns the notifications of an item from the given time on. It modifies the item.
+func (v *validator) forecastItem(item *v1alpha1.WorkItem, start time.Time) (out []notification) {
 	find := func(name string) *v1alpha1.NotificationProvider {
 		p, _ := v.providers.find(apiutil.ProviderKey(item.Namespace, name))
 		return p
@@ -101,10 +151,7 @@ func (v *validator) forecastItem(item *v1alpha1.WorkItem, created time.Time) (ou
 	for name := range capabilities {
 		quiet[name] = capabilities[name].Quiet
 	}
-	item.CreationTimestamp = metav1.NewTime(created)
-	item.Generation = 1
-	item.UID = ""
-	all := forecastIntents(item, capabilities, created)
+	all := forecastIntents(item, capabilities, start)
 	item.Status.Notifications = all
 	for i := range all {
 		in := &all[i]
@@ -128,7 +175,7 @@ func (v *validator) forecastItem(item *v1alpha1.WorkItem, created time.Time) (ou
 			IsDigest:        apiutil.IsDigest(item),
 		}
 		if in.Transition == v1alpha1.TransitionRepeated {
-			n.RepeatEvery = item.Spec.RepeatEvery
+			n.RepeatEvery = item.Settings().RepeatEvery
 		}
 		switch p := find(in.ProviderName); {
 		case p != nil && p.Spec.Suspend:
@@ -143,8 +190,8 @@ func (v *validator) forecastItem(item *v1alpha1.WorkItem, created time.Time) (ou
 	return out
 }
 
-// forecastIntents returns the intents that the controller commits for a new item, in order.
-func forecastIntents(item *v1alpha1.WorkItem, providers lifecycle.Providers, created time.Time) (all []v1alpha1.Intent) {
+// forecastIntents returns the intents that the controller commits from start on, in order.
+func forecastIntents(item *v1alpha1.WorkItem, providers lifecycle.Providers, start time.Time) (all []v1alpha1.Intent) {
 	add := func(firing lifecycle.Firing, at time.Time) {
 		for _, target := range firing.Notify {
 			all = append(all, v1alpha1.Intent{
@@ -157,10 +204,14 @@ func forecastIntents(item *v1alpha1.WorkItem, providers lifecycle.Providers, cre
 			})
 		}
 	}
-	for _, firing := range lifecycle.Evaluate(item, providers, created).Fired { // Forecast omits what is due already.
-		add(firing, created)
+	due := lifecycle.Evaluate(item, providers, start) // Forecast omits what is due already.
+	for _, firing := range slices.Concat(due.Added, due.Fired) {
+		isDeferred := due.IsAcknowledged && firing.Transition == v1alpha1.TransitionEscalated
+		if !isDeferred {
+			add(firing, start)
+		}
 	}
-	for next := range lifecycle.Forecast(item, providers, created) {
+	for next := range lifecycle.Forecast(item, providers, start) {
 		add(next.Firing, next.At)
 	}
 	return all

@@ -159,9 +159,9 @@ func (v *validator) checkSharing(ref reference, p *v1alpha1.NotificationProvider
 	if p == nil {
 		return // Only the provider's name is known.
 	}
-	// A source has no namespace, and can create items in any.
-	isFromSource := ref.Kind == v1alpha1.KindWorkItemSource && ref.provider.Namespace != ""
-	if isFromSource && p.Spec.SharedWith == nil {
+	// A source or a class has no namespace, and can have items in any.
+	isForAnyNamespace := isClusterScoped(ref.Kind) && ref.provider.Namespace != ""
+	if isForAnyNamespace && p.Spec.SharedWith == nil {
 		v.addWarning(checkReference, ref.location, "provider "+qualifyName(ref.provider.Namespace, p.Name)+
 			" is not shared, so only items in namespace "+ref.provider.Namespace+" can notify it; set its spec.sharedWith")
 	}

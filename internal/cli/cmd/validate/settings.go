@@ -20,7 +20,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datesource"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
-	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
+	"github.com/workitem-operator/workitem-operator/internal/rules/digest"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/rules/quiethours"
 	"github.com/workitem-operator/workitem-operator/internal/rules/recurrence"
@@ -33,6 +33,8 @@ func (v *validator) checkSettings(o object, stored *unstructured.Unstructured) {
 	switch o.id.Kind {
 	case v1alpha1.KindWorkItem:
 		err = decodeAndCheck(o, stored, v.checkItem)
+	case v1alpha1.KindWorkItemClass:
+		err = decodeAndCheck(o, stored, v.checkClass)
 	case v1alpha1.KindWorkItemSchedule:
 		err = decodeAndCheck(o, stored, v.checkSchedule)
 	case v1alpha1.KindWorkItemSource:
@@ -62,24 +64,27 @@ func (v *validator) checkItem(o object, item *v1alpha1.WorkItem) {
 	if renewal := item.Spec.Renewal; renewal != nil {
 		clearUnknownZone(&renewal.TimeZone)
 	}
+	item.Name = o.id.Name // The stored copy can have a random, generated name.
+	item.Status.Inherited = readInherited(o)
+	if v.shouldKeepObjects {
+		v.items = append(v.items, withClusterState(o, item))
+	}
 	if !deadline.Of(item).IsActive() {
 		return
-	}
-	item.Name = o.id.Name // The stored copy can have a random, generated name.
-	if v.shouldKeepObjects {
-		v.items = append(v.items, item)
 	}
 	if deadline.IsAllDay(item) {
 		v.checkAllDayReminders(o, "spec", item.Spec.Reminders)
 	} else {
-		v.checkReminderUnits(o, "spec", lifecycle.CheckItemReminders(item, v.now))
+		own := v1alpha1.WorkItem{Spec: item.Spec} // Inherited reminders are checked in their class.
+		v.checkReminderUnits(o, "spec", lifecycle.CheckItemReminders(&own, v.now))
 	}
 	v.collectReferences(o, "spec", &item.Spec)
 	if deadline.CurrentDueTime(item) != nil {
-		v.checkTargets(o, "spec", item)
+		v.collectTargets(o, "spec", item)
 		return
 	}
-	isMeantToNotify := len(lifecycle.ProviderNames(item)) > 0 || len(item.Spec.Reminders) > 0
+	item.Status.Inherited = nil // A default class also applies to an item that has no date on purpose.
+	isMeantToNotify := len(lifecycle.ProviderNames(item)) > 0 || len(item.Spec.Reminders) > 0 || item.Spec.ClassName != ""
 	if isMeantToNotify {
 		v.addWarning(checkSettings, o.locate("spec.dueTime"), "the item has no due time, so it sends no notifications; set dueDate or dueTime")
 	}
@@ -91,36 +96,27 @@ func (v *validator) checkReminderUnits(o object, path string, warning string) {
 	}
 }
 
-// checkTargets reports the times at which an item would notify no provider. path is that of its spec in o.
-func (v *validator) checkTargets(o object, path string, item *v1alpha1.WorkItem) {
-	if len(item.Spec.Notify) == 0 && len(item.Spec.Escalations) == 0 {
-		v.addWarning(checkSettings, o.locate(path+".notify"), "no provider is notified when the item becomes overdue; add one to notify")
-	}
-	for i := range item.Spec.Reminders {
-		if len(intent.ReminderTargets(item, &item.Spec.Reminders[i])) == 0 {
-			v.addWarning(checkSettings, o.locate(fmt.Sprintf("%s.reminders[%d]", path, i)),
-				"the reminder has no provider, so it is never sent; set notify on the reminder or on the item")
-		}
-	}
-}
-
-func (v *validator) checkTemplate(o object, from *v1alpha1.WorkItemTemplateSpec) {
+func (v *validator) checkTemplate(o object, from *v1alpha1.WorkItemTemplateSpec, isDigest bool) {
 	const path = "spec.template.spec"
 	clearUnknownZone(&from.TimeZone)
 	item := &v1alpha1.WorkItem{
-		Spec: v1alpha1.WorkItemSpec{Notify: from.Notify, Reminders: from.Reminders, Escalations: from.Escalations},
+		Namespace: o.id.Namespace, Labels: map[string]string{}, Annotations: map[string]string{},
+		Spec: v1alpha1.WorkItemSpec{ClassName: from.ClassName, Notify: from.Notify, Reminders: from.Reminders, Escalations: from.Escalations},
 	}
 	if from.AllDay {
 		v.checkAllDayReminders(o, path, from.Reminders)
 	}
 	v.collectReferences(o, path, &item.Spec)
-	v.checkTargets(o, path, item)
+	if isDigest {
+		recurrence.FillDigest(item, digest.Summary{}, v.now) // A digest has no class.
+	}
+	v.collectTargets(o, path, item)
 }
 
 func (v *validator) checkSchedule(o object, s *v1alpha1.WorkItemSchedule) {
 	errorsBefore := v.Errors
 	clearUnknownZone(&s.Spec.TimeZone)
-	v.checkTemplate(o, &s.Spec.Template.Spec)
+	v.checkTemplate(o, &s.Spec.Template.Spec, s.Spec.Digest != nil)
 	v.checkExclusions(o, s.Spec.Recurrence)
 	for _, warning := range recurrence.ListWarnings(&s.Spec) {
 		at, message := locateMessage(o, warning)
@@ -151,7 +147,7 @@ func (v *validator) checkSchedule(o object, s *v1alpha1.WorkItemSchedule) {
 
 func (v *validator) checkSource(o object, src *v1alpha1.WorkItemSource) {
 	clearUnknownZone(&src.Spec.TimeZone)
-	v.checkTemplate(o, &src.Spec.Template.Spec)
+	v.checkTemplate(o, &src.Spec.Template.Spec, false)
 	v.checkTemplateZone(o, src.Spec.Template.Spec.TimeZone, nil)
 	if template := &src.Spec.Template.Spec; !template.AllDay {
 		// The dates of a source can be any time ahead.

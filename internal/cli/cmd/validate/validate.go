@@ -41,6 +41,9 @@ The command applies the schema and validation rules of this version's CRDs. It a
 accepts but the operator cannot use, such as invalid cron expressions and CEL expressions, and
 references to missing providers. Objects of other API groups are skipped. A file can have up to %d MiB.
 
+Items and templates inherit from the WorkItemClasses and the annotations of the Namespaces in the input. --preview
+continues from the status of an item that has one, so it shows what an edit of a class would send.
+
 Helm templates, documents that SOPS has encrypted and values with a variable such as ${DUE} are skipped with a note.
 To check them, validate the rendered output.
 
@@ -54,7 +57,11 @@ for advisory ones about settings that may be intended.`, manifest.MaxFileMiB),
     --known-provider platform/pager
 
   # Show when each provider will be notified
-  kubectl workitem validate -f deadlines/ --preview`,
+  kubectl workitem validate -f deadlines/ --preview
+
+  # Show what an edited class would send for the items in the cluster
+  kubectl get namespaces,workitems -A -o yaml |
+    kubectl workitem validate -f - -f class.yaml --preview`,
 	}
 	flags := cmd.Flags()
 	flags.StringArrayVarP(&o.paths, "filename", "f", nil, "`path` of a file or directory, or - for standard input; can be repeated")
@@ -115,6 +122,7 @@ func (o *options) run(f *cmdutil.Factory) error {
 	for d := range manifest.Read(o.paths, manifest.Options{IsRecursive: o.isRecursive, Exclude: o.exclude, Stdin: f.In}) {
 		v.checkDocument(d)
 	}
+	v.checkTargets()
 	v.checkReferences()
 	r := &v.report
 	r.sortFindings()

@@ -262,7 +262,7 @@ func TestValidate_ReportsEveryDocumentAsJSON(t *testing.T) {
 		map[string]any{
 			"severity": "error", "check": "schema", "file": path, "line": 8.0, "kind": "WorkItem", "namespace": "ops", "name": "a",
 			"field": "spec.asignee", "message": "unknown field; check its spelling and indentation. The fields here are " +
-				"acknowledgement, allDay, assignee, completion, description, dueDate, dueTime, escalations, lastAction, links, notify, " +
+				"acknowledgement, allDay, assignee, className, completion, description, dueDate, dueTime, escalations, lastAction, links, notify, " +
 				"priority, recentActions, reminders, renewal, repeatEvery, rescheduled, snoozedUntil, state, timeZone, title",
 		},
 	}}

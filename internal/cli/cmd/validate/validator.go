@@ -23,6 +23,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/schema"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
+	"github.com/workitem-operator/workitem-operator/internal/rules/inheritance"
 	"github.com/workitem-operator/workitem-operator/internal/view/snapshot"
 )
 
@@ -37,7 +38,11 @@ type validator struct {
 
 	definitions     map[objectID]location
 	namespaceLabels map[string]map[string]string
-	providers       providerIndex
+	namespaces      map[string]*inheritance.Namespace
+	// classes has nil for a class whose values are unknown, because it is invalid or skipped.
+	classes      map[string]*v1alpha1.WorkItemClass
+	targetChecks []targetCheck
+	providers    providerIndex
 	// isProviderListComplete is true if the user has named the providers that exist outside the manifests.
 	isProviderListComplete bool
 	references             []reference
@@ -54,6 +59,8 @@ func newValidator(namespace string, knownProviders []string, now time.Time) *val
 		now:                    now.Truncate(time.Second),
 		definitions:            map[objectID]location{},
 		namespaceLabels:        map[string]map[string]string{},
+		namespaces:             map[string]*inheritance.Namespace{},
+		classes:                map[string]*v1alpha1.WorkItemClass{},
 		providers:              providerIndex{},
 		isProviderListComplete: len(knownProviders) > 0,
 	}
@@ -80,7 +87,7 @@ func (v *validator) checkDocument(d *manifest.Document) {
 		return
 	}
 	o := object{Document: d, id: objectID{Kind: d.Object.GetKind(), Name: d.Object.GetName()}}
-	if o.id.Kind != v1alpha1.KindWorkItemSource { // A source is cluster-scoped.
+	if !isClusterScoped(o.id.Kind) {
 		o.id.Namespace = cmp.Or(d.Object.GetNamespace(), v.namespace)
 	}
 	for _, duplicate := range d.ListDuplicates() {
@@ -98,7 +105,7 @@ func (v *validator) checkDocument(d *manifest.Document) {
 		v.Skipped++
 		v.addNote(checkSchema, o.locate("sops"),
 			"skipped because SOPS has encrypted it; to check it, validate the output of sops --decrypt")
-		v.defineProvider(o)
+		v.defineName(o)
 		return
 	}
 	v.Objects++
@@ -108,11 +115,15 @@ func (v *validator) checkDocument(d *manifest.Document) {
 	}
 	v.checkUniqueName(o)
 	stored, isValid := v.checkSchema(o)
-	v.defineProvider(o)
+	v.defineName(o)
 	if isValid { // The operator's rules rely on the schema.
 		stored.SetNamespace(o.id.Namespace)
 		v.checkSettings(o, stored)
 	}
+}
+
+func isClusterScoped(kind string) bool {
+	return kind == v1alpha1.KindWorkItemSource || kind == v1alpha1.KindWorkItemClass || kind == "Namespace"
 }
 
 func (v *validator) reportUnreadable(d *manifest.Document) {
@@ -125,10 +136,13 @@ func (v *validator) reportUnreadable(d *manifest.Document) {
 	v.addNote(checkSyntax, at, "skipped because "+d.SkipReason)
 }
 
-// defineProvider records a provider even if it is invalid or skipped, so that references to it are not reported too.
-func (v *validator) defineProvider(o object) {
-	if o.id.Kind == v1alpha1.KindNotificationProvider {
+// defineName records a provider or a class even if it is invalid or skipped, so that references to it are not reported too.
+func (v *validator) defineName(o object) {
+	switch o.id.Kind {
+	case v1alpha1.KindNotificationProvider:
 		v.providers.add(types.NamespacedName{Namespace: o.id.Namespace, Name: o.id.Name}, nil)
+	case v1alpha1.KindWorkItemClass:
+		v.classes[o.id.Name] = nil
 	}
 }
 
@@ -157,6 +171,7 @@ func (v *validator) skipObject(o object) {
 		labels := map[string]string{corev1.LabelMetadataName: o.id.Name}
 		maps.Copy(labels, o.Object.GetLabels())
 		v.namespaceLabels[o.id.Name] = labels
+		v.readAnnotations(o)
 	}
 }
 
@@ -252,9 +267,8 @@ func isOperatorObject(obj *unstructured.Unstructured) bool {
 // findKind returns the operator's kind that text is or resembles, or "".
 func findKind(text string) string {
 	kinds := schema.Kinds()
-	singular := strings.TrimSuffix(text, "s")
 	for _, kind := range kinds {
-		if strings.EqualFold(kind, singular) {
+		if strings.EqualFold(kind, text) || strings.EqualFold(kind+"s", text) || strings.EqualFold(kind+"es", text) {
 			return kind
 		}
 	}

@@ -43,7 +43,7 @@ kind: WorkItem
 metadata: {name: overdue}
 spec:
   title: Overdue
-  dueTime: "2020-01-01T09:00:00Z"
+  dueDate: "2020-01-01"
   assignee: ada@example.com
   notify:
   - providerName: mail
@@ -62,7 +62,7 @@ kind: WorkItem
 metadata: {name: renewed}
 spec:
   title: Renewed
-  dueTime: "2020-01-01T09:00:00Z"
+  dueDate: "2020-01-01"
   renewal: {every: 99y, timeZone: UTC}
   notify:
   - providerName: mail
@@ -72,14 +72,14 @@ kind: WorkItem
 metadata: {name: acknowledged}
 spec:
   title: Acknowledged
-  dueTime: "2020-01-01T09:00:00Z"
+  dueDate: "2020-01-01"
 ---
 apiVersion: workitem.dev/v1alpha1
 kind: WorkItem
 metadata: {name: open}
 spec:
   title: Open
-  dueTime: "2020-01-01T09:00:00Z"
+  dueDate: "2020-01-01"
   notify:
   - providerName: mail
   - providerName: pager # Removed.
@@ -90,7 +90,7 @@ kind: WorkItem
 metadata: {name: done}
 spec:
   title: Done
-  dueTime: "2020-01-01T09:00:00Z"
+  dueDate: "2020-01-01"
   notify:
   - providerName: mail
   - providerName: pager # Removed.
@@ -101,7 +101,7 @@ kind: WorkItem
 metadata: {name: dropped}
 spec:
   title: Dropped
-  dueTime: "2020-01-01T09:00:00Z"
+  dueDate: "2020-01-01"
   notify:
   - providerName: mail
   - providerName: pager # Removed.
@@ -112,7 +112,7 @@ kind: WorkItem
 metadata: {name: later}
 spec:
   title: Later
-  dueTime: "2020-01-01T09:00:00Z"
+  dueDate: "2020-01-01"
   notify:
   - providerName: mail
   - providerName: pager # Removed.
@@ -123,7 +123,7 @@ kind: WorkItem
 metadata: {name: missing}
 spec:
   title: Missing
-  dueTime: "2020-01-01T09:00:00Z"
+  dueDate: "2020-01-01"
   notify:
   - providerName: mail
   repeatEvery: 1d # Removed.

@@ -60,12 +60,10 @@ func spellNewDay(item, before *v1alpha1.WorkItem, entry *Entry, base *record) {
 	if due.Equal(deadline.ManifestDueTime(before)) || !cmdutil.SpellAsDay(item) {
 		return
 	}
-	// Unlike an instant, a completed day follows the item to another zone.
-	completion := item.Spec.Completion
-	isNewlyCompleted := completion != nil && !equality.Semantic.DeepEqual(completion, before.Spec.Completion)
-	if isNewlyCompleted && due.Equal(completion.DueTime) {
-		completion.DueTime = nil
-		completion.DueDate = item.Spec.DueDate
+	completion := deadline.Of(item).Completion
+	isCompletedByRow := completion != nil && due.Equal(completion.DueTime) && !isCompletedByUser(item)
+	if isCompletedByRow && !equality.Semantic.DeepEqual(completion, deadline.LastCompletion(before)) {
+		deadline.Complete(item, due, newAuthor(completion.Time)) // This names the day, which follows the item to another zone.
 	}
 	if entry.inheritsZone && !hasOwnZone(before) {
 		cmdutil.OmitZones(&item.Spec)

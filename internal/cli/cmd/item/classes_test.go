@@ -96,6 +96,7 @@ func TestCreateAndImportLeaveInheritedValuesOutOfTheSpec(t *testing.T) {
 			"create tax --due 2027-03-05": "due 2027-03-05T09:00:00+09:00", importInheriting: "Time zone: Asia/Tokyo",
 		} {
 			t.Run(name+" "+command, func(t *testing.T) {
+				t.Parallel()
 				var objects []client.Object
 				for _, obj := range tc.objects {
 					objects = append(objects, obj.DeepCopyObject().(client.Object))
@@ -129,7 +130,7 @@ func TestCreate_KeepsTheUsersZoneUnlessAnotherIsSupplied(t *testing.T) {
 	}{
 		"notify ends the default class": {classZone: "Asia/Tokyo", flags: "--notify chat"},
 		"class without a zone":          {},
-		"misspelled class":              {flags: "--class defualt", want: "did you mean default?"},
+		"misspelled class":              {flags: "--class defaultt", want: "did you mean default?"},
 		"unreadable classes":            {funcs: failClasses(errDenied), classZone: "Asia/Tokyo", want: "unless a class supplies them"},
 		"unreadable named class":        {funcs: failClasses(errDenied), flags: "--class default", want: "or else UTC", isInherited: true},
 		"older cluster":                 {funcs: failClasses(noKind), classZone: "Asia/Tokyo", want: "tax has no providers, so"},
@@ -137,6 +138,7 @@ func TestCreate_KeepsTheUsersZoneUnlessAnotherIsSupplied(t *testing.T) {
 		"class's zone at least":         {funcs: denyNamespace, classZone: "Asia/Tokyo", want: "cannot read the namespace", isInherited: true},
 	} {
 		t.Run(name, func(t *testing.T) {
+			t.Parallel()
 			s := newClassShell(t, tc.funcs, makeClass("default", tc.classZone))
 			runImport(t, s, "create tax --due 2027-03-05 "+tc.flags, "", cmdutil.ExitOK, tc.want)
 			zone := "UTC"

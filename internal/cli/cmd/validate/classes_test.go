@@ -42,7 +42,7 @@ func TestValidate_ChecksClasses(t *testing.T) {
 		"not for the item": {class + formatProvider("mail, namespace: b", webhook) + formatItem(day), "-n ops", 0, "provider ops/mail is not in"},
 		"reported once":    {class + formatItem(day) + formatObject("WorkItem", "b", day), "-n ops", 0, "1 warning\n"},
 		"namespace's zone": {class + formatNamespace("workitem.dev/time-zone: Berlin"), flags, 1, "use Europe/Berlin"},
-		"misspelled class": {class + formatItem(day+", className: defualt"), flags, 0, "did you mean default?"},
+		"misspelled class": {class + formatItem(day+", className: defaultt"), flags, 0, "did you mean default?"},
 	})
 }
 

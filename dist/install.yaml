@@ -8561,6 +8561,12 @@ metadata:
   name: workitem-admin
 rules:
 - apiGroups:
+  - ""
+  resources:
+  - namespaces
+  verbs:
+  - get
+- apiGroups:
   - workitem.dev
   resources:
   - notificationoutboxes
@@ -8619,6 +8625,12 @@ metadata:
     rbac.authorization.k8s.io/aggregate-to-edit: "true"
   name: workitem-editor
 rules:
+- apiGroups:
+  - ""
+  resources:
+  - namespaces
+  verbs:
+  - get
 - apiGroups:
   - workitem.dev
   resources:

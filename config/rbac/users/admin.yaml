@@ -12,6 +12,13 @@ metadata:
     app.kubernetes.io/name: workitem-operator
     rbac.authorization.k8s.io/aggregate-to-admin: "true"
 rules:
+# The plugin reads the namespace's annotations, to write no time zone that a new item inherits.
+- apiGroups:
+  - ""
+  resources:
+  - namespaces
+  verbs:
+  - get
 - apiGroups:
   - workitem.dev
   resources:

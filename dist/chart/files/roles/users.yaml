@@ -7,6 +7,12 @@ metadata:
   name: workitem-admin
 rules:
 - apiGroups:
+  - ""
+  resources:
+  - namespaces
+  verbs:
+  - get
+- apiGroups:
   - workitem.dev
   resources:
   - notificationoutboxes
@@ -65,6 +71,12 @@ metadata:
     rbac.authorization.k8s.io/aggregate-to-edit: "true"
   name: workitem-editor
 rules:
+- apiGroups:
+  - ""
+  resources:
+  - namespaces
+  verbs:
+  - get
 - apiGroups:
   - workitem.dev
   resources:

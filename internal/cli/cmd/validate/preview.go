@@ -22,6 +22,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/digest"
 	"github.com/workitem-operator/workitem-operator/internal/rules/inheritance"
 	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
+	"github.com/workitem-operator/workitem-operator/internal/rules/itemfields"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/rules/recurrence"
@@ -67,6 +68,7 @@ func (v *validator) buildPreview(limit, dueTimes int) *preview {
 		add(item, v.now)
 	}
 	for _, s := range v.schedules {
+		s = v.withInherited(s)
 		rule, _ := recurrence.ParseSpec(&s.Spec) // checkSchedule has reported the errors.
 		previous := v.now
 		for range dueTimes {
@@ -74,7 +76,7 @@ func (v *validator) buildPreview(limit, dueTimes int) *preview {
 			if due.IsZero() {
 				break // The schedule has no more due times.
 			}
-			created := datetime.Later(v.now, v.creationTime(s, previous, due))
+			created := datetime.Later(v.now, recurrence.CreationTime(s, previous, due))
 			for _, entry := range recurrence.Entries(s) {
 				item := newScheduledItem(s, entry, due)
 				if _, isInInput := v.definitions[objectID{v1alpha1.KindWorkItem, item.Namespace, item.Name}]; !isInInput {
@@ -90,23 +92,17 @@ func (v *validator) buildPreview(limit, dueTimes int) *preview {
 
 func newScheduledItem(s *v1alpha1.WorkItemSchedule, entry v1alpha1.ScheduledFor, due time.Time) *v1alpha1.WorkItem {
 	item := recurrence.NewItem(s, entry, due)
-	item.Spec.ClassName = s.Spec.Template.Spec.ClassName
 	if s.Spec.Digest != nil {
 		recurrence.FillDigest(item, digest.Summary{}, due)
 	}
 	return item
 }
 
-// creationTime returns when a schedule creates the items for a due time. Inherited reminders reach back only to the previous one.
-func (v *validator) creationTime(s *v1alpha1.WorkItemSchedule, previous, due time.Time) time.Time {
-	item := newScheduledItem(s, v1alpha1.ScheduledFor{}, due)
-	template := s.Spec.Template.Spec
-	template.Reminders = inheritance.Preview(item, v.defaultsOf(item)).Settings().Reminders
-	lead, _ := recurrence.LeadTime(&template)
-	if item.Spec.Reminders == nil {
-		return datetime.Later(due.Add(-lead), previous)
-	}
-	return due.Add(-lead)
+// withInherited returns a schedule with what the planner would record about its class.
+func (v *validator) withInherited(s *v1alpha1.WorkItemSchedule) *v1alpha1.WorkItemSchedule {
+	s = s.DeepCopy()
+	s.Status.Inherited, _ = itemfields.Inherit(&s.Spec.Template.Spec, v.defaultsOf(&v1alpha1.WorkItem{Namespace: s.Namespace}))
+	return s
 }
 
 func (p *preview) keepEarliest(limit int) {

@@ -921,8 +921,8 @@ spec:
                   timeZone:
                     description: |-
                       timeZone is the IANA time zone in which days and months are counted, for example Europe/Berlin.
-                      Defaults to spec.timeZone, or else to the time zone of the item's import. Without any, days count
-                      in UTC. If that gives another day than the user's zone, the user has to enter the day.
+                      Defaults to spec.timeZone or the inherited zone, or else to that of the item's import. Without any,
+                      days count in UTC. If that gives another day than the user's zone, the user has to enter the day.
                     maxLength: 64
                     minLength: 1
                     type: string

@@ -43,14 +43,6 @@ func ParseZoneFlag(name string, fallback *time.Location) (*time.Location, error)
 	return zone, nil
 }
 
-// FitsDueDate reports whether a time is the default hour of a day that the schema allows as a dueDate. That excludes 9999-12-31,
-// which spreadsheets use for "never".
-func FitsDueDate(due time.Time) bool {
-	const firstYear, lastYear = 1971, 9998
-	isDefaultHour := v1alpha1.DateOf(due).In(due.Location()).Equal(due)
-	return isDefaultHour && due.Year() >= firstYear && due.Year() <= lastYear
-}
-
 // SpellAsDay replaces the dueTime of an all-day item with a dueDate that means the same. It reports false if there is none.
 func SpellAsDay(item *v1alpha1.WorkItem) bool {
 	spec := &item.Spec
@@ -59,7 +51,7 @@ func SpellAsDay(item *v1alpha1.WorkItem) bool {
 		return false
 	}
 	due := spec.DueTime.In(zone)
-	if !FitsDueDate(due) {
+	if !deadline.FitsDueDate(due) {
 		return false
 	}
 	spec.DueDate = v1alpha1.DateOf(due)

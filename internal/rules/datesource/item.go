@@ -95,12 +95,8 @@ func (s *Source) dueDate(task *Task) v1alpha1.Date {
 	if !isKnown {
 		return ""
 	}
-	due := task.Due.In(zone)
-	if due.Year() < 1971 || due.Year() > 9998 {
-		return "" // The API server would reject the item.
-	}
-	if day := v1alpha1.DateOf(due); day.In(zone).Equal(due) {
-		return day
+	if due := task.Due.In(zone); deadline.FitsDueDate(due) {
+		return v1alpha1.DateOf(due)
 	}
 	return ""
 }

@@ -57,10 +57,18 @@ func spell(item *v1alpha1.WorkItem, due *metav1.Time) (*metav1.Time, v1alpha1.Da
 	if item.Spec.DueDate == "" || due == nil {
 		return due, ""
 	}
-	if day := dayOf(item, due); timeOn(item, day).Equal(due) {
-		return nil, day
+	if zone, _ := SpecZone(item); FitsDueDate(due.In(zone)) {
+		return nil, dayOf(item, due)
 	}
 	return due, ""
+}
+
+// FitsDueDate reports whether a time is the default hour of a day that the schema allows as a dueDate. That excludes 9999-12-31,
+// which spreadsheets use for "never".
+func FitsDueDate(due time.Time) bool {
+	const firstYear, lastYear = 1971, 9998
+	isDefaultHour := v1alpha1.DateOf(due).In(due.Location()).Equal(due)
+	return isDefaultHour && due.Year() >= firstYear && due.Year() <= lastYear
 }
 
 func timeOn(item *v1alpha1.WorkItem, day v1alpha1.Date) *metav1.Time {

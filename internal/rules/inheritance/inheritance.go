@@ -127,7 +127,7 @@ func findZone(
 	stored *v1alpha1.Inherited, class v1alpha1.Settings, namespace *Namespace,
 ) (name string, origin v1alpha1.ZoneOrigin, problem string) {
 	if namespace != nil && namespace.TimeZone != "" {
-		if isZone(namespace.TimeZone) {
+		if IsZone(namespace.TimeZone) {
 			return namespace.TimeZone, v1alpha1.ZoneFromNamespace, ""
 		}
 		problem = conditions.NamespaceZoneUnknown.With(quote(namespace.TimeZone), datetime.SuggestZone(namespace.TimeZone))
@@ -145,7 +145,8 @@ func findZone(
 // zoneName excludes other paths to a zone's file, such as ./UTC, which can be too long for a status.
 var zoneName = regexp.MustCompile(`^[A-Za-z0-9_+-]+(/[A-Za-z0-9_+-]+)*$`)
 
-func isZone(name string) bool {
+// IsZone reports whether the value of a namespace's annotation names a time zone.
+func IsZone(name string) bool {
 	if !zoneName.MatchString(name) {
 		return false
 	}
@@ -171,4 +172,6 @@ func Apply(item *v1alpha1.WorkItem, inherited *v1alpha1.Inherited) *v1alpha1.Wor
 }
 
 // Preview returns an item as the controller will see it with the given defaults.
-func Preview(item *v1alpha1.WorkItem, d Defaults) *v1alpha1.WorkItem { return Apply(item, Resolve(item, d).Inherited) }
+func Preview(item *v1alpha1.WorkItem, d Defaults) *v1alpha1.WorkItem {
+	return Apply(item, Resolve(item, d).Inherited)
+}

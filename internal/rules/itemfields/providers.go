@@ -11,10 +11,15 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
 
-// LacksProvider reports whether the WorkItem controller has found that a provider in an item's current spec is missing.
+// LacksProvider reports whether the WorkItem controller has found that a provider in an item's current spec is missing, or that the
+// item has never had the class that would supply one.
 func LacksProvider(item *v1alpha1.WorkItem) bool {
-	c := meta.FindStatusCondition(item.Status.Conditions, v1alpha1.ConditionProviderMissing)
-	return c != nil && c.ObservedGeneration == item.Generation
+	if c := meta.FindStatusCondition(item.Status.Conditions, v1alpha1.ConditionProviderMissing); c != nil {
+		return c.ObservedGeneration == item.Generation
+	}
+	c := meta.FindStatusCondition(item.Status.Conditions, v1alpha1.ConditionDegraded)
+	lacksClass := c != nil && c.Reason == v1alpha1.ReasonClassNotFound && c.ObservedGeneration == item.Generation
+	return lacksClass && (item.Status.Inherited == nil || item.Status.Inherited.ClassName == "")
 }
 
 // NeedsRepair reports whether a field must follow the template without a user's request, because the item could otherwise notify no

@@ -148,7 +148,7 @@ func (o *createOptions) inheritZone(item *v1alpha1.WorkItem, classes cmdutil.Cla
 	}
 	// The zone decides which day "tomorrow" is.
 	due, _ := datetime.ParseFrom(o.due, now.In(cmp.Or(zone, now.Location())), cmdutil.DefaultTimeOfDay) // fillItem has accepted it.
-	if !cmdutil.FitsDueDate(due) {
+	if !deadline.FitsDueDate(due) {
 		return
 	}
 	item.Spec.DueDate = v1alpha1.DateOf(due)

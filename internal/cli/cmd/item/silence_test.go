@@ -241,7 +241,7 @@ func TestSilencing_HoldsForItsDate(t *testing.T) {
 			reminds + "due 2027-01-20; " + patchAck + "|; due 2027-02-01; until 2026-12-04", "2026-12-03 owner Reminder, Open",
 		},
 		"acknowledged date returns":   {reminds + "due 2027-03-01; " + patchAck + "due 2027-04-01; due 2027-03-01; until 2027-02-01", "Open"},
-		"acknowledged date corrected": {escalates + "due 2026-11-30; " + patchAck + "|; due 2026-11-29T10:00; until 2026-12-09", "Overdue"},
+		"acknowledged date corrected": {escalates + "due 2026-11-30; " + patchAck + "|; due 2026-11-29T10:00; until 2026-12-02T10:00", "Overdue"},
 		"mistyped snooze":             {missed + "snooze --until 2072-01-11", "more than 10 years"},
 		"mistyped acknowledgement":    {missed + "ack --until 2072-01-11", "more than 10 years"},
 		"mistyped reopening":          {missed + completed + "reopen --until 2072-01-11", "more than 10 years"},
@@ -326,7 +326,10 @@ func TestDefaults_KeepNotifying(t *testing.T) {
 		"acknowledgement ends": {missed + "ack; until 2026-12-09", "2026-12-02 owner Repeated, Overdue"},
 		"also for the owner":   {escalates + missed + "ack; until 2026-12-09", "2026-12-02 boss Repeated, 2026-12-02 owner Repeated, Overdue"},
 		"a note keeps the end": {missed + "ack --for 72h; ack --note waiting; until 2026-12-09", "2026-12-04 owner Repeated, Overdue"},
-		"a note sets no end":   {escalates + missed + "unseen ack; " + `{"acknowledgement":{"until":null}}; ack --note waiting; until 2026-12-09`, "Overdue"},
+		"a patch without an end": {
+			escalates + missed + "unseen ack; " + `{"acknowledgement":{"until":null}}; ack --note waiting; until 2026-12-09`,
+			"2026-12-02 boss Repeated, 2026-12-02 owner Repeated, Overdue",
+		},
 		"ack before the due time": {
 			`{"reminders":[{"before":"2d"}]}; due 2026-12-10; ack; until 2026-12-11`, "2026-12-10 owner Overdue, Overdue",
 		},

@@ -42,7 +42,7 @@ func (v *validator) readAnnotations(o object) {
 	v.namespaces[o.id.Name] = namespace
 	at := o.locate("metadata.annotations." + v1alpha1.AnnotationTimeZone)
 	name := namespace.TimeZone
-	if _, isKnown := v1alpha1.LoadZone(name); !isKnown && name != "" {
+	if name != "" && !inheritance.IsZone(name) {
 		v.addFieldError(o, checkSettings, at, fmt.Sprintf("unknown time zone %.64q; use %s", name, datetime.SuggestZone(name)))
 	}
 }

@@ -3471,13 +3471,13 @@ spec:
       name: Acknowledged
       priority: 1
       type: string
+    - jsonPath: .spec.title
+      name: Title
+      priority: 1
+      type: string
     - description: The WorkItemClass from which the item inherits
       jsonPath: .status.inherited.className
       name: Class
-      priority: 1
-      type: string
-    - jsonPath: .spec.title
-      name: Title
       priority: 1
       type: string
     name: v1alpha1
@@ -4059,9 +4059,10 @@ spec:
                   type: object
                 maxItems: 16
                 type: array
-                x-kubernetes-list-map-keys:
-                - providerName
-                x-kubernetes-list-type: map
+                x-kubernetes-list-type: atomic
+                x-kubernetes-validations:
+                - message: notify must not name a provider twice
+                  rule: self.all(a, self.exists_one(b, b.providerName == a.providerName))
               priority:
                 default: Normal
                 description: |-
@@ -6983,9 +6984,10 @@ spec:
                           type: object
                         maxItems: 16
                         type: array
-                        x-kubernetes-list-map-keys:
-                        - providerName
-                        x-kubernetes-list-type: map
+                        x-kubernetes-list-type: atomic
+                        x-kubernetes-validations:
+                        - message: notify must not name a provider twice
+                          rule: self.all(a, self.exists_one(b, b.providerName == a.providerName))
                       priority:
                         description: priority is Low, Normal, High or Critical. Defaults
                           to Normal.
@@ -8195,9 +8197,10 @@ spec:
                           type: object
                         maxItems: 16
                         type: array
-                        x-kubernetes-list-map-keys:
-                        - providerName
-                        x-kubernetes-list-type: map
+                        x-kubernetes-list-type: atomic
+                        x-kubernetes-validations:
+                        - message: notify must not name a provider twice
+                          rule: self.all(a, self.exists_one(b, b.providerName == a.providerName))
                       priority:
                         description: priority is Low, Normal, High or Critical. Defaults
                           to Normal.

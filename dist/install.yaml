@@ -3484,13 +3484,13 @@ spec:
       name: Acknowledged
       priority: 1
       type: string
+    - jsonPath: .spec.title
+      name: Title
+      priority: 1
+      type: string
     - description: The WorkItemClass from which the item inherits
       jsonPath: .status.inherited.className
       name: Class
-      priority: 1
-      type: string
-    - jsonPath: .spec.title
-      name: Title
       priority: 1
       type: string
     name: v1alpha1
@@ -4072,9 +4072,10 @@ spec:
                   type: object
                 maxItems: 16
                 type: array
-                x-kubernetes-list-map-keys:
-                - providerName
-                x-kubernetes-list-type: map
+                x-kubernetes-list-type: atomic
+                x-kubernetes-validations:
+                - message: notify must not name a provider twice
+                  rule: self.all(a, self.exists_one(b, b.providerName == a.providerName))
               priority:
                 default: Normal
                 description: |-
@@ -6996,9 +6997,10 @@ spec:
                           type: object
                         maxItems: 16
                         type: array
-                        x-kubernetes-list-map-keys:
-                        - providerName
-                        x-kubernetes-list-type: map
+                        x-kubernetes-list-type: atomic
+                        x-kubernetes-validations:
+                        - message: notify must not name a provider twice
+                          rule: self.all(a, self.exists_one(b, b.providerName == a.providerName))
                       priority:
                         description: priority is Low, Normal, High or Critical. Defaults
                           to Normal.
@@ -8208,9 +8210,10 @@ spec:
                           type: object
                         maxItems: 16
                         type: array
-                        x-kubernetes-list-map-keys:
-                        - providerName
-                        x-kubernetes-list-type: map
+                        x-kubernetes-list-type: atomic
+                        x-kubernetes-validations:
+                        - message: notify must not name a provider twice
+                          rule: self.all(a, self.exists_one(b, b.providerName == a.providerName))
                       priority:
                         description: priority is Low, Normal, High or Critical. Defaults
                           to Normal.

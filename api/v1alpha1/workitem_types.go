@@ -486,9 +486,9 @@ type WorkItemSpec struct {
 	// notify lists up to 16 providers to notify when the item becomes overdue. Defaults to those of the
 	// item's class. An empty list means none.
 	// +optional
-	// +listType=map
-	// +listMapKey=providerName
+	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=16
+	// +kubebuilder:validation:XValidation:rule="self.all(a, self.exists_one(b, b.providerName == a.providerName))",message="notify must not name a provider twice"
 	Notify []NotifyTarget `json:"notify,omitzero"`
 
 	// acknowledgement records that a user is working on the item. While it applies, reminders, repeats
@@ -978,8 +978,8 @@ type WorkItemStatus struct {
 // +kubebuilder:printcolumn:name="Rescheduled",type=string,priority=1,JSONPath=`.status.rescheduledDueTime`,description="The due time that applies instead of spec.dueTime after a renewal or rescheduling"
 // +kubebuilder:printcolumn:name="Snoozed until",type=string,priority=1,JSONPath=`.spec.snoozedUntil`,description="The end of the latest snooze"
 // +kubebuilder:printcolumn:name="Acknowledged",type=string,priority=1,JSONPath=`.status.conditions[?(@.type=="Acknowledged")].message`,description="The acknowledgement that currently applies"
-// +kubebuilder:printcolumn:name="Class",type=string,priority=1,JSONPath=`.status.inherited.className`,description="The WorkItemClass from which the item inherits"
 // +kubebuilder:printcolumn:name="Title",type=string,priority=1,JSONPath=`.spec.title`
+// +kubebuilder:printcolumn:name="Class",type=string,priority=1,JSONPath=`.status.inherited.className`,description="The WorkItemClass from which the item inherits"
 type WorkItem struct {
 	metav1.TypeMeta `json:",inline"`
 

@@ -81,9 +81,9 @@ type WorkItemTemplateSpec struct {
 	// notify lists up to 16 providers to notify when an item becomes overdue. Defaults to those of the
 	// item's class. An empty list means none, as it does for reminders and escalations.
 	// +optional
-	// +listType=map
-	// +listMapKey=providerName
+	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=16
+	// +kubebuilder:validation:XValidation:rule="self.all(a, self.exists_one(b, b.providerName == a.providerName))",message="notify must not name a provider twice"
 	Notify []NotifyTarget `json:"notify,omitzero"`
 
 	// reminders lists up to 8 notifications to send before an item is due.

@@ -567,9 +567,10 @@ spec:
                           type: object
                         maxItems: 16
                         type: array
-                        x-kubernetes-list-map-keys:
-                        - providerName
-                        x-kubernetes-list-type: map
+                        x-kubernetes-list-type: atomic
+                        x-kubernetes-validations:
+                        - message: notify must not name a provider twice
+                          rule: self.all(a, self.exists_one(b, b.providerName == a.providerName))
                       priority:
                         description: priority is Low, Normal, High or Critical. Defaults
                           to Normal.

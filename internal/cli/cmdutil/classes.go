@@ -115,7 +115,7 @@ func (c Classes) MayLackValues(item *v1alpha1.WorkItem) bool {
 }
 
 // DayZone returns the time zone that an item inherits if it has a dueDate and no zone of its own. The zone is nil if it is left to
-// a class that the user names but cannot read.
+// a class that is named, but is missing or unreadable. The user's own zone would outlast the correction of a mistyped name.
 func (c Classes) DayZone(item *v1alpha1.WorkItem) (zone *time.Location, isInherited bool) {
 	withDay := *item
 	withDay.Spec.DueDate = v1alpha1.DateOf(time.Time{}) // Any day has the same zone.
@@ -124,7 +124,7 @@ func (c Classes) DayZone(item *v1alpha1.WorkItem) (zone *time.Location, isInheri
 	if zone, isKnown := v1alpha1.LoadZone(c.Preview(&withDay).Settings().TimeZone); isKnown {
 		return zone, true
 	}
-	return nil, !c.isListed && item.Spec.ClassName != ""
+	return nil, inheritance.Resolve(&withDay, c.defaults()).Problem != ""
 }
 
 // ListNotes describes what may keep an item from inheriting what the user expects.

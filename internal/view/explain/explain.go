@@ -117,9 +117,8 @@ type explainer struct{ *snapshot.Snapshot }
 // Build returns the explanation for the item in a snapshot.
 func Build(d *snapshot.Snapshot) Explanation {
 	e := explainer{d}
-	findings := []Finding{e.explainItem()}
-	findings[0].Why += e.describePreviousDeadline() + e.describeInherited() + e.describeClassProblem() + e.describeWarnings() +
-		e.describeUnroutedAssignee()
+	findings := []Finding{e.addClassProblem(e.explainItem())}
+	findings[0].Why += e.describePreviousDeadline() + e.describeInherited() + e.describeWarnings() + e.describeUnroutedAssignee()
 	unresolved := lifecycle.ListUnresolved(&d.Item.Status, d.Outbox, e.isProviderMissing)
 	hasIntent := map[string]bool{}
 	for i := range d.Item.Status.Notifications {

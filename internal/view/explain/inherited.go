@@ -4,11 +4,13 @@
 package explain
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
+	"github.com/workitem-operator/workitem-operator/internal/rules/intent"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
 )
 
@@ -66,14 +68,26 @@ func describeClassValues(inherited *v1alpha1.Inherited) string {
 	return strings.Join(values, ", ")
 }
 
-// describeClassProblem reports that the item's class is missing, or that nothing gives the item a provider.
-func (e explainer) describeClassProblem() string {
+// findClassThatNames returns the item's class if a provider is named only there, and otherwise "".
+func (e explainer) findClassThatNames(provider string) string {
+	inherited := e.Item.Status.Inherited
+	own := &v1alpha1.WorkItem{Spec: e.Item.Spec}
+	if inherited == nil || slices.Contains(intent.NamedProviders(own), provider) || !slices.Contains(intent.NamedProviders(e.Item), provider) {
+		return ""
+	}
+	return inherited.ClassName
+}
+
+// addClassProblem makes it the first thing to do if the item's class is missing, or if nothing gives the item a provider.
+func (e explainer) addClassProblem(finding Finding) Finding {
 	for _, problem := range lifecycle.ListProblems(e.Item, e.Now) {
 		if problem.Reason == v1alpha1.ReasonClassNotFound || problem.Reason == v1alpha1.ReasonNobodyToNotify {
-			return " " + apiutil.Capitalize(problem.Message) + "."
+			finding.Why += " " + apiutil.Capitalize(problem.Message) + "."
+			finding.Do = "Give the item a provider or a class that exists. This command lists the classes."
+			finding.Command = e.kubectlCommand("get workitemclasses.workitem.dev")
 		}
 	}
-	return ""
+	return finding
 }
 
 func joinTargets(targets []v1alpha1.NotifyTarget) string {

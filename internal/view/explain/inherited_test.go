@@ -4,6 +4,7 @@
 package explain_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -38,5 +39,17 @@ func TestExplainReportsAnItemThatNotifiesNoOne(t *testing.T) {
 	const want = "set spec.notify or spec.className"
 	if why := explain.Build(&s.Snapshot).Findings[0].Why; !strings.Contains(why, want) {
 		t.Errorf("got %q, want %q in it", why, want)
+	}
+}
+
+func TestExplainSendsTheUserToTheClassThatNamesAMissingProvider(t *testing.T) {
+	t.Parallel()
+	s := newOverdueStage(makeWebhookProvider().Obj())
+	s.UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.Notify = nil })
+	s.Item.Status.Inherited = &v1alpha1.Inherited{ClassName: "team", Notify: wrappers.Targets([]string{"hok"})}
+	findings := explain.Build(&s.Reconcile().Snapshot).Findings
+	const want = "fix its name in the WorkItemClass team"
+	if !slices.ContainsFunc(findings, func(f explain.Finding) bool { return strings.Contains(f.Do, want) }) {
+		t.Errorf("got %+v, want the advice to %s", findings, want)
 	}
 }

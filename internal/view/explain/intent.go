@@ -164,6 +164,11 @@ func (e explainer) explainFinishedIntent(in *v1alpha1.Intent, why string) Findin
 
 func (e explainer) explainMissingProvider(name string) Finding {
 	finding := e.explainProviderReference(name)
+	if className := e.findClassThatNames(name); className != "" {
+		finding.Do = "Create or share the provider, or ask an administrator to fix its name in the WorkItemClass " + className + "."
+		finding.Command = e.pluginCommand("provider list")
+		return finding
+	}
 	hasTemplate := e.Item.Labels[v1alpha1.LabelSchedule] != "" || e.Item.Labels[v1alpha1.LabelSource] != ""
 	if hasTemplate && !apiutil.IsDigest(e.Item) {
 		finding.Do += " If the item's template has the right provider by now, annotate the item with " +

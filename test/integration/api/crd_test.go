@@ -162,7 +162,7 @@ func TestCRDsHaveTheExpectedStructure(t *testing.T) {
 func TestListsOfObjectsAreKeyedOrAtomic(t *testing.T) {
 	keys := map[string]string{
 		"workitems.spec.links":                                                      "atomic",
-		"workitems.spec.notify":                                                     "providerName",
+		"workitems.spec.notify":                                                     "atomic",
 		"workitems.spec.escalations":                                                "atomic",
 		"workitems.spec.escalations[].notify":                                       "providerName",
 		"workitems.spec.recentActions":                                              "atomic",
@@ -226,7 +226,7 @@ func TestListsOfObjectsAreKeyedOrAtomic(t *testing.T) {
 		keys["workitemclasses.spec."+list] = keys["workitems.spec."+list]
 		keys["workitems.status.inherited."+list] = keys["workitems.spec."+list]
 	}
-	keys["workitems.status.inherited.notify"] = "atomic"
+	keys["workitemclasses.spec.notify"] = "providerName"
 	for _, selector := range []string{"selector", "namespaceSelector"} {
 		keys["workitemsources.spec."+selector+".matchExpressions"] = "atomic"
 		keys["workitemsources.spec."+selector+".matchExpressions[].values"] = "atomic"

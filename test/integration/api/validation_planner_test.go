@@ -128,6 +128,7 @@ var badTemplates = map[string]invalidCase{
 	"a link's title with U+FFFD":           badTemplate(`links: [{url: "https://wiki.example.com/", title: "caf\ufffd"}]`, "links[0].title", "title "+utf8),
 	"a provider with a dot":                badTemplate(`notify: [{providerName: ops.webhook}]`, "notify[0].providerName", "providerName "+dnsLabel),
 	"a class with a space":                 badTemplate(`className: On call`, "className", className),
+	"a provider twice":                     badTemplate(`notify: [{providerName: a}, {providerName: a}]`, "notify", "notify must not name a provider twice"),
 	"a reminder in words":                  badTemplate(`reminders: [{before: 1year}]`, "reminders[0].before", "before must be a period such as 30d"),
 	"two reminders at the same time":       badTemplate(`reminders: [{before: 1d}, {before: 24h}]`, "reminders", "each reminder must have a different before value"),
 	"a repeatEvery of 1m":                  badTemplate(`repeatEvery: 1m`, "repeatEvery", "repeatEvery must be a period such as 1d, 4h or 30m, between 5m and 520w"),

@@ -150,7 +150,7 @@ func badDueTimeWithMessage(value, wantMessage string) invalidCase {
 var badTargets = map[string]invalidCase{
 	"a class with a space":                {`spec: {className: On call}`, "spec.className", className},
 	"at most 16 are notified":             {`spec: {notify: ` + flowList(17, `{providerName: p%d}`) + `}`, "spec.notify", "must have at most 16 items"},
-	"providers are unique":                {`spec: {notify: [{providerName: a}, {providerName: b}, {providerName: a}]}`, "spec.notify", "Duplicate value"},
+	"providers are unique":                {`spec: {notify: [{providerName: a}, {providerName: b}, {providerName: a}]}`, "spec.notify", "notify must not name a provider twice"},
 	"notify lists objects":                {`spec: {notify: [a]}`, "spec.notify[0]", "must be of type object"},
 	"a provider has a name":               {`spec: {notify: [{}]}`, "providerName", "Required value"},
 	"a provider's name is not null":       {`spec: {notify: [{providerName: }]}`, "providerName", "Required value"},

@@ -295,3 +295,20 @@ func TestTenantGainsNoAccessThroughAClass(t *testing.T) {
 		t.Errorf("got %s, want a tenant to read the class, and to write neither it nor what its item inherits", out)
 	}
 }
+
+func TestEmptyNotifyComesAndGoesWithEitherKindOfApply(t *testing.T) {
+	t.Parallel()
+	env := framework.New(t)
+	for name, args := range map[string][]string{"server": {"apply", "--server-side", "-f", "-"}, "client": {"apply", "-f", "-"}} {
+		for _, step := range []struct{ field, want string }{
+			{"notify: []", "[]"}, {"", ""}, {"notify: [{providerName: ops}]", `[{"providerName":"ops"}]`}, {"notify: []", "[]"},
+		} {
+			manifest := fmt.Sprintf("{apiVersion: workitem.dev/v1alpha1, kind: WorkItem, metadata: {name: %s, namespace: %s}, spec: {title: A, %s}}",
+				name, env.Namespace, step.field)
+			got, err := env.Kubectl(manifest, append(args, "-o", "jsonpath={.spec.notify}")...)
+			if err != nil || got != step.want {
+				t.Errorf("the %s-side apply of %q stores %q, want %q: %v", name, step.field, got, step.want, err)
+			}
+		}
+	}
+}

@@ -130,7 +130,7 @@ func TestCreate_KeepsTheUsersZoneUnlessAnotherIsSupplied(t *testing.T) {
 	}{
 		"notify ends the default class": {classZone: "Asia/Tokyo", flags: "--notify chat"},
 		"class without a zone":          {},
-		"misspelled class":              {flags: "--class defaultt", want: "did you mean default?"},
+		"misspelled class":              {flags: "--class defaultt", want: "did you mean default?", isInherited: true},
 		"unreadable classes":            {funcs: failClasses(errDenied), classZone: "Asia/Tokyo", want: "unless a class supplies them"},
 		"unreadable named class":        {funcs: failClasses(errDenied), flags: "--class default", want: "or else UTC", isInherited: true},
 		"older cluster":                 {funcs: failClasses(noKind), classZone: "Asia/Tokyo", want: "tax has no providers, so"},

@@ -241,7 +241,7 @@ func TestSilencing_HoldsForItsDate(t *testing.T) {
 			reminds + "due 2027-01-20; " + patchAck + "|; due 2027-02-01; until 2026-12-04", "2026-12-03 owner Reminder, Open",
 		},
 		"acknowledged date returns":   {reminds + "due 2027-03-01; " + patchAck + "due 2027-04-01; due 2027-03-01; until 2027-02-01", "Open"},
-		"acknowledged date corrected": {escalates + "due 2026-11-30; " + patchAck + "|; due 2026-11-29T10:00; until 2026-12-02T10:00", "Overdue"},
+		"acknowledged date corrected": {escalates + "due 2026-11-30; " + patchAck + "|; due 2026-11-29T10:00; until 2026-12-01T23:00", "Overdue"},
 		"mistyped snooze":             {missed + "snooze --until 2072-01-11", "more than 10 years"},
 		"mistyped acknowledgement":    {missed + "ack --until 2072-01-11", "more than 10 years"},
 		"mistyped reopening":          {missed + completed + "reopen --until 2072-01-11", "more than 10 years"},

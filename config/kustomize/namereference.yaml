@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: The WorkItem Operator Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# The fields that reference providers and Secrets. kustomize updates them when it renames the referenced object.
+# The fields that reference providers, classes and Secrets. kustomize updates them when it renames the referenced object.
 nameReference:
 - kind: NotificationProvider
   group: workitem.dev
@@ -33,6 +33,27 @@ nameReference:
   - kind: WorkItemSource
     group: workitem.dev
     path: spec/template/spec/escalations/notify/providerName
+  - kind: WorkItemClass
+    group: workitem.dev
+    path: spec/notify/providerName
+  - kind: WorkItemClass
+    group: workitem.dev
+    path: spec/reminders/notify/providerName
+  - kind: WorkItemClass
+    group: workitem.dev
+    path: spec/escalations/notify/providerName
+- kind: WorkItemClass
+  group: workitem.dev
+  fieldSpecs:
+  - kind: WorkItem
+    group: workitem.dev
+    path: spec/className
+  - kind: WorkItemSchedule
+    group: workitem.dev
+    path: spec/template/spec/className
+  - kind: WorkItemSource
+    group: workitem.dev
+    path: spec/template/spec/className
 - kind: Secret
   version: v1
   fieldSpecs:

@@ -173,7 +173,8 @@ func checkLeftovers(env *framework.Env, before map[string]bool, allowed ...strin
 	documented := append(allowed,
 		"APIService /v1alpha1.workitem.dev", "CustomResourceDefinition /notificationoutboxes.workitem.dev",
 		"CustomResourceDefinition /notificationproviders.workitem.dev", "CustomResourceDefinition /workitems.workitem.dev",
-		"CustomResourceDefinition /workitemschedules.workitem.dev", "CustomResourceDefinition /workitemsources.workitem.dev")
+		"CustomResourceDefinition /workitemschedules.workitem.dev", "CustomResourceDefinition /workitemsources.workitem.dev",
+		"CustomResourceDefinition /workitemclasses.workitem.dev")
 	env.Eventually("the installed objects are deleted", framework.Later, func() error {
 		var left []string
 		now := listAllObjects(env)

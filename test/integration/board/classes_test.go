@@ -76,6 +76,11 @@ func TestFirstDeadlineOfATeamWithAClassNeedsOnlyATitleAndADate(t *testing.T) {
 	if got := editor.openForm(s.editURL(name)).values.Get("date"); got != formatDayIn(120) {
 		t.Errorf("got the day %s in the new zone, want %s", got, formatDayIn(120))
 	}
+
+	s.runKubectl("", "patch", "workitemclass", s.Namespace, "--type=merge", "-p", "spec: {repeatEvery: 3d}")
+	s.EventuallyItem(name, "an edit of the class reaches the item", framework.Soon, func(item *v1alpha1.WorkItem) bool {
+		return item.Settings().RepeatEvery == "3d"
+	})
 }
 
 func TestFormCopiesAClassNameAndEmptyLists(t *testing.T) {

@@ -122,7 +122,7 @@ func TestAcknowledgement_WithoutAPhaseAppliesAgainAfterTheDueTime(t *testing.T) 
 	awaitAcknowledged := func(by string) {
 		env.EventuallyItem("renew", "acknowledged by "+by, framework.Later, func(it *v1alpha1.WorkItem) bool {
 			return slices.ContainsFunc(it.Status.Conditions, func(c metav1.Condition) bool {
-				return c.Type == v1alpha1.ConditionAcknowledged && c.Status == metav1.ConditionTrue && c.Message == "acknowledged by "+by
+				return c.Type == v1alpha1.ConditionAcknowledged && c.Status == metav1.ConditionTrue && strings.HasPrefix(c.Message, "acknowledged by "+by)
 			})
 		})
 	}

@@ -35,7 +35,7 @@ func TestManagerReportsAnOutdatedCRDAndKeepsDelivering(t *testing.T) {
 	i.Eventually("the log names the fields", framework.Soon,
 		manager.HasLogged("workitems.workitem.dev is outdated: it does not define spec.renewal, spec.rescheduled;"))
 	for plural, want := range map[string]int{
-		"workitems": 2, "workitemschedules": 0, "workitemsources": 0, "notificationproviders": 0, "notificationoutboxes": 0,
+		"workitems": 2, "workitemschedules": 0, "workitemsources": 0, "workitemclasses": 0, "notificationproviders": 0, "notificationoutboxes": 0,
 	} {
 		series := fmt.Sprintf("workitem_crd_missing_fields{crd=%q} %d\n", plural+".workitem.dev", want)
 		i.Eventually("the metrics have "+series, framework.Soon, func() error {

@@ -35,9 +35,16 @@ spec:
     - {name: X-Tenant, valueFrom: {secretKeyRef: {name: external, key: tenant}}}
 ---
 apiVersion: workitem.dev/v1alpha1
+kind: WorkItemClass
+metadata: {name: team}
+spec:
+  notify: [{providerName: ops}]
+---
+apiVersion: workitem.dev/v1alpha1
 kind: WorkItem
 metadata: {name: report}
 spec:
+  className: team
   title: Write the report
   notify: [{providerName: ops}, {providerName: external}]
   escalations: [{after: 1h, notify: [{providerName: ops}]}]
@@ -59,21 +66,24 @@ secretGenerator:
 `, map[string]string{"team.yaml": teamManifests})
 	provider := decodeAll[v1alpha1.NotificationProvider](t, manifests, "NotificationProvider")[0]
 	item := decodeAll[v1alpha1.WorkItem](t, manifests, "WorkItem")[0]
+	class := decodeAll[v1alpha1.WorkItemClass](t, manifests, "WorkItemClass")[0]
 	secret := decodeAll[corev1.Secret](t, manifests, "Secret")[0].Name
 	if !strings.HasPrefix(secret, "eu-hook-prod-") {
 		t.Fatalf("the generated Secret is %s", secret)
 	}
 	hook := provider.Spec.Webhook
 	for what, names := range map[string][2]string{
-		"the provider":          {provider.Name, "eu-ops-prod"},
-		"the URL":               {hook.URLFrom.SecretKeyRef.Name, secret},
-		"the signing key":       {hook.SigningSecretRef.Name, secret},
-		"the credential":        {hook.Headers[1].ValueFrom.SecretKeyRef.Name, secret},
-		"the external Secret":   {hook.Headers[2].ValueFrom.SecretKeyRef.Name, "external"},
-		"the notify target":     {item.Spec.Notify[0].ProviderName, provider.Name},
-		"the external provider": {item.Spec.Notify[1].ProviderName, "external"},
-		"the reminder target":   {item.Spec.Reminders[0].Notify[0].ProviderName, provider.Name},
-		"the escalation target": {item.Spec.Escalations[0].Notify[0].ProviderName, provider.Name},
+		"the provider":            {provider.Name, "eu-ops-prod"},
+		"the URL":                 {hook.URLFrom.SecretKeyRef.Name, secret},
+		"the signing key":         {hook.SigningSecretRef.Name, secret},
+		"the credential":          {hook.Headers[1].ValueFrom.SecretKeyRef.Name, secret},
+		"the external Secret":     {hook.Headers[2].ValueFrom.SecretKeyRef.Name, "external"},
+		"the notify target":       {item.Spec.Notify[0].ProviderName, provider.Name},
+		"the class":               {item.Spec.ClassName, "eu-team-prod"},
+		"the target of the class": {class.Spec.Notify[0].ProviderName, provider.Name},
+		"the external provider":   {item.Spec.Notify[1].ProviderName, "external"},
+		"the reminder target":     {item.Spec.Reminders[0].Notify[0].ProviderName, provider.Name},
+		"the escalation target":   {item.Spec.Escalations[0].Notify[0].ProviderName, provider.Name},
 	} {
 		if names[0] != names[1] {
 			t.Errorf("%s is %s, want %s", what, names[0], names[1])
@@ -116,7 +126,7 @@ func TestNameReferenceConfigCoversEveryReference(t *testing.T) {
 
 var secretRefField = regexp.MustCompile(`(?i)secret(key)?ref$`)
 
-// collectReferences adds the fields of a schema that refer to a provider or a Secret to found.
+// collectReferences adds the fields of a schema that refer to a provider, a class or a Secret to found.
 func collectReferences(path string, schema apiextensionsv1.JSONSchemaProps, found map[string]bool) {
 	if schema.Items != nil && schema.Items.Schema != nil {
 		collectReferences(path, *schema.Items.Schema, found)
@@ -124,7 +134,7 @@ func collectReferences(path string, schema apiextensionsv1.JSONSchemaProps, foun
 	for name, property := range schema.Properties {
 		below := path + "/" + name
 		switch {
-		case name == "providerName":
+		case name == "providerName" || name == "className":
 			found[below] = true
 		case secretRefField.MatchString(name):
 			found[below+"/name"] = true

@@ -49,8 +49,11 @@ func TestLinkCannotReleaseAUsersAcknowledgement(t *testing.T) {
 	env.ChangeItem("approve", func(it *v1alpha1.WorkItem) {
 		it.Spec.Acknowledgement = &v1alpha1.Acknowledgement{By: "ada", Occurrence: 1, Phase: v1alpha1.PhaseOverdue}
 	})
+	env.EventuallyItem("approve", "the acknowledgement has an end", framework.Soon, func(it *v1alpha1.WorkItem) bool {
+		return it.AcknowledgedUntil() != nil
+	})
 
-	page := v.request(nil, http.StatusOK, "with no expiry")
+	page := v.request(nil, http.StatusOK, "until <time")
 	if strings.Contains(page, `value="release"`) {
 		t.Error("the page offers to release the acknowledgement")
 	}

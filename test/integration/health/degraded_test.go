@@ -81,7 +81,7 @@ func TestKubectl_ShowsFailedRemindersUntilTheyAreFixed(t *testing.T) {
 
 	expect(`patch workitem sent --type=merge -p {"spec":{"title":"Audit","acknowledgement":{"by":"ada","occurrence":1}}}`, "patched")
 	expect("wait --for=condition=Acknowledged workitem/sent --timeout=1m", "condition met")
-	expect("get workitem sent -o wide", `AGE +PRIORITY +NOTIFIED +DUE TIME +RESCHEDULED +SNOOZED UNTIL +ACKNOWLEDGED +TITLE\n.* by ada +Audit`)
+	expect("get workitem sent -o wide", `AGE +PRIORITY +NOTIFIED +DUE TIME +RESCHEDULED +SNOOZED UNTIL +ACKNOWLEDGED +TITLE +CLASS\n.* by ada +Audit`)
 	expect(`patch workitem sent --type=merge -p {"spec":{"state":"Cancelled"}}`, "patched")
 	expect("wait --for=condition=Finished workitem/sent --timeout=1m", "condition met")
 }

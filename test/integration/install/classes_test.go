@@ -212,7 +212,7 @@ spec:
 `, team, time.Now().AddDate(0, 0, 20).Format("2 1")))
 	plugin := framework.BuildPlugin(c.T)
 	c.asMember(team, `printf 'Title,Due\nRenew the lease,2090-03-01\n' > sheet.csv
-		`+plugin+` import sheet.csv
+		`+plugin+` import sheet.csv --yes
 		`+plugin+` create typed --title Typed --due 2090-03-01`)
 }
 

@@ -4,6 +4,7 @@
 package simulation
 
 import (
+	"bytes"
 	"context"
 	"encoding/json"
 	"io"
@@ -141,7 +142,8 @@ func (s clusterServer) RoundTrip(req *http.Request) (*http.Response, error) {
 	switch {
 	case isForClasses && isWatch:
 		response := newResponse(http.StatusOK, "")
-		response.Body = s.streamClassEvents(req.Context())
+		ctx, stop := context.WithCancel(req.Context())
+		response.Body = &classWatch{events: s.classEvents, done: ctx.Done(), stop: stop}
 		return response, nil
 	case isForClasses:
 		return s.listClasses()
@@ -167,20 +169,29 @@ func (s clusterServer) listClasses() (*http.Response, error) {
 	return newResponse(http.StatusOK, string(encoded)), err
 }
 
-func (s clusterServer) streamClassEvents(ctx context.Context) io.ReadCloser {
-	body, stream := io.Pipe()
-	s.world.goroutines.Go(func() {
-		for {
-			select {
-			case event := <-s.classEvents:
-				if _, err := stream.Write(event); err != nil {
-					return
-				}
-			case <-ctx.Done():
-				stream.CloseWithError(ctx.Err())
-				return
-			}
+// classWatch is the body of a watch. Once it is closed, it leaves the events to the next one.
+type classWatch struct {
+	events <-chan []byte
+	done   <-chan struct{}
+	stop   context.CancelFunc
+	unread bytes.Buffer
+}
+
+// Read implements io.Reader.
+func (w *classWatch) Read(into []byte) (int, error) {
+	if w.unread.Len() == 0 {
+		select {
+		case event := <-w.events:
+			w.unread.Write(event)
+		case <-w.done:
+			return 0, io.EOF
 		}
-	})
-	return body
+	}
+	return w.unread.Read(into)
+}
+
+// Close implements io.Closer.
+func (w *classWatch) Close() error {
+	w.stop()
+	return nil
 }

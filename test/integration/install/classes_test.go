@@ -207,6 +207,7 @@ metadata: {name: reviews}
 spec:
   resource: {resource: namespaces}
   itemNamespace: %[1]s
+  dueAt: "09:00"
   dueTimeExpression: "object.metadata.name == '%[1]s' ? '2090-03-01' : ''"
   template: {spec: {title: Review the namespace, allDay: true}}
 `, team, time.Now().AddDate(0, 0, 20).Format("2 1")))

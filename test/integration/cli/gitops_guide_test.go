@@ -126,13 +126,13 @@ func TestGitDecidesAfterAMoveFromThePlugin(t *testing.T) {
 		sync syncFunc
 		// transferTo is the guide's manager, or empty if the guide requires no transfer.
 		transferTo string
-		// isRepair means that an earlier plugin created the objects, and that both commits were synced before the transfer.
-		isRepair bool
+		// earlierSync is set if an earlier plugin created the objects. It syncs both commits before the transfer.
+		earlierSync syncFunc
 	}{
 		"flux":               {sync: syncWithFlux},
-		"flux repair":        {sync: syncWithFlux, transferTo: flux.FieldManager, isRepair: true},
+		"flux repair":        {sync: syncWithFlux, transferTo: flux.FieldManager, earlierSync: syncWithFlux},
 		"helm":               {sync: syncWithHelm(""), transferTo: "helm"},
-		"helm repair":        {sync: syncWithHelm(""), transferTo: "helm", isRepair: true},
+		"helm repair":        {sync: syncWithHelm(""), transferTo: "helm", earlierSync: syncWithHelm("--force-conflicts")},
 		"helm client-side":   {sync: syncWithHelm("--server-side=false")},
 		"argocd":             {sync: syncLikeArgoCD("--server-side --force-conflicts"), transferTo: "argocd-controller"},
 		"kubectl":            {sync: syncWithKubectl, transferTo: "kubectl"},
@@ -148,9 +148,9 @@ func TestGitDecidesAfterAMoveFromThePlugin(t *testing.T) {
 
 			commits := []string{first, second}
 			m.commit(first)
-			if tc.isRepair {
+			if tc.earlierSync != nil {
 				m.mergeFieldManagers("-f manifests.yaml")
-				m.syncAll(tc.sync, commits)
+				m.syncAll(tc.earlierSync, commits)
 				commits = []string{second}
 			}
 			if tc.transferTo != "" {

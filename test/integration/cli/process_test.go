@@ -35,6 +35,7 @@ func TestProcess(t *testing.T) {
 	term.Provider("ops-webhook", nil)
 	term.Item("renew-ingress-certificate", wrappers.Notify("ops-webhook"))
 	m.AwaitCached(&v1alpha1.WorkItem{}, "renew-ingress-certificate")
+	m.AwaitCached(&v1alpha1.NotificationProvider{}, "ops-webhook") // No leader would create the outbox later.
 	term.placeholders["https://workitem-operator.example:9443"] = strings.TrimSuffix(m.TriggerURL(), trigger.Path)
 	term.Token("importer")
 

@@ -196,6 +196,10 @@ func addPlanner(ctx context.Context, mgr ctrl.Manager, providers *sharing.Provid
 		}
 	}
 	if s.Options.Runs(options.Source) {
+		var prometheus source.Querier
+		if s.Options.PrometheusURL != "" {
+			prometheus = source.Prometheus{URL: s.Options.PrometheusURL, ConfigFile: s.Options.PrometheusConfigFile}
+		}
 		r := source.New(source.Options{
 			Client:            mgr.GetClient(),
 			API:               api,
@@ -203,6 +207,7 @@ func addPlanner(ctx context.Context, mgr ctrl.Manager, providers *sharing.Provid
 			Events:            kube.NewRecorder(mgr.GetEventRecorder("workitem-sources")),
 			Classes:           classCache,
 			CanReadTLSSecrets: s.Options.ReadTLSSecrets,
+			Prometheus:        prometheus,
 		})
 		if err := r.SetupWithManager(ctx, mgr); err != nil {
 			return fmt.Errorf("setting up the source controller: %w", err)

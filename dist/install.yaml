@@ -7688,11 +7688,20 @@ spec:
       jsonPath: .status.conditions[?(@.type=="Degraded")].reason
       name: Problem
       type: string
+    - description: Series that have an open item, but that Prometheus no longer returns
+      jsonPath: .status.missingSeries
+      name: Missing
+      priority: 1
+      type: integer
+    - jsonPath: .spec.prometheus.query
+      name: Query
+      priority: 1
+      type: string
     name: v1alpha1
     schema:
       openAPIV3Schema:
         description: |-
-          WorkItemSource creates WorkItems from dates in other Kubernetes objects, such as the expiry time
+          WorkItemSource creates WorkItems from dates in other Kubernetes objects or in Prometheus, such as the expiry time
           of a certificate. It is cluster-scoped.
         properties:
           apiVersion:
@@ -7774,6 +7783,13 @@ spec:
                     - message: secretType must be written as Opaque; it is case-sensitive
                       rule: self == 'Opaque' || self.lowerAscii() != 'opaque'
                 type: object
+              classNameExpression:
+                description: |-
+                  classNameExpression is a CEL expression that overrides the template's className. It can use the
+                  variables object and namespace.
+                maxLength: 4096
+                minLength: 1
+                type: string
               descriptionExpression:
                 description: |-
                   descriptionExpression is a CEL expression that overrides the template's description. It can use
@@ -7801,12 +7817,13 @@ spec:
                   timestamp, a string such as 2027-03-01T09:00:00Z or 2027-03-01, or null. If the result is null
                   or a referenced field is missing, the object has no date. The result of certificateExpiries gives
                   one item for each expiry, which the other expressions can name with the variable certificate.
+                  It is required with resource. With prometheus, it defaults to the value of the series.
                 maxLength: 4096
                 minLength: 1
                 type: string
               itemNamespace:
                 description: |-
-                  itemNamespace is the namespace in which items for cluster-scoped objects are created. Items for
+                  itemNamespace is the namespace in which items for series and cluster-scoped objects are created. Items for
                   namespaced objects are always created in the object's namespace. The item for a Namespace is
                   created in that namespace unless this field is set.
                 maxLength: 63
@@ -7842,10 +7859,23 @@ spec:
                 maximum: 10000
                 minimum: 1
                 type: integer
+              metadataOnly:
+                description: |-
+                  metadataOnly makes the planner request and cache only the metadata of the objects. Expressions
+                  can then read nothing else.
+                type: boolean
+              namespaceExpression:
+                description: |-
+                  namespaceExpression is a CEL expression that returns the namespace for the item of a series, for
+                  example `series.labels.?namespace`. It needs prometheus and namespaceSelector. If the result is
+                  empty, or is no namespace that the selector matches, the item is created in itemNamespace.
+                maxLength: 4096
+                minLength: 1
+                type: string
               namespaceSelector:
                 description: |-
                   namespaceSelector restricts the source to objects in namespaces with matching labels. Defaults
-                  to all namespaces.
+                  to all namespaces. With prometheus, it selects the namespaces that namespaceExpression may return.
                 properties:
                   matchExpressions:
                     description: matchExpressions lists up to 32 requirements that
@@ -7896,10 +7926,73 @@ spec:
                     maxProperties: 32
                     type: object
                 type: object
+              prometheus:
+                description: |-
+                  prometheus makes the source read dates from the server in the planner's flag --prometheus-url.
+                  Each series is one object, which expressions read as series.labels and series.value. An item
+                  keeps its date if its series disappears.
+                properties:
+                  identityLabels:
+                    description: |-
+                      identityLabels lists the labels that identify a deadline, for example instance. Every series must
+                      have all of them. Series with the same values share one item, which gets the earliest date.
+                    items:
+                      description: SeriesLabel is the name of a label of a Prometheus
+                        series.
+                      maxLength: 253
+                      minLength: 1
+                      type: string
+                    maxItems: 16
+                    minItems: 1
+                    type: array
+                    x-kubernetes-list-type: set
+                  interval:
+                    default: 5m
+                    description: interval is the time between queries. It must be
+                      between 10s and 1d. Defaults to 5m.
+                    maxLength: 32
+                    minLength: 2
+                    type: string
+                    x-kubernetes-validations:
+                    - message: interval must be a duration such as 5m, between 10s
+                        and 1d
+                      rule: ((self != '' && self.matches('^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'))
+                        && [(timestamp(int('0' + self.find('[0-9]+w').replace('w',
+                        '')) * 604800 + int('0' + self.find('[0-9]+d').replace('d',
+                        '')) * 86400) + duration('0s' + self.find('([0-9.]+(h|m|s|ms|us|µs|ns))+$')))
+                        - timestamp(0)].all(d, d >= duration('10s') && d <= duration('24h0m0s')))
+                  query:
+                    description: |-
+                      query is a PromQL query that returns up to 10,000 series, for example
+                      probe_ssl_earliest_cert_expiry. The value of each series is a date in Unix seconds.
+                    maxLength: 4096
+                    minLength: 1
+                    type: string
+                  tolerance:
+                    default: 1h
+                    description: |-
+                      tolerance is the smallest move of a date that reaches its item. It keeps a date that is computed
+                      from the current time from moving with each query. It must be between 0s and 7d. Defaults to 1h.
+                    maxLength: 32
+                    minLength: 2
+                    type: string
+                    x-kubernetes-validations:
+                    - message: tolerance must be a duration such as 25h, between 0s
+                        and 7d
+                      rule: ((self != '' && self.matches('^(?:0|(?:([0-9]{1,3})w)?(?:([0-9]{1,4})d)?((?:0*(?:(?:[0-9]{0,5}[.][0-9]+|[0-9]{1,5})h|(?:[0-9]{0,7}[.][0-9]+|[0-9]{1,7})m|(?:[0-9]{0,9}[.][0-9]+|[0-9]{1,9})s|(?:[0-9]{0,12}[.][0-9]+|[0-9]{1,12})(?:ms|us|µs|ns)))*))$'))
+                        && [(timestamp(int('0' + self.find('[0-9]+w').replace('w',
+                        '')) * 604800 + int('0' + self.find('[0-9]+d').replace('d',
+                        '')) * 86400) + duration('0s' + self.find('([0-9.]+(h|m|s|ms|us|µs|ns))+$')))
+                        - timestamp(0)].all(d, d >= duration('0s') && d <= duration('168h0m0s')))
+                required:
+                - identityLabels
+                - query
+                type: object
               resource:
                 description: |-
                   resource identifies the resource to watch. Its CRD does not need to be installed yet. The
-                  operator needs RBAC permission to read it; see docs/guides/sources.md.
+                  operator needs RBAC permission to read it; see docs/guides/sources.md. Exactly one of resource
+                  and prometheus must be set.
                 properties:
                   group:
                     description: group is the API group, for example cert-manager.io.
@@ -8363,18 +8456,40 @@ spec:
                 maxLength: 4096
                 minLength: 1
                 type: string
-            required:
-            - dueTimeExpression
-            - resource
             type: object
             x-kubernetes-validations:
+            - message: exactly one of resource and prometheus must be set
+              rule: has(self.resource) != has(self.prometheus)
+            - fieldPath: .dueTimeExpression
+              message: dueTimeExpression must be set if resource is set
+              reason: FieldValueRequired
+              rule: '!has(self.resource) || has(self.dueTimeExpression)'
+            - fieldPath: .itemNamespace
+              message: itemNamespace must be set if prometheus is set
+              reason: FieldValueRequired
+              rule: '!has(self.prometheus) || has(self.itemNamespace)'
+            - message: selector, certificates and metadataOnly must not be set with
+                prometheus; select series in prometheus.query
+              rule: '!has(self.prometheus) || !(has(self.selector) || has(self.certificates)
+                || has(self.metadataOnly))'
+            - message: namespaceExpression must not be set with resource, because
+                the item of an object is in that object's namespace
+              rule: '!has(self.namespaceExpression) || has(self.prometheus)'
+            - message: with prometheus, namespaceExpression and namespaceSelector
+                must be set together; the selector says which namespaces the expression
+                may choose
+              rule: '!has(self.prometheus) || has(self.namespaceExpression) == has(self.namespaceSelector)'
+            - message: certificates and metadataOnly must not both be set, because
+                certificates are not metadata
+              rule: '!has(self.certificates) || !self.?metadataOnly.orValue(false)'
             - message: resource must be secrets or configmaps if certificates is set
-              rule: '!has(self.certificates) || ((!has(self.resource.group) || self.resource.group.size()
-                == 0) && self.resource.resource in [''secrets'', ''configmaps''])'
+              rule: '!has(self.certificates) || !has(self.resource) || ((!has(self.resource.group)
+                || self.resource.group.size() == 0) && self.resource.resource in [''secrets'',
+                ''configmaps''])'
             - message: resource must be secrets if certificates.secretType or certificates.keys
                 is set
-              rule: '!has(self.certificates) || self.resource.resource == ''secrets''
-                || (!has(self.certificates.secretType) && !has(self.certificates.keys))'
+              rule: '!has(self.certificates) || !has(self.resource) || self.resource.resource
+                == ''secrets'' || (!has(self.certificates.secretType) && !has(self.certificates.keys))'
           status:
             default:
               observedGeneration: -1
@@ -8388,7 +8503,8 @@ spec:
                   namespace has more dates than limitPerNamespace, ItemsOutdated while open items have values
                   from an earlier template, NamespacesNotFound while certificates.namespaces lists a missing one,
                   ExpiryHidden while an expired certificate hides a later one, Duplicate while another source with the same spec has the items,
-                  and CertificatesReplaced while a certificate has no open item because a later one replaces it.
+                  CertificatesReplaced while a certificate has no open item because a later one replaces it, and
+                  SeriesMissing while Prometheus no longer returns the series of some open items.
                   Degraded is present while dates may lack an item or notify no one, and gives the most severe cause.
                 items:
                   description: Condition contains details for one aspect of the current
@@ -8456,6 +8572,13 @@ spec:
               failed:
                 description: failed is the number of selected objects whose item could
                   not be created or updated.
+                format: int32
+                maximum: 2147483647
+                minimum: 0
+                type: integer
+              missingSeries:
+                description: missingSeries is the number of series that have an open
+                  item, but that Prometheus no longer returns.
                 format: int32
                 maximum: 2147483647
                 minimum: 0

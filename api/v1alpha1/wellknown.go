@@ -60,7 +60,7 @@ const (
 
 // Annotations on items that a WorkItemSource creates.
 const (
-	// AnnotationObject contains the name of the object that the item tracks.
+	// AnnotationObject contains the name of the object that the item tracks, or the identity of its series.
 	AnnotationObject = GroupName + "/object"
 	// AnnotationObjectDate contains the date as read from the object. It is absent if the source cancelled the item because the date was
 	// removed.

@@ -22,6 +22,8 @@ const (
 	ConditionCertificatesReplaced = "CertificatesReplaced"
 	// ConditionExpiryHidden is True while an expired certificate keeps certificateExpiry from returning a later date.
 	ConditionExpiryHidden = "ExpiryHidden"
+	// ConditionSeriesMissing is True while Prometheus no longer returns the series of some open items, which keep their dates.
+	ConditionSeriesMissing = "SeriesMissing"
 )
 
 // The reasons of Ready on a WorkItemSource in addition to Reconciled, Suspended and ExpressionInvalid.
@@ -32,6 +34,12 @@ const (
 	ReasonKindForbidden = "KindForbidden"
 	// ReasonSecretDataNotAllowed means that spec.certificates is set for Secrets, but the planner lacks --read-tls-secrets.
 	ReasonSecretDataNotAllowed = "SecretDataNotAllowed"
+	// ReasonPrometheusNotConfigured means that spec.prometheus is set, but the planner lacks --prometheus-url.
+	ReasonPrometheusNotConfigured = "PrometheusNotConfigured"
+	// ReasonQueryFailed means that Prometheus has returned no complete and usable result.
+	ReasonQueryFailed = "QueryFailed"
+	// ReasonNoSeries is a reason of Degraded only. It means that the query succeeds, but returns nothing.
+	ReasonNoSeries = "NoSeries"
 	// ReasonReadingObjects means that not all objects have been reconciled yet.
 	ReasonReadingObjects = "ReadingObjects"
 	// ReasonResourceNotServed means that spec.resource has the wrong version or name.

@@ -68,14 +68,73 @@ type SourceCertificates struct {
 	Keys []SourceSecretKey `json:"keys,omitempty"`
 }
 
+// SeriesLabel is the name of a label of a Prometheus series.
+// +kubebuilder:validation:MinLength=1
+// +kubebuilder:validation:MaxLength=253
+type SeriesLabel string
+
+// SourcePrometheus configures how a source reads dates from Prometheus.
+type SourcePrometheus struct {
+	// query is a PromQL query that returns up to 10,000 series, for example
+	// probe_ssl_earliest_cert_expiry. The value of each series is a date in Unix seconds.
+	// +required
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=4096
+	Query string `json:"query,omitempty"`
+
+	// identityLabels lists the labels that identify a deadline, for example instance. Every series must
+	// have all of them. Series with the same values share one item, which gets the earliest date.
+	// +required
+	// +listType=set
+	// +kubebuilder:validation:MinItems=1
+	// +kubebuilder:validation:MaxItems=16
+	IdentityLabels []SeriesLabel `json:"identityLabels,omitempty"`
+
+	// interval is the time between queries. It must be between 10s and 1d. Defaults to 5m.
+	// +optional
+	// +kubebuilder:default="5m"
+	// +kubebuilder:validation:MinLength=2
+	// +kubebuilder:validation:MaxLength=32
+	// +kubebuilder:validation:XValidation:rule=`{{between "self" "10s" "1d"}}`,message="interval must be a duration such as 5m, between 10s and 1d"
+	Interval string `json:"interval,omitempty"`
+
+	// tolerance is the smallest move of a date that reaches its item. It keeps a date that is computed
+	// from the current time from moving with each query. It must be between 0s and 7d. Defaults to 1h.
+	// +optional
+	// +kubebuilder:default="1h"
+	// +kubebuilder:validation:MinLength=2
+	// +kubebuilder:validation:MaxLength=32
+	// +kubebuilder:validation:XValidation:rule=`{{between "self" "0s" "7d"}}`,message="tolerance must be a duration such as 25h, between 0s and 7d"
+	Tolerance string `json:"tolerance,omitempty"`
+}
+
 // WorkItemSourceSpec defines the objects to watch and how to derive WorkItems from them.
-// +kubebuilder:validation:XValidation:rule="!has(self.certificates) || ((!has(self.resource.group) || self.resource.group.size() == 0) && self.resource.resource in ['secrets', 'configmaps'])",message="resource must be secrets or configmaps if certificates is set"
-// +kubebuilder:validation:XValidation:rule="!has(self.certificates) || self.resource.resource == 'secrets' || (!has(self.certificates.secretType) && !has(self.certificates.keys))",message="resource must be secrets if certificates.secretType or certificates.keys is set"
+// +kubebuilder:validation:XValidation:rule="has(self.resource) != has(self.prometheus)",message="exactly one of resource and prometheus must be set"
+// +kubebuilder:validation:XValidation:rule="!has(self.resource) || has(self.dueTimeExpression)",message="dueTimeExpression must be set if resource is set",fieldPath=".dueTimeExpression",reason="FieldValueRequired"
+// +kubebuilder:validation:XValidation:rule="!has(self.prometheus) || has(self.itemNamespace)",message="itemNamespace must be set if prometheus is set",fieldPath=".itemNamespace",reason="FieldValueRequired"
+// +kubebuilder:validation:XValidation:rule="!has(self.prometheus) || !(has(self.selector) || has(self.certificates) || has(self.metadataOnly))",message="selector, certificates and metadataOnly must not be set with prometheus; select series in prometheus.query"
+// +kubebuilder:validation:XValidation:rule="!has(self.namespaceExpression) || has(self.prometheus)",message="namespaceExpression must not be set with resource, because the item of an object is in that object's namespace"
+// +kubebuilder:validation:XValidation:rule="!has(self.prometheus) || has(self.namespaceExpression) == has(self.namespaceSelector)",message="with prometheus, namespaceExpression and namespaceSelector must be set together; the selector says which namespaces the expression may choose"
+// +kubebuilder:validation:XValidation:rule="!has(self.certificates) || !self.?metadataOnly.orValue(false)",message="certificates and metadataOnly must not both be set, because certificates are not metadata"
+// +kubebuilder:validation:XValidation:rule="!has(self.certificates) || !has(self.resource) || ((!has(self.resource.group) || self.resource.group.size() == 0) && self.resource.resource in ['secrets', 'configmaps'])",message="resource must be secrets or configmaps if certificates is set"
+// +kubebuilder:validation:XValidation:rule="!has(self.certificates) || !has(self.resource) || self.resource.resource == 'secrets' || (!has(self.certificates.secretType) && !has(self.certificates.keys))",message="resource must be secrets if certificates.secretType or certificates.keys is set"
 type WorkItemSourceSpec struct {
 	// resource identifies the resource to watch. Its CRD does not need to be installed yet. The
-	// operator needs RBAC permission to read it; see docs/guides/sources.md.
-	// +required
+	// operator needs RBAC permission to read it; see docs/guides/sources.md. Exactly one of resource
+	// and prometheus must be set.
+	// +optional
 	Resource SourceResource `json:"resource,omitzero"`
+
+	// prometheus makes the source read dates from the server in the planner's flag --prometheus-url.
+	// Each series is one object, which expressions read as series.labels and series.value. An item
+	// keeps its date if its series disappears.
+	// +optional
+	Prometheus *SourcePrometheus `json:"prometheus,omitempty"`
+
+	// metadataOnly makes the planner request and cache only the metadata of the objects. Expressions
+	// can then read nothing else.
+	// +optional
+	MetadataOnly bool `json:"metadataOnly,omitempty"`
 
 	// certificates makes the source read the certificates in Secrets or ConfigMaps and discard all
 	// other data, such as private keys. dueTimeExpression must then call certificateExpiries or
@@ -85,7 +144,7 @@ type WorkItemSourceSpec struct {
 	Certificates *SourceCertificates `json:"certificates,omitempty"`
 
 	// namespaceSelector restricts the source to objects in namespaces with matching labels. Defaults
-	// to all namespaces.
+	// to all namespaces. With prometheus, it selects the namespaces that namespaceExpression may return.
 	// +optional
 	NamespaceSelector *Selector `json:"namespaceSelector,omitempty"`
 
@@ -98,7 +157,8 @@ type WorkItemSourceSpec struct {
 	// timestamp, a string such as 2027-03-01T09:00:00Z or 2027-03-01, or null. If the result is null
 	// or a referenced field is missing, the object has no date. The result of certificateExpiries gives
 	// one item for each expiry, which the other expressions can name with the variable certificate.
-	// +required
+	// It is required with resource. With prometheus, it defaults to the value of the series.
+	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=4096
 	DueTimeExpression string `json:"dueTimeExpression,omitempty"`
@@ -142,7 +202,22 @@ type WorkItemSourceSpec struct {
 	// +kubebuilder:validation:MaxLength=4096
 	AssigneeExpression string `json:"assigneeExpression,omitempty"`
 
-	// itemNamespace is the namespace in which items for cluster-scoped objects are created. Items for
+	// classNameExpression is a CEL expression that overrides the template's className. It can use the
+	// variables object and namespace.
+	// +optional
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=4096
+	ClassNameExpression string `json:"classNameExpression,omitempty"`
+
+	// namespaceExpression is a CEL expression that returns the namespace for the item of a series, for
+	// example `series.labels.?namespace`. It needs prometheus and namespaceSelector. If the result is
+	// empty, or is no namespace that the selector matches, the item is created in itemNamespace.
+	// +optional
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=4096
+	NamespaceExpression string `json:"namespaceExpression,omitempty"`
+
+	// itemNamespace is the namespace in which items for series and cluster-scoped objects are created. Items for
 	// namespaced objects are always created in the object's namespace. The item for a Namespace is
 	// created in that namespace unless this field is set.
 	// +optional
@@ -185,7 +260,8 @@ type WorkItemSourceStatus struct {
 	// namespace has more dates than limitPerNamespace, ItemsOutdated while open items have values
 	// from an earlier template, NamespacesNotFound while certificates.namespaces lists a missing one,
 	// ExpiryHidden while an expired certificate hides a later one, Duplicate while another source with the same spec has the items,
-	// and CertificatesReplaced while a certificate has no open item because a later one replaces it.
+	// CertificatesReplaced while a certificate has no open item because a later one replaces it, and
+	// SeriesMissing while Prometheus no longer returns the series of some open items.
 	// Degraded is present while dates may lack an item or notify no one, and gives the most severe cause.
 	// +optional
 	// +listType=map
@@ -235,9 +311,15 @@ type WorkItemSourceStatus struct {
 	// +kubebuilder:validation:Minimum=0
 	// +kubebuilder:validation:Maximum=2147483647
 	OutdatedItems int32 `json:"outdatedItems,omitempty"`
+
+	// missingSeries is the number of series that have an open item, but that Prometheus no longer returns.
+	// +optional
+	// +kubebuilder:validation:Minimum=0
+	// +kubebuilder:validation:Maximum=2147483647
+	MissingSeries int32 `json:"missingSeries,omitempty"`
 }
 
-// WorkItemSource creates WorkItems from dates in other Kubernetes objects, such as the expiry time
+// WorkItemSource creates WorkItems from dates in other Kubernetes objects or in Prometheus, such as the expiry time
 // of a certificate. It is cluster-scoped.
 //
 // +kubebuilder:object:root=true
@@ -252,6 +334,8 @@ type WorkItemSourceStatus struct {
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
 // +kubebuilder:printcolumn:name="Failed",type=integer,JSONPath=`.status.failed`,description="Objects whose item could not be created or updated"
 // +kubebuilder:printcolumn:name="Problem",type=string,JSONPath=`.status.conditions[?(@.type=="Degraded")].reason`,description="Why some dates may have no item or notify no one"
+// +kubebuilder:printcolumn:name="Missing",type=integer,priority=1,JSONPath=`.status.missingSeries`,description="Series that have an open item, but that Prometheus no longer returns"
+// +kubebuilder:printcolumn:name="Query",type=string,priority=1,JSONPath=`.spec.prometheus.query`
 type WorkItemSource struct {
 	metav1.TypeMeta `json:",inline"`
 

@@ -20,9 +20,11 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	discoveryfake "k8s.io/client-go/discovery/fake"
 	"k8s.io/client-go/dynamic"
 	"k8s.io/client-go/metadata"
 	"k8s.io/client-go/rest"
+	clienttesting "k8s.io/client-go/testing"
 	"k8s.io/utils/clock"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -65,8 +67,10 @@ func observeFeed(t *testing.T, key feedKey, server cannedServer) (cached, report
 			reported += line + "\n"
 		}
 		config := &rest.Config{Host: "http://api.invalid", Transport: server, QPS: -1}
+		served := []*metav1.APIResourceList{{GroupVersion: "v1", APIResources: []metav1.APIResource{{Name: "secrets", Kind: "Secret"}}}}
 		feeds := &feedRegistry{
 			dynamic: dynamic.NewForConfigOrDie(config), metadata: metadata.NewForConfigOrDie(config), clock: clock.RealClock{},
+			discovery:      &discoveryfake.FakeDiscovery{Fake: &clienttesting.Fake{Resources: served}},
 			onObjectChange: func(string, schema.GroupVersionResource, *unstructured.Unstructured) {},
 		}
 		fd := feeds.newFeed(key)
@@ -169,7 +173,8 @@ func TestMetadataOfSecretsIsNotLogged(t *testing.T) {
 		APIVersion: "meta.k8s.io/v1", Kind: "PartialObjectMetadataList",
 		Items: []metav1.PartialObjectMetadata{{ObjectMeta: newMetadataWithKey(key)}},
 	})
-	cached, reported := observeFeed(t, feedKey{kind: secrets}, cannedServer{http.StatusOK, list, ""})
+	spec := &v1alpha1.WorkItemSourceSpec{Resource: v1alpha1.SourceResource{Resource: "secrets"}}
+	cached, reported := observeFeed(t, newFeedKey(spec, nil), cannedServer{http.StatusOK, list, ""})
 	if !strings.Contains(cached, `"name":"web"`) || pemtest.HasKey(reported, key) {
 		t.Errorf("cached %s, and reported:\n%s", cached, reported)
 	}

@@ -63,6 +63,8 @@ type fakeCluster struct {
 	// rejectsWrites makes the reconciler's creates and patches fail.
 	rejectsWrites atomic.Bool
 	lastUID       atomic.Int32
+	// prometheus answers the queries of sources.
+	prometheus Querier
 	// onPatch observes each change that the reconciler makes to an item.
 	onPatch func(before, after *v1alpha1.WorkItem)
 	// stop ends the reconciler; nil while none runs.
@@ -179,11 +181,11 @@ func (c *fakeCluster) newReconciler() *Reconciler {
 	served := []*metav1.APIResourceList{{GroupVersion: "v1", APIResources: []metav1.APIResource{{Name: "configmaps"}}}}
 	return &Reconciler{
 		Client: flaky, API: c.client, Clock: clock.RealClock{}, Events: kube.Recorder{Events: &events.FakeRecorder{}},
-		warnings: newWarnings(), states: map[string]*sourceState{},
+		Prometheus: c.prometheus, warnings: newWarnings(), states: map[string]*sourceState{},
 		feeds: &feedRegistry{
 			dynamic: c.objects, metadata: metadatafake.NewSimpleMetadataClient(metadatafake.NewTestScheme()),
 			discovery: &discoveryfake.FakeDiscovery{Fake: &clienttesting.Fake{Resources: served}},
-			clock:     clock.RealClock{}, toStart: make(chan *feed), byKey: map[feedKey]*feed{},
+			clock:     clock.RealClock{}, toStart: make(chan *feed), byKey: map[feedKey]*feed{}, prometheus: c.prometheus,
 		},
 	}
 }

@@ -12,6 +12,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/fields"
+
+	"github.com/workitem-operator/workitem-operator/internal/rules/datesource"
 )
 
 // cachedObject is one version of an object in a feed. The feed has all objects, because with a selector on the API server, a lost
@@ -23,6 +25,8 @@ type cachedObject struct {
 	feed *feed
 	// content is the whole object, or nil.
 	content atomic.Pointer[unstructured.Unstructured]
+	// series is set if the object comes from Prometheus. Its content is then only its identity.
+	series *datesource.Series
 }
 
 // selector reports whether a source selects an object. It reads only the identity and the labels.

@@ -39,6 +39,9 @@ func worstProblem(src *v1alpha1.WorkItemSource, ready readiness, sum *summary) (
 	if len(sum.overLimit) > 0 {
 		return v1alpha1.ConditionLimitReached, sum.describeLimit(src.Spec.LimitPerNamespace)
 	}
+	if src.Spec.Prometheus != nil && sum.objects == 0 {
+		return v1alpha1.ReasonNoSeries, "the query returns no series; check its spelling, and that Prometheus scrapes the exporter"
+	}
 	// One object with a date proves that the field is spelled correctly.
 	if sum.missingField != "" && sum.undated == sum.objects {
 		return v1alpha1.ReasonDateFieldMissing, "the selected objects have " + sum.missingField +

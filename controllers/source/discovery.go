@@ -59,16 +59,16 @@ func discoverResources(ctx context.Context, client discovery.ServerResourcesInte
 	return served, nil
 }
 
-// findVersion returns the version in which a resource is served; empty if it is not. An empty version in kind
+// findKind returns the version and the kind with which a resource is served; empty if it is not. An empty version in kind
 // matches any.
-func (s servedResources) findVersion(kind schema.GroupVersionResource) string {
+func (s servedResources) findKind(kind schema.GroupVersionResource) schema.GroupVersionKind {
 	for _, r := range s {
 		hasVersion := kind.Version == "" || r.Version == kind.Version
 		if r.Group == kind.Group && r.Name == kind.Resource && hasVersion {
-			return r.Version
+			return schema.GroupVersionKind{Group: r.Group, Version: r.Version, Kind: r.Kind}
 		}
 	}
-	return ""
+	return schema.GroupVersionKind{}
 }
 
 // suggestResources returns the end of a message with the served resources that match; empty if none does.
@@ -98,7 +98,7 @@ func (s servedResources) explainRejection(key feedKey, err error) watchFailure {
 		return slices.Contains(names, kind.Resource)
 	}
 	var hint string
-	if s.findVersion(kind) == "" {
+	if s.findKind(kind).Empty() {
 		// A match in another group is only a hint: unrelated projects share names such as certificates. Nothing
 		// is ever installed in the core group.
 		suggestion := s.suggestResources(func(r metav1.APIResource) bool { return inGroup(r) && hasName(r) })

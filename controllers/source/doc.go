@@ -16,7 +16,8 @@
 // are for the same work, so a rename repeats nothing.
 //
 // The feeds watch the kinds that sources name, namespaces and the metadata of CRDs. Of Secrets they watch only the
-// metadata. A source with spec.certificates has separate feeds, which keep only certificates and safe metadata.
+// metadata. A source with spec.certificates has separate feeds, which keep only certificates and safe metadata. A source with
+// spec.prometheus has a feed that polls, and whose objects are series.
 //
 // Only this package writes WorkItemSource.status.
 package source

@@ -25,43 +25,15 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/kube"
 )
 
-var (
-	namespaces = corev1.SchemeGroupVersion.WithResource("namespaces")
-	secrets    = corev1.SchemeGroupVersion.WithResource("secrets")
-	crds       = schema.GroupVersionResource{Group: "apiextensions.k8s.io", Version: "v1", Resource: "customresourcedefinitions"}
-)
-
-// metadataOnlyKinds keeps the contents of Secrets out of this process, and the large schemas of CRDs.
-var metadataOnlyKinds = map[schema.GroupResource]schema.GroupVersionKind{
-	secrets.GroupResource(): secrets.GroupVersion().WithKind("Secret"),
-	crds.GroupResource():    crds.GroupVersion().WithKind("CustomResourceDefinition"),
-}
-
-// feedKey specifies what a feed reads.
-type feedKey struct {
-	kind schema.GroupVersionResource
-	// namespace is empty for all namespaces.
-	namespace string
-	// readsCertificates is set if the feed has the certificates in the objects, and no other data.
-	readsCertificates bool
-	// secretType and secretKeys select the certificates in Secrets. The keys are separated by spaces.
-	secretType, secretKeys string
-}
-
-func (k feedKey) isMetadataOnly() bool {
-	_, ok := metadataOnlyKinds[k.kind.GroupResource()]
-	return ok && !k.readsCertificates
-}
-
-func (k feedKey) isSecrets() bool { return k.kind.GroupResource() == secrets.GroupResource() }
-
 // feedRegistry manages one feed per key. Sources with the same key share its feed, which stops when the last of them
 // unsubscribes.
 type feedRegistry struct {
 	dynamic   dynamic.Interface
 	metadata  metadata.Interface
 	discovery discovery.ServerResourcesInterfaceWithContext
-	clock     clock.Clock
+	// prometheus is nil if the planner has no server to query.
+	prometheus Querier
+	clock      clock.Clock
 	// toStart receives new feeds for run to start.
 	toStart chan *feed
 	// onObjectChange is called when an object changes, and onStateChange when a feed syncs, fails or recovers. Both are
@@ -73,11 +45,18 @@ type feedRegistry struct {
 	byKey map[feedKey]*feed
 }
 
-// feed watches and caches the objects of one kind.
+// informer fills the cache of a feed. It is a cache.SharedIndexInformer or a poller.
+type informer interface {
+	RunWithContext(ctx context.Context)
+	GetIndexer() cache.Indexer
+	HasSyncedChecker() cache.DoneChecker
+}
+
+// feed caches the objects of one kind, or the series of one query.
 type feed struct {
 	feedKey
 
-	informer cache.SharedIndexInformer
+	informer informer
 	// retryNow cuts short the backoff after a failed list.
 	retryNow chan struct{}
 	stopped  chan struct{}
@@ -86,6 +65,8 @@ type feed struct {
 	// subscribers has the selectors of the sources that read the kind, by name.
 	subscribers map[string]selector
 	failure     watchFailure
+	// servedKind is the kind of the objects as discovery has reported it. A response with only metadata lacks it.
+	servedKind schema.GroupVersionKind
 }
 
 // registrySubscriber is the name under which the registry itself subscribes to a feed. No source can have it.
@@ -93,7 +74,7 @@ const registrySubscriber = ""
 
 // run starts new feeds until ctx is cancelled. It also watches CRDs.
 func (f *feedRegistry) run(ctx context.Context) {
-	f.subscribe(feedKey{kind: crds}, registrySubscriber, func(*unstructured.Unstructured) bool { return false })
+	f.subscribe(feedKey{kind: crds, isMetadataOnly: true}, registrySubscriber, func(*unstructured.Unstructured) bool { return false })
 	for {
 		select {
 		case fd := <-f.toStart:
@@ -173,19 +154,35 @@ func (f *feedRegistry) unsubscribe(fd *feed, source string) {
 
 func (f *feedRegistry) newFeed(key feedKey) *feed {
 	fd := &feed{feedKey: key, retryNow: make(chan struct{}, 1), stopped: make(chan struct{}), subscribers: map[string]selector{}}
-	lw := &listWatcher{feeds: f, feed: fd, resource: key.kind}
+	indexers := cache.Indexers{cache.NamespaceIndex: cache.MetaNamespaceIndexFunc}
+	if key.series == nil {
+		fd.informer = f.newWatchingInformer(fd, indexers)
+		return fd
+	}
+	fd.informer = &poller{
+		feeds:      f,
+		feed:       fd,
+		namespaces: f.byKey[feedKey{kind: namespaces}], // Each source subscribes to it first.
+		store:      cache.NewIndexer(cache.MetaNamespaceKeyFunc, indexers),
+		synced:     make(chan struct{}),
+	}
+	return fd
+}
+
+func (f *feedRegistry) newWatchingInformer(fd *feed, indexers cache.Indexers) cache.SharedIndexInformer {
+	lw := &listWatcher{feeds: f, feed: fd, resource: fd.kind}
 	var example runtime.Object = &unstructured.Unstructured{}
-	if key.isMetadataOnly() {
+	if fd.isMetadataOnly {
 		example = &metav1.PartialObjectMetadata{}
 	}
-	fd.informer = kube.NewReportingInformer(&cache.ListWatch{ListWithContextFunc: lw.listObjects, WatchFuncWithContext: lw.watchObjects},
-		example, 0, cache.Indexers{cache.NamespaceIndex: cache.MetaNamespaceIndexFunc}, lw.reportSilence)
+	watching := kube.NewReportingInformer(&cache.ListWatch{ListWithContextFunc: lw.listObjects, WatchFuncWithContext: lw.watchObjects},
+		example, 0, indexers, lw.reportSilence)
 	// These two calls cannot fail before the informer has started.
-	_ = fd.informer.SetTransform(fd.toCachedObject)
-	_, _ = fd.informer.AddEventHandler(cache.ResourceEventHandlerFuncs{
+	_ = watching.SetTransform(fd.toCachedObject)
+	_, _ = watching.AddEventHandler(cache.ResourceEventHandlerFuncs{
 		AddFunc: func(obj any) { f.handleObjectChange(fd, obj) },
 		UpdateFunc: func(old, obj any) {
-			if key.kind == namespaces && hasSameMetadata(old, obj) {
+			if fd.kind == namespaces && hasSameMetadata(old, obj) {
 				return // Handling it would enqueue every object in the namespace.
 			}
 			f.handleObjectChange(fd, obj)
@@ -197,7 +194,7 @@ func (f *feedRegistry) newFeed(key feedKey) *feed {
 			f.handleObjectChange(fd, obj)
 		},
 	})
-	return fd
+	return watching
 }
 
 // setFailure records the state of a feed's watch, and enqueues its sources if that has changed.
@@ -265,7 +262,7 @@ func (fd *feed) currentFailure() watchFailure {
 // getObject returns a cached object, or nil if it does not exist.
 func (fd *feed) getObject(namespace, name string) *cachedObject {
 	key := cache.NewObjectName(namespace, name).String()
-	found, _, _ := fd.informer.GetStore().GetByKey(key)
+	found, _, _ := fd.informer.GetIndexer().GetByKey(key)
 	object, _ := found.(*cachedObject)
 	return object
 }
@@ -288,7 +285,9 @@ func (fd *feed) trimObject(obj any) (*unstructured.Unstructured, error) {
 			return nil, err
 		}
 		object := &unstructured.Unstructured{Object: content}
-		object.SetGroupVersionKind(metadataOnlyKinds[fd.kind.GroupResource()])
+		fd.mu.Lock()
+		object.SetGroupVersionKind(fd.servedKind)
+		fd.mu.Unlock()
 		obj = object
 	}
 	object, ok := obj.(*unstructured.Unstructured)

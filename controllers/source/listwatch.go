@@ -85,15 +85,20 @@ func (lw *listWatcher) listPage(ctx context.Context, o metav1.ListOptions) (runt
 	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
 	defer cancel()
 	kind := lw.feed.kind
-	if kind.Version == "" && o.Continue == "" {
+	needsDiscovery := kind.Version == "" || lw.feed.isMetadataOnly
+	if needsDiscovery && o.Continue == "" {
 		served, err := discoverResources(ctx, lw.feeds.discovery, kind.Group)
 		if err != nil {
 			return nil, err
 		}
-		lw.resource.Version = served.findVersion(kind)
-		if lw.resource.Version == "" {
+		found := served.findKind(kind)
+		if found.Empty() {
 			return nil, apierrors.NewNotFound(kind.GroupResource(), "")
 		}
+		lw.resource.Version = found.Version
+		lw.feed.mu.Lock()
+		lw.feed.servedKind = found
+		lw.feed.mu.Unlock()
 	}
 	return lw.requestPage(ctx, lw.feed.namespace, o)
 }
@@ -106,7 +111,7 @@ func (lw *listWatcher) requestPage(ctx context.Context, namespace string, o meta
 	switch {
 	case lw.feed.readsCertificates:
 		return lw.newCertificateClient(namespace).listObjects(ctx, o)
-	case lw.feed.isMetadataOnly():
+	case lw.feed.isMetadataOnly:
 		return lw.feeds.metadata.Resource(lw.resource).Namespace(namespace).List(ctx, o)
 	}
 	return lw.feeds.dynamic.Resource(lw.resource).Namespace(namespace).List(ctx, o)
@@ -116,7 +121,7 @@ func (lw *listWatcher) startWatch(ctx context.Context, o metav1.ListOptions) (wa
 	switch {
 	case lw.feed.readsCertificates:
 		return lw.newCertificateClient(lw.feed.namespace).watchObjects(logr.NewContext(ctx, logr.Discard()), o)
-	case lw.feed.isMetadataOnly():
+	case lw.feed.isMetadataOnly:
 		return lw.feeds.metadata.Resource(lw.resource).Watch(ctx, o)
 	}
 	return lw.feeds.dynamic.Resource(lw.resource).Watch(ctx, o)

@@ -35,7 +35,7 @@ func TestFeedReplacesAndReportsOnlyAStalledRequest(t *testing.T) {
 					var hasFailed atomic.Bool
 					feeds.onStateChange = func(string) { hasFailed.CompareAndSwap(false, fd.currentFailure().reason != "") }
 					// The default handler also logs, but limits its rate with a time from outside the bubble.
-					_ = fd.informer.SetWatchErrorHandlerWithContext(func(ctx context.Context, _ *cache.Reflector, err error) {
+					_ = fd.informer.(cache.SharedIndexInformer).SetWatchErrorHandlerWithContext(func(ctx context.Context, _ *cache.Reflector, err error) {
 						klog.FromContext(ctx).Error(err, "Failed to watch")
 					})
 					go feeds.runFeed(server.WithLogger(t.Context()), fd)

@@ -39,6 +39,7 @@ func NewCollector(reader client.Reader) metrics.SourceCollector {
 			problems[src.Name] = metrics.SourceProblems{
 				FailedObjects:           src.Status.Failed,
 				OutdatedItems:           src.Status.OutdatedItems,
+				MissingSeries:           src.Status.MissingSeries,
 				HasReplacedCertificates: meta.IsStatusConditionTrue(src.Status.Conditions, v1alpha1.ConditionCertificatesReplaced),
 				DegradedReason:          findReason(&src, v1alpha1.ConditionDegraded),
 			}

@@ -36,6 +36,10 @@ var (
 // or has an error; an object whose title cannot be evaluated has both an item and an error.
 type objectResult struct {
 	isSelected, hasItem, isOutdated bool
+	// isMissing is set for a series that has an open item, but that the query no longer returns.
+	isMissing bool
+	// hasOwnClass is set if classNameExpression has named a class.
+	hasOwnClass bool
 	// replaced describes the CA certificates that have no item.
 	replaced []string
 	// hidden describes an expiry that has no item because of an expired certificate.
@@ -93,7 +97,11 @@ func (r *Reconciler) reconcileObject(ctx context.Context, state *sourceState, re
 	s.result.err = cmp.Or(err, s.result.err)
 	state.recordResult(req.NamespacedName, s.result)
 
-	s.warnAboutObject(req, object)
+	if state.readsSeries() {
+		s.warnAboutSeries(req)
+	} else {
+		s.warnAboutObject(req, object)
+	}
 	if kube.IsPermanentRejection(err) {
 		s.requeueAfter = apiutil.Sooner(s.requeueAfter, rejectionBackoff)
 		return ctrl.Result{RequeueAfter: s.requeueAfter}, nil
@@ -123,9 +131,16 @@ func (s *objectSync) warnAboutObject(req ctrl.Request, object *cachedObject) {
 	}
 	isDue, recheck := s.warnings.shouldEmit(req.NamespacedName, message, s.Clock.Now())
 	s.requeueAfter = apiutil.Sooner(s.requeueAfter, recheck)
-	if isDue {
-		s.Events.Eventf(object.Unstructured, source, corev1.EventTypeWarning, reason, actionReconcile, "%s", message)
+	if !isDue {
+		return
 	}
+	regarding := object.Unstructured
+	if object.feed.kind == namespaces {
+		// The Event would otherwise go to the namespace default, where the team cannot see it.
+		regarding = regarding.DeepCopy()
+		regarding.SetNamespace(regarding.GetName())
+	}
+	s.Events.Eventf(regarding, source, corev1.EventTypeWarning, reason, actionReconcile, "%s", message)
 }
 
 // evaluateObject sets the task of an object that exists. It reports whether its items can be synced.
@@ -150,6 +165,9 @@ func (s *objectSync) evaluateObject(ctx context.Context, cached *cachedObject) (
 		s.result.err = errNoNamespace
 	default:
 		s.result.err = err
+	}
+	if s.task != nil && cached.series != nil {
+		s.result.err = cmp.Or(s.result.err, cached.series.NamespaceError)
 	}
 	return s.namespace != "", nil
 }
@@ -184,6 +202,7 @@ func (s *objectSync) syncItems(ctx context.Context) error {
 		s.result.hasItem = true
 		s.result.replaced = s.task.Replaced
 		s.result.hidden = s.task.Hidden
+		s.result.hasOwnClass = s.task.ClassName != ""
 	}
 	s.result.isOutdated = steps.IsOutdated
 	s.requeueAfter = apiutil.Sooner(s.requeueAfter, steps.RequeueAfter)
@@ -217,8 +236,11 @@ func (s *objectSync) loadItems(ctx context.Context) error {
 	return err
 }
 
-// listFormerItems returns the items that the source has for a cluster-scoped object in other namespaces.
+// listFormerItems returns the items that the source has for a series or a cluster-scoped object in other namespaces.
 func (s *objectSync) listFormerItems(ctx context.Context) ([]*v1alpha1.WorkItem, error) {
+	if s.state.readsSeries() {
+		return s.listFormerSeriesItems(ctx)
+	}
 	if isClusterScoped := s.state.objects[0].getObject("", s.object.Name) != nil; !isClusterScoped {
 		return nil, nil
 	}
@@ -260,6 +282,9 @@ func (s *objectSync) listItemsOfOtherSources(ctx context.Context) ([]*v1alpha1.W
 // planSteps plans with the cached items, unless the plan may depend on what the cache has dropped: managed fields, or a
 // user's annotation that the template now sets too.
 func (s *objectSync) planSteps(ctx context.Context) (datesource.Steps, error) {
+	if s.state.readsSeries() && s.object.Series == nil {
+		return s.planMissingSeries(ctx)
+	}
 	if s.task == nil && s.result.err != nil {
 		return s.state.rules.PlanFailedObject(s.object, s.items, s.Clock.Now()), nil //nolint:nilerr // The status reports it.
 	}

@@ -14,10 +14,8 @@ import (
 	"sync"
 	"time"
 
-	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/util/workqueue"
 	"k8s.io/utils/clock"
@@ -60,6 +58,8 @@ type Options struct {
 	Classes *classes.Cache
 	// CanReadTLSSecrets allows sources to read the certificates in Secrets.
 	CanReadTLSSecrets bool
+	// Prometheus runs the queries of sources. If it is nil, they report that they have no server.
+	Prometheus Querier
 }
 
 // Reconciler reconciles WorkItemSources.
@@ -161,18 +161,12 @@ func (r *Reconciler) newState(src *v1alpha1.WorkItemSource) *sourceState {
 	if state.compileError != nil || src.Spec.Suspend {
 		return state
 	}
-	key := feedKey{kind: schema.GroupVersionResource(src.Spec.Resource), readsCertificates: src.Spec.Certificates != nil}
-	if key.kind.Group == "" {
-		key.kind.Version = cmp.Or(key.kind.Version, "v1") // The core group has no other version.
-	}
+	key := newFeedKey(&src.Spec, state.rules)
 	readsSecretData := key.readsCertificates && key.isSecrets()
-	if readsSecretData && !r.CanReadTLSSecrets {
-		state.isSecretDataDenied = true
+	state.isSecretDataDenied = readsSecretData && !r.CanReadTLSSecrets
+	state.lacksPrometheus = state.readsSeries() && r.Prometheus == nil
+	if state.isSecretDataDenied || state.lacksPrometheus {
 		return state
-	}
-	if readsSecretData {
-		key.secretType = cmp.Or(src.Spec.Certificates.SecretType, string(corev1.SecretTypeTLS))
-		key.secretKeys = strings.Join(datesource.ListKeptKeys(src.Spec.Certificates), " ")
 	}
 	scopes := []v1alpha1.NamespaceName{metav1.NamespaceAll}
 	if key.readsCertificates && len(src.Spec.Certificates.Namespaces) > 0 {

@@ -56,12 +56,13 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager) err
 		return fmt.Errorf("indexing WorkItems by source: %w", err)
 	}
 	r.feeds = &feedRegistry{
-		dynamic:   dynamicClient,
-		metadata:  metadataClient,
-		discovery: discoveryClient,
-		clock:     r.Clock,
-		toStart:   make(chan *feed),
-		byKey:     map[feedKey]*feed{},
+		dynamic:    dynamicClient,
+		metadata:   metadataClient,
+		discovery:  discoveryClient,
+		prometheus: r.Prometheus,
+		clock:      r.Clock,
+		toStart:    make(chan *feed),
+		byKey:      map[feedKey]*feed{},
 	}
 	controller := ctrl.NewControllerManagedBy(mgr).
 		Named("workitemsource").

@@ -10,6 +10,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/client-go/tools/cache"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -25,6 +26,8 @@ type sourceState struct {
 	compileError error
 	// isSecretDataDenied is set if the source needs --read-tls-secrets, and that is not set.
 	isSecretDataDenied bool
+	// lacksPrometheus is set if the source needs --prometheus-url, and that is not set.
+	lacksPrometheus bool
 	// objects has one feed for all namespaces, or one for each of spec.certificates.namespaces. Like namespaces, it is nil
 	// if the source is suspended, invalid or not allowed.
 	objects    []*feed
@@ -45,7 +48,7 @@ type sourceState struct {
 	// started is set when the source enqueues all its objects. pending holds those that are not reconciled yet.
 	started bool
 	pending map[types.NamespacedName]struct{}
-	// results has the result of each selected or failing object, by its request.
+	// results has the result of each selected, missing or failing object, by its request.
 	results map[types.NamespacedName]objectResult
 	// uncached maps items that exist on the API server, but may not be cached yet, to the name of their object.
 	uncached map[types.NamespacedName]string
@@ -76,7 +79,7 @@ func (st *sourceState) hasSynced() bool {
 		return false
 	}
 	for _, fd := range st.listFeeds() {
-		if !fd.informer.HasSynced() {
+		if !cache.IsDone(fd.informer.HasSyncedChecker()) {
 			return false
 		}
 	}
@@ -137,7 +140,7 @@ func (st *sourceState) recordResult(request types.NamespacedName, result objectR
 	defer st.mu.Unlock()
 	delete(st.pending, request)
 	delete(st.results, request)
-	if result.isSelected || result.err != nil {
+	if result.isSelected || result.isMissing || result.err != nil {
 		st.results[request] = result
 	}
 }
@@ -197,7 +200,7 @@ func (st *sourceState) selects(object *unstructured.Unstructured) bool {
 func (st *sourceState) toRuleObject(object *cachedObject) *datesource.Object {
 	out := &datesource.Object{
 		Content: object.Object, Name: object.GetName(), UID: string(object.GetUID()), Labels: object.GetLabels(),
-		CreationTime: object.GetCreationTimestamp().Time, Namespace: map[string]any{},
+		CreationTime: object.GetCreationTimestamp().Time, Namespace: map[string]any{}, Series: object.series,
 	}
 	namespace := object
 	if st.objects[0].kind != namespaces {

@@ -39,6 +39,7 @@ var problemConditions = []string{
 	v1alpha1.ConditionCertificatesReplaced,
 	v1alpha1.ConditionExpiryHidden,
 	v1alpha1.ConditionDuplicate,
+	v1alpha1.ConditionSeriesMissing,
 }
 
 // updateStatus writes the status of a source if it has changed, at a limited rate.
@@ -151,6 +152,9 @@ func (st *sourceState) computeReadiness(sum *summary, failure watchFailure) read
 		return readiness{stalled, v1alpha1.ReasonSecretDataNotAllowed, "spec.certificates is set, " +
 			"but the planner may not read the data of Secrets, so no items are created or updated; " +
 			"start it with --read-tls-secrets (Helm value planner.readTLSSecrets)"}
+	case st.lacksPrometheus:
+		return readiness{stalled, v1alpha1.ReasonPrometheusNotConfigured, "spec.prometheus is set, but the planner has no server, " +
+			"so no items are created or updated; start it with --prometheus-url (Helm value planner.prometheus.url)"}
 	case failure.isStalled:
 		return readiness{stalled, failure.reason, failure.message}
 	case failure.reason != "":
@@ -232,7 +236,8 @@ func setSummary(src *v1alpha1.WorkItemSource, sum *summary, now time.Time) {
 	st.Undated = sum.undated
 	st.OpenItems = sum.openItems
 	st.Failed = sum.countFailures()
-	st.OutdatedItems = int32(len(sum.outdated)) //nolint:gosec // No cluster has that many items.
+	st.OutdatedItems = int32(len(sum.outdated))      //nolint:gosec // No cluster has that many items.
+	st.MissingSeries = int32(len(sum.missingSeries)) //nolint:gosec // No cluster has that many items.
 	problems := sum.describeProblems(src)
 	for _, kind := range problemConditions {
 		if message, ok := problems[kind]; ok {

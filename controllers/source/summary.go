@@ -31,6 +31,8 @@ type summary struct {
 	pending int
 	// failed has "namespace/name: error" entries and outdated "namespace/name" entries.
 	failed, outdated []string
+	// missingSeries has a "namespace/name" entry for each series that has an open item, but that the query no longer returns.
+	missingSeries []string
 	// hidden has a "namespace/name: description" entry for each object with a hidden expiry.
 	hidden []string
 	// overLimit lists the objects that exceed their namespace's limit, and retryable lists those that now fit.
@@ -43,7 +45,7 @@ type summary struct {
 	missingNamespaces []string
 	// replaced has the objects that contain each replaced certificate, because a bundle is often copied to every namespace.
 	replaced map[string]sets.Set[string]
-	// namespaces are those in which an object has an item, and classProblem is the result of findClassProblem for them.
+	// namespaces are those in which an item has the template's class, and classProblem is the result of findClassProblem for them.
 	namespaces   sets.Set[string]
 	classProblem itemfields.Problem
 }
@@ -63,6 +65,7 @@ func (st *sourceState) summarizeResults(items []v1alpha1.WorkItem) summary {
 	slices.Sort(s.failed)
 	slices.Sort(s.outdated)
 	slices.Sort(s.hidden)
+	slices.Sort(s.missingSeries)
 	slices.SortFunc(s.overLimit, func(a, b types.NamespacedName) int { return cmp.Compare(a.String(), b.String()) })
 
 	used := map[string]int32{}
@@ -82,9 +85,15 @@ func (st *sourceState) summarizeResults(items []v1alpha1.WorkItem) summary {
 }
 
 func (s *summary) addResult(request types.NamespacedName, result objectResult) {
+	if result.isMissing {
+		s.missingSeries = append(s.missingSeries, formatObject(request))
+		return
+	}
 	s.objects++
 	if result.hasItem {
 		s.withItem++
+	}
+	if result.hasItem && !result.hasOwnClass {
 		s.namespaces.Insert(request.Namespace)
 	}
 	if result.noDate != nil {
@@ -146,6 +155,11 @@ func (s *summary) describeProblems(src *v1alpha1.WorkItemSource) map[string]stri
 	}
 	if len(s.hidden) > 0 {
 		problems[v1alpha1.ConditionExpiryHidden] = s.describeHidden()
+	}
+	if len(s.missingSeries) > 0 {
+		problems[v1alpha1.ConditionSeriesMissing] = fmt.Sprintf(
+			"Prometheus no longer returns %d series, including %s. Their items keep their dates and still notify; repair the probes, "+
+				"or cancel the items, which have an Event %s", len(s.missingSeries), joinExamples(s.missingSeries, ", "), v1alpha1.ConditionSeriesMissing)
 	}
 	if s.twin != "" {
 		problems[v1alpha1.ConditionDuplicate] = "WorkItemSource " + s.twin + " has the same spec, so no second item is created for " +

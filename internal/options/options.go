@@ -64,6 +64,10 @@ type Options struct {
 	DigestNamespaces []string
 	// ReadTLSSecrets allows sources to read the certificates in TLS Secrets.
 	ReadTLSSecrets bool
+	// PrometheusURL is the server that sources query. If it is empty, they cannot.
+	PrometheusURL string
+	// PrometheusConfigFile has the credentials, headers and TLS settings for that server. It is re-read on every use.
+	PrometheusConfigFile string
 	// AllowProviderCIDRs lists address ranges that providers may connect to although they are blocked by default.
 	AllowProviderCIDRs []netip.Prefix
 	// Proxy is the HTTP proxy for requests to providers.
@@ -122,6 +126,11 @@ func (o *Options) Bind(fs *flag.FlagSet) {
 	fs.BoolVar(&o.ReadTLSSecrets, "read-tls-secrets", false,
 		"Allow WorkItemSources with spec.certificates to read Secrets of type kubernetes.io/tls, or of their secretType. The process then "+
 			"receives their private keys and other data, and discards all but the certificates.")
+	fs.StringVar(&o.PrometheusURL, "prometheus-url", "",
+		"The server that WorkItemSources with spec.prometheus query, such as http://prometheus-operated.monitoring:9090.")
+	fs.StringVar(&o.PrometheusConfigFile, "prometheus-config-file", "",
+		"A file with the credentials, headers and TLS settings for --prometheus-url, in the format of Prometheus's http_config. "+
+			"It is read again for each query.")
 	fs.Func("allow-provider-cidr",
 		"Allow provider requests to a CIDR range that is blocked by default, such as 127.0.0.0/8. Can be repeated.", o.addCIDR)
 	o.Proxy.bind(fs)
@@ -236,6 +245,14 @@ func (o *Options) Validate() error {
 	}
 	if o.Runs(Source) && len(o.WatchNamespaces) > 0 {
 		return errors.New("the source controller watches all namespaces: remove --watch-namespaces, or remove source from --controllers")
+	}
+	if o.PrometheusConfigFile != "" && o.PrometheusURL == "" {
+		return errors.New("--prometheus-config-file requires --prometheus-url")
+	}
+	if o.PrometheusURL != "" && !isLinkURL(o.PrometheusURL) {
+		// The value may have a password, so the message omits it.
+		return errors.New("invalid --prometheus-url: use a URL such as http://prometheus-operated.monitoring:9090, " +
+			"and put credentials into --prometheus-config-file")
 	}
 	if err := o.validateAnswers(); err != nil {
 		return err

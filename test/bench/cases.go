@@ -22,6 +22,7 @@ type sizes struct {
 	neighbours       int
 	limited          int
 	sources          int
+	series           []int
 	heirs            int
 	grouping         int
 	storms           []int
@@ -33,12 +34,13 @@ var (
 	core = sizes{
 		burst: 1000, pairs: 2, idle: []int{10000}, steady: 15 * time.Second, late: 1000, perReplica: 100, neighbours: 200,
 		limited: 300, sources: 10000, heirs: 10000, grouping: 1000, used: []int{1000}, commands: []int{1000},
+		series: []int{500, 5000},
 	}
 	// full is the workload for -full.
 	full = sizes{
 		burst: 4000, pairs: 5, idle: []int{10000, 50000, 100000}, steady: time.Minute, late: 2000, perReplica: 300, neighbours: 600,
 		limited: 300, sources: 10000, heirs: 10000, grouping: 1000, storms: []int{2000, 10000}, used: []int{1000, 10000},
-		commands: []int{1000, 10000},
+		commands: []int{1000, 10000}, series: []int{500, 5000},
 	}
 	// gate is a small workload that is enough to detect regressions. The ratio of a single pair can be half of the median.
 	gate = sizes{burst: 300, pairs: 3, idle: []int{200}, limited: 150, sources: 200}
@@ -56,6 +58,7 @@ var cases = []benchCase{
 	{"idle", benchIdle},
 	{caseUsed, benchUsed},
 	{"sources", benchSources},
+	{"series", benchSeries},
 	{caseClass, benchClass},
 	{"late", benchLate},
 	{"mixed", benchMixed},

@@ -196,3 +196,29 @@ func TestSecurityContextValuesExtendTheDefaults(t *testing.T) {
 		}
 	}
 }
+
+func TestPlannerReachesOnlyTheConfiguredPrometheus(t *testing.T) {
+	for url, wantPorts := range map[string]string{
+		"http://prometheus.monitoring:9090": "[map[port:9090]]",
+		"http://prometheus.monitoring/eu":   "[map[port:80] map[port:9090]]",
+		"https://[fd00::1]:8481":            "[map[port:8481] map[port:9090]]",
+	} {
+		manifests := render(t, "--set", "planner.prometheus.url="+url, "--set", "planner.prometheus.secretName=access")
+		pod := decodeDeployment(t, manifests, "workitem-operator-planner").Spec.Template.Spec
+		container := pod.Containers[0]
+		for _, want := range []string{"--prometheus-url=" + url, "--prometheus-config-file=" + container.VolumeMounts[0].MountPath + "/config.yaml"} {
+			if !slices.Contains(container.Args, want) || pod.Volumes[0].Secret.SecretName != "access" {
+				t.Errorf("got the arguments %v and the volumes %v, want %s and the Secret", container.Args, pod.Volumes, want)
+			}
+		}
+		if volumes := decodeDeployment(t, manifests, "workitem-operator").Spec.Template.Spec.Volumes; len(volumes) > 0 {
+			t.Errorf("the manager has the volumes %v, want none", volumes)
+		}
+		policy := parseObjects(t, manifests)["NetworkPolicy "+namespace+"/workitem-operator-planner"]
+		egress, _, _ := unstructured.NestedSlice(policy.Object, "spec", "egress")
+		rule := egress[len(egress)-1].(map[string]any)
+		if fmt.Sprint(rule["ports"]) != wantPorts || !strings.Contains(fmt.Sprint(rule["to"]), "except:[169.254.0.0/16") {
+			t.Errorf("%s gives the rule %v, want the ports %s without metadata services", url, rule, wantPorts)
+		}
+	}
+}

@@ -15,6 +15,8 @@
 {{- $answers := eq .component "answers" }}
 {{- $keys := and $links (not $plans) }}
 {{- $tls := $.Values.tlsSecretName }}
+{{- $prometheus := ($.Values.planner | default dict).prometheus | default dict }}
+{{- $prometheusSecret := and $plans (include "workitem.text" $prometheus.secretName) }}
 {{- $commits := not (or $plans $answers (eq .component "dispatcher")) }}
 {{- $triggers := and $commits (include "workitem.on" (list $ "trigger")) }}
 {{- $selector := include "workitem.selectorLabels" .component | fromYaml }}
@@ -86,6 +88,13 @@ spec:
         {{- end }}
         {{- if ($.Values.planner | default dict).readTLSSecrets }}
         - --read-tls-secrets
+        {{- end }}
+        {{- with $prometheus.url }}
+        - {{ print "--prometheus-url=" . | quote }}
+        {{- end }}
+        {{- if $prometheusSecret }}
+        {{- $_ := required "planner.prometheus.secretName requires planner.prometheus.url" $prometheus.url }}
+        - --prometheus-config-file=/etc/workitem/prometheus/config.yaml
         {{- end }}
         {{- else if $answers }}
         - --controllers=answers
@@ -190,7 +199,7 @@ spec:
           {{- toYaml ($.Values.resources | default dict) | nindent 10 }}
         securityContext:
           {{- include "workitem.securityContext" $ | nindent 10 }}
-        {{- if or $tls $keys $.Values.extraVolumeMounts }}
+        {{- if or $tls $keys $prometheusSecret $.Values.extraVolumeMounts }}
         volumeMounts:
         {{- if $tls }}
         - name: certificate
@@ -202,11 +211,16 @@ spec:
           mountPath: /etc/workitem/answers
           readOnly: true
         {{- end }}
+        {{- if $prometheusSecret }}
+        - name: prometheus
+          mountPath: /etc/workitem/prometheus
+          readOnly: true
+        {{- end }}
         {{- with $.Values.extraVolumeMounts }}
         {{- toYaml . | nindent 8 }}
         {{- end }}
         {{- end }}
-      {{- if or $tls $keys $.Values.extraVolumes }}
+      {{- if or $tls $keys $prometheusSecret $.Values.extraVolumes }}
       volumes:
       {{- if $tls }}
       - name: certificate
@@ -217,6 +231,13 @@ spec:
       - name: answer-keys
         secret:
           secretName: {{ include "workitem.answerKeys" $ | quote }}
+          optional: true
+      {{- end }}
+      {{- with $prometheusSecret }}
+      {{- /* A missing Secret must not stop schedules and the other sources. */}}
+      - name: prometheus
+        secret:
+          secretName: {{ quote . }}
           optional: true
       {{- end }}
       {{- with $.Values.extraVolumes }}

@@ -5,7 +5,9 @@ package datesource_test
 
 import (
 	"reflect"
+	"strings"
 	"testing"
+	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datesource"
@@ -147,6 +149,32 @@ func TestEmptyListDiffersFromAnAbsentOne(t *testing.T) {
 		item.Spec.Notify = want
 		if got := reconcileItem(t, pager, june, item).Spec.Notify; !reflect.DeepEqual(got, want) {
 			t.Errorf("got %#v after a user's edit, want %#v", got, want)
+		}
+	}
+}
+
+func TestClassFollowsItsExpression(t *testing.T) {
+	t.Parallel()
+	s := mustCompile(t, newSource("object.status.notAfter", func(spec *v1alpha1.WorkItemSourceSpec) {
+		spec.ClassNameExpression = "object.metadata.annotations.class"
+		spec.Template.Spec.ClassName = "standard"
+	}))
+	o := newCertificate()
+	annotations := o.Content["metadata"].(map[string]any)["annotations"].(map[string]any)
+	annotations["class"] = "On Call"
+	task, err := s.Evaluate(o)
+	if task == nil || err == nil || !strings.Contains(err.Error(), `classNameExpression: "On Call" is not the name`) {
+		t.Fatalf("got %v and %v, want a task and an error that names the value", task, err)
+	}
+	item := s.NewItem(o, task, "shop", func(string) bool { return false })
+	for _, step := range []struct{ value, want string }{{"On Call", "standard"}, {"urgent", "urgent"}, {"Urgent!", "urgent"}, {"", "standard"}} {
+		annotations["class"] = step.value
+		task, _ = s.Evaluate(o)
+		for _, change := range s.PlanSteps(o, task, []*v1alpha1.WorkItem{item}, time.Time{}).Change {
+			item = change.To
+		}
+		if item.Spec.ClassName != step.want {
+			t.Errorf("the annotation %q gives the class %q, want %q", step.value, item.Spec.ClassName, step.want)
 		}
 	}
 }

@@ -24,6 +24,9 @@ import (
 //
 // Each item records a hash of the expression that produced its date, so the check also works after the planner restarts.
 func (s *Source) CheckEdit(items []*v1alpha1.WorkItem, objectOf func(*v1alpha1.WorkItem) *Object) error {
+	if s.series != nil {
+		return nil // A missing label fails its series, which withdraws nothing.
+	}
 	var missingFieldErr error
 	for _, item := range items {
 		if !deadline.Of(item).IsActive() || wasWithdrawn(item) {

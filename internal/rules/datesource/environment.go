@@ -23,15 +23,27 @@ const (
 	maxRange = 10_000
 )
 
-// environment has the language features and CEL extensions that Kubernetes enables, plus cel.bind and the certificate functions.
+// objectEnvironment is for sources of Kubernetes objects, and seriesEnvironment for those of Prometheus.
+var (
+	objectEnvironment = sync.OnceValues(func() (*cel.Env, error) { return newEnvironment(cel.Variable("object", cel.DynType)) })
+	seriesEnvironment = sync.OnceValues(func() (*cel.Env, error) {
+		// With a declaration for each field, a misspelled one does not compile.
+		return newEnvironment(
+			cel.Variable("series.labels", cel.MapType(cel.StringType, cel.StringType)),
+			cel.Variable("series.value", cel.DoubleType),
+		)
+	})
+)
+
+// newEnvironment returns an environment with the language features and CEL extensions that Kubernetes enables, plus cel.bind and the
+// certificate functions. subject declares the variables for what the source reads.
 //
 // The Kubernetes CEL libraries are built on another module path of cel-go and cannot be loaded here. The four of their functions that
 // help to extract a date are declared below.
-var environment = sync.OnceValues(func() (*cel.Env, error) {
+func newEnvironment(subject ...cel.EnvOption) (*cel.Env, error) {
 	list := []*cel.Type{cel.ListType(cel.DynType)}
 	twoStrings := []*cel.Type{cel.StringType, cel.StringType}
-	return celrules.NewEnvironment(
-		cel.Variable("object", cel.DynType),
+	return celrules.NewEnvironment(append(subject,
 		cel.Variable(namespaceVariable, cel.DynType),
 		cel.Variable("item", cel.DynType),
 		cel.Variable("otherSources", cel.ListType(cel.StringType)),
@@ -51,8 +63,8 @@ var environment = sync.OnceValues(func() (*cel.Env, error) {
 			bindRegexp(func(re *regexp.Regexp, text string) any { return re.FindString(text) }))),
 		cel.Function("findAll", cel.MemberOverload("string_find_all", twoStrings, cel.ListType(cel.StringType),
 			bindRegexp(func(re *regexp.Regexp, text string) any { return re.FindAllString(text, -1) }))),
-	)
-})
+	)...)
+}
 
 // bindExtremum implements list.min() or list.max() for CEL. CEL's Compare returns -1 for less and 1 for greater. An element
 // replaces the best element so far if Compare returns replaceIf, so replaceIf is -1 for min and 1 for max.

@@ -12,6 +12,8 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"k8s.io/apimachinery/pkg/util/validation"
+
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/certificate"
 	"github.com/workitem-operator/workitem-operator/internal/rules/itemfields"
@@ -25,6 +27,8 @@ type Task struct {
 	Due time.Time
 	// Title, Description and Assignee are the item's fields, sanitized to fit the API's limits.
 	Title, Description, Assignee string
+	// ClassName is the result of classNameExpression. If it is empty, the template decides.
+	ClassName string
 	// Replaced describes the object's CA certificates that get no item, because a later one replaces them.
 	Replaced []string
 	// Hidden describes an expiry that gets no item, because certificateExpiry returns that of an expired certificate.
@@ -64,11 +68,16 @@ func (s *Source) Evaluate(o *Object) (*Task, error) {
 		validity = o.trackValidity()
 		o = o.withUnextended(validity)
 	}
-	dates := s.evaluateDueTime(o)
+	var dates dateResult
+	if o.Series == nil {
+		dates = s.evaluateDueTime(o)
+	} else {
+		o, dates = s.evaluateSeries(o)
+	}
 	reader := dates.reader
 	var lastErr error
 	if dates.err != nil {
-		lastErr = fieldError("dueTimeExpression", dates.err)
+		lastErr = s.describeDateError(dates.err)
 	}
 	var tasks []*Task
 	for _, task := range dates.tasks {
@@ -100,7 +109,14 @@ func (s *Source) Evaluate(o *Object) (*Task, error) {
 	return first, lastErr
 }
 
-// evaluateTexts sets the title, description and assignee of a task. Each field gets the result of its expression. If the
+func (s *Source) describeDateError(err error) error {
+	if s.series != nil {
+		return err // The cause may be the value or a label, and evaluateSeries has named it.
+	}
+	return fieldError("dueTimeExpression", err)
+}
+
+// evaluateTexts sets the title, description, assignee and class of a task. Each field gets the result of its expression. If the
 // expression is unset, fails or returns no text, the field gets the template's value. The API requires a title, so a title that is
 // still blank gets a default. The error names the expressions that failed.
 func (s *Source) evaluateTexts(o *Object, reader *certificate.Reader, task *Task) error {
@@ -122,6 +138,14 @@ func (s *Source) evaluateTexts(o *Object, reader *certificate.Reader, task *Task
 	title := evaluateField(itemfields.Title, s.title, maxTitle, multiline)
 	description := evaluateField(itemfields.Description, s.description, maxDescription, multiline)
 	assignee := evaluateField(itemfields.Assignee, s.assignee, maxAssignee, singleLine)
+	task.ClassName = evaluateField(itemfields.ClassName, s.className, validation.DNS1123SubdomainMaxLength, singleLine)
+	if task.ClassName != "" && len(validation.IsDNS1123Subdomain(task.ClassName)) > 0 {
+		// The API server would reject the whole item, and its date would pass in silence.
+		err := fmt.Errorf("%.64q is not the name of a WorkItemClass; use lowercase letters, digits, dots and hyphens", task.ClassName)
+		task.textErrors[itemfields.ClassName] = err
+		failures = append(failures, fieldError("classNameExpression", err))
+		task.ClassName = ""
+	}
 
 	template := &s.spec.Template.Spec
 	task.Title = cmp.Or(title, template.Title)
@@ -135,6 +159,9 @@ func (s *Source) evaluateTexts(o *Object, reader *certificate.Reader, task *Task
 
 // formatDefaultTitle returns a title such as "Namespace shop" or "Secret web: certificate shop.example.com".
 func formatDefaultTitle(o *Object, certificateName string) string {
+	if o.Series != nil {
+		return sanitizeText(o.Series.Name, maxTitle, multiline)
+	}
 	kind, _ := o.Content["kind"].(string)
 	title := kind + " " + o.Name
 	if certificateName != "" {

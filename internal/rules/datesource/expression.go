@@ -6,6 +6,7 @@ package datesource
 import (
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 	"time"
 
@@ -14,6 +15,7 @@ import (
 	"cel.dev/cel-go/common/types"
 	"cel.dev/cel-go/common/types/ref"
 
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/certificate"
 	celrules "github.com/workitem-operator/workitem-operator/internal/rules/expression"
 )
@@ -95,8 +97,22 @@ var compileHints = []celrules.Hint{
 	{Substring: "Syntax error", Suggestion: "strings must be quoted, as in 'Renew ' + object.metadata.name"},
 }
 
-// compileExpression compiles the text of a CEL expression, and checks that it can return the wanted type.
-func compileExpression(text string, want resultType) (*expression, error) {
+// seriesHints take precedence over compileHints in a source of series.
+var seriesHints = []celrules.Hint{
+	{Substring: "undeclared reference", Suggestion: "the variables are series.labels and series.value, plus namespace, item and " +
+		"otherSources, and strings must be quoted, as in 'Renew ' + series.labels.instance"},
+	{Substring: "'timestamp' applied to '(double)", Suggestion: "use " + defaultSeriesDate},
+	{Substring: "Syntax error", Suggestion: "strings must be quoted, as in 'Renew ' + series.labels.instance"},
+}
+
+// compileExpression compiles the text of one of a spec's CEL expressions, and checks that it can return the wanted type.
+func compileExpression(spec *v1alpha1.WorkItemSourceSpec, text string, want resultType) (*expression, error) {
+	environment := objectEnvironment
+	hints := compileHints
+	if spec.Prometheus != nil {
+		environment = seriesEnvironment
+		hints = slices.Concat(seriesHints, compileHints)
+	}
 	env, err := environment()
 	if err != nil {
 		return nil, fmt.Errorf("preparing CEL: %w", err)
@@ -104,7 +120,7 @@ func compileExpression(text string, want resultType) (*expression, error) {
 	text = rewriteNamespaceVariable(text)
 	checked, issues := env.Compile(text)
 	if issues.Err() != nil {
-		return nil, celrules.NewCompileError(issues.Errors()[0], compileHints...)
+		return nil, celrules.NewCompileError(issues.Errors()[0], hints...)
 	}
 	if err := checkResultType(checked.OutputType(), want); err != nil {
 		return nil, err
@@ -156,7 +172,8 @@ func (e *expression) evaluate(o *Object, reader *certificate.Reader, certificate
 		name = types.NewErr("the variable certificate is set only if dueTimeExpression returns the result of certificateExpiries")
 	}
 	result, _, err := e.program.Eval(map[string]any{
-		"object":          o.Content,
+		"object":          o.Content, // An expression compiles with only one of these two names.
+		"series":          o.Content,
 		namespaceVariable: o.Namespace,
 		"item":            o.item,
 		"otherSources":    o.otherSources,
@@ -211,7 +228,7 @@ func (e *expression) evaluateDates(o *Object, reader *certificate.Reader, zone *
 	return nil, newTypeError(resultDate, result.Type().TypeName())
 }
 
-// evaluateText runs the expression for a title, a description or an assignee. It returns "" if the result is null.
+// evaluateText runs the expression for a title, a name or another text. It returns "" if the result is null.
 func (e *expression) evaluateText(o *Object, reader *certificate.Reader, certificateName string) (string, error) {
 	result, err := e.evaluate(o, reader, certificateName)
 	if err != nil {

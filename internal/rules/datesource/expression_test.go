@@ -106,3 +106,13 @@ func TestOptionalResultsAreUnwrapped(t *testing.T) {
 		}
 	}
 }
+
+func TestMetadataOnlyRejectsOtherFields(t *testing.T) {
+	t.Parallel()
+	metadataOnly := func(spec *v1alpha1.WorkItemSourceSpec) { spec.MetadataOnly = true }
+	mustCompile(t, newSource("object.metadata.?annotations[?object.kind]", metadataOnly))
+	_, err := datesource.Compile(newSource("object.?data.expires", metadataOnly))
+	if err == nil || !strings.Contains(err.Error(), "object.data is never present, because spec.metadataOnly") {
+		t.Errorf("got %v, want an error that names the field", err)
+	}
+}

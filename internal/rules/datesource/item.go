@@ -66,7 +66,7 @@ func (s *Source) renderTemplate(task *Task) *v1alpha1.WorkItem {
 		TimeZone:    itemfields.TimeZone(template, s.spec.TimeZone),
 		AllDay:      template.AllDay && !s.date.readsCertificates(), // A certificate expires at an instant.
 		Links:       template.Links,
-		ClassName:   template.ClassName,
+		ClassName:   cmp.Or(task.ClassName, template.ClassName),
 		Notify:      template.Notify,
 		Reminders:   template.Reminders,
 		RepeatEvery: template.RepeatEvery,

@@ -44,29 +44,41 @@ func ListKeptKeys(spec *v1alpha1.SourceCertificates) []string {
 }
 
 // checkKeptFields rejects an expression that reads a field which the planner discards. For a source with spec.certificates, the
-// planner keeps only the certificates and some metadata of each object. Without this check, a discarded field would seem to be
-// missing from every object, and the user would get no error. The check misses computed keys, and fields that are read through
-// a variable.
+// planner keeps only the certificates and some metadata of each object, and with spec.metadataOnly only the metadata. Without this
+// check, a discarded field would seem to be missing from every object, and the user would get no error.
 func checkKeptFields(spec *v1alpha1.WorkItemSourceSpec, e *expression) error {
+	if spec.MetadataOnly {
+		if field := e.findDiscardedField([][]string{{"apiVersion"}, {"kind"}, {"metadata"}}); field != "" {
+			return fmt.Errorf("%s is never present, because spec.metadataOnly discards it; remove spec.metadataOnly", field)
+		}
+	}
 	if spec.Certificates == nil {
 		return nil
 	}
 	keptPaths := slices.Concat(listKeptData(spec), ListKeptMetadata())
+	field := e.findDiscardedField(keptPaths)
+	if field == "" {
+		return nil
+	}
+	var alternatives []string
+	for _, kept := range keptPaths {
+		alternatives = append(alternatives, strings.Join(kept, "."))
+	}
+	return fmt.Errorf("%s is never present, because spec.certificates discards it; "+
+		"add a key of a Secret to spec.certificates.keys, or use one of %s", field, strings.Join(alternatives, ", "))
+}
+
+// findDiscardedField returns a field outside keptPaths that the expression reads, such as object.spec, or "". It misses computed keys,
+// and fields that are read through a variable.
+func (e *expression) findDiscardedField(keptPaths [][]string) string {
 	root := celast.NavigateAST(e.ast.NativeRep())
 	for _, node := range celast.MatchDescendants(root, celast.AllMatcher()) {
 		path, readsObject := findObjectPath(node)
-		if !readsObject || isKept(path, keptPaths) {
-			continue
+		if readsObject && !isKept(path, keptPaths) {
+			return "object." + strings.Join(path, ".")
 		}
-		var alternatives []string
-		for _, kept := range keptPaths {
-			alternatives = append(alternatives, strings.Join(kept, "."))
-		}
-		return fmt.Errorf("object.%s is never present, because spec.certificates discards it; "+
-			"add a key of a Secret to spec.certificates.keys, or use one of %s",
-			strings.Join(path, "."), strings.Join(alternatives, ", "))
 	}
-	return nil
+	return ""
 }
 
 // listKeptData returns the paths of the fields whose certificates the planner keeps: some keys of a Secret, or all of a ConfigMap.

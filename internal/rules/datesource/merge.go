@@ -95,7 +95,7 @@ func (s *Source) mergeFields(item *v1alpha1.WorkItem, task *Task, reapply bool) 
 	return isOutdated
 }
 
-// recordResults stores the hashes of a task's title, description and assignee in applied.Results, for those that come from an
+// recordResults stores the hashes of a task's title, description, assignee and class in applied.Results, for those that come from an
 // expression. It reports for each of these field paths whether the hash has changed.
 func (s *Source) recordResults(applied *lastApplied, task *Task, desired *v1alpha1.WorkItem) (hasNewResult map[string]bool) {
 	wereExpressionsEdited := applied.TextExpressions != s.textHash

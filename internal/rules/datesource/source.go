@@ -4,6 +4,7 @@
 package datesource
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"time"
@@ -27,6 +28,9 @@ type Source struct {
 	title       *expression
 	description *expression
 	assignee    *expression
+	className   *expression
+	// series is nil unless the source reads Prometheus.
+	series *seriesRules
 	// dateHash and textHash are the values for lastApplied.DateExpression and TextExpressions, which reveal an edit of the source.
 	dateHash, textHash string
 	// readsUnextended is set if the items must remember the validity of their certificate.
@@ -40,7 +44,7 @@ func Compile(src *v1alpha1.WorkItemSource) (*Source, error) {
 		name:     src.Name,
 		spec:     spec,
 		dateHash: hashDateSettings(spec),
-		textHash: itemfields.HashValue([]string{spec.TitleExpression, spec.DescriptionExpression, spec.AssigneeExpression}),
+		textHash: hashTextExpressions(spec),
 	}
 	var err error
 	s.zone, err = time.LoadLocation(spec.TimeZone)
@@ -55,7 +59,15 @@ func Compile(src *v1alpha1.WorkItemSource) (*Source, error) {
 	if err != nil {
 		return nil, fmt.Errorf("spec.namespaceSelector: %w", err)
 	}
-	s.date, err = compileField(spec, spec.DueTimeExpression, resultDate)
+	dateText := spec.DueTimeExpression
+	if spec.Prometheus != nil {
+		s.series, err = compileSeriesRules(spec)
+		if err != nil {
+			return nil, err
+		}
+		dateText = cmp.Or(dateText, defaultSeriesDate)
+	}
+	s.date, err = compileField(spec, dateText, resultDate)
 	if err != nil {
 		return nil, fmt.Errorf("spec.dueTimeExpression: %w", err)
 	}
@@ -77,6 +89,10 @@ func Compile(src *v1alpha1.WorkItemSource) (*Source, error) {
 	if err != nil {
 		return nil, fmt.Errorf("spec.assigneeExpression: %w", err)
 	}
+	s.className, err = compileField(spec, spec.ClassNameExpression, resultText)
+	if err != nil {
+		return nil, fmt.Errorf("spec.classNameExpression: %w", err)
+	}
 	if err := checkCertificates(spec, s.date); err != nil {
 		return nil, err
 	}
@@ -96,7 +112,19 @@ func hashDateSettings(spec *v1alpha1.WorkItemSourceSpec) string {
 	if spec.Certificates != nil {
 		settings = append(settings, spec.Certificates)
 	}
+	if spec.Prometheus != nil {
+		settings = append(settings, spec.Prometheus.Query)
+	}
 	return itemfields.HashValue(settings)
+}
+
+// hashTextExpressions omits an unset classNameExpression, because items store the hash, and an upgrade must not rewrite them.
+func hashTextExpressions(spec *v1alpha1.WorkItemSourceSpec) string {
+	texts := []string{spec.TitleExpression, spec.DescriptionExpression, spec.AssigneeExpression}
+	if spec.ClassNameExpression != "" {
+		texts = append(texts, spec.ClassNameExpression)
+	}
+	return itemfields.HashValue(texts)
 }
 
 // compileSelector compiles a selector of the spec. One that is not set selects everything.
@@ -112,7 +140,7 @@ func compileField(spec *v1alpha1.WorkItemSourceSpec, text string, want resultTyp
 	if text == "" {
 		return nil, nil
 	}
-	e, err := compileExpression(text, want)
+	e, err := compileExpression(spec, text, want)
 	if err != nil {
 		return nil, err
 	}
@@ -136,6 +164,8 @@ type Object struct {
 	CreationTime time.Time
 	// NamespaceLabels are the labels of Namespace.
 	NamespaceLabels map[string]string
+	// Series is nil unless the object comes from Prometheus. Expressions then read one of its samples instead of Content.
+	Series *Series
 
 	// item and otherSources are the variables that SetItems sets.
 	item         map[string]any
@@ -154,5 +184,8 @@ type Object struct {
 
 // Selects reports whether an object matches the source's selector and namespaceSelector.
 func (s *Source) Selects(o *Object) bool {
+	if s.series != nil {
+		return true // The query selects. The namespaceSelector only limits where the items go.
+	}
 	return s.objects.Matches(labels.Set(o.Labels)) && s.namespaces.Matches(labels.Set(o.NamespaceLabels))
 }

@@ -16,6 +16,7 @@ func (s *Source) ListWarnings() []string {
 	var warnings []string
 	expressions := map[string]*expression{
 		"dueTimeExpression": s.date, "titleExpression": s.title, "descriptionExpression": s.description, "assigneeExpression": s.assignee,
+		"classNameExpression": s.className,
 	}
 	for _, field := range slices.Sorted(maps.Keys(expressions)) {
 		for _, invalid := range expressions[field].listInvalidDurations() {

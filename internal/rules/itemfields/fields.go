@@ -23,14 +23,14 @@ const (
 	Title       = "spec/title"
 	Description = "spec/description"
 	Assignee    = "spec/assignee"
+	ClassName   = "spec/className"
 )
 
 // Zone is the path of spec.timeZone.
 const Zone = "spec/timeZone"
 
-// The fields that can supply providers.
+// The fields that can supply providers, besides ClassName.
 const (
-	className   = "spec/className"
 	notify      = "spec/notify"
 	reminders   = "spec/reminders"
 	escalations = "spec/escalations"
@@ -53,7 +53,7 @@ var specFields = map[string]Accessor{
 	"spec/priority":    accessSpec(func(s *itemSpec) *v1alpha1.WorkItemPriority { return &s.Priority }),
 	Zone:               accessSpec(func(s *itemSpec) *string { return &s.TimeZone }),
 	"spec/allDay":      accessSpec(func(s *itemSpec) *bool { return &s.AllDay }),
-	className:          accessSpec(func(s *itemSpec) *string { return &s.ClassName }),
+	ClassName:          accessSpec(func(s *itemSpec) *string { return &s.ClassName }),
 	notify:             accessInheritable(func(s *itemSpec) *[]v1alpha1.NotifyTarget { return &s.Notify }),
 	reminders:          accessInheritable(func(s *itemSpec) *[]v1alpha1.Reminder { return &s.Reminders }),
 	"spec/repeatEvery": accessSpec(func(s *itemSpec) *string { return &s.RepeatEvery }),

@@ -32,5 +32,5 @@ func NeedsRepair(item *v1alpha1.WorkItem, path string) bool {
 		// Most reminders go to spec.notify. Their times have nothing to do with a provider.
 		return slices.ContainsFunc(item.Spec.Reminders, func(r v1alpha1.Reminder) bool { return len(r.Notify) > 0 })
 	}
-	return path == className || path == notify || path == escalations
+	return path == ClassName || path == notify || path == escalations
 }

@@ -80,8 +80,8 @@ func (p PlannerCollector) Collect(ch chan<- prometheus.Metric) {
 
 // SourceProblems counts what needs attention in one WorkItemSource.
 type SourceProblems struct {
-	// FailedObjects and OutdatedItems come from its status. OrphanedItems are open items that outlived it.
-	FailedObjects, OutdatedItems, OrphanedItems int32
+	// FailedObjects, OutdatedItems and MissingSeries come from its status. OrphanedItems are open items that outlived it.
+	FailedObjects, OutdatedItems, MissingSeries, OrphanedItems int32
 	// HasReplacedCertificates is its condition CertificatesReplaced.
 	HasReplacedCertificates bool
 	// DegradedReason is the reason of its condition Degraded, or empty.
@@ -96,6 +96,8 @@ var (
 		"Number of objects whose WorkItem the source could not create or update.", []string{"source"}, nil)
 	outdatedItemsDesc = prometheus.NewDesc("workitem_source_outdated_items",
 		"Number of open WorkItems that have values from an earlier template of the source.", []string{"source"}, nil)
+	missingSeriesDesc = prometheus.NewDesc("workitem_source_missing_series",
+		"Number of series that have an open WorkItem, but that the source's query no longer returns.", []string{"source"}, nil)
 	certificatesReplacedDesc = prometheus.NewDesc("workitem_source_certificates_replaced",
 		"1 while a CA certificate of the source has no WorkItem because a later one replaces it.", []string{"source"}, nil)
 	sourceDegradedDesc = prometheus.NewDesc("workitem_source_degraded",
@@ -108,6 +110,7 @@ var (
 func (SourceCollector) Describe(ch chan<- *prometheus.Desc) {
 	ch <- failedObjectsDesc
 	ch <- outdatedItemsDesc
+	ch <- missingSeriesDesc
 	ch <- orphanedItemsDesc
 	ch <- certificatesReplacedDesc
 	ch <- sourceDegradedDesc
@@ -118,6 +121,7 @@ func (s SourceCollector) Collect(ch chan<- prometheus.Metric) {
 	for source, n := range s() {
 		ch <- prometheus.MustNewConstMetric(failedObjectsDesc, prometheus.GaugeValue, float64(n.FailedObjects), source)
 		ch <- prometheus.MustNewConstMetric(outdatedItemsDesc, prometheus.GaugeValue, float64(n.OutdatedItems), source)
+		ch <- prometheus.MustNewConstMetric(missingSeriesDesc, prometheus.GaugeValue, float64(n.MissingSeries), source)
 		ch <- prometheus.MustNewConstMetric(orphanedItemsDesc, prometheus.GaugeValue, float64(n.OrphanedItems), source)
 		if n.DegradedReason != "" {
 			ch <- prometheus.MustNewConstMetric(sourceDegradedDesc, prometheus.GaugeValue, 1, source, n.DegradedReason)

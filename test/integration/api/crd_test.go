@@ -213,6 +213,7 @@ func TestListsOfObjectsAreKeyedOrAtomic(t *testing.T) {
 		"workitemschedules.status.startedDueTimes[].missing":                        "atomic",
 		"workitemschedules.status.conditions":                                       "type",
 		"workitemsources.spec.certificates.keys":                                    "set",
+		"workitemsources.spec.prometheus.identityLabels":                            "set",
 		"workitemsources.spec.certificates.namespaces":                              "set",
 		"workitemsources.status.conditions":                                         "type",
 	}

@@ -61,7 +61,16 @@ const secretResource = `resource: {group: null, resource: secrets}`
 
 var badSources = map[string]invalidCase{
 	"a name too long for a label":          {`metadata: {name: ` + strings.Repeat("x", 64) + `}`, "metadata.name", "metadata.name must have at most 63 characters"},
-	"no resource":                          {`spec: {resource: null}`, "spec.resource", "Required value"},
+	"no resource":                          {`spec: {resource: null}`, "spec", "exactly one of resource and prometheus"},
+	"a resource and a query":               {`spec: {prometheus: {query: a, identityLabels: [a]}, itemNamespace: a}`, "spec", "exactly one of resource and prometheus"},
+	"a query without identity":             {withPrometheus(`identityLabels: null`, `itemNamespace: a`), "spec.prometheus.identityLabels", "Required value"},
+	"a query without a namespace":          {withPrometheus(`identityLabels: [a]`, `itemNamespace: null`), "spec.itemNamespace", "itemNamespace must be set if prometheus is set"},
+	"a query every 9 seconds":              {withPrometheus(`identityLabels: [a], interval: 9s`, `itemNamespace: a`), "spec.prometheus.interval", "between 10s and 1d"},
+	"a tolerance of a month":               {withPrometheus(`identityLabels: [a], tolerance: 30d`, `itemNamespace: a`), "spec.prometheus.tolerance", "between 0s and 7d"},
+	"a query with a selector":              {withPrometheus(`identityLabels: [a]`, `itemNamespace: a, selector: {}`), "spec", "select series in prometheus.query"},
+	"a query for any namespace":            {withPrometheus(`identityLabels: [a]`, `itemNamespace: a, namespaceExpression: a`), "spec", "must be set together"},
+	"a namespace for an object":            {`spec: {namespaceExpression: a}`, "spec", "namespaceExpression must not be set with resource"},
+	"certificates in metadata":             {`spec: {` + secretResource + `, certificates: {}, metadataOnly: true}`, "spec", "certificates are not metadata"},
 	"an empty version":                     {`spec: {resource: {version: ""}}`, "spec.resource.version", "at least 1"},
 	"a kind in place of the plural":        {`spec: {resource: {resource: Certificate}}`, "spec.resource.resource", pluralName},
 	"a plural with its group":              {`spec: {resource: {resource: certificates.cert-manager.io}}`, "spec.resource.resource", pluralName},
@@ -72,7 +81,7 @@ var badSources = map[string]invalidCase{
 	"a Secret type for ConfigMaps":         {`spec: {resource: {group: null, resource: configmaps}, certificates: {secretType: Opaque}}`, "spec", "resource must be secrets if certificates.secretType"},
 	"a Secret type in lowercase":           {`spec: {` + secretResource + `, certificates: {secretType: opaque}}`, "spec.certificates.secretType", "must be written as Opaque"},
 	"a path as a key":                      {`spec: {` + secretResource + `, certificates: {keys: [tls/server.pem]}}`, "spec.certificates.keys", "keys must be keys of a Secret's data"},
-	"no date":                              {`spec: {dueTimeExpression: null}`, "spec.dueTimeExpression", "Required value"},
+	"no date":                              {`spec: {dueTimeExpression: null}`, "spec.dueTimeExpression", "dueTimeExpression must be set if resource is set"},
 	"an empty expression":                  {`spec: {dueTimeExpression: ""}`, "spec.dueTimeExpression", "at least 1 char"},
 	"an expression of 4097 chars":          {`spec: {titleExpression: ` + strings.Repeat("x", 4097) + `}`, "spec.titleExpression", "may not be more than 4096"},
 	"a time of day without minutes":        {`spec: {dueAt: "9"}`, "spec.dueAt", "at least 5 char"},
@@ -87,6 +96,11 @@ var badSources = map[string]invalidCase{
 	"a selector with an unknown operator":  {`spec: {selector: {matchExpressions: [{key: app, operator: "=="}]}}`, "spec.selector.matchExpressions[0].operator", `supported values: "In", "NotIn", "Exists", "DoesNotExist"`},
 	"a selector with too many expressions": {`spec: {namespaceSelector: {matchExpressions: ` + flowList(33, `{key: a%d, operator: Exists}`) + `}}`, "spec.namespaceSelector.matchExpressions", "must have at most 32 items"},
 	"a selector with too many values":      {`spec: {namespaceSelector: {matchExpressions: [{key: a, operator: NotIn, values: ` + flowList(257, `a%d`) + `}]}}`, "spec.namespaceSelector.matchExpressions[0].values", "must have at most 256 items"},
+}
+
+// withPrometheus returns a patch that replaces spec.resource with a query, and sets further fields of spec.prometheus and of spec.
+func withPrometheus(fields, specFields string) string {
+	return `spec: {resource: null, dueTimeExpression: null, prometheus: {query: expiry, ` + fields + `}, ` + specFields + `}`
 }
 
 // withRecurrence returns a patch that replaces spec.schedule with the given fields of spec.recurrence.
@@ -158,6 +172,7 @@ func TestSchedulesAndSourcesAreAccepted(t *testing.T) {
 		{workSchedule, `spec: {schedule: " 30 16  28 JAN-MAR,12 MON "}`},
 		{workSchedule, `spec: {schedule: "0 9 1 */3 *", timeZone: America/Argentina/Buenos_Aires, suspend: true, keepFinished: 520w, ` +
 			`each: ` + flowList(200, `{name: a-%d, assignee: Jürgen}`) + `, ` + fullTemplate + `}`},
+		{workSource, withPrometheus(`identityLabels: [a], interval: 10s, tolerance: 0s`, `itemNamespace: a, namespaceExpression: a, namespaceSelector: {}`)},
 		{workSource, `spec: {` + secretResource + `, certificates: {namespaces: [shop, platform]}}`},
 		{workSource, `spec: {resource: {group: null, resource: namespaces}, itemNamespace: platform, template: null}`},
 		{workSource, `spec: {dueAt: "23:59", timeZone: Etc/GMT+5, titleExpression: "'a'", descriptionExpression: "'b'", assigneeExpression: "'c'", ` +

@@ -32,6 +32,7 @@ type company struct {
 	admin   *shell
 	page    string
 	manager *instance
+	planner *instance
 	slack   *channels.Workspace
 	// zones has the time zone of each team, which is also the name of its namespace and its channel.
 	zones map[string]string
@@ -56,7 +57,7 @@ func newCompany(t *testing.T) *company {
 	).Replace(readPage(t, "guides/classes.md"))
 	c.admin = newShell(c.Env)
 	c.manager = c.start(options.WorkItem)
-	c.start(options.Schedule)
+	c.planner = c.start(options.Schedule)
 	c.admin.follow(c.page, "Share one Slack bot")
 	for team, zone := range c.zones {
 		c.admin.follow(strings.NewReplacer("payments", team, "America/New_York", zone).Replace(c.page), "Add a team")

@@ -65,9 +65,12 @@ func newSourceTable(f *cmdutil.Factory) *printers.Table {
 		Droppable: []string{"Age", "Undated", "Objects", "Resource"},
 		Cells: printers.CellsOf(func(s *v1alpha1.WorkItemSource) []any {
 			state, message := describeState(s)
-			watched := schema.GroupResource{Group: s.Spec.Resource.Group, Resource: s.Spec.Resource.Resource}
+			watched := schema.GroupResource{Group: s.Spec.Resource.Group, Resource: s.Spec.Resource.Resource}.String()
+			if s.Spec.Prometheus != nil {
+				watched = "Prometheus"
+			}
 			return []any{
-				s.Name, watched.String(), fmt.Sprint(s.Status.Objects), fmt.Sprint(s.Status.Undated), fmt.Sprint(s.Status.Failed),
+				s.Name, watched, fmt.Sprint(s.Status.Objects), fmt.Sprint(s.Status.Undated), fmt.Sprint(s.Status.Failed),
 				fmt.Sprint(s.Status.OpenItems), state, printers.Age(s.CreationTimestamp, f.Clock.Now()), message,
 			}
 		}),
@@ -77,6 +80,7 @@ func newSourceTable(f *cmdutil.Factory) *printers.Table {
 func describeState(s *v1alpha1.WorkItemSource) (state, message string) {
 	state, message = printers.DescribeReadiness(s, s.Status.Conditions, s.Spec.Suspend)
 	degraded := meta.FindStatusCondition(s.Status.Conditions, v1alpha1.ConditionDegraded)
+	degraded = cmp.Or(degraded, meta.FindStatusCondition(s.Status.Conditions, v1alpha1.ConditionSeriesMissing))
 	if state != v1alpha1.ConditionReady || degraded == nil {
 		return state, message
 	}

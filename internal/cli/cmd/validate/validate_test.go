@@ -61,8 +61,13 @@ func runCases(t *testing.T, cases map[string]testCase) {
 
 func TestValidate_AcceptsSamplesAndPresets(t *testing.T) {
 	t.Parallel()
+	class := filepath.Join(t.TempDir(), "class.yaml") // The presets for annotations and Prometheus leave their providers to it.
+	const manifest = "apiVersion: workitem.dev/v1alpha1\nkind: WorkItemClass\nmetadata: {name: default}\nspec: {notify: [{providerName: platform/pager}]}"
+	if err := os.WriteFile(class, []byte(manifest), 0o600); err != nil {
+		t.Fatal(err)
+	}
 	const flags = "validate -R --strict --known-provider platform/team-chat,platform/pager -f ../../../../config/"
-	for _, dir := range []string{"samples", "sources"} {
+	for _, dir := range []string{"samples", "sources -f " + class} {
 		if out, errOut, code := clitest.NewShell(t, interceptor.Funcs{}).Run(flags + dir); code != 0 {
 			t.Errorf("%s: exit code %d:\n%s%s", dir, code, out, errOut)
 		}

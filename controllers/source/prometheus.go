@@ -8,6 +8,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"net"
 	"net/http"
 	"net/url"
 	"regexp"
@@ -111,6 +112,9 @@ func explainQueryError(err error) error {
 	}
 	if rejection, ok := errors.AsType[*prometheusv1.Error](err); ok && rejection.Type == prometheusv1.ErrBadData {
 		return fmt.Errorf("%w is invalid: %s", errUnusableQuery, rejection.Msg)
+	}
+	if connection, ok := errors.AsType[*net.OpError](err); ok {
+		return connection.Err // Its local port would change the status with each retry.
 	}
 	if request, ok := errors.AsType[*url.Error](err); ok {
 		return request.Err // Every viewer can read the status, which therefore has no URL.

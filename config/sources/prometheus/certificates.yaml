@@ -15,4 +15,6 @@ spec:
     query: probe_ssl_earliest_cert_expiry
     identityLabels: [instance]
   itemNamespace: platform
-  titleExpression: "'The certificate of ' + series.labels.instance + ' expires'"
+  limitPerNamespace: 10000
+  # The query of a URL can have a token.
+  titleExpression: "'The certificate of ' + series.labels.instance.split('?')[0] + ' expires'"

@@ -15,6 +15,7 @@ spec:
     # The exporter rounds down to whole days, so the result swings by 24 hours.
     tolerance: 25h
   itemNamespace: platform
+  limitPerNamespace: 10000
   # The day before the result, so that 09:00 is before the expiry in every time zone.
   dueTimeExpression: string(timestamp(int(series.value)) - duration('24h')).substring(0, 10)
   dueAt: "09:00"

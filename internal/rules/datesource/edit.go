@@ -68,6 +68,9 @@ func (s *Source) SelectorHash() string {
 // WouldWithdrawByEdit reports whether the source, if it selects no object, would cancel an item because of new selectors. observed
 // is status.observedSelectors. It is empty in a source that was created again, and in the format bccaab6f.
 func (s *Source) WouldWithdrawByEdit(observed string, items []*v1alpha1.WorkItem, hasObject func(*v1alpha1.WorkItem) bool) bool {
+	if s.series != nil {
+		return false // A series that is no longer returned keeps its item.
+	}
 	if observed == s.SelectorHash() || strings.TrimSpace(s.spec.DueTimeExpression) == "null" {
 		return false
 	}

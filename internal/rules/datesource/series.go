@@ -9,7 +9,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"net/url"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -93,7 +93,7 @@ func (s *Source) GroupSamples(samples []Sample, labelsOf NamespaceLabels) []*Ser
 	byKey := map[key]*Series{}
 	var all []*Series
 	for _, text := range slices.Sorted(maps.Keys(byLabels)) {
-		sample := redactPasswords(byLabels[text])
+		sample := dropCredentials(byLabels[text])
 		name := s.series.formatIdentity(sample)
 		namespace, err := s.chooseNamespace(sample, labelsOf)
 		series := byKey[key{namespace, name}]
@@ -110,12 +110,15 @@ func (s *Source) GroupSamples(samples []Sample, labelsOf NamespaceLabels) []*Ser
 	return all
 }
 
-// redactPasswords keeps the password of a probe's target, as in https://user:password@example.com, out of items and messages.
-func redactPasswords(sample Sample) Sample {
+// credentials matches the start of https://token@example.com and of user:password@example.com:5432, but no email address.
+var credentials = regexp.MustCompile(`^(?:([\w+.-]+://)[^/?#]*|[^/@:\s]+:[^/\s]*)@`)
+
+// dropCredentials keeps the credentials in a probe's target out of items and messages.
+func dropCredentials(sample Sample) Sample {
 	sample.Labels = maps.Clone(sample.Labels)
 	for name, value := range sample.Labels {
-		if target, err := url.Parse(value); err == nil && target.User != nil {
-			sample.Labels[name] = target.Redacted()
+		if strings.Contains(value, "@") && !strings.HasPrefix(value, "mailto:") {
+			sample.Labels[name] = credentials.ReplaceAllString(value, "$1")
 		}
 	}
 	return sample

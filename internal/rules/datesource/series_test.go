@@ -158,3 +158,31 @@ func TestMistakeInASourceOfSeriesIsNamed(t *testing.T) {
 		}
 	}
 }
+
+func TestLabelsLoseOnlyCredentials(t *testing.T) {
+	t.Parallel()
+	s := mustCompile(t, newSource("", ofSeries))
+	for label, want := range map[string]string{
+		"https://token@shop/a@b": "https://shop/a@b", "https://a:p@ss@shop": "https://shop", "ada:secret@db:5432": "db:5432",
+		"ada@example.com": "ada@example.com", "mailto:ada@example.com": "mailto:ada@example.com", "registry:5000/a@sha256:1": "registry:5000/a@sha256:1",
+	} {
+		if got := newSeries(t, s, newSample(label, march2030)).Name; got != `{instance="`+want+`"}` {
+			t.Errorf("%s: got %s, want %s", label, got, want)
+		}
+	}
+}
+
+func TestUnusableDuplicateDoesNotPostponeTheItem(t *testing.T) {
+	t.Parallel()
+	s := mustCompile(t, newSource("", ofSeries))
+	o := newSeries(t, s, newSample("shop", march2030), newSample("shop", 2e9))
+	task, _ := s.Evaluate(o)
+	items := []*v1alpha1.WorkItem{s.NewItem(o, task, "platform", func(string) bool { return false })}
+	for other, wantsMove := range map[float64]bool{2e9: false, 1.8e9: true} {
+		o = newSeries(t, s, newSample("shop", math.NaN()), newSample("shop", other))
+		o.SetItems(items, nil, time.Unix(1.7e9, 0))
+		if task, err := s.Evaluate(o); (task != nil) != wantsMove || err == nil || errors.Is(err, datesource.ErrNoDate) {
+			t.Errorf("beside %g: got %+v and %v, want an error, and a move = %t", other, task, err, wantsMove)
+		}
+	}
+}

@@ -4,6 +4,7 @@
 package datesource
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"math"
@@ -45,12 +46,18 @@ func (s *Source) evaluateSeries(o *Object) (*Object, dateResult) {
 			chosen = &view
 		}
 	}
-	if earliest != nil {
-		earliest.Date = s.ignoreDrift(earliest.Date, o)
-		result.tasks = []*Task{earliest}
-	} else if result.err == nil {
-		result.err = ErrNoDate
+	if earliest == nil {
+		result.err = cmp.Or(result.err, ErrNoDate)
+		return o, result
 	}
+	if result.err != nil && o.openItem != nil {
+		// The unusable sample may be the one that had the item's date.
+		if stored, _ := s.compareWithItem(earliest.Date, o.openItem); stored.at.Before(earliest.Date.at) {
+			return o, result
+		}
+	}
+	earliest.Date = s.ignoreDrift(earliest.Date, o)
+	result.tasks = []*Task{earliest}
 	return chosen, result
 }
 

@@ -24,6 +24,8 @@ const (
 	classGracePeriod = 10 * time.Second
 	// classRetry is the delay before such an item looks again.
 	classRetry = time.Second
+	// staleClassRetry is the delay before an item that differs from a class checks whether the watch of classes works again.
+	staleClassRetry = 10 * time.Second
 )
 
 // inherit gives the item the current values of its class and its namespace. The next status write commits them, together with
@@ -48,9 +50,19 @@ func (p *reconciliation) inherit(ctx context.Context) (mayAct bool) {
 	if !isComplete && !isNew {
 		p.classProblem = findReportedClassProblem(stored) // A slow start must not rewrite every item twice.
 	}
-	if !equality.Semantic.DeepEqual(result.Inherited, stored.Status.Inherited) {
+	isUnedited := stored.Status.ObservedGeneration == stored.Generation
+	hasNewValues := !equality.Semantic.DeepEqual(result.Inherited, stored.Status.Inherited)
+	if isUnedited && p.Classes.MayBeStale() {
+		// The status may come from a replica that has seen a later edit, and the two would overwrite each other without end.
+		p.classProblem = findReportedClassProblem(stored)
+		if hasNewValues || result.Problem != p.classProblem {
+			p.requeueBy(p.now.Add(staleClassRetry))
+		}
+		return true
+	}
+	if hasNewValues {
 		p.item = inheritance.Apply(stored, result.Inherited)
-		p.hasOnlyInherited = stored.Status.ObservedGeneration == stored.Generation
+		p.hasOnlyInherited = isUnedited
 	}
 	return true
 }

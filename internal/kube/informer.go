@@ -151,12 +151,21 @@ func isSameVersion(a, b any) bool {
 func NewTolerantInformer(
 	lw cache.ListerWatcher, example runtime.Object, resync time.Duration, indexers cache.Indexers,
 ) cache.SharedIndexInformer {
+	return NewObservedInformer(lw, example, resync, indexers, new(atomic.Bool))
+}
+
+// NewObservedInformer is NewTolerantInformer for a caller that must know when the cache may be stale. isFailing is set from a failed list
+// or watch until a watch works again.
+func NewObservedInformer(
+	lw cache.ListerWatcher, example runtime.Object, resync time.Duration, indexers cache.Indexers, isFailing *atomic.Bool,
+) cache.SharedIndexInformer {
 	tolerant := &tolerantListWatch{retryInterval: forbiddenRetryInterval}
 	report := newWatchReporter(example)
 	tolerant.ListerWatcherWithContext = newRelistingListWatch(lw, func(ctx context.Context, err error) {
 		if tolerant.isTolerated(err) {
 			err = nil // No watch follows that could end an earlier failure.
 		}
+		isFailing.Store(err != nil)
 		report(ctx, err)
 	})
 	return newPagedInformer(tolerant, example, resync, indexers)

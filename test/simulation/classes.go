@@ -14,6 +14,7 @@ import (
 	"strconv"
 	"strings"
 	"testing/synctest"
+	"time"
 
 	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/watch"
@@ -142,7 +143,9 @@ func (s clusterServer) RoundTrip(req *http.Request) (*http.Response, error) {
 	switch {
 	case isForClasses && isWatch:
 		response := newResponse(http.StatusOK, "")
-		ctx, stop := context.WithCancel(req.Context())
+		// The API server ends a watch at its timeout. Otherwise the informer would list again, after a backoff that no seed controls.
+		timeout, _ := strconv.Atoi(req.URL.Query().Get("timeoutSeconds")) // An informer always sets it.
+		ctx, stop := context.WithTimeout(req.Context(), time.Duration(timeout)*time.Second)
 		response.Body = &classWatch{events: s.classEvents, done: ctx.Done(), stop: stop}
 		return response, nil
 	case isForClasses:

@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"net/http"
 	"slices"
+	"sync/atomic"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -37,7 +38,8 @@ type Cache struct {
 
 	namespaces *sharing.Namespaces
 	// watched lists the namespaces in the manager's cache. Empty means all.
-	watched []string
+	watched   []string
+	isFailing *atomic.Bool
 }
 
 // New returns a Cache, which the caller must add to a manager.
@@ -54,7 +56,8 @@ func New(cfg *rest.Config, httpClient *http.Client, namespaces *sharing.Namespac
 	request := func(o metav1.ListOptions) *rest.Request {
 		return c.Get().Resource("workitemclasses").VersionedParams(&o, runtime.NewParameterCodec(scheme))
 	}
-	informer := kube.NewTolerantInformer(&cache.ListWatch{
+	isFailing := new(atomic.Bool)
+	informer := kube.NewObservedInformer(&cache.ListWatch{
 		ListWithContextFunc: func(ctx context.Context, o metav1.ListOptions) (runtime.Object, error) {
 			ctx, cancel := context.WithTimeout(ctx, kube.ListTimeout)
 			defer cancel()
@@ -64,9 +67,12 @@ func New(cfg *rest.Config, httpClient *http.Client, namespaces *sharing.Namespac
 			o.Watch = true
 			return request(o).Watch(ctx)
 		},
-	}, &v1alpha1.WorkItemClass{}, 0, cache.Indexers{})
-	return &Cache{LazyInformer: kube.NewLazyInformer(informer), namespaces: namespaces, watched: watched}, nil
+	}, &v1alpha1.WorkItemClass{}, 0, cache.Indexers{}, isFailing)
+	return &Cache{LazyInformer: kube.NewLazyInformer(informer), namespaces: namespaces, watched: watched, isFailing: isFailing}, nil
 }
+
+// MayBeStale reports whether the classes cannot be watched, so that another replica may know a later version of one.
+func (c *Cache) MayBeStale() bool { return c != nil && c.isFailing.Load() }
 
 // Find returns what the items of a namespace can inherit from. isComplete is false until the caches have synced, and while the
 // namespace is too new to be in them.

@@ -217,3 +217,29 @@ func TestSourceFollowsTheClassAndTheZoneOfANamespace(t *testing.T) {
 	annotateLicense(env, "expires", "2090-06-01")
 	awaitDay(time.June, 3)
 }
+
+func TestReplicaThatCannotWatchClassesRevertsNoEdit(t *testing.T) {
+	env := framework.New(t)
+	env.Provider("chat", nil)
+	class := createClass(env)
+	env.StartManager()
+	env.Item("report", wrappers.DueIn(1000*24*time.Hour), func(it *v1alpha1.WorkItem) { it.Spec.ClassName = class.Name })
+	env.EventuallyItem("report", "has its class", framework.Soon, func(it *v1alpha1.WorkItem) bool { return it.Status.Inherited != nil })
+	var failedWatches *wire.Injection
+	stale := env.StartManager(framework.OnWire(func(w *wire.Wire) {
+		failedWatches = w.Inject(wire.Is("watch", "workitemclasses"), 0, wire.FailWith(http.StatusInternalServerError))
+	}))
+	env.Await("a failed watch", failedWatches.WaitHits(env.Within(framework.Soon), 1))
+	failedLists := stale.Wire.Inject(wire.Is("list", "workitemclasses"), 0, wire.FailWith(http.StatusInternalServerError))
+	env.Await("a failed list", failedLists.WaitHits(env.Within(framework.Soon), 1))
+
+	class.Spec.RepeatEvery = "3d"
+	env.Await("editing the class", env.Client.Update(t.Context(), class))
+	env.EventuallyItem("report", "has the edit", framework.Soon, func(it *v1alpha1.WorkItem) bool { return it.Settings().RepeatEvery == "3d" })
+	env.Consistently("the stale replica leaves the item alone", time.Second, func() error {
+		if writes := stale.Wire.Requests(wire.Is("update", "workitems/status")); len(writes) > 0 {
+			return fmt.Errorf("it has made %d writes", len(writes))
+		}
+		return nil
+	})
+}

@@ -589,6 +589,10 @@ type Intent struct {
 	// +optional
 	CreationOutcome AttemptOutcome `json:"creationOutcome,omitempty"`
 
+	// unconfirmedRequest is the request that creationOutcome is about, if it is known.
+	// +optional
+	UnconfirmedRequest *UnconfirmedRequest `json:"unconfirmedRequest,omitempty"`
+
 	// onEnd is Ignore if the notification opened an incident or a ticket that is to stay open. It stands
 	// in for the provider's spec.onEnd while the provider is missing, and is otherwise omitted.
 	// +optional
@@ -670,6 +674,20 @@ type Intent struct {
 	// ticket that is to be closed.
 	// +optional
 	Problem IntentProblem `json:"problem,omitempty"`
+}
+
+// UnconfirmedRequest is a request whose result does not show whether the receiver has processed it.
+type UnconfirmedRequest struct {
+	// time is when the request was first attempted.
+	// +required
+	// +kubebuilder:validation:XValidation:rule="self.getFullYear() >= 1970 && self.getFullYear() <= 9999",message="time must be an RFC 3339 time such as 2026-12-01T09:00:00Z"
+	Time *metav1.Time `json:"time,omitempty"`
+
+	// httpStatus is the error that it got, such as 503. It is omitted if a response was lost or had no ID.
+	// +optional
+	// +kubebuilder:validation:Minimum=100
+	// +kubebuilder:validation:Maximum=999
+	HTTPStatus int32 `json:"httpStatus,omitempty"`
 }
 
 // IntentProblem is what the operator has observed about a notification, and its phase does not show.

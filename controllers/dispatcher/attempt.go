@@ -56,7 +56,7 @@ func (r *Reconciler) admitRequest(ctx context.Context, f outbox.Facts, candidate
 	admitted := r.Clock.Now()
 	health := r.Health.Admit(f.Provider)
 	admission := health.Admission(f.Provider, admitted)
-	r.limiter.SetProbing(f.Provider, health.IsBreakerOpen())
+	r.limiter.SetOrder(f.Provider, queueOrder(health, admitted))
 	slot, wait := r.limiter.Acquire(f.Provider, candidate, admission.Concurrency, admission.NotBefore)
 	if slot == nil {
 		if !admission.NotBefore.IsZero() {

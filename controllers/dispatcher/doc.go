@@ -15,7 +15,8 @@
 //   - facts.go: reading the input of a decision. actions.go: decisions other than an attempt, such as waiting.
 //   - group.go: grouped messages. thread.go and link.go: the thread and the answer link of a message.
 //   - job.go: renewing a claim. tracker.go: the in-memory state of each outbox.
-//   - health.go: pausing and probing a provider. peers.go: which replica tries an outbox first.
+//   - health.go and dailyretries.go: pausing and probing a provider, and its recovery.
+//   - peers.go: which replica tries an outbox first.
 //   - workers.go: the goroutines of steps 5 and 6, and graceful shutdown.
 //   - events.go: Events, logs and metrics.
 //

@@ -45,7 +45,11 @@ func (r *Reconciler) gatherFacts(ctx context.Context, ob *v1alpha1.NotificationO
 		return f, nil
 	}
 	f.Provider = provider
+	if outbox.AwaitsRecovery(&ob.Status) {
+		r.dailyRetries.add(provider.UID, client.ObjectKeyFromObject(ob)) // A request accepted before this shows in the health below.
+	}
 	health := r.Health.Health(provider)
+	f.LastAccepted = health.LastAccepted()
 	f.Pause = r.limiter.ObservePause(provider, health.Admission(provider, f.Now).Pause)
 	f.RejectsAll = health.RejectsAll()
 	f.Quiet = outbox.QuietHours(item, provider, func(name string) *v1alpha1.NotificationProvider {

@@ -70,7 +70,11 @@ func (*outboxHandler) Generic(context.Context, event.GenericEvent, requests) {}
 
 func (h *outboxHandler) handleChange(ctx context.Context, ob *v1alpha1.NotificationOutbox, q requests) {
 	h.tracker.observeEvent(ob.Namespace, h.Clock.Now())
-	q.Add(reconcile.Request{NamespacedName: client.ObjectKeyFromObject(ob)})
+	if outbox.IsBacklog(ob) {
+		h.enqueueByUrgency(ctx, ob, q)
+	} else {
+		q.Add(reconcile.Request{NamespacedName: client.ObjectKeyFromObject(ob)})
+	}
 	h.enqueueSiblings(ctx, ob, q)
 }
 

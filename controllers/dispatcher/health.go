@@ -33,7 +33,22 @@ func (r *Reconciler) observeResult(req *providerRequest, first *job, res outcome
 		health, follow = providerhealth.Observe(health, observation)
 		return health
 	})
+	if res.Class == outcome.Accepted {
+		for key := range r.dailyRetries.take(req.provider.UID) {
+			go r.workers.enqueue(key) // It can block.
+		}
+	}
 	return follow
+}
+
+func queueOrder(health providerhealth.State, now time.Time) flowcontrol.Order {
+	switch {
+	case health.IsDown(now):
+		return flowcontrol.SparingUrgent
+	case health.IsBreakerOpen():
+		return flowcontrol.InTurns
+	}
+	return flowcontrol.ByUrgency
 }
 
 // observePeerAttempt updates the health of the provider with the last attempt of an outbox, if another replica made it.

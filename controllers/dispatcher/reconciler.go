@@ -90,6 +90,7 @@ type Reconciler struct {
 	peers          *peers
 	groups         flowcontrol.Groups
 	probes         probes
+	dailyRetries   dailyRetries
 	clearings      pacer
 	rejectedWrites kube.RejectedWrites
 	// deletedResolves has the outboxes that reportLostResolve has yet to check, by key.

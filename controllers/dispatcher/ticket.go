@@ -30,6 +30,7 @@ func addTicket(msg *delivery.Message, f outbox.Facts) {
 		return
 	}
 	msg.TicketIdentity = outbox.FindTicketIdentity(f, msg.Thread)
+	msg.TicketTime = outbox.FindTicketTime(f, msg.Thread)
 	if !outbox.IsDeletionResolve(f.Outbox) {
 		return
 	}
@@ -80,7 +81,7 @@ func (r *Reconciler) concludeCreation(ctx context.Context, j *job, res outcome.R
 		return
 	}
 	r.updateClosing(context.WithoutCancel(ctx), j, func(closing *v1alpha1.NotificationOutbox) v1alpha1.NotificationOutboxStatus {
-		return outbox.RecordCreationResult(closing, res, j.isOnlyCreation, r.Clock.Now())
+		return outbox.RecordCreationResult(closing, res, j.isOnlyCreation, j.start.At)
 	})
 }
 

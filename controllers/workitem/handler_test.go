@@ -11,9 +11,11 @@ import (
 	"testing/synctest"
 	"time"
 
+	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/utils/clock"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/controller/priorityqueue"
 	"sigs.k8s.io/controller-runtime/pkg/event"
 
@@ -75,7 +77,7 @@ func TestOnlyIdleItemsWaitAtStartup(t *testing.T) {
 		}
 		r.newItemHandler().Create(t.Context(), event.CreateEvent{Object: newReconciledItem("new", time.Hour)}, queue)
 
-		want := []string{"new 0s", "before-quiet 0s", "due 0s", "due-soon 0s", "unsent 0s", "edited 0s", "idle-1 6s", "idle-2 7s"}
+		want := []string{"due-soon 0s", "unsent 0s", "before-quiet 0s", "due 0s", "new 0s", "edited 0s", "idle-1 6s", "idle-2 7s"}
 		var got []string
 		for range want {
 			req, _ := queue.Get()
@@ -108,6 +110,45 @@ func TestRelistDelaysTheReconcileOfAnUnchangedItemButNotItsTimer(t *testing.T) {
 		second, _ := queue.Get()
 		if waited := time.Since(start); waited < time.Minute || waited > 10*time.Minute {
 			t.Errorf("reconciled %s after %s, want 1 to 10 minutes", second.Name, waited)
+		}
+	})
+}
+
+func TestDueItemsGoByPriorityAndAgeWhetherInheritedOrNew(t *testing.T) {
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) {
+		queue := priorityqueue.New[ctrl.Request]("")
+		defer queue.ShutDown()
+		newItem := func(name string, priority v1alpha1.WorkItemPriority, dueIn time.Duration) *v1alpha1.WorkItem {
+			item := wrappers.DraftWorkItem(name, "ops", wrappers.Due(time.Now().Add(dueIn)))
+			item.Generation = 1
+			item.Spec.Priority = priority
+			return item
+		}
+		inherited := []client.Object{
+			newItem("a-low", v1alpha1.PriorityLow, -time.Hour), newItem("b-older-low", v1alpha1.PriorityLow, -2*time.Hour),
+			newItem("c-critical", v1alpha1.PriorityCritical, -time.Minute),
+		}
+		scheme := runtime.NewScheme()
+		if err := v1alpha1.AddToScheme(scheme); err != nil {
+			t.Fatal(err)
+		}
+		h := New(Options{Clock: clock.RealClock{}, Client: fake.NewClientBuilder().WithScheme(scheme).WithObjects(inherited...).Build()}).newItemHandler()
+		h.Create(t.Context(), event.CreateEvent{Object: newItem("not-due", v1alpha1.PriorityCritical, time.Hour)}, queue)
+		for _, item := range inherited {
+			h.Create(t.Context(), event.CreateEvent{Object: item, IsInInitialList: true}, queue)
+		}
+		h.Create(t.Context(), event.CreateEvent{Object: newItem("new-low", v1alpha1.PriorityLow, 0)}, queue)
+		h.Create(t.Context(), event.CreateEvent{Object: newItem("new-high", v1alpha1.PriorityHigh, time.Second)}, queue)
+
+		want := []string{"c-critical", "new-high", "b-older-low", "a-low", "new-low", "not-due"}
+		var got []string
+		for range want {
+			req, _ := queue.Get()
+			got = append(got, req.Name)
+		}
+		if !slices.Equal(got, want) {
+			t.Errorf("got the reconciles %q, want %q", got, want)
 		}
 	})
 }

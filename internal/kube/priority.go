@@ -24,18 +24,19 @@ const backgroundPriority = 2 * handler.LowPriority
 // reservedSlotPriority is for requests that have a slot reserved. It is above every QueuePriority.
 const reservedSlotPriority = 10
 
-// QueuePriority maps a WorkItem priority to a workqueue priority. Higher values are dequeued first.
+// QueuePriority maps a WorkItem priority to the workqueue priority of its due work. Higher values are dequeued first. Each is above 0,
+// the priority of an ordinary change, so that no due work starves behind changes.
 func QueuePriority(priority v1alpha1.WorkItemPriority) int {
 	switch priority {
 	case v1alpha1.PriorityCritical:
-		return 2
+		return 4
 	case v1alpha1.PriorityHigh:
-		return 1
+		return 3
 	case v1alpha1.PriorityLow:
-		return -1
+		return 1
 	case v1alpha1.PriorityNormal:
 	}
-	return 0
+	return 2
 }
 
 type requestQueue = workqueue.TypedRateLimitingInterface[reconcile.Request]

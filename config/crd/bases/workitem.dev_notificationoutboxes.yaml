@@ -748,6 +748,11 @@ spec:
                 maxItems: 50
                 type: array
                 x-kubernetes-list-type: atomic
+              retriedEarly:
+                description: |-
+                  retriedEarly is true once a daily retry was brought forward because the provider had accepted
+                  another notification. That happens only once.
+                type: boolean
               retryStartTime:
                 description: |-
                   retryStartTime is the time of the first attempt or of the last manual replay. The provider's

@@ -751,6 +751,11 @@ spec:
                 maxItems: 50
                 type: array
                 x-kubernetes-list-type: atomic
+              retriedEarly:
+                description: |-
+                  retriedEarly is true once a daily retry was brought forward because the provider had accepted
+                  another notification. That happens only once.
+                type: boolean
               retryStartTime:
                 description: |-
                   retryStartTime is the time of the first attempt or of the last manual replay. The provider's
@@ -6069,6 +6074,28 @@ spec:
                       - message: transitionTime must be an RFC 3339 time such as 2026-12-01T09:00:00Z
                         rule: self.getFullYear() >= 1970 && self.getFullYear() <=
                           9999
+                    unconfirmedRequest:
+                      description: unconfirmedRequest is the request that creationOutcome
+                        is about, if it is known.
+                      properties:
+                        httpStatus:
+                          description: httpStatus is the error that it got, such as
+                            503. It is omitted if a response was lost or had no ID.
+                          format: int32
+                          maximum: 999
+                          minimum: 100
+                          type: integer
+                        time:
+                          description: time is when the request was first attempted.
+                          format: date-time
+                          type: string
+                          x-kubernetes-validations:
+                          - message: time must be an RFC 3339 time such as 2026-12-01T09:00:00Z
+                            rule: self.getFullYear() >= 1970 && self.getFullYear()
+                              <= 9999
+                      required:
+                      - time
+                      type: object
                   required:
                   - idempotencyKey
                   - occurrence

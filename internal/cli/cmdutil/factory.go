@@ -40,8 +40,9 @@ type Factory struct {
 	// TerminalWidth returns the width of a stream in columns; 0 means unlimited, as for a file.
 	TerminalWidth func(stream io.Writer) int
 	// IsBulk turns off the client's rate limit, for a command that limits its concurrent requests instead.
-	IsBulk   bool
-	warnings warnings
+	IsBulk           bool
+	warnings         warnings
+	slowResponseNote sync.Once
 }
 
 // NewFactory returns a Factory that uses the real clock, terminal and kubeconfig.
@@ -49,7 +50,7 @@ func NewFactory(streams genericiooptions.IOStreams) *Factory {
 	f := &Factory{IOStreams: streams, Clock: clock.RealClock{}, NewClient: newClient, TerminalWidth: term.Width}
 	// The default warning printer uses bright yellow on a terminal.
 	warningStreams := genericiooptions.IOStreams{ErrOut: f.MessageWriter()}
-	f.ConfigFlags = genericclioptions.NewConfigFlags(true).WithWarningPrinter(warningStreams)
+	f.ConfigFlags = genericclioptions.NewConfigFlags(true).WithWarningPrinter(warningStreams).WithWrapConfigFn(f.reportSlowResponses)
 	return f
 }
 

@@ -11,6 +11,7 @@ import (
 	"regexp"
 	"strings"
 
+	"golang.org/x/net/http2"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 )
@@ -105,7 +106,11 @@ func Describe(err error, server Server) (message string, class Class) {
 		missing := &PermissionError{User: m[1], Verb: m[2], Resource: m[3], Group: m[4], Namespace: m[5]}
 		return missing.Error(), Denied
 	}
+	_, wasBrokenOff := errors.AsType[http2.StreamError](err)
 	switch {
+	case wasBrokenOff:
+		return server.String() + " broke off the request, as it does if it or its etcd is down or overloaded; " +
+			"try again, or ask the cluster's administrator", Other
 	case apierrors.IsUnauthorized(err):
 		return server.String() + " rejected your credentials; log in again or select another context with --context", Denied
 	case meta.IsNoMatchError(err):

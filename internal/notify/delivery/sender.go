@@ -28,6 +28,8 @@ type Message struct {
 	Thread string
 	// TicketIdentity is the outcome.Result.TicketIdentity of the ticket in Thread. If it is empty, the ticket is not checked.
 	TicketIdentity string
+	// TicketTime is when the ticket in Thread was created, or zero if that is no longer known.
+	TicketTime time.Time
 	// BeforeCreation, if set, is called before the sender creates a ticket, for example because the one in Thread is a stranger's.
 	BeforeCreation func(context.Context)
 	// Root is the receipt of the first message in Thread, if that must be edited to show this message too.

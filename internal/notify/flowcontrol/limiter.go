@@ -136,11 +136,11 @@ func (l *Limiter) Acquire(
 	return s, wait
 }
 
-// SetProbing records whether a provider's circuit breaker is open. Until it closes, the outboxes take turns, whatever their urgency.
-func (l *Limiter) SetProbing(provider *v1alpha1.NotificationProvider, isProbing bool) {
+// SetOrder sets the order of a provider's queue.
+func (l *Limiter) SetOrder(provider *v1alpha1.NotificationProvider, order Order) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.getProvider(provider).queue.setProbing(isProbing)
+	l.getProvider(provider).queue.setOrder(order)
 }
 
 // Queue adds an outbox to the queue of a paused provider, so that it has its position when the pause ends.

@@ -415,18 +415,21 @@ func TestPausedOutboxLeavesTheQueueWithItsOffer(t *testing.T) {
 func TestOutboxesTakeTurnsOnlyWhileProbing(t *testing.T) {
 	t.Parallel()
 	attempted := time.Date(2027, time.March, 1, 9, 0, 0, 0, time.UTC)
-	for hasRecovered, want := range map[bool][]string{false: {"new-low", "normal"}, true: {"critical", "normal"}} {
+	for order, want := range map[Order][]string{
+		InTurns: {"new-high", "new-low"}, SparingUrgent: {"new-low", "new-high"}, ByUrgency: {"critical", "new-high"},
+	} {
 		b := newFixture(t)
 		provider := wrappers.MakeProvider("one", "ops").Obj()
 		probe := b.mustAcquire(provider, "probe", 1)
-		b.Queue(provider, Candidate{Key: newKey("critical"), Urgency: 2, LastAttempt: attempted.Add(time.Minute)})
-		b.SetProbing(provider, true)
-		b.Queue(provider, Candidate{Key: newKey("normal"), Urgency: 1, LastAttempt: attempted})
+		b.Queue(provider, Candidate{Key: newKey("critical"), Urgency: 3, LastAttempt: attempted.Add(time.Minute)})
+		b.SetOrder(provider, InTurns)
+		b.Queue(provider, Candidate{Key: newKey("low"), LastAttempt: attempted})
 		b.Queue(provider, Candidate{Key: newKey("new-low")})
-		b.SetProbing(provider, !hasRecovered)
+		b.Queue(provider, Candidate{Key: newKey("new-high"), Urgency: 2})
+		b.SetOrder(provider, order)
 		probe.Cancel()
 		if !slices.Equal(b.enqueued, want) {
-			t.Errorf("recovered: %t: got offers to %v, want %v", hasRecovered, b.enqueued, want)
+			t.Errorf("order %d: got offers to %v, want %v", order, b.enqueued, want)
 		}
 	}
 }

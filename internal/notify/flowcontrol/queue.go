@@ -35,10 +35,27 @@ type Candidate struct {
 	turn int
 }
 
+// Order is the order in which the candidates of a provider get its slots.
+type Order int
+
+const (
+	// ByUrgency is for a provider that works.
+	ByUrgency Order = iota
+	// InTurns is for probes of the circuit breaker. The candidate whose last attempt is oldest goes first. Otherwise some on which the
+	// receiver always fails would use every probe.
+	InTurns
+	// SparingUrgent is InTurns for an outage, and begins with the least urgent candidate. A probe that fails must wait for its claim and
+	// its backoff, so it arrives after the whole backlog if the receiver recovers meanwhile.
+	SparingUrgent
+)
+
 // compareClaims returns a negative number if a has the better claim to a slot, whatever their namespaces are.
 func (q *fairQueue) compareClaims(a, b Candidate) int {
-	if q.isProbing && !a.LastAttempt.Equal(b.LastAttempt) {
+	if q.order != ByUrgency && !a.LastAttempt.Equal(b.LastAttempt) {
 		return a.LastAttempt.Compare(b.LastAttempt)
+	}
+	if q.order == SparingUrgent && a.Urgency != b.Urgency {
+		return cmp.Compare(a.Urgency, b.Urgency)
 	}
 	return cmp.Or(cmp.Compare(b.Urgency, a.Urgency), compareBool(a.GoesLast, b.GoesLast), a.Since.Compare(b.Since))
 }
@@ -64,9 +81,7 @@ type fairQueue struct {
 	trees    [ranks]map[string]*btree.BTree[Candidate]
 	items    map[types.NamespacedName]Candidate
 	sequence int
-	// isProbing lets the candidates take turns, those without an attempt first. Otherwise some on which the receiver always fails
-	// would use every probe of the circuit breaker.
-	isProbing bool
+	order    Order
 	// rounds counts the calls of pop.
 	rounds int
 	// turns has the last turn of each namespace, and turn is the latest of all.
@@ -111,16 +126,16 @@ func (q *fairQueue) add(c Candidate) {
 	waiting.ReplaceOrInsert(c)
 }
 
-// setProbing sorts the queue again if its order changes.
-func (q *fairQueue) setProbing(isProbing bool) {
-	if q.isProbing == isProbing {
+// setOrder sorts the queue again if its order changes.
+func (q *fairQueue) setOrder(order Order) {
+	if q.order == order {
 		return
 	}
 	queued := slices.Collect(maps.Values(q.items))
 	for _, c := range queued {
 		q.remove(c.Key)
 	}
-	q.isProbing = isProbing
+	q.order = order
 	for _, c := range queued {
 		q.add(c)
 	}

@@ -41,6 +41,8 @@ type Incident struct {
 	// NeedsDeletionResolve is true if deleting the item could leave the incident open: the incident may be open now, or a
 	// trigger can open it without another write of the item's status.
 	NeedsDeletionResolve bool
+	// UnconfirmedRequest is set only for a key with IsUnconfirmedTicketKey, and only if the request is known.
+	UnconfirmedRequest *v1alpha1.UnconfirmedRequest
 }
 
 // FindIncident returns the triggers of the incident with this key, and whether deleting the item could leave the incident

@@ -70,7 +70,10 @@ func findTicket(item *v1alpha1.WorkItem, key string) Incident {
 	case key == TicketKey(uid, intents[0].Deadline, TicketOwner(intents[0])):
 		ticket = findLatestTicket(item, intents)
 	case IsUnconfirmedTicketKey(key):
-		ticket.NeedsDeletionResolve = FindUnconfirmedTicket(intents) != nil // It has no triggers, whose receipts are of another ticket.
+		if record := FindUnconfirmedTicket(intents); record != nil {
+			// It has no triggers, whose receipts are of another ticket.
+			ticket = Incident{NeedsDeletionResolve: true, UnconfirmedRequest: record.UnconfirmedRequest}
+		}
 	default:
 		ticket = findReplacedTicket(uid, key, intents)
 	}
@@ -170,6 +173,18 @@ func FindUnconfirmedTicket(intents []*v1alpha1.Intent) *v1alpha1.Intent {
 		}
 	}
 	return nil
+}
+
+// ListUnconfirmedReports returns the names of the dormant outboxes that stand for the unknown tickets of an item's ended deadlines.
+func ListUnconfirmedReports(item *v1alpha1.WorkItem) (names []string) {
+	isFinished := item.Status.Phase == v1alpha1.PhaseCompleted || item.Status.Phase == v1alpha1.PhaseCancelled
+	for _, in := range item.Status.Notifications {
+		hasEnded := isFinished || in.Deadline != item.Status.Deadline
+		if hasEnded && in.CreationOutcome == v1alpha1.OutcomeAmbiguous {
+			names = append(names, TicketDeletionIdentity(item.Name, UnconfirmedTicketKey(item.UID, &in), in.ProviderName).Name())
+		}
+	}
+	return names
 }
 
 // UpdatesTicket reports whether a trigger has written, or has tried to write, a ticket of an earlier notification.

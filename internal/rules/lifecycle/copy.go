@@ -88,6 +88,7 @@ func detachCopy(item *v1alpha1.WorkItem) []v1alpha1.Intent {
 		in.Receipt = ""
 		in.TicketIdentity = ""
 		in.CreationOutcome = ""
+		in.UnconfirmedRequest = nil
 		in.Outcome = ""
 		detached = append(detached, in)
 	}

@@ -122,7 +122,7 @@ func describeFailure(item *v1alpha1.WorkItem, in *v1alpha1.Intent) Problem {
 		remedy = decisionCommand(item, in, v1alpha1.DecisionAbandon)
 	}
 	if in.Problem == v1alpha1.IntentTicketUnknown {
-		return Problem{Reason: v1alpha1.ReasonHeld, Provider: in.ProviderName, Message: describeUnknownTicket(in, remedy)}
+		return Problem{Reason: v1alpha1.ReasonHeld, Provider: in.ProviderName, Message: describeUnknownTicket(in, nil, remedy)}
 	}
 	problem := Problem{Provider: in.ProviderName}
 	switch {

@@ -28,12 +28,14 @@ func listUnclosedTickets(item *v1alpha1.WorkItem, f Facts) []Problem {
 		}
 		if hasEnded := t[0].Deadline != st.Deadline || isFinished(st.Phase); hasEnded {
 			if held := t.findHeldCreation(f); held != nil {
-				messages = append(messages, describeUnknownTicket(held, outbox.AbandonCommand(item.Namespace, held.OutboxName)))
+				var request *v1alpha1.UnconfirmedRequest
+				if ob := f.Outboxes[held.OutboxName]; ob != nil {
+					request = outbox.FindUnconfirmedRequest(nil, ob)
+				}
+				messages = append(messages, describeUnknownTicket(held, request, outbox.AbandonCommand(item.Namespace, held.OutboxName)))
 			}
 			for _, open := range t.listUnclosed(f, st.Notifications) {
-				id, _, _ := outcome.ParseTicketReceipt(open.record.Receipt)
-				abandon := outbox.AbandonCommand(item.Namespace, open.closing.Identity.Name())
-				messages = append(messages, open.cause.With(t.owner(), id, abandon))
+				messages = append(messages, open.describe(item.Namespace, t.owner()))
 			}
 		}
 		for _, message := range messages {
@@ -45,7 +47,7 @@ func listUnclosedTickets(item *v1alpha1.WorkItem, f Facts) []Problem {
 
 func (t ticket) describeFailedClosing(item *v1alpha1.WorkItem, closing *v1alpha1.Intent) string {
 	if t.findReceipt() == nil {
-		return describeUnknownTicket(closing, outbox.AbandonCommand(item.Namespace, closing.OutboxName)) // A replay would fail again.
+		return describeUnknownTicket(closing, nil, outbox.AbandonCommand(item.Namespace, closing.OutboxName)) // A replay would fail again.
 	}
 	describe := outboxCommand("describe", item, closing)
 	replay := decisionCommand(item, closing, v1alpha1.DecisionReplay)
@@ -75,9 +77,8 @@ func isHeldCreation(f Facts, in *v1alpha1.Intent) bool {
 	return findCapabilities(f, in).HasTickets && wantsClosing(f, in)
 }
 
-func describeUnknownTicket(in *v1alpha1.Intent, command string) string {
-	const id = ""
-	return conditions.TicketIDUnknown.With(in.ProviderName, id, command)
+func describeUnknownTicket(in *v1alpha1.Intent, request *v1alpha1.UnconfirmedRequest, command string) string {
+	return conditions.TicketIDUnknown.With(in.ProviderName, outbox.DescribeUnconfirmed(request), command)
 }
 
 // unclosedTicket is a ticket that may be open, and that no notification is going to close.
@@ -86,6 +87,20 @@ type unclosedTicket struct {
 	record  *v1alpha1.Intent
 	closing TicketClosing
 	cause   conditions.Template
+}
+
+func (open unclosedTicket) describe(namespace, owner string) string {
+	abandon := outbox.AbandonCommand(namespace, open.closing.Identity.Name())
+	if !intent.IsUnconfirmedTicketKey(open.closing.Key) {
+		id, _, _ := outcome.ParseTicketReceipt(open.record.Receipt)
+		return open.cause.With(owner, id, abandon)
+	}
+	request := open.record.UnconfirmedRequest
+	message := open.cause.With(owner, outbox.DescribeUnconfirmed(request), abandon)
+	if request == nil {
+		return message // Nothing shows that the provider had an outage.
+	}
+	return message + conditions.ClearAllUnconfirmed.With(outbox.AbandonUnconfirmedCommand(namespace, open.record.ProviderName))
 }
 
 // listUnclosed returns the unclosed tickets of a deadline and owner, except those that a user has abandoned.

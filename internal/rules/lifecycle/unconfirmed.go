@@ -4,6 +4,7 @@
 package lifecycle
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -15,15 +16,18 @@ import (
 // mark, because pruning keeps only the last ones.
 func recordUnconfirmedTickets(f Facts, intents []v1alpha1.Intent) {
 	for _, t := range listTickets(f, intents) {
-		isUnconfirmed := false
+		var previous v1alpha1.Intent
 		for _, in := range t {
 			if intent.IsFollowUp(in.Transition) {
 				continue
 			}
-			if isUnconfirmed || hasEndedUnconfirmedCreation(f, in, intents) {
+			in.CreationOutcome = cmp.Or(in.CreationOutcome, previous.CreationOutcome)
+			in.UnconfirmedRequest = cmp.Or(in.UnconfirmedRequest, previous.UnconfirmedRequest)
+			if hasEndedUnconfirmedCreation(f, in, intents) {
 				in.CreationOutcome = v1alpha1.OutcomeAmbiguous
+				in.UnconfirmedRequest = outbox.FindUnconfirmedRequest(in.UnconfirmedRequest, f.Outboxes[in.OutboxName])
 			}
-			isUnconfirmed = in.CreationOutcome != ""
+			previous = *in
 		}
 	}
 }

@@ -6,6 +6,7 @@ package lifecycle
 import (
 	"cmp"
 	"slices"
+	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
@@ -77,4 +78,32 @@ func appendKeptEscalations(d *Decision, intents []v1alpha1.Intent) []v1alpha1.In
 		}
 	}
 	return intents
+}
+
+// PredictUndo returns the decision for an item that an undo has made overdue again, and the providers that are notified at once. It needs
+// no providers, because a user may not read a shared one. The follow-ups of the undone action show which incidents and tickets open again.
+func PredictUndo(item *v1alpha1.WorkItem, now time.Time) (d Decision, notified []string) {
+	st := &item.Status
+	providers := Providers{}
+	for _, in := range st.Notifications {
+		if in.Transition != v1alpha1.TransitionCleared || in.Occurrence < st.Occurrence || in.Reason == v1alpha1.ReasonNothingToClear {
+			continue
+		}
+		hasTicket := slices.ContainsFunc(st.Notifications, func(other v1alpha1.Intent) bool {
+			return intent.IsSameTicket(&other, &in) && intent.HasTicketReceipt(&other)
+		})
+		if intent.IsResolve(&in) {
+			providers[in.ProviderName] = intent.Capabilities{OpensIncidents: true, SendsResolved: true}
+		} else if hasTicket && in.Deadline == st.Deadline {
+			notified = append(notified, in.ProviderName)
+		}
+	}
+	d = Evaluate(item, providers, now)
+	for _, fired := range d.Fired {
+		for _, target := range fired.Notify {
+			notified = append(notified, target.ProviderName)
+		}
+	}
+	slices.Sort(notified)
+	return d, slices.Compact(notified)
 }

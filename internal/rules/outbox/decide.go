@@ -60,6 +60,8 @@ type Facts struct {
 	// RejectsAll is true if the provider has rejected several different notifications in a row; see
 	// providerhealth.State.RejectsAll.
 	RejectsAll bool
+	// LastAccepted is the start of the last request of this process that the provider has accepted, or zero.
+	LastAccepted time.Time
 	// Quiet holds the quiet hours of the item's providers; see QuietHours.
 	Quiet map[string]*v1alpha1.QuietHours
 	// FindOutbox returns another outbox of the namespace from the cache, or nil if there is none. If the function is nil,
@@ -379,7 +381,7 @@ func NextAttempt(f Facts) time.Time {
 	// The backoff does not apply if the outbox only waits for a fix of the provider. It also does not apply if the
 	// provider's configuration has changed since the last attempt.
 	skipsBackoff := StateOf(f.Outbox) == StateAwaitingFix || providerhealth.IsFixedSinceAttempt(st, f.Provider)
-	if !skipsBackoff {
+	if !skipsBackoff && !hasRecovered(f) {
 		at = datetime.Later(at, apiutil.TimeOf(st.NextAttemptTime))
 	}
 	pause := ApplicablePause(f)

@@ -199,6 +199,9 @@ func recordDormancy(f Facts) v1alpha1.NotificationOutboxStatus {
 	if intent.IsUnconfirmedTicketKey(f.ResolvedIncident) {
 		message = "dormant: stands for a ticket whose ID is not known, which is reported when the deadline ends or the WorkItem is deleted"
 	}
+	if request := intent.FindIncident(f.Item, f.ResolvedIncident).UnconfirmedRequest; request != nil && !IsTicketUnconfirmed(f.Outbox) {
+		markUnconfirmed(&st, f.Outbox.Generation, request, f.Now) // The report must name the request after the item is gone.
+	}
 	if delivered := apiutil.DeliveredCondition(old); delivered.Reason == v1alpha1.ReasonAwaitingDeletion {
 		// Keep the stored message. Otherwise two operator versions with different wordings would overwrite each other.
 		message = delivered.Message

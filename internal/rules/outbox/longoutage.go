@@ -10,6 +10,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
+	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
 )
 
 // The default retry deadline outlasts any outage. These rules limit the harm of retrying for so long.
@@ -84,7 +85,23 @@ func hasDailyRetry(st *v1alpha1.NotificationOutboxStatus) bool {
 	return isServerError(st.LastAttempt) && st.NextAttemptTime.Sub(st.LastAttempt.FinishTime.Time) >= longOutage
 }
 
-// awaitsDailyRetry reports whether a sibling has a daily retry that is not due yet. A configuration change makes it due.
+// AwaitsRecovery reports whether the provider's next accepted request brings the daily retry of an outbox forward. That happens only
+// once, because the receiver may fail on this message alone, and post a copy each time.
+func AwaitsRecovery(st *v1alpha1.NotificationOutboxStatus) bool {
+	return hasDailyRetry(st) && !st.RetriedEarly
+}
+
+func hasRecovered(f Facts) bool {
+	st := &f.Outbox.Status
+	return AwaitsRecovery(st) && f.LastAccepted.After(st.LastAttempt.FinishTime.Time)
+}
+
+// isEarlyRetry reports whether only hasRecovered explains an attempt that begins now.
+func isEarlyRetry(st *v1alpha1.NotificationOutboxStatus, provider *v1alpha1.NotificationProvider, now time.Time) bool {
+	return hasDailyRetry(st) && now.Before(st.NextAttemptTime.Time) && !providerhealth.IsFixedSinceAttempt(st, provider)
+}
+
+// awaitsDailyRetry reports whether a sibling has a daily retry that is not due yet. A configuration change or a recovery makes it due.
 func awaitsDailyRetry(f Facts, s sibling) bool {
 	if s.outbox == nil || !hasDailyRetry(&s.outbox.Status) {
 		return false

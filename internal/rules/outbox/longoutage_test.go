@@ -181,3 +181,32 @@ func TestWebhookGetsNoObsoleteEventAfterADayOfFailures(t *testing.T) {
 		}
 	}
 }
+
+func TestAcceptedRequestBringsADailyRetryForwardOnce(t *testing.T) {
+	t.Parallel()
+	s, ob := newOutage(v1alpha1.ProviderWebhook)
+	s.failFor(t, ob, 30*time.Hour, httpcall.FromStatus(500))
+	decide := func(lastAccepted time.Time) outbox.Action {
+		f := s.facts(ob)
+		f.LastAccepted = lastAccepted
+		return outbox.Decide(f).Action
+	}
+	if got := decide(noon); got != outbox.Wait {
+		t.Errorf("after a success before the outage, got the action %v, want a wait", got)
+	}
+	if got := decide(s.now); got != outbox.Attempt {
+		t.Errorf("after a new success, got the action %v, want an attempt", got)
+	}
+	var start outbox.RunningAttempt
+	ob.Status, start = outbox.BeginAttempt(ob, s.provider, nil, "a", s.now)
+	ob.Status = outbox.RecordOutcome(ob, s.provider, start, httpcall.FromStatus(500), s.now, s.now.Add(time.Minute))
+	for range 3 {
+		s.now = s.now.Add(time.Hour)
+		if got := decide(s.now); got != outbox.Wait {
+			t.Errorf("a message that always fails has the action %v, want it to stay daily", got)
+		}
+		if got := s.failFor(t, ob, fullDay, httpcall.FromStatus(500)); got != 1 {
+			t.Errorf("got %d attempts in a day, want 1", got)
+		}
+	}
+}

@@ -75,6 +75,19 @@ func FindTicketIdentity(f Facts, receipt string) string {
 	return ""
 }
 
+// FindTicketTime returns when the first notification with a receipt was sent. It is zero if its outbox is gone.
+func FindTicketTime(f Facts, receipt string) time.Time {
+	for _, s := range listTicketRecords(f) {
+		if s.outbox != nil && s.outbox.Status.Receipt == receipt {
+			return apiutil.TimeOf(s.outbox.Status.SentTime)
+		}
+		if s.Receipt == receipt {
+			break
+		}
+	}
+	return time.Time{}
+}
+
 // listTicketRecords returns the notifications whose ticket an outbox may continue, the most relevant last. Before its siblings
 // come the deadline's notifications to providers that the item no longer names, because a user may have renamed one.
 func listTicketRecords(f Facts) []sibling {
@@ -149,7 +162,7 @@ func checkTicketCreation(f Facts) (Decision, bool) {
 			return WaitFor(cause, until).WithMessage(conditions.AwaitingOtherOutbox.With(other.OutboxName)), true
 		}
 	}
-	return checkAbandonedCreation(f)
+	return checkUnconfirmedCreation(f)
 }
 
 // awaitsDecisionOn reports whether an outbox waits for a user's decision on a sibling that may have created the ticket.

@@ -4,7 +4,9 @@
 package outbox
 
 import (
+	"cmp"
 	"slices"
+	"strconv"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -69,6 +71,58 @@ func HasUnconfirmedTicketRequest(ob *v1alpha1.NotificationOutbox) bool {
 	return ob.Spec.PreviousKey != "" || st.Attempts > countRejections(st)+accepted
 }
 
+// FindUnconfirmedRequest sums up the ambiguous attempts of an outbox and an earlier summary, which may be nil. The time is that of the
+// first attempt, because any of them may have created a ticket, even one that the history has dropped.
+func FindUnconfirmedRequest(earlier *v1alpha1.UnconfirmedRequest, ob *v1alpha1.NotificationOutbox) *v1alpha1.UnconfirmedRequest {
+	found := earlier.DeepCopy()
+	for _, attempt := range ob.Status.History {
+		if attempt.Outcome != v1alpha1.OutcomeAmbiguous || ob.Status.FirstAttemptTime == nil {
+			continue
+		}
+		request := newUnconfirmedRequest(int(attempt.HTTPStatus), ob.Status.FirstAttemptTime.Time)
+		found = cmp.Or(found, request)
+		if request.HTTPStatus == 0 {
+			found.HTTPStatus = 0 // This is more likely to hide a ticket than an error is.
+		}
+	}
+	return found
+}
+
+// newUnconfirmedRequest treats a success without a ticket's ID as a lost response.
+func newUnconfirmedRequest(httpStatus int, start time.Time) *v1alpha1.UnconfirmedRequest {
+	const firstError, lastError = 400, 999
+	request := &v1alpha1.UnconfirmedRequest{Time: apiutil.Timestamp(start)}
+	if httpStatus >= firstError && httpStatus <= lastError {
+		request.HTTPStatus = int32(httpStatus)
+	}
+	return request
+}
+
+// DescribeUnconfirmed says why the result of a request is not known. request is nil if the status does not record it.
+func DescribeUnconfirmed(request *v1alpha1.UnconfirmedRequest) string {
+	if request == nil {
+		return conditions.ResponseUnknown
+	}
+	at := request.Time.UTC().Format(time.RFC3339)
+	if request.HTTPStatus == 0 {
+		return conditions.ResponseLost.With(at)
+	}
+	return conditions.ResponseInconclusive.With(strconv.Itoa(int(request.HTTPStatus)), at)
+}
+
+// CauseUnconfirmed selects the outboxes that stand for a reported ticket whose ID is not known.
+const CauseUnconfirmed = "Unconfirmed"
+
+// AbandonUnconfirmedCommand returns the command that ends all such reports of a provider in a namespace.
+func AbandonUnconfirmedCommand(namespace, provider string) string {
+	return AbandonCommand(namespace, "--provider "+provider+" --cause "+CauseUnconfirmed)
+}
+
+// ReportsUnconfirmed reports whether an outbox is the dead letter of a deleted item whose ticket's ID is not known.
+func ReportsUnconfirmed(ob *v1alpha1.NotificationOutbox) bool {
+	return IsDeletionResolve(ob) && HasTicket(ob) && ob.Status.Phase == v1alpha1.OutboxDeadLettered && ob.Status.Receipt == ""
+}
+
 func countRejections(st *v1alpha1.NotificationOutboxStatus) int32 {
 	count := st.EarlierRejections
 	for _, attempt := range st.History {
@@ -82,11 +136,18 @@ func countRejections(st *v1alpha1.NotificationOutboxStatus) int32 {
 // RecordCreationStart returns the status of a deletion resolve just before a request that creates a ticket.
 func RecordCreationStart(closing *v1alpha1.NotificationOutbox, now time.Time) v1alpha1.NotificationOutboxStatus {
 	st := *closing.Status.DeepCopy()
+	if !IsTicketUnconfirmed(closing) { // Otherwise the condition describes an earlier request, which this one cannot rule out.
+		markUnconfirmed(&st, closing.Generation, nil, now)
+	}
+	return st
+}
+
+func markUnconfirmed(st *v1alpha1.NotificationOutboxStatus, generation int64, request *v1alpha1.UnconfirmedRequest, now time.Time) {
 	meta.SetStatusCondition(&st.Conditions, metav1.Condition{
 		Type: v1alpha1.ConditionTicketUnconfirmed, Status: metav1.ConditionTrue, Reason: v1alpha1.ReasonAttemptRunning,
-		Message: conditions.TicketUnconfirmed, ObservedGeneration: closing.Generation, LastTransitionTime: *apiutil.Timestamp(now),
+		Message: conditions.TicketUnconfirmed.With(DescribeUnconfirmed(request)), ObservedGeneration: generation,
+		LastTransitionTime: *apiutil.Timestamp(now),
 	})
-	return st
 }
 
 // RecordReceipt returns the status of a deletion resolve that has learned of a ticket. It keeps an earlier ticket, which the item
@@ -103,12 +164,16 @@ func RecordReceipt(closing *v1alpha1.NotificationOutbox, receipt, ticketIdentity
 // RecordCreationResult returns the status of a deletion resolve after a creation. isOnlyRequest is false if an earlier one may
 // have created a ticket, which no result of this one rules out.
 func RecordCreationResult(
-	closing *v1alpha1.NotificationOutbox, res outcome.Result, isOnlyRequest bool, now time.Time,
+	closing *v1alpha1.NotificationOutbox, res outcome.Result, isOnlyRequest bool, start time.Time,
 ) v1alpha1.NotificationOutboxStatus {
 	st := RecordReceipt(closing, res.Receipt, res.TicketIdentity)
 	isStored := res.Receipt != "" && st.Receipt == res.Receipt && outcome.IsSameTicketIdentity(st.TicketIdentity, res.TicketIdentity)
 	if res.Class != outcome.Rejected && !isStored {
-		return RecordCreationStart(closing, now) // The write before the request may have failed.
+		st = RecordCreationStart(closing, start) // The write before the request may have failed.
+		if isOnlyRequest {
+			markUnconfirmed(&st, closing.Generation, newUnconfirmedRequest(res.HTTPStatus, start), start)
+		}
+		return st
 	}
 	if isOnlyRequest {
 		meta.RemoveStatusCondition(&st.Conditions, v1alpha1.ConditionTicketUnconfirmed)
@@ -136,7 +201,11 @@ func canConfirmTicket(f Facts) bool {
 }
 
 func describeUnknownTicket(closing *v1alpha1.NotificationOutbox) string {
-	return conditions.TicketUnknown.With(AbandonCommand(closing.Namespace, closing.Name))
+	doubt := conditions.TicketUnconfirmed.With(DescribeUnconfirmed(nil))
+	if c := meta.FindStatusCondition(closing.Status.Conditions, v1alpha1.ConditionTicketUnconfirmed); c != nil {
+		doubt = c.Message
+	}
+	return conditions.TicketUnknown.With(doubt, AbandonCommand(closing.Namespace, closing.Name))
 }
 
 // decideWithoutTicket returns the next step for an activated deletion resolve that lacks the receipt of its ticket.
@@ -147,24 +216,46 @@ func decideWithoutTicket(f Facts) Decision {
 	if HasNothingToClose(f) {
 		return requireUncachedItem(f, Decision{Action: Collect})
 	}
-	return finishAs(v1alpha1.OutboxDeadLettered, outcome.ReasonTicketNotFound).WithMessage(describeUnknownTicket(f.Outbox))
+	abandonAll := AbandonUnconfirmedCommand(f.Outbox.Namespace, f.Outbox.Spec.ProviderName)
+	message := describeUnknownTicket(f.Outbox) + conditions.ClearAllUnconfirmed.With(abandonAll)
+	return finishAs(v1alpha1.OutboxDeadLettered, outcome.ReasonTicketNotFound).WithMessage(message)
 }
 
-// checkAbandonedCreation abandons a follow-up whose ticket only abandoned notifications can have created. It would be dead-lettered,
-// and ask the user for the same decision again.
-func checkAbandonedCreation(f Facts) (Decision, bool) {
+// checkUnconfirmedCreation supersedes a follow-up for a ticket that is not known to exist. It would be dead-lettered, although the item
+// reports the doubt itself, or a user has already settled it by abandoning each notification that may have created the ticket.
+func checkUnconfirmedCreation(f Facts) (Decision, bool) {
 	if !intent.IsFollowUp(f.Outbox.Spec.Transition) {
 		return Decision{}, false
 	}
-	isAbandoned := false
+	var isReported, isAbandoned, isUnexplained bool
 	for _, s := range listTicketRecords(f) {
 		if intent.IsFollowUp(s.Transition) || intent.WasNeverSent(s.Intent) {
 			continue
 		}
-		if _, reason := s.result(); reason != v1alpha1.ReasonAbandoned || s.Receipt != "" || s.hasWrittenTicket() {
-			return Decision{}, false
+		if s.Receipt != "" || s.hasWrittenTicket() {
+			return Decision{}, false // The ticket is at another URL, and the dead letter says what to do.
 		}
-		isAbandoned = true
+		_, reason := s.result()
+		switch {
+		case s.isReportedAsUnconfirmed():
+			isReported = true
+		case reason == v1alpha1.ReasonAbandoned:
+			isAbandoned = true
+		default:
+			isUnexplained = true
+		}
 	}
-	return finishAs(v1alpha1.OutboxSuperseded, v1alpha1.ReasonAbandoned).WithMessage(conditions.CreationAbandoned), isAbandoned
+	if isReported {
+		return finishAs(v1alpha1.OutboxSuperseded, v1alpha1.ReasonNothingToClear).WithMessage(conditions.CreationUnconfirmed), true
+	}
+	return finishAs(v1alpha1.OutboxSuperseded, v1alpha1.ReasonAbandoned).WithMessage(conditions.CreationAbandoned), isAbandoned && !isUnexplained
+}
+
+// isReportedAsUnconfirmed reports whether the item has recorded that a sibling may have created a ticket, or will with its result.
+func (s sibling) isReportedAsUnconfirmed() bool {
+	if s.CreationOutcome == v1alpha1.OutcomeAmbiguous {
+		return true
+	}
+	hasNewResult := s.outbox != nil && intent.IsPending(s.Phase) && apiutil.IsFinished(&s.outbox.Status)
+	return hasNewResult && HasUnconfirmedTicketRequest(s.outbox)
 }

@@ -57,6 +57,8 @@ const (
 	ReasonGroupRefused = "GroupRefused"
 	// ReasonTicketNotFound means that the ticket to update was deleted or moved. Other tickets are not affected.
 	ReasonTicketNotFound = "TicketNotFound"
+	// ReasonTicketNotReady means that the tracker does not find a ticket that it has only just created.
+	ReasonTicketNotReady = "TicketNotReady"
 	// ReasonTicketMismatch means that an unrelated ticket has the ID of the one to update, which may still be open elsewhere.
 	ReasonTicketMismatch = "TicketMismatch"
 )

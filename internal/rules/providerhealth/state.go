@@ -31,6 +31,9 @@ type State struct {
 	availableUntil time.Time
 	// failures counts consecutive classUnreachable results. BreakerThreshold of them open the circuit breaker.
 	failures int
+	// isDown is set if the last of them looks like an outage. That is taken for granted until presumedDownUntil; see IsDown.
+	isDown            bool
+	presumedDownUntil time.Time
 	// breakerUntil is the end of the last break, in which the open circuit breaker allows no request. The time is kept
 	// after the breaker closes, so that late results of older requests can be ignored.
 	breakerUntil time.Time
@@ -121,11 +124,21 @@ func (s *State) observeReachability(o Observation) {
 		s.failures = 0
 	case outcome.Unreachable:
 		s.failures++
+		s.isDown = showsOutage(o.Result)
+		if s.failures == 1 || !o.Admitted.Before(s.presumedDownUntil) {
+			s.presumedDownUntil = o.Now.Add(outagePresumption)
+		}
 		if s.IsBreakerOpen() {
 			s.breakerUntil = o.Now.Add(BreakDuration(o.Provider.Spec.Retry))
 		}
 	case outcome.Inconclusive:
 	}
+}
+
+// showsOutage reports whether a failure is unlikely to depend on the message, unlike a 500 or a timeout.
+func showsOutage(res outcome.Result) bool {
+	const badGateway, gatewayTimeout = 502, 504 // With 503 between them.
+	return res.Class == outcome.Rejected || (res.HTTPStatus >= badGateway && res.HTTPStatus <= gatewayTimeout)
 }
 
 // observeResponse updates the counters and the pause with the result of a request, and returns the next step for its
@@ -234,6 +247,15 @@ func (s State) isPausedForAll() bool { return s.Pause != nil && !IsForDefaultRec
 // IsBreakerOpen reports whether the circuit breaker is open or waits for the result of its probe.
 // The end of a break does not close the breaker; only a Reachable result or a configuration change does.
 func (s State) IsBreakerOpen() bool { return s.failures >= policies[classUnreachable].threshold }
+
+// outagePresumption is how often IsDown is false for one probe. A gateway can also return 504 for only some messages, and a backlog
+// of those must not keep an urgent one from being tried.
+const outagePresumption = 5 * time.Minute
+
+// IsDown reports whether the circuit breaker is presumably open because of an outage, and not because of the messages that were tried.
+func (s State) IsDown(now time.Time) bool {
+	return s.IsBreakerOpen() && s.isDown && now.Before(s.presumedDownUntil)
+}
 
 // LastAccepted returns the start of the last accepted request that proved the provider to work.
 func (s State) LastAccepted() time.Time { return s.lastAccepted }

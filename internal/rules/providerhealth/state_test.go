@@ -15,6 +15,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/rules/outbox"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 	"github.com/workitem-operator/workitem-operator/internal/rules/providerhealth"
+	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
 var (
@@ -413,4 +414,23 @@ func phaseOf(a providerhealth.Admission) string {
 		return probing
 	}
 	return healthy
+}
+
+func TestOutageIsPresumedOnlyAfterGatewayErrorsAndNotForEveryProbe(t *testing.T) {
+	t.Parallel()
+	for status, want := range map[int]int{500: 44, 502: 2, 503: 2, 504: 2} {
+		r := &replica{provider: wrappers.MakeProvider("hook", "ops").Obj(), now: noon}
+		responses(providerhealth.BreakerThreshold, status)(r)
+		urgentTurns := 0
+		for range 44 { // Eleven minutes
+			r.now = r.now.Add(providerhealth.BreakDuration(r.provider.Spec.Retry))
+			if !r.IsDown(r.now) {
+				urgentTurns++
+			}
+			responses(1, status)(r)
+		}
+		if urgentTurns != want {
+			t.Errorf("%d: %d probes may use an urgent notification, want %d", status, urgentTurns, want)
+		}
+	}
 }

@@ -153,7 +153,8 @@ func TestServerErrorsAreRetriedDailyAndDelayNoEscalation(t *testing.T) {
 	o.receiver.SetScript(ok)
 	o.ChangeItem("report", wrappers.Escalate(time.Minute, "ops"))
 	o.AwaitIntent("report", "ops", v1alpha1.TransitionEscalated, v1alpha1.NotificationSent)
-	o.pass(1, 5*time.Hour)
+	// That success brings the daily retry forward.
+	o.AwaitIntent("report", "ops", v1alpha1.TransitionOverdue, v1alpha1.NotificationSent)
 	if got, want := o.listAccepted(), []string{"Escalated-1", "Overdue"}; !slices.Equal(got, want) {
 		t.Errorf("the receiver got %v, want %v", got, want)
 	}

@@ -177,6 +177,14 @@ func (r *repository) completeAfterLostEscalation() {
 	r.T.Helper()
 	r.ChangeProvider(tracker, wrappers.Retry(24*time.Hour, time.Hour, time.Hour))
 	m := r.StartManager()
+	// If the operator recorded the new configuration only after the attempt, it would retry at once.
+	r.Eventually("the provider's status is current", framework.Soon, func() error {
+		if p := awaitReadyReason(r.Env, tracker, v1alpha1.ReasonReconciled); p.Status.ObservedGeneration != p.Generation {
+			return fmt.Errorf("it has %+v", p.Status)
+		}
+		return nil
+	})
+	m.AwaitCached(&v1alpha1.NotificationProvider{}, tracker)
 	r.ChangeItem(itemName, escalate)
 	r.awaitLostResponse(m, v1alpha1.TransitionEscalated)
 	r.ChangeItem(itemName, complete)
@@ -263,15 +271,20 @@ func testCompletionAfterLostCreation(t *testing.T, g *gitea, isHeld bool) {
 	r.Item(itemName, wrappers.Notify(tracker))
 	trigger := r.awaitLostResponse(m, v1alpha1.TransitionOverdue)
 	r.ChangeItem(itemName, complete)
-	abandoned := trigger
 	if !isHeld {
-		abandoned = r.AwaitIntent(itemName, tracker, v1alpha1.TransitionCleared, v1alpha1.NotificationDeadLettered).OutboxName
+		r.abandonReportedIssue("response was lost at ")
+		for _, ob := range r.Outboxes() {
+			if ob.Status.Phase == v1alpha1.OutboxDeadLettered {
+				t.Errorf("%s has %+v, want no dead letter", ob.Name, ob.Status)
+			}
+		}
+		return
 	}
 	r.EventuallyItem(itemName, "reports the issue", framework.Soon, func(it *v1alpha1.WorkItem) bool {
 		message := framework.Condition(it, v1alpha1.ConditionDegraded).Message
-		return strings.Contains(message, "response was lost") && strings.Contains(message, outbox.AbandonCommand(r.Namespace, abandoned))
+		return strings.Contains(message, "response was lost") && strings.Contains(message, outbox.AbandonCommand(r.Namespace, trigger))
 	})
-	r.Decide(abandoned, v1alpha1.DecisionAbandon, "closed the issue", "ada")
+	r.Decide(trigger, v1alpha1.DecisionAbandon, "closed the issue", "ada")
 	r.AwaitIntent(itemName, tracker, v1alpha1.TransitionCleared, v1alpha1.NotificationSuperseded)
 	r.EventuallyItem(itemName, "has no problem", framework.Soon, func(it *v1alpha1.WorkItem) bool {
 		return !meta.IsStatusConditionTrue(it.Status.Conditions, v1alpha1.ConditionDegraded)

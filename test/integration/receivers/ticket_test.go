@@ -36,6 +36,8 @@ func TestTicketsInGitea(t *testing.T) {
 		"a mail for each step":      testMailForEachStep,
 		"502 from a proxy":          testBadGateway,
 		"outage with a backlog":     testOutageWithBacklog,
+		"reports after an outage":   testReportsAfterAnOutage,
+		"404 for a new issue":       testNewIssueIsNotFoundAtFirst,
 		"renamed repository":        testRenamedRepository,
 		"archived repository":       testArchivedRepository,
 		"restore at each step":      testRestoreAtEachStep,
@@ -180,6 +182,7 @@ func testDeletedIssues(t *testing.T, g *gitea) {
 		awaitSent(r.Env, name, v1alpha1.TransitionOverdue)
 		r.deleteIssue(i + 1)
 	}
+	r.Skip(2 * time.Minute) // A new issue that is not found may still appear.
 	for _, name := range names {
 		r.ChangeItem(name, complete)
 		cleared := r.AwaitIntent(name, tracker, v1alpha1.TransitionCleared, v1alpha1.NotificationDeadLettered)

@@ -4,7 +4,6 @@
 package item
 
 import (
-	"slices"
 	"strings"
 	"time"
 
@@ -157,18 +156,15 @@ func describeSilence(item *v1alpha1.WorkItem, now time.Time) string {
 // describeEscalation describes which providers are notified immediately when an overdue item is reopened, and which are
 // next. Escalation steps count from the due time, so those that have become due in the meantime fire immediately.
 func describeEscalation(item *v1alpha1.WorkItem, now time.Time) string {
-	d := lifecycle.Evaluate(item, nil, now)
+	d, providers := lifecycle.PredictUndo(item, now)
 	steps := map[int32]bool{}
-	var names []string
 	for _, fired := range d.Fired {
-		names = append(names, providerNames(fired.Notify)...)
 		if fired.Transition == v1alpha1.TransitionEscalated {
 			steps[fired.Level] = true
 		}
 	}
-	slices.Sort(names)
 	text := ""
-	if providers := slices.Compact(names); len(providers) > 0 {
+	if len(providers) > 0 {
 		text = " and notifies " + strings.Join(providers, ", ")
 	}
 	if len(steps) > 0 {

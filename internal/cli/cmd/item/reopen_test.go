@@ -4,13 +4,16 @@
 package item_test
 
 import (
+	"net/http"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
 	"github.com/workitem-operator/workitem-operator/test/util/clitest"
+	"github.com/workitem-operator/workitem-operator/test/util/stage"
 	"github.com/workitem-operator/workitem-operator/test/util/wrappers"
 )
 
@@ -55,5 +58,22 @@ func TestReopen_WarnsAboutImmediateNotifications(t *testing.T) {
 		if _, errOut, code := clitest.NewShell(t, clitest.FakeOperator(nil), late.Obj(), done.Obj(), escalated.Obj()).Run(command); errOut != want || code != cmdutil.ExitOK {
 			t.Errorf("%s: exit code %d, got stderr %q, want %q", command, code, errOut, want)
 		}
+	}
+}
+
+func TestReopen_NamesThePagerThatRingsAgain(t *testing.T) {
+	t.Parallel()
+	pager := wrappers.MakeProvider("pager", "ops").Obj()
+	pager.Spec.Type, pager.Spec.Webhook, pager.Spec.PagerDuty = v1alpha1.ProviderPagerDuty, nil, &v1alpha1.PagerDutyProvider{}
+	pager.Spec.OnEnd = v1alpha1.EndNotify
+	item := wrappers.MakeWorkItem("late", "ops").Due(clitest.Now.Add(-3*time.Hour)).Notify("hook").Escalate(time.Hour, "pager", "lead")
+	s := stage.New(clitest.Now, item.Obj(), wrappers.MakeProvider("hook", "ops").Obj(), wrappers.MakeProvider("lead", "ops").Obj(), pager).Reconcile()
+	for _, provider := range []string{"hook", "lead", "pager"} {
+		s.RunAttempt("a", provider, httpcall.FromStatus(http.StatusOK), time.Second)
+	}
+	s.Reconcile().UpdateSpec(func(item *v1alpha1.WorkItem) { item.Spec.State = v1alpha1.StateCompleted }).Reconcile()
+	_, errOut, _ := clitest.NewShellFromStage(t, s, clitest.FakeOperator(nil)).Run("reopen late")
+	if want := "and notifies hook, pager."; !strings.Contains(errOut, want) {
+		t.Errorf("got %q, want %q in it", errOut, want)
 	}
 }

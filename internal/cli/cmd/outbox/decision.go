@@ -7,6 +7,8 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"maps"
+	"slices"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -64,8 +66,8 @@ func addTimeoutFlag(cmd *cobra.Command, d *decisionOptions) {
 }
 
 // run submits the decision for each outbox and prints the results.
-func (d *decisionOptions) run(ctx context.Context, names []string) error {
-	c, namespace, err := d.factory.ClientAndNamespace()
+func (d *decisionOptions) run(ctx context.Context, names selection) error {
+	c, err := d.factory.Client()
 	if err != nil {
 		return err
 	}
@@ -75,8 +77,8 @@ func (d *decisionOptions) run(ctx context.Context, names []string) error {
 		return err
 	}
 	var pending []*pendingDecision
-	err = cmdutil.ForEachName(v1alpha1.KindNotificationOutbox, names, func(name string) error {
-		p, err := d.submit(ctx, client.ObjectKey{Namespace: namespace, Name: name})
+	decide := func(key client.ObjectKey) error {
+		p, err := d.submit(ctx, key)
 		if err != nil {
 			return err
 		}
@@ -91,10 +93,15 @@ func (d *decisionOptions) run(ctx context.Context, names []string) error {
 		}
 		pending = append(pending, p)
 		return nil
-	})
+	}
+	var errs []error
+	for _, namespace := range slices.Sorted(maps.Keys(names)) {
+		errs = append(errs, cmdutil.ForEachName(v1alpha1.KindNotificationOutbox, names[namespace], func(name string) error {
+			return decide(client.ObjectKey{Namespace: namespace, Name: name})
+		}))
+	}
 	// Wait for the submitted decisions even if others failed.
-	waitErr := d.waitForResults(ctx, pending)
-	return utilerrors.NewAggregate([]error{err, waitErr})
+	return utilerrors.NewAggregate(append(errs, d.waitForResults(ctx, pending)))
 }
 
 // waitForResults polls until each decision has a final result or the timeout expires, and prints the results.

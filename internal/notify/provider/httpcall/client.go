@@ -128,6 +128,8 @@ type Request struct {
 	// Time is the start of the attempt. A Retry-After date is measured from it, so the retry may be late by the
 	// duration of the request but is never early.
 	Time time.Time
+	// ExtraBytes is how much more than the first few KiB of the response the Classifier needs.
+	ExtraBytes int64
 }
 
 // Response is the part of an HTTP response that is used to classify it.
@@ -136,7 +138,7 @@ type Response struct {
 	Status int
 	// RetryAfter is the delay that the receiver requested, or 0.
 	RetryAfter time.Duration
-	// Body is the first few KiB of the body, or as much as arrived in time. It may contain secrets.
+	// Body is the first few KiB of the body and Request.ExtraBytes more, or as much as arrived in time. It may contain secrets.
 	Body []byte
 	// IsComplete reports that Body was read to its end.
 	IsComplete bool
@@ -206,7 +208,7 @@ func (c *Client) Post(ctx context.Context, r Request, classify Classifier) outco
 		timer := time.AfterFunc(bodyTimeout, func() { cancel(errBodyTimeout) })
 		defer timer.Stop()
 	}
-	return c.classifyResponse(resp, r.Time, classify)
+	return c.classifyResponse(resp, r, classify)
 }
 
 // needsBody reports whether the body of a response is worth waiting for until the request's own timeout.
@@ -226,8 +228,13 @@ func needsBody(method string, status int, classify Classifier) bool {
 func (c *Client) newRequest(r Request) *http.Request {
 	header := c.header.Clone()
 	maps.Copy(header, r.Header)
+	method := cmp.Or(r.Method, c.method)
+	if method == http.MethodGet {
+		// HTTP/2 would announce even an empty body, which some front ends reject. Retrying a read is harmless.
+		return &http.Request{Method: method, URL: c.buildURL(r), Header: header, Host: c.url.Host}
+	}
 	return &http.Request{
-		Method: cmp.Or(r.Method, c.method),
+		Method: method,
 		URL:    c.buildURL(r),
 		Header: header,
 		Host:   c.url.Host,
@@ -239,19 +246,23 @@ func (c *Client) newRequest(r Request) *http.Request {
 }
 
 // classifyResponse returns the result of a request that received a response.
-func (c *Client) classifyResponse(resp *http.Response, now time.Time, classify Classifier) outcome.Result {
+func (c *Client) classifyResponse(resp *http.Response, r Request, classify Classifier) outcome.Result {
 	if c.proxy != nil && resp.StatusCode == http.StatusProxyAuthRequired {
 		// Only a proxy responds with 407, and it does so instead of forwarding the request.
 		result := outcome.NotSent(outcome.ReasonConnectionFailed, c.notSentPrefix()+"the proxy returned "+c.redactor.Text(resp.Status))
 		result.HTTPStatus = resp.StatusCode
 		return result
 	}
-	response := Response{Status: resp.StatusCode, RetryAfter: ParseRetryAfter(resp.Header.Get("Retry-After"), now)}
+	response := Response{Status: resp.StatusCode, RetryAfter: ParseRetryAfter(resp.Header.Get("Retry-After"), r.Time)}
 	excerpt := ""
 	// The body of a 101 is the connection itself, so reading it might never end. Every other body is read so that the
 	// connection can be reused.
 	if resp.StatusCode != http.StatusSwitchingProtocols {
-		excerpt = c.redactor.Excerpt(bodyRecorder{from: resp.Body, to: &response})
+		body := bodyRecorder{from: resp.Body, to: &response}
+		excerpt = c.redactor.Excerpt(body)
+		if !response.IsComplete && !response.isInterrupted {
+			_, _ = io.CopyN(io.Discard, body, r.ExtraBytes) // The recorder keeps the bytes, and notes a failure.
+		}
 	}
 	result := classify(response)
 	if result.Reason == outcome.ReasonUnclearAnswer && response.isInterrupted {

@@ -14,7 +14,7 @@
 //
 // Go's HTTP transport retries a request that fails on a reused connection if the request looks idempotent, as any
 // request with an Idempotency-Key header does. A retry needs to rewind the body, so this package passes a body that
-// can be read only once and does not set GetBody.
+// can be read only once and does not set GetBody. A GET has no body, and may be retried.
 //
 // # Write tracking
 //

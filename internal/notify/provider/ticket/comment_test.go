@@ -137,3 +137,31 @@ func TestRateLimitsAndArchivedRepositoriesDoNotBlameTheCredential(t *testing.T) 
 		}
 	}
 }
+
+func TestOnlyANewTicketIsRetriedAfterA404(t *testing.T) {
+	t.Parallel()
+	now := time.Now()
+	for _, missing := range []string{"/issues/17", "/issues/17/comments"} {
+		server := deliverytest.StartServer(t, deliverytest.ServerOptions{})
+		script := func(call deliverytest.Call) deliverytest.Response {
+			if strings.HasPrefix(call.Path, missing) {
+				return deliverytest.Response{Status: http.StatusNotFound}
+			}
+			return deliverytest.Response{Body: giteaIssue}
+		}
+		issues := server.Endpoint("/issues", deliverytest.None, script)
+		server.Endpoint("/issues/17", deliverytest.None, script)
+		server.Endpoint("/issues/17/comments", deliverytest.None, script)
+		sender := openWith(t, providertest.Target{URL: issues.URL()}, &v1alpha1.TicketProvider{Comment: &v1alpha1.TicketComment{}})
+		body := []byte("{}")
+		msg := delivery.Message{Key: "k", Body: body, Update: body, Comment: body, Time: now}
+		first := sender.Send(t.Context(), msg)
+		msg.Thread, msg.TicketIdentity = first.Receipt, first.TicketIdentity
+		for age, want := range map[time.Duration]outcome.Follow{59 * time.Second: outcome.FollowRetry, time.Minute: outcome.FollowDeadLetter} {
+			msg.TicketTime = now.Add(-age)
+			if result := sender.Send(t.Context(), msg); result.Follow != want {
+				t.Errorf("%s after %s: got %+v, want %v", missing, age, result, want)
+			}
+		}
+	}
+}

@@ -19,6 +19,9 @@ import (
 // minCutLength is less than what the client reads of a body. An incomplete body that is shorter has stalled.
 const minCutLength = 4096
 
+// maxTicketBytes is how much of a ticket is read. GitLab puts moved_to_id after the description, which can have 1 MiB before escaping.
+const maxTicketBytes = 4 << 20
+
 // identity has the digests of two fields that GitHub, GitLab and Gitea never change, even if the repository is renamed. The ID
 // alone starts again at 1 on a new server. A digest is empty if the tracker lacks the field, or if it follows a description
 // that is too long to be read.
@@ -57,6 +60,9 @@ func (s *Sender) readIdentity(body []byte) identity {
 	}
 	return found
 }
+
+// wasMoved reports whether a response shows what GitLab leaves behind of a moved ticket: a closed one that names its copy.
+func wasMoved(body []byte) bool { return readScalar(httpcall.ParseMembers(body)["moved_to_id"]) != "" }
 
 // readScalar returns the text of a JSON number or string, and "" for any other value.
 func readScalar(value any) string {
@@ -105,7 +111,8 @@ func (s *Sender) checkIdentity(ctx context.Context, msg delivery.Message, id str
 		}
 		return outcome.Result{Class: outcome.Accepted, TicketIdentity: stored}
 	}
-	isReadRejected := result.Follow != outcome.FollowRetry && result.Reason != outcome.ReasonTicketMismatch
+	wasRead := httpcall.FromStatus(result.HTTPStatus).Class == outcome.Accepted
+	isReadRejected := !wasRead && result.Follow != outcome.FollowRetry
 	if mayBeWriteOnly && isReadRejected {
 		return unchecked
 	}
@@ -124,6 +131,8 @@ func (s *Sender) classifyCheck(response httpcall.Response, id string, own identi
 	hasStalled := !response.IsComplete && len(response.Body) < minCutLength
 	if found.differsFrom(own) {
 		result = newOtherTicket(response.Status, id)
+	} else if wasMoved(response.Body) {
+		result = newMovedTicket(response.Status, id)
 	} else if hasStalled && found != own {
 		result = outcome.NotSent(outcome.ReasonTimeout, "the response stalled while the ticket "+id+" was read")
 	}
@@ -158,5 +167,12 @@ func newOtherTicket(status int, id string) outcome.Result {
 		Class: outcome.Rejected, Follow: outcome.FollowDeadLetter, Reason: outcome.ReasonTicketMismatch, HTTPStatus: status, HasAdvice: true,
 		Message: "the ticket " + id + " at the provider's URL is not the one that the operator created; if the repository was renamed, " +
 			"set spec.ticket.url and previousURLs, and replay; otherwise update or close the original ticket by hand",
+	}
+}
+
+func newMovedTicket(status int, id string) outcome.Result {
+	return outcome.Result{
+		Class: outcome.Rejected, Follow: outcome.FollowDeadLetter, Reason: outcome.ReasonTicketNotFound, HTTPStatus: status, HasAdvice: true,
+		Message: "the ticket " + id + " was moved to another project; update or close it there by hand",
 	}
 }

@@ -5,7 +5,10 @@ package ticket_test
 
 import (
 	"context"
+	"encoding/pem"
+	"io"
 	"net/http"
+	"net/http/httptest"
 	"slices"
 	"strings"
 	"sync/atomic"
@@ -106,7 +109,8 @@ func TestTemporaryFailureOfTheCheckDelaysTheUpdate(t *testing.T) {
 	t.Parallel()
 	for _, read := range []deliverytest.Response{{Status: 502}, {Status: 429}, {Status: 403, Body: "API rate limit exceeded"}, {Drop: true}} {
 		result, methods := sendAfterCreation(t, giteaIssue, read, true)
-		if methods != "GET" || result.Follow != outcome.FollowRetry || !result.IsIdempotent {
+		isOnlyRead := methods == "GET" || (read.Drop && methods == "GET GET") // Go repeats a read that a reused connection has dropped.
+		if !isOnlyRead || result.Follow != outcome.FollowRetry || !result.IsIdempotent {
 			t.Errorf("%+v: got %+v after %s, want a retry after GET", read, result, methods)
 		}
 	}
@@ -186,5 +190,42 @@ func TestCreationForAReceiptOfAnotherURLIsAnnounced(t *testing.T) {
 	result := open(t, providertest.Target{URL: issues.URL()}).Send(t.Context(), msg)
 	if result.Class != outcome.Accepted || !slices.Equal(callsAtAnnouncements, []int{0}) {
 		t.Errorf("got %+v with announcements after %v requests, want one before the creation", result, callsAtAnnouncements)
+	}
+}
+
+func TestTicketThatGitLabHasMovedIsNotReopened(t *testing.T) {
+	t.Parallel()
+	for _, description := range []string{"", strings.Repeat("x", 1<<20)} {
+		read := func(movedTo string) deliverytest.Response {
+			return deliverytest.Response{Body: `{"id":70,"description":"` + description + `","moved_to_id":` + movedTo + `}`}
+		}
+		for _, firstRead := range []deliverytest.Response{read("null"), {Status: 502}} {
+			result, methods := sendTwice(t, giteaIssue, firstRead, read("93"), false)
+			if strings.Contains(methods, "P") || result.Reason != outcome.ReasonTicketNotFound || !strings.Contains(result.Message, "was moved") {
+				t.Errorf("got %+v after %s, want TicketNotFound without a write", result, methods)
+			}
+		}
+		if result, methods := sendAfterCreation(t, giteaIssue, read("null"), false); methods != "GET PATCH" {
+			t.Errorf("got %+v after %s, want the update of a ticket that has not moved", result, methods)
+		}
+	}
+}
+
+func TestReadAnnouncesNoBodyOverHTTP2(t *testing.T) {
+	t.Parallel()
+	server := httptest.NewUnstartedServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.ProtoMajor != 2 || (r.Method == http.MethodGet && r.ContentLength != 0) {
+			w.WriteHeader(http.StatusBadRequest)
+			return
+		}
+		_, _ = io.WriteString(w, giteaIssue)
+	}))
+	server.EnableHTTP2 = true
+	server.StartTLS()
+	defer server.Close()
+	authority := pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: server.Certificate().Raw})
+	result := open(t, providertest.Target{URL: server.URL, CABundle: authority}).Send(t.Context(), delivery.Message{Key: "k", Body: []byte("{}")})
+	if result.Class != outcome.Accepted || strings.HasSuffix(result.TicketIdentity, outcome.UnreadSuffix) {
+		t.Errorf("got %+v, want a ticket that could be read", result)
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/workitem-operator/workitem-operator/internal/notify/delivery"
 	"github.com/workitem-operator/workitem-operator/internal/notify/provider/httpcall"
 	"github.com/workitem-operator/workitem-operator/internal/rules/outcome"
 )
@@ -155,6 +156,23 @@ func newTicketNotFound(status int, id string) outcome.Result {
 	result.Message += " for the ticket " + id + ", which may have been deleted or moved; if it has not, " +
 		"check spec.ticket.idField, spec.ticket.updateMethod and the access of the token"
 	return result
+}
+
+// replicationTime is how long a tracker may not find a ticket that it has created. GitHub's replicas lag by seconds.
+const replicationTime = time.Minute
+
+// isAwaitingReplication reports whether a request for a ticket may have failed only because that is new.
+func isAwaitingReplication(result outcome.Result, msg delivery.Message) bool {
+	isNotFound := result.HTTPStatus == http.StatusNotFound && result.Follow == outcome.FollowDeadLetter
+	return isNotFound && !msg.TicketTime.IsZero() && msg.Time.Before(msg.TicketTime.Add(replicationTime))
+}
+
+func newTicketNotReady(failure outcome.Result, id string) outcome.Result {
+	failure.Follow = outcome.FollowRetry
+	failure.Reason = outcome.ReasonTicketNotReady
+	failure.Message = outcome.StatusMessage(failure.HTTPStatus) + " for the ticket " + id + ", which was created less than a minute ago"
+	failure.HasAdvice = true
+	return failure
 }
 
 func (s *Sender) classifyComment(response httpcall.Response, id string) outcome.Result {

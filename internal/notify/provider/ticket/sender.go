@@ -88,6 +88,9 @@ func (s *Sender) Send(ctx context.Context, msg delivery.Message) outcome.Result 
 	var result outcome.Result
 	if id, exists := s.parseReceipt(msg.Thread); exists {
 		result = s.updateOrReplace(ctx, msg, id)
+		if isAwaitingReplication(result, msg) {
+			result = newTicketNotReady(result, id)
+		}
 	} else {
 		result = s.create(ctx, msg)
 	}
@@ -217,5 +220,8 @@ func (s *Sender) request(ctx context.Context, method, path string, msg delivery.
 	}
 	req.Method = method
 	req.Path = path
+	if method == http.MethodGet && path != "" {
+		req.ExtraBytes = maxTicketBytes
+	}
 	return s.Client.Post(ctx, req, classify)
 }

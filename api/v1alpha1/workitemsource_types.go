@@ -126,7 +126,7 @@ type WorkItemSourceSpec struct {
 	Resource SourceResource `json:"resource,omitzero"`
 
 	// prometheus makes the source read dates from the server in the planner's flag --prometheus-url.
-	// Each series is one object, which expressions read as series.labels and series.value. An item
+	// Each series is one object, which all expressions read as series.labels and series.value instead of object. An item
 	// keeps its date if its series disappears.
 	// +optional
 	Prometheus *SourcePrometheus `json:"prometheus,omitempty"`

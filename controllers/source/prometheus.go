@@ -110,8 +110,13 @@ func explainQueryError(err error) error {
 	if _, isTooLarge := errors.AsType[*http.MaxBytesError](err); isTooLarge {
 		return fmt.Errorf("%w returns more than %d MiB; drop labels with min by", errUnusableQuery, maxResponseBytes>>20)
 	}
-	if rejection, ok := errors.AsType[*prometheusv1.Error](err); ok && rejection.Type == prometheusv1.ErrBadData {
-		return fmt.Errorf("%w is invalid: %s", errUnusableQuery, rejection.Msg)
+	if rejection, ok := errors.AsType[*prometheusv1.Error](err); ok {
+		if rejection.Type == prometheusv1.ErrBadData {
+			return fmt.Errorf("%w is invalid: %s", errUnusableQuery, rejection.Msg)
+		}
+		if rejection.Type == prometheusv1.ErrClient || rejection.Type == prometheusv1.ErrBadResponse {
+			return fmt.Errorf("%w; check the credentials, and that --prometheus-url is the base URL, without /api/v1 or /graph", err)
+		}
 	}
 	if connection, ok := errors.AsType[*net.OpError](err); ok {
 		return connection.Err // Its local port would change the status with each retry.

@@ -68,7 +68,7 @@ func (s *objectSync) warnAboutSeries(req ctrl.Request) {
 		return
 	}
 	reason := v1alpha1.ConditionSeriesMissing
-	message := "Prometheus no longer returns this item's series, so the item keeps its date; repair the probe, or cancel the item"
+	message := "The query no longer returns this item's series, so the item keeps its date; repair the probe, or cancel the item"
 	if s.result.err != nil {
 		reason = reasonItemFailed
 		message = "WorkItemSource " + source.Name + " has a problem with this item's series: " + s.result.err.Error()

@@ -54,7 +54,7 @@ func runSeriesTest(t *testing.T, test func(c *seriesCluster)) {
 			Prometheus: &v1alpha1.SourcePrometheus{
 				Query: "expiry", IdentityLabels: []v1alpha1.SeriesLabel{"instance"}, Interval: "5m", Tolerance: "1h",
 			},
-			ItemNamespace: "platform", LimitPerNamespace: 10, NamespaceExpression: "series.labels.namespace",
+			ItemNamespace: "platform", LimitPerNamespace: 10, NamespaceExpression: "series.labels.?namespace",
 			NamespaceSelector: &v1alpha1.Selector{MatchLabels: map[string]v1alpha1.LabelValue{"deadlines": "enabled"}},
 			Template:          v1alpha1.WorkItemTemplate{Spec: v1alpha1.WorkItemTemplateSpec{Notify: []v1alpha1.NotifyTarget{{ProviderName: "ops"}}}},
 		}}))

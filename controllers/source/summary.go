@@ -158,8 +158,9 @@ func (s *summary) describeProblems(src *v1alpha1.WorkItemSource) map[string]stri
 	}
 	if len(s.missingSeries) > 0 {
 		problems[v1alpha1.ConditionSeriesMissing] = fmt.Sprintf(
-			"Prometheus no longer returns %d series, including %s. Their items keep their dates and still notify; repair the probes, "+
-				"or cancel the items, which have an Event %s", len(s.missingSeries), joinExamples(s.missingSeries, ", "), v1alpha1.ConditionSeriesMissing)
+			"the query no longer returns %d series, including %s. Their items keep their dates and still notify. Repair the probes, or "+
+				"cancel the items if you have removed a probe or changed identityLabels; each has an Event %s",
+			len(s.missingSeries), joinExamples(s.missingSeries, ", "), v1alpha1.ConditionSeriesMissing)
 	}
 	if s.twin != "" {
 		problems[v1alpha1.ConditionDuplicate] = "WorkItemSource " + s.twin + " has the same spec, so no second item is created for " +

@@ -286,7 +286,7 @@ spec:
               prometheus:
                 description: |-
                   prometheus makes the source read dates from the server in the planner's flag --prometheus-url.
-                  Each series is one object, which expressions read as series.labels and series.value. An item
+                  Each series is one object, which all expressions read as series.labels and series.value instead of object. An item
                   keeps its date if its series disappears.
                 properties:
                   identityLabels:

@@ -13,7 +13,7 @@ const (
 	TicketIDUnknown = Template("a request of $1 may have opened a ticket whose ID is not known, because $2; " +
 		"search the tracker for the item's title, close any such ticket by hand, and run `$3`")
 	// ClearAllUnconfirmed follows TicketIDUnknown or TicketUnknown. The argument is a command.
-	ClearAllUnconfirmed  = Template("; to clear all such reports of the provider instead, run `$1`")
+	ClearAllUnconfirmed  = Template("; to clear all such reports of the provider in this namespace instead, run `$1`")
 	TicketClosingExpired = Template("the ticket $2 may still be open, because $1 failed to close it; close it by hand, and run `$3`")
 )
 

@@ -104,7 +104,7 @@ func (s *Source) GroupSamples(samples []Sample, labelsOf NamespaceLabels) []*Ser
 		}
 		series.samples = append(series.samples, sample)
 		if err != nil {
-			series.NamespaceError = fmt.Errorf("namespaceExpression: %w, so the item is in %s", err, namespace)
+			series.NamespaceError = fmt.Errorf("the item is in %s because of namespaceExpression: %w", namespace, err)
 		}
 	}
 	return all
@@ -153,7 +153,10 @@ func (s *Source) chooseNamespace(sample Sample, labelsOf NamespaceLabels) (strin
 		return fallback, nil
 	}
 	name, err := s.series.namespace.evaluateText(&Object{Content: sample.toVariable()}, &certificate.Reader{}, "")
-	if isFailure(err) {
+	if errors.Is(err, ErrMissingField) {
+		return fallback, errors.New("it reads a label that the series lacks; correct the name, or write series.labels.?NAME if that is optional")
+	}
+	if err != nil {
 		return fallback, err
 	}
 	if name == "" || name == fallback {

@@ -186,3 +186,13 @@ func TestUnusableDuplicateDoesNotPostponeTheItem(t *testing.T) {
 		}
 	}
 }
+
+func TestMistypedLabelOfTheNamespaceIsReported(t *testing.T) {
+	t.Parallel()
+	for expression, wantsError := range map[string]bool{"series.labels.taem": true, "series.labels.?team": false} {
+		s := mustCompile(t, newSource("", ofSeries, func(s *v1alpha1.WorkItemSourceSpec) { s.NamespaceExpression = expression }))
+		if series := newSeries(t, s, newSample("shop", march2030)).Series; series.Namespace != "platform" || (series.NamespaceError != nil) != wantsError {
+			t.Errorf("%s: got %+v, want platform, and an error = %t", expression, series, wantsError)
+		}
+	}
+}

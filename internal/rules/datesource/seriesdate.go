@@ -94,7 +94,7 @@ func explainImplausible(value float64) string {
 	case math.IsNaN(value) || math.IsInf(value, 0) || value == 0:
 		return fmt.Sprintf("it is %g, so the exporter probably does not know the date", value)
 	case value < float64(earliestPlausible.Unix()):
-		return "it is before the year 2000; if it counts days, query timestamp(METRIC) + METRIC * 86400"
+		return "it is before the year 2000; if it counts days, query timestamp(METRIC) + METRIC * 86400, and for seconds omit the factor"
 	case value >= float64(latestPlausible.Unix()):
 		return "it is after the year 9999; if it counts milliseconds, query METRIC / 1000"
 	}

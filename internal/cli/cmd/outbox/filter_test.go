@@ -7,8 +7,10 @@ import (
 	"strings"
 	"testing"
 
+	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
+	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 	"github.com/workitem-operator/workitem-operator/test/util/clitest"
 )
@@ -34,5 +36,21 @@ func TestFilter_IgnoresSpacesAfterCommas(t *testing.T) {
 	out, errOut, _ := s.RunArgs("outbox", "list", "--provider", "chat, hook", "--phase", "Held, DeadLettered", "--reason", "Held, Refused", "-o", "name")
 	if !strings.Contains(out, "c-dead") {
 		t.Errorf("got %q and %q, want c-dead, which matches the second entry of each list", out, errOut)
+	}
+}
+
+func TestFilter_FindsASharedProviderInAllNamespaces(t *testing.T) {
+	t.Parallel()
+	var objects []client.Object
+	for namespace, provider := range map[string]string{"platform": "issues", "ops": "platform/issues", "shop": "issues"} {
+		ob := clitest.MakeOutbox("dead-in-"+namespace, clitest.MakeOverdueItem("a").Obj(), v1alpha1.OutboxDeadLettered, "Refused", 1)
+		ob.Namespace, ob.Spec.ProviderName = namespace, provider
+		objects = append(objects, ob)
+	}
+	for flags, want := range map[string]int{"--provider platform/issues": 1, "-A --provider platform/issues": 2, "-A --provider issues": 3} {
+		out, errOut, _ := clitest.NewShell(t, clitest.FakeOperator(nil), objects...).Run("outbox resolve --mark abandoned --reason a --yes --timeout 0s " + flags)
+		if got := strings.Count(out, "will be abandoned"); got != want {
+			t.Errorf("%s: got %s%s, want %d outboxes", flags, out, errOut, want)
+		}
 	}
 }

@@ -79,14 +79,18 @@ func newSourceTable(f *cmdutil.Factory) *printers.Table {
 
 func describeState(s *v1alpha1.WorkItemSource) (state, message string) {
 	state, message = printers.DescribeReadiness(s, s.Status.Conditions, s.Spec.Suspend)
-	degraded := meta.FindStatusCondition(s.Status.Conditions, v1alpha1.ConditionDegraded)
-	degraded = cmp.Or(degraded, meta.FindStatusCondition(s.Status.Conditions, v1alpha1.ConditionSeriesMissing))
-	if state != v1alpha1.ConditionReady || degraded == nil {
+	if state != v1alpha1.ConditionReady {
 		return state, message
 	}
-	isInFailedColumn := degraded.Reason == v1alpha1.ConditionObjectsFailed || degraded.Reason == v1alpha1.ConditionLimitReached
-	if !isInFailedColumn {
-		return degraded.Reason, degraded.Message
+	for _, kind := range []string{v1alpha1.ConditionDegraded, v1alpha1.ConditionSeriesMissing} {
+		problem := meta.FindStatusCondition(s.Status.Conditions, kind)
+		if problem == nil {
+			continue
+		}
+		isInFailedColumn := problem.Reason == v1alpha1.ConditionObjectsFailed || problem.Reason == v1alpha1.ConditionLimitReached
+		if !isInFailedColumn {
+			return problem.Reason, problem.Message
+		}
 	}
 	return state, message
 }

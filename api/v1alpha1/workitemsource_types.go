@@ -110,14 +110,14 @@ type SourcePrometheus struct {
 
 // WorkItemSourceSpec defines the objects to watch and how to derive WorkItems from them.
 // +kubebuilder:validation:XValidation:rule="has(self.resource) != has(self.prometheus)",message="exactly one of resource and prometheus must be set"
-// +kubebuilder:validation:XValidation:rule="!has(self.resource) || has(self.dueTimeExpression)",message="dueTimeExpression must be set if resource is set",fieldPath=".dueTimeExpression",reason="FieldValueRequired"
+// +kubebuilder:validation:XValidation:rule="has(self.prometheus) || has(self.dueTimeExpression)",message="dueTimeExpression must be set unless prometheus is set",fieldPath=".dueTimeExpression",reason="FieldValueRequired"
 // +kubebuilder:validation:XValidation:rule="!has(self.prometheus) || has(self.itemNamespace)",message="itemNamespace must be set if prometheus is set",fieldPath=".itemNamespace",reason="FieldValueRequired"
 // +kubebuilder:validation:XValidation:rule="!has(self.prometheus) || !(has(self.selector) || has(self.certificates) || has(self.metadataOnly))",message="selector, certificates and metadataOnly must not be set with prometheus; select series in prometheus.query"
 // +kubebuilder:validation:XValidation:rule="!has(self.namespaceExpression) || has(self.prometheus)",message="namespaceExpression must not be set with resource, because the item of an object is in that object's namespace"
 // +kubebuilder:validation:XValidation:rule="!has(self.prometheus) || has(self.namespaceExpression) == has(self.namespaceSelector)",message="with prometheus, namespaceExpression and namespaceSelector must be set together; the selector says which namespaces the expression may choose"
-// +kubebuilder:validation:XValidation:rule="!has(self.certificates) || !self.?metadataOnly.orValue(false)",message="certificates and metadataOnly must not both be set, because certificates are not metadata"
-// +kubebuilder:validation:XValidation:rule="!has(self.certificates) || !has(self.resource) || ((!has(self.resource.group) || self.resource.group.size() == 0) && self.resource.resource in ['secrets', 'configmaps'])",message="resource must be secrets or configmaps if certificates is set"
-// +kubebuilder:validation:XValidation:rule="!has(self.certificates) || !has(self.resource) || self.resource.resource == 'secrets' || (!has(self.certificates.secretType) && !has(self.certificates.keys))",message="resource must be secrets if certificates.secretType or certificates.keys is set"
+// +kubebuilder:validation:XValidation:rule="!has(self.certificates) || !has(self.metadataOnly) || !self.metadataOnly",message="certificates and metadataOnly must not both be set, because certificates are not metadata"
+// +kubebuilder:validation:XValidation:rule="!has(self.certificates) || has(self.prometheus) || (has(self.resource) && (!has(self.resource.group) || self.resource.group.size() == 0) && self.resource.resource in ['secrets', 'configmaps'])",message="resource must be secrets or configmaps if certificates is set"
+// +kubebuilder:validation:XValidation:rule="!has(self.certificates) || has(self.prometheus) || (has(self.resource) && self.resource.resource == 'secrets') || (!has(self.certificates.secretType) && !has(self.certificates.keys))",message="resource must be secrets if certificates.secretType or certificates.keys is set"
 type WorkItemSourceSpec struct {
 	// resource identifies the resource to watch. Its CRD does not need to be installed yet. The
 	// operator needs RBAC permission to read it; see docs/guides/sources.md. Exactly one of resource

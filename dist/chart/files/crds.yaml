@@ -8475,9 +8475,9 @@ spec:
             - message: exactly one of resource and prometheus must be set
               rule: has(self.resource) != has(self.prometheus)
             - fieldPath: .dueTimeExpression
-              message: dueTimeExpression must be set if resource is set
+              message: dueTimeExpression must be set unless prometheus is set
               reason: FieldValueRequired
-              rule: '!has(self.resource) || has(self.dueTimeExpression)'
+              rule: has(self.prometheus) || has(self.dueTimeExpression)
             - fieldPath: .itemNamespace
               message: itemNamespace must be set if prometheus is set
               reason: FieldValueRequired
@@ -8495,15 +8495,16 @@ spec:
               rule: '!has(self.prometheus) || has(self.namespaceExpression) == has(self.namespaceSelector)'
             - message: certificates and metadataOnly must not both be set, because
                 certificates are not metadata
-              rule: '!has(self.certificates) || !self.?metadataOnly.orValue(false)'
+              rule: '!has(self.certificates) || !has(self.metadataOnly) || !self.metadataOnly'
             - message: resource must be secrets or configmaps if certificates is set
-              rule: '!has(self.certificates) || !has(self.resource) || ((!has(self.resource.group)
-                || self.resource.group.size() == 0) && self.resource.resource in [''secrets'',
-                ''configmaps''])'
+              rule: '!has(self.certificates) || has(self.prometheus) || (has(self.resource)
+                && (!has(self.resource.group) || self.resource.group.size() == 0)
+                && self.resource.resource in [''secrets'', ''configmaps''])'
             - message: resource must be secrets if certificates.secretType or certificates.keys
                 is set
-              rule: '!has(self.certificates) || !has(self.resource) || self.resource.resource
-                == ''secrets'' || (!has(self.certificates.secretType) && !has(self.certificates.keys))'
+              rule: '!has(self.certificates) || has(self.prometheus) || (has(self.resource)
+                && self.resource.resource == ''secrets'') || (!has(self.certificates.secretType)
+                && !has(self.certificates.keys))'
           status:
             default:
               observedGeneration: -1

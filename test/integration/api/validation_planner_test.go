@@ -81,7 +81,7 @@ var badSources = map[string]invalidCase{
 	"a Secret type for ConfigMaps":         {`spec: {resource: {group: null, resource: configmaps}, certificates: {secretType: Opaque}}`, "spec", "resource must be secrets if certificates.secretType"},
 	"a Secret type in lowercase":           {`spec: {` + secretResource + `, certificates: {secretType: opaque}}`, "spec.certificates.secretType", "must be written as Opaque"},
 	"a path as a key":                      {`spec: {` + secretResource + `, certificates: {keys: [tls/server.pem]}}`, "spec.certificates.keys", "keys must be keys of a Secret's data"},
-	"no date":                              {`spec: {dueTimeExpression: null}`, "spec.dueTimeExpression", "dueTimeExpression must be set if resource is set"},
+	"no date":                              {`spec: {dueTimeExpression: null}`, "spec.dueTimeExpression", "dueTimeExpression must be set unless prometheus is set"},
 	"an empty expression":                  {`spec: {dueTimeExpression: ""}`, "spec.dueTimeExpression", "at least 1 char"},
 	"an expression of 4097 chars":          {`spec: {titleExpression: ` + strings.Repeat("x", 4097) + `}`, "spec.titleExpression", "may not be more than 4096"},
 	"a time of day without minutes":        {`spec: {dueAt: "9"}`, "spec.dueAt", "at least 5 char"},

@@ -78,10 +78,11 @@ func (r *Report) sequence() int {
 	return int(max(0, r.ExportTime.Unix()-startOf2020))
 }
 
-// summaryPrefixes marks the outcomes for which events have no status.
+// summaryPrefixes marks the deadlines that have ended. An event has a status only for a cancellation, and Outlook ignores it.
 var summaryPrefixes = map[Outcome]string{
 	OutcomeCompletedOnTime: "Completed: ", OutcomeCompletedLate: "Completed: ", OutcomeCompleted: "Completed: ",
 	OutcomeExtended: "Extended: ", OutcomeMissed: "Missed: ", OutcomeSkipped: "Skipped: ", OutcomeRescheduled: "Rescheduled: ",
+	OutcomeCancelled: "Cancelled: ",
 }
 
 func (r *Report) newEvent(item *Item, d *Deadline) *ics.VEvent {

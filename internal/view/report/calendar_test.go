@@ -70,7 +70,8 @@ func TestCalendarHasOneEventPerDatedDeadline(t *testing.T) {
 	r := newReport(t, "", newStory("open", "2027-03-01"), newStory("undated", ""),
 		newStory("done", "2026-03-01").complete("2026-02-01", "ada", ""), newStory("old", "2026-04-01").cancel("2026-02-01", "bob"))
 	want := []string{
-		"20260301T090000Z CONFIRMED Completed: Renew done", "20260401T090000Z CANCELLED Renew old", "20270301T090000Z CONFIRMED Renew open",
+		"20260301T090000Z CONFIRMED Completed: Renew done", "20260401T090000Z CANCELLED Cancelled: Renew old",
+		"20270301T090000Z CONFIRMED Renew open",
 	}
 	if diff := cmp.Diff(want, summarizeEvents(t, r, "DTSTART", "STATUS", "SUMMARY")); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)

@@ -41,6 +41,9 @@ type Cell struct {
 // Table returns a row for each deadline of items, which are Items or EarlierOverdue.
 func (r *Report) Table(items []Item) iter.Seq[[]Cell] { return r.listTable(items, r.describeLimits()) }
 
+// CountRows returns the number of rows that Table yields.
+func CountRows(items []Item) int { return len(listRows(items)) }
+
 func (r *Report) listTable(items []Item, limits string) iter.Seq[[]Cell] {
 	return func(yield func([]Cell) bool) {
 		for _, row := range listRows(items) {

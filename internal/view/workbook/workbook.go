@@ -6,9 +6,7 @@ package workbook
 
 import (
 	"errors"
-	"fmt"
 	"io"
-	"iter"
 	"strconv"
 	"time"
 
@@ -50,11 +48,11 @@ func Write(r *report.Report, out io.Writer) (err error) {
 	if err := w.file.SetSheetName(w.file.GetSheetName(0), deadlinesSheet); err != nil {
 		return err
 	}
-	if err := w.addSheet(deadlinesSheet, r.Table(r.Items)); err != nil {
+	if err := w.addSheet(deadlinesSheet, r, r.Items); err != nil {
 		return err
 	}
 	if len(r.EarlierOverdue) > 0 {
-		if err := w.addSheet(earlierSheet, r.Table(r.EarlierOverdue)); err != nil {
+		if err := w.addSheet(earlierSheet, r, r.EarlierOverdue); err != nil {
 			return err
 		}
 	}
@@ -72,8 +70,16 @@ func (w *writer) addStyles() (err error) {
 	return err
 }
 
-func (w *writer) addSheet(name string, rows iter.Seq[[]report.Cell]) error {
+func (w *writer) addSheet(name string, r *report.Report, items []report.Item) error {
 	if _, err := w.file.NewSheet(name); err != nil { // It keeps a sheet that exists.
+		return err
+	}
+	lastCell, err := excelize.CoordinatesToCellName(len(report.Columns), 1+report.CountRows(items))
+	if err != nil {
+		return err
+	}
+	// A stream starts with the dimension, and some readers stop at it.
+	if err := w.file.SetSheetDimension(name, "A1:"+lastCell); err != nil {
 		return err
 	}
 	sheet, err := w.file.NewStreamWriter(name)
@@ -85,21 +91,14 @@ func (w *writer) addSheet(name string, rows iter.Seq[[]report.Cell]) error {
 	}
 	values := make([]any, len(report.Columns))
 	number := 1
-	for cells := range rows {
+	for cells := range r.Table(items) {
 		for i, cell := range cells {
-			values[i], err = w.convert(cell)
-			if err != nil {
-				return err
-			}
+			values[i] = w.convert(cell)
 		}
 		number++
 		if err := sheet.SetRow("A"+strconv.Itoa(number), values); err != nil {
 			return err
 		}
-	}
-	lastCell, err := excelize.CoordinatesToCellName(len(report.Columns), number)
-	if err != nil {
-		return err
 	}
 	if err := w.file.AutoFilter(name, "A1:"+lastCell, nil); err != nil {
 		return err
@@ -122,10 +121,12 @@ func (w *writer) addHeader(sheet *excelize.StreamWriter) error {
 }
 
 // convert returns the value of a cell for the library, or nil if the cell is empty.
-func (w *writer) convert(cell report.Cell) (value any, err error) {
+func (w *writer) convert(cell report.Cell) any {
 	if cell.Text == "" {
-		return nil, nil
+		return nil
 	}
+	var value any
+	var err error
 	switch cell.Type {
 	case report.CellText:
 		value = apiutil.ShortenBytes(cell.Text, excelize.TotalCellChars) // The library would cut it without an ellipsis.
@@ -137,7 +138,7 @@ func (w *writer) convert(cell report.Cell) (value any, err error) {
 		value, err = time.Parse(time.DateTime, cell.Text)
 	}
 	if err != nil {
-		return nil, fmt.Errorf("converting a cell: %w", err)
+		return w.convert(report.Cell{Text: cell.Text}) // East of UTC, the last second of 9999 is in a year that no workbook has.
 	}
-	return excelize.Cell{StyleID: w.cellStyles[cell.Type], Value: value}, nil
+	return excelize.Cell{StyleID: w.cellStyles[cell.Type], Value: value}
 }

@@ -43,6 +43,8 @@ func TestCommandThatWouldDropAValueWritesNothing(t *testing.T) {
 		"--note has no value, so it took --for":    {"ack", "x", "--note", "--for=2h"},
 		"--note has no value, so it took --output": {"ack", "x", "--note", "-oyaml"},
 		"--title has no value, so it took --due":   {"create", "y", "--title", "--due=2027-03-01"},
+		"so it took --due as its value":            {"create", "y", "--title", "--due=2027-03-01 10:00"},
+		"so it took --selector as its value":       {"snooze", "--overdue", "--for", "1h", "--note", "-l=team in (a, b)"},
 		"--description has no value":               {"create", "y", "--description", "--due", "2027-03-01"},
 		"--title has no value":                     {"create", "y", "--title", "--due", "2027-03-01"},
 		"--assignee has no value":                  {"import", "-", "--assignee", "--import-name", "a"},

@@ -162,7 +162,11 @@ func (o *createOptions) checkDueTime(f *cmdutil.Factory, item *v1alpha1.WorkItem
 	f.WarnAboutTimeRange(o.due)
 	f.WarnAboutMinutes(o.due, item)
 	due := deadline.CurrentDueTime(item)
-	if due != nil && due.Before(apiutil.Timestamp(now)) {
+	if due == nil {
+		f.Notef(`%s has no due time, so it sends no notifications; use "reschedule" to set one`, item.Name)
+		return
+	}
+	if due.Before(apiutil.Timestamp(now)) {
 		notePassedDueTime(f, item, now)
 	}
 	if action.IsFarAhead(due, now) {

@@ -118,7 +118,7 @@ func TestCreate_WarnsAboutMissingProviders(t *testing.T) {
 	s := clitest.NewShell(t, interceptor.Funcs{}, wrappers.MakeProvider("team-chat", "ops").Obj())
 	for command, want := range map[string]string{
 		"create a --due 1d":                    "Note: a has no providers, so no notification is sent when it is due; use --notify to set them\n",
-		"create b":                             "",
+		"create b":                             "Note: b has no due time, so it sends no notifications; use \"reschedule\" to set one\n",
 		"create c --due 1d --notify team-chat": "",
 		"create d --due 1d --notify team-chta --escalate 1h=pager": "Note: notification provider team-chta does not exist; did you mean team-chat?\n" + "Note: notification provider pager does not exist; create it with \"kubectl workitem provider create\"\n",
 
@@ -191,6 +191,16 @@ func TestCreate_AcceptsLabelsAndDueTimesThatHavePassed(t *testing.T) {
 		}
 		if diff := cmp.Diff(map[string]string{"team": "sre", "tier": "1", "a.example/b": ""}, s.GetItem(tc.name).Labels); diff != "" {
 			t.Errorf("unexpected labels (-want +got):\n%s", diff)
+		}
+	}
+}
+
+func TestCreate_NotesAMissingDueTime(t *testing.T) {
+	t.Parallel()
+	for flags, want := range map[string]bool{"": true, "--dry-run=client": true, "--due 1d": false} {
+		_, errOut, _ := clitest.NewShell(t, interceptor.Funcs{}).Run("create a " + flags)
+		if strings.Contains(errOut, "Note: a has no due time") != want {
+			t.Errorf("%q: want a note: %t, got %q", flags, want, errOut)
 		}
 	}
 }

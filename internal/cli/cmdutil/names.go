@@ -16,6 +16,7 @@ import (
 	"github.com/spf13/cobra"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	utilerrors "k8s.io/apimachinery/pkg/util/errors"
+	"k8s.io/client-go/rest"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
@@ -141,35 +142,53 @@ func CompleteNames(f *Factory, kind string, limit int) cobra.CompletionFunc {
 			owner = prefix
 		}
 		names, err := listNames(cmd.Context(), f, kind, owner)
-		if err != nil {
-			cobra.CompErrorln(err.Error())
-			return nil, cobra.ShellCompDirectiveError
-		}
-		names = slices.DeleteFunc(names, func(name string) bool {
-			return !strings.HasPrefix(name, toComplete) || slices.Contains(args, name)
-		})
-		return names, cobra.ShellCompDirectiveNoFileComp
+		names = slices.DeleteFunc(names, func(name string) bool { return slices.Contains(args, name) })
+		return completeFrom(names, err, toComplete)
 	}
 }
 
+// CompleteNamespaces returns a shell completion function for the names of namespaces.
+func CompleteNamespaces(f *Factory) cobra.CompletionFunc {
+	return func(cmd *cobra.Command, _ []string, toComplete string) ([]cobra.Completion, cobra.ShellCompDirective) {
+		names, err := readNames(cmd.Context(), f, func(r *rest.Request) { r.AbsPath("/api/v1/namespaces") })
+		return completeFrom(names, err, toComplete)
+	}
+}
+
+func completeFrom(names []string, err error, prefix string) ([]cobra.Completion, cobra.ShellCompDirective) {
+	if err != nil {
+		cobra.CompErrorln(err.Error())
+		return nil, cobra.ShellCompDirectiveError
+	}
+	return slices.DeleteFunc(names, func(name string) bool { return !strings.HasPrefix(name, prefix) }), cobra.ShellCompDirectiveNoFileComp
+}
+
 // listNames lists the objects of a kind as OWNER/NAME, or the names in the current namespace if owner is empty.
-//
-// It requests a table without objects. A list of metadata would consist mostly of managedFields.
 func listNames(ctx context.Context, f *Factory, kind, owner string) ([]string, error) {
 	namespace, err := f.Namespace()
 	if err != nil {
 		return nil, err
 	}
+	names, err := readNames(ctx, f, func(r *rest.Request) { r.Namespace(cmp.Or(owner, namespace)).Resource(kinds[kind].resource) })
+	for i, name := range names {
+		names[i] = path.Join(owner, name)
+	}
+	return names, err
+}
+
+// readNames requests a table without objects. A list of metadata would consist mostly of managedFields.
+func readNames(ctx context.Context, f *Factory, setPath func(*rest.Request)) ([]string, error) {
 	c, err := f.newRESTClient()
 	if err != nil {
 		return nil, err
 	}
 	ctx, cancel := context.WithTimeout(ctx, completionTimeout)
 	defer cancel()
-	result := c.Get().Namespace(cmp.Or(owner, namespace)).Resource(kinds[kind].resource).
+	request := c.Get().
 		SetHeader("Accept", "application/json;as=Table;v=v1;g=meta.k8s.io").
-		Param("includeObject", string(metav1.IncludeNone)).
-		Do(ctx)
+		Param("includeObject", string(metav1.IncludeNone))
+	setPath(request)
+	result := request.Do(ctx)
 	if err := result.Error(); err != nil {
 		return nil, err
 	}
@@ -180,8 +199,7 @@ func listNames(ctx context.Context, f *Factory, kind, owner string) ([]string, e
 	}
 	names := make([]string, 0, len(table.Rows))
 	for _, row := range table.Rows {
-		name := fmt.Sprint(row.Cells[0]) // The API server puts the name before the columns of a CRD.
-		names = append(names, path.Join(owner, name))
+		names = append(names, fmt.Sprint(row.Cells[0])) // The API server puts the name first.
 	}
 	return names, nil
 }

@@ -190,6 +190,7 @@ func TestShellCompletesNames(t *testing.T) {
 		"workitem compl":       "complete",
 		"workitem complete re": "renew-ingress-certificate",
 		"workitem complete renew-ingress-certificate ''": "rotate-database-password",
+		"workitem list -n kube-sys":                      "kube-system",
 	} {
 		// The completions precede the last line, which begins with a colon.
 		output, _ := term.run("kubectl __complete " + typed + " 2>/dev/null")

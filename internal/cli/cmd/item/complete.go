@@ -140,19 +140,19 @@ func (o *completeOptions) describeChange(item *v1alpha1.WorkItem, result action.
 	due := result.OldDue
 	output := o.report(item, result, "completed")
 	if result.Target == action.TargetEarlier {
-		output.Operation += " for " + printers.Timestamp(seen)
-		output.Notes = []string{"is due " + printers.Timestamp(due) + o.due.suggestCurrent(item)}
+		output.Operation += " for " + formatDueTime(item, seen, now)
+		output.Notes = []string{"is due " + formatDueTime(item, due, now) + o.due.suggestCurrent(item)}
 		return output
 	}
 
 	isRenewed := result.NewDue != nil
 	switch {
 	case seen != nil && due == nil:
-		output.Notes = []string{"has no due time; a due time after " + printers.Timestamp(seen) + " makes it active again"}
+		output.Notes = []string{"has no due time; a due time after " + formatDueTime(item, seen, now) + " makes it active again"}
 	case seen != nil && !seen.Equal(due):
-		output.Notes = []string{"is not due " + printers.Timestamp(seen) + "; it is completed for the due time " + printers.Timestamp(due)}
+		output.Notes = []string{"is not due " + formatDueTime(item, seen, now) + "; it is completed for the due time " + formatDueTime(item, due, now)}
 	case seen == nil && due != nil && !isRenewed:
-		output.Notes = []string{"is completed for the due time " + printers.Timestamp(due)}
+		output.Notes = []string{"is completed for the due time " + formatDueTime(item, due, now)}
 	}
 	if isRenewed {
 		output.Operation += ", next due " + formatDueTime(item, result.NewDue, now)
@@ -170,7 +170,7 @@ func (o *completeOptions) describeApplied(item *v1alpha1.WorkItem, target action
 		return "is already renewed to " + formatDueTime(item, d.Due, now) + o.due.suggestCurrent(item)
 	}
 	if target == action.TargetEarlier {
-		return "is already completed for " + printers.Timestamp(o.due.seen) + " and is due " + printers.Timestamp(d.Due) +
+		return "is already completed for " + formatDueTime(item, o.due.seen, now) + " and is due " + formatDueTime(item, d.Due, now) +
 			o.due.suggestCurrent(item)
 	}
 	if d.Completion != nil && d.Completion.By != o.user.Name {
@@ -193,10 +193,10 @@ func (o *completeOptions) describeRefusal(item *v1alpha1.WorkItem, result action
 		return errors.New(`is Cancelled; use "reopen" first`)
 	case action.RenewedToAnotherTime:
 		return fmt.Errorf(`is already renewed to %s; use "reschedule" to correct that time, or --due %s to complete it`,
-			formatDueTime(item, due, now), printers.Timestamp(due))
+			formatDueTime(item, due, now), formatDueTime(item, due, now))
 	case action.OtherDeadline:
 		return fmt.Errorf(`is not due %s but %s; use "reschedule" to change that due time`,
-			printers.Timestamp(o.due.seen), printers.Timestamp(due))
+			formatDueTime(item, o.due.seen, now), formatDueTime(item, due, now))
 	case action.AmbiguousZone:
 		return fmt.Errorf("has no time zone, so it would next be due %s if days count in yours, but %s if they count in UTC; "+
 			"set spec.timeZone, or give one of these times with --next",

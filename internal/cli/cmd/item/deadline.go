@@ -14,7 +14,6 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
-	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
 	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
 	"github.com/workitem-operator/workitem-operator/internal/rules/action"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
@@ -31,6 +30,8 @@ type deadlineFlag struct {
 	day v1alpha1.Date
 	// seen is the due time that the value means, or nil if the flag is not set.
 	seen *metav1.Time
+	// now has the user's time zone.
+	now time.Time
 }
 
 func (r *requester) addDeadlineFlag(cmd *cobra.Command, verb string) {
@@ -42,6 +43,7 @@ func (r *requester) addDeadlineFlag(cmd *cobra.Command, verb string) {
 }
 
 func (d *deadlineFlag) parse(now time.Time) error {
+	d.now = now
 	d.text = strings.TrimSpace(d.text)
 	if d.text == "" {
 		return nil
@@ -71,17 +73,21 @@ func (d *deadlineFlag) resolveDay(item *v1alpha1.WorkItem, now time.Time) error 
 	return nil
 }
 
+func (d *deadlineFlag) format(item *v1alpha1.WorkItem, due *metav1.Time) string {
+	return formatDueTime(item, due, d.now)
+}
+
 func (d *deadlineFlag) unknownError(item *v1alpha1.WorkItem) error {
 	current := "it has no due time"
 	if due := deadline.CurrentDueTime(item); due != nil {
-		current = "it is due " + printers.Timestamp(due)
+		current = "it is due " + d.format(item, due)
 	}
-	return fmt.Errorf("has no record of the due time %s; %s. Check --due for a typo", printers.Timestamp(d.seen), current)
+	return fmt.Errorf("has no record of the due time %s; %s. Check --due for a typo", d.format(item, d.seen), current)
 }
 
 // ambiguityError asks which deadline the user means. Only "complete" can act on the former one, which has already ended.
 func (d *deadlineFlag) ambiguityError(item *v1alpha1.WorkItem, former *metav1.Time) error {
-	from, to := printers.Timestamp(former), printers.Timestamp(deadline.CurrentDueTime(item))
+	from, to := d.format(item, former), d.format(item, deadline.CurrentDueTime(item))
 	choice := "The former due time sends no more notifications"
 	if d.verb == "complete" {
 		choice = "To complete the former and stay notified of the new one, use --due " + from
@@ -93,23 +99,23 @@ func (d *deadlineFlag) ambiguityError(item *v1alpha1.WorkItem, former *metav1.Ti
 // skipOtherDeadline explains why an action that is not about the item's deadline changes nothing.
 func (d *deadlineFlag) skipOtherDeadline(item *v1alpha1.WorkItem, refusal action.Refusal) resource.ChangeResult {
 	if refusal == action.UnnotifiedSourceDate {
-		reason := "was moved to " + printers.Timestamp(deadline.CurrentDueTime(item)) + " by its source, and " +
+		reason := "was moved to " + d.format(item, deadline.CurrentDueTime(item)) + " by its source, and " +
 			"no notification has named that due time yet" + d.suggestCurrent(item)
 		return resource.ChangeResult{SkipReason: reason}
 	}
-	reason := "is not due " + printers.Timestamp(d.seen)
+	reason := "is not due " + d.format(item, d.seen)
 	switch {
 	case deadline.CurrentDueTime(item) == nil:
 		reason += "; it has no due time"
 	case deadline.Of(item).IsActive():
-		reason += " but " + printers.Timestamp(deadline.CurrentDueTime(item)) + d.suggestCurrent(item)
+		reason += " but " + d.format(item, deadline.CurrentDueTime(item)) + d.suggestCurrent(item)
 	default:
-		reason += " but " + printers.Timestamp(deadline.CurrentDueTime(item)) + ", and is " + string(item.Spec.State) + " for that due time"
+		reason += " but " + d.format(item, deadline.CurrentDueTime(item)) + ", and is " + string(item.Spec.State) + " for that due time"
 	}
 	return resource.ChangeResult{SkipReason: reason}
 }
 
 // suggestCurrent returns the end of a message about an action that left the item's current due time active.
 func (d *deadlineFlag) suggestCurrent(item *v1alpha1.WorkItem) string {
-	return "; it stays active for that due time. To " + d.verb + " it, use --due " + printers.Timestamp(deadline.CurrentDueTime(item))
+	return "; it stays active for that due time. To " + d.verb + " it, use --due " + d.format(item, deadline.CurrentDueTime(item))
 }

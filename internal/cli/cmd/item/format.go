@@ -26,9 +26,12 @@ func formatTimeAndNote(at *metav1.Time, note string, now time.Time) string {
 	return text
 }
 
-// formatDueTime formats a due time of an item so that --due accepts it. That of an all-day item starts with its day for every user.
+// formatDueTime formats a due time of an item so that --due accepts it. It is in the item's zone, or else in the user's.
 func formatDueTime(item *v1alpha1.WorkItem, due *metav1.Time, now time.Time) string {
-	return deadline.CalendarOf(item).In(due.Time, now.Location()).Format(time.RFC3339)
+	if due == nil {
+		return display.None
+	}
+	return deadline.CalendarOf(item).InOwnZone(due.Time, now.Location()).Format(time.RFC3339)
 }
 
 // formatDueDay returns the DUE DAY column.

@@ -13,7 +13,6 @@ import (
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/internal/cli/importer"
-	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
 	"github.com/workitem-operator/workitem-operator/internal/cli/spreadsheet"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
@@ -37,7 +36,7 @@ func (o *importOptions) printPreview(ctx context.Context, table *spreadsheet.Tab
 	fmt.Fprintf(out, "Items: %d to create, %d to update, %d unchanged\n", plan.Count(importer.Created), plan.Count(importer.Updated),
 		plan.Count(importer.Unchanged))
 	printUpdates(out, plan)
-	printCancellations(out, plan)
+	printCancellations(out, plan, im.Now)
 	var providers lifecycle.Providers
 	var missing, warnings []string
 	if o.client != nil {
@@ -49,7 +48,7 @@ func (o *importOptions) printPreview(ctx context.Context, table *spreadsheet.Tab
 		counts += ", without those of a class"
 	}
 	fmt.Fprintf(out, "Notifications sent immediately: %s\n", counts)
-	for _, note := range slices.Concat(im.Notes, im.ListClassNotes(plan), listPlanNotes(plan)) {
+	for _, note := range slices.Concat(im.Notes, im.ListClassNotes(plan), listPlanNotes(plan, im.Now)) {
 		o.Notef("%s", note)
 	}
 	owners := im.ListOwnerWarnings(plan, providers)
@@ -116,13 +115,13 @@ func describeDifferences(change *importer.Change) string {
 }
 
 // printCancellations names every item, because each is a deadline that is no longer tracked.
-func printCancellations(out io.Writer, plan *importer.Plan) {
+func printCancellations(out io.Writer, plan *importer.Plan, now time.Time) {
 	if len(plan.Cancellations) > 0 {
 		fmt.Fprintf(out, "No longer in the file: %d to cancel\n", len(plan.Cancellations))
 	}
 	for _, change := range plan.Cancellations {
 		item := change.After
-		fmt.Fprintf(out, "  %s: %s, due %s\n", item.Name, quoteValue(item.Spec.Title), printers.Timestamp(deadline.CurrentDueTime(item)))
+		fmt.Fprintf(out, "  %s: %s, due %s\n", item.Name, quoteValue(item.Spec.Title), formatDueTime(item, deadline.CurrentDueTime(item), now))
 	}
 }
 
@@ -157,7 +156,7 @@ func listProviderNames(plan *importer.Plan) []string {
 }
 
 // listPlanNotes describes renewed and finished rows, and where the cluster continues to differ from the file.
-func listPlanNotes(plan *importer.Plan) (notes []string) {
+func listPlanNotes(plan *importer.Plan, now time.Time) (notes []string) {
 	if renewed := plan.FindRows((*importer.Change).IsRenewal); len(renewed) > 0 {
 		notes = append(notes, spreadsheet.FormatRows(renewed)+": the date moved later, so the status refers to the previous deadline, "+
 			`and the item is active for the new one; use "complete" if that one is done too`)
@@ -169,7 +168,7 @@ func listPlanNotes(plan *importer.Plan) (notes []string) {
 	for _, change := range plan.Changes {
 		item := change.After
 		if d := deadline.Of(item); d.IsActive() && d.Origin != deadline.FromManifest {
-			behind = append(behind, fmt.Sprintf("%s (due %s)", item.Name, printers.Timestamp(d.Due)))
+			behind = append(behind, fmt.Sprintf("%s (due %s)", item.Name, formatDueTime(item, d.Due, now)))
 		}
 		if len(change.Kept) > 0 {
 			kept = append(kept, fmt.Sprintf("%s (%s)", item.Name, strings.Join(change.Kept, ", ")))

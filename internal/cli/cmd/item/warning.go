@@ -11,7 +11,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
 	"github.com/workitem-operator/workitem-operator/internal/rules/action"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
@@ -29,13 +28,13 @@ func describeWarning(item *v1alpha1.WorkItem, due *metav1.Time, warning action.W
 
 	switch warning.Kind {
 	case action.MovedSinceNotification:
-		return "was moved to " + printers.Timestamp(due) + " after its last notification, and this action applies to the new " +
+		return "was moved to " + formatDueTime(item, due, now) + " after its last notification, and this action applies to the new " +
 			"due time" + undo
 	case action.RenewedSinceNotification:
-		return "was renewed to " + printers.Timestamp(due) + " after its last notification, and this action applies to the new " +
+		return "was renewed to " + formatDueTime(item, due, now) + " after its last notification, and this action applies to the new " +
 			"due time" + undo
 	case action.MovedBySource:
-		return "was moved to " + printers.Timestamp(due) + " by its source, which applies this action to the previous date and " +
+		return "was moved to " + formatDueTime(item, due, now) + " by its source, which applies this action to the previous date and " +
 			"creates a new item for the new one"
 	case action.EndsRenewals:
 		return `has a renewal interval, but no next due time, so it sends no more notifications; "complete --next" sets one`
@@ -52,7 +51,7 @@ func describeWarning(item *v1alpha1.WorkItem, due *metav1.Time, warning action.W
 		return describeFarAhead(times[0])
 	case action.ShiftsSeries:
 		// Without --due, the command would be taken for a retry if the item has just been renewed.
-		flags := " --next " + times[0] + " --due " + printers.Timestamp(deadline.CurrentDueTime(item))
+		flags := " --next " + times[0] + " --due " + formatDueTime(item, deadline.CurrentDueTime(item), now)
 		keep := apiutil.PluginCommand(item.Namespace, "complete "+item.Name+flags)
 		return "counts its later due times from this one, so the next is " + times[1] + ". To keep the series, complete it with: " + keep
 	case action.UnknownZone:

@@ -4,8 +4,10 @@
 package printers
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -19,13 +21,16 @@ import (
 
 // Table defines the human-readable output for a kind.
 type Table struct {
-	// Columns are the column definitions. Those with a Priority above 0 are printed only with -o wide. Of two columns with
-	// the same name, only the first is printed, so a column can have one position with -o wide and a later one without.
+	// Columns are the column definitions. Those with a Priority above 0 are printed only with -o wide.
 	Columns []metav1.TableColumnDefinition
+	// Summary, if set, names the columns that are printed without -o wide, in their order.
+	Summary []string
+	// PipeWidth is the width of the table if there is no terminal; 0 means unlimited.
+	PipeWidth int
 	// Droppable names the columns that may be omitted on a narrow terminal. Empty ones are dropped first, then the
 	// others in this order.
 	Droppable []string
-	// Shortenable names a column of free text that is cut off at the edge of the terminal if it is the last one printed.
+	// Shortenable names a column of free text that is cut off to the width that the others leave.
 	Shortenable string
 	// Cells returns the row for one object.
 	Cells func(obj runtime.Object) []any
@@ -57,9 +62,9 @@ func (t *Table) newPrinter(f *cmdutil.Factory, wide bool) func(runtime.Object) e
 		}
 		rows := t.buildRows(objects)
 		if chosen == nil {
-			chosen = t.chooseLayout(rows, wide, f.Width())
+			chosen = t.chooseLayout(rows, wide, cmp.Or(f.Width(), t.PipeWidth))
 		}
-		table := &metav1.Table{ColumnDefinitions: pickIndexes(t.Columns, chosen.visible), Rows: chosen.pickCells(rows)}
+		table := chosen.newTable(t.Columns, rows)
 		if err := p.PrintObj(table, w); err != nil {
 			return err
 		}
@@ -77,16 +82,17 @@ const minShortenedWidth = 14
 type layout struct {
 	// visible holds the indexes of the printed columns.
 	visible []int
-	// isShortened is true if the cells of the last column are cut off at lastWidth.
-	isShortened bool
-	lastWidth   int
+	// text is the position of the Shortenable column among them, or -1. Its cells are cut off at textWidth.
+	text, textWidth int
+	// widths has the widest cell so far of that column and of each one after it.
+	widths []int
 }
 
 // chooseLayout returns the columns that fit into width; 0 means unlimited. A wide table keeps all columns.
 func (t *Table) chooseLayout(rows []metav1.TableRow, wide bool, width int) *layout {
 	visible := t.listColumns(wide)
 	if wide || width == 0 {
-		return &layout{visible: visible}
+		return &layout{visible: visible, text: -1}
 	}
 	widths := make([]int, len(t.Columns))
 	total := -ColumnGap // No gap follows the last column.
@@ -108,23 +114,31 @@ func (t *Table) chooseLayout(rows []metav1.TableRow, wide bool, width int) *layo
 		total -= widths[visible[at]] + ColumnGap
 		visible = slices.Delete(visible, at, at+1)
 	}
-	last := visible[len(visible)-1]
-	spare := max(width-total, 0)
-	return &layout{visible: visible, isShortened: t.Columns[last].Name == t.Shortenable, lastWidth: widths[last] + spare}
+	chosen := &layout{visible: visible, text: t.findColumn(visible, t.Shortenable)}
+	if chosen.text >= 0 {
+		spare := max(width-total, 0)
+		chosen.textWidth = widths[visible[chosen.text]] + spare
+		chosen.widths = make([]int, len(visible)-chosen.text)
+	}
+	return chosen
 }
 
 // listColumns returns the indexes of the columns that are printed if the width is unlimited.
 func (t *Table) listColumns(wide bool) []int {
 	var visible []int
 	for i, column := range t.Columns {
-		if column.Priority > 0 && !wide {
-			continue
-		}
-		if t.findColumn(visible, column.Name) < 0 {
+		if column.Priority == 0 || wide {
 			visible = append(visible, i)
 		}
 	}
-	return visible
+	if wide || t.Summary == nil {
+		return visible
+	}
+	var summary []int
+	for _, name := range t.Summary {
+		summary = append(summary, visible[t.findColumn(visible, name)])
+	}
+	return summary
 }
 
 // findColumn returns the position of a column among the visible ones, or -1.
@@ -180,16 +194,51 @@ func pickIndexes[T any](all []T, indexes []int) []T {
 	return some
 }
 
-func (l *layout) pickCells(rows []metav1.TableRow) []metav1.TableRow {
+// newTable returns the visible part of rows.
+func (l *layout) newTable(columns []metav1.TableColumnDefinition, rows []metav1.TableRow) *metav1.Table {
+	table := &metav1.Table{ColumnDefinitions: pickIndexes(columns, l.visible), Rows: rows}
 	for i := range rows {
-		cells := pickIndexes(rows[i].Cells, l.visible)
-		if l.isShortened {
-			last := len(cells) - 1
-			cells[last] = term.Shorten(fmt.Sprint(cells[last]), l.lastWidth)
-		}
-		rows[i].Cells = cells
+		rows[i].Cells = pickIndexes(rows[i].Cells, l.visible)
 	}
-	return rows
+	if l.text >= 0 {
+		l.joinFromText(table)
+	}
+	return table
+}
+
+// joinFromText shortens the text column, and makes one column of it and those after it. kubectl's printer would measure the text
+// in bytes, so that an accent or the ellipsis pushes the rest over the edge.
+func (l *layout) joinFromText(table *metav1.Table) {
+	var header []string
+	for _, column := range table.ColumnDefinitions[l.text:] {
+		header = append(header, column.Name)
+	}
+	lines := [][]string{header}
+	for _, row := range table.Rows {
+		var texts []string
+		for _, cell := range row.Cells[l.text:] {
+			texts = append(texts, fmt.Sprint(cell))
+		}
+		texts[0] = term.Shorten(texts[0], l.textWidth)
+		lines = append(lines, texts)
+	}
+	for _, texts := range lines {
+		for i, text := range texts {
+			l.widths[i] = max(l.widths[i], term.MeasureWidth(text))
+		}
+	}
+	table.ColumnDefinitions = append(table.ColumnDefinitions[:l.text], metav1.TableColumnDefinition{Name: l.align(header)})
+	for i, texts := range lines[1:] {
+		table.Rows[i].Cells = append(table.Rows[i].Cells[:l.text], l.align(texts))
+	}
+}
+
+func (l *layout) align(texts []string) string {
+	var line strings.Builder
+	for i, text := range texts {
+		line.WriteString(text + strings.Repeat(" ", l.widths[i]-term.MeasureWidth(text)+ColumnGap))
+	}
+	return strings.TrimRight(line.String(), " ")
 }
 
 // ExtractObjects returns the items of a list, or obj itself if it is not a list.

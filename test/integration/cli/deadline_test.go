@@ -74,7 +74,7 @@ func TestAcknowledgementExpiresByDefault(t *testing.T) {
 	term.Item("renew")
 	term.awaitObserved("renew")
 	term.expect("kubectl workitem ack renew", 0, "workitem.workitem.dev/renew acknowledged until ")
-	if output, _ := term.run("kubectl workitem list"); !regexp.MustCompile(`ACK EXPIRES .*\n.* in 2[34]h `).MatchString(output) {
+	if output, _ := term.run("kubectl workitem list -o wide"); !regexp.MustCompile(`ACK EXPIRES .*\n.* in 2[34]h `).MatchString(output) {
 		t.Errorf("list does not show that the acknowledgement expires in a day:\n%s", output)
 	}
 }

@@ -36,6 +36,9 @@ import (
 const listHelp = `List work items. Overdue items come first, then open items, then completed and cancelled items. Each group is
 sorted by due time. --sort-by selects another order; urgency puts the overdue items with the highest priority first.
 
+The table fits the terminal, or 120 columns in a pipe: it shortens TITLE and omits the least useful columns.
+-o wide has all columns in fixed positions, including NEXT, HAS IT, SNOOZED UNTIL and ACK EXPIRES.
+
 An item must match every filter. With --watch, the change after which an item no longer matches is also printed.
 
 For a range of days, a finished phase such as Completed, or --phase All, the table also has the past deadlines of
@@ -54,7 +57,7 @@ NEXT shows the next scheduled notification (reminder, escalation step or repeat)
 the overdue notification, which is sent at the due time, or at the end of a snooze if that is later.
 
 PROBLEM shows what prevents a notification, such as DeadLettered, and settings that are probably mistakes, such
-as DueTimeDropped. "explain" gives the details. A narrow terminal shortens TITLE and omits the least useful columns.
+as DueTimeDropped. "explain" gives the details.
 
 HAS IT shows who acknowledged the item. For an acknowledgement through an answer link, it shows link:PROVIDER;
 "explain" shows the name that the user entered. ACK EXPIRES shows when the acknowledgement expires, or "never".
@@ -170,7 +173,7 @@ func filterByName(l *resource.Listing, args []string) (missing func() error, err
 	}, nil
 }
 
-// itemTable returns the table for work items: the columns of kubectl get, with a relative due time.
+// itemTable returns the table for work items. Scripts rely on the positions of -o wide, so new columns go at its end.
 func itemTable(f *cmdutil.Factory, pending *inspect.PendingOutboxes, forecaster *inspect.Forecaster) *printers.Table {
 	formatDue := display.FormatDue // Scripts parse its result.
 	if f.TerminalWidth(f.Out) > 0 {
@@ -187,23 +190,21 @@ func itemTable(f *cmdutil.Factory, pending *inspect.PendingOutboxes, forecaster 
 			{Name: "Has it"},
 			{Name: "Notified"},
 			{Name: "Age"},
-			{Name: "Due time", Priority: 1},
-			{Name: "Snoozed until", Priority: 1},
-			{Name: "Escalations", Priority: 1},
-			{Name: "Title", Priority: 1},
-			{Name: "Ack expires"},
-			// Scripts rely on the positions above, so two columns of -o wide are repeated here instead of moved.
+			{Name: "Due time"},
 			{Name: "Snoozed until"},
-			{Name: "Problem"},
+			{Name: "Escalations"},
 			{Name: "Title"},
-			{Name: "Due day", Priority: 1},
+			{Name: "Ack expires"},
+			{Name: "Problem"},
+			{Name: "Due day"},
 		},
-		Droppable:   []string{"Age", "Ack expires", "Snoozed until", "Priority", "Has it", "Next", "Assignee", "Title", "Problem"},
+		Summary:     []string{"Name", "Phase", "Title", "Due", "Assignee", "Notified", "Problem"},
+		PipeWidth:   120,
+		Droppable:   []string{"Assignee", "Title", "Problem"},
 		Shortenable: "Title",
 		Cells: printers.CellsOf(func(item *v1alpha1.WorkItem) []any {
 			now := f.Clock.Now()
 			d := deadline.Of(item)
-			title := display.Sanitize(item.Spec.Title)
 			var notified diagnosis.Notice
 			var next lifecycle.Upcoming
 			var problems []string
@@ -228,11 +229,9 @@ func itemTable(f *cmdutil.Factory, pending *inspect.PendingOutboxes, forecaster 
 				printers.Timestamp(d.Due),
 				printers.Timestamp(d.SnoozeEnd),
 				fmt.Sprintf("%d/%d", item.Status.EscalationLevel, len(item.Settings().Escalations)),
-				title,
+				display.Sanitize(item.Spec.Title),
 				formatAcknowledgementExpiry(item, now),
-				formatSnoozeEnd(d, now),
 				printers.OrNone(strings.Join(problems, ",")),
-				title,
 				formatDueDay(item),
 			}
 		}),
@@ -265,14 +264,6 @@ func displayPhase(entry itemquery.Entry) v1alpha1.WorkItemPhase {
 		return item.Status.Phase // A missing phase shows the user that no operator has seen the item.
 	}
 	return entry.Phase
-}
-
-// formatSnoozeEnd returns the SNOOZED UNTIL column. Unlike the one of -o wide, it omits a snooze that has ended.
-func formatSnoozeEnd(d deadline.Deadline, now time.Time) string {
-	if !d.IsSnoozedAt(now) {
-		return display.None
-	}
-	return printers.Timestamp(d.SnoozeEnd)
 }
 
 // formatNext returns the NEXT column.

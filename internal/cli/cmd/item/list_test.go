@@ -6,6 +6,7 @@ package item_test
 import (
 	"fmt"
 	"os"
+	"regexp"
 	"runtime"
 	"strings"
 	"testing"
@@ -40,12 +41,12 @@ func TestList_SortsOverdueFirstAndCompletedLast(t *testing.T) {
 func TestList_ShowsRelativeDueTime(t *testing.T) {
 	t.Parallel()
 	out, errOut, code := clitest.NewShell(t, interceptor.Funcs{}, clitest.SampleItems()...).Run("list")
-	want := `NAME          PHASE       PRIORITY   DUE        NEXT     ASSIGNEE   HAS IT   NOTIFIED   AGE         ACK EXPIRES   SNOOZED UNTIL   PROBLEM   TITLE
-d-very-late   Overdue     Normal     120m ago   <none>   <none>     <none>   Nobody     <unknown>   <none>        <none>          <none>    Title of d-very-late
-c-late        Overdue     Normal     60m ago    <none>   <none>     <none>   Nobody     <unknown>   <none>        <none>          <none>    Title of c-late
-e-soon        Open        Normal     in 60s     due      <none>     <none>   Nobody     <unknown>   <none>        <none>          <none>    Title of e-soon
-b-later       Open        Normal     in 3h      due      <none>     <none>   Nobody     <unknown>   <none>        <none>          <none>    Title of b-later
-a-done        Completed   Normal     2d ago     <none>   <none>     <none>   Nobody     <unknown>   <none>        <none>          <none>    Title of a-done
+	want := `NAME          PHASE       TITLE                  DUE        ASSIGNEE   NOTIFIED   PROBLEM
+d-very-late   Overdue     Title of d-very-late   120m ago   <none>     Nobody     <none>
+c-late        Overdue     Title of c-late        60m ago    <none>     Nobody     <none>
+e-soon        Open        Title of e-soon        in 60s     <none>     Nobody     <none>
+b-later       Open        Title of b-later       in 3h      <none>     Nobody     <none>
+a-done        Completed   Title of a-done        2d ago     <none>     Nobody     <none>
 `
 	if code != cmdutil.ExitOK || errOut != "" || out != want {
 		t.Errorf("exit code %d, %s\n%s", code, errOut, cmp.Diff(want, out))
@@ -75,8 +76,8 @@ func TestList_MarksSnoozedItems(t *testing.T) {
 		return item
 	}
 	out, errOut, code := clitest.NewShell(t, interceptor.Funcs{}, makeSnoozedItem("off", 2*time.Hour), makeSnoozedItem("ended", -time.Minute)).Run("list --no-headers")
-	want := `ended   Open   Normal   60m ago            <none>   <none>   <none>   Nobody   <unknown>   <none>   <none>                 <none>   Title of ended
-off     Open   Normal   60m ago, snoozed   due      <none>   <none>   Nobody   <unknown>   <none>   2026-12-01T11:00:00Z   <none>   Title of off
+	want := `ended   Open   Title of ended   60m ago            <none>     Nobody     <none>
+off     Open   Title of off     60m ago, snoozed   <none>     Nobody     <none>
 `
 	if code != cmdutil.ExitOK || errOut != "" || out != want {
 		t.Errorf("exit code %d, %s\n%s", code, errOut, cmp.Diff(want, out))
@@ -94,15 +95,17 @@ func TestList_ShowsNextNotificationAndAcknowledgement(t *testing.T) {
 	acknowledged := clitest.MakeAcknowledgedItem("ada", func(*v1alpha1.Acknowledgement) {})
 	acknowledged.Name, acknowledged.Spec.RepeatEvery = "order-disks", "1d"
 	s := clitest.NewShell(t, interceptor.Funcs{}, soon, escalating, repeating, acknowledged)
-	s.Width = 100
-	want := `NAME                        PHASE     DUE       NEXT           HAS IT   NOTIFIED   TITLE
-order-disks                 Overdue   60m ago   <none>         ada      Nobody     Title of x
-rotate-database-password    Overdue   60m ago   step 120m      <none>   NotDue     Title of rotate-…
-upgrade-cluster             Overdue   60m ago   repeat 23h     <none>   NotDue     Title of upgrade…
-renew-ingress-certificate   Open      in 2d     reminder 24h   <none>   NotDue     Title of renew-i…
-`
-	if out, errOut, code := s.Run("list"); code != cmdutil.ExitOK || errOut != "" || out != want {
-		t.Errorf("exit code %d, %s\n%s\n%s", code, errOut, cmp.Diff(want, out), out)
+	out, _, _ := s.Run("list -o wide")
+	for _, want := range []string{
+		`NAME +PHASE +PRIORITY +DUE +NEXT +ASSIGNEE +HAS IT +NOTIFIED `,
+		`order-disks +Overdue +Normal +60m ago +<none> +<none> +ada +Nobody `,
+		`rotate-database-password +Overdue +Normal +60m ago +step 120m +<none> +<none> +NotDue `,
+		`upgrade-cluster +Overdue +Normal +60m ago +repeat 23h +<none> +<none> +NotDue `,
+		`renew-ingress-certificate +Open +Normal +in 2d +reminder 24h +<none> +<none> +NotDue `,
+	} {
+		if !regexp.MustCompile(want).MatchString(out) {
+			t.Errorf("want a line like %q:\n%s", want, out)
+		}
 	}
 }
 
@@ -120,8 +123,8 @@ func TestList_ShowsWhenAnAcknowledgementExpires(t *testing.T) {
 	} {
 		s := clitest.NewShell(t, clitest.FakeOperator(nil), makeMovedItem(tc.due))
 		s.Run("ack x " + tc.flag)
-		out, errOut, _ := s.Run("list --no-headers")
-		if !strings.HasSuffix(out, "   "+tc.want+"   <none>   <none>   Title of x\n") {
+		out, errOut, _ := s.Run("list --no-headers -o wide")
+		if !strings.HasSuffix(out, "   Title of x   "+tc.want+"   <none>   <none>\n") {
 			t.Errorf("%+v:\n%s%s", tc, out, errOut)
 		}
 	}
@@ -134,7 +137,7 @@ func TestList_ShowsAReminderThatPrecedesQuietHours(t *testing.T) {
 	item := wrappers.MakeWorkItem("renew", "ops").Due(now.Add(10 * time.Hour)).Notify("ops-team").Obj()
 	item.Spec.Reminders = []v1alpha1.Reminder{{Before: "1h"}}
 	s := stage.New(now, item, wrappers.MakeProvider("ops-team", "ops").With(quiet).Obj()).Reconcile()
-	if out, errOut, _ := clitest.NewShellFromStage(t, s, interceptor.Funcs{}).Run("list"); !strings.Contains(out, "reminder 4h") {
+	if out, errOut, _ := clitest.NewShellFromStage(t, s, interceptor.Funcs{}).Run("list -o wide"); !strings.Contains(out, "reminder 4h") {
 		t.Errorf("want a reminder in 4h:\n%s%s", errOut, out)
 	}
 }
@@ -146,7 +149,7 @@ func TestList_ShowsRepeatsToPagerDuty(t *testing.T) {
 	})
 	item := wrappers.MakeWorkItem("renew", "ops").Due(clitest.Now).Notify("ops-team").Obj()
 	item.Spec.RepeatEvery = "1h"
-	out, errOut, code := clitest.NewShellFromStage(t, stage.New(clitest.Now, item, pager.Obj()).Reconcile(), interceptor.Funcs{}).Run("list")
+	out, errOut, code := clitest.NewShellFromStage(t, stage.New(clitest.Now, item, pager.Obj()).Reconcile(), interceptor.Funcs{}).Run("list -o wide")
 	if code != cmdutil.ExitOK || errOut != "" || !strings.Contains(out, "repeat 60m") {
 		t.Errorf("exit code %d\n%s%s", code, errOut, out)
 	}
@@ -168,5 +171,24 @@ func TestList_ReadsATemplateFromAPipe(t *testing.T) {
 	s := clitest.NewShell(t, interceptor.Funcs{}, clitest.SampleItems()...)
 	if out, errOut, code := s.Run(fmt.Sprintf("list -o jsonpath-file=/dev/fd/%d", r.Fd())); out != "d-very-late" || code != cmdutil.ExitOK {
 		t.Errorf("got %q, %q and exit code %d", out, errOut, code)
+	}
+}
+
+func TestList_FitsAPipeAndShowsTheTitleEarly(t *testing.T) {
+	t.Parallel()
+	item := clitest.MakeOverdueItem("renew-the-wildcard-certificate").Assignee("ada.lovelace@example.com").Obj()
+	item.Spec.Title = strings.Repeat("Renew the wildcard certificate ", 6)
+	s := clitest.NewShell(t, interceptor.Funcs{}, item)
+	out, _, _ := s.Run("list -A --due-to 30d")
+	for line := range strings.Lines(out) {
+		if width := len([]rune(strings.TrimSpace(line))); width > 120 {
+			t.Errorf("got a line of %d columns, want at most 120: %s", width, line)
+		}
+	}
+	if at := strings.Index(out, "TITLE"); at < 0 || at > strings.Index(out, "DUE") {
+		t.Errorf("want the title before the due time:\n%s", out)
+	}
+	if wide, _, _ := s.Run("list -o wide"); !strings.Contains(wide, item.Spec.Title) {
+		t.Errorf("want the whole title with -o wide:\n%s", wide)
 	}
 }

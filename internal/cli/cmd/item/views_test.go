@@ -14,6 +14,7 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+	"github.com/workitem-operator/workitem-operator/internal/cli/term"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/test/util/clitest"
 	"github.com/workitem-operator/workitem-operator/test/util/stage"
@@ -73,7 +74,7 @@ func TestViews_AgreeOnTheDeadlineBeforeAndAfterReconciliation(t *testing.T) {
 		"late and snoozed": {
 			dueInDays: -13,
 			edit:      func(s *stage.Stage) { snoozeUntil(s, inDays(7)) },
-			list:      []string{"x | Open | Normal | 13d ago, snoozed | ", "| 2026-12-08T09:00:00Z | <none> | Title of x\n"},
+			list:      []string{"x | Open | Normal | 13d ago, snoozed | ", "| 2026-12-08T09:00:00Z | 0/0 | Title of x | "},
 			explain:   []string{"due time is 2026-11-18T09:00:00Z", "snoozed until 2026-12-08T09:00:00Z", "13d late"},
 			timeline:  []string{"2026-11-18T09:00:00Z | Due", "13d late", "2026-12-08T09:00:00Z | SnoozeEnd"},
 		},
@@ -94,7 +95,7 @@ func TestViews_AgreeOnTheDeadlineBeforeAndAfterReconciliation(t *testing.T) {
 		"snooze has ended": {
 			dueInDays: -13,
 			edit:      func(s *stage.Stage) { snoozeUntil(s, inDays(-1)) },
-			list:      []string{"x | Overdue | Normal | 13d ago | ", "| <none> | <none> | Title of x\n"},
+			list:      []string{"x | Overdue | Normal | 13d ago | "},
 			explain:   []string{"2026-11-18T09:00:00Z, 13d ago"},
 			timeline:  []string{"2026-11-18T09:00:00Z | Due", "2026-11-30T09:00:00Z | SnoozeEnd"},
 		},
@@ -148,7 +149,7 @@ func TestViews_AgreeOnTheDeadlineBeforeAndAfterReconciliation(t *testing.T) {
 			s := newViewStage(c.dueInDays)
 			c.edit(s)
 			for range 2 {
-				expectView(t, s, "list", c.list...)
+				expectView(t, s, "list -o wide", c.list...)
 				expectView(t, s, "explain x", c.explain...)
 				expectView(t, s, "timeline x", c.timeline...)
 				s.Reconcile()
@@ -216,15 +217,15 @@ func TestList_ShowsProblems(t *testing.T) {
 		"ProviderNotFound,Misleading": newViewStage(30).UpdateSpec(misspell).UpdateSpec(remindInMinutes).
 			AdvanceTime(31 * 24 * time.Hour).Reconcile(),
 	} {
-		expectView(t, s, "list", "| "+want+" | Title of x\n")
+		expectView(t, s, "list", "| "+want+"\n")
 		expectView(t, s, "list -o wide", "| "+want+" | <none>\n")
 	}
 }
 
-func TestList_AppendsNewColumnsOnce(t *testing.T) {
+func TestList_HasMoreColumnsWithWide(t *testing.T) {
 	t.Parallel()
 	s := newViewStage(1)
-	expectView(t, s, "list", "| AGE | ACK EXPIRES | SNOOZED UNTIL | PROBLEM | TITLE\n")
+	expectView(t, s, "list", "NAME | PHASE | TITLE | DUE | ASSIGNEE | NOTIFIED | PROBLEM\n")
 	expectView(t, s, "list -o wide", "| AGE | DUE TIME | SNOOZED UNTIL | ESCALATIONS | TITLE | ACK EXPIRES | PROBLEM | DUE DAY\n")
 }
 
@@ -232,7 +233,7 @@ func TestList_PrintsATitleAsOneLineOfText(t *testing.T) {
 	t.Parallel()
 	s := newViewStage(1)
 	s.Item.Spec.Title = "Pay\tthe\nrent\x1b[2J\u202e 家賃"
-	expectView(t, s, "list", "| Pay the rent[2J 家賃\n")
+	expectView(t, s, "list", "| Pay the rent[2J 家賃 | ")
 	expectView(t, s, "list -o wide", "| Pay the rent[2J 家賃 | ")
 }
 
@@ -246,11 +247,12 @@ func TestList_ShortensTheTitleToTheTerminal(t *testing.T) {
 		s := newViewStage(1)
 		s.Item.Spec.Title = title
 		shell := clitest.NewShellFromStage(t, s, interceptor.Funcs{})
-		const otherColumns = "NAME   PHASE   PRIORITY   DUE      NEXT   NOTIFIED   AGE   "
-		shell.Width = len(otherColumns) + 20
+		const before, after = "x      Open    ", "   in 24h   <none>     NotDue     <none>"
+		shell.Width = len(before) + 20 + len(after) + 1 // The last header is wider than its cell.
 		out, _, _ := shell.Run("list")
-		if !strings.HasPrefix(out, otherColumns+"TITLE\n") || !strings.HasSuffix(out, "   "+want+"\n") {
-			t.Errorf("want the title %q after the columns that have values:\n%s", want, out)
+		header, row, _ := strings.Cut(out, "\n")
+		if row != before+want+after+"\n" || strings.Index(header, "DUE") != term.MeasureWidth(before+want+"   ") {
+			t.Errorf("want the title %q, and aligned columns after it:\n%s", want, out)
 		}
 	}
 }

@@ -119,7 +119,8 @@ func (o *options) run(f *cmdutil.Factory) error {
 	// The kubeconfig's namespace is not used, so that the result is the same on a workstation and in CI.
 	v := newValidator(*f.ConfigFlags.Namespace, o.knownProviders, f.Clock.Now())
 	v.shouldKeepObjects = o.shouldPreview
-	for d := range manifest.Read(o.paths, manifest.Options{IsRecursive: o.isRecursive, Exclude: o.exclude, Stdin: f.In}) {
+	documents := manifest.Read(o.paths, manifest.Options{IsRecursive: o.isRecursive, Exclude: o.exclude, Stdin: f.In})
+	for d := range dryRunAll(documents) {
 		v.checkDocument(d)
 	}
 	v.checkTargets()

@@ -81,12 +81,12 @@ func (o object) locate(path string) location {
 	return location{File: o.File, Line: line, objectID: o.id, Field: path}
 }
 
-func (v *validator) checkDocument(d *manifest.Document) {
+func (v *validator) checkDocument(d dryRun) {
 	if d.Err != nil {
-		v.reportUnreadable(d)
+		v.reportUnreadable(d.Document)
 		return
 	}
-	o := object{Document: d, id: objectID{Kind: d.Object.GetKind(), Name: d.Object.GetName()}}
+	o := object{Document: d.Document, id: objectID{Kind: d.Object.GetKind(), Name: d.Object.GetName()}}
 	if !isClusterScoped(o.id.Kind) {
 		o.id.Namespace = cmp.Or(d.Object.GetNamespace(), v.namespace)
 	}
@@ -114,11 +114,11 @@ func (v *validator) checkDocument(d *manifest.Document) {
 		return
 	}
 	v.checkUniqueName(o)
-	stored, isValid := v.checkSchema(o)
+	isValid := v.checkSchema(o, d.violations)
 	v.defineName(o)
 	if isValid { // The operator's rules rely on the schema.
-		stored.SetNamespace(o.id.Namespace)
-		v.checkSettings(o, stored)
+		d.stored.SetNamespace(o.id.Namespace)
+		v.checkSettings(o, d.stored)
 	}
 }
 
@@ -193,10 +193,9 @@ func (v *validator) checkUniqueName(o object) {
 	}
 }
 
-// checkSchema returns the object as the API server would store it. Unknown fields and time zones are errors, but leave
+// checkSchema reports the errors of the API server. Unknown fields and time zones are errors, but leave
 // isValid true, because the other checks can run without them.
-func (v *validator) checkSchema(o object) (stored *unstructured.Unstructured, isValid bool) {
-	stored, errs := schema.DryRunCreate(&o.Object)
+func (v *validator) checkSchema(o object, errs field.ErrorList) (isValid bool) {
 	isValid = !slices.ContainsFunc(errs, func(err *field.Error) bool {
 		return err.Detail != schema.UnknownField && o.findUnknownZone(err.Field) == ""
 	})
@@ -216,7 +215,7 @@ func (v *validator) checkSchema(o object) (stored *unstructured.Unstructured, is
 		path := strings.TrimPrefix(err.Field, "<nil>") // That is the path of the whole object.
 		v.addFieldError(o, checkSchema, o.locate(path), describeFieldError(*err, o.id.Kind))
 	}
-	return stored, isValid
+	return isValid
 }
 
 // findUnknownZone returns the value of a field if it is an unknown time zone, and otherwise "".

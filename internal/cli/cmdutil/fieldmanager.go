@@ -10,6 +10,6 @@ const (
 	DefinitionManager = "kubectl-workitem"
 	// ActionManager writes what no sync may undo, such as a completion. It is the client's default.
 	ActionManager = "workitem-cli"
-	// ImportManager writes a row, which can have both, and owns it until the import divides it between the other two.
+	// ImportManager writes a row that has both, and owns it until the import divides it between the other two.
 	ImportManager = "workitem-import"
 )

@@ -4,6 +4,7 @@
 package importer
 
 import (
+	"errors"
 	"fmt"
 	"regexp"
 	"slices"
@@ -14,6 +15,16 @@ import (
 )
 
 var dueHeaderPattern = regexp.MustCompile(`due|deadline|expir|enddate|valid(until|to)`)
+
+// checkReport rejects a file from the command "export". Its columns for the outcome of a deadline occur in no list of tasks.
+func checkReport(header spreadsheet.Row) error {
+	all := columns{header: header}
+	if all.findNamed("outcome") < 0 || all.findNamed("outcometime", "historygaps") < 0 {
+		return nil
+	}
+	return errors.New(`the file is a report from "export", which cannot be imported; to change an item, use "reschedule", "assign" or ` +
+		`"complete", or edit and import the file that it came from`)
+}
 
 // checkHiddenColumns rejects a hidden column that decides whether or when an item notifies, unless the user has chosen it.
 func (p *parser) checkHiddenColumns(table *spreadsheet.Table) error {

@@ -40,7 +40,7 @@ func (p *parser) reportCell(entry *Entry, field Field, cause error) {
 	}
 }
 
-// fitDescription shortens a description that is too long. In an optional column, validateRow ignores it instead.
+// fitDescription shortens a description that is too long. In an optional column, reportViolations ignores it instead.
 func (p *parser) fitDescription(entry *Entry, text string) string {
 	characters := []rune(text)
 	if len(characters) <= maxDescriptionLength || p.columns.isOptional[FieldDescription] {

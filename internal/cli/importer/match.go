@@ -40,7 +40,9 @@ func (p *parser) matchItems(skipped []*Entry) error {
 	if err := m.checkRenames(); err != nil {
 		return err
 	}
+	p.movedTitles = m.findMovedTitles()
 	m.keepSkipped()
+	m.nameSyncedRows()
 	m.nameNewItems()
 	m.rememberTwins(keyless)
 	p.missing = filter(listFree(m.items), func(c *candidate) bool { return p.owns(c.item) })

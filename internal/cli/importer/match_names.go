@@ -23,7 +23,7 @@ func (m *matcher) nameNewItems() {
 	}
 	foreign := groupBy(m.outside, func(c *candidate) [2]string { return [2]string{c.key, c.title} })
 	attempts := map[string]int{}
-	for _, r := range listFree(m.Entries) {
+	for _, r := range filter(m.Entries, func(r *Entry) bool { return r.Item.Name == "" }) {
 		preferred := m.preferredName(r)
 		name := preferred
 		same := foreign[[2]string{r.key, r.title}]
@@ -36,6 +36,9 @@ func (m *matcher) nameNewItems() {
 				name = makeSlug(m.Name + " " + preferred)
 				if attempts[preferred] > 1 {
 					name = makeSlug(m.Name + " " + preferred + " " + strconv.Itoa(attempts[preferred]))
+				}
+				if !isGiven[name] && !isWanted[name] && m.isSyncedTask(r, m.existingByName[name]) {
+					break
 				}
 			}
 		}
@@ -62,7 +65,7 @@ func (m *matcher) canTakeName(r *Entry, item *v1alpha1.WorkItem) bool {
 	if m.owns(item) {
 		return false // The item belongs to another row, for example after --rename.
 	}
-	if m.ShouldAdopt {
+	if m.ShouldAdopt || m.isSyncedTask(r, item) {
 		return true
 	}
 	if m.choices.Numbering.isByRow() {

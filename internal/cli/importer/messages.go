@@ -32,8 +32,8 @@ func (m *rowMessages) addMessage(row int, format, text string) {
 		return
 	}
 	message := &(*m)[i]
-	if lastRow := message.rows[len(message.rows)-1]; lastRow != row {
-		message.rows = append(message.rows, row)
+	if at, isListed := slices.BinarySearch(message.rows, row); !isListed {
+		message.rows = slices.Insert(message.rows, at, row)
 	}
 }
 

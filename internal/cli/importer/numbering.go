@@ -40,6 +40,8 @@ func (p *parser) decideNumbering() error {
 			decided = p.choices.Numbering
 		}
 	}
+	// Small numbers are keys only if an earlier run has settled that.
+	p.areKeysDeclared = p.Mapping.isSpecified(field) || (decided.AreKeys && !hasKeys)
 	if decided != p.choices.Numbering {
 		p.choices.Numbering = decided
 		p.choices.Revision++

@@ -57,6 +57,9 @@ type Plan struct {
 // NewPlan compares an import with the existing items. If a row names an item that the import may not update, or its item is
 // unclear, it returns errors and no plan.
 func (im *Import) NewPlan() (*Plan, []error) {
+	if len(im.movedTitles) > 0 {
+		return nil, im.describeMovedTitles()
+	}
 	if len(im.conflicts) > 0 {
 		return nil, im.describeConflicts()
 	}
@@ -163,7 +166,8 @@ func (im *Import) checkOwner(item *v1alpha1.WorkItem) error {
 		return fmt.Errorf("belongs to the import %s; if this file replaces that list, use --import-name %[1]s, and otherwise give the row "+
 			"another title", owner)
 	}
-	return fmt.Errorf("exists and was not imported; rename the row, or use --adopt to add the item to the import %s", im.Name)
+	return fmt.Errorf("exists and was not imported, or has left its import; delete the row, or use --adopt to add the item to the "+
+		"import %s; only if the row is another task, give it another title", im.Name)
 }
 
 // Difference is a field that an update changes. A value is empty if the field is not set.

@@ -16,6 +16,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/cli/parallel"
 	"github.com/workitem-operator/workitem-operator/internal/cli/schema"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 )
@@ -74,10 +75,23 @@ func (e *Entry) wasValidated() bool {
 	return true
 }
 
-// validateRow checks a row's item against the WorkItem schema, and reports each error at the cell that caused it. An invalid
-// detail, such as a link, then gets the default.
-func (p *parser) validateRow(entry *Entry) {
-	for _, violation := range validateItem(entry.Item) {
+// validateRows checks the items of rows against the WorkItem schema, which takes longer than reading the rows.
+func (p *parser) validateRows(entries []*Entry) {
+	errorsBefore := len(p.errs)
+	i := 0
+	for violations := range parallel.Map(slices.Values(entries), func(entry *Entry) field.ErrorList { return validateItem(entry.Item) }) {
+		if len(p.errs)-errorsBefore > maxErrors {
+			return
+		}
+		p.reportViolations(entries[i], violations)
+		i++
+	}
+}
+
+// reportViolations reports each error of the schema at the cell that caused it. An invalid detail, such as a link, then gets the
+// default.
+func (p *parser) reportViolations(entry *Entry, violations field.ErrorList) {
+	for _, violation := range violations {
 		if strings.HasPrefix(violation.Field, "spec.completion") {
 			continue // The completion has a copy of the due time, whose error is reported for spec.dueTime.
 		}
@@ -94,7 +108,8 @@ func (p *parser) validateRow(entry *Entry) {
 		if isDetail && slices.Contains(entry.filled, invalid.column) {
 			invalid.set(entry.Item, p.Defaults.DeepCopy())
 			entry.filled = filter(entry.filled, func(filled Field) bool { return filled != invalid.column })
-			p.validateRow(entry) // The validator can skip the CEL rules for an invalid item, so there may be more errors.
+			// The validator can skip the CEL rules for an invalid item, so there may be more errors.
+			p.reportViolations(entry, validateItem(entry.Item))
 			return
 		}
 	}

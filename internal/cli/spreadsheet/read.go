@@ -8,11 +8,15 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"path/filepath"
+	"slices"
 	"strings"
 )
 
 // Options control how a file is read.
 type Options struct {
+	// Name is the path of the file, if it has one.
+	Name string
 	// Sheet is the name of the sheet to read. It may be empty if only one sheet of the workbook has a table.
 	Sheet string
 	// Encoding is the encoding of a text file without a byte order mark. The default is UTF-8.
@@ -21,8 +25,14 @@ type Options struct {
 	ScoreHeader func(Row) int
 }
 
-// Read reads the table in a file. The format is detected from the content, because file extensions are often wrong.
+// otherFormats are the extensions of text files that can have deadlines, but no table. Their lines can look like a header.
+var otherFormats = []string{".ics", ".ical", ".ifb", ".vcs", ".json", ".jsonl", ".ndjson", ".yaml", ".yml", ".toml", ".eml", ".rtf"}
+
+// Read reads the table in a file. The content tells a workbook from text, because exports often have the wrong extension for that.
 func Read(in io.Reader, options Options) (*Table, error) {
+	if extension := strings.ToLower(filepath.Ext(options.Name)); slices.Contains(otherFormats, extension) {
+		return nil, fmt.Errorf("the format %s is not supported; convert the file to CSV, TSV or xlsx", extension)
+	}
 	data, err := io.ReadAll(io.LimitReader(in, MaxFileSize+1))
 	if err != nil {
 		return nil, err

@@ -160,7 +160,7 @@ func TestGitDecidesAfterAMoveFromThePlugin(t *testing.T) {
 
 			m.checkActionsKept(before)
 			m.checkDefinitionsRemoved()
-			m.expect("kubectl workitem import list.csv --notify mail,pager", 0, "0 to update, 4 unchanged")
+			m.expect("kubectl workitem import list.csv --notify mail,pager", 0, "0 to create, 0 to update")
 			m.checkNotifications()
 		})
 	}

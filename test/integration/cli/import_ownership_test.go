@@ -4,6 +4,7 @@
 package cli
 
 import (
+	"fmt"
 	"slices"
 	"testing"
 
@@ -88,5 +89,21 @@ func (term *terminal) expectOwner(item, field, want string) {
 	term.T.Helper()
 	if got := snapshot.ListOwners(term.GetItem(item), "spec", field); !slices.Equal(got, []string{want}) {
 		term.T.Errorf("spec.%s of %s has the field managers %q, want only %s", field, item, got, want)
+	}
+}
+
+func TestImportSkipsTheRowsThatASyncHasTakenOver(t *testing.T) {
+	t.Parallel()
+	const manifest = "---\n{apiVersion: workitem.dev/v1alpha1, kind: WorkItem, metadata: {name: %s}, spec: {title: %s, dueDate: '%s'}}\n"
+	const command = "kubectl workitem import list.csv --cancel-missing --yes"
+	term := openTerminal(t)
+	term.expect(`printf 'id,title,due\nA-1,Audit,2090-01-01\nA-2,Rent,2090-02-01\n' > list.csv`, 0)
+	term.expect(command, 0, "2 to create")
+	syncWithFlux(term, fmt.Sprintf(manifest, "a-1", "Audit", "2090-01-01"))
+	syncWithFlux(term, fmt.Sprintf(manifest, "a-1", "Audit", "2091-01-01"))
+	before := term.GetItem("a-1")
+	term.expect(command, 0, "0 to create, 0 to update, 1 unchanged", "Note: row 2: skipped", "Warning: row 2: the manifest has another date")
+	if after := term.GetItem("a-1"); after.ResourceVersion != before.ResourceVersion || len(term.Items()) != 2 {
+		t.Errorf("want no new item and no change, got %+v", term.Items())
 	}
 }

@@ -217,9 +217,10 @@ func (o *importOptions) readTable(path string, mapping importer.Mapping) (*sprea
 		defer func() { _ = file.Close() }()
 		in = file
 	}
-	table, err := spreadsheet.Read(in, spreadsheet.Options{Sheet: o.sheet, Encoding: o.encoding, ScoreHeader: mapping.ScoreHeader})
+	table, err := spreadsheet.Read(in, spreadsheet.Options{Name: path, Sheet: o.sheet, Encoding: o.encoding, ScoreHeader: mapping.ScoreHeader})
 	if errors.Is(err, spreadsheet.ErrNoHeader) {
-		err = fmt.Errorf(`%w; add a row such as "title,due", or use --column title=HEADER --column due=HEADER`, err)
+		err = fmt.Errorf(`%w; if the file is CSV, TSV or xlsx, add a row such as "title,due", or use --column title=HEADER `+
+			`--column due=HEADER`, err)
 	}
 	if err != nil {
 		return nil, cmdutil.UsageErrorf("%w", err)

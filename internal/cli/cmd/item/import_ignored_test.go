@@ -3,12 +3,7 @@
 
 package item_test
 
-import (
-	"testing"
-
-	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
-	"github.com/workitem-operator/workitem-operator/test/util/clitest"
-)
+import "testing"
 
 func TestImport_RefusesIgnoredColumnsThatChangeTheResult(t *testing.T) {
 	t.Parallel()
@@ -23,17 +18,4 @@ func TestImport_RefusesIgnoredColumnsThatChangeTheResult(t *testing.T) {
 		"DNS zone":     importOnce("", "Title,Due,Zone\nA,2027-03-01 18:00,example.com\n", "!is ignored", want),
 		"open outcome": importOnce("", "Title,Due,Outcome\nA,2027-03-01 18:00,Open\n", "!is ignored", want),
 	})
-}
-
-func TestImport_RefusesAReportThatItWouldMisread(t *testing.T) {
-	t.Parallel()
-	source := clitest.NewShell(t, clitest.FakeOperator(nil))
-	runImport(t, source, "import - --import-name stdin --yes --time-zone America/New_York",
-		"Title,Due,Status\nA,2026-11-01,done\nB,2026-11-02,cancelled\nC,2026-11-03,\n", cmdutil.ExitOK)
-	report, errOut, code := source.Run("export -o csv --time-zone America/New_York")
-	if code != cmdutil.ExitOK {
-		t.Fatal(errOut)
-	}
-	runImport(t, clitest.NewShell(t, clitest.FakeOperator(nil)), importInZone+" --column due=Due", report, cmdutil.ExitUsage,
-		`rows 2-4: "Time zone" (R) is ignored`, `rows 2-3: "Outcome" (G) has a value such as`)
 }

@@ -5,12 +5,14 @@ package item
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
 	"sync/atomic"
 
 	"golang.org/x/sync/errgroup"
+	"k8s.io/apimachinery/pkg/api/equality"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -21,12 +23,39 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/importer"
 	"github.com/workitem-operator/workitem-operator/internal/cli/resource"
 	"github.com/workitem-operator/workitem-operator/internal/kube/lister"
+	"github.com/workitem-operator/workitem-operator/internal/view/snapshot"
 )
 
 // listedPerGet is about how many items the API server can list in the time of one get.
 const listedPerGet = 5
 
-// divideOwnershipOfAll divides the ownership of every item, and returns the first error. It includes unchanged items,
+// chooseManager returns the field manager of a change. Only one of ImportManager needs a second write.
+func chooseManager(change *importer.Change) string {
+	if change.Operation == importer.Cancelled {
+		return cmdutil.ActionManager // It changes no definition.
+	}
+	before := cmp.Or(change.Before, &v1alpha1.WorkItem{})
+	if !equality.Semantic.DeepEqual(selectActions(before), selectActions(change.After)) {
+		return cmdutil.ImportManager
+	}
+	// If a sync removed the annotation but not the label, the next import would take every cell as changed.
+	labelOwners := snapshot.ListOwners(before, "metadata", "labels", v1alpha1.LabelImport)
+	if slices.ContainsFunc(labelOwners, func(owner string) bool { return owner != cmdutil.DefinitionManager }) {
+		return cmdutil.ImportManager
+	}
+	return cmdutil.DefinitionManager
+}
+
+// selectActions returns the values of the spec that listActionFields protects.
+func selectActions(item *v1alpha1.WorkItem) v1alpha1.WorkItemSpec {
+	spec := &item.Spec
+	return v1alpha1.WorkItemSpec{
+		State: cmp.Or(spec.State, v1alpha1.StateActive), Completion: spec.Completion, Rescheduled: spec.Rescheduled,
+		LastAction: spec.LastAction, RecentActions: spec.RecentActions,
+	}
+}
+
+// divideOwnershipOfAll divides the ownership of every item that ImportManager has written, and returns the first error. It includes unchanged items,
 // which an interrupted import may have written.
 //
 // It runs after all writes. Right after an item's write, it would conflict with the operator's first status.

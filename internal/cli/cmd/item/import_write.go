@@ -125,14 +125,12 @@ func sendChange(ctx context.Context, c client.Client, change *importer.Change) e
 	if change.Operation == importer.Unchanged {
 		return nil
 	}
+	owner := client.FieldOwner(chooseManager(change))
 	if change.Operation == importer.Created {
-		return c.Create(ctx, change.After, client.FieldOwner(cmdutil.ImportManager))
+		return c.Create(ctx, change.After, owner)
 	}
 	patch := client.MergeFromWithOptions(change.Before, client.MergeFromWithOptimisticLock{})
-	if change.Operation == importer.Cancelled {
-		return c.Patch(ctx, change.After, patch, client.FieldOwner(cmdutil.ActionManager)) // It changes no definition.
-	}
-	return c.Patch(ctx, change.After, patch, client.FieldOwner(cmdutil.ImportManager))
+	return c.Patch(ctx, change.After, patch, owner)
 }
 
 func isNamespaceMissing(err error) bool {

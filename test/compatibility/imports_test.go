@@ -138,9 +138,12 @@ func checkFirstImport(t *testing.T, c importCase, released importResult, now tim
 	}
 }
 
-// spellAsRelease replaces the days of a new item with the instants that bccaab6f wrote for them.
+// spellAsRelease replaces the days of a new item with the instants that bccaab6f wrote for them. It wrote no zone for a time of day.
 func spellAsRelease(item *v1alpha1.WorkItem) {
 	spec := &item.Spec
+	if !deadline.IsAllDay(item) {
+		spec.TimeZone = ""
+	}
 	if spec.DueDate == "" {
 		return
 	}

@@ -31,6 +31,14 @@ func NameZone(at time.Time) string {
 	return name
 }
 
+// NameRegion is like NameZone, but only for a name such as Asia/Tokyo. A timestamp has Z or GMT wherever its work is due.
+func NameRegion(at time.Time) string {
+	if name := NameZone(at); strings.Contains(name, "/") {
+		return name
+	}
+	return ""
+}
+
 // ParseZoneFlag returns the time zone that --time-zone names, or fallback if the flag is not set.
 func ParseZoneFlag(name string, fallback *time.Location) (*time.Location, error) {
 	if name == "" {
@@ -66,6 +74,15 @@ func OmitZones(spec *v1alpha1.WorkItemSpec) {
 	if spec.Renewal != nil {
 		spec.Renewal.TimeZone = ""
 	}
+}
+
+// RegionIn returns the zone that a text such as "monday 14:00 Asia/Tokyo" names, or "".
+func RegionIn(text string, now time.Time) string {
+	at, err := datetime.ParseFrom(text, now.UTC(), DefaultTimeOfDay)
+	if err != nil {
+		return ""
+	}
+	return NameRegion(at)
 }
 
 // IsDayWithoutZone reports whether a text is a date that names neither a time of day nor a time zone.

@@ -67,6 +67,9 @@ func (p *parser) setDue(entry *Entry, cell spreadsheet.Cell) error {
 	entry.Item.Spec.DueTime = due.at
 	entry.Item.Spec.AllDay = due.isAllDay
 	entry.Item.Spec.TimeZone = cmdutil.NameZone(due.day)
+	if !due.isAllDay {
+		entry.statedZone = p.nameStatedZone(due)
+	}
 	entry.filled = append(entry.filled, FieldDue)
 	return nil
 }

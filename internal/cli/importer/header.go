@@ -8,9 +8,6 @@ import (
 	"regexp"
 	"strings"
 	"time"
-
-	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/rules/datetime"
 )
 
 var (
@@ -70,12 +67,10 @@ const offsetSuffix = `(?: ?[-+] ?\d\d?(?:[:.]?\d+)?)?`
 
 // findHeaderZone returns the time zone that a header such as "Due (UTC)" states, and its name. zone is nil if the header states
 // none. A full name such as Europe/Berlin takes precedence over an offset or an abbreviation.
-//
-// importZone and year resolve abbreviations. If importZone is Europe/Berlin, "CET" means that zone, including its summer time.
 func findHeaderZone(header string, importZone *time.Location, year int) (zone *time.Location, name string) {
 	header = strings.ReplaceAll(header, "\u2212", "-") // An offset may have a typographic minus sign.
 	for _, name := range zoneNamePattern.FindAllString(header, -1) {
-		if zone, ok := v1alpha1.LoadZone(name); ok {
+		if zone := parseZone(name, importZone, year); zone != nil {
 			return zone, name
 		}
 	}
@@ -86,7 +81,7 @@ func findHeaderZone(header string, importZone *time.Location, year int) (zone *t
 		}
 		word := cmp.Or(match[1:]...) // Each alternative of a pattern has its own group.
 		name = strings.ToUpper(strings.ReplaceAll(word, " ", ""))
-		if zone, err := datetime.ParseZone(name, importZone, year); err == nil {
+		if zone := parseZone(name, importZone, year); zone != nil {
 			return zone, name
 		}
 	}

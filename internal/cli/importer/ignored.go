@@ -4,16 +4,13 @@
 package importer
 
 import (
-	"cmp"
 	"strings"
-	"time"
 
-	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/cli/spreadsheet"
 )
 
-// checkIgnoredColumns checks the columns with a time zone, an outcome or another status. The import does not read them, but the
-// user may expect that it does, for example when importing the CSV report of the command "export".
+// checkIgnoredColumns checks the columns with a time zone, an outcome or another status. They decide neither the due time nor
+// the state, but the user may expect that they do.
 func (p *parser) checkIgnoredColumns() {
 	for column, cell := range p.columns.header.Cells {
 		if p.columns.isUsed(column) {
@@ -26,40 +23,6 @@ func (p *parser) checkIgnoredColumns() {
 			p.checkStatusColumn(column)
 		}
 	}
-}
-
-// checkZoneColumn rejects the rows whose due time may be wrong because the import ignores a column such as "Time zone".
-func (p *parser) checkZoneColumn(column int) {
-	appliedZone := p.Zone.String()
-	if p.Zone == time.Local {
-		appliedZone = "the local time zone"
-	}
-	appliedZone = cmp.Or(p.HeaderZone, appliedZone)
-	for _, entry := range p.Entries {
-		statedZone := entry.cells.Cell(column).Text
-		if statedZone == "" || entry.due.local == "" || p.isDueSameIn(entry, statedZone) {
-			continue
-		}
-		rowZone := appliedZone
-		if entry.dayZone != nil {
-			rowZone = entry.dayZone.String()
-		}
-		p.refusals.add(entry.Row, "%s is ignored, so the dates would be read in %s instead of %s; use --time-zone, write the zone "+
-			"into each date, or rename the column",
-			p.columns.describe(column), rowZone, spreadsheet.Quote(statedZone))
-	}
-}
-
-// isDueSameIn reports whether reading a row's due cell in the named time zone gives the due time that the row already has. That
-// is the case if the import uses the same zone, or if the cell names its own. It returns false for an unknown zone.
-func (p *parser) isDueSameIn(entry *Entry, zoneName string) bool {
-	zone, ok := v1alpha1.LoadZone(zoneName)
-	if !ok {
-		return false
-	}
-	text, _, _ := p.dueColumn.resolve(entry.dueCell, entry.due.order) // setDue has resolved the cell without an error.
-	due, err := parseDue(text, zone, p.TimeOfDay)
-	return err == nil && due.Equal(entry.Item.Spec.DueTime.Time)
 }
 
 // checkStatusColumn rejects the rows that would notify, although an ignored column such as "Event Status" shows them as finished.

@@ -44,6 +44,7 @@ func (im *Import) merge(before *v1alpha1.WorkItem, entry *Entry) (item *v1alpha1
 	im.mergeWholeDay(item, entry, &base)
 	im.updateRenewalZone(item, entry, &base)
 	spellNewDay(item, before, entry, &base)
+	im.mergeStatedZone(item, before, entry, &base)
 	im.keepInheritedZone(before, item)
 
 	base.rememberKey(entry)
@@ -151,11 +152,7 @@ func (im *Import) updateRenewalZone(item *v1alpha1.WorkItem, entry *Entry, base 
 	if renewal.TimeZone == "" {
 		return // Without a zone of its own, an interval uses the one in the record.
 	}
-	isNewZone := im.IsZoneChosen && im.Zone.String() != cmp.Or(base.HeaderZone, base.TimeZone)
-	if im.HeaderZone != "" {
-		isNewZone = im.HeaderZone != base.HeaderZone
-	}
-	if isNewZone {
+	if im.isZoneNew(base) {
 		renewal.TimeZone = entry.zoneName
 	}
 }

@@ -195,6 +195,9 @@ func (c *Change) ListDifferences() []Difference {
 		differences = append(differences, Difference{field.name, before, after})
 	}
 	differences = append(differences, Difference{wholeDayName, formatWholeDay(c.Before), formatWholeDay(c.After)})
+	if !deadline.IsAllDay(c.After) {
+		differences = append(differences, Difference{"timeZone", c.Before.Settings().TimeZone, c.After.Settings().TimeZone})
+	}
 	// A change to the completion is listed only if the state does not show it.
 	if deadline.Wanted(c.Before) == deadline.Wanted(c.After) {
 		before := cmp.Or(deadline.LastCompletion(c.Before), &v1alpha1.Completion{})

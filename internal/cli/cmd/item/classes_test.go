@@ -238,8 +238,8 @@ func TestImport_ChoosesTheZoneOfARenewalWithTheFirstDate(t *testing.T) {
 		for _, cell := range []string{"TBD", due} {
 			runImport(t, s, importInheriting+" --renew 1y", taxRow+cell+",\n", cmdutil.ExitOK)
 		}
-		if spec := s.GetItem("tax").Spec; spec.TimeZone != "" || spec.Renewal.TimeZone != want {
-			t.Errorf("%s: got the zones %q and %q, want only %q for the renewal", due, spec.TimeZone, spec.Renewal.TimeZone, want)
+		if spec := s.GetItem("tax").Spec; spec.TimeZone != want || spec.Renewal.TimeZone != want {
+			t.Errorf("%s: got the zones %q and %q, want %q for both", due, spec.TimeZone, spec.Renewal.TimeZone, want)
 		}
 	}
 }

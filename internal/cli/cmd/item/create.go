@@ -215,7 +215,7 @@ func (o *createOptions) fillItem(item *v1alpha1.WorkItem, now time.Time) (err er
 	}
 	now = now.In(zone)
 	spec := &item.Spec
-	spec.TimeZone = o.timeZone
+	spec.TimeZone = cmp.Or(o.timeZone, cmdutil.RegionIn(o.due, now))
 	spec.DueTime, err = cmdutil.ParseDueFlag("due", o.due, now)
 	if err != nil {
 		return err

@@ -50,10 +50,8 @@ func (m Mapping) mapColumns(table *spreadsheet.Table) (columns, error) {
 			return mapped, err
 		}
 	}
-	resolution := mapped.findNamed("resolution")
-	hasCancellation := slices.ContainsFunc(table.Rows, func(row spreadsheet.Row) bool { return isCancellation(row.Cell(resolution)) })
-	if hasCancellation && mapped.has(FieldStatus) {
-		mapped.resolution = resolution
+	if mapped.canSet(FieldStatus) {
+		mapped.resolution = mapped.findNamed("resolution")
 	}
 
 	// Without a title column, the name column provides the title. The last resort is a column "Domain", as in a registrar's list

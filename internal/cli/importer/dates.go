@@ -51,9 +51,6 @@ var (
 	midnightPattern    = regexp.MustCompile(`(?i)[ T,]+(0?0:00(:00([.,]0+)?)?|12:00(:00)? ?AM)$`)
 	plainNumberPattern = regexp.MustCompile(`^\d{5}([.,]\d+)?$`)
 	numberPattern      = regexp.MustCompile(`^\d{1,6}([.,]\d+)?$`)
-	// placeholderPattern matches what users write in place of a date that does not exist.
-	placeholderPattern = regexp.MustCompile(`(?i)^(\p{Pd}*|n/?a|none|never|null|false|tb[acd]|perpetual|unlimited|` +
-		`no[ _](expiry|expiration|information)|not[ _](supported|applicable))$`)
 )
 
 // dateCell is a cell that may have a date, before the order of day, month and year is known.

@@ -6,9 +6,10 @@ package importer
 import (
 	"regexp"
 	"slices"
+	"strings"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
-	"github.com/workitem-operator/workitem-operator/internal/cli/spreadsheet"
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
 )
 
 // maxDescriptionLength is the limit of the WorkItem schema.
@@ -16,14 +17,6 @@ const maxDescriptionLength = 4096
 
 // detailFields do not decide whether or when an item notifies, so the user can do without their columns.
 var detailFields = []Field{FieldAssignee, FieldPriority, FieldDescription, FieldLink}
-
-// hasPlaceholder reports whether a cell has a text such as n/a instead of a priority or a link.
-func hasPlaceholder(field Field, cell spreadsheet.Cell) bool {
-	if _, err := parsePriority(cell.Text); err == nil || cell.Link != "" {
-		return false
-	}
-	return (field == FieldPriority || field == FieldLink) && placeholderPattern.MatchString(cell.Text)
-}
 
 // reportCell reports an unusable cell. It rejects the file, unless that may have the column for another purpose.
 func (p *parser) reportCell(entry *Entry, field Field, cause error) {
@@ -61,4 +54,10 @@ func (p *parser) trimLinks(entry *Entry, words []v1alpha1.Link) []v1alpha1.Link 
 	}
 	p.rowWarnings.add(entry.Row, "ignored the words around the URLs in the link cell")
 	return links
+}
+
+func encodeLinks(links []v1alpha1.Link) {
+	for i, link := range links {
+		links[i].URL = cmdutil.EncodeLink(strings.ReplaceAll(link.URL, " ", "%20")) // The target of a hyperlink can have spaces.
+	}
 }

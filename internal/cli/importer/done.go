@@ -58,6 +58,9 @@ func (p *parser) refuseCell(entry *Entry, field Field, problem string) decision 
 // Which deadline was done depends on the item; see mergeCompletion.
 func (p *parser) decideDone(entry *Entry, cells doneCells) decision {
 	found := p.findFinishingCell(entry, cells)
+	if found.state == v1alpha1.StateCompleted {
+		found = p.applyResolution(entry, found)
+	}
 	if found.state != v1alpha1.StateCompleted {
 		return found
 	}
@@ -154,13 +157,6 @@ func (p *parser) describeReadings(field Field, doubt string) string {
 func (p *parser) findFinishingCell(entry *Entry, cells doneCells) decision {
 	status := cells[FieldStatus].Cell
 	state, isStatusKnown := parseStatus(status, p.columns.readHeader(FieldStatus))
-	resolution := entry.cells.Cell(p.columns.resolution)
-	// A row that was imported as done stays so. Otherwise, it would cancel an item that a user has reopened or renewed since.
-	if state == v1alpha1.StateCompleted && isCancellation(resolution) && !entry.lastImport.isDone() {
-		p.rowNotes.add(entry.Row, "cancelled, because %s has a value such as %s",
-			p.columns.describe(p.columns.resolution), spreadsheet.Quote(resolution.Text))
-		state = v1alpha1.StateCancelled
-	}
 	if state != notFinished {
 		return decision{state: state, field: FieldStatus}
 	}
@@ -175,7 +171,9 @@ func (p *parser) findFinishingCell(entry *Entry, cells doneCells) decision {
 	impliedState, isCompletedAtKnown := parseStatus(completedAt, "completed")
 	// Neither a planned date nor a placeholder contradicts a status such as "open".
 	isNoCompletion := len(cells[FieldCompletedAt].planned) > 0 || isPlaceholderDate(completedAt)
-	if impliedState != notFinished && status.Text != "" && !isNoCompletion {
+	// Without a status column, the resolution takes its place. Beside a date, applyResolution decides what it means.
+	hasStatus := status.Text != "" && p.columns.index[FieldStatus] != p.columns.resolution
+	if impliedState != notFinished && hasStatus && !isNoCompletion {
 		return p.refuseCell(entry, FieldCompletedAt, "shows the work as finished, but the status does not; correct one of them, or pass "+
 			formatColumnFlag(FieldStatus, "")+" if the date decides, or "+formatColumnFlag(FieldCompletedAt, "")+" if the status does")
 	}

@@ -46,6 +46,7 @@ func newMatcher(p *parser, skipped []*Entry) *matcher {
 	m := &matcher{parser: p, skipped: skipped}
 	// A record has only the hashes of the cells, and a user may have edited the item. So prefer the text of a row with that hash.
 	titles, owners := map[string]string{}, map[string]string{}
+	isPlaceholder := map[string]bool{}
 	for _, r := range slices.Concat(m.Entries, m.skipped) {
 		r.isKeyless = r.isIDReplaced || m.isTitleColumn(r.keyField) || m.choices.Numbering.isByRow()
 		r.title = deriveName(m.readTitle(r))
@@ -54,6 +55,9 @@ func newMatcher(p *parser, skipped []*Entry) *matcher {
 		titles[hashText(m.readTitle(r))] = r.title
 		titles[r.title] = r.title
 		owners[hashText(owner)] = r.owner
+		if description := m.columns.readCell(r.cells, FieldDescription); hasNoValue(FieldDescription, description) {
+			isPlaceholder[hashText(description.Text)] = true
+		}
 	}
 	p.existingByName = map[string]*v1alpha1.WorkItem{}
 	for i := range p.Existing {
@@ -71,7 +75,9 @@ func newMatcher(p *parser, skipped []*Entry) *matcher {
 			c.day = extractDay(c.last.LocalDue)
 			c.details = c.last.LocalDue
 		}
-		c.details += c.last.Cells[string(FieldDescription)]
+		if description := c.last.Cells[string(FieldDescription)]; !isPlaceholder[description] {
+			c.details += description
+		}
 		c.isKeyless = c.key == c.title || m.hadRowNumber(c)
 		if p.owns(item) {
 			m.items = append(m.items, c)
@@ -100,9 +106,9 @@ func (m *matcher) addAdoptable() {
 	}
 }
 
-// foldOwner returns "" for the value of --assignee, which an empty cell gives too.
+// foldOwner returns "" for a placeholder and for the value of --assignee, because an empty cell gives the same item.
 func (m *matcher) foldOwner(owner string) string {
-	if !m.columns.has(FieldAssignee) || strings.EqualFold(owner, m.Defaults.Spec.Assignee) {
+	if !m.columns.has(FieldAssignee) || noValuePattern.MatchString(owner) || strings.EqualFold(owner, m.Defaults.Spec.Assignee) {
 		return ""
 	}
 	return strings.ToLower(owner)
@@ -132,8 +138,8 @@ func (m *matcher) readDays() {
 				}
 			}
 		}
-		if description := m.columns.readCell(r.cells, FieldDescription).Text; description != "" {
-			r.details += hashText(description)
+		if description := m.columns.readCell(r.cells, FieldDescription); !hasNoValue(FieldDescription, description) {
+			r.details += hashText(description.Text)
 		}
 	}
 }

@@ -18,9 +18,6 @@ var reminderSpellings = strings.NewReplacer(" years", "y", " year", "y", " month
 
 // addReminders puts the periods of a cell before the reminders of --remind, and skips duplicates.
 func addReminders(defaults []v1alpha1.Reminder, text string) ([]v1alpha1.Reminder, error) {
-	if placeholderPattern.MatchString(text) {
-		return defaults, nil
-	}
 	seen := map[datetime.LeadTime]bool{}
 	for _, reminder := range defaults {
 		lead, _ := datetime.ParseLeadTime(reminder.Before) // The flag has been validated.

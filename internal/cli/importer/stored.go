@@ -5,6 +5,7 @@ package importer
 
 import (
 	"regexp"
+	"strings"
 	"time"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -30,4 +31,20 @@ func respell(text string, kept *regexp.Regexp) string {
 	}
 	length, _ := v1alpha1.ParseDuration(text) // The import or the API server has validated it.
 	return datetime.FormatPeriod(length.Truncate(time.Second))
+}
+
+// hasPlaceholder reports whether the last import stored a placeholder as the value of a field, as the format bccaab6f did for the
+// owner "Unassigned". It stays that value until its cell changes.
+func (r *record) hasPlaceholder(field Field, text string) bool {
+	if field == FieldPriority && strings.EqualFold(text, "none") {
+		text = string(v1alpha1.PriorityNormal)
+	}
+	hash, isStored := r.Cells[string(field)]
+	return isStored && hash == hashText(text)
+}
+
+// hasIgnoredLinks reports whether a row's item has no link from an optional column such as "Card URL". The format bccaab6f ignored
+// such a cell if it needed encoding, so encoding it now would change the item of an unchanged row.
+func (p *parser) hasIgnoredLinks(entry *Entry) bool {
+	return p.columns.isOptional[FieldLink] && entry.match != nil && entry.lastImport.Cells["links"] == ""
 }

@@ -42,8 +42,8 @@ var (
 		"cancelled", "canceled", "won't do", "wont do", "won't fix", "wont fix", "wontfix", "not planned", "duplicate",
 	}
 	activeWords = []string{
-		"", "open", "active", "new", "todo", "to do", "pending", "planned", "not started", "in progress", "blocked", "overdue",
-		"valid", "expiring", "expired", "no", "n", "false", "0", "-", "n/a",
+		"open", "active", "new", "todo", "to do", "pending", "planned", "not started", "in progress", "blocked", "overdue",
+		"valid", "expiring", "expired", "no", "n", "false", "0",
 		"backlog", "selected for development", "in review", "on hold", "waiting", "reopened", "unresolved",
 		"not done", "not complete", "not completed", "not finished", "not resolved",
 	}
@@ -67,12 +67,7 @@ func parseStatus(cell spreadsheet.Cell, header string) (state v1alpha1.WorkItemS
 	case slices.Contains(cancelledWords, text):
 		return v1alpha1.StateCancelled, true
 	}
-	return notFinished, slices.Contains(activeWords, text)
-}
-
-func isCancellation(cell spreadsheet.Cell) bool {
-	state, _ := parseStatus(cell, "")
-	return state == v1alpha1.StateCancelled
+	return notFinished, slices.Contains(activeWords, text) || noValuePattern.MatchString(text)
 }
 
 // mentionsFinishing reports whether a cell has a word for done or cancelled, as in "Cancelled by client", and is no known status of

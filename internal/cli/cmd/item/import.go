@@ -31,7 +31,7 @@ type importOptions struct {
 	itemFlags
 
 	name, sheet, encoding, dateFormat, timeZone         string
-	columns, renames                                    []string
+	columns, renames, resolutions                       []string
 	shouldAdopt, shouldSkipUndated, shouldCancelMissing bool
 	isStrict                                            bool
 	yes                                                 *bool
@@ -88,6 +88,8 @@ without its class; use --dry-run=server to preview an update.`,
 	flags.StringArrayVar(&o.columns, "column", nil, "column for a field, as `FIELD=HEADER`, or FIELD= to ignore it; FIELD is id, name, "+
 		"title, due, time, assignee, priority, description, link, status, completed-at or remind; id and due can join headers with +; "+
 		"time, status, completed-at, remind and an empty id or name are remembered (can be repeated)")
+	flags.StringArrayVar(&o.resolutions, "resolution", nil, "meaning of a value in the column Resolution, as `VALUE=STATE`; STATE is "+
+		"done or cancelled, and the VALUE * stands for all unknown ones (can be repeated)")
 	flags.StringVar(&o.sheet, "sheet", "", "`name` of the sheet to read, if a workbook has several")
 	flags.StringVar(&o.encoding, "encoding", "",
 		"`encoding` of a text file without a byte order mark, such as windows-1252; UTF-8 by default")
@@ -197,6 +199,10 @@ func (o *importOptions) parseFlags(path string) (importer.Options, error) {
 		return options, cmdutil.UsageErrorf("%w", err)
 	}
 	options.DateOrder, err = importer.ParseDateOrder(o.dateFormat)
+	if err != nil {
+		return options, cmdutil.UsageErrorf("%w", err)
+	}
+	options.Resolutions, err = importer.ParseResolutions(o.resolutions)
 	if err != nil {
 		return options, cmdutil.UsageErrorf("%w", err)
 	}

@@ -4,12 +4,11 @@
 package item
 
 import (
-	"regexp"
 	"slices"
 	"strings"
-)
 
-var plainArgumentPattern = regexp.MustCompile(`^[\w@%+=:,./-]+$`)
+	"github.com/workitem-operator/workitem-operator/internal/cli/cmdutil"
+)
 
 // formatCommand returns a command line that is safe to paste into a shell, and to which flags can be added. It omits credentials,
 // because the output of a scheduled import is logged.
@@ -31,10 +30,7 @@ func formatCommand(args []string) string {
 				arg = "./" + arg
 			}
 		}
-		if !plainArgumentPattern.MatchString(arg) {
-			arg = "'" + strings.ReplaceAll(arg, "'", `'\''`) + "'"
-		}
-		words = append(words, arg)
+		words = append(words, cmdutil.QuoteArgument(arg))
 	}
 	return strings.Join(words, " ")
 }

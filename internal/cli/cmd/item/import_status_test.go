@@ -103,7 +103,7 @@ func TestImport_ResolutionCancelsAClosedRow(t *testing.T) {
 			"a 2026-10-05 Cancelled, b 2026-10-06 Cancelled, c 2026-10-07 Completed 10-02, d 2026-10-08"),
 		"status chosen": importOnce("--column status=Status", declined, "", "a 2026-10-05 Cancelled"),
 		"reopened":      importOnce("", header+"A,Reopened,Won't Do,,2026-10-05\n", "", "a 2026-10-05"),
-		"free text": importOnce("", header+"A,Closed,Removed the duplicate,,2026-10-05\n", `ignored "Resolution" (C)`,
+		"free text": importOnce("--resolution *=done", header+"A,Closed,Removed the duplicate,,2026-10-05\n", "",
 			"a 2026-10-05 Completed"),
 		"closed later": {[]importRun{{file: header + "A,Open,,,2026-10-05\n"}, {file: declined}}, "a 2026-10-05 Cancelled"},
 		"reopened by a user": {

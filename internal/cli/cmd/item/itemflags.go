@@ -78,7 +78,7 @@ func (o *itemFlags) applyTo(item *v1alpha1.WorkItem) (err error) {
 			title = ""
 			url = link
 		}
-		spec.Links = append(spec.Links, v1alpha1.Link{Title: strings.TrimSpace(title), URL: strings.TrimSpace(url)})
+		spec.Links = append(spec.Links, v1alpha1.Link{Title: strings.TrimSpace(title), URL: cmdutil.EncodeLink(strings.TrimSpace(url))})
 	}
 	if o.class != "" && len(content.IsDNS1123Subdomain(o.class)) > 0 {
 		return cmdutil.UsageErrorf("invalid --class value %q: use lowercase letters, digits, '-' and '.'", o.class)

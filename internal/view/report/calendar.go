@@ -112,7 +112,11 @@ func setEventTime(event *ics.VEvent, d *Deadline) {
 	}
 	day := datetime.StartOfDay(d.Calendar.In(d.DueTime, nil), time.UTC)
 	event.SetAllDayStartAt(day)
-	event.SetAllDayEndAt(day.AddDate(0, 0, 1)) // The end is exclusive.
+	// The end is exclusive. An event without one lasts a day too, and the format has no date after 9999-12-31.
+	const lastYear = 9999
+	if end := day.AddDate(0, 0, 1); end.Year() <= lastYear {
+		event.SetAllDayEndAt(end)
+	}
 }
 
 func (r *Report) describeEvent(item *Item, d *Deadline) string {

@@ -184,3 +184,13 @@ func TestRetentionOfASourceIsReported(t *testing.T) {
 		}
 	}
 }
+
+func TestCalendarHasNoDayAfterTheYear9999(t *testing.T) {
+	t.Parallel()
+	item := wrappers.MakeWorkItem("never", "ops").Due(time.Date(9999, 12, 31, 9, 0, 0, 0, time.UTC)).Obj()
+	item.Spec.AllDay = true
+	out, _, _ := clitest.NewShell(t, interceptor.Funcs{}, item).Run("export -o ics")
+	if !strings.Contains(out, "DTSTART;VALUE=DATE:99991231") || strings.Contains(out, "DATE:10000") {
+		t.Errorf("want an event on the last day of 9999, without a later date:\n%s", out)
+	}
+}

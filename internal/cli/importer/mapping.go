@@ -95,7 +95,10 @@ var headerRemark = regexp.MustCompile(`\(.*\)|\[.*\]|（.*）`)
 
 // extractHeaderName returns a normalized header without its remark.
 func extractHeaderName(text string) string {
-	return normalizeHeader(headerRemark.ReplaceAllString(text, ""))
+	if strings.ContainsAny(text, "([（") { // The search for a second header passes every cell, and the pattern is slow.
+		text = headerRemark.ReplaceAllString(text, "")
+	}
+	return normalizeHeader(text)
 }
 
 // normalizeHeader removes the differences between spellings such as "Due date", due_date and "DUE DATE:".

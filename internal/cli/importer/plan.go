@@ -6,11 +6,13 @@ package importer
 import (
 	"cmp"
 	"fmt"
+	"slices"
 
 	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
+	"github.com/workitem-operator/workitem-operator/internal/cli/parallel"
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 	"github.com/workitem-operator/workitem-operator/internal/rules/lifecycle"
@@ -65,12 +67,19 @@ func (im *Import) NewPlan() (*Plan, []error) {
 	}
 	plan := &Plan{}
 	var errs []error
-	for _, entry := range im.Entries {
+	type result struct {
+		change *Change
+		err    error
+	}
+	planRow := func(entry *Entry) result {
 		change, err := im.PlanChange(entry, im.existingByName[entry.Item.Name])
-		if err != nil {
-			errs = append(errs, err)
+		return result{change, err}
+	}
+	for planned := range parallel.Map(slices.Values(im.Entries), planRow) {
+		if planned.err != nil {
+			errs = append(errs, planned.err)
 		}
-		plan.Changes = append(plan.Changes, change)
+		plan.Changes = append(plan.Changes, planned.change)
 	}
 	if len(errs) > maxErrors {
 		omitted := len(errs) - maxErrors

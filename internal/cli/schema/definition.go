@@ -10,9 +10,7 @@ import (
 	"k8s.io/apiextensions-apiserver/pkg/apis/apiextensions"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	structuralschema "k8s.io/apiextensions-apiserver/pkg/apiserver/schema"
-	"k8s.io/apiextensions-apiserver/pkg/apiserver/schema/cel"
 	"k8s.io/apiextensions-apiserver/pkg/apiserver/validation"
-	celconfig "k8s.io/apiserver/pkg/apis/cel"
 	"sigs.k8s.io/yaml"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
@@ -24,7 +22,7 @@ type definition struct {
 	isNamespaced bool
 	structural   *structuralschema.Structural
 	openAPI      validation.SchemaValidator
-	rules        *cel.Validator
+	rules        *rules
 }
 
 // definitions compiles each CRD on first use, so that a command pays only for the kinds that it validates.
@@ -70,7 +68,6 @@ func compileFile(name string) (*definition, error) {
 	if err != nil {
 		return nil, err
 	}
-	const isResourceRoot = true
-	d.rules = cel.NewValidator(d.structural, isResourceRoot, celconfig.PerCallLimit)
+	d.rules = newRules(d.structural)
 	return d, nil
 }

@@ -6,7 +6,6 @@
 package schema
 
 import (
-	"context"
 	"maps"
 	"slices"
 
@@ -16,7 +15,6 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/util/validation/field"
-	celconfig "k8s.io/apiserver/pkg/apis/cel"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
@@ -63,9 +61,7 @@ func DryRunCreate(obj *unstructured.Unstructured) (*unstructured.Unstructured, f
 		}
 	}
 	if !slices.ContainsFunc(errs, isBlockingRules) {
-		// The cost budget bounds the evaluation, so there is nothing to cancel.
-		violations, _ := d.rules.Validate(context.Background(), nil, d.structural, stored.Object, nil, celconfig.RuntimeCELCostBudget)
-		errs = append(errs, violations...)
+		errs = append(errs, d.rules.validate(stored.Object)...)
 	}
 	return stored, append(unknown, errs...)
 }

@@ -69,3 +69,24 @@ func TestEveryCRDHasAKind(t *testing.T) {
 		t.Errorf("got files %v (%v) for the kinds %v", files, err, Kinds())
 	}
 }
+
+func TestValidateGivesTheSameResultForARepeatedList(t *testing.T) {
+	t.Parallel()
+	for range 2 {
+		for before, want := range map[string]bool{"7d": true, "soon": false} {
+			errs := Validate(parseItem(t, "metadata: {name: a}, spec: {title: A, reminders: [{before: "+before+"}]}"))
+			if isValid := len(errs) == 0; isValid != want || (!isValid && !strings.HasPrefix(errs[0].Field, "spec.reminders")) {
+				t.Errorf("%s: got %v, want valid: %t", before, errs, want)
+			}
+		}
+	}
+}
+
+func TestEveryCRDCompiles(t *testing.T) {
+	t.Parallel()
+	for kind, load := range definitions {
+		if _, err := load(); err != nil {
+			t.Errorf("%s: got %v, want no error", kind, err)
+		}
+	}
+}

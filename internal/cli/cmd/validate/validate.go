@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"io"
 	"path"
+	"runtime/debug"
 	"slices"
 	"strings"
 
@@ -20,7 +21,10 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/cli/printers"
 )
 
-const maxPreviewDueTimes = 50
+const (
+	maxPreviewDueTimes = 50
+	gcPercent          = 300
+)
 
 type options struct {
 	paths, exclude, knownProviders       []string
@@ -116,6 +120,8 @@ func (o *options) checkFlags() error {
 }
 
 func (o *options) run(f *cmdutil.Factory) error {
+	// Little of a document is kept, so at the default of 100 the collector would run after every few documents.
+	defer debug.SetGCPercent(debug.SetGCPercent(gcPercent))
 	// The kubeconfig's namespace is not used, so that the result is the same on a workstation and in CI.
 	v := newValidator(*f.ConfigFlags.Namespace, o.knownProviders, f.Clock.Now())
 	v.shouldKeepObjects = o.shouldPreview

@@ -50,13 +50,18 @@ type comparison struct {
 	tasks   []task
 	// isAboutOneItem means that the time should not grow with the number of items.
 	isAboutOneItem bool
-	// createsItems gives each run a new namespace, $imported. needsImport means that the tasks read that namespace.
-	createsItems, needsImport bool
-	// addsHistories gives the imported items a history first.
-	addsHistories bool
+	// createsItems gives each run a new namespace, $imported.
+	createsItems bool
+	// needsImport is the import whose namespace the tasks read.
+	needsImport string
+	// prepare, if set, runs after that import.
+	prepare func(*commandsCase, context.Context) error
 }
 
-const importLine = "import items.csv -n $imported --notify prompt --remind 7d --time-zone UTC --yes"
+const (
+	importLine      = "import items.csv -n $imported --notify prompt --remind 7d --time-zone UTC --yes"
+	classImportLine = "import items.csv -n $imported --class " + benchClassName + " --yes"
+)
 
 // comparisons has the imports last, because the board would also show their items.
 var comparisons = []comparison{
@@ -88,16 +93,29 @@ var comparisons = []comparison{
 		{"bulk action", "assign -n $used -l team=team-1 --to $user", "assigned to", ""},
 	}},
 	{kubectl: "create -n $used -f items.yaml --dry-run=client", tasks: []task{
-		{"validate", "validate -f items.yaml --known-provider prompt", "", ""},
+		{"validate", "validate -f items.yaml --known-provider prompt", "", "<= 1"},
+	}},
+	{kubectl: "create -n $used -f heirs.yaml --dry-run=client", tasks: []task{
+		{"validate with a class", "validate -f heirs.yaml --known-provider prompt", "", "<= 1"},
 	}},
 	{kubectl: "apply -n $imported -f items.yaml --server-side", createsItems: true, tasks: []task{
 		{"first import", importLine, " created\n", "<= 0.5"},
 	}},
-	{kubectl: "get workitems -n $imported -o json", needsImport: true, tasks: []task{
+	{kubectl: "get workitems -n $imported -o json", needsImport: importLine, tasks: []task{
 		{"unchanged import of new items", importLine, " unchanged\n", "<= 0.5"},
 	}},
-	{kubectl: "get workitems -n $imported -o json", needsImport: true, addsHistories: true, tasks: []task{
+	{kubectl: "get workitems -n $imported -o json", needsImport: importLine, prepare: (*commandsCase).addHistories, tasks: []task{
 		{"unchanged import", importLine, " unchanged\n", "<= 0.5"},
+	}},
+	{kubectl: "get workitems -n $imported -o json", needsImport: classImportLine, prepare: (*commandsCase).addInherited, tasks: []task{
+		{"list with a class", "list -n $imported -o wide", "reminder", "<= 0.5"},
+		{"export csv with a class", "export -n $imported -o csv", benchClassZone, "<= 0.5"},
+		{"unchanged import with a class", classImportLine, " unchanged\n", "<= 0.5"},
+	}},
+	{kubectl: "get workitems -n $imported -o json", prepare: (*commandsCase).storeFullRecords, tasks: []task{
+		{"export csv of 128 records", "export -n $imported -o csv", oldestNote, ""},
+		{"export xlsx of 128 records", "export -n $imported -o xlsx", "xl/workbook.xml", ""},
+		{"export html of 128 records", "export -n $imported -o html", "$first", ""},
 	}},
 }
 
@@ -127,9 +145,9 @@ type commandsCase struct {
 	plugins []string
 	// boards has the team board of each plugin, once a task has needed it.
 	boards map[string]*teamBoard
-	// imported is the namespace of the last run that created items. hasImport is set if that run was a plugin's.
-	imported  *fixture
-	hasImport bool
+	// imported is the namespace of the last run that created items. lastImport is its command line.
+	imported   *fixture
+	lastImport string
 	// runs counts the command lines, so that each action can name a new user.
 	runs int
 }
@@ -196,7 +214,7 @@ func (c *commandsCase) compareWithKubectl(ctx context.Context, group comparison)
 				if err := c.replaceImported(ctx); err != nil {
 					return err
 				}
-				c.hasImport = next != kubectl
+				c.lastImport = next.line
 			}
 			spent, err := c.measureTask(ctx, next.binary, next.task)
 			if err != nil {
@@ -234,17 +252,17 @@ func (c *commandsCase) prepareFor(ctx context.Context, group comparison) error {
 	if err := c.stopBoards(); err != nil {
 		return err
 	}
-	if group.needsImport && !c.hasImport {
+	if group.needsImport != "" && group.needsImport != c.lastImport {
 		if err := c.replaceImported(ctx); err != nil {
 			return err
 		}
-		if _, err := c.measureTask(ctx, c.plugins[0], task{line: importLine}); err != nil {
+		if _, err := c.measureTask(ctx, c.plugins[0], task{line: group.needsImport}); err != nil {
 			return err
 		}
-		c.hasImport = true
+		c.lastImport = group.needsImport
 	}
-	if group.addsHistories {
-		return c.addHistories(ctx)
+	if group.prepare != nil {
+		return group.prepare(c, ctx)
 	}
 	return nil
 }
@@ -256,6 +274,7 @@ func (c *commandsCase) replaceImported(ctx context.Context) (err error) {
 			return err
 		}
 	}
+	c.lastImport = ""
 	c.imported, err = c.newFixture(ctx)
 	if err != nil {
 		return err

@@ -5,7 +5,6 @@ package main
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
 	"math/rand/v2"
 	"os"
@@ -15,8 +14,8 @@ import (
 	"strings"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/yaml"
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 )
@@ -80,6 +79,9 @@ func (c *commandsCase) fill(ctx context.Context, l *lab) error {
 	if err := model.copyRetained(ctx, 1, max(c.items/retainedEvery, 2)); err != nil {
 		return err
 	}
+	if err := c.client.Create(ctx, newBenchClass()); err != nil {
+		return fmt.Errorf("creating a class: %w", err)
+	}
 	return c.writeFiles(random)
 }
 
@@ -121,43 +123,6 @@ func varyItem(stored string, number int, random *rand.Rand) string {
 	).Replace(stored)
 }
 
-// addHistories gives each imported item the status of the first used item.
-func (c *commandsCase) addHistories(ctx context.Context) error {
-	model := &v1alpha1.WorkItem{}
-	if err := c.client.Get(ctx, client.ObjectKey{Namespace: c.namespace, Name: usedName(0)}, model); err != nil {
-		return fmt.Errorf("reading the first item: %w", err)
-	}
-	statusOwners := slices.DeleteFunc(model.ManagedFields, func(entry metav1.ManagedFieldsEntry) bool { return entry.Subresource != "status" })
-	var list v1alpha1.WorkItemList
-	if err := c.client.List(ctx, &list, client.InNamespace(c.imported.namespace)); err != nil {
-		return fmt.Errorf("listing items: %w", err)
-	}
-	var last client.ObjectKey
-	for chunk := range slices.Chunk(list.Items, txnSizeUnwatched) {
-		var values []keyValue
-		for _, item := range chunk {
-			item.Status = model.Status
-			item.Status.ObservedGeneration = item.Generation
-			item.ManagedFields = append(item.ManagedFields, statusOwners...)
-			item.ResourceVersion = ""
-			value, err := json.Marshal(&item)
-			if err != nil {
-				return fmt.Errorf("encoding an item: %w", err)
-			}
-			last = client.ObjectKeyFromObject(&item)
-			values = append(values, keyValue{Key: []byte(itemPrefix + last.String()), Value: value})
-		}
-		if err := c.writeToEtcd(ctx, values); err != nil {
-			return err
-		}
-	}
-	return await(ctx, "the API server to see the histories", func() (bool, error) {
-		item := &v1alpha1.WorkItem{}
-		err := c.client.Get(ctx, last, item, fromWatchCache())
-		return item.Status.History != nil, err
-	})
-}
-
 const rowManifest = `---
 apiVersion: workitem.dev/v1alpha1
 kind: WorkItem
@@ -171,10 +136,25 @@ spec:
   reminders: [{before: 7d}]
 `
 
-// writeFiles writes the same new items as a spreadsheet and as manifests.
+const heirManifest = `---
+apiVersion: workitem.dev/v1alpha1
+kind: WorkItem
+metadata: {name: %s}
+spec:
+  title: %s
+  dueDate: "%s"
+  assignee: %s
+  description: %s
+  className: ` + benchClassName + "\n"
+
+// writeFiles writes the same new items as a spreadsheet, as manifests, and as manifests that use a class.
 func (c *commandsCase) writeFiles(random *rand.Rand) error {
 	sheet := []byte("name,title,due,owner,notes\n")
 	var manifests []byte
+	heirs, err := yaml.Marshal(newBenchClass())
+	if err != nil {
+		return fmt.Errorf("encoding a class: %w", err)
+	}
 	for number := range c.items {
 		cells := []any{
 			fmt.Sprint("licence-", number),
@@ -185,9 +165,12 @@ func (c *commandsCase) writeFiles(random *rand.Rand) error {
 		}
 		sheet = fmt.Appendf(sheet, "%s,%s,%s,%s,%s\n", cells...)
 		manifests = fmt.Appendf(manifests, rowManifest, cells...)
+		heirs = fmt.Appendf(heirs, heirManifest, cells...)
 	}
-	if err := os.WriteFile(filepath.Join(c.dir, "items.csv"), sheet, 0o600); err != nil {
-		return err
+	for name, content := range map[string][]byte{"items.csv": sheet, "items.yaml": manifests, "heirs.yaml": heirs} {
+		if err := os.WriteFile(filepath.Join(c.dir, name), content, 0o600); err != nil {
+			return err
+		}
 	}
-	return os.WriteFile(filepath.Join(c.dir, "items.yaml"), manifests, 0o600)
+	return nil
 }

@@ -14,6 +14,7 @@
 //   - manifest reads YAML and JSON files, and schema checks objects against the embedded CRDs. cmd/validate uses both.
 //   - resource reads, lists, watches and updates objects. What the board also needs is in internal/kube/lister,
 //     internal/kube/apierror, internal/notify/inspect and internal/view/display.
+//   - parallel spreads the work of a command over the CPUs.
 //   - printers implements -o and tables.
 //   - cmdutil has the Factory, errors and exit codes, object names, prompts, and common flags.
 //   - term wraps and colors text.

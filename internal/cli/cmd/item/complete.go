@@ -150,7 +150,9 @@ func (o *completeOptions) describeChange(item *v1alpha1.WorkItem, result action.
 	case seen != nil && due == nil:
 		output.Notes = []string{"has no due time; a due time after " + formatDueTime(item, seen, now) + " makes it active again"}
 	case seen != nil && !seen.Equal(due):
-		output.Notes = []string{"is not due " + formatDueTime(item, seen, now) + "; it is completed for the due time " + formatDueTime(item, due, now)}
+		output.Notes = []string{
+			"is not due " + formatDueTime(item, seen, now) + "; it is completed for the due time " + formatDueTime(item, due, now),
+		}
 	case seen == nil && due != nil && !isRenewed:
 		output.Notes = []string{"is completed for the due time " + formatDueTime(item, due, now)}
 	}

@@ -55,8 +55,8 @@ func selectActions(item *v1alpha1.WorkItem) v1alpha1.WorkItemSpec {
 	}
 }
 
-// divideOwnershipOfAll divides the ownership of every item that ImportManager has written, and returns the first error. It includes unchanged items,
-// which an interrupted import may have written.
+// divideOwnershipOfAll divides the ownership of every item that ImportManager has written, and returns the first error. It
+// includes unchanged items, which an interrupted import may have written.
 //
 // It runs after all writes. Right after an item's write, it would conflict with the operator's first status.
 func (o *importOptions) divideOwnershipOfAll(ctx context.Context, importName string, changes []*importer.Change) error {

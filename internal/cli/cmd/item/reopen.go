@@ -123,7 +123,7 @@ func describeUndone(item *v1alpha1.WorkItem, result action.Result, now time.Time
 	var note string
 	switch result.Undone {
 	case v1alpha1.UndoneRenewal:
-		flags := " --due " + printers.Timestamp(deadline.CurrentDueTime(item)) + " --next " + printers.Timestamp(result.OldDue)
+		flags := " --due " + formatDueTime(item, deadline.CurrentDueTime(item), now) + " --next " + formatDueTime(item, result.OldDue, now)
 		renew := apiutil.PluginCommand(item.Namespace, "complete "+item.Name+flags)
 		return []string{"is no longer renewed to " + formatDueTime(item, result.OldDue, now) + ". To renew it again, run: " + renew}
 	case v1alpha1.UndoneAcknowledgement:
@@ -145,7 +145,7 @@ func describeUndone(item *v1alpha1.WorkItem, result action.Result, now time.Time
 // describeSilence returns a note if a reopened item is still snoozed or acknowledged, and otherwise "".
 func describeSilence(item *v1alpha1.WorkItem, now time.Time) string {
 	if d := deadline.Of(item); d.IsSnoozedAt(now) {
-		return "is still snoozed until " + printers.Timestamp(d.SnoozeEnd) + "; to end the snooze, run the command again"
+		return "is still snoozed until " + formatDueTime(item, d.SnoozeEnd, now) + "; to end the snooze, run the command again"
 	}
 	if action.FindUndoable(item, now) == v1alpha1.UndoneAcknowledgement {
 		return "is still acknowledged; to release the acknowledgement, run the command again"

@@ -51,7 +51,7 @@ func (m Mapping) mapColumns(table *spreadsheet.Table) (columns, error) {
 		}
 	}
 	if mapped.canSet(FieldStatus) {
-		mapped.resolution = mapped.findNamed("resolution")
+		mapped.resolution = mapped.findNamed("resolution", "resolutioncode", "statereason")
 	}
 
 	// Without a title column, the name column provides the title. The last resort is a column "Domain", as in a registrar's list

@@ -12,13 +12,14 @@ import (
 // checkIgnoredColumns checks the columns with a time zone, an outcome or another status. They decide neither the due time nor
 // the state, but the user may expect that they do.
 func (p *parser) checkIgnoredColumns() {
+	p.checkTimeHeader()
 	for column, cell := range p.columns.header.Cells {
 		if p.columns.isUsed(column) {
 			continue
 		}
 		switch name := extractHeaderName(cell.Text); {
 		case name == "tz" || strings.Contains(name, "timezone"):
-			p.checkZoneColumn(column)
+			p.checkStatedZones(column, func(entry *Entry) string { return entry.cells.Cell(column).Text })
 		case name == "outcome", strings.HasSuffix(name, "status") && !p.columns.has(FieldStatus):
 			p.checkStatusColumn(column)
 		}

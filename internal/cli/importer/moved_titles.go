@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"github.com/workitem-operator/workitem-operator/internal/cli/spreadsheet"
+	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
 )
 
 // movedTitle is a row whose title was that of an item with another key.
@@ -52,7 +53,8 @@ func isRenumbered(r *Entry, c *candidate, areKeysInOrder bool) bool {
 	if titleKeepsDay := r.day == c.day; titleKeepsDay {
 		return areKeysInOrder || !keyKeepsDay
 	}
-	return areKeysInOrder && !keyKeepsDay
+	// The other task would take over a finished item, and never notify.
+	return areKeysInOrder && (!keyKeepsDay || (!c.isFree() && !deadline.Of(c.item).IsActive()))
 }
 
 // areKeysInOrder reports whether the keys ascend from row to row, and only those after the last have lost their rows.

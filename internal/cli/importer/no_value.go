@@ -10,7 +10,7 @@ import (
 )
 
 // noValue is what users write instead of leaving a cell empty. "Na" is a name.
-const noValue = `\p{Pd}*|n/a|(?-i:NA|na)|none|null|tb[acd]|unassigned|no[ _]information|not[ _]applicable`
+const noValue = `\p{Pd}*|n/a|(?-i:NA|na)|none|null|tb[acd]|unassigned|not assigned|nobody|\((none|blank)\)|n\.a\.|no[ _]information|not[ _]applicable`
 
 var (
 	noValuePattern = regexp.MustCompile(`(?i)^(` + noValue + `)$`)

@@ -44,10 +44,14 @@ func foldResolution(text string) string { return strings.ToLower(collapseWhitesp
 // resolution shows which it is.
 func (p *parser) applyResolution(entry *Entry, closed decision) decision {
 	cell := entry.cells.Cell(p.columns.resolution)
-	if noValuePattern.MatchString(cell.Text) {
+	chosen, isChosen := p.Resolutions[foldResolution(cell.Text)]
+	if !isChosen && noValuePattern.MatchString(cell.Text) {
 		return closed
 	}
 	if entry.lastImport.isDone() {
+		if chosen == v1alpha1.StateCancelled {
+			p.rowNotes.add(entry.Row, `not cancelled, because an earlier import completed the item; use "reopen" and "cancel" to correct that`)
+		}
 		return closed // Otherwise, the row would cancel an item that a user has reopened or renewed since.
 	}
 	closed.state = p.parseResolution(entry, cell)
@@ -70,7 +74,7 @@ func (p *parser) parseResolution(entry *Entry, cell spreadsheet.Cell) v1alpha1.W
 	if text == "fixed" {
 		return v1alpha1.StateCompleted // As a status, it can mean that the work awaits a review.
 	}
-	if state, _ := parseStatus(cell, ""); state != notFinished {
+	if state, _ := parseStatus(spreadsheet.Cell{Text: strings.ReplaceAll(text, "_", " ")}, ""); state != notFinished {
 		return state
 	}
 	if entry.lastImport.Cells[stateName] == hashText(string(v1alpha1.StateCancelled)) {

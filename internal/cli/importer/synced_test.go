@@ -42,6 +42,7 @@ func TestRowsOfSyncedItemsGetNoSecondItem(t *testing.T) {
 		"key with another date":     {keyed, "ID,Title,Due\nA-1,Audit,2028-01-01\n", ""},
 		"key of another list":       {keyed, "ID,Title,Due\nA-1,Rent,2028-01-01\n", "test-a-1"},
 		"renamed key":               {keyed, "ID,Title,Due\nB-1,Audit,2027-01-01\n", ""},
+		"new key with other notes":  {keyed, "ID,Title,Due,Notes\nB-1,Audit,2027-01-01,Of the shop\n", "b-1"},
 		"new key with the title":    {keyed, keyed + "A-2,Audit,2027-01-01\n", "a-2"},
 		"new key first":             {keyed, "ID,Title,Due\nA-2,Audit,2027-01-01\nA-1,Audit,2027-01-01\n", "a-2"},
 		"row number":                {numbered, numbered, ""},
@@ -66,6 +67,54 @@ func TestRowsOfSyncedItemsGetNoSecondItem(t *testing.T) {
 				t.Errorf("got changes to %q, want %q", got, tc.created)
 			}
 		})
+	}
+}
+
+func TestASkippedRowThatDiffersFromItsManifestIsReported(t *testing.T) {
+	t.Parallel()
+	const header = "ID,Title,Due,Owner\n"
+	for want, row := range map[string]string{
+		"":              "A-1,Audit,2027-01-01 09:00,ada\n",
+		"another date":  "A-1,Audit,2027-01-02 09:00,ada\n",
+		"another time":  "A-1,Audit,2027-01-01 17:00,ada\n",
+		"another title": "A-1,Rent,2027-01-01 09:00,ada\n",
+		"another owner": "A-1,Audit,2027-01-01 09:00,bob\n",
+	} {
+		options := makeOptions()
+		options.Existing = listSyncedItems(t, header+"A-1,Audit,2027-01-01 09:00,ada\n", metav1.ManagedFieldsOperationApply)
+		im, err := parseFile(header+row, options)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := strings.Join(im.Warnings, "\n"); !strings.Contains(got, want) || (got == "") != (want == "") {
+			t.Errorf("row %q: got the warnings %q, want %q", row, got, want)
+		}
+		if isDiffering := len(im.DifferingRows) > 0; isDiffering != (want != "") {
+			t.Errorf("row %q: got the differing rows %v with the warning %q", row, im.DifferingRows, want)
+		}
+	}
+}
+
+func TestARowThatIsDueAfterItsSyncedItemHasEndedIsRejected(t *testing.T) {
+	t.Parallel()
+	const file = "Title,Due\nAudit,2027-01-01\n"
+	options := makeOptions()
+	options.Existing = listSyncedItems(t, file, metav1.ManagedFieldsOperationApply)
+	options.Existing[0].Spec.State = v1alpha1.StateCompleted
+	if _, err := planFile(file, options); err != nil {
+		t.Errorf("got the error %v for the deadline that has ended, want none", err)
+	}
+	if _, err := planFile("Title,Due\nAudit,2028-01-01\n", options); err == nil || !strings.Contains(err.Error(), "has left its import") {
+		t.Errorf("got the error %v for a later deadline, want one that says that the item has left the import", err)
+	}
+}
+
+func TestARowThatSharesOnlyItsNameWithAManifestIsRejected(t *testing.T) {
+	t.Parallel()
+	options := makeOptions()
+	options.Existing = listSyncedItems(t, "Name,Title,Due\nbackup,Audit of the database,2027-09-01\n", metav1.ManagedFieldsOperationApply)
+	if _, err := planFile("Title,Due\nBackup,2027-03-01\n", options); err == nil || !strings.Contains(err.Error(), "--adopt") {
+		t.Errorf("got the error %v, want one that offers --adopt", err)
 	}
 }
 

@@ -49,12 +49,26 @@ func (p *parser) nameStatedZone(due parsedDate) string {
 	return p.Zone.String()
 }
 
-// checkZoneColumn rejects the rows whose due time is another one in the zone of a column such as "Time zone". The other rows keep
-// that zone.
-func (p *parser) checkZoneColumn(column int) {
+// checkTimeHeader treats a header such as "Time (UTC)" like a time zone column.
+func (p *parser) checkTimeHeader() {
+	zone, name := findHeaderZone(p.columns.readHeader(FieldTime), p.Zone, p.Now.Year())
+	if zone == nil {
+		return
+	}
+	p.checkStatedZones(p.columns.index[FieldTime], func(entry *Entry) string {
+		if entry.due.isAllDay {
+			return ""
+		}
+		return name
+	})
+}
+
+// checkStatedZones rejects the rows whose due time is another one in the zone that a column such as "Time zone" states. The other
+// rows keep that zone.
+func (p *parser) checkStatedZones(column int, readZone func(*Entry) string) {
 	where := p.columns.describe(column)
 	for _, entry := range p.Entries {
-		text := entry.cells.Cell(column).Text
+		text := readZone(entry)
 		if placeholderPattern.MatchString(text) || entry.due.local == "" {
 			continue
 		}
@@ -93,8 +107,8 @@ func (p *parser) refuseZone(entry *Entry, column, statedZone string) {
 		applied = p.HeaderZone
 		remedy = "correct the header of the dates"
 	}
-	p.refusals.add(entry.Row, "%s is ignored, so the dates would be read in %s instead of %s; %s, or rename the column",
-		column, applied, spreadsheet.Quote(statedZone), remedy)
+	p.refusals.add(entry.Row, "the dates would be read in %s instead of %s, which %s states; %s, or rename the column",
+		applied, spreadsheet.Quote(statedZone), column, remedy)
 }
 
 // mergeStatedZone gives an item the zone of its row whenever the date or the import's zone is new. Until then, the item keeps what

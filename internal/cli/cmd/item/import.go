@@ -103,7 +103,8 @@ without its class; use --dry-run=server to preview an update.`,
 		"NEW is TITLE@ROW if the title repeats, or empty if the item has no row (can be repeated)")
 	flags.BoolVar(&o.shouldSkipUndated, "skip-undated", false, "skip the rows whose due cell is empty or has a placeholder such as TBD")
 	flags.BoolVar(&o.shouldCancelMissing, "cancel-missing", false, "cancel the active items of this import that no longer have a row")
-	flags.BoolVar(&o.isStrict, "strict", false, "apply the file, and then fail if it is in doubt which deadline of a row is done")
+	flags.BoolVar(&o.isStrict, "strict", false, "apply the file, and then fail if it is in doubt which deadline of a row is done, "+
+		"or if a manifest contradicts a row")
 	o.addFlags(f, cmd)
 	o.yes = cmdutil.AddYesFlag(cmd)
 	o.dry = cmdutil.AddDryRunFlag(cmd)
@@ -155,6 +156,9 @@ func (o *importOptions) run(ctx context.Context, path string) error {
 	if rows := plan.FindRows((*importer.Change).IsInDoubt); o.isStrict && len(rows) > 0 {
 		return fmt.Errorf("all rows were processed, but the state of %s is in doubt; the warnings say how to settle it",
 			spreadsheet.FormatRows(rows))
+	}
+	if o.isStrict && len(im.DifferingRows) > 0 {
+		return fmt.Errorf("all other rows were processed, but a manifest contradicts %s", spreadsheet.FormatRows(im.DifferingRows))
 	}
 	return nil
 }

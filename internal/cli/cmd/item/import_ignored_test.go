@@ -8,9 +8,9 @@ import "testing"
 func TestImport_RefusesIgnoredColumnsThatChangeTheResult(t *testing.T) {
 	t.Parallel()
 	const rows, want = "\nA,2027-03-01 18:00,America/New_York\n", "a 2027-03-01 18:00"
-	const refusal = `is ignored, so the dates would be read in UTC instead of "America/New_York"`
+	const refusal = `the dates would be read in UTC instead of "America/New_York"`
 	runImportCases(t, map[string]importCase{
-		"time zone":    rejectImport("", "Title,Due,Time zone"+rows, `row 2: "Time zone" (C) `+refusal),
+		"time zone":    rejectImport("", "Title,Due,Time zone"+rows, `row 2: `+refusal+`, which "Time zone" (C) states`),
 		"abbreviated":  rejectImport("", "Title,Due,TZ"+rows, refusal),
 		"of the date":  rejectImport("", "Title,Due,Due timezone"+rows, refusal),
 		"same zone":    importOnce("--time-zone America/New_York", "Title,Due,Time zone"+rows, "!is ignored", "a 2027-03-01 23:00"),

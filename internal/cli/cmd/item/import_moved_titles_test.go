@@ -46,6 +46,10 @@ func TestImport_RefusesATitleThatMovesToAnotherKey(t *testing.T) {
 			[]importRun{start, {flags: "--column id=ID", file: letters.Replace(inserted)}, {file: letters.Replace(inserted)}},
 			"t1 2027-02-01, t2 2027-03-01, t3 2027-04-01",
 		},
+		"finished, and another task has its day": {
+			[]importRun{start, {file: "complete t1"}, {"", header + "t1,Patch,2027-03-01\nt2,Backup,2027-03-31\n", cmdutil.ExitFailed, "row numbers"}},
+			"t1 2027-03-01 Completed 12-01, t2 2027-04-01",
+		},
 		"retitled":       {[]importRun{start, {file: header + "t1,Restore,2027-03-01\nt2,Audit,2027-04-01\n"}}, "t1 2027-03-01, t2 2027-04-01"},
 		"title repeated": {[]importRun{start, {file: header + "t1,Audit,2027-03-01\nt2,Audit,2027-04-01\n"}}, "t1 2027-03-01, t2 2027-04-01"},
 		"key replaced": {

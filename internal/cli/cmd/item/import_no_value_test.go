@@ -30,7 +30,7 @@ func TestImport_ReadsAPlaceholderAsAnEmptyCell(t *testing.T) {
 		return s.GetItem("a").Spec, errOut
 	}
 	want, _ := importCells("")
-	for _, text := range []string{"Unassigned", "None", "n/a", "N/A", "NA", "-", "—", "TBD", "null"} {
+	for _, text := range []string{"Unassigned", "None", "n/a", "N/A", "NA", "-", "—", "TBD", "null", "Not assigned", "(none)", "n.a."} {
 		got, errOut := importCells(text)
 		if diff := cmp.Diff(want, got); diff != "" || strings.Contains(errOut, "Warning") {
 			t.Errorf("%q: want the item of empty cells and no warning (-want +got):\n%s%s", text, diff, errOut)

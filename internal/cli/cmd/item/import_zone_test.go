@@ -81,14 +81,16 @@ func TestImport_ReadsAZoneColumnLikeAHeader(t *testing.T) {
 	t.Parallel()
 	const west, start, want = "--time-zone America/Los_Angeles", "Title,Due,Time zone\nA,2027-02-01 10:00,", "a 2027-02-01 18:00"
 	runImportCases(t, map[string]importCase{
-		"abbreviation": importOnce(west, start+"PST\n", "", want),
-		"offset":       importOnce(west, start+"UTC-08:00\n", "", want),
-		"no value":     importOnce(west, start+"n/a\n", "", want),
-		"short name":   importOnce("--time-zone Asia/Tokyo", start+"Japan\n", "", "a 2027-02-01 01:00"),
-		"midnight":     importOnce("", "Title,Due (UTC),TZ\nA,2027-02-01 00:00,UTC\n", "", "a 2027-02-01 00:00"),
-		"other offset": rejectImport(west, start+"UTC+1\n", `instead of "UTC+1"`),
-		"Windows name": rejectImport(west, start+"Pacific Standard Time\n", `unknown time zone "Pacific Standard Time"|!--time-zone`),
-		"city":         rejectImport(west, start+"los angeles\n", "use America/Los_Angeles"),
-		"other header": rejectImport("", "Title,Due (UTC),TZ\nA,2027-02-01 10:00,Asia/Tokyo\n", "correct the header|!--time-zone"),
+		"abbreviation":      importOnce(west, start+"PST\n", "", want),
+		"offset":            importOnce(west, start+"UTC-08:00\n", "", want),
+		"no value":          importOnce(west, start+"n/a\n", "", want),
+		"short name":        importOnce("--time-zone Asia/Tokyo", start+"Japan\n", "", "a 2027-02-01 01:00"),
+		"midnight":          importOnce("", "Title,Due (UTC),TZ\nA,2027-02-01 00:00,UTC\n", "", "a 2027-02-01 00:00"),
+		"other offset":      rejectImport(west, start+"UTC+1\n", `instead of "UTC+1"`),
+		"Windows name":      rejectImport(west, start+"Pacific Standard Time\n", `unknown time zone "Pacific Standard Time"|!--time-zone`),
+		"city":              rejectImport(west, start+"los angeles\n", "use America/Los_Angeles"),
+		"time header":       importOnce("--time-zone Asia/Tokyo", "Title,Due,Time (Asia/Tokyo)\nA,2027-02-01,10:00\n", "", "a 2027-02-01 01:00"),
+		"other time header": rejectImport(west, "Title,Due,Time (UTC)\nA,2027-02-01,10:00\n", `instead of "UTC"|use --time-zone`),
+		"other header":      rejectImport("", "Title,Due (UTC),TZ\nA,2027-02-01 10:00,Asia/Tokyo\n", "correct the header|!--time-zone"),
 	})
 }

@@ -200,7 +200,7 @@ func itemTable(f *cmdutil.Factory, pending *inspect.PendingOutboxes, forecaster 
 		},
 		Summary:     []string{"Name", "Phase", "Title", "Due", "Assignee", "Notified", "Problem"},
 		PipeWidth:   120,
-		Droppable:   []string{"Assignee", "Title", "Problem"},
+		Droppable:   []string{"Assignee", "Title"},
 		Shortenable: "Title",
 		Cells: printers.CellsOf(func(item *v1alpha1.WorkItem) []any {
 			now := f.Clock.Now()

@@ -8,6 +8,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 	"sync/atomic"
 
@@ -15,6 +16,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/equality"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
@@ -47,12 +49,11 @@ func chooseManager(change *importer.Change) string {
 }
 
 // selectActions returns the values of the spec that listActionFields protects.
-func selectActions(item *v1alpha1.WorkItem) v1alpha1.WorkItemSpec {
-	spec := &item.Spec
-	return v1alpha1.WorkItemSpec{
-		State: cmp.Or(spec.State, v1alpha1.StateActive), Completion: spec.Completion, Rescheduled: spec.Rescheduled,
-		LastAction: spec.LastAction, RecentActions: spec.RecentActions,
-	}
+func selectActions(item *v1alpha1.WorkItem) map[string]any {
+	spec, _ := runtime.DefaultUnstructuredConverter.ToUnstructured(&item.Spec) // An API type always converts.
+	fields := listActionFields(item)
+	maps.DeleteFunc(spec, func(name string, _ any) bool { return !fields.Has(fieldpath.MakePathOrDie("spec", name)) })
+	return spec
 }
 
 // divideOwnershipOfAll divides the ownership of every item that ImportManager has written, and returns the first error. It

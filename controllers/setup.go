@@ -48,6 +48,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/internal/options"
 	"github.com/workitem-operator/workitem-operator/internal/server/signedlink"
 	"github.com/workitem-operator/workitem-operator/internal/telemetry/audit"
+	"github.com/workitem-operator/workitem-operator/internal/telemetry/promclient"
 )
 
 // These permissions are for authenticating and authorizing callers of the metrics and trigger endpoints. The readiness
@@ -198,7 +199,7 @@ func addPlanner(ctx context.Context, mgr ctrl.Manager, providers *sharing.Provid
 	if s.Options.Runs(options.Source) {
 		var prometheus source.Querier
 		if s.Options.PrometheusURL != "" {
-			prometheus = source.Prometheus{URL: s.Options.PrometheusURL, ConfigFile: s.Options.PrometheusConfigFile}
+			prometheus = promclient.Client{URL: s.Options.PrometheusURL, ConfigFile: s.Options.PrometheusConfigFile}
 		}
 		r := source.New(source.Options{
 			Client:            mgr.GetClient(),

@@ -384,10 +384,11 @@ type NotificationOutboxStatus struct {
 	// +kubebuilder:validation:XValidation:rule="self.getFullYear() >= 1970 && self.getFullYear() <= 9999",message="serverErrorsSince must be an RFC 3339 time such as 2026-12-01T09:00:00Z"
 	ServerErrorsSince *metav1.Time `json:"serverErrorsSince,omitempty"`
 
-	// retriedEarly is true once a daily retry was brought forward because the provider had accepted
+	// earlyRetries counts the daily retries that were brought forward because the provider had accepted
 	// another notification. That happens only once.
 	// +optional
-	RetriedEarly bool `json:"retriedEarly,omitempty"`
+	// +kubebuilder:validation:Minimum=0
+	EarlyRetries int32 `json:"earlyRetries,omitempty"`
 
 	// nextAttemptTime is the earliest time for the next attempt.
 	// +optional

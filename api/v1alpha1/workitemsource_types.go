@@ -108,14 +108,24 @@ type SourcePrometheus struct {
 	Tolerance string `json:"tolerance,omitempty"`
 }
 
+// SourcePart is a part of the objects that a source watches.
+// +kubebuilder:validation:Enum=Object;Metadata
+type SourcePart string
+
+// The parts that a source can read.
+const (
+	SourcePartObject   SourcePart = "Object"
+	SourcePartMetadata SourcePart = "Metadata"
+)
+
 // WorkItemSourceSpec defines the objects to watch and how to derive WorkItems from them.
 // +kubebuilder:validation:XValidation:rule="has(self.resource) != has(self.prometheus)",message="exactly one of resource and prometheus must be set"
 // +kubebuilder:validation:XValidation:rule="has(self.prometheus) || has(self.dueTimeExpression)",message="dueTimeExpression must be set unless prometheus is set",fieldPath=".dueTimeExpression",reason="FieldValueRequired"
 // +kubebuilder:validation:XValidation:rule="!has(self.prometheus) || has(self.itemNamespace)",message="itemNamespace must be set if prometheus is set",fieldPath=".itemNamespace",reason="FieldValueRequired"
-// +kubebuilder:validation:XValidation:rule="!has(self.prometheus) || !(has(self.selector) || has(self.certificates) || has(self.metadataOnly))",message="selector, certificates and metadataOnly must not be set with prometheus; select series in prometheus.query"
+// +kubebuilder:validation:XValidation:rule="!has(self.prometheus) || !(has(self.selector) || has(self.certificates) || has(self.read))",message="selector, certificates and read must not be set with prometheus; select series in prometheus.query"
 // +kubebuilder:validation:XValidation:rule="!has(self.namespaceExpression) || has(self.prometheus)",message="namespaceExpression must not be set with resource, because the item of an object is in that object's namespace"
 // +kubebuilder:validation:XValidation:rule="!has(self.prometheus) || has(self.namespaceExpression) == has(self.namespaceSelector)",message="with prometheus, namespaceExpression and namespaceSelector must be set together; the selector says which namespaces the expression may choose"
-// +kubebuilder:validation:XValidation:rule="!has(self.certificates) || !has(self.metadataOnly) || !self.metadataOnly",message="certificates and metadataOnly must not both be set, because certificates are not metadata"
+// +kubebuilder:validation:XValidation:rule="!has(self.certificates) || !has(self.read) || self.read != 'Metadata'",message="read must not be Metadata if certificates is set, because certificates are not metadata"
 // +kubebuilder:validation:XValidation:rule="!has(self.certificates) || has(self.prometheus) || (has(self.resource) && (!has(self.resource.group) || self.resource.group.size() == 0) && self.resource.resource in ['secrets', 'configmaps'])",message="resource must be secrets or configmaps if certificates is set"
 // +kubebuilder:validation:XValidation:rule="!has(self.certificates) || has(self.prometheus) || (has(self.resource) && self.resource.resource == 'secrets') || (!has(self.certificates.secretType) && !has(self.certificates.keys))",message="resource must be secrets if certificates.secretType or certificates.keys is set"
 type WorkItemSourceSpec struct {
@@ -123,7 +133,7 @@ type WorkItemSourceSpec struct {
 	// operator needs RBAC permission to read it; see docs/guides/sources.md. Exactly one of resource
 	// and prometheus must be set.
 	// +optional
-	Resource SourceResource `json:"resource,omitzero"`
+	Resource SourceResource `json:"resource,omitzero"` //nolint:kubeapilinter // omitzero omits the struct, so it needs no pointer.
 
 	// prometheus makes the source read dates from the server in the planner's flag --prometheus-url.
 	// Each series is one object, which all expressions read as series.labels and series.value instead of object. An item
@@ -131,10 +141,10 @@ type WorkItemSourceSpec struct {
 	// +optional
 	Prometheus *SourcePrometheus `json:"prometheus,omitempty"`
 
-	// metadataOnly makes the planner request and cache only the metadata of the objects. Expressions
-	// can then read nothing else.
+	// read is the part of each object that the planner requests and caches: the whole Object, which is the
+	// default, or only its Metadata. Expressions can read nothing else.
 	// +optional
-	MetadataOnly bool `json:"metadataOnly,omitempty"`
+	Read SourcePart `json:"read,omitempty"`
 
 	// certificates makes the source read the certificates in Secrets or ConfigMaps and discard all
 	// other data, such as private keys. dueTimeExpression must then call certificateExpiries or
@@ -345,7 +355,7 @@ type WorkItemSource struct {
 
 	// spec defines the objects to watch and how to derive WorkItems from them.
 	// +required
-	Spec WorkItemSourceSpec `json:"spec,omitzero"`
+	Spec WorkItemSourceSpec `json:"spec,omitzero"` //nolint:kubeapilinter // A CEL rule requires resource or prometheus.
 
 	// status is the observed state of the source. Only the operator writes it.
 	// +optional

@@ -54,7 +54,7 @@ func newFeedKey(spec *v1alpha1.WorkItemSourceSpec, rules *datesource.Source) fee
 	case namespaces.GroupResource():
 		key.isMetadataOnly = false // Every source already shares the feed that has them whole.
 	default:
-		key.isMetadataOnly = spec.MetadataOnly
+		key.isMetadataOnly = spec.Read == v1alpha1.SourcePartMetadata
 	}
 	if key.readsCertificates && key.isSecrets() {
 		key.secretType = cmp.Or(spec.Certificates.SecretType, string(corev1.SecretTypeTLS))

@@ -14,7 +14,13 @@ import (
 
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datesource"
+	"github.com/workitem-operator/workitem-operator/internal/telemetry/promclient"
 )
+
+// Querier runs an instant query. It returns either the whole result or an error.
+type Querier interface {
+	Query(ctx context.Context, query string) ([]datesource.Sample, error)
+}
 
 // poller is the informer of a feed of series. It stores each as an object in the namespace of its item.
 type poller struct {
@@ -53,7 +59,7 @@ func (p *poller) RunWithContext(ctx context.Context) {
 		p.feeds.setFailure(p.feed, describeQueryFailure(err, p.feeds.clock.Now()))
 
 		wait := interval
-		if err == nil || errors.Is(err, errUnusableQuery) {
+		if err == nil || errors.Is(err, promclient.ErrUnusableQuery) {
 			backoff = minListBackoff
 		} else {
 			wait = min(backoff, interval)
@@ -120,7 +126,7 @@ func describeQueryFailure(err error, now time.Time) watchFailure {
 	if err == nil {
 		return watchFailure{}
 	}
-	if errors.Is(err, errUnusableQuery) {
+	if errors.Is(err, promclient.ErrUnusableQuery) {
 		return watchFailure{reason: v1alpha1.ReasonQueryFailed, isStalled: true, message: err.Error() + ". The items keep their dates"}
 	}
 	return watchFailure{

@@ -23,6 +23,7 @@ import (
 	"github.com/workitem-operator/workitem-operator/api/v1alpha1"
 	"github.com/workitem-operator/workitem-operator/internal/rules/datesource"
 	"github.com/workitem-operator/workitem-operator/internal/rules/deadline"
+	"github.com/workitem-operator/workitem-operator/internal/telemetry/promclient"
 )
 
 // seriesCluster is a fakeCluster with a source of series. It is its own Prometheus.
@@ -196,7 +197,7 @@ func TestFailedQueryChangesNoItem(t *testing.T) {
 		c.restart()
 		c.expectCondition(v1alpha1.ConditionDegraded, "injected")
 		c.expectCondition(v1alpha1.ConditionSeriesMissing, "")
-		c.serve(func() ([]datesource.Sample, error) { return nil, errUnusableQuery })
+		c.serve(func() ([]datesource.Sample, error) { return nil, promclient.ErrUnusableQuery })
 		c.expectCondition(v1alpha1.ConditionStalled, "QueryFailed: spec.prometheus.query")
 		c.serveSamples(sampleOf("a", 2030))
 		c.expectCondition(v1alpha1.ConditionReady, v1alpha1.ReasonReconciled)

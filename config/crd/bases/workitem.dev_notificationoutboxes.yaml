@@ -427,6 +427,13 @@ spec:
                 maximum: 2147483647
                 minimum: 0
                 type: integer
+              earlyRetries:
+                description: |-
+                  earlyRetries counts the daily retries that were brought forward because the provider had accepted
+                  another notification. That happens only once.
+                format: int32
+                minimum: 0
+                type: integer
               excusedSeconds:
                 description: excusedSeconds is the total length of earlier pauses
                   of the retry deadline, in seconds.
@@ -748,11 +755,6 @@ spec:
                 maxItems: 50
                 type: array
                 x-kubernetes-list-type: atomic
-              retriedEarly:
-                description: |-
-                  retriedEarly is true once a daily retry was brought forward because the provider had accepted
-                  another notification. That happens only once.
-                type: boolean
               retryStartTime:
                 description: |-
                   retryStartTime is the time of the first attempt or of the last manual replay. The provider's

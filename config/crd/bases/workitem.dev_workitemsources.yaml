@@ -216,11 +216,6 @@ spec:
                 maximum: 10000
                 minimum: 1
                 type: integer
-              metadataOnly:
-                description: |-
-                  metadataOnly makes the planner request and cache only the metadata of the objects. Expressions
-                  can then read nothing else.
-                type: boolean
               namespaceExpression:
                 description: |-
                   namespaceExpression is a CEL expression that returns the namespace for the item of a series, for
@@ -345,6 +340,14 @@ spec:
                 - identityLabels
                 - query
                 type: object
+              read:
+                description: |-
+                  read is the part of each object that the planner requests and caches: the whole Object, which is the
+                  default, or only its Metadata. Expressions can read nothing else.
+                enum:
+                - Object
+                - Metadata
+                type: string
               resource:
                 description: |-
                   resource identifies the resource to watch. Its CRD does not need to be installed yet. The
@@ -825,10 +828,10 @@ spec:
               message: itemNamespace must be set if prometheus is set
               reason: FieldValueRequired
               rule: '!has(self.prometheus) || has(self.itemNamespace)'
-            - message: selector, certificates and metadataOnly must not be set with
-                prometheus; select series in prometheus.query
+            - message: selector, certificates and read must not be set with prometheus;
+                select series in prometheus.query
               rule: '!has(self.prometheus) || !(has(self.selector) || has(self.certificates)
-                || has(self.metadataOnly))'
+                || has(self.read))'
             - message: namespaceExpression must not be set with resource, because
                 the item of an object is in that object's namespace
               rule: '!has(self.namespaceExpression) || has(self.prometheus)'
@@ -836,9 +839,9 @@ spec:
                 must be set together; the selector says which namespaces the expression
                 may choose
               rule: '!has(self.prometheus) || has(self.namespaceExpression) == has(self.namespaceSelector)'
-            - message: certificates and metadataOnly must not both be set, because
-                certificates are not metadata
-              rule: '!has(self.certificates) || !has(self.metadataOnly) || !self.metadataOnly'
+            - message: read must not be Metadata if certificates is set, because certificates
+                are not metadata
+              rule: '!has(self.certificates) || !has(self.read) || self.read != ''Metadata'''
             - message: resource must be secrets or configmaps if certificates is set
               rule: '!has(self.certificates) || has(self.prometheus) || (has(self.resource)
                 && (!has(self.resource.group) || self.resource.group.size() == 0)

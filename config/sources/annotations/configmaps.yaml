@@ -22,7 +22,7 @@ metadata:
   name: expiring-configmaps
 spec:
   resource: {version: v1, resource: configmaps}
-  metadataOnly: true
+  read: Metadata
   dueTimeExpression: object.metadata.?annotations[?'workitem.dev/expires']
   dueAt: "09:00"
   titleExpression: object.metadata.?annotations[?'workitem.dev/title'].orValue('The ConfigMap ' + object.metadata.name + ' expires')

@@ -19,7 +19,7 @@ metadata:
   name: expiring-cronjobs
 spec:
   resource: {group: batch, version: v1, resource: cronjobs}
-  metadataOnly: true
+  read: Metadata
   dueTimeExpression: object.metadata.?annotations[?'workitem.dev/expires']
   dueAt: "09:00"
   titleExpression: object.metadata.?annotations[?'workitem.dev/title'].orValue('The CronJob ' + object.metadata.name + ' expires')

@@ -19,7 +19,7 @@ metadata:
   name: expiring-deployments
 spec:
   resource: {group: apps, version: v1, resource: deployments}
-  metadataOnly: true
+  read: Metadata
   dueTimeExpression: object.metadata.?annotations[?'workitem.dev/expires']
   dueAt: "09:00"
   titleExpression: object.metadata.?annotations[?'workitem.dev/title'].orValue('The Deployment ' + object.metadata.name + ' expires')

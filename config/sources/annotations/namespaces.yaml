@@ -11,7 +11,7 @@ metadata:
   name: expiring-namespaces
 spec:
   resource: {version: v1, resource: namespaces}
-  metadataOnly: true
+  read: Metadata
   dueTimeExpression: object.metadata.?annotations[?'workitem.dev/expires']
   dueAt: "09:00"
   titleExpression: object.metadata.?annotations[?'workitem.dev/title'].orValue('The namespace ' + object.metadata.name + ' expires')

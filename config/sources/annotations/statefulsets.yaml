@@ -19,7 +19,7 @@ metadata:
   name: expiring-statefulsets
 spec:
   resource: {group: apps, version: v1, resource: statefulsets}
-  metadataOnly: true
+  read: Metadata
   dueTimeExpression: object.metadata.?annotations[?'workitem.dev/expires']
   dueAt: "09:00"
   titleExpression: object.metadata.?annotations[?'workitem.dev/title'].orValue('The StatefulSet ' + object.metadata.name + ' expires')

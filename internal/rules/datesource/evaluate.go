@@ -7,17 +7,21 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"regexp"
 	"strings"
 	"time"
 	"unicode"
 	"unicode/utf8"
 
-	"k8s.io/apimachinery/pkg/util/validation"
-
 	"github.com/workitem-operator/workitem-operator/internal/rules/apiutil"
 	"github.com/workitem-operator/workitem-operator/internal/rules/certificate"
 	"github.com/workitem-operator/workitem-operator/internal/rules/itemfields"
 )
+
+// maxClassName and validClassName are the rules for the name of a Kubernetes object.
+const maxClassName = 253
+
+var validClassName = regexp.MustCompile(`^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$`)
 
 // Task holds the values derived from an object for its item.
 type Task struct {
@@ -138,8 +142,8 @@ func (s *Source) evaluateTexts(o *Object, reader *certificate.Reader, task *Task
 	title := evaluateField(itemfields.Title, s.title, maxTitle, multiline)
 	description := evaluateField(itemfields.Description, s.description, maxDescription, multiline)
 	assignee := evaluateField(itemfields.Assignee, s.assignee, maxAssignee, singleLine)
-	task.ClassName = evaluateField(itemfields.ClassName, s.className, validation.DNS1123SubdomainMaxLength, singleLine)
-	if task.ClassName != "" && len(validation.IsDNS1123Subdomain(task.ClassName)) > 0 {
+	task.ClassName = evaluateField(itemfields.ClassName, s.className, maxClassName, singleLine)
+	if task.ClassName != "" && !validClassName.MatchString(task.ClassName) {
 		// The API server would reject the whole item, and its date would pass in silence.
 		err := fmt.Errorf("%.64q is not the name of a WorkItemClass; use lowercase letters, digits, dots and hyphens", task.ClassName)
 		task.textErrors[itemfields.ClassName] = err

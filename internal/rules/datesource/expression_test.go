@@ -109,10 +109,10 @@ func TestOptionalResultsAreUnwrapped(t *testing.T) {
 
 func TestMetadataOnlyRejectsOtherFields(t *testing.T) {
 	t.Parallel()
-	metadataOnly := func(spec *v1alpha1.WorkItemSourceSpec) { spec.MetadataOnly = true }
+	metadataOnly := func(spec *v1alpha1.WorkItemSourceSpec) { spec.Read = v1alpha1.SourcePartMetadata }
 	mustCompile(t, newSource("object.metadata.?annotations[?object.kind]", metadataOnly))
 	_, err := datesource.Compile(newSource("object.?data.expires", metadataOnly))
-	if err == nil || !strings.Contains(err.Error(), "object.data is never present, because spec.metadataOnly") {
+	if err == nil || !strings.Contains(err.Error(), "object.data is never present, because spec.read") {
 		t.Errorf("got %v, want an error that names the field", err)
 	}
 }

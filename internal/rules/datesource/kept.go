@@ -44,12 +44,12 @@ func ListKeptKeys(spec *v1alpha1.SourceCertificates) []string {
 }
 
 // checkKeptFields rejects an expression that reads a field which the planner discards. For a source with spec.certificates, the
-// planner keeps only the certificates and some metadata of each object, and with spec.metadataOnly only the metadata. Without this
+// planner keeps only the certificates and some metadata of each object, and spec.read can keep only the metadata. Without this
 // check, a discarded field would seem to be missing from every object, and the user would get no error.
 func checkKeptFields(spec *v1alpha1.WorkItemSourceSpec, e *expression) error {
-	if spec.MetadataOnly {
+	if spec.Read == v1alpha1.SourcePartMetadata {
 		if field := e.findDiscardedField([][]string{{"apiVersion"}, {"kind"}, {"metadata"}}); field != "" {
-			return fmt.Errorf("%s is never present, because spec.metadataOnly discards it; remove spec.metadataOnly", field)
+			return fmt.Errorf("%s is never present, because spec.read is Metadata; remove spec.read", field)
 		}
 	}
 	if spec.Certificates == nil {

@@ -62,7 +62,9 @@ func BeginAttempt(
 	ob *v1alpha1.NotificationOutbox, provider *v1alpha1.NotificationProvider, lost *LostAttempt, holder string, now time.Time,
 ) (v1alpha1.NotificationOutboxStatus, RunningAttempt) {
 	st := RecordLostAttempt(ob, lost)
-	st.RetriedEarly = st.RetriedEarly || isEarlyRetry(&st, provider, now)
+	if isEarlyRetry(&st, provider, now) {
+		st.EarlyRetries++
+	}
 	st.FirstAttemptTime = cmp.Or(st.FirstAttemptTime, apiutil.Timestamp(now))
 	runRetryDeadline(&st, now)
 	number := min(st.Attempts, math.MaxInt32-1) + 1 // The count must not overflow.

@@ -88,7 +88,7 @@ func hasDailyRetry(st *v1alpha1.NotificationOutboxStatus) bool {
 // AwaitsRecovery reports whether the provider's next accepted request brings the daily retry of an outbox forward. That happens only
 // once, because the receiver may fail on this message alone, and post a copy each time.
 func AwaitsRecovery(st *v1alpha1.NotificationOutboxStatus) bool {
-	return hasDailyRetry(st) && !st.RetriedEarly
+	return hasDailyRetry(st) && st.EarlyRetries == 0
 }
 
 func hasRecovered(f Facts) bool {

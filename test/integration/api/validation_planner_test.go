@@ -70,7 +70,7 @@ var badSources = map[string]invalidCase{
 	"a query with a selector":              {withPrometheus(`identityLabels: [a]`, `itemNamespace: a, selector: {}`), "spec", "select series in prometheus.query"},
 	"a query for any namespace":            {withPrometheus(`identityLabels: [a]`, `itemNamespace: a, namespaceExpression: a`), "spec", "must be set together"},
 	"a namespace for an object":            {`spec: {namespaceExpression: a}`, "spec", "namespaceExpression must not be set with resource"},
-	"certificates in metadata":             {`spec: {` + secretResource + `, certificates: {}, metadataOnly: true}`, "spec", "certificates are not metadata"},
+	"certificates in metadata":             {`spec: {` + secretResource + `, certificates: {}, read: Metadata}`, "spec", "certificates are not metadata"},
 	"an empty version":                     {`spec: {resource: {version: ""}}`, "spec.resource.version", "at least 1"},
 	"a kind in place of the plural":        {`spec: {resource: {resource: Certificate}}`, "spec.resource.resource", pluralName},
 	"a plural with its group":              {`spec: {resource: {resource: certificates.cert-manager.io}}`, "spec.resource.resource", pluralName},

@@ -109,7 +109,7 @@ func TestTemporaryFailureOfTheCheckDelaysTheUpdate(t *testing.T) {
 	t.Parallel()
 	for _, read := range []deliverytest.Response{{Status: 502}, {Status: 429}, {Status: 403, Body: "API rate limit exceeded"}, {Drop: true}} {
 		result, methods := sendAfterCreation(t, giteaIssue, read, true)
-		isOnlyRead := methods == "GET" || (read.Drop && methods == "GET GET") // Go repeats a read that a reused connection has dropped.
+		isOnlyRead := methods == "GET" || (read.Drop && methods == "GET GET") //nolint:dupword // Go repeats a read on a dropped connection.
 		if !isOnlyRead || result.Follow != outcome.FollowRetry || !result.IsIdempotent {
 			t.Errorf("%+v: got %+v after %s, want a retry after GET", read, result, methods)
 		}

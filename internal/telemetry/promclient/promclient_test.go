@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package source
+package promclient
 
 import (
 	"encoding/pem"
@@ -53,7 +53,7 @@ func TestQueryReturnsTheWholeResultOrNamesTheCause(t *testing.T) {
 		"missing the token": {respondWith(401, "Unauthorized"), "401", false},
 	} {
 		server := httptest.NewServer(tc.server)
-		samples, err := Prometheus{URL: server.URL}.Query(t.Context(), "expiry")
+		samples, err := Client{URL: server.URL}.Query(t.Context(), "expiry")
 		server.Close()
 		if tc.wantError == "" {
 			if err != nil {
@@ -61,7 +61,7 @@ func TestQueryReturnsTheWholeResultOrNamesTheCause(t *testing.T) {
 			}
 			continue
 		}
-		if err == nil || !strings.Contains(err.Error(), tc.wantError) || errors.Is(err, errUnusableQuery) != tc.isUnusable || samples != nil {
+		if err == nil || !strings.Contains(err.Error(), tc.wantError) || errors.Is(err, ErrUnusableQuery) != tc.isUnusable || samples != nil {
 			t.Errorf("%s: got %d samples and %v, want only an error with %q", name, len(samples), err, tc.wantError)
 		}
 	}
@@ -85,7 +85,7 @@ func TestQueryUsesTheCurrentConfigFileAndPrintsNoSecret(t *testing.T) {
 	}
 	write("token", "hunter2\n")
 	write("ca.crt", string(pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: server.Certificate().Raw})))
-	prometheus := Prometheus{URL: server.URL + "/eu/", ConfigFile: filepath.Join(dir, "config.yaml")}
+	prometheus := Client{URL: server.URL + "/eu/", ConfigFile: filepath.Join(dir, "config.yaml")}
 	const rest = "\ntls_config: {ca_file: ca.crt}\nhttp_headers: {X-Scope-OrgID: {values: [platform]}}\n"
 	for text, wantError := range map[string]string{
 		"authorization: {credentials_file: token}" + rest: "",

@@ -1,7 +1,8 @@
 // SPDX-FileCopyrightText: The WorkItem Operator Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package source
+// Package promclient reads the series of a WorkItemSource from Prometheus.
+package promclient
 
 import (
 	"cmp"
@@ -30,24 +31,20 @@ const (
 	queryTimeout     = time.Minute
 )
 
-// errUnusableQuery marks a failure that only an edit of the query can fix.
-var errUnusableQuery = errors.New("spec.prometheus.query")
+// ErrUnusableQuery marks a failure that only an edit of the query can fix.
+var ErrUnusableQuery = errors.New("spec.prometheus.query")
 
-// Querier runs an instant query. It returns either the whole result or an error.
-type Querier interface {
-	Query(ctx context.Context, query string) ([]datesource.Sample, error)
-}
-
-// Prometheus is the Querier for a server with Prometheus's HTTP API.
-type Prometheus struct {
+// Client queries a server with Prometheus's HTTP API.
+type Client struct {
 	// URL has no path to the API, such as /api/v1.
 	URL string
 	// ConfigFile has credentials, headers and TLS settings in the format of Prometheus's http_config. It may be empty.
 	ConfigFile string
 }
 
-// Query implements Querier. It builds a client each time, so that changed credentials apply without a restart.
-func (p Prometheus) Query(ctx context.Context, query string) ([]datesource.Sample, error) {
+// Query returns the whole result of an instant query, or an error. It builds an HTTP client each time, so that changed credentials
+// apply without a restart.
+func (p Client) Query(ctx context.Context, query string) ([]datesource.Sample, error) {
 	httpClient, err := p.newHTTPClient()
 	if err != nil {
 		return nil, fmt.Errorf("--prometheus-config-file: %w", err)
@@ -70,10 +67,10 @@ func (p Prometheus) Query(ctx context.Context, query string) ([]datesource.Sampl
 	}
 	vector, isVector := value.(model.Vector)
 	if !isVector {
-		return nil, fmt.Errorf("%w must return an instant vector, without a range such as [5m]", errUnusableQuery)
+		return nil, fmt.Errorf("%w must return an instant vector, without a range such as [5m]", ErrUnusableQuery)
 	}
 	if len(vector) > maxSeries {
-		return nil, fmt.Errorf("%w returns more than %d series; select fewer, or aggregate them with min by", errUnusableQuery, maxSeries)
+		return nil, fmt.Errorf("%w returns more than %d series; select fewer, or aggregate them with min by", ErrUnusableQuery, maxSeries)
 	}
 	if len(warnings) > 0 {
 		// Thanos reports an unavailable store this way. The missing duplicate of a series may have had the earliest date.
@@ -82,7 +79,7 @@ func (p Prometheus) Query(ctx context.Context, query string) ([]datesource.Sampl
 	return toSamples(vector), nil
 }
 
-func (p Prometheus) newHTTPClient() (*http.Client, error) {
+func (p Client) newHTTPClient() (*http.Client, error) {
 	settings := &config.DefaultHTTPClientConfig
 	if p.ConfigFile != "" {
 		var err error
@@ -108,11 +105,11 @@ func redactConfigError(err error) error {
 
 func explainQueryError(err error) error {
 	if _, isTooLarge := errors.AsType[*http.MaxBytesError](err); isTooLarge {
-		return fmt.Errorf("%w returns more than %d MiB; drop labels with min by", errUnusableQuery, maxResponseBytes>>20)
+		return fmt.Errorf("%w returns more than %d MiB; drop labels with min by", ErrUnusableQuery, maxResponseBytes>>20)
 	}
 	if rejection, ok := errors.AsType[*prometheusv1.Error](err); ok {
 		if rejection.Type == prometheusv1.ErrBadData {
-			return fmt.Errorf("%w is invalid: %s", errUnusableQuery, rejection.Msg)
+			return fmt.Errorf("%w is invalid: %s", ErrUnusableQuery, rejection.Msg)
 		}
 		if rejection.Type == prometheusv1.ErrClient || rejection.Type == prometheusv1.ErrBadResponse {
 			return fmt.Errorf("%w; check the credentials, and that --prometheus-url is the base URL, without /api/v1 or /graph", err)

@@ -435,6 +435,7 @@ spec:
                   earlyRetries counts the daily retries that were brought forward because the provider had accepted
                   another notification. That happens only once.
                 format: int32
+                maximum: 2147483647
                 minimum: 0
                 type: integer
               excusedSeconds:

@@ -388,6 +388,7 @@ type NotificationOutboxStatus struct {
 	// another notification. That happens only once.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
+	// +kubebuilder:validation:Maximum=2147483647
 	EarlyRetries int32 `json:"earlyRetries,omitempty"`
 
 	// nextAttemptTime is the earliest time for the next attempt.

@@ -29,12 +29,15 @@ func TestTwoProcessesShareTwoHundredItems(t *testing.T) {
 	// Requests are blocked, so that a single process cannot claim all items.
 	gate := wire.NewGate()
 	t.Cleanup(gate.Open)
-	// On a slow machine, the first requests are blocked until the last item is created. They must not time out.
+	// On a slow machine, one process can be blocked for long before the other sends. Its requests must not time out.
 	provider := env.Provider("ops", holdResponses(gate), wrappers.MaxInFlight(10), wrappers.Timeout(5*time.Minute))
 	processes := []*framework.Process{env.StartProcess(), env.StartProcess()}
 	due := time.Now().Add(15 * time.Second)
 	for n := range items {
 		env.Item(fmt.Sprintf("report-%d", n), wrappers.Due(due), wrappers.Notify("ops"))
+		if len(provider.Calls()) >= 20 {
+			gate.Open() // On a slow machine, requests that wait for the last item would make their items Degraded.
+		}
 	}
 	env.AwaitCalls(provider, 20)
 	gate.Open()
